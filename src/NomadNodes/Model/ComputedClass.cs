@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Globalization;
+using System.Text;
 
 namespace NomadNodes.Model;
 
@@ -57,26 +58,16 @@ internal static class ComputedClass
     private static ulong Map<T>(IReadOnlyDictionary<string, T>? map, Func<T, ulong> hash)
     {
         var sum = 0UL;
-        if (map is Dictionary<string, T> dictionary)
+        foreach (var (key, value) in map ?? CompactMap<T>.Empty)
         {
-            // The enumerator of the dictionary itself is a struct.
-            foreach (var (key, value) in dictionary)
+            if (!key.StartsWith(UniquePrefix, StringComparison.Ordinal))
             {
-                sum ^= Entry(key, hash(value));
+                sum ^= Member(key, hash(value));
             }
         }
-        else if (map is not null)
-        {
-            foreach (var (key, value) in map)
-            {
-                sum ^= Entry(key, hash(value));
-            }
-        }
+
         return sum;
     }
-
-    private static ulong Entry(string key, ulong value)
-        => key.StartsWith(UniquePrefix, StringComparison.Ordinal) ? 0 : Fnv1.Pair(Fnv1.Text(key), value);
 
     private static ulong Member(string name, ulong value) => Fnv1.Pair(Fnv1.Text(name), value);
 
@@ -88,11 +79,15 @@ internal static class ComputedClass
 
         internal static ulong Text(string text)
         {
-            Span<byte> utf8 = stackalloc byte[4];
             var hash = Offset;
-            foreach (var rune in text.EnumerateRunes())
+            foreach (var character in text)
             {
-                hash = Bytes(hash, utf8[..rune.EncodeToUtf8(utf8)]);
+                if (!char.IsAscii(character))
+                {
+                    return Bytes(Offset, Encoding.UTF8.GetBytes(text));
+                }
+
+                hash = (hash * Prime) ^ character;
             }
 
             return hash;

@@ -5,6 +5,9 @@ internal static class CpuTopology
 {
     private const byte SelfDistance = 10;
 
+    // A fleet has few sizes of machines, so its nodes share their topologies. Another size can take the place of one.
+    private static readonly MadeTopology?[] Recent = new MadeTopology?[61];
+
     /// <summary>
     /// Calculates the sums from the cores of the topology. Nomad: disabled cores are included, and the withheld compute is ignored. Returns
     /// the existing Cpu if there are no cores or if it has the same values.
@@ -30,9 +33,17 @@ internal static class CpuTopology
     /// <summary>Creates the topology for a client that reported only sums: one NUMA node whose cores have equal shares.</summary>
     internal static Topology Made(NodeCpuResources cpu)
     {
-        ushort[] ids = cpu.ReservableCpuCores is { Count: > 0 } reservable
+        ref var place = ref Recent[(ulong)cpu.CpuShares % (ulong)Recent.Length];
+        return (place is { } known && Same(known.Cpu, cpu) ? known : place = new(cpu, Make(cpu))).Topology;
+    }
+
+    internal static ushort[] CoreIds(int count) => [.. Enumerable.Range(0, count).Select(id => (ushort)id)];
+
+    private static Topology Make(NodeCpuResources cpu)
+    {
+        var ids = cpu.ReservableCpuCores is { Count: > 0 } reservable
             ? [.. reservable]
-            : [.. Enumerable.Range(0, cpu.TotalCpuCores).Select(id => (ushort)id)];
+            : CoreIds(cpu.TotalCpuCores);
         var speed = unchecked((ulong)(cpu.CpuShares / ids.Length));
         return new()
         {
@@ -48,6 +59,9 @@ internal static class CpuTopology
     private static bool Same(NodeCpuResources left, NodeCpuResources right)
         => left.CpuShares == right.CpuShares
             && left.TotalCpuCores == right.TotalCpuCores
-            && left.ReservableCpuCores is not null
-            && left.ReservableCpuCores.SequenceEqual(right.ReservableCpuCores!);
+            && (left.ReservableCpuCores is { } one && right.ReservableCpuCores is { } other
+                ? one.SequenceEqual(other)
+                : ReferenceEquals(left.ReservableCpuCores, right.ReservableCpuCores));
+
+    private sealed record MadeTopology(NodeCpuResources Cpu, Topology Topology);
 }

@@ -16,6 +16,22 @@ internal static class NodeFiller
     private const string Signals = "SIGABRT,SIGALRM,SIGBUS,SIGCHLD,SIGCONT,SIGFPE,SIGHUP,SIGILL,SIGINT,SIGIO,SIGIOT,SIGKILL,SIGPIPE,SIGPROF,SIGQUIT,SIGSEGV,SIGSTOP,SIGSYS,"
         + "SIGTERM,SIGTRAP,SIGTSTP,SIGTTIN,SIGTTOU,SIGURG,SIGUSR1,SIGUSR2,SIGWINCH,SIGXCPU,SIGXFSZ";
 
+    private const string Hostname = "unique.hostname";
+    private const string IPAddress = "unique.network.ip-address";
+    private const string Release = "nomad.version";
+    private const string ConsulDatacenter = "consul.datacenter";
+
+    // All nodes share what they have in common, which is most of their memory.
+    private static readonly Machine[] Machines = [new(cores: 4), new(cores: 8), new(cores: 16)];
+    private static readonly NodeReservedResources NothingReserved = new();
+    private static readonly NetworkResource Bridge = new() { Mode = "bridge", Device = "nomad" };
+    private static readonly CompactMap<DriverInfo> Drivers = CompactMap<DriverInfo>.Of(new()
+    {
+        ["docker"] = Driver(new() { ["driver.docker"] = "true", ["driver.docker.version"] = "28.2.2" }),
+        ["exec"] = Driver(new() { ["driver.exec"] = "true" }),
+        ["raw_exec"] = Driver(new() { ["driver.raw_exec"] = "true" }),
+    });
+
     /// <param name="node">The node, which must have an ID.</param>
     /// <param name="integrations">The other HashiCorp products of the cluster, or null for all.</param>
     /// <param name="release">The version of Nomad that the node reports.</param>
@@ -23,31 +39,35 @@ internal static class NodeFiller
     public static Node Fill(Node node, IntegrationSettings? integrations = null, string release = NomadVersion.Number, string? address = null)
     {
         var seed = (uint)UuidKey.Of(node.ID).Low;
-        var cores = 4 << (int)(seed % 3);
+        var machine = Machines[seed % Machines.Length];
         address ??= LoopbackAddress.Of(seed >> 8);
         return node with
         {
             HTTPAddr = node.HTTPAddr.Length == 0 ? $"{address}:4646" : node.HTTPAddr,
-            Attributes = node.Attributes ?? Attributes(node, cores, address, integrations ?? new(), release),
-            Drivers = node.Drivers ?? Drivers(),
-            NodeResources = node.NodeResources ?? Resources(cores, address),
-            ReservedResources = node.ReservedResources ?? new NodeReservedResources(),
-            Links = node.Links ?? new Dictionary<string, string>(),
-            Meta = node.Meta ?? new Dictionary<string, string>(),
-            HostVolumes = node.HostVolumes ?? new Dictionary<string, HostVolume>(),
-            CSIControllerPlugins = node.CSIControllerPlugins ?? new Dictionary<string, CSIInfo>(),
-            CSINodePlugins = node.CSINodePlugins ?? new Dictionary<string, CSIInfo>(),
+            Attributes = node.Attributes ?? machine.AttributesWith(integrations ?? new())
+                .With([Hostname, IPAddress, Release, ConsulDatacenter], [node.Name, address, release, node.Datacenter]),
+            Drivers = node.Drivers ?? Drivers,
+            NodeResources = node.NodeResources ?? machine.Resources with
+            {
+                Networks = [new() { Mode = "host", Device = "eth0", CIDR = $"{address}/32", IP = address, MBits = 10_000 }, Bridge],
+            },
+            ReservedResources = node.ReservedResources ?? NothingReserved,
+            Links = node.Links ?? CompactMap<string>.Empty,
+            Meta = node.Meta ?? CompactMap<string>.Empty,
+            HostVolumes = node.HostVolumes ?? CompactMap<HostVolume>.Empty,
+            CSIControllerPlugins = node.CSIControllerPlugins ?? CompactMap<CSIInfo>.Empty,
+            CSINodePlugins = node.CSINodePlugins ?? CompactMap<CSIInfo>.Empty,
             CgroupParent = node.CgroupParent.Length == 0 ? "nomad.slice" : node.CgroupParent,
         };
     }
 
-    private static Dictionary<string, string> Attributes(Node node, int cores, string address, IntegrationSettings integrations, string release)
+    private static Dictionary<string, string> Attributes(int cores, IntegrationSettings integrations)
     {
-        var attributes = Attributes(node, cores, address, release);
+        var attributes = Attributes(cores);
         if (integrations.Consul)
         {
             attributes["consul.connect"] = "true";
-            attributes["consul.datacenter"] = node.Datacenter;
+            attributes[ConsulDatacenter] = "";
             attributes["consul.grpc"] = "8502";
             attributes["consul.version"] = "1.21.5";
         }
@@ -61,7 +81,7 @@ internal static class NodeFiller
         return attributes;
     }
 
-    private static Dictionary<string, string> Attributes(Node node, int cores, string address, string release) => new()
+    private static Dictionary<string, string> Attributes(int cores) => new()
     {
         ["arch"] = "x86",
         ["cpu.arch"] = "amd64",
@@ -75,7 +95,7 @@ internal static class NodeFiller
         ["kernel.version"] = "6.8.0",
         ["memory.totalbytes"] = Text(cores * 4096L * 1024 * 1024),
         ["nomad.service_discovery"] = "true",
-        ["nomad.version"] = release,
+        [Release] = "",
         ["os.name"] = "ubuntu",
         ["os.signals"] = Signals,
         ["os.version"] = "24.04",
@@ -84,35 +104,42 @@ internal static class NodeFiller
         ["plugins.cni.version.host-local"] = "v1.8.0",
         ["plugins.cni.version.loopback"] = "v1.8.0",
         ["plugins.cni.version.portmap"] = "v1.8.0",
-        ["unique.hostname"] = node.Name,
-        ["unique.network.ip-address"] = address,
+        [Hostname] = "",
+        [IPAddress] = "",
         ["unique.storage.volume"] = "/dev/nvme0n1p1",
     };
 
-    private static Dictionary<string, DriverInfo> Drivers() => new()
+    private static DriverInfo Driver(Dictionary<string, string> attributes) => new()
     {
-        ["docker"] = Driver(("driver.docker", "true"), ("driver.docker.version", "28.2.2")),
-        ["exec"] = Driver(("driver.exec", "true")),
-        ["raw_exec"] = Driver(("driver.raw_exec", "true")),
-    };
-
-    private static DriverInfo Driver(params (string Name, string Value)[] attributes) => new()
-    {
-        Attributes = attributes.ToDictionary(attribute => attribute.Name, attribute => attribute.Value),
+        Attributes = attributes,
         Detected = true,
         Healthy = true,
         HealthDescription = "Healthy",
     };
 
-    private static NodeResources Resources(int cores, string address) => new()
-    {
-        Cpu = new() { CpuShares = cores * MHzPerCore, TotalCpuCores = (ushort)cores, ReservableCpuCores = [.. Enumerable.Range(0, cores).Select(id => (ushort)id)] },
-        Memory = new() { MemoryMB = cores * 4096 },
-        Disk = new() { DiskMB = cores * 25_000 },
-        Networks = [new NetworkResource { Mode = "host", Device = "eth0", CIDR = $"{address}/32", IP = address, MBits = 10_000 }, new NetworkResource { Mode = "bridge", Device = "nomad" }],
-        MinDynamicPort = 20_000,
-        MaxDynamicPort = 32_000,
-    };
-
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>One size of machine, without the values of a single node.</summary>
+    private sealed class Machine(int cores)
+    {
+        private readonly CompactMap<string>?[] _attributes = new CompactMap<string>?[4];
+
+        public NodeResources Resources { get; } = new()
+        {
+            Cpu = new()
+            {
+                CpuShares = cores * MHzPerCore,
+                TotalCpuCores = (ushort)cores,
+                ReservableCpuCores = CpuTopology.CoreIds(cores),
+            },
+            Memory = new() { MemoryMB = cores * 4096 },
+            Disk = new() { DiskMB = cores * 25_000 },
+            MinDynamicPort = 20_000,
+            MaxDynamicPort = 32_000,
+        };
+
+        public CompactMap<string> AttributesWith(IntegrationSettings integrations) =>
+            _attributes[(integrations.Consul ? 2 : 0) + (integrations.Vault ? 1 : 0)] ??=
+                CompactMap<string>.Of(Attributes(cores, integrations));
+    }
 }

@@ -19,6 +19,31 @@ public sealed class NodeFillerTests
         "Events", "Links", "Meta", "HostVolumes", "CSIControllerPlugins", "CSINodePlugins", "HTTPAddr", "CgroupParent",
     ];
 
+    [Fact]
+    public void NodesOfOneSize_ShareWhatIsEqual_AndKeepTheirOwnValues()
+    {
+        var one = NodeFiller.Fill(Bare, release: "1.9.0", address: "127.1.0.1");
+        var other = NodeFiller.Fill(Bare with { Name = "m", Datacenter = "dc2" }, release: "2.0.0", address: "127.1.0.2");
+        string[] keys = ["unique.hostname", "consul.datacenter", "nomad.version", "unique.network.ip-address"];
+
+        Assert.Same(one.Drivers, other.Drivers);
+        Assert.Same(one.NodeResources!.Cpu, other.NodeResources!.Cpu);
+        Assert.Equal(["n", "dc1", "1.9.0", "127.1.0.1"], keys.Select(key => one.Attributes![key]));
+        Assert.Equal(["m", "dc2", "2.0.0", "127.1.0.2"], keys.Select(key => other.Attributes![key]));
+    }
+
+    [Fact]
+    public void Topology_IsNotShared_BetweenEqualSumsOfOtherCores()
+    {
+        var cpu = new NodeCpuResources { CpuShares = 4000, TotalCpuCores = 2 };
+
+        Assert.Equal([0, 1], CoresOf(cpu));
+        Assert.Equal([2, 3], CoresOf(cpu with { ReservableCpuCores = [2, 3] }));
+        Assert.Equal([0], CoresOf(cpu with { TotalCpuCores = 1 }));
+
+        static IEnumerable<int> CoresOf(NodeCpuResources cpu) => CpuTopology.Made(cpu).Cores!.Select(core => (int)core.ID);
+    }
+
     [Theory]
     [MemberData(nameof(Needed))]
     public void RegisteredNode_HasWhatTheCommandLineNeeds(string path)

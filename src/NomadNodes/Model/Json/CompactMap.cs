@@ -28,9 +28,27 @@ internal sealed class CompactMap<T> : IReadOnlyDictionary<string, T>
 
     public T this[string key] => TryGetValue(key, out var value) ? value : throw new KeyNotFoundException($"The map has no key '{key}'.");
 
-    /// <summary>Creates a map. Returns null if a key is there twice.</summary>
+    /// <summary>Creates a map. Returns null if a key is a duplicate.</summary>
     public static CompactMap<T>? Of(ReadOnlySpan<string> keys, ReadOnlySpan<T> values) =>
         keys.IsEmpty ? Empty : MapKeys.Of(keys) is { } shared ? new(shared, values.ToArray()) : null;
+
+    /// <summary>Creates a map with the entries of a dictionary, in their order.</summary>
+    public static CompactMap<T> Of(Dictionary<string, T> entries) => Of([.. entries.Keys], [.. entries.Values])!;
+
+    /// <summary>Returns a copy with other values for some keys. Keys that the map does not have are ignored.</summary>
+    public CompactMap<T> With(ReadOnlySpan<string> keys, ReadOnlySpan<T> values)
+    {
+        T[] changed = [.. _values];
+        for (var i = 0; i < keys.Length; i++)
+        {
+            if (_keys.IndexOf(keys[i]) is >= 0 and var at)
+            {
+                changed[at] = values[i];
+            }
+        }
+
+        return new(_keys, changed);
+    }
 
     public bool ContainsKey(string key) => _keys.IndexOf(key) >= 0;
 
@@ -75,6 +93,9 @@ internal sealed class MapKeys
 
     private readonly Dictionary<string, int>? _places;
 
+    // Filters and constraints look up one key in the maps of all nodes. Threads can overwrite this position, so it is only a hint.
+    private int _lastFound;
+
     private MapKeys(string[] names)
     {
         Names = names;
@@ -92,7 +113,7 @@ internal sealed class MapKeys
 
     public string[] Names { get; }
 
-    /// <summary>Gets the object for these keys. Returns null if one is there twice.</summary>
+    /// <summary>Gets the object for these keys. Returns null if one is a duplicate.</summary>
     public static MapKeys? Of(ReadOnlySpan<string> names)
     {
         var hash = new HashCode();
@@ -116,7 +137,8 @@ internal sealed class MapKeys
     {
         if (_places is not null)
         {
-            return _places.TryGetValue(name, out var place) ? place : -1;
+            var place = _lastFound;
+            return Names[place] == name ? place : _places.TryGetValue(name, out place) ? _lastFound = place : -1;
         }
 
         for (var i = 0; i < Names.Length; i++)

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -70,16 +71,17 @@ internal sealed class TextMapConverter : JsonConverter<IReadOnlyDictionary<strin
         var map = new Dictionary<string, string>(StringComparer.Ordinal);
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {
-            var key = reader.GetString()!;
+            var key = ReadShared(ref reader);
             reader.Read();
             map[key] = reader.TokenType switch
             {
-                JsonTokenType.String => reader.GetString()!,
+                JsonTokenType.String => ReadShared(ref reader),
                 JsonTokenType.Null => "",
                 _ => throw new JsonException(),
             };
         }
-        return map;
+
+        return CompactMap<string>.Of(map);
     }
 
     public override void Write(Utf8JsonWriter writer, IReadOnlyDictionary<string, string> value, JsonSerializerOptions options)
@@ -92,6 +94,11 @@ internal sealed class TextMapConverter : JsonConverter<IReadOnlyDictionary<strin
 
         writer.WriteEndObject();
     }
+
+    private static string ReadShared(ref Utf8JsonReader reader) =>
+        reader.HasValueSequence || reader.ValueIsEscaped || !Ascii.IsValid(reader.ValueSpan)
+            ? reader.GetString()!
+            : SharedText.Of(reader.ValueSpan);
 }
 
 /// <summary>Converts times in the form of RFC 3339. Null stands for the zero time.</summary>

@@ -10,7 +10,7 @@ namespace NomadNodes.Model;
 /// </summary>
 internal static class SharedText
 {
-    private const int LongestText = 64;
+    private const int LongestText = 512;
     private const int LengthOfID = 36;
     private static readonly string?[] Texts = new string?[1 << 13];
 
