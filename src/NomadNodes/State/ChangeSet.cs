@@ -6,7 +6,10 @@ namespace NomadNodes.State;
 /// <param name="forStorage">Whether the rows are saved. If not, they are not collected.</param>
 internal sealed class ChangeSet(bool forStorage)
 {
-    public List<RowChange> Rows { get; } = [];
+    private readonly List<Func<RowChange>> _rows = [];
+
+    /// <summary>Gets the rows. Each is serialized when it is read, so that the documents of a batch are never all in memory.</summary>
+    public IEnumerable<RowChange> Rows => _rows.Select(static serialize => serialize());
 
     public List<TableIndex> TableIndexes { get; } = [];
 
@@ -22,7 +25,7 @@ internal sealed class ChangeSet(bool forStorage)
     {
         if (forStorage)
         {
-            Rows.Add(row is null ? schema.ToRemoval(key) : schema.ToRowChange(row.Record));
+            _rows.Add(() => row is null ? schema.ToRemoval(key) : schema.ToRowChange(row.Record));
         }
 
         Watched.Add(new StateChange(schema.Table, schema.KeyText(key)));

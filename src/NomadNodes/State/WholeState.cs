@@ -13,7 +13,7 @@ internal static class WholeState
     public static StorageBatch ToBatch(Snapshot? old, Snapshot next)
     {
         var before = old?.Tables ?? TableSet.Empty;
-        var rows = Schemas.All.SelectMany(schema => schema.Replace(before[schema], next.Tables[schema])).ToList();
+        var rows = Schemas.All.SelectMany(schema => schema.Replace(before[schema], next.Tables[schema]));
         var indexes = Schemas.All.Select(schema => new TableIndex(schema.StorageName, next.Tables[schema].Index)).ToList();
         indexes.Add(new TableIndex(AclState.BootstrapName, next.Acl.BootstrapIndex));
         indexes.Add(new TableIndex(Snapshot.PluginsName, next.PluginsIndex));

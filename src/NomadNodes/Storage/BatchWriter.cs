@@ -9,15 +9,21 @@ namespace NomadNodes.Storage;
 /// </summary>
 internal sealed class BatchWriter(SqliteConnection connection) : IDisposable
 {
+    // Besides its document, a row adds the rest of its page to the log, and sometimes a page of the key index.
+    private const int LogBytesPerRow = 2 * SqlitePragmas.PageSize;
+
     private readonly Dictionary<string, UpsertStatement> _upserts = [];
     private readonly Dictionary<string, DeleteStatement> _deletes = [];
     private readonly UpsertStatement _tableIndex = new(connection, TableIndexRow.Table, TableIndexRow.Columns);
     private readonly UpsertStatement _meta = new(connection, MetaRow.Table, MetaRow.Columns);
 
-    internal void Write(StorageBatch batch, SqliteTransaction transaction)
+    /// <summary>Writes a batch and returns the estimated number of bytes that it adds to the write-ahead log.</summary>
+    internal long Write(StorageBatch batch, SqliteTransaction transaction)
     {
+        long logBytes = LogBytesPerRow;
         foreach (var row in batch.Rows)
         {
+            logBytes += LogBytesPerRow + row.Document.Length;
             if (row.Document.IsEmpty)
             {
                 DeleteFrom(row.Table).Run(transaction, row.Key);
@@ -39,6 +45,7 @@ internal sealed class BatchWriter(SqliteConnection connection) : IDisposable
         }
 
         _meta.Run(transaction, MetaKeys.RaftIndex, batch.RaftIndex.ToString(CultureInfo.InvariantCulture));
+        return logBytes;
     }
 
     public void Dispose()

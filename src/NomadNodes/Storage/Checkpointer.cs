@@ -8,17 +8,18 @@ namespace NomadNodes.Storage;
 /// </summary>
 internal sealed partial class Checkpointer : IDisposable
 {
-    // Passive checkpoints do not block the writer. But if the writer never pauses, they do not let the log restart either, so the log would
-    // grow without limit.
-    private const int WaitsForRestartAt = 8;
+    // If the thread falls behind by this many thresholds, the writer waits for it.
+    private const int WriterWaitsAt = 16;
 
     private readonly SqliteConnection _connection;
     private readonly long _threshold;
     private readonly ILogger _log;
     private readonly AutoResetEvent _wanted = new(false);
     private readonly Thread _thread;
+    private readonly Lock _moving = new();
     private volatile bool _stopping;
-    private long _unmoved;
+    private volatile bool _isMostlyMoved;
+    private long _length;
 
     internal Checkpointer(SqliteConnection connection, long threshold, ILogger log)
     {
@@ -29,12 +30,28 @@ internal sealed partial class Checkpointer : IDisposable
         _thread.Start();
     }
 
-    /// <summary>Adds to the estimated length of the log.</summary>
+    /// <summary>Adds to the estimated length of the log. The writer calls it after each transaction.</summary>
     internal void Added(long bytes)
     {
-        if (Interlocked.Add(ref _unmoved, bytes) >= _threshold)
+        if (_length < _threshold && _length + bytes >= _threshold)
         {
+            _isMostlyMoved = false;
             _wanted.Set();
+        }
+
+        _length += bytes;
+    }
+
+    /// <summary>
+    /// Moves what was written while the thread moved the rest. The writer calls it before each transaction. SQLite overwrites the log from
+    /// its beginning only if all of it was moved, and a file that does not grow syncs in little more than half the time.
+    /// </summary>
+    internal void CompleteMove()
+    {
+        if (_length >= (_isMostlyMoved ? _threshold : WriterWaitsAt * _threshold))
+        {
+            Checkpoint("PASSIVE");
+            _length = 0;
         }
     }
 
@@ -44,7 +61,7 @@ internal sealed partial class Checkpointer : IDisposable
         _stopping = true;
         _wanted.Set();
         _thread.Join();
-        Try(() => Checkpoint("TRUNCATE"));
+        Checkpoint("TRUNCATE");
         _connection.Dispose();
         _wanted.Dispose();
     }
@@ -59,40 +76,25 @@ internal sealed partial class Checkpointer : IDisposable
                 return;
             }
 
-            Interlocked.Exchange(ref _unmoved, 0);
-            Try(MoveLog);
-        }
-    }
-
-    private void MoveLog()
-    {
-        var logBytes = Checkpoint("PASSIVE");
-        if (logBytes >= WaitsForRestartAt * _threshold)
-        {
-            Checkpoint("RESTART");
+            Checkpoint("PASSIVE");
+            _isMostlyMoved = true;
         }
     }
 
     // An error only makes the log longer, and its content is safe. The next batches cause another attempt.
-    private void Try(Action checkpoint)
+    private void Checkpoint(string mode)
     {
         try
         {
-            checkpoint();
+            lock (_moving)
+            {
+                _connection.Run($"PRAGMA wal_checkpoint({mode})");
+            }
         }
         catch (SqliteException e)
         {
             LogFailed(StorageFailures.Sqlite(_connection.DataSource, e).Message, e);
         }
-    }
-
-    private long Checkpoint(string mode)
-    {
-        using var command = _connection.CreateCommand();
-        command.CommandText = $"PRAGMA wal_checkpoint({mode})";
-        using var reader = command.ExecuteReader();
-        reader.Read();
-        return reader.GetInt64(1) * SqlitePragmas.PageSize;
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The write-ahead log could not be moved into the database: {Reason}")]

@@ -47,7 +47,7 @@ internal sealed class MemoryStorage : IStateStorage
 /// </summary>
 internal sealed record StorageBatch(
     ulong RaftIndex,
-    IReadOnlyList<RowChange> Rows,
+    IEnumerable<RowChange> Rows,
     IReadOnlyList<TableIndex> TableIndexes,
     IReadOnlyDictionary<string, string> Meta);
 

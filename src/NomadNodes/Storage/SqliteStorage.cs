@@ -10,10 +10,6 @@ internal sealed class SqliteStorage : IStateStorage
 {
     internal const string DatabaseFile = "nomadnodes.db";
 
-    // The estimated number of bytes that a row adds to the log besides its document. They are the rest of its page and sometimes a page of
-    // the key index.
-    private const int LogBytesPerRow = 2 * SqlitePragmas.PageSize;
-
     private readonly Stack<IDisposable> _owned = new();
     private readonly string _file;
     private readonly string _writeAheadLog;
@@ -104,16 +100,16 @@ internal sealed class SqliteStorage : IStateStorage
 
             _mark.Set();
             _isSound = true;
+            _checkpointer.CompleteMove();
             using var transaction = Connection.BeginTransaction();
-            _writer.Write(batch, transaction);
+            var logBytes = _writer.Write(batch, transaction);
             Commit(transaction);
+            _checkpointer.Added(logBytes);
         }
         catch (SqliteException e)
         {
             throw StorageFailures.Sqlite(_file, e);
         }
-
-        _checkpointer.Added(LogBytes(batch));
     }
 
     public void Dispose()
@@ -155,17 +151,6 @@ internal sealed class SqliteStorage : IStateStorage
         }
     }
 
-    private static long LogBytes(StorageBatch batch)
-    {
-        var bytes = (long)LogBytesPerRow * (batch.Rows.Count + 1);
-        foreach (var row in batch.Rows)
-        {
-            bytes += row.Document.Length;
-        }
-
-        return bytes;
-    }
-
     private T Own<T>(T part)
         where T : IDisposable
     {
@@ -192,8 +177,8 @@ internal sealed record SqliteStorageOptions(string Directory)
     internal Action<SqliteTransaction> Commit { get; init; } = static transaction => transaction.Commit();
 
     /// <summary>
-    /// Gets the length of the write-ahead log in bytes at which it is moved to the database. At eight times this length, the writer waits
+    /// Gets the length of the write-ahead log in bytes at which it is moved to the database. At 16 times this length, the writer waits
     /// for that.
     /// </summary>
-    internal long CheckpointBytes { get; init; } = 16 << 20;
+    internal long CheckpointBytes { get; init; } = 8 << 20;
 }

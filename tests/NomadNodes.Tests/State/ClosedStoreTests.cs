@@ -24,7 +24,7 @@ public sealed class ClosedStoreTests : IDisposable
         await closed.WaitAsync(Soon.TooLong);
         Assert.Equal(Enumerable.Range(8, 10).Select(i => (ulong)i), await Task.WhenAll(writes).WaitAsync(Soon.TooLong));
         Assert.Equal(2, _storage.SavedAtDispose);
-        Assert.Equal(10, _storage.Saved.Sum(batch => batch.Rows.Count));
+        Assert.Equal(10, _storage.Saved.Sum(batch => batch.Rows.Count()));
     }
 
     [Fact]

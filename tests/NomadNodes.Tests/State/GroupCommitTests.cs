@@ -20,7 +20,7 @@ public sealed class GroupCommitTests : IDisposable
         var indexes = await Task.WhenAll(writes);
 
         Assert.Equal(Enumerable.Range(1, Writes).Select(i => StateWrites.Fresh + (ulong)i), indexes);
-        Assert.Equal([1, Writes - 1], _storage.Saved.Select(batch => batch.Rows.Count));
+        Assert.Equal([1, Writes - 1], _storage.Saved.Select(batch => batch.Rows.Count()));
         Assert.Equal([indexes[0], indexes[^1]], _storage.Saved.Select(batch => batch.RaftIndex));
         Assert.Equal(2, _store.Commits);
     }
@@ -89,7 +89,7 @@ public sealed class GroupCommitTests : IDisposable
 
         Assert.Equal(("first", await first + 1), await second);
         Assert.Equal([StateWrites.RowName(7)], _storage.Saved[^1].Describe());
-        Assert.Equal(await first + 1, _storage.Saved[^1].Rows[0].ModifyIndex);
+        Assert.Equal(await first + 1, _storage.Saved[^1].Rows.First().ModifyIndex);
         Assert.Equal(await first + 1, Assert.Single(_storage.Saved[^1].TableIndexes).Index);
     }
 

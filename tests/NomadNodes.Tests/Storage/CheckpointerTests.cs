@@ -44,7 +44,21 @@ public sealed class CheckpointerTests : IDisposable
         }
 
         // Each save adds at least five pages of 4 KB: 60 MB in all.
-        Assert.InRange(new FileInfo(_directory.Database + "-wal").Length, Threshold, 30 << 20);
+        Assert.InRange(new FileInfo(_directory.Database + "-wal").Length, Threshold, 32 * Threshold);
+    }
+
+    [Fact]
+    public void Rows_AreAllThere_AfterTheLogWasOverwrittenManyTimes()
+    {
+        using (var storage = _directory.Open(options => options with { CheckpointBytes = 16 << 10 }))
+        {
+            for (var index = 1UL; index <= 200; index++)
+            {
+                storage.Save(Batch.Of(index, Batch.Node($"{index}", index)));
+            }
+        }
+
+        Assert.Equal(200, _directory.Reload().Tables[StateTables.Nodes].Count);
     }
 
     [Fact]
