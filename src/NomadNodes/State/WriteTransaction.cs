@@ -10,8 +10,10 @@ namespace NomadNodes.State;
 internal sealed class WriteTransaction
 {
     private readonly Snapshot _base;
-    private readonly ITableEditor[] _tables;
-    private readonly IStateEditor[] _parts;
+
+    // Most writes use few tables, so each gets its editor when it is first used.
+    private readonly ITableEditor?[] _tables = new ITableEditor?[Schemas.All.Count];
+    private readonly List<IStateEditor> _parts;
     private ulong _indexAtCheckpoint;
 
     public WriteTransaction(Snapshot snapshot, TimeProvider clock)
@@ -22,8 +24,7 @@ internal sealed class WriteTransaction
         PluginsIndex = new(Snapshot.PluginsName, snapshot.PluginsIndex);
         var bootstrap = new IndexEditor(AclState.BootstrapName, snapshot.Acl.BootstrapIndex);
         Acl = new(this, bootstrap);
-        _tables = [.. Schemas.All.Select(schema => schema.Edit(snapshot.Tables[schema]))];
-        _parts = [.. _tables, PluginsIndex, bootstrap];
+        _parts = [PluginsIndex, bootstrap];
         Events = new(this);
     }
 
@@ -77,13 +78,13 @@ internal sealed class WriteTransaction
     /// <summary>Gets the time of the write, which is the same for the whole write.</summary>
     public Timestamp Now { get; private set; }
 
-    public bool IsChanged => Index != _base.Index || _parts.Any(part => part.IsChanged);
+    public bool IsChanged => Index != _base.Index || _parts.Exists(static part => part.IsChanged);
 
     private TimeProvider Clock { get; }
 
     public TableEditor<TKey, T> Of<TKey, T>(TableSchema<TKey, T> schema)
         where TKey : struct, IComparable<TKey>
-        where T : class => (TableEditor<TKey, T>)_tables[(int)schema.Table];
+        where T : class => (TableEditor<TKey, T>)(_tables[(int)schema.Table] ?? Edit(schema));
 
     /// <summary>
     /// Gets the allocations of a job by ID, including the changes made so far. Changes during an enumeration are not visible to it. The
@@ -128,7 +129,7 @@ internal sealed class WriteTransaction
 
     public Snapshot ToSnapshot()
     {
-        var tables = new TableSet(schema => _tables[(int)schema.Table].ToTable());
+        var tables = new TableSet(schema => _tables[(int)schema.Table]?.ToTable() ?? _base.Tables[schema]);
         return _base with { Index = Index, Tables = tables, PluginsIndex = PluginsIndex.Value, Acl = ToAclState(tables) };
     }
 
@@ -144,6 +145,20 @@ internal sealed class WriteTransaction
 
         AddSummaryPools(changes);
         return changes;
+    }
+
+    private ITableEditor Edit(ITableSchema schema)
+    {
+        var editor = schema.Edit(_base.Tables[schema]);
+        // Changes are reported in the order of the tables, whichever was used first.
+        var before = 0;
+        for (var i = 0; i < (int)schema.Table; i++)
+        {
+            before += _tables[i] is null ? 0 : 1;
+        }
+
+        _parts.Insert(before, editor);
+        return _tables[(int)schema.Table] = editor;
     }
 
     private AclState ToAclState(TableSet tables) =>

@@ -17,6 +17,19 @@ public sealed class SchedulingTablesTests : IDisposable
     private static readonly string[] FromTheStart = ["node_pools", "namespaces", "scheduler_config", "autopilot_config"];
 
     [Fact]
+    public void Changes_HaveTheOrderOfTheTables_WhicheverWasUsedFirst()
+    {
+        var write = Begin(FreshState.Create(ClusterIdentity.Create(Guid.NewGuid)));
+        var index = write.NextIndex();
+
+        write.Evals.Put(SchedulingRecords.Eval(1), index);
+        write.Jobs.Put(SchedulingRecords.Web, index);
+        write.Allocs.Put(SchedulingRecords.Alloc(1), index);
+
+        Assert.Equal(["jobs", "allocs", "evals"], write.CollectChanges(forStorage: true).Rows.Select(row => row.Table));
+    }
+
+    [Fact]
     public async Task Records_AreTheSame_IfTheyAreLoadedAgain()
     {
         Snapshot before;
