@@ -2,16 +2,27 @@ using NomadNodes.State;
 
 namespace NomadNodes.Http;
 
-/// <summary>A compressed JSON array that is made of blocks that were compressed before. Only the characters between them are added.</summary>
+/// <summary>A body that is made of blocks that were compressed before. Only the characters between them are added.</summary>
 internal sealed class JoinedBlocks : IBody
 {
     // A block that is not compressed: a byte that says so, the length and its complement, and the character.
     private static readonly byte[] Comma = Stored(',');
+    private static readonly byte[] EmptyLastBlock = [1, 0, 0, 0xFF, 0xFF];
     private static readonly byte[] GzipHeader = [0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 0, 0xFF];
 
     private readonly List<ReadOnlyMemory<byte>> _pieces;
 
-    /// <param name="list">The elements. There is at least one.</param>
+    /// <param name="block">The whole body.</param>
+    /// <param name="coding">The coding. Deflate has no zlib wrapper.</param>
+    internal JoinedBlocks(DeflatedBlock block, ContentCoding coding)
+    {
+        _pieces = coding == ContentCoding.Gzip
+            ? [GzipHeader, block.Bytes, EmptyLastBlock, new Crc32(block.Checksum, (uint)block.Length).ToTrailer()]
+            : [block.Bytes, EmptyLastBlock];
+        Length = _pieces.Sum(static piece => (long)piece.Length);
+    }
+
+    /// <param name="list">The elements of a JSON array. There is at least one.</param>
     /// <param name="coding">The coding. Deflate has no zlib wrapper.</param>
     internal JoinedBlocks(ICompressedPieces list, ContentCoding coding)
     {
@@ -33,10 +44,7 @@ internal sealed class JoinedBlocks : IBody
 
         checksum = checksum.Add(']');
         _pieces.Add((byte[])[.. Stored(']', isLast: true), .. isGzip ? checksum.ToTrailer() : []]);
-        foreach (var piece in _pieces)
-        {
-            Length += piece.Length;
-        }
+        Length = _pieces.Sum(static piece => (long)piece.Length);
     }
 
     public long Length { get; }

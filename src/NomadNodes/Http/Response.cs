@@ -19,6 +19,8 @@ internal readonly struct Response
     /// <summary>The compact JSON, or null for a response of status 200 without a body.</summary>
     private ReadOnlyMemory<byte>? Body { get; init; }
 
+    private ICompressedObject? Row { get; init; }
+
     private IReadOnlyList<ReadOnlyMemory<byte>>? Elements { get; init; }
 
     /// <summary>Nomad: some records write their own JSON, which is never indented.</summary>
@@ -59,7 +61,7 @@ internal readonly struct Response
         new() { Meta = new QueryMeta(index), Body = body, Error = body is null ? missing : null };
 
     public static Response Find(Outcome<RowResult> outcome, ApiError missing) =>
-        outcome.Succeeded(out var row, out var error) ? Find(row.Index, row.Body, missing) : error;
+        outcome.Succeeded(out var row, out var error) ? Find(row.Index, row.Body, missing) with { Row = row.Row } : error;
 
     /// <summary>Returns the object of a write. Nomad: the response to a failed write has no index.</summary>
     public static Response Written<T>(Outcome<T> outcome, Func<T, ulong> indexOf)
@@ -126,7 +128,7 @@ internal readonly struct Response
         }
 
         return Elements is not null ? ResponseWriter.WriteJsonListAsync(context, Elements, pretty)
-            : Body is { } body ? ResponseWriter.WriteJsonAsync(context, body, pretty)
+            : Body is { } body ? ResponseWriter.WriteJsonAsync(context, body, pretty, Row)
             : ResponseWriter.WriteEmptyAsync(context);
     }
 }

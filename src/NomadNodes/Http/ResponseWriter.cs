@@ -49,8 +49,11 @@ internal static class ResponseWriter
     /// <param name="context">The request.</param>
     /// <param name="json">The compact JSON, which is sent without a copy.</param>
     /// <param name="pretty">Whether to indent it.</param>
-    internal static Task WriteJsonAsync(HttpContext context, ReadOnlyMemory<byte> json, bool pretty) =>
-        WriteJsonAsync(context, new SingleBody(json), pretty);
+    /// <param name="row">The row that keeps the same JSON compressed, or null.</param>
+    internal static Task WriteJsonAsync(HttpContext context, ReadOnlyMemory<byte> json, bool pretty, ICompressedObject? row = null) =>
+        !pretty && row is not null && ContentCodings.WantedBy(context.Request) is not ContentCoding.None and var coding
+            ? WriteBlocksAsync(context, new JoinedBlocks(row.Compressed, coding), coding)
+            : WriteJsonAsync(context, new SingleBody(json), pretty);
 
     /// <summary>Writes a JSON array.</summary>
     /// <param name="context">The request.</param>
@@ -62,8 +65,7 @@ internal static class ResponseWriter
     {
         if (!pretty && slices is ICompressedPieces blocks && ContentCodings.WantedBy(context.Request) is not ContentCoding.None and var coding)
         {
-            context.Response.Headers.ContentType = Json;
-            return BodySender.SendCompressedAsync(context, new JoinedBlocks(blocks, coding), coding);
+            return WriteBlocksAsync(context, new JoinedBlocks(blocks, coding), coding);
         }
 
         return WriteJsonAsync(context, new ListBody(slices), pretty);
@@ -87,6 +89,12 @@ internal static class ResponseWriter
     {
         context.Response.Headers.ContentType = Json;
         return pretty ? WriteIndentedAsync(context, body) : BodySender.SendAsync(context, body);
+    }
+
+    private static Task WriteBlocksAsync(HttpContext context, JoinedBlocks blocks, ContentCoding coding)
+    {
+        context.Response.Headers.ContentType = Json;
+        return BodySender.SendCompressedAsync(context, blocks, coding);
     }
 
     private static async Task WriteIndentedAsync<TBody>(HttpContext context, TBody body)

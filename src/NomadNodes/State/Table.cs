@@ -68,11 +68,12 @@ internal enum StateTable : byte
 /// A stored version of a record with its JSON bytes. The list element is created at once, because every list needs it, and the full form
 /// when it is first read. The record itself must not cache them, because a copy created by `with` would contain outdated bytes.
 /// </summary>
-internal sealed class Row<T> : ITreeRow
+internal sealed class Row<T> : ITreeRow, ICompressedObject
     where T : class
 {
     private readonly Func<T, byte[]> _writeFull;
     private byte[]? _full;
+    private DeflatedBlock? _compressed;
 
     public Row(T record, byte[] element, Func<T, byte[]> writeFull)
     {
@@ -89,6 +90,9 @@ internal sealed class Row<T> : ITreeRow
     /// Gets the response of the endpoint for this object. Two readers can create it at the same time with the same content.
     /// </summary>
     public ReadOnlyMemory<byte> Full => _full ??= _writeFull(Record);
+
+    /// <summary>Gets <see cref="Full"/> in its compressed form.</summary>
+    public DeflatedBlock Compressed => _compressed ??= DeflatedBlock.Of(Full.Span);
 
     public int Weight => Bytes.Length;
 

@@ -1,5 +1,6 @@
 using System.Text;
 using Microsoft.AspNetCore.Builder;
+using NomadNodes.Emulator;
 using NomadNodes.Http;
 using NomadNodes.Tests.Support;
 
@@ -123,6 +124,36 @@ public sealed class CompressionTests(EchoFixture server) : IClassFixture<EchoFix
 
             Assert.Equal(coding, response.Header("Content-Encoding"));
             Assert.Equal(plain, Decoded(response));
+        }
+    }
+
+    [Theory]
+    [InlineData("gzip", "/v1/node/ID")]
+    [InlineData("deflate", "/v1/node/ID")]
+    [InlineData("gzip", "/v1/node/ID?pretty")]
+    [InlineData("gzip", "/v1/node/pool/default")]
+    [InlineData("gzip", "/v1/node/pool/default/nodes")]
+    [InlineData("gzip", "/v1/nodes?per_page=150")]
+    [InlineData("deflate", "/v1/nodes?filter=SchedulingEligibility==eligible")]
+    public async Task CachedForm_IsThePlainResponse_AfterEachWrite(string coding, string target)
+    {
+        await using var app = await TestServer.StartAsync();
+        using var http = new HttpClient { BaseAddress = app.Address };
+        var id = FleetNames.IdOf(1).ToString();
+        var line = $"GET {target.Replace("ID", id, StringComparison.Ordinal)}";
+        foreach (var (path, body) in new Dictionary<string, string>
+        {
+            ["/_emulator/nodes/scale"] = """{"Count": 300}""",
+            [$"/v1/node/{id}/eligibility"] = """{"Eligibility": "ineligible"}""",
+        })
+        {
+            using var written = await http.PostAsync(new Uri(path, UriKind.Relative), new StringContent(body));
+            Assert.True(written.IsSuccessStatusCode);
+
+            var response = RawHttp.Exchange(app.Address.Port, line, $"Accept-Encoding: {coding}");
+
+            Assert.Equal((200, coding), (response.Status, response.Header("Content-Encoding")));
+            Assert.Equal(RawHttp.Exchange(app.Address.Port, line).Text, Decoded(response));
         }
     }
 

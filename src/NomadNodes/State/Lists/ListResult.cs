@@ -30,25 +30,27 @@ internal static class WholeList
 
         return new ListPage(leaves.Count == 0 ? [] : new LeafPieces(leaves), null);
     }
+}
 
-    private sealed class LeafPieces(List<LeafList> leaves) : IReadOnlyList<ReadOnlyMemory<byte>>, ICompressedPieces
-    {
-        public int Count => leaves.Count;
+/// <summary>A list that consists of whole leaves, at least one.</summary>
+internal sealed class LeafPieces(List<LeafList> leaves) : IReadOnlyList<ReadOnlyMemory<byte>>, ICompressedPieces
+{
+    public int Count => leaves.Count;
 
-        public ReadOnlyMemory<byte> this[int index] => leaves[index].Bytes;
+    public ReadOnlyMemory<byte> this[int index] => leaves[index].Bytes;
 
-        public DeflatedBlock CompressedPiece(int at) => leaves[at].Compressed;
+    public DeflatedBlock CompressedPiece(int at) => leaves[at].Compressed;
 
-        public IEnumerator<ReadOnlyMemory<byte>> GetEnumerator() => leaves.Select(leaf => leaf.Bytes).GetEnumerator();
+    public IEnumerator<ReadOnlyMemory<byte>> GetEnumerator() => leaves.Select(leaf => leaf.Bytes).GetEnumerator();
 
-        IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
-    }
+    IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 }
 
 /// <summary>An object in the form of its endpoint.</summary>
 /// <param name="Index">The ModifyIndex of the object or, if it does not exist, the index of the table.</param>
 /// <param name="Body">The object as UTF-8 JSON, or null if it does not exist.</param>
-internal readonly record struct RowResult(ulong Index, ReadOnlyMemory<byte>? Body);
+/// <param name="Row">The row that keeps the same body compressed, or null.</param>
+internal readonly record struct RowResult(ulong Index, ReadOnlyMemory<byte>? Body, ICompressedObject? Row = null);
 
 /// <summary>Writes list elements that differ from the stored ones.</summary>
 internal interface IElementWriter<in T>

@@ -63,7 +63,7 @@ internal sealed class RowQuery<TKey, T>(StateStore store, TableSchema<TKey, T> s
     public RowResult Run()
     {
         var table = tableOf(store.Current);
-        return key is { } known && table.Find(known) is { } row ? new(schema.IndexesOf(row.Record).Modify, row.Full) : new(table.Index, null);
+        return key is { } known && table.Find(known) is { } row ? new(schema.IndexesOf(row.Record).Modify, row.Full, row) : new(table.Index, null);
     }
 
     public ulong IndexOf(RowResult response) => response.Index;

@@ -116,6 +116,7 @@ internal sealed class PageRuns<TKey, T>(IElementWriter<T>? elements)
     where T : class
 {
     private readonly List<ReadOnlyMemory<byte>> _pieces = [];
+    private List<LeafList>? _wholeLeaves;
     private TreeLeaf<TKey, Row<T>>? _leaf;
     private int _start;
     private int _end;
@@ -143,7 +144,7 @@ internal sealed class PageRuns<TKey, T>(IElementWriter<T>? elements)
     public IReadOnlyList<ReadOnlyMemory<byte>> ToPieces()
     {
         Flush();
-        return _pieces;
+        return _wholeLeaves?.Count == _pieces.Count ? new LeafPieces(_wholeLeaves) : _pieces;
     }
 
     private void Flush()
@@ -152,6 +153,10 @@ internal sealed class PageRuns<TKey, T>(IElementWriter<T>? elements)
         if (_leaf is not null)
         {
             _pieces.Add(_end - _start == 1 ? _leaf.Rows[_start].Element : _leaf.List().Slice(_start, _end));
+            if (_end - _start == _leaf.Count)
+            {
+                (_wholeLeaves ??= []).Add(_leaf.List());
+            }
         }
 
         _leaf = null;

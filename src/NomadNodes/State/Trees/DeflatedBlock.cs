@@ -37,6 +37,12 @@ internal sealed record DeflatedBlock(ReadOnlyMemory<byte> Bytes, uint Checksum, 
     }
 }
 
+/// <summary>An object that keeps the compressed form of its response.</summary>
+internal interface ICompressedObject
+{
+    DeflatedBlock Compressed { get; }
+}
+
 /// <summary>A list whose pieces are also there in a compressed form.</summary>
 internal interface ICompressedPieces
 {
