@@ -9,7 +9,7 @@ namespace NomadNodes.Emulator;
 internal sealed partial class SeedCatalog(ServerSettings settings)
 {
     // The demo seed is read when it is first used. It never changes, so clusters can share its objects.
-    private readonly Lazy<StateDocument> _demo = new(ReadDemo);
+    private readonly Lazy<StateDocument> _demo = new(DemoSeed.Read);
 
     /// <summary>Reads a seed in its current version.</summary>
     /// <param name="name">The name of the seed, or null for the seed of the settings.</param>
@@ -82,13 +82,6 @@ internal sealed partial class SeedCatalog(ServerSettings settings)
             errors.Add(error.Message);
             return null;
         }
-    }
-
-    private static StateDocument ReadDemo()
-    {
-        using var stream = typeof(SeedCatalog).Assembly.GetManifestResourceStream("NomadNodes.Seeds.demo.json")
-            ?? throw new InvalidOperationException("The demo seed is not in the assembly.");
-        return StateDocumentReader.ReadKnown(stream);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]

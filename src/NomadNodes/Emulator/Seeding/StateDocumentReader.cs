@@ -41,15 +41,6 @@ internal static class StateDocumentReader
         return errors.Count == 0 ? document : null;
     }
 
-    /// <summary>Reads a document that is known to be valid, without validation.</summary>
-    /// <exception cref="InvalidOperationException">The document is not valid.</exception>
-    public static StateDocument ReadKnown(Stream json)
-    {
-        using var document = JsonDocument.Parse(json);
-        var errors = new DocumentErrors();
-        return Read(document.RootElement, errors, DocumentSource.File) ?? throw new InvalidOperationException(string.Join(' ', errors));
-    }
-
     private static StateDocument? Read(JsonElement root, DocumentErrors errors, string source)
     {
         if (root.ValueKind == JsonValueKind.Object)
