@@ -28,6 +28,7 @@ internal static partial class AgentCommand
             return Explain(line.Fault);
         }
 
+        ServerApp.Preload();
         try
         {
             var (plan, settings) = Prepare(line, Console.Error);

@@ -13,6 +13,7 @@ internal static class ServeCommand
 
     public static async Task<int> RunAsync(string[] args)
     {
+        ServerApp.Preload();
         var (readyPath, rest) = ReadyFile.Take(args);
         var (settings, errors) = SettingsSources.Read(rest);
         if (errors.Count > 0)

@@ -71,13 +71,18 @@ internal sealed class ClusterPipeline
         app.UseNomadHttp(_routes, _counters, new ResponseHeaders(settings.AgentFile.ResponseHeaders), secrets);
         ControlGuard.Use(app, settings.Control);
         app.UseApiPage();
-        app.Use(next => async context =>
-        {
-            await cluster.CatchUpAsync(context.RequestAborted);
-            await next(context);
-        });
+        app.Use(next => context => cluster.CatchUpAsync(context.RequestAborted) is { IsCompletedSuccessfully: false } catchingUp
+            ? RunAfterAsync(catchingUp, next, context)
+            : next(context));
         app.UseMiddleware<SettledResponses>(cluster);
         app.RunEndpoint();
+    }
+
+    // Separate from the middleware, so that a blocked reader usually keeps one state machine less.
+    private static async Task RunAfterAsync(Task first, RequestDelegate next, HttpContext context)
+    {
+        await first;
+        await next(context);
     }
 
     private void Map(Cluster cluster, IClusterDirectory clusters, RequestDelegate? dashboard)

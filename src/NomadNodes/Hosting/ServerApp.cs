@@ -10,11 +10,13 @@ using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using NomadNodes.Emulator;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Settings;
+using NomadNodes.State;
 using NomadNodes.Storage;
 
 namespace NomadNodes;
@@ -67,6 +69,16 @@ public sealed class ServerApp : IAsyncDisposable
     /// <summary>Creates a logger that writes to the log of the server.</summary>
     /// <param name="category">The log category.</param>
     public ILogger CreateLog(string category) => _log.Factory.CreateLogger(category);
+
+    /// <summary>
+    /// Loads code that every start needs, in the background. Programs call this before they read their settings, which leaves the other
+    /// cores idle. An error here happens again in the start, which reports it.
+    /// </summary>
+    internal static void Preload() => Task.Run(static () =>
+    {
+        using var log = LogSetup.Create(new LogSettings(), static _ => NullLoggerProvider.Instance);
+        _ = FreshState.Create(ClusterIdentity.Create(Guid.NewGuid));
+    });
 
     /// <summary>
     /// Compiles what the first job needs, in the background. Programs call this after the start. It would be too much for tests, which

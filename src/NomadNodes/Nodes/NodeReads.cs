@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.State;
@@ -15,7 +16,9 @@ internal sealed class NodeReads(StateStore store, BlockingQuery blocking)
             return new(NodeErrors.LookupFailed(reason));
         }
 
-        return RowFilter<Node>.Create(request.Filter, NodeFilterType.Instance).Succeeded(out var filter, out var error)
+        // The filter type is created on first use, which the first response after a start should not wait for.
+        var parsed = request.Filter.Length == 0 ? default(RowFilter<Node>) : ParseFilter(request.Filter);
+        return parsed.Succeeded(out var filter, out var error)
             ? blocking.RunAsync(new NodeListQuery(store, request, prefix, filter), options, aborted)
             : new(error);
     }
@@ -51,4 +54,7 @@ internal sealed class NodeReads(StateStore store, BlockingQuery blocking)
 
         return await blocking.RunAsync(new NodeAllocationsQuery(store, id.ToLowerInvariant(), options), options, aborted);
     }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static Outcome<RowFilter<Node>> ParseFilter(string text) => RowFilter<Node>.Create(text, NodeFilterType.Instance);
 }

@@ -43,9 +43,13 @@ public static class SettingsCheck
         Expect(settings.Journal.Capacity is >= 0 and <= MaxJournal, $"Journal:Capacity: {settings.Journal.Capacity} is not between 0 (no journal) and {MaxJournal}.");
         var seeds = settings.Seeds.Directory;
         Expect(seeds.Length == 0 || Directory.Exists(seeds), $"Seeds:Directory: the directory '{seeds}' does not exist.");
-        Expect(
-            SeedFiles.IsBuiltIn(settings.Seed) || SeedFiles.PathOrNull(settings, settings.Seed) is not null,
-            $"Seed: '{settings.Seed}' is not a file and not one of {string.Join(", ", SeedFiles.NamesFor(settings))}.{Suggestion.Sentence(settings.Seed, SeedFiles.NamesFor(settings))}");
+        if (!SeedFiles.IsBuiltIn(settings.Seed) && SeedFiles.PathOrNull(settings, settings.Seed) is null)
+        {
+            var names = SeedFiles.NamesFor(settings);
+            var suggestion = Suggestion.Sentence(settings.Seed, names);
+            errors.Add($"Seed: '{settings.Seed}' is not a file and not one of {string.Join(", ", names)}.{suggestion}");
+        }
+
         Expect(settings.Control.MaxSnapshots >= 0, $"Control:MaxSnapshots: {settings.Control.MaxSnapshots} is negative. Use 0 or more.");
         Expect(settings.Control.MaxClusters is >= 0 and <= MaxClusters, $"Control:MaxClusters: {settings.Control.MaxClusters} is not between 0 and {MaxClusters}.");
         Expect(settings.Simulation.DrainDelay >= TimeSpan.Zero, "Simulation:DrainDelay: is negative. Use 0s or more.");

@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Buffers.Text;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
-using System.Text.Unicode;
 using NomadNodes.Filtering;
 
 namespace NomadNodes.Model;
@@ -265,23 +264,25 @@ internal static class GoString
     // The letters of the short escapes at the positions of the control characters (\b is 8), or 0 if there is none.
     private static ReadOnlySpan<byte> ShortEscapes => "\0\0\0\0\0\0\0\0btn\0fr"u8;
 
-    private static readonly SearchValues<char> Plain = SearchValues.Create(PlainAscii());
-
     /// <summary>Escapes a text and returns the number of bytes. The destination must be large enough for the longest result.</summary>
     internal static int Escape(ReadOnlySpan<char> text, Span<byte> destination)
     {
         var length = 0;
         while (true)
         {
-            var plain = text.IndexOfAnyExcept(Plain);
-            Utf8.FromUtf16(plain < 0 ? text : text[..plain], destination[length..], out var read, out var written);
-            length += written;
-            if (plain < 0)
+            // Most texts are short, and SearchValues is slow in the first seconds of a process.
+            var plain = 0;
+            for (; plain < text.Length && text[plain] is >= ' ' and <= '\x7F' and not ('"' or '\\'); plain++)
+            {
+                destination[length++] = (byte)text[plain];
+            }
+
+            if (plain == text.Length)
             {
                 return length;
             }
 
-            text = text[read..];
+            text = text[plain..];
             length += One(ref text, destination[length..]);
         }
     }
@@ -340,7 +341,4 @@ internal static class GoString
 
         return 6;
     }
-
-    private static string PlainAscii()
-        => string.Concat(Enumerable.Range(' ', 0x80 - ' ').Select(code => (char)code).Where(value => value is not ('"' or '\\')));
 }

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Buffers.Text;
-using System.Text;
 using System.Text.Json;
 
 namespace NomadNodes.Model;
@@ -15,8 +14,6 @@ internal delegate T? StoredRead<out T>(ref StoredReader reader);
 internal ref struct StoredReader
 {
     private const int LongestTime = 64;
-
-    private static readonly SearchValues<byte> EndsOfPlainText = SearchValues.Create([(byte)'"', (byte)'\\', .. Enumerable.Range(0, 0x20).Select(control => (byte)control)]);
 
     private ReadOnlySpan<byte> _rest;
     private bool _isOther;
@@ -240,8 +237,9 @@ internal ref struct StoredReader
     private string ReadText()
     {
         var content = _rest[1..];
-        var end = content.IndexOfAny(EndsOfPlainText);
-        if (end < 0 || content[end] != '"' || !Ascii.IsValid(content[..end]))
+        // SearchValues is not compiled ahead, so it would be slow for the whole start.
+        var end = content.IndexOfAny((byte)'"', (byte)'\\');
+        if (end < 0 || content[end] != '"' || !IsPlain(content[..end]))
         {
             var json = ReadToken();
             return json.GetString()!;
@@ -249,6 +247,19 @@ internal ref struct StoredReader
 
         _rest = content[(end + 1)..];
         return SharedText.Of(content[..end]);
+    }
+
+    private static bool IsPlain(ReadOnlySpan<byte> text)
+    {
+        foreach (var character in text)
+        {
+            if (character is < 0x20 or > 0x7F)
+            {
+                return false;
+            }
+        }
+
+        return true;
     }
 
     private Utf8JsonReader ReadToken()
