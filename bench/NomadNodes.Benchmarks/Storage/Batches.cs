@@ -8,12 +8,12 @@ internal static class Batches
     private const int DocumentBytes = 2048;
 
     /// <summary>Rows spread over the keys as UUIDs are, the same for every run.</summary>
-    internal static StorageBatch Of(ulong index, int rows, int keys)
+    internal static StorageBatch Of(ulong index, int rows, int keys, int bytes = DocumentBytes)
     {
         var changes = new RowChange[rows];
         for (var i = 0; i < rows; i++)
         {
-            changes[i] = new RowChange(StateTables.Nodes, Key((int)(((index * 7919) + (ulong)i) % (ulong)keys)), 1, index, Document(index));
+            changes[i] = new RowChange(StateTables.Nodes, Key((int)(((index * 7919) + (ulong)i) % (ulong)keys)), 1, index, Document(index, bytes));
         }
 
         return new StorageBatch(index, changes, [new TableIndex(StateTables.Nodes, index)], new Dictionary<string, string>());
@@ -26,9 +26,9 @@ internal static class Batches
         return new Guid(bytes).ToString();
     }
 
-    private static byte[] Document(ulong index)
+    private static byte[] Document(ulong index, int bytes)
     {
-        var document = new byte[DocumentBytes];
+        var document = new byte[bytes];
         document.AsSpan().Fill((byte)('a' + (index % 26)));
         return document;
     }

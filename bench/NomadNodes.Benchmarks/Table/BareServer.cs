@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -12,11 +13,15 @@ namespace NomadNodes.Benchmarks.Table;
 
 /// <summary>
 /// Shows what the web server alone can do. A single middleware sends one recorded response to every request, with the same headers, framing
-/// and sizes of writes.
+/// and sizes of writes. A request with an index first waits for a write: to its node, or to any node if it asks for the list.
 /// </summary>
 internal static class BareServer
 {
     internal const string Command = "bare";
+
+    private const string List = "/v1/nodes";
+
+    private static readonly ConcurrentDictionary<string, TaskCompletionSource> Changes = new();
 
     /// <summary>Runs the server until it gets a signal.</summary>
     /// <param name="port">The port.</param>
@@ -36,6 +41,20 @@ internal static class BareServer
 
     private static async Task SendAsync(HttpContext context, WireResponse response)
     {
+        if (context.Request.QueryString.Value?.StartsWith("?index=", StringComparison.Ordinal) is true)
+        {
+            var change = Changes.GetOrAdd(context.Request.Path.Value!, static _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
+            // The limit releases a reader that came too late for its write on a busy machine.
+            await change.Task.WaitAsync(TimeSpan.FromSeconds(50), context.RequestAborted)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+        else if (HttpMethods.IsPut(context.Request.Method))
+        {
+            var path = context.Request.Path.Value!;
+            Wake(path[..path.LastIndexOf('/')]);
+            Wake(List);
+        }
+
         foreach (var (name, value) in response.Headers)
         {
             context.Response.Headers[name] = value;
@@ -44,6 +63,14 @@ internal static class BareServer
         foreach (var piece in response.Pieces)
         {
             await context.Response.BodyWriter.WriteAsync(piece);
+        }
+    }
+
+    private static void Wake(string path)
+    {
+        if (Changes.TryRemove(path, out var change))
+        {
+            change.SetResult();
         }
     }
 }

@@ -10,8 +10,10 @@ internal static class ReadMeasurements
     internal static async Task RunAsync(TableOptions options)
     {
         await using var ours = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty");
+        await ours.WaitUntilIdleAsync();
+        var empty = ours.Memory;
         await ours.ScaleAsync(options.Nodes);
-        var idle = ours.Megabytes;
+        var idle = ours.Memory;
         var nodes = await ours.SendAsync(HttpMethod.Get, "/v1/nodes");
         var (middle, far) = (IdAt(nodes, 0.5), IdAt(nodes, 0.9));
         foreach (var (name, target, headers, connections) in (IEnumerable<(string, string, string, int)>)
@@ -32,24 +34,25 @@ internal static class ReadMeasurements
             await CompareAsync(options, ours, name, Requests.Get(target, headers), connections);
         }
 
+        await using var bare = await ServerProcess.StartBareAsync();
         SpeedTable.Print(
-            SpeedTable.Describe($"memory with {options.Nodes:N0} nodes, before and after these reads"), SpeedTable.Describe($"{idle:0} MB, {ours.Megabytes:0} MB"));
+            SpeedTable.Describe($"memory without nodes, with {options.Nodes:N0}, and after these reads"),
+            $"{empty}, {idle}, {ours.Memory}",
+            bare.Memory);
     }
 
     private static async Task CompareAsync(TableOptions options, ServerProcess ours, string name, byte[] request, int connections)
     {
         var response = WireResponse.Fetch(ours.Port, request);
-        var file = Path.GetTempFileName();
-        response.Save(file);
-        await using var bare = await ServerProcess.StartBareAsync(file);
-        File.Delete(file);
+        await using var bare = await ServerProcess.StartBareAsync(response);
         if (!response.IsLike(WireResponse.Fetch(bare.Port, request)))
         {
             throw new InvalidDataException("The bare server's response is another one.");
         }
 
         LoadRound Measure(ServerProcess server) => LoadRound.Run(server.Port, request, connections, options.Seconds);
-        (_, _) = (Measure(ours), Measure(bare));
+        LoadRound.Run(ours.Port, request, connections, options.WarmUpSeconds);
+        LoadRound.Run(bare.Port, request, connections, options.WarmUpSeconds);
         var rounds = Enumerable.Range(0, options.Rounds).Select(_ => (Ours: Measure(ours), Bare: Measure(bare))).ToList();
         var (own, other) = (LoadRound.MedianOf(rounds.ConvertAll(round => round.Ours)), LoadRound.MedianOf(rounds.ConvertAll(round => round.Bare)));
         SpeedTable.Print(

@@ -22,32 +22,47 @@ internal static class ReaderMeasurements
         await using var ours = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty");
         await ours.ScaleAsync(count);
         var ids = (await ours.SendAsync(HttpMethod.Get, "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("ID").GetString()!).ToList();
-        var readers = Connect(ours.Port, count);
+        await using var bare = await ServerProcess.StartBareAsync(WireResponse.Fetch(ours.Port, Requests.Get($"/v1/node/{ids[0]}")));
+        var (own, other) = (await WakeOneAsync(options, ours, ids), await WakeOneAsync(options, bare, ids));
+        SpeedTable.Print(SpeedTable.Describe($"one write wakes its one reader, {count:N0} blocked"), own.Times, other.Times);
+        SpeedTable.Print(SpeedTable.Describe($"memory with {count:N0} nodes and as many blocked readers"), own.Memory, other.Memory);
+    }
+
+    private static async Task<(string Times, string Memory)> WakeOneAsync(TableOptions options, ServerProcess server, List<string> ids)
+    {
+        var readers = Connect(server.Port, ids.Count);
         void Block(int number) => readers[number].Send(Requests.Get($"/v1/node/{ids[number]}?index={readers[number].Index}&wait=10m"));
-        for (var i = 0; i < count; i++)
+        for (var i = 0; i < ids.Count; i++)
         {
             readers[i].Send(Requests.Get($"/v1/node/{ids[i]}"));
             readers[i].ReadAnswer();
             Block(i);
         }
 
-        using var writer = new LoadConnection(ours.Port);
+        using var writer = new LoadConnection(server.Port);
         var times = new List<double>();
-        for (var i = 0; i < (options.IsShort ? 20 : 2_000); i++)
+        var writes = options.IsShort ? 20 : 2_000;
+        // Only the last of three rounds counts. In the others, .NET optimizes the code.
+        for (var i = 0; i < 3 * writes; i++)
         {
-            var number = i * 7919 % count;
+            if (i % writes == 0)
+            {
+                times.Clear();
+                await server.WaitUntilIdleAsync();
+            }
+
+            var number = i * 7919 % ids.Count;
             var start = Stopwatch.GetTimestamp();
-            writer.Send(Requests.Eligibility(ids[number], isEligible: i / count % 2 == 1));
+            writer.Send(Requests.Eligibility(ids[number], isEligible: false));
             readers[number].ReadAnswer();
             times.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
             writer.ReadAnswer();
             Block(number);
         }
 
-        SpeedTable.Print(
-            SpeedTable.Describe($"one write wakes its one reader, {count:N0} blocked"), SpeedTable.Describe($"p50 {SpeedTable.Median(times):0.00} ms, p99 {SpeedTable.Percentile99(times):0.00} ms"));
-        SpeedTable.Print(SpeedTable.Describe($"memory with {count:N0} nodes and as many blocked readers"), SpeedTable.Describe($"{ours.Megabytes:0} MB"));
-        readers.ForEach(reader => reader.Dispose());
+        var memory = server.Memory;
+        await CloseAsync(server, readers);
+        return (SpeedTable.Describe($"p50 {SpeedTable.Median(times):0.00} ms, p99 {SpeedTable.Percentile99(times):0.00} ms"), memory);
     }
 
     private static async Task WakeAllAsync(TableOptions options, int count)
@@ -55,20 +70,31 @@ internal static class ReaderMeasurements
         await using var ours = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty");
         await ours.ScaleAsync(1);
         var id = (await ours.SendAsync(HttpMethod.Get, "/v1/nodes"))[0].GetProperty("ID").GetString()!;
-        var readers = Connect(ours.Port, count);
+        await using var bare = await ServerProcess.StartBareAsync(WireResponse.Fetch(ours.Port, Requests.Get("/v1/nodes")));
+        var (own, other) = (await WakeAllAsync(options, ours, id, count), await WakeAllAsync(options, bare, id, count));
+        SpeedTable.Print(
+            SpeedTable.Describe($"one write wakes {count:N0} list readers, the last"),
+            SpeedTable.Describe($"{own:0} ms"),
+            SpeedTable.Describe($"{other:0} ms"),
+            SpeedTable.Describe($"{own / other:0.0} times"));
+    }
+
+    private static async Task<double> WakeAllAsync(TableOptions options, ServerProcess server, string id, int count)
+    {
+        var readers = Connect(server.Port, count);
         foreach (var reader in readers)
         {
             reader.Send(Requests.Get("/v1/nodes"));
             reader.ReadAnswer();
         }
 
-        using var writer = new LoadConnection(ours.Port);
+        using var writer = new LoadConnection(server.Port);
         var times = new List<double>();
         for (var i = 0; i < options.Rounds; i++)
         {
             readers.ForEach(reader => reader.Send(Requests.Get($"/v1/nodes?index={reader.Index}&wait=10m")));
             // The last ones must block before the write.
-            await Task.Delay(200);
+            await server.WaitUntilIdleAsync();
             var start = Stopwatch.GetTimestamp();
             writer.Send(Requests.Eligibility(id, isEligible: i % 2 == 1));
             readers.ForEach(reader => reader.ReadAnswer());
@@ -76,30 +102,14 @@ internal static class ReaderMeasurements
             writer.ReadAnswer();
         }
 
-        readers.ForEach(reader => reader.Dispose());
-        SpeedTable.Print(
-            SpeedTable.Describe($"one write wakes {count:N0} list readers, the last; a bare server answers as many requests"),
-            SpeedTable.Describe($"{SpeedTable.Median(times):0} ms"),
-            SpeedTable.Describe($"{await AnswerAllAsync(options, count):0} ms"));
+        await CloseAsync(server, readers);
+        return SpeedTable.Median(times);
     }
 
-    /// <summary>Returns the time in which a bare server answers one request on each of many connections.</summary>
-    private static async Task<double> AnswerAllAsync(TableOptions options, int count)
+    private static Task CloseAsync(ServerProcess server, List<LoadConnection> readers)
     {
-        await using var bare = await ServerProcess.StartBareAsync();
-        var readers = Connect(bare.Port, count);
-        var request = Requests.Get("/v1/nodes");
-        var times = new List<double>();
-        for (var i = 0; i <= options.Rounds; i++)
-        {
-            var start = Stopwatch.GetTimestamp();
-            readers.ForEach(reader => reader.Send(request));
-            readers.ForEach(reader => reader.ReadAnswer());
-            times.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
-        }
-
         readers.ForEach(reader => reader.Dispose());
-        return SpeedTable.Median(times.Skip(1));
+        return server.WaitUntilIdleAsync();
     }
 
     private static List<LoadConnection> Connect(int port, int count) => [.. Enumerable.Range(0, count).Select(_ => new LoadConnection(port, [], BufferSize))];

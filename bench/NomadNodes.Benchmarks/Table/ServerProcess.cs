@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
+using NomadNodes.Benchmarks.Storage;
 
 namespace NomadNodes.Benchmarks.Table;
 
@@ -30,12 +31,21 @@ internal sealed class ServerProcess : IAsyncDisposable
     /// <summary>Gets the milliseconds for which the processor worked until then.</summary>
     internal double StartWork { get; }
 
-    internal double Megabytes
+    /// <summary>Gets the resident memory. On Linux, the part that is not a cached file, such as code, follows in parentheses.</summary>
+    internal string Memory
     {
         get
         {
             _process.Refresh();
-            return _process.WorkingSet64 / 1e6;
+            var resident = _process.WorkingSet64 / 1e6;
+            if (!OperatingSystem.IsLinux())
+            {
+                return SpeedTable.Describe($"{resident:0} MB");
+            }
+
+            var line = File.ReadLines($"/proc/{_process.Id}/status").First(line => line.StartsWith("RssFile:", StringComparison.Ordinal));
+            var files = long.Parse(line["RssFile:".Length..^"kB".Length], CultureInfo.InvariantCulture) * 1024 / 1e6;
+            return SpeedTable.Describe($"{resident:0} ({resident - files:0}) MB");
         }
     }
 
@@ -55,6 +65,25 @@ internal sealed class ServerProcess : IAsyncDisposable
     /// <summary>Starts a minimal handler on the same web server, which sends the response of a file.</summary>
     internal static Task<ServerProcess> StartBareAsync(params string[] file) =>
         StartAsync(Environment.ProcessPath!, port => [.. Environment.ProcessPath!.EndsWith("dotnet", StringComparison.Ordinal) ? [typeof(ServerProcess).Assembly.Location] : Array.Empty<string>(), BareServer.Command, $"{port}", .. file]);
+
+    /// <summary>Starts a bare server that sends the same response.</summary>
+    internal static async Task<ServerProcess> StartBareAsync(WireResponse response)
+    {
+        using var scratch = new ScratchDirectory();
+        var file = Path.Combine(scratch.Path, "response");
+        response.Save(file);
+        return await StartBareAsync(file);
+    }
+
+    /// <summary>Waits until the server has handled all requests and compiled their code: until it no longer uses the processor.</summary>
+    internal async Task WaitUntilIdleAsync()
+    {
+        for (var before = -1.0; WorkTime > before;)
+        {
+            before = WorkTime;
+            await Task.Delay(150);
+        }
+    }
 
     internal async Task<JsonElement> SendAsync(HttpMethod method, string path, object? body = null)
     {

@@ -26,16 +26,23 @@ internal static class StartMeasurements
             (SpeedTable.Describe($"start with {nodes:N0} stored nodes and {allocations:N0} allocations"), [stored]),
         ])
         {
-            await CompareAsync(options, name, arguments);
+            await CompareAsync(options, name, _ => arguments);
         }
+
+        await CompareAsync(
+            options,
+            "start as `agent -config`, with a new data directory",
+            round => ["agent", $"-config={configuration}", $"-data-dir={scratch.Path}/new-{round}"]);
     }
 
-    private static async Task CompareAsync(TableOptions options, string name, string[] arguments)
+    private static async Task CompareAsync(TableOptions options, string name, Func<int, string[]> argumentsOf)
     {
         var starts = new List<(double Ours, double Work, double Bare, double BareWork)>();
         for (var i = 0; i < options.Rounds; i++)
         {
-            await using var ours = await ServerProcess.StartOursAsync(options, arguments);
+            var ours = await ServerProcess.StartOursAsync(options, argumentsOf(i));
+            // Its work in the background would slow down the other start.
+            await ours.DisposeAsync();
             await using var bare = await ServerProcess.StartBareAsync();
             starts.Add((ours.StartTime, ours.StartWork, bare.StartTime, bare.StartWork));
         }

@@ -14,6 +14,9 @@ internal sealed record TableOptions(string Server, bool IsShort, string Only)
 
     internal double Seconds => IsShort ? 0.05 : 0.3;
 
+    /// <summary>Gets the time of load before the rounds, in which .NET optimizes the code.</summary>
+    internal double WarmUpSeconds => IsShort ? 0.05 : 2;
+
     /// <summary>Returns null if the arguments make no sense.</summary>
     internal static TableOptions? Parse(string[] args)
     {

@@ -1,11 +1,16 @@
 using System.Diagnostics;
+using Microsoft.Extensions.Logging.Abstractions;
 using NomadNodes.Benchmarks.Storage;
+using NomadNodes.Storage;
 
 namespace NomadNodes.Benchmarks.Table;
 
-/// <summary>Writes that are on the disk before their responses, beside the number of times that the disk itself can sync.</summary>
+/// <summary>Writes that are on the disk before their responses, beside what SQLite and the disk can do alone.</summary>
 internal static class WriteMeasurements
 {
+    // A generated node with ten events.
+    private const int NodeBytes = 6000;
+
     internal static async Task RunAsync(TableOptions options)
     {
         using var scratch = new ScratchDirectory();
@@ -13,6 +18,7 @@ internal static class WriteMeasurements
         var registrations = new List<double>();
         for (var i = 0; i < (options.IsShort ? 1 : 5); i++)
         {
+            await ours.WaitUntilIdleAsync();
             var start = Stopwatch.GetTimestamp();
             await ours.ScaleAsync(options.Nodes);
             registrations.Add(Stopwatch.GetElapsedTime(start).TotalSeconds);
@@ -22,6 +28,7 @@ internal static class WriteMeasurements
         SpeedTable.Print(SpeedTable.Describe($"register {options.Nodes:N0} nodes, first and later"), SpeedTable.Describe($"{registrations[0]:0.00} s, {SpeedTable.Median(registrations.Skip(1).DefaultIfEmpty(registrations[0])):0.00} s"));
         await ours.ScaleAsync(options.Nodes);
         var nodes = await ours.SendAsync(HttpMethod.Get, "/v1/nodes");
+        using var sqlite = SqliteStorage.Open(new SqliteStorageOptions(Path.Combine(scratch.Path, "alone")), NullLogger.Instance);
         foreach (var connections in (int[])[1, 64])
         {
             byte[][] RequestsOf(int number)
@@ -31,15 +38,31 @@ internal static class WriteMeasurements
             }
 
             LoadRound Measure() => LoadRound.Run(ours.Port, RequestsOf, connections, options.Seconds);
-            _ = Measure();
-            var rounds = Enumerable.Range(0, options.Rounds).Select(_ => (Ours: Measure(), Syncs: SyncsPerSecond(scratch.Path, options.Seconds))).ToList();
+            LoadRound.Run(ours.Port, RequestsOf, connections, 2 * options.WarmUpSeconds);
+            var rounds = Enumerable.Range(0, options.Rounds).Select(_ => (Ours: Measure(), Rows: RowsPerSecond(sqlite, connections, options.Seconds))).ToList();
             var own = LoadRound.MedianOf(rounds.ConvertAll(round => round.Ours));
             SpeedTable.Print(
                 SpeedTable.Describe($"durable writes, {connections} connection{(connections == 1 ? "" : "s")}"),
                 SpeedTable.Describe($"{own.Rate:N0}/s, p99 {own.P99:0.0} ms"),
-                SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Syncs)):N0} syncs/s of the disk"),
-                SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Ours.Rate / round.Syncs)):P0}"));
+                SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Rows)):N0}/s in SQLite alone"),
+                SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Ours.Rate / round.Rows)):P0}"));
         }
+
+        var syncs = SpeedTable.Median(Enumerable.Range(0, options.Rounds).Select(_ => SyncsPerSecond(scratch.Path, options.Seconds)));
+        SpeedTable.Print("syncs of one page on this disk", "", SpeedTable.Describe($"{syncs:N0}/s"));
+    }
+
+    /// <summary>Saves finished documents of the size of a node, as many in a transaction as there are connections.</summary>
+    private static double RowsPerSecond(SqliteStorage storage, int rows, double seconds)
+    {
+        StorageBatch[] batches = [Batches.Of(1, rows, keys: rows, NodeBytes), Batches.Of(2, rows, keys: rows, NodeBytes)];
+        var (start, count) = (Stopwatch.GetTimestamp(), 0);
+        while (Stopwatch.GetElapsedTime(start).TotalSeconds < seconds)
+        {
+            storage.Save(batches[count++ % batches.Length]);
+        }
+
+        return rows * count / Stopwatch.GetElapsedTime(start).TotalSeconds;
     }
 
     private static double SyncsPerSecond(string directory, double seconds)
