@@ -70,12 +70,27 @@ internal sealed class RemoteCluster : IDisposable
     {
         try
         {
-            return await FindAsync("/v1/acl/token/self") is ({ } token, _) && token["Type"]?.ToString() == "client";
+            // Nomad: without ACLs, the response is a client token, too.
+            return await FindAsync("/v1/acl/token/self") is ({ } token, _) && token["Type"]?.ToString() == "client" && token["AccessorID"]?.ToString() != "acls-disabled";
         }
         catch (ExportException)
         {
             // ACLs are off, or the server does not know this path.
             return false;
+        }
+    }
+
+    /// <summary>Gets the region of the cluster, or null if it has several or does not list them.</summary>
+    public async Task<string?> FindOnlyRegionAsync()
+    {
+        try
+        {
+            return (await GetAsync("/v1/regions")).Body is JsonArray and [JsonValue region] ? region.ToString() : null;
+        }
+        catch (ExportException)
+        {
+            // The seed is complete without it.
+            return null;
         }
     }
 

@@ -202,7 +202,7 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
         var read = string.Join(", ", seed.Select(member => $"{member.Value!.AsArray().Count} {member.Key}"));
         var jobs = _leftOut > 0 ? $", {_leftOut} jobs that have ended or were started by other jobs" : "";
         var redacted = _secrets.Redacted > 0 ? $" {_secrets.Redacted} values in jobs that may be secret were replaced with '{JobSecrets.Replacement}' (--keep-values keeps them)." : "";
-        return $"Exported from {cluster.Address}: {read}. Not included: node secrets, ACL tokens, variables, drains, history{jobs}.{redacted}{await DescribeForbiddenAsync()}{DescribeRegion(seed)}";
+        return $"Exported from {cluster.Address}: {read}. Not included: node secrets, ACL tokens, variables, drains, history{jobs}.{redacted}{await DescribeForbiddenAsync()}{await DescribeRegionAsync(seed)}";
     }
 
     private async Task<string> DescribeForbiddenAsync()
@@ -212,10 +212,11 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
         return options.NodesOnly || !await cluster.HasLimitedTokenAsync() ? forbidden : $"{forbidden} It is not a management token, so there can be further namespaces that it cannot list.";
     }
 
-    private string DescribeRegion(JsonObject seed)
+    private async Task<string> DescribeRegionAsync(JsonObject seed)
     {
         var region = options.Region.Length > 0 ? options.Region : (seed["Jobs"] as JsonArray)?.Select(job => Text(job!.AsObject(), "Region")).FirstOrDefault(name => name.Length > 0);
-        return region is null or DefaultRegion ? "" : $" Start the server with --Agent:Region {region}, as the jobs belong to this region.";
+        region ??= await cluster.FindOnlyRegionAsync();
+        return region is null or DefaultRegion ? "" : $" Start the server with --Agent:Region {region}, the region of this cluster.";
     }
 }
 

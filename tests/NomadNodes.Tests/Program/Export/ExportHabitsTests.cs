@@ -72,13 +72,33 @@ public sealed class ExportHabitsTests : ControlTest
         var copy = await ControlServer.StartAsync(settings => Manual("europe")(settings) with { Seed = file });
 
         Assert.True(code == 0, errors);
-        Assert.EndsWith("Start the server with --Agent:Region europe, as the jobs belong to this region.", errors, StringComparison.Ordinal);
+        Assert.EndsWith("Start the server with --Agent:Region europe, the region of this cluster.", errors, StringComparison.Ordinal);
         Assert.Equal("team", (await copy.TellAsync("GET", "/v1/namespace/default")).GetProperty("Meta").GetProperty("owner").GetString());
         Assert.Equal("unknown", (await copy.TellAsync("GET", "/v1/allocations"))[0].GetProperty("ClientStatus").GetString());
         Assert.Equal("europe", (await copy.TellAsync("GET", "/v1/job/web")).GetProperty("Region").GetString());
         Assert.Equal(ports, await PortsAsync(copy));
         await copy.DisposeAsync();
         await source.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Region_IsNamed_WithoutJobs()
+    {
+        var source = await ControlServer.StartAsync(Manual("europe"));
+
+        var (_, _, errors) = await ExportAsync([], "--from", source.App.Address.ToString(), "--nodes-only");
+
+        Assert.Contains("--Agent:Region europe", errors, StringComparison.Ordinal);
+        await source.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Token_IsNotCalledLimited_IfAclsAreOff()
+    {
+        var (code, _, errors) = await ExportAsync([], "--from", Address);
+
+        Assert.Equal(0, code);
+        Assert.DoesNotContain("management", errors, StringComparison.Ordinal);
     }
 
     [Fact]
