@@ -54,6 +54,19 @@ public sealed class SeedTests
         Assert.Equal(1020, addresses.Distinct().Count());
     }
 
+    [Theory]
+    [InlineData("00000000-0000-4000-8000-000000000###")]
+    [InlineData("00000###-0000-4000-8000-000000000000")]
+    [InlineData("5eed0###-0000-4000-8000-000000000###")]
+    public async Task FilledNodes_HaveAnAddressEach_IfTheirIdsAreNumbered(string pattern)
+    {
+        var nodes = Enumerable.Range(100, 300).Select(number => new { ID = pattern.Replace("###", $"{number}", StringComparison.Ordinal) });
+
+        await using var nomad = await NomadServer.StartAsync(o => o.SeedDocument = JsonSerializer.Serialize(new { Nodes = nodes, Fill = true }));
+
+        Assert.Equal(300, (await nomad.Nodes.ListAsync()).Select(node => IPAddress.Parse(node.Address)).Distinct().Count(IPAddress.IsLoopback));
+    }
+
     [Fact]
     public async Task Version_IsWhatTheAgentTheMembersAndTheNodesReport()
     {

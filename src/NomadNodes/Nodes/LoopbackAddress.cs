@@ -1,3 +1,5 @@
+using NomadNodes.Model;
+
 namespace NomadNodes.Nodes;
 
 /// <summary>
@@ -9,10 +11,17 @@ internal static class LoopbackAddress
     // The fleet has 127.1.0.0 to 127.15.255.255.
     private const uint FirstOfOthers = 16;
 
+    // The largest prime that fits up to 127.254.255.254. With a prime, numbered IDs get different addresses wherever their number is.
+    private const uint CountOfOthers = 15_540_731;
+
     /// <summary>Gets the address of a node in the fleet. Each number has a different one.</summary>
     public static string OfNumber(int number) => $"127.{1 + (number >> 16)}.{number >> 8 & 0xff}.{number & 0xff}";
 
-    /// <summary>Gets the address of any other node.</summary>
-    /// <param name="hash">A number that depends on the node's ID only, of which 24 bits count.</param>
-    public static string Of(uint hash) => $"127.{FirstOfOthers + (hash & 0xff) % (255 - FirstOfOthers)}.{hash >> 8 & 0xff}.{(hash >> 16 & 0xff) % 254 + 1}";
+    /// <summary>Gets the address of any other node, which depends on its ID only.</summary>
+    public static string Of(UuidKey id)
+    {
+        var number = (uint)(new UInt128(id.High, id.Low) % CountOfOthers);
+        var (network, host) = Math.DivRem(number, 254u);
+        return $"127.{FirstOfOthers + (network >> 8)}.{network & 0xff}.{host + 1}";
+    }
 }

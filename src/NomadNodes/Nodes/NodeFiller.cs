@@ -38,9 +38,9 @@ internal static class NodeFiller
     /// <param name="address">The node's IP address, or null for one that follows from its ID.</param>
     public static Node Fill(Node node, IntegrationSettings? integrations = null, string release = NomadVersion.Number, string? address = null)
     {
-        var seed = (uint)UuidKey.Of(node.ID).Low;
-        var machine = Machines[seed % Machines.Length];
-        address ??= LoopbackAddress.Of(seed >> 8);
+        var id = UuidKey.Of(node.ID);
+        var machine = Machines[(uint)id.Low % Machines.Length];
+        address ??= LoopbackAddress.Of(id);
         return node with
         {
             HTTPAddr = node.HTTPAddr.Length == 0 ? $"{address}:4646" : node.HTTPAddr,
