@@ -1,5 +1,6 @@
 using System.Net;
-using System.Security.Cryptography.X509Certificates;
+using System.Net.Security;
+using NomadNodes.Http;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Agent;
@@ -55,9 +56,19 @@ internal static class ProbeCommand
             return new SettingsException(settingErrors).Message;
         }
 
-        return settings.Http.Port == 0
-            ? $"Http:Port is 0, so the server's port is not known. {Usage}"
-            : await FindErrorAsync(ProbeTarget.UrlOf(settings), ProbeTarget.CreateHandler(settings.Http.Tls), settings.Control.Token);
+        if (settings.Http.Port == 0)
+        {
+            return $"Http:Port is 0, so the server's port is not known. {Usage}";
+        }
+
+        try
+        {
+            return await FindErrorAsync(ProbeTarget.UrlOf(settings), ProbeTarget.CreateHandler(settings.Http.Tls), settings.Control.Token);
+        }
+        catch (SettingsException error)
+        {
+            return error.Message;
+        }
     }
 
     private static bool IsUrl(string text) => Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https";
@@ -103,18 +114,18 @@ internal static class ProbeTarget
 
     /// <summary>
     /// The server's certificate is for the names by which others know it, so it is not checked. Where clients must have one, it is this
-    /// one, too.
+    /// one, too, with its intermediate certificates.
     /// </summary>
+    /// <exception cref="SettingsException">A file cannot be read or has the wrong content.</exception>
     public static SocketsHttpHandler CreateHandler(TlsSettings tls)
     {
         var handler = new SocketsHttpHandler();
 #pragma warning disable CA5359 // The probe calls its own machine, by address.
         handler.SslOptions.RemoteCertificateValidationCallback = (_, _, _, _) => true;
 #pragma warning restore CA5359
-        if (tls.VerifyClient)
+        if (tls.VerifyClient && TlsSetup.LoadOrNull(tls) is { ServerCertificate: { } certificate } server)
         {
-            var certificate = X509Certificate2.CreateFromPemFile(tls.CertFile, tls.KeyFile);
-            handler.SslOptions.LocalCertificateSelectionCallback = (_, _, _, _, _) => certificate;
+            handler.SslOptions.ClientCertificateContext = SslStreamCertificateContext.Create(certificate, server.ServerCertificateChain, offline: true);
         }
 
         return handler;

@@ -44,6 +44,20 @@ internal sealed class TestCertificates : IDisposable
 
     internal string PathOf(string name) => Path.Combine(Folder, name);
 
+    /// <summary>Writes a certificate with the key of <see cref="Leaf"/> and the intermediate one that signed it, and returns the file.</summary>
+    internal string WriteChain()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=test intermediate", key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
+        using var intermediate = request.Create(Root, Root.NotBefore, Root.NotAfter, [1]);
+        using var leaf = new CertificateRequest(Leaf.SubjectName, Leaf.PublicKey, HashAlgorithmName.SHA256)
+            .Create(intermediate.SubjectName, X509SignatureGenerator.CreateForECDsa(key), Root.NotBefore, Root.NotAfter, [2]);
+        var file = PathOf("chain.pem");
+        File.WriteAllLines(file, [leaf.ExportCertificatePem(), intermediate.ExportCertificatePem()]);
+        return file;
+    }
+
     public void Dispose()
     {
         Root.Dispose();

@@ -57,6 +57,31 @@ public sealed class ProbeCommandTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Probe_PresentsIntermediateCertificates()
+    {
+        using var certificates = new TestCertificates();
+        var tls = new TlsSettings { CertFile = certificates.WriteChain(), KeyFile = certificates.LeafKeyFile, CaFile = certificates.RootFile, VerifyClient = true };
+        var server = await ControlServer.StartAsync(settings => settings with { Http = settings.Http with { Tls = tls } });
+
+        var result = await RunAsync(new ServerSettings { Http = new HttpSettings { Port = server.Port, Tls = tls } });
+
+        Assert.Equal((0, ""), result);
+        await server.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Probe_Fails_IfItsKeyCannotBeUsed()
+    {
+        using var certificates = new TestCertificates();
+        var tls = new TlsSettings { CertFile = certificates.LeafFile, KeyFile = certificates.PathOf("root.key"), CaFile = certificates.RootFile, VerifyClient = true };
+
+        var (code, errors) = await RunAsync(new ServerSettings { Http = new HttpSettings { Port = _server.Port, Tls = tls } });
+
+        Assert.Equal(1, code);
+        Assert.Contains("Http:Tls:KeyFile: ", errors, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Probe_IsNotTrafficOfATest()
     {
         _server.App.Cluster.Traffic.Faults.Clear();
