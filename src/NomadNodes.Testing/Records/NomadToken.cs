@@ -25,4 +25,7 @@ public sealed record NomadToken : NomadRecord
 
     /// <summary>Gets the time at which the token expires, or null if it does not expire.</summary>
     public DateTimeOffset? ExpirationTime { get; init; }
+
+    /// <summary>Returns the name, the accessor ID and the type in one short line, without the secret.</summary>
+    public override string ToString() => $"{Name} ({AccessorID}): {Type}".TrimStart();
 }

@@ -39,6 +39,10 @@ public sealed class TokensHandleTests
     }
 
     [Fact]
+    public void Token_IsShownInOneLine_WithoutItsSecret() =>
+        Assert.Equal("reader (a): client", $"{new Records.NomadToken { Name = "reader", AccessorID = "a", SecretID = "s", Type = "client" }}");
+
+    [Fact]
     public async Task RemoveAsync_TakesTheTokenOutOfUse()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Acl = true);
