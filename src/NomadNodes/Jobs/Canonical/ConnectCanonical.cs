@@ -2,13 +2,13 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Jobs;
 
-/// <summary>
-/// Converts the Consul Connect block of a service. Only the upstreams of its proxy get defaults, and everything else is unchanged.
-/// </summary>
+/// <summary>Converts the Consul Connect block of a service to its canonical form.</summary>
 internal static class ConnectCanonical
 {
-    private static readonly (string Name, object? Default)[] Upstream =
-    [
+    // A block without known defaults: it loses its empty members.
+    private static readonly BlockDefaults Block = new();
+
+    private static readonly BlockDefaults Upstream = new(
         ("DestinationName", ""),
         ("DestinationNamespace", ""),
         ("DestinationPartition", ""),
@@ -19,32 +19,35 @@ internal static class ConnectCanonical
         ("LocalBindAddress", ""),
         ("LocalBindSocketPath", ""),
         ("LocalBindSocketMode", ""),
-        ("MeshGateway", new Dictionary<string, object?> { ["Mode"] = "" }),
+        ("MeshGateway", new BlockDefaults(("Mode", "")) { IsImplied = true }),
+        ("Config", null));
+
+    private static readonly BlockDefaults Proxy = new(
+        ("LocalServiceAddress", ""),
+        ("LocalServicePort", 0L),
+        ("Upstreams", Upstream),
+        ("Expose", new BlockDefaults(("Paths", Block))),
+        ("TransparentProxy", Block),
+        ("Config", null));
+
+    private static readonly BlockDefaults SidecarService = new(("Tags", null), ("Port", ""), ("Proxy", Proxy), ("DisableDefaultTCPCheck", false), ("Meta", null));
+
+    private static readonly BlockDefaults SidecarTask = new(
+        ("Name", ""),
+        ("Driver", ""),
+        ("User", ""),
         ("Config", null),
-    ];
+        ("Env", null),
+        ("Resources", Block),
+        ("Meta", null),
+        ("KillTimeout", null),
+        ("LogConfig", Block),
+        ("ShutdownDelay", null),
+        ("KillSignal", ""));
 
-    public static AnyValue? Of(Dictionary<string, object?>? sent)
-    {
-        if (OpaqueValues.OfTyped(sent) is not { } connect)
-        {
-            return null;
-        }
+    private static readonly BlockDefaults Gateway = new(("Proxy", Block), ("Ingress", Block), ("Terminating", Block), ("Mesh", Block));
 
-        if (connect.Map("SidecarService") is { } sidecar && sidecar.Map("Proxy") is { } proxy && proxy.List("Upstreams") is { } upstreams)
-        {
-            ((Dictionary<string, object?>)proxy.Value!)["Upstreams"] = upstreams.Select(Filled).ToList();
-        }
+    private static readonly BlockDefaults Connect = new(("Native", false), ("SidecarService", SidecarService), ("SidecarTask", SidecarTask), ("Gateway", Gateway));
 
-        return connect;
-    }
-
-    private static object? Filled(object? upstream)
-    {
-        if (upstream is not IReadOnlyDictionary<string, object?> sent)
-        {
-            return upstream;
-        }
-
-        return Upstream.ToDictionary(member => member.Name, member => sent.GetValueOrDefault(member.Name) ?? member.Default);
-    }
+    public static AnyValue? Of(Dictionary<string, object?>? sent) => Connect.Of(sent);
 }

@@ -7,11 +7,13 @@ internal static class ServiceCanonical
 {
     private const string Default = "default";
 
+    private static readonly BlockDefaults Restart = new(("Limit", 0L), ("Grace", GoDuration.Second), ("IgnoreWarnings", false));
+
     public static IReadOnlyList<Service>? Of(List<ServiceRequest?>? sent, BlockOwner owner) => RequestList.Convert(sent, service => Of(service, owner));
 
     private static Service Of(ServiceRequest sent, BlockOwner owner)
     {
-        var name = Text(sent.Name, string.Join('-', new[] { owner.JobName, owner.Group, owner.Task }.Where(part => part.Length > 0)));
+        var name = NameOf(sent, owner);
         var provider = Text(sent.Provider, Service.Consul);
         var onUpdate = Text(sent.OnUpdate, "require_healthy");
         return new Service
@@ -24,7 +26,7 @@ internal static class ServiceCanonical
             EnableTagOverride = sent.EnableTagOverride,
             Tags = OpaqueValues.Texts(sent.Tags),
             CanaryTags = OpaqueValues.Texts(sent.CanaryTags),
-            Checks = RequestList.Convert(sent.Checks, check => Of(check, name, onUpdate)),
+            Checks = RequestList.Convert(sent.Checks, check => Of(check, name, onUpdate, sent.CheckRestart)),
             Connect = ConnectCanonical.Of(sent.Connect),
             Meta = OpaqueValues.Texts(sent.Meta),
             CanaryMeta = OpaqueValues.Texts(sent.CanaryMeta),
@@ -40,7 +42,7 @@ internal static class ServiceCanonical
         };
     }
 
-    private static ServiceCheck Of(ServiceCheckRequest sent, string service, string onUpdate) => new()
+    private static ServiceCheck Of(ServiceCheckRequest sent, string service, string onUpdate, Dictionary<string, object?>? restart) => new()
     {
         Name = Text(sent.Name, $"service: \"{service}\" check"),
         Type = sent.Type,
@@ -59,7 +61,7 @@ internal static class ServiceCanonical
         TLSSkipVerify = sent.TLSSkipVerify,
         Method = sent.Method,
         Header = OpaqueValues.OfTyped(sent.Header),
-        CheckRestart = OpaqueValues.OfTyped(sent.CheckRestart),
+        CheckRestart = RestartOf(restart, sent.CheckRestart),
         GRPCService = sent.GRPCService,
         GRPCUseTLS = sent.GRPCUseTLS,
         TaskName = sent.TaskName,
@@ -69,6 +71,28 @@ internal static class ServiceCanonical
         Body = sent.Body,
         OnUpdate = Text(sent.OnUpdate, onUpdate),
     };
+
+    /// <summary>Nomad: the server replaces these variables, and the client all others.</summary>
+    private static string NameOf(ServiceRequest sent, BlockOwner owner)
+    {
+        var whole = string.Join('-', new[] { owner.JobName, owner.Group, owner.Task }.Where(part => part.Length > 0));
+        var name = Text(sent.Name, whole).Replace("${JOB}", owner.JobName, StringComparison.Ordinal).Replace("${TASKGROUP}", owner.Group, StringComparison.Ordinal);
+        return owner.Task.Length == 0 ? name : name.Replace("${TASK}", owner.Task, StringComparison.Ordinal).Replace("${BASE}", whole, StringComparison.Ordinal);
+    }
+
+    /// <summary>Nomad: what the check sets takes precedence over the block of its service.</summary>
+    private static AnyValue? RestartOf(Dictionary<string, object?>? ofService, Dictionary<string, object?>? ofCheck)
+    {
+        var merged = new Dictionary<string, object?>(StringComparer.OrdinalIgnoreCase);
+        foreach (var (name, value) in (ofService ?? []).Concat(ofCheck ?? []))
+        {
+            // Tools write a limit that is not set as 0, and a grace period that is not set as null.
+            var isSet = name.Equals("Grace", StringComparison.OrdinalIgnoreCase) ? value is not null : value is not (null or false or 0.0);
+            merged[name] = isSet ? value : merged.GetValueOrDefault(name);
+        }
+
+        return Restart.Of(merged);
+    }
 
     private static string Text(string text, string otherwise) => text.Length > 0 ? text : otherwise;
 }

@@ -5,6 +5,8 @@ namespace NomadNodes.Jobs;
 /// <summary>Converts volumes, volume mounts and CSI plugin tasks to their canonical form.</summary>
 internal static class VolumeCanonical
 {
+    private static readonly BlockDefaults MountOptions = new(("FSType", ""), ("MountFlags", null));
+
     /// <summary>Nomad: volumes with an unknown type are left out.</summary>
     public static IReadOnlyDictionary<string, GroupVolume>? Of(Dictionary<string, GroupVolumeRequest?>? sent) => sent is not { Count: > 0 } ? null : sent
         .Where(volume => volume.Value?.Type is GroupVolume.Host or GroupVolume.Csi)
@@ -38,7 +40,7 @@ internal static class VolumeCanonical
         Sticky = sent.Sticky,
         AccessMode = sent.AccessMode,
         AttachmentMode = sent.AttachmentMode,
-        MountOptions = OpaqueValues.OfTyped(sent.MountOptions),
+        MountOptions = MountOptions.Of(sent.MountOptions),
         PerAlloc = sent.PerAlloc,
     };
 }
