@@ -43,6 +43,25 @@ public sealed class JobAdmissionTests
         Assert.Empty(JobValidation.Validate(Admitted(Sidecar)));
     }
 
+    [Fact]
+    public void Admit_GivesTheProxyLittleMemory_AndLogsThatFitASmallDisk()
+    {
+        var job = Admitted(Bridge + ""","EphemeralDisk":{"SizeMB":50},"Services":[{"Name":"api","Connect":{"SidecarService":{}}}]""", "\"LogConfig\":{\"MaxFiles\":1}");
+
+        Assert.Equal(128, job.TaskGroups![0].Tasks![1].Resources!.MemoryMB);
+        Assert.Empty(JobValidation.Validate(job));
+    }
+
+    [Fact]
+    public void Admit_GivesAGatewayItsTask_SoThatItsGroupNeedsNoOther()
+    {
+        var job = JobAdmission.Admit(SentJobs.Canonical("""{"ID":"web","TaskGroups":[{"Name":"g","Services":[{"Name":"in","Connect":{"Gateway":{"Mesh":{}}}}]}]}"""));
+
+        Assert.Equal("connect-mesh:in", Assert.Single(job.TaskGroups![0].Tasks!).Kind);
+        Assert.Empty(JobValidation.Validate(job));
+        Assert.Equal(Written.Of(job), Written.Of(JobAdmission.Admit(SentJobs.Canonical(Written.Of(job)))));
+    }
+
     /// <summary>Tools read a job, change a member, and send all of it back.</summary>
     [Fact]
     public void Admit_ChangesNothing_InAJobThatWasRead()

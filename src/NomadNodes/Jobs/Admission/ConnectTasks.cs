@@ -3,16 +3,21 @@ using NomadNodes.Model;
 namespace NomadNodes.Jobs;
 
 /// <summary>
-/// Adds what Consul Connect needs: a service with a sidecar gets a proxy task and a port in its group, and the task of a Connect-native
-/// service is marked.
+/// Adds what Consul Connect needs: a service with a sidecar gets a proxy task and a port in its group, a gateway gets its task, and the
+/// task of a Connect-native service is marked.
 /// </summary>
 internal static class ConnectTasks
 {
-    private const string ProxyPrefix = "connect-proxy-";
-    private const long ProxyCpu = 250;
+    private const string Proxy = "proxy";
+    private const long EnvoyCpu = 250;
+    private const long EnvoyMemoryMB = 128;
+    private const long EnvoyLogFiles = 2;
+    private const long EnvoyLogFileSizeMB = 2;
 
     // Nomad: the port inside is the same as outside.
     private const long SamePort = -1;
+
+    private static readonly string[] Gateways = ["Ingress", "Terminating", "Mesh"];
 
     public static bool HasSidecar(Service service) => service.Connect?.Map("SidecarService") is not null;
 
@@ -27,7 +32,11 @@ internal static class ConnectTasks
         {
             if (HasSidecar(service) && HasOwnNetwork(group))
             {
-                group = WithPort(WithProxy(group, service, job), ProxyPrefix + service.Name);
+                group = WithPort(WithEnvoy(group, service, job, Proxy), "connect-proxy-" + service.Name);
+            }
+            else if (GatewayRole(service) is { } role)
+            {
+                group = WithEnvoy(group, service, job, role);
             }
             else if (service.Connect?.Member("Native") is true)
             {
@@ -38,9 +47,12 @@ internal static class ConnectTasks
         return group;
     }
 
-    private static TaskGroup WithProxy(TaskGroup group, Service service, Job job)
+    private static string? GatewayRole(Service service) =>
+        Array.Find(Gateways, type => service.Connect?.Map("Gateway")?.Map(type) is not null)?.ToLowerInvariant();
+
+    private static TaskGroup WithEnvoy(TaskGroup group, Service service, Job job, string role)
     {
-        var kind = "connect-proxy:" + service.Name;
+        var kind = $"connect-{role}:{service.Name}";
         if (group.Tasks?.Any(task => task.Kind == kind) == true)
         {
             return group;
@@ -53,15 +65,32 @@ internal static class ConnectTasks
             _ = GoJson.Decode(WireBytes.Of(own), JobTaskRequest.Form, sent);
         }
 
-        sent.Name = sent.Name.Length > 0 ? sent.Name : ProxyPrefix + service.Name;
-        sent.Driver = sent.Driver.Length > 0 ? sent.Driver : "docker";
-        sent.Config ??= new() { ["image"] = "${meta.connect.sidecar_image}" };
+        sent.Name = sent.Name.Length > 0 ? sent.Name : $"connect-{role}-{service.Name}";
         sent.Kind = kind;
-        sent.Lifecycle = new() { Hook = "prestart", Sidecar = true };
-        sent.Resources ??= new();
-        sent.Resources.CPU ??= sent.Resources.Cores > 0 ? null : ProxyCpu;
-        var proxy = TaskCanonical.Of(sent, group.RestartPolicy!, new BlockOwner(job.ID, job.Name, job.Namespace, group.Name));
-        return group with { Tasks = [.. group.Tasks ?? [], proxy] };
+        AddEnvoyDefaults(sent, isSidecar: role == Proxy);
+        var envoy = TaskCanonical.Of(sent, group.RestartPolicy!, new BlockOwner(job.ID, job.Name, job.Namespace, group.Name));
+        return group with { Tasks = [.. group.Tasks ?? [], envoy] };
+    }
+
+    /// <summary>See https://developer.hashicorp.com/nomad/docs/job-specification/sidecar_task.</summary>
+    private static void AddEnvoyDefaults(JobTaskRequest task, bool isSidecar)
+    {
+        task.Driver = task.Driver.Length > 0 ? task.Driver : "docker";
+        task.Config ??= new()
+        {
+            ["image"] = isSidecar ? "${meta.connect.sidecar_image}" : "${meta.connect.gateway_image}",
+            ["args"] = new List<object?>
+            {
+                "-c", "${NOMAD_SECRETS_DIR}/envoy_bootstrap.json", "-l", "${meta.connect.log_level}", "--concurrency", "${meta.connect.proxy_concurrency}", "--disable-hot-restart",
+            },
+        };
+        task.Lifecycle = isSidecar ? new() { Hook = "prestart", Sidecar = true } : null;
+        task.Resources ??= new();
+        task.Resources.CPU ??= task.Resources.Cores > 0 ? null : EnvoyCpu;
+        task.Resources.MemoryMB ??= EnvoyMemoryMB;
+        task.LogConfig ??= new();
+        task.LogConfig.MaxFiles ??= EnvoyLogFiles;
+        task.LogConfig.MaxFileSizeMB ??= EnvoyLogFileSizeMB;
     }
 
     private static TaskGroup WithPort(TaskGroup group, string label)
