@@ -14,6 +14,7 @@ public sealed class JobAdmissionTests
     {
         { "", "", "" },
         { "", "\"Vault\":{}", "${attr.vault.version} is_set " },
+        { "", "\"Vault\":{\"ChangeMode\":\"signal\",\"ChangeSignal\":\"SIGUSR1\"}", "${attr.vault.version} is_set |${attr.os.signals} set_contains SIGUSR1" },
         { "", "\"Services\":[{\"Name\":\"db\"}]", "${attr.consul.version} semver >= 1.8.0" },
         { "", "\"Services\":[{\"Name\":\"db\",\"Provider\":\"nomad\"}]", "${attr.nomad.service_discovery} = true" },
         { "", "\"KillSignal\":\"SIGUSR1\",\"Templates\":[{\"ChangeMode\":\"signal\",\"ChangeSignal\":\"sighup\"}]", "${attr.os.signals} set_contains SIGHUP,SIGUSR1" },

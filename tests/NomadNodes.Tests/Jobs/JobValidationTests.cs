@@ -52,6 +52,9 @@ public sealed class JobValidationTests
         { "\"Networks\":[{\"ReservedPorts\":[{\"Label\":\"a\",\"Value\":1,\"IgnoreCollision\":true},{\"Label\":\"b\",\"Value\":1}]}]", "", "" },
         { "\"Networks\":[{\"DynamicPorts\":[{\"Label\":\"http\"}]}]", "\"Services\":[{\"PortLabel\":\"http\"},{\"Name\":\"x-${NOMAD_ALLOC_INDEX}\",\"PortLabel\":\"8080\"}]", "" },
         { "", "\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"../alloc/data/a\"}]", "" },
+        { "", "\"DispatchPayload\":{\"File\":\"../../x\"}", "" },
+        { "", "\"DispatchPayload\":{\"File\":\"../../../../x\"}", "Dispatch Payload validation failed: destination escapes allocation directory" },
+        { "\"Services\":[{\"AddressMode\":\"alloc_ipv6\"}]", "", "" },
     };
 
     [Theory]

@@ -67,7 +67,10 @@ internal static class ImpliedConstraints
     }
 
     private static IEnumerable<string> SignalsOf(JobTask task) =>
-        [task.KillSignal, .. (task.Templates ?? []).Where(template => template.ChangeMode == "signal").Select(template => template.ChangeSignal)];
+        [task.KillSignal, SignalOf(task.Vault), .. (task.Templates ?? []).Where(template => template.ChangeMode == "signal").Select(template => template.ChangeSignal)];
+
+    private static string SignalOf(AnyValue? vault) =>
+        vault?.Member("ChangeMode") is "signal" && vault.Member("ChangeSignal") is string signal ? signal.ToUpperInvariant() : "";
 
     private static Constraint AtLeast(string attribute, string version) => new() { LTarget = $"${{attr.{attribute}}}", RTarget = ">= " + version, Operand = "semver" };
 }

@@ -63,7 +63,7 @@ internal static partial class ServiceValidation
             $"Service name must be valid per RFC 1123 and can contain only alphanumeric characters or dashes and must be no longer than 63 characters: {GoText.Quote(service.Name)}");
         errors.AddIf(service.Provider is not (Service.Consul or Service.Nomad), $"Service provider must be \"consul\", or \"nomad\"; not {GoText.Quote(service.Provider)}");
         errors.AddIf(
-            service.AddressMode is not ("auto" or "host" or "driver" or "alloc"),
+            service.AddressMode is not ("auto" or "host" or "driver" or "alloc" or "alloc_ipv6"),
             $"Service address_mode must be \"auto\", \"host\", or \"driver\"; not {GoText.Quote(service.AddressMode)}");
         foreach (var check in service.Checks ?? [])
         {

@@ -3,7 +3,7 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Jobs;
 
-/// <summary>What the client puts into a task's directory: artifacts and templates.</summary>
+/// <summary>What the client puts into a task's directory: artifacts, templates and the payload of a dispatch.</summary>
 internal static class TaskFileValidation
 {
     private const string Escapes = "destination escapes allocation directory";
@@ -37,6 +37,9 @@ internal static class TaskFileValidation
             errors.AddIf(first > 0, $"Template {number} has same destination as {first}");
         }
     }
+
+    public static void AddPayload(ValidationErrors errors, AnyValue? payload) =>
+        errors.AddIf(payload?.Member("File") is string file && LeavesAllocation("local/" + file), $"Dispatch Payload validation failed: {Escapes}");
 
     /// <summary>A path begins in the task's directory, which is directly below that of the allocation.</summary>
     private static bool LeavesAllocation(string path)

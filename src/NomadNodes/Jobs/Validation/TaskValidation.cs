@@ -24,6 +24,7 @@ internal static class TaskValidation
         errors.AddBareFrame(ServiceValidation.Validate(task, group));
         TaskFileValidation.AddArtifacts(errors, task.Artifacts);
         TaskFileValidation.AddTemplates(errors, task.Templates);
+        TaskFileValidation.AddPayload(errors, task.DispatchPayload);
         AddLifecycle(errors, task.Lifecycle);
         VolumeValidation.AddMounts(errors, task, group);
         foreach (var action in task.Actions ?? [])
