@@ -33,7 +33,7 @@ internal sealed class ScalingEndpoints(ScalingReads reads, JobScaling scaling)
         }
 
         var (job, type) = (request.Query.Get("job"), request.Query.Get("type"));
-        return await reads.ListPoliciesAsync(IsWanted, request.Options, request.Aborted);
+        return await reads.ListPoliciesAsync(IsWanted, isByJob: ns != Permission.AllNamespaces, request.Options, request.Aborted);
 
         bool IsWanted(ScalingPolicy policy) =>
             (ns == Permission.AllNamespaces ? CanRead(caller.Permissions, policy.Namespace, NamespaceCapability.ListScalingPolicies) : policy.Namespace == ns)

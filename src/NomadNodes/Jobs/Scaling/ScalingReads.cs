@@ -6,8 +6,8 @@ namespace NomadNodes.Jobs;
 /// <summary>Reads of scaling policies, and of the scale of jobs.</summary>
 internal sealed class ScalingReads(StateStore store, BlockingQuery blocking)
 {
-    public ValueTask<ListResult> ListPoliciesAsync(Func<ScalingPolicy, bool> filter, ReadOptions options, CancellationToken aborted) =>
-        blocking.RunAsync(new ScalingPolicyListQuery(store, filter), options.Index, options.Wait, aborted);
+    public ValueTask<ListResult> ListPoliciesAsync(Func<ScalingPolicy, bool> filter, bool isByJob, ReadOptions options, CancellationToken aborted) =>
+        blocking.RunAsync(new ScalingPolicyListQuery(store, filter, isByJob), options.Index, options.Wait, aborted);
 
     public ValueTask<RowResult> FindPolicyAsync(string id, ReadOptions options, CancellationToken aborted) =>
         blocking.RunAsync(new RowQuery<TextKey, ScalingPolicy>(store, Schemas.ScalingPolicies, static state => state.ScalingPolicies, new TextKey(id)), options.Index, options.Wait, aborted);
@@ -84,23 +84,21 @@ internal sealed class JobScaleQuery(StateStore store, JobKey key) : IBlockingQue
 /// <summary>Lists scaling policies. Nomad: without a policy in the whole table the index is 1.</summary>
 /// <param name="store">The state.</param>
 /// <param name="filter">Selects the policies.</param>
-internal sealed class ScalingPolicyListQuery(StateStore store, Func<ScalingPolicy, bool> filter) : IBlockingQuery<ListResult>
+/// <param name="isByJob">Nomad: the policies of one namespace are sorted by job and group, those of all namespaces by ID.</param>
+internal sealed class ScalingPolicyListQuery(StateStore store, Func<ScalingPolicy, bool> filter, bool isByJob) : IBlockingQuery<ListResult>
 {
     public void Watch(ref WatchSet keys) => keys.Add(WatchKey.Whole(StateTable.ScalingPolicies));
 
     public ListResult Run()
     {
         var table = store.Current.ScalingPolicies;
-        var runs = new PageRuns<TextKey, ScalingPolicy>(null);
-        for (var at = table.Rows.First(); at.IsValid; at.MoveNext())
+        var policies = Tables.RecordsOf(table).Where(filter);
+        if (isByJob)
         {
-            if (filter(at.Row.Record))
-            {
-                runs.Add(at.Leaf, at.Index);
-            }
+            policies = policies.OrderBy(static policy => policy.JobID, StringComparer.Ordinal).ThenBy(static policy => policy.Group, StringComparer.Ordinal);
         }
 
-        return new(Math.Max(1, table.Index), new ListPage(runs.ToPieces(), null));
+        return new(Math.Max(1, table.Index), new ListPage([.. policies.Select(static policy => WireBytes.Of(policy, ScalingPolicy.WriteStub))], null));
     }
 
     public ulong IndexOf(ListResult response) => response.Index;

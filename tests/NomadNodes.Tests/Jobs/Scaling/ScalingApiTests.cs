@@ -9,6 +9,20 @@ public sealed class ScalingApiTests
     private const string Web = """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 1, "Scaling": {"Max": 5}, "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}], "Update": {"MaxParallel": 0}}}""";
 
     [Fact]
+    public async Task Policies_AreListedByJob()
+    {
+        await using var own = await OwnServer.StartAsync();
+        foreach (var id in "hcafdbge")
+        {
+            await own.Server.TellAsync("PUT", "/v1/jobs", Web.Replace("web", $"{id}", StringComparison.Ordinal));
+        }
+
+        var policies = (await own.Server.TellAsync("GET", "/v1/scaling/policies")).EnumerateArray();
+
+        Assert.Equal("abcdefgh", string.Concat(policies.Select(policy => policy.GetProperty("Target").GetProperty("Job").GetString())));
+    }
+
+    [Fact]
     public async Task Policy_StaysTheSame_IfTheJobIsSentAgain()
     {
         await using var own = await OwnServer.StartAsync();
