@@ -32,6 +32,18 @@ async function answer(page, fields, button) {
   await dialog.waitFor({ state: "detached" });
 }
 
+/** Leaves three nodes and the job web, and returns the node of one of its allocations. */
+async function runWeb(server) {
+  await server.send("POST", "/_emulator/reset", { Seed: "empty" });
+  await server.send("POST", "/_emulator/nodes/scale", { Count: 3 });
+  await server.send("PUT", "/v1/jobs", { Job: web });
+  await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
+  const [{ NodeID, NodeName }] = await server.send("GET", "/v1/job/web/allocations");
+  return { NodeID, NodeName };
+}
+
+const click = (within, name) => within.getByRole("button", { name, exact: true }).click();
+
 const main = page => page.getByRole("main");
 
 const tab = (page, name) => page.getByRole("navigation").getByRole("link", { name }).click();
@@ -48,11 +60,7 @@ withPage("the server's address leads to the dashboard, which updates by itself",
 });
 
 withPage("nodes are filtered, selected and drained, until nothing is left on them", async (page, server) => {
-  await server.send("POST", "/_emulator/reset", { Seed: "empty" });
-  await server.send("POST", "/_emulator/nodes/scale", { Count: 3 });
-  await server.send("PUT", "/v1/jobs", { Job: web });
-  await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
-  const [{ NodeName }] = await server.send("GET", "/v1/job/web/allocations");
+  const { NodeName } = await runWeb(server);
 
   await page.getByLabel("Find nodes").fill(NodeName);
   await page.getByText("1 node match").waitFor();
@@ -217,6 +225,20 @@ withPage("a drain is rehearsed and changes nothing", async (page, server) => {
   await page.getByRole("dialog").getByRole("button", { name: "Rehearse", exact: true }).click();
   await page.getByRole("dialog", { name: "Rehearsal" }).getByText(/Draining \d+ nodes takes/).waitFor();
   assert.equal((await server.send("GET", "/_emulator")).Index, Index);
+});
+
+withPage("the header advances the clock, also while it runs", async (page, server) => {
+  const clock = page.getByRole("group", { name: "Clock of the cluster" });
+  await server.send("PUT", "/v1/jobs", { Job: web });
+  const before = await server.send("POST", "/_emulator/clock/advance", { By: "0s" });
+  await clock.getByRole("button", { name: "Next" }).click();
+  await page.getByRole("status").getByText('"next"').waitFor();
+  assert.ok(Date.parse((await server.send("GET", "/_emulator/clock")).Now) > Date.parse(before.Now));
+
+  await click(clock, "Run");
+  await clock.getByRole("button", { name: "Pause" }).waitFor();
+  await click(clock, "+1h");
+  await page.waitForFunction(least => Date.parse(`${document.querySelector(".clock time").textContent}Z`) > least, Date.parse(before.Now) + 59 * 60_000);
 });
 
 withPage("text of others stays text", async (page, server) => {

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text.Json;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
@@ -14,6 +15,8 @@ internal sealed class ClusterFeed(ClusterServices cluster, ClockDriver clock, Tr
     // A browser paints the first nodes while the next ones are on their way.
     private const int RowsInLine = 5000;
 
+    private static readonly TimeSpan LeastJump = TimeSpan.FromMilliseconds(500);
+
     private readonly Dictionary<string, string> _sent = [];
     private readonly HashSet<long> _pendingRequests = [];
     private readonly SortedSet<UuidKey> _draining = [];
@@ -22,6 +25,7 @@ internal sealed class ClusterFeed(ClusterServices cluster, ClockDriver clock, Tr
     private SortedTree<UuidKey, Row<Allocation>> _allocs = SortedTree<UuidKey, Row<Allocation>>.Empty;
     private SortedTree<JobKey, Row<Job>> _jobs = SortedTree<JobKey, Row<Job>>.Empty;
     private SortedTree<JobKey, Row<JobSummary>> _summaries = SortedTree<JobKey, Row<JobSummary>>.Empty;
+    private (DateTimeOffset Now, long Timestamp) _sentTime;
     private long _lastRequest;
     private long _firstRequest;
 
@@ -218,13 +222,23 @@ internal sealed class ClusterFeed(ClusterServices cluster, ClockDriver clock, Tr
         return new FeedRequest(entry.Sequence, traffic.Journal.TimeOf(request), request.Method, request.Target, entry.Status, entry.Duration?.TotalSeconds, request.Fault ?? "");
     }
 
-    // The time of a running clock is sent when something else about the clock changes; the reader can count on by itself.
+    // The time of a running clock is sent when it jumps or something else about the clock changes; the reader can count on by itself.
     private FeedClock? ReadClock()
     {
         var source = clock.Clock;
         var clockNow = new FeedClock(NameOf(source.Mode), source.Scale, source.GetUtcNow(), source.Mode is ClockMode.Manual ? source.NextDue : null);
-        return IfChanged("clock", source.Mode is ClockMode.Manual ? clockNow : clockNow with { Now = default }) is null ? null : clockNow;
+        var isManual = source.Mode is ClockMode.Manual;
+        if (IfChanged("clock", isManual ? clockNow : clockNow with { Now = default }) is null
+            && (isManual || !HasJumped(clockNow.Now, source.Mode is ClockMode.Scaled ? source.Scale : 1)))
+        {
+            return null;
+        }
+
+        _sentTime = (clockNow.Now, Stopwatch.GetTimestamp());
+        return clockNow;
     }
+
+    private bool HasJumped(DateTimeOffset now, double speed) => (now - _sentTime.Now - (Stopwatch.GetElapsedTime(_sentTime.Timestamp) * speed)).Duration() > LeastJump;
 
     private static string NameOf(Enum value) => value.ToString().ToLowerInvariant();
 
