@@ -73,6 +73,7 @@ withPage("nodes are filtered, selected and drained, until nothing is left on the
   await main(page).getByRole("row", { name: NodeName }).getByText("30m left").waitFor();
   await page.getByRole("button", { name: "Advance until done" }).click();
   await page.getByText("No node is draining").waitFor();
+  await page.getByRole("status").getByText("clock/advance").waitFor();
   const allocations = await server.send("GET", "/v1/job/web/allocations");
   assert.ok(allocations.filter(alloc => alloc.DesiredStatus === "run").every(alloc => alloc.NodeName !== NodeName));
 });
@@ -239,6 +240,20 @@ withPage("the header advances the clock, also while it runs", async (page, serve
   await clock.getByRole("button", { name: "Pause" }).waitFor();
   await click(clock, "+1h");
   await page.waitForFunction(least => Date.parse(`${document.querySelector(".clock time").textContent}Z`) > least, Date.parse(before.Now) + 59 * 60_000);
+});
+
+withPage("a drain shows what it moved before the page was opened", async (page, server) => {
+  await server.send("POST", "/_emulator/reset", { Seed: "empty" });
+  await server.send("POST", "/_emulator/nodes/scale", { Count: 1 });
+  await server.send("PUT", "/v1/jobs", { Job: web });
+  await server.send("PUT", "/v1/jobs", { Job: { ID: "logs", Type: "system", TaskGroups: [{ ...web.TaskGroups[0], Count: 1 }] } });
+  await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
+  const [{ ID }] = await server.send("GET", "/v1/nodes");
+  await server.send("PUT", `/v1/node/${ID}/drain`, { DrainSpec: { Deadline: 3600e9, IgnoreSystemJobs: true } });
+  await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
+  await page.reload();
+  await tab(page, "Drains");
+  await main(page).getByText("1 of 2 moved").waitFor();
 });
 
 withPage("text of others stays text", async (page, server) => {

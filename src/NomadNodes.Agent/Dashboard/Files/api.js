@@ -76,8 +76,8 @@ export async function actOnAll(items, requestOf) {
   announce(items.map(item => curl(...requestOf(item))), errors[0]);
 }
 
-/** @param {string[]} commands @param {unknown} [error] */
-function announce(commands, error) {
+/** Shows the commands of an action, and its error. @param {string[]} commands @param {unknown} [error] */
+export function announce(commands, error) {
   document.dispatchEvent(new CustomEvent("action", { detail: { commands, error: error instanceof Error ? error.message : "" } }));
 }
 

@@ -1,6 +1,6 @@
 // @ts-check
 // <nn-drains>: every draining node, what is left on it, and the time until its deadline.
-import { act, actOnAll, json } from "./api.js";
+import { act, actOnAll, announce, curl, json } from "./api.js";
 import { set } from "./address.js";
 import { clusterTime, model, on } from "./feed.js";
 import { html, render } from "./html.js";
@@ -18,17 +18,10 @@ export const drainForm = () => html`
 /** The body of a drain request. @param {Record<string, string>} form */
 export const drainOf = form => ({ DrainSpec: { Deadline: nanoseconds(form.Deadline) ?? 0, IgnoreSystemJobs: form.IgnoreSystemJobs === "true" } });
 
-/** The most allocations that were seen on a node since its drain started. @type {Map<string, number>} */
-const most = new Map();
-
-/** @param {Drain} drain */
-const keyOf = drain => drain.ID + drain.Started;
-
 /** How many allocations have left a draining node. @param {Drain} drain */
 export function progressOf(drain) {
-  const all = Math.max(drain.Remaining, most.get(keyOf(drain)) ?? 0);
-  most.set(keyOf(drain), all);
-  return { all, moved: all - drain.Remaining, bar: html`<progress max="${Math.max(1, all)}" value="${all === 0 ? 1 : all - drain.Remaining}" aria-label="Moved allocations"></progress>` };
+  const all = drain.Moved + drain.Remaining;
+  return { all, moved: drain.Moved, bar: html`<progress max="${Math.max(1, all)}" value="${all === 0 ? 1 : drain.Moved}" aria-label="Moved allocations"></progress>` };
 }
 
 customElements.define("nn-drains", class extends HTMLElement {
@@ -51,8 +44,6 @@ customElements.define("nn-drains", class extends HTMLElement {
   }
 
   #show() {
-    const keys = new Set(model.drains.map(keyOf));
-    for (const key of most.keys()) if (!keys.has(key)) most.delete(key);
     render(this, model.drains.length === 0
       ? html`<div class="empty"><b>No node is draining</b><p>Select nodes in the <a href="#fleet">fleet</a> and choose “Drain”.</p></div>`
       : html`
@@ -67,10 +58,19 @@ customElements.define("nn-drains", class extends HTMLElement {
   async #advance() {
     this.#isAdvancing = true;
     this.#show();
-    for (let step = 0; step < mostSteps && model.drains.length > 0; step++) {
-      await json("/_emulator/clock/advance", { method: "POST", body: { To: "next" } });
-      // The feed reports the changes a moment later.
-      await new Promise(done => setTimeout(done, 120));
+    const path = "/_emulator/clock/advance";
+    const start = clusterTime().getTime();
+    let reached = start;
+    try {
+      for (let step = 0; step < mostSteps && model.drains.length > 0; step++) {
+        const { Now, Index } = await json(path, { method: "POST", body: { To: "next" } });
+        reached = Date.parse(Now);
+        // The feed reports the changes a moment later.
+        if (Index > model.index) await new Promise(done => setTimeout(done, 120));
+      }
+      announce([curl("POST", path, { By: `${Math.max(0, reached - start) / 1000}s` })]);
+    } catch (error) {
+      announce([curl("POST", path, { To: "next" })], error);
     }
 
     this.#isAdvancing = false;

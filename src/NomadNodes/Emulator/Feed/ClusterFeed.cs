@@ -140,14 +140,16 @@ internal sealed class ClusterFeed(ClusterServices cluster, ClockDriver clock, Tr
                 continue;
             }
 
-            var remaining = 0;
+            var (moved, remaining) = (0, 0);
             foreach (var alloc in state.AllocsOnNode(key))
             {
-                remaining += alloc.IsClientTerminal ? 0 : 1;
+                var stays = drain.IgnoreSystemJobs && alloc.Job?.Type == JobType.System;
+                remaining += alloc.IsClientTerminal || stays ? 0 : 1;
+                moved += alloc.IsClientTerminal && alloc.IsMigrating && alloc.ModifyTime >= drain.StartedAt.ToUnixNanoseconds() ? 1 : 0;
             }
 
             yield return new FeedDrain(
-                node.ID, node.Name, remaining, drain.StartedAt.ToDateTimeOffset(), drain.ForceDeadline.IsZero ? null : drain.ForceDeadline.ToDateTimeOffset());
+                node.ID, node.Name, moved, remaining, drain.StartedAt.ToDateTimeOffset(), drain.ForceDeadline.IsZero ? null : drain.ForceDeadline.ToDateTimeOffset());
         }
     }
 

@@ -69,10 +69,11 @@ internal sealed record FeedNode(string ID, string Name, string NodePool, string 
 /// <summary>A drain.</summary>
 /// <param name="ID">The node's ID.</param>
 /// <param name="Name">The node's name.</param>
-/// <param name="Remaining">The number of allocations that are still on the node.</param>
+/// <param name="Moved">The number of allocations that the drain has taken off the node.</param>
+/// <param name="Remaining">The number of allocations that still have to leave the node.</param>
 /// <param name="Started">The time at which the drain started.</param>
 /// <param name="Deadline">The time at which the remaining allocations are stopped; null without a deadline.</param>
-internal sealed record FeedDrain(string ID, string Name, int Remaining, DateTimeOffset Started, DateTimeOffset? Deadline);
+internal sealed record FeedDrain(string ID, string Name, int Moved, int Remaining, DateTimeOffset Started, DateTimeOffset? Deadline);
 
 /// <summary>The name of a job.</summary>
 internal sealed record FeedJobName(string Namespace, string ID);
