@@ -63,7 +63,7 @@ withPage("nodes are filtered, selected and drained, until nothing is left on the
   const { NodeName } = await runWeb(server);
 
   await page.getByLabel("Find nodes").fill(NodeName);
-  await page.getByText("1 node match").waitFor();
+  await page.getByText("1 node matches").waitFor();
   await page.getByRole("button", { name: "Select it" }).click();
   await page.getByRole("button", { name: "Drain…", exact: true }).click();
   await answer(page, { Deadline: "30m" }, "Drain");
@@ -254,6 +254,14 @@ withPage("a drain shows what it moved before the page was opened", async (page, 
   await page.reload();
   await tab(page, "Drains");
   await main(page).getByText("1 of 2 moved").waitFor();
+});
+
+withPage("nodes that came while a filter hid them appear without it", async (page, server) => {
+  await page.getByLabel("Find nodes").fill("no-such-name");
+  await server.send("PUT", "/_emulator/nodes", [{ Name: "late", Status: "initializing", NodePool: "later" }]);
+  await page.getByRole("group", { name: "Pool" }).getByRole("button", { name: "later" }).waitFor();
+  await click(page, "Show all");
+  await main(page).getByRole("heading", { name: "later" }).waitFor();
 });
 
 withPage("text of others stays text", async (page, server) => {

@@ -64,7 +64,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
   #selected = new Set();
   /** @type {Map<string, Grid>} */
   #grids = new Map();
-  /** The IDs of all nodes by name; empty after nodes have come or gone. @type {string[]} */
+  /** The IDs of all nodes by name; empty after nodes have changed. @type {string[]} */
   #order = [];
   /** @type {FeedNode[]} */
   #shown = [];
@@ -125,8 +125,9 @@ customElements.define("nn-fleet", class extends HTMLElement {
       const grid = node && this.#grids.get(node[by]);
       return node && matches(node) ? grid?.has(id) : ![...this.#grids.values()].some(other => other.has(id));
     });
+    // Nodes that the filter hides can have come, too.
+    this.#order = [];
     if (!staysInPlace) {
-      this.#order = [];
       this.#layOut();
       return;
     }
@@ -204,7 +205,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
     const filter = expression();
     render(this.#part(".expression"), filter === ""
       ? html`${model.nodes.size === 0 && model.isConnected && html`<span class="empty"><b>This cluster has no nodes</b><button class="primary" data-do="add">Add nodes…</button></span>`}`
-      : html`<span>${plural(this.#shown.length, "node")} match</span> <a href="/v1/nodes?pretty&amp;filter=${encodeURIComponent(filter)}"><code>${filter}</code></a>
+      : html`<span>${plural(this.#shown.length, "node matches", "nodes match")}</span> <a href="/v1/nodes?pretty&amp;filter=${encodeURIComponent(filter)}"><code>${filter}</code></a>
         <button data-do="select" data-key="select">Select ${this.#shown.length === 1 ? "it" : "them"}</button> <button data-do="clear" data-key="clear">Show all</button>`);
   }
 
