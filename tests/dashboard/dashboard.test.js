@@ -161,13 +161,14 @@ withPage("a state is saved, restored, reset, downloaded and uploaded", async (pa
   await tab(page, "State");
   await page.getByRole("button", { name: "Save a snapshot…" }).click();
   await answer(page, { Name: "before" }, "Save");
-  await page.getByRole("button", { name: "empty", exact: true }).click();
+  await page.getByRole("button", { name: "Reset to empty" }).click();
   await page.getByLabel("Nodes by state").getByText("no nodes").waitFor();
   await main(page).getByRole("button", { name: "Restore" }).click();
   await page.getByLabel("Nodes by state").getByText("ready").waitFor();
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Download the state" }).click()]);
   const text = await readFile(await download.path(), "utf8");
-  await page.getByRole("button", { name: "empty", exact: true }).click();
+  assert.ok(text === await (await fetch(`${server.address}/_emulator/state`)).text(), "The file differs from the state.");
+  await page.getByRole("button", { name: "Reset to empty" }).click();
   await page.getByLabel("Nodes by state").getByText("no nodes").waitFor();
   await page.locator("input[type=file]").setInputFiles({ name: "state.json", mimeType: "application/json", buffer: Buffer.from(text) });
   await page.getByLabel("Nodes by state").getByText("ready").waitFor();

@@ -1,6 +1,6 @@
 // @ts-check
 // <nn-state>: seeds, named snapshots, clusters, and the whole state as a file.
-import { act, cluster, json } from "./api.js";
+import { act, announce, cluster, curl, request } from "./api.js";
 import { ask } from "./dialog.js";
 import { model } from "./feed.js";
 import { html, render } from "./html.js";
@@ -29,7 +29,7 @@ customElements.define("nn-state", class extends HTMLElement {
           <tr data-key="${Name}"><td class="wide"><b>${Name}</b> <small>index ${Index}</small></td><td class="actions"><button data-do="restore" value="${Name}">Restore</button> <button data-do="forget" value="${Name}">Delete</button></td></tr>`)}</table>`}
         <footer><button class="primary" data-do="save">Save a snapshot…</button></footer></section>
       <section class="card"><h2>Seeds</h2><p class="hint">What a cluster starts with. A reset replaces everything in it.</p>
-        <table>${seeds.map(name => html`<tr data-key="${name}"><td class="wide"><b>${name}</b></td><td class="actions"><button data-do="reset" value="${name}" aria-label="${name}">Reset</button></td></tr>`)}</table></section>
+        <table>${seeds.map(name => html`<tr data-key="${name}"><td class="wide"><b>${name}</b></td><td class="actions"><button data-do="reset" value="${name}" aria-label="Reset to ${name}">Reset</button></td></tr>`)}</table></section>
       <section class="card"><h2>File</h2><p class="hint">The state as JSON. Each file can be a seed, too.</p>
         <footer><button data-do="download">Download the state</button> <label class="button">Upload a state or seed<input type="file" accept=".json,application/json"></label></footer></section>
       <section class="card"><h2>Clusters</h2><p class="hint">One server can run many, each with a state, a clock and faults of its own.</p>
@@ -63,10 +63,12 @@ customElements.define("nn-state", class extends HTMLElement {
         break;
       }
       case "download": {
-        const text = JSON.stringify(await json("/_emulator/state"), null, 2);
-        const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(new Blob([text], { type: "application/json" })), download: `${cluster ?? "cluster"}.json` });
+        // Not parsed: JavaScript would round times in nanoseconds.
+        const file = await (await request("/_emulator/state")).blob();
+        const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(file), download: `${cluster ?? "cluster"}.json` });
         link.click();
         URL.revokeObjectURL(link.href);
+        announce([curl("GET", "/_emulator/state")]);
       }
     }
   }
