@@ -154,6 +154,7 @@ withPage("jobs are registered, scaled, failed, placed and stopped", async (page,
   await answer(page, {}, "Place");
   await row.getByRole("button", { name: "Stop" }).click();
   await row.getByText("stopped").waitFor();
+  assert.equal((await row.first().getByRole("cell").last().innerText()).trim(), "Scale…");
   assert.equal((await server.send("GET", "/v1/job/own")).Stop, true);
 });
 

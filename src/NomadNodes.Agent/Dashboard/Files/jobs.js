@@ -73,8 +73,8 @@ customElements.define("nn-jobs", class extends HTMLElement {
     return html`<tr data-key="${key}">${hasNamespaces && html`<td>${job.Namespace}</td>`}
       <td class="wide"><button class="link" data-do="open" value="${key}" aria-expanded="${isOpen}">${job.ID}</button></td><td>${job.Type}</td><td>${statusOf(job)}</td>
       <td><span class="measure">${runningOf(job)}</span></td>
-      <td class="number">${job.Starting + job.Queued || ""}</td><td class="number ${job.Failed > 0 && "failed"}">${job.Failed || ""}</td>
-      <td class="actions"><button data-do="scale" value="${key}">Scale…</button> ${job.Stop || html`<button data-do="stop" value="${key}">Stop</button>`}</td></tr>
+      <td class="number" data-label="waiting">${job.Starting + job.Queued || ""}</td><td class="number ${job.Failed > 0 && "failed"}" data-label="failed">${job.Failed || ""}</td>
+      <td class="actions"><button data-do="scale" value="${key}">Scale…</button> ${!job.Stop && html`<button data-do="stop" value="${key}">Stop</button>`}</td></tr>
       ${isOpen && html`<tr class="inner" data-key="open ${key}"><td colspan="8"><table>${this.#allocations.length === 0 && html`<tr><td class="hint">No allocations.</td></tr>`}${this.#allocations.map(alloc => html`
         <tr data-key="${alloc.ID}"><td><a href="/v1/allocation/${alloc.ID}?pretty">${alloc.Name}</a></td><td class="${alloc.ClientStatus}">${alloc.ClientStatus}</td>
         <td class="wide"><button class="link" data-do="node" value="${alloc.NodeID}">${alloc.NodeName}</button></td>
