@@ -54,9 +54,7 @@ withPage("the server's address leads to the dashboard, which updates by itself",
 
   await server.send("POST", "/_emulator/nodes/scale", { Count: 40, Template: { NodePool: "gpu" } });
 
-  const since = Date.now();
   await page.getByRole("button", { name: /^gpu 4\d/ }).waitFor();
-  console.log(`shown after ${Date.now() - since} ms`);
 });
 
 withPage("nodes are filtered, selected and drained, until nothing is left on them", async (page, server) => {
@@ -127,6 +125,15 @@ withPage("a request leads to a fault rule", async (page, server) => {
   await page.getByRole("button", { name: "Remove", exact: true }).click();
   await main(page).getByText("No fault rules").waitFor();
   await tab(page, "Requests");
+  await page.getByLabel("Find requests").fill("teapot");
+  await page.getByText("No request matches").waitFor();
+  await click(main(page), "Pause");
+  await fetch(`${server.address}/v1/job/teapot`);
+  await page.getByRole("navigation").getByRole("link", { name: "Requests 4" }).waitFor();
+  assert.ok(await page.getByText("No request matches").isVisible());
+  await click(main(page), "Pause");
+  await main(page).getByRole("row", { name: "teapot" }).waitFor();
+  await page.getByLabel("Find requests").fill("");
   await page.getByRole("button", { name: "Clear" }).click();
   await page.getByText("No requests yet").waitFor();
 });
@@ -178,7 +185,9 @@ withPage("a state is saved, restored, reset, downloaded and uploaded", async (pa
   await page.getByRole("button", { name: "Create a cluster…" }).click();
   await answer(page, { Name: "suite-1" }, "Create");
   await page.getByRole("link", { name: "suite-1" }).click();
-  await page.getByLabel("Cluster", { exact: true }).waitFor();
+  await page.waitForURL(/cluster=suite-1/);
+  await page.getByLabel("Cluster", { exact: true }).selectOption("");
+  await main(page).getByRole("link", { name: "suite-1" }).waitFor();
 });
 
 withPage("the header saves the state, returns to it, and lets the clock run", async (page, server) => {
@@ -264,6 +273,43 @@ withPage("nodes that came while a filter hid them appear without it", async (pag
   await page.getByRole("group", { name: "Pool" }).getByRole("button", { name: "later" }).waitFor();
   await click(page, "Show all");
   await main(page).getByRole("heading", { name: "later" }).waitFor();
+});
+
+withPage("drains are stopped and forced, in the drawer and in the list", async (page, server) => {
+  const drawer = page.getByRole("complementary");
+  for (const [within, stop, force] of [[drawer, "Stop drain", "Force drain"], [main(page), "Stop", "Force"]]) {
+    const { NodeID } = await runWeb(server);
+    await page.goto(`${server.address}/_emulator/ui/#drains?node=${NodeID}`);
+    for (const [button, sent, status] of [[stop, '"DrainSpec":null', "canceled"], [force, '"Deadline":-1', "complete"]]) {
+      await click(drawer, "Drain…");
+      await answer(page, { Deadline: "10m" }, "Drain");
+      await main(page).getByText("10m left").waitFor();
+      await click(within, button);
+      await page.getByRole("status").getByText(sent).waitFor();
+      await server.send("POST", "/_emulator/clock/advance", { By: "2s" });
+      await page.getByText("No node is draining").waitFor();
+      assert.equal((await server.send("GET", `/v1/node/${NodeID}`)).LastDrain.Status, status);
+    }
+  }
+});
+
+withPage("the fleet grows, is silenced, goes down, and shrinks", async (page) => {
+  const counts = page.getByLabel("Nodes by state");
+  await click(page, "Add nodes…");
+  await answer(page, { Count: "12", NodeClass: "old" }, "Set size");
+  await page.getByRole("group", { name: "Class" }).getByRole("button", { name: "old 12" }).click();
+  await page.getByText('NodeClass == "old"').waitFor();
+  await page.getByLabel("Group by").selectOption("NodeClass");
+  await page.getByLabel("Colour").selectOption("load");
+  await main(page).getByRole("heading", { name: "old" }).waitFor();
+  await click(page, "Select them");
+  await click(page, "Stop heartbeats");
+  await page.getByRole("button", { name: "Resume heartbeats" }).waitFor();
+  await click(page, "Set down");
+  await counts.getByText(/1\d down/).waitFor();
+  await click(page, "Add nodes…");
+  await answer(page, { Count: "5" }, "Set size");
+  await page.getByText("5 nodes selected").waitFor();
 });
 
 withPage("text of others stays text", async (page, server) => {
