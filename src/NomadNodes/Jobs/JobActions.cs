@@ -32,6 +32,8 @@ internal sealed class JobActions(StateStore store, Func<Guid> newId)
             ForceReschedule(write, key, index);
         }
 
+        // Nomad: also if no allocation has changed.
+        write.Allocs.MoveIndex(index);
         NewEvaluation.Store(write, eval, EventType.EvaluationUpdated);
         return new JobRegisterResponse(eval.ID, index, job.ModifyIndex, "", index);
     });

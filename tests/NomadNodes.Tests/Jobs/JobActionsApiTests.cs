@@ -21,6 +21,16 @@ public sealed class JobActionsApiTests : IAsyncLifetime
 
     public async Task DisposeAsync() => await _own.DisposeAsync();
 
+    [Fact]
+    public async Task Evaluate_MovesTheIndexOfAllocations()
+    {
+        var index = (await Server.TellAsync("PUT", "/v1/job/web/evaluate")).GetProperty("Index").GetRawText();
+
+        using var list = await Server.Client.GetAsync(new Uri("/v1/allocations", UriKind.Relative));
+
+        Assert.Equal([index], list.Headers.GetValues("X-Nomad-Index"));
+    }
+
     [Theory]
     [InlineData("evaluate", "{}", 400, "Job ID must be specified")]
     [InlineData("evaluate", "{\"JobID\": \"api\"}", 400, "JobID not same as job name")]
