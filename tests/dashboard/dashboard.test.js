@@ -312,6 +312,14 @@ withPage("the fleet grows, is silenced, goes down, and shrinks", async (page) =>
   await page.getByText("5 nodes selected").waitFor();
 });
 
+withPage("all tabs fit on a phone", async (page, server) => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  await fetch(`${server.address}/v1/nodes`);
+  await server.send("POST", "/_emulator/faults", { Status: 503 });
+  await page.getByText("1 fault rule active").waitFor();
+  assert.ok(await page.getByRole("navigation").evaluate(tabs => tabs.scrollWidth <= tabs.clientWidth));
+});
+
 withPage("text of others stays text", async (page, server) => {
   const name = `<img src=x onerror="document.title='broken'">`;
   await server.send("PUT", "/_emulator/nodes", [{ Name: name, Status: "ready" }]);

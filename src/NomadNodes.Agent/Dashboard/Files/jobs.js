@@ -30,6 +30,11 @@ const inNamespace = job => `namespace=${encodeURIComponent(job.Namespace)}`;
 /** @param {Job} job */
 const statusOf = job => job.Stop ? "stopped" : job.Status;
 
+const names = new Intl.Collator("en", { numeric: true });
+
+/** Sorts allocations by name, each above those that it replaced. @param {any} a @param {any} b */
+const byName = (a, b) => names.compare(a.Name, b.Name) || b.CreateIndex - a.CreateIndex;
+
 customElements.define("nn-jobs", class extends HTMLElement {
   /** @type {any[]} */
   #allocations = [];
@@ -50,6 +55,7 @@ customElements.define("nn-jobs", class extends HTMLElement {
   async #load() {
     const job = model.jobs.get(get("job"));
     this.#allocations = job && !this.hidden ? await json(`${pathOf(job)}/allocations?${inNamespace(job)}`).catch(() => []) : [];
+    this.#allocations.sort(byName);
     this.#show();
   }
 

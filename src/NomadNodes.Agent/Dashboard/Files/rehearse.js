@@ -45,11 +45,12 @@ function view(report) {
 
 /** The number of running instances as a line of steps. @param {Report} report @param {GroupReport} job */
 function chart(report, job) {
-  const [width, height] = [240, 24];
+  // The margins show the numbers before and after the drain.
+  const [width, height, margin] = [240, 32, 20];
   const end = Math.max(seconds(report.Duration), 0.001);
   const steps = report.Timeline.filter(step => step.JobID === job.JobID && step.TaskGroup === job.TaskGroup && step.Namespace === job.Namespace);
   const most = Math.max(1, ...steps.map(step => step.Running));
   const y = (/** @type {number} */ running) => (height - 2 - (height - 4) * running / most).toFixed(1);
-  const line = steps.map((step, i) => `${i === 0 ? "M" : "H"}${(width * seconds(step.After) / end).toFixed(1)}${i === 0 ? ` ${y(step.Running)}` : `V${y(step.Running)}`}`).join("");
+  const line = steps.map((step, i) => i === 0 ? `M0 ${y(step.Running)}` : `H${(margin + (width - 2 * margin) * seconds(step.After) / end).toFixed(1)}V${y(step.Running)}`).join("");
   return html`<svg class="chart" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-label="From ${job.Before} down to ${job.Lowest}, then ${job.After}"><path d="${line}H${width}"/><path class="area" d="${line}H${width}V${height}H0Z"/></svg>`;
 }
