@@ -108,6 +108,7 @@ withPage("a node's drawer changes the node", async (page, server) => {
   await drawer.getByText("disk full").waitFor();
   await press("Purge…");
   await answer(page, {}, "Purge");
+  await drawer.waitFor({ state: "hidden" });
   assert.ok(!(await server.send("GET", "/v1/nodes")).some(node => node.ID === ID));
 });
 
