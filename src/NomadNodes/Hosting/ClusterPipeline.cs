@@ -10,7 +10,7 @@ namespace NomadNodes.Hosting;
 internal sealed class ClusterPipeline
 {
     private readonly EndpointRoutes _routes;
-    private readonly RequestCounters _counters = new();
+    private readonly RequestCounters _counters;
     private readonly Lazy<RequestDelegate> _quietHandler;
 
     /// <param name="services">The services of the server.</param>
@@ -22,6 +22,7 @@ internal sealed class ClusterPipeline
     public ClusterPipeline(IServiceProvider services, ServerSettings settings, Cluster cluster, IClusterDirectory clusters, RequestDelegate? dashboard = null, string name = "")
     {
         _routes = new EndpointRoutes(services);
+        _counters = new RequestCounters(cluster.Traffic.Secrets);
         _quietHandler = new Lazy<RequestDelegate>(BuildQuietHandler);
         Map(cluster, clusters, dashboard);
         var app = new ApplicationBuilder(services);
@@ -63,7 +64,7 @@ internal sealed class ClusterPipeline
     // The order is important: the request log comes first, so that it contains the final result.
     private void Use(ApplicationBuilder app, ServerSettings settings, Cluster cluster, string name, bool hasDashboard)
     {
-        var secrets = new UrlSecrets(cluster.Services.Callers.IsSecret);
+        var secrets = cluster.Traffic.Secrets;
         app.UseMiddleware<RequestLog>(name, secrets);
         // Before the journal: a person who opens the address is not a client of the cluster.
         StartPage.Use(app, settings.Control, hasDashboard);

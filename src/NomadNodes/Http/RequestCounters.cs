@@ -3,7 +3,8 @@ using System.Collections.Concurrent;
 namespace NomadNodes.Http;
 
 /// <summary>Counts the requests of a server and the unknown paths. This type is thread-safe.</summary>
-internal sealed class RequestCounters
+/// <param name="secrets">Removes secrets from the paths, or null if there are none.</param>
+internal sealed class RequestCounters(UrlSecrets? secrets = null)
 {
     // The limit prevents clients from filling the memory with random paths.
     private const int MostPaths = 200;
@@ -29,7 +30,7 @@ internal sealed class RequestCounters
             return;
         }
 
-        var key = $"{method} {path}";
+        var key = $"{method} {secrets?.Hide(path) ?? path}";
         if (_unknown.ContainsKey(key) || _unknown.Count < MostPaths)
         {
             _unknown.AddOrUpdate(key, 1, static (_, count) => count + 1);

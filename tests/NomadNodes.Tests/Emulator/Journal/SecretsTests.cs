@@ -44,6 +44,16 @@ public sealed class SecretsTests : IAsyncLifetime
         Assert.Equal("redacted", requests[1].GetProperty("Headers").GetProperty("Authorization").GetString());
     }
 
+    [Fact]
+    public async Task Secrets_InUnknownPaths_AreHiddenFromTheStatus()
+    {
+        await SendAsync(Request("GET", $"/v1/unknown/{Secret}"));
+
+        var unknown = (await _server.TellAsync("GET", "/_emulator")).GetProperty("Requests").GetProperty("Unknown");
+
+        Assert.Equal("GET /v1/unknown/redacted", Assert.Single(unknown.EnumerateObject()).Name);
+    }
+
     [Theory]
     [InlineData("/v1/acl/token/{0}")]
     [InlineData("/v1/nodes?prefix={0}")]
