@@ -8,10 +8,15 @@ namespace NomadNodes.Allocations;
 internal sealed class DirectPlacementWrites(StateStore store, Func<Guid> newId)
 {
     /// <summary>Creates either all allocations or none.</summary>
-    /// <param name="requests">The requests, at least one.</param>
+    /// <param name="requests">The requests. Without any, nothing is written.</param>
     /// <param name="place">The name of the list in error messages. It is empty for a single request.</param>
     public Task<PlacedAllocations> PlaceAsync(IReadOnlyList<RequestedAllocation> requests, string place) => store.WriteAsync(write =>
     {
+        if (requests.Count == 0)
+        {
+            return new PlacedAllocations(write.Index, [], []);
+        }
+
         List<string> errors = [.. RequestedAllocationRules.Validate(requests, ExistingRecords.Of(write), place), .. ValidateJob(write, requests, place)];
         return errors.Count > 0 ? new PlacedAllocations(0, [], errors) : new PlacedAllocations(write.Index + 1, new DirectPlacement(write, newId).Place(requests), []);
     });
@@ -33,7 +38,7 @@ internal sealed class DirectPlacementWrites(StateStore store, Func<Guid> newId)
     }
 }
 
-/// <param name="Index">The index of the write, or 0 if nothing was written.</param>
+/// <param name="Index">The index of the write, or 0 if there are errors.</param>
 /// <param name="Allocations">The stored allocations in the order of the requests.</param>
 /// <param name="Errors">The validation errors. If there are any, there are no allocations.</param>
 internal sealed record PlacedAllocations(ulong Index, IReadOnlyList<Allocation> Allocations, IReadOnlyList<string> Errors);

@@ -111,7 +111,7 @@ internal sealed class AllocationRequest
 }
 
 /// <summary>The body of PUT /_emulator/allocations: one allocation or a list.</summary>
-/// <param name="Allocations">The allocations, at least one.</param>
+/// <param name="Allocations">The allocations. The list of a node without allocations is empty.</param>
 /// <param name="Place">The name of the list in error messages, or an empty string for a single allocation.</param>
 internal sealed record AllocationsRequest(IReadOnlyList<RequestedAllocation> Allocations, string Place)
 {
@@ -146,10 +146,6 @@ internal sealed record AllocationsRequest(IReadOnlyList<RequestedAllocation> All
         if (root.ValueKind != JsonValueKind.Array)
         {
             errors.Add("The body is not a JSON object or list.");
-        }
-        else if (root.GetArrayLength() == 0)
-        {
-            errors.Add("The list is empty.");
         }
         else
         {

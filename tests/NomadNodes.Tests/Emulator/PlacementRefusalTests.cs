@@ -18,7 +18,6 @@ public sealed class PlacementRefusalTests : ControlTest
     {
         { "", ["The body is empty. Send an allocation, or a list of allocations."] },
         { "17", ["The body is not a JSON object or list."] },
-        { "[]", ["The list is empty."] },
         { "{}", ["NodeID: is missing or not a valid UUID.", "JobID: is missing. Send the ID of a job."] },
         { "[null, {}]", ["Allocations[0]: is null. Give it a value or leave it out."] },
         { $$"""[{{{Node}}, "JobID": "two", "TaskGroup": "a", "Status": "running"}]""", [$"Allocations[0].Status: is not a known member. {Members}"] },

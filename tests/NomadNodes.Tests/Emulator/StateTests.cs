@@ -126,6 +126,17 @@ public sealed class StateTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task ImportOfNoAllocations_ChangesNothing()
+    {
+        var before = (await _server.SendAsync("GET", State)).Text;
+
+        var placed = await _server.TellAsync("PUT", "/_emulator/allocations", "[]");
+
+        Assert.Empty(placed.GetProperty("Allocations").EnumerateArray());
+        Assert.Equal(before, (await _server.SendAsync("GET", State)).Text);
+    }
+
+    [Fact]
     public async Task ImportOfASeed_MakesUpWhatItLeavesOut()
     {
         await _server.TellAsync("PUT", State, """{"Nodes": [{"Name": "a"}, {"Name": "b", "NodePool": "gpu"}]}""");
