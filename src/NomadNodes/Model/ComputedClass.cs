@@ -57,13 +57,24 @@ internal static class ComputedClass
 
     private static ulong Map<T>(IReadOnlyDictionary<string, T>? map, Func<T, ulong> hash)
     {
-        var sum = 0UL;
-        foreach (var (key, value) in map ?? CompactMap<T>.Empty)
+        // The enumerators of the maps themselves are structs.
+        return map switch
         {
-            if (!key.StartsWith(UniquePrefix, StringComparison.Ordinal))
-            {
-                sum ^= Member(key, hash(value));
-            }
+            null => 0,
+            CompactMap<T> compact => Entries(compact.GetEnumerator(), hash),
+            Dictionary<string, T> dictionary => Entries(dictionary.GetEnumerator(), hash),
+            _ => Entries(map.GetEnumerator(), hash),
+        };
+    }
+
+    private static ulong Entries<TEntries, T>(TEntries entries, Func<T, ulong> hash)
+        where TEntries : IEnumerator<KeyValuePair<string, T>>
+    {
+        var sum = 0UL;
+        while (entries.MoveNext())
+        {
+            var (key, value) = entries.Current;
+            sum ^= key.StartsWith(UniquePrefix, StringComparison.Ordinal) ? 0 : Member(key, hash(value));
         }
 
         return sum;
