@@ -13,6 +13,8 @@ internal static class FirstJob
         (HttpMethods.Put, "/v1/jobs", """{"Job": {"ID": "j", "Name": "j", "Datacenters": ["*"], "TaskGroups": [{"Name": "g", "Count": 1, "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "i"}, "Resources": {"CPU": 50, "MemoryMB": 32}}]}]}}"""),
         (HttpMethods.Get, "/v1/job/j/allocations", ""),
         (HttpMethods.Get, "/v1/nodes", ""),
+        (HttpMethods.Get, "/v1/job/j", ""),
+        (HttpMethods.Post, "/v1/job/j/scale", """{"Count": 1, "Target": {"Group": "g"}}"""),
     ];
 
     /// <param name="services">The services of the server.</param>
