@@ -12,6 +12,8 @@ namespace NomadNodes.Jobs;
 /// <param name="limits">The limits for jobs, or null for Nomad's defaults.</param>
 internal sealed class JobDispatches(StateStore store, Func<Guid> newId, JobLimits? limits = null)
 {
+    private const int MaxPayloadBytes = 16 * 1024;
+
     /// <summary>Nomad: a second dispatch with the same idempotency token returns the first child.</summary>
     /// <param name="parent">The parameterized job.</param>
     /// <param name="idempotencyToken">The token, or an empty string.</param>
@@ -67,6 +69,11 @@ internal sealed class JobDispatches(StateStore store, Func<Guid> newId, JobLimit
         if (hasPayload ? parameters.Payload == "forbidden" : parameters.Payload == "required")
         {
             return hasPayload ? DispatchErrors.PayloadForbidden : DispatchErrors.PayloadMissing;
+        }
+
+        if (request.Payload is { Length: > MaxPayloadBytes and var length })
+        {
+            return DispatchErrors.PayloadTooLarge(length, MaxPayloadBytes);
         }
 
         var sent = request.Meta?.Keys.ToList() ?? [];
@@ -180,6 +187,8 @@ internal static class DispatchErrors
     public static ApiError UnpermittedMeta(IReadOnlyList<string> keys) => new(500, $"Dispatch request included unpermitted metadata keys: [{string.Join(' ', keys)}]");
 
     public static ApiError MissingMeta(IReadOnlyList<string> keys) => new(500, $"Dispatch did not provide required meta keys: [{string.Join(' ', keys)}]");
+
+    public static ApiError PayloadTooLarge(int length, int limit) => new(500, $"Payload exceeds maximum size; {length} > {limit}");
 
     public static ApiError Priority(long highest) => new(500, $"dispatch job priority must be between [1, {highest}]");
 }

@@ -36,6 +36,18 @@ public sealed class JobLaunchesApiTests : IAsyncLifetime
         Assert.Equal(["enc"], (await Server.TellAsync("GET", "/v1/jobs")).EnumerateArray().Select(job => job.GetProperty("ID").GetString()));
     }
 
+    [Theory]
+    [InlineData(16384, "DispatchedJobID")]
+    [InlineData(16385, "Payload exceeds maximum size; 16385 > 16384")]
+    public async Task Payload_HasALimit(int length, string text)
+    {
+        await RegisterAsync("enc", "\"ParameterizedJob\": {}");
+
+        var response = await Server.SendAsync("PUT", "/v1/job/enc/dispatch", JsonSerializer.Serialize(new { Payload = new byte[length] }));
+
+        Assert.Contains(text, response.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task ForcedLaunches_HaveDifferentNames_IfTheClockStands()
     {

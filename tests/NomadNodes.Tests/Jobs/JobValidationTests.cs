@@ -52,6 +52,7 @@ public sealed class JobValidationTests
         { "\"Networks\":[{\"ReservedPorts\":[{\"Label\":\"a\",\"Value\":1,\"IgnoreCollision\":true},{\"Label\":\"b\",\"Value\":1}]}]", "", "" },
         { "\"Networks\":[{\"DynamicPorts\":[{\"Label\":\"http\"}]}]", "\"Services\":[{\"PortLabel\":\"http\"},{\"Name\":\"x-${NOMAD_ALLOC_INDEX}\",\"PortLabel\":\"8080\"}]", "" },
         { "", "\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"../alloc/data/a\"}]", "" },
+        { "", "\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"a\",\"ChangeMode\":\"reload\"}]", "Template 1 validation failed: 1 error occurred:\n\t* Invalid change mode. Must be one of the following: noop, signal, script, restart\n\n" },
         { "", "\"DispatchPayload\":{\"File\":\"../../x\"}", "" },
         { "", "\"DispatchPayload\":{\"File\":\"../../../../x\"}", "Dispatch Payload validation failed: destination escapes allocation directory" },
         { "\"Services\":[{\"AddressMode\":\"alloc_ipv6\"}]", "", "" },

@@ -33,6 +33,9 @@ internal static class TaskFileValidation
             inner.AddIf(template.SourcePath.Length == 0 && template.EmbeddedTmpl.Length == 0, "Must specify a source path or have an embedded template");
             inner.AddIf(template.DestPath.Length == 0, "Must specify a destination for the template");
             inner.AddIf(LeavesAllocation(template.DestPath), Escapes);
+            inner.AddIf(
+                template.ChangeMode is not ("noop" or "signal" or "script" or "restart"),
+                "Invalid change mode. Must be one of the following: noop, signal, script, restart");
             errors.AddFrame($"Template {number} validation failed", inner);
             errors.AddIf(first > 0, $"Template {number} has same destination as {first}");
         }

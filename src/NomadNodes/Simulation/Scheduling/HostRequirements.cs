@@ -11,7 +11,7 @@ internal sealed class HostRequirements
 
     private const string DefaultNetwork = "default";
 
-    private readonly List<string> _volumes = [];
+    private readonly List<GroupVolume> _volumes = [];
     private readonly string? _missingCsiVolumes;
     private readonly List<Port> _ports = [];
     private readonly List<DeviceRequest> _devices;
@@ -27,7 +27,7 @@ internal sealed class HostRequirements
         }
 
         var volumes = (group.Volumes ?? new Dictionary<string, GroupVolume>()).Values;
-        _volumes.AddRange(volumes.Where(volume => volume.Type == GroupVolume.Host).Select(volume => volume.Source));
+        _volumes.AddRange(volumes.Where(volume => volume.Type == GroupVolume.Host));
         // This server has no CSI volumes.
         var csi = volumes.Where(volume => volume.Type == GroupVolume.Csi).Select(volume => volume.Source).ToList();
         _missingCsiVolumes = csi.Count > 0 ? $"missing CSI volume(s) {string.Join(", ", csi)}" : null;
@@ -35,7 +35,7 @@ internal sealed class HostRequirements
 
     internal string? Missing(Node node)
     {
-        if (_volumes.Exists(volume => node.HostVolumes?.ContainsKey(volume) != true))
+        if (_volumes.Exists(volume => !HasVolume(node, volume)))
         {
             return MissingVolumes;
         }
@@ -57,6 +57,9 @@ internal sealed class HostRequirements
 
         return _ports.Find(port => !HasHostNetwork(node, port.HostNetwork)) is { } port ? $"missing host network \"{port.HostNetwork}\" for port \"{port.Label}\"" : null;
     }
+
+    private static bool HasVolume(Node node, GroupVolume requested) =>
+        node.HostVolumes?.GetValueOrDefault(requested.Source) is { } volume && (requested.ReadOnly || !volume.ReadOnly);
 
     private static bool HasHostNetwork(Node node, string name) =>
         (node.NodeResources?.NodeNetworks ?? []).Any(network => network.Addresses?.Any(address => address.Alias == name) == true);

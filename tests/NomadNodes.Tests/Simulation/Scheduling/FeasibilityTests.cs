@@ -42,6 +42,18 @@ public sealed class FeasibilityTests
         Assert.Null(Reason(Make.Job("d").WithGroup(group => group with { Networks = [new NetworkResource { DynamicPorts = [port with { HostNetwork = "default" }] }] })));
     }
 
+    [Theory]
+    [InlineData(false, false, null)]
+    [InlineData(true, true, null)]
+    [InlineData(true, false, "missing compatible host volumes")]
+    public void Process_NeedsAWritableVolume_UnlessTheGroupOnlyReads(bool isReadOnly, bool onlyReads, string? reason)
+    {
+        _world.Put(Make.Node(1) with { HostVolumes = new Dictionary<string, HostVolume> { ["disk"] = new() { ReadOnly = isReadOnly } } });
+        var volumes = new Dictionary<string, GroupVolume> { ["a"] = new() { Type = GroupVolume.Host, Source = "disk", ReadOnly = onlyReads } };
+
+        Assert.Equal(reason, Reason(Make.Job().WithGroup(group => group with { Volumes = volumes })));
+    }
+
     /// <summary>The class does not tell of the drivers' health.</summary>
     [Fact]
     public void Process_PlacesNothingOnAnUnhealthyDriver_OfAClassThatIsEligible()
