@@ -13,6 +13,8 @@ internal static class ReadMeasurements
         await ours.WaitUntilIdleAsync();
         var empty = ours.Memory;
         await ours.ScaleAsync(options.Nodes);
+        // A quiet server gives memory back after ten to twenty seconds.
+        await Task.Delay(TimeSpan.FromSeconds(options.IsShort ? 0 : 21));
         var idle = ours.Memory;
         var nodes = await ours.SendAsync(HttpMethod.Get, "/v1/nodes");
         var (middle, far) = (IdAt(nodes, 0.5), IdAt(nodes, 0.9));
@@ -36,9 +38,13 @@ internal static class ReadMeasurements
 
         await using var bare = await ServerProcess.StartBareAsync();
         SpeedTable.Print(
-            SpeedTable.Describe($"memory without nodes, with {options.Nodes:N0}, and after these reads"),
+            SpeedTable.Describe($"memory without nodes, with {options.Nodes:N0} at rest, and after these reads"),
             $"{empty}, {idle}, {ours.Memory}",
             bare.Memory);
+
+        await using var silent = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty", "--Journal:Capacity=0");
+        await silent.ScaleAsync(options.Nodes);
+        await CompareAsync(options, silent, "`GET /v1/node/:id` without the request journal", Requests.Get($"/v1/node/{middle}"), 32);
     }
 
     private static async Task CompareAsync(TableOptions options, ServerProcess ours, string name, byte[] request, int connections)

@@ -28,6 +28,8 @@ internal static class WriteMeasurements
         SpeedTable.Print(SpeedTable.Describe($"register {options.Nodes:N0} nodes, first and later"), SpeedTable.Describe($"{registrations[0]:0.00} s, {SpeedTable.Median(registrations.Skip(1).DefaultIfEmpty(registrations[0])):0.00} s"));
         await ours.ScaleAsync(options.Nodes);
         var nodes = await ours.SendAsync(HttpMethod.Get, "/v1/nodes");
+        await using var inMemory = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty");
+        await inMemory.ScaleAsync(options.Nodes);
         using var sqlite = SqliteStorage.Open(new SqliteStorageOptions(Path.Combine(scratch.Path, "alone")), NullLogger.Instance);
         foreach (var connections in (int[])[1, 64])
         {
@@ -46,6 +48,9 @@ internal static class WriteMeasurements
                 SpeedTable.Describe($"{own.Rate:N0}/s, p99 {own.P99:0.0} ms"),
                 SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Rows)):N0}/s in SQLite alone"),
                 SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Ours.Rate / round.Rows)):P0}"));
+            LoadRound.Run(inMemory.Port, RequestsOf, connections, options.WarmUpSeconds);
+            var unsaved = LoadRound.MedianOf(rounds.ConvertAll(_ => LoadRound.Run(inMemory.Port, RequestsOf, connections, options.Seconds)));
+            SpeedTable.Print("the same in memory", SpeedTable.Describe($"{unsaved.Rate:N0}/s, p99 {unsaved.P99:0.0} ms"));
         }
 
         var syncs = SpeedTable.Median(Enumerable.Range(0, options.Rounds).Select(_ => SyncsPerSecond(scratch.Path, options.Seconds)));
