@@ -41,7 +41,7 @@ internal sealed class FileSystemEndpoints(NodeClientFinder finder)
 
         if (!request.Authenticate(out _, out var error)
             || !finder.FindAllocation(id).Succeeded(out var alloc, out error)
-            || !request.Authorize(Permission.Namespace(alloc.Namespace, action.Capability), out error)
+            || !request.Require(Permission.Namespace(alloc.Namespace, action.Capability), out error)
             || !action.Read(request, alloc).Succeeded(out var response, out error))
         {
             return action.ErrorOf(error);

@@ -22,7 +22,7 @@ internal sealed class EventStreamEndpoints(EventStreams events)
     /// <summary>Nomad: the stream begins for every caller. A caller without the permission receives no events.</summary>
     private Response Stream(ReadRequest request, TopicSelection topics)
     {
-        var stream = new EventStreamRequest(request.Region, request.Options.Index, topics, request.Namespace, request.Token);
+        var stream = new EventStreamRequest(request.ValidateRegion(out _), request.Options.Index, topics, request.Namespace, request.Token);
         return Response.Custom(context => SendAsync(context, stream));
     }
 

@@ -1,11 +1,10 @@
 using NomadNodes.Acl;
-using NomadNodes.Http;
 using NomadNodes.State;
 
 namespace NomadNodes.Events;
 
 /// <summary>Opens event streams.</summary>
-internal sealed class EventStreams(StateStore store, RegionRule region, Callers callers)
+internal sealed class EventStreams(StateStore store, Callers callers)
 {
     /// <summary>Opens a stream. Nomad: a stream without the permission stays open and sends no events.</summary>
     /// <param name="request">The events to send.</param>
@@ -13,18 +12,18 @@ internal sealed class EventStreams(StateStore store, RegionRule region, Callers 
     public EventStream Open(EventStreamRequest request, Action cutOff)
     {
         var access = new EventAccess(callers, request, [.. Tables.RecordsOf(store.Current.Namespaces).Select(ns => ns.Name)]);
-        var isRefused = region.ErrorFor(request.Region) is not null || !access.IsAuthorized();
+        var isDenied = !request.IsRegionKnown || !access.IsAuthorized();
         var follower = store.Events.Follow(request.Index, cutOff);
-        return isRefused
+        return isDenied
             ? new EventStream(follower, null)
             : new EventStream(follower, new EventFilter(request.Topics, request.Namespace, access.CanSee), access);
     }
 }
 
 /// <summary>The parameters of an event stream.</summary>
-/// <param name="Region">The region, or an empty string for the server's region.</param>
+/// <param name="IsRegionKnown">Whether the region is valid. Nomad: a stream for another region stays open and sends no events.</param>
 /// <param name="Index">The index to begin with, or 0 for the oldest event in memory.</param>
 /// <param name="Topics">The topics and keys to send.</param>
 /// <param name="Namespace">The name of a namespace, or <c>*</c> for all namespaces.</param>
 /// <param name="Token">The secret of the caller's token, or an empty string.</param>
-internal sealed record EventStreamRequest(string Region, ulong Index, TopicSelection Topics, string Namespace, string Token = "");
+internal sealed record EventStreamRequest(bool IsRegionKnown, ulong Index, TopicSelection Topics, string Namespace, string Token = "");

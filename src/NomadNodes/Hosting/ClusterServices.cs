@@ -57,7 +57,7 @@ internal sealed class ClusterServices : IDisposable
         NodeClients = new NodeClientServices(
             clients, new HostStats(load), new AllocationStats(load), new NodeMetadata(store, Nodes.AgentStates),
             new NodeTokens(store, Agent.SigningKey, clock, random.NewId, settings.Agent.Region));
-        Events = new EventStreams(store, Region, Callers);
+        Events = new EventStreams(store, Callers);
     }
 
     public StateStore Store { get; }

@@ -14,12 +14,12 @@ internal sealed class Access(RegionRule region, Callers callers)
     public bool IsEnabled => callers.IsEnabled;
 
     /// <summary>Authenticates the caller. Returns an error for an unknown region or a token that is not valid.</summary>
-    public Outcome<Caller> Admit(string regionName, string token) =>
+    public Outcome<Caller> Authenticate(string regionName, string token) =>
         region.ErrorFor(regionName) is { } error ? error : callers.Resolve(token);
 
     /// <summary>
-    /// Authenticates the caller like <see cref="Admit"/>, but the error describes what is wrong with the token. Endpoints for the token
-    /// itself use it.
+    /// Authenticates the caller like <see cref="Authenticate"/>, but the error describes what is wrong with the token. Endpoints for the
+    /// token itself use it.
     /// </summary>
     public Outcome<Caller> Identify(string regionName, string token) =>
         region.ErrorFor(regionName) is { } error ? error : callers.Identify(token);
@@ -31,11 +31,12 @@ internal sealed class Access(RegionRule region, Callers callers)
     /// Nomad: if ACLs are enabled, some writes go to the authoritative region, whatever region the request names. This server is always in
     /// that region.
     /// </summary>
-    public Outcome<Caller> AdmitToAuthority(string regionName, string token) => Admit(callers.IsEnabled ? "" : regionName, token);
+    public Outcome<Caller> AuthenticateInAuthoritativeRegion(string regionName, string token) =>
+        Authenticate(callers.IsEnabled ? "" : regionName, token);
 
     /// <summary>Returns null if the request is authorized.</summary>
     public ApiError? ErrorFor(string regionName, string token, in Permission permission) =>
-        Admit(regionName, token).Succeeded(out var caller, out var error) ? ErrorFor(caller, permission) : error;
+        Authenticate(regionName, token).Succeeded(out var caller, out var error) ? ErrorFor(caller, permission) : error;
 
     /// <summary>Returns null if the caller has the permission.</summary>
     public static ApiError? ErrorFor(Caller caller, in Permission permission) => caller.Permissions.Allow(permission) ? null : AclErrors.PermissionDenied;

@@ -40,7 +40,7 @@ internal abstract class EndpointRequest(HttpContext context, Access access)
     /// <summary>Checks the region and the token. Endpoints that return only data that the caller may see need no further check.</summary>
     public bool Authenticate([NotNullWhen(true)] out Caller? caller, [NotNullWhen(false)] out ApiError? error)
     {
-        var succeeded = access.Admit(Region, Token).Succeeded(out caller, out error);
+        var succeeded = access.Authenticate(Region, Token).Succeeded(out caller, out error);
         Caller = caller;
         return succeeded;
     }
@@ -106,6 +106,13 @@ internal abstract class EndpointRequest(HttpContext context, Access access)
 
     /// <summary>Gets whether the authenticated caller has the permission, for responses that depend on it.</summary>
     public bool Allows(in Permission permission) => Caller?.Permissions.Allow(permission) == true;
+
+    /// <summary>Checks a permission after <see cref="Authenticate"/>, for endpoints that validate something between the two.</summary>
+    public bool Require(in Permission permission, [NotNullWhen(false)] out ApiError? error)
+    {
+        error = Allows(permission) ? null : AclErrors.PermissionDenied;
+        return error is null;
+    }
 
     /// <summary>Gets the caller, or null before authentication.</summary>
     protected Caller? Caller { get; private set; }
@@ -189,7 +196,9 @@ internal sealed class WriteRequest(HttpContext context, Access access, WritePara
     /// </summary>
     public bool AuthorizeInAuthoritativeRegion(in Permission permission, [NotNullWhen(false)] out ApiError? error)
     {
-        error = Access.AdmitToAuthority(Region, Token).Succeeded(out var caller, out var rejected) ? Access.ErrorFor(caller, permission) : rejected;
+        error = Access.AuthenticateInAuthoritativeRegion(Region, Token).Succeeded(out var caller, out var rejected)
+            ? Access.ErrorFor(caller, permission)
+            : rejected;
         return error is null;
     }
 }

@@ -65,7 +65,7 @@ internal sealed class NodeClientEndpoints(NodeClientServices clients)
     {
         if (!request.Authenticate(out _, out var error)
             || !clients.Finder.FindAllocation(request.Id).Succeeded(out var alloc, out error)
-            || !request.Authorize(Permission.Namespace(alloc.Namespace, NamespaceCapability.ReadJob), out error))
+            || !request.Require(Permission.Namespace(alloc.Namespace, NamespaceCapability.ReadJob), out error))
         {
             return error;
         }

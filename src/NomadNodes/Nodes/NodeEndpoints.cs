@@ -50,7 +50,9 @@ internal sealed class NodeEndpoints(NodeReads nodes, NodeWrites writes)
     /// <summary>Nomad: an ID that is not a valid UUID is rejected before a missing permission.</summary>
     private async ValueTask<Response> FindAsync(ReadRequest request)
     {
-        if (!request.Authenticate(out _, out var error) || !NodeReads.TryParseId(request.Id, out _, out error) || !request.Authorize(Permission.NodeRead, out error))
+        if (!request.Authenticate(out _, out var error)
+            || !NodeReads.TryParseId(request.Id, out _, out error)
+            || !request.Require(Permission.NodeRead, out error))
         {
             return error;
         }
@@ -98,7 +100,7 @@ internal sealed class NodeEndpoints(NodeReads nodes, NodeWrites writes)
         }
 
         var isItself = caller.Node is { } node && node.ID.Equals(request.Id, StringComparison.OrdinalIgnoreCase);
-        if (!isItself && !request.Authorize(Permission.NodeWrite, out error))
+        if (!isItself && !request.Require(Permission.NodeWrite, out error))
         {
             return error;
         }
