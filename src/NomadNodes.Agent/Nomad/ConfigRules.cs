@@ -1,6 +1,7 @@
 using NomadNodes.Filtering;
 using NomadNodes.Model;
 using NomadNodes.NodePools;
+using NomadNodes.Nodes;
 
 namespace NomadNodes.Agent.Nomad;
 
@@ -130,7 +131,7 @@ internal static class ConfigRules
     private static string? PoolError(string? pool) => pool switch
     {
         null => null,
-        NodePool.All => $"Invalid node pool: {AgentErrors.NodeInAllPool.Text}",
+        NodePool.All => $"Invalid node pool: {NodeAgentErrors.NodeInAllPool.Text}",
         _ => NodePoolName.IsValid(pool) ? null : $"Invalid node pool: {NodePoolErrors.InvalidName(pool)}",
     };
 

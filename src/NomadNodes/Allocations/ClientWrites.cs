@@ -1,6 +1,6 @@
-using NomadNodes.Agent;
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.State;
 
 namespace NomadNodes.Allocations;
@@ -65,12 +65,12 @@ internal sealed class ClientWrites(StateStore store, Func<Guid> newId)
     {
         if (write.Nodes.Find(node) is not { } known)
         {
-            return AgentErrors.NodeNotFound;
+            return NodeAgentErrors.NodeNotFound;
         }
 
         if (known.Status is NodeStatus.Down or NodeStatus.Disconnected)
         {
-            return AgentErrors.MayNotUpdateAllocs(known.ID, known.Status);
+            return NodeAgentErrors.MayNotUpdateAllocs(known.ID, known.Status);
         }
 
         var updates = choose(write, node);

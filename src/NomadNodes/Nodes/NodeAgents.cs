@@ -1,4 +1,3 @@
-using NomadNodes.Agent;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Settings;
@@ -71,7 +70,7 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
     {
         if (states.Of(id).Silent)
         {
-            return AgentErrors.NodeSilent;
+            return NodeAgentErrors.NodeSilent;
         }
 
         var outcome = Report(write, id, NodeStatus.Ready);
@@ -114,7 +113,7 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
     public Task<Outcome<NodeAgentView>> SetReachableAsync(UuidKey id, bool reachable) => ChangeAgentAsync(id, () => states.SetReachable(id, reachable));
 
     public Task<Outcome<NodeAgentView>> FindAsync(UuidKey id) => Task.FromResult<Outcome<NodeAgentView>>(
-        store.Current.Nodes.Find(id) is { } row ? new NodeAgentView(row.Record, states.Of(id)) : AgentErrors.NodeNotFound);
+        store.Current.Nodes.Find(id) is { } row ? new NodeAgentView(row.Record, states.Of(id)) : NodeAgentErrors.NodeNotFound);
 
     /// <summary>
     /// Adds events that the agent reports. Nomad: this changes the index of the nodes table, but not the ModifyIndex of the node.
@@ -123,7 +122,7 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
     {
         if (write.Nodes.Find(id) is not { } node)
         {
-            return AgentErrors.NodeNotFound;
+            return NodeAgentErrors.NodeNotFound;
         }
 
         var index = write.NextIndex();
@@ -137,7 +136,7 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
     {
         if (write.Nodes.Find(id) is not { } node)
         {
-            return AgentErrors.NodeNotFound;
+            return NodeAgentErrors.NodeNotFound;
         }
 
         var index = write.NextIndex();
@@ -151,7 +150,7 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
     {
         if (write.Nodes.Find(id) is not { } node)
         {
-            return AgentErrors.NodeNotFound;
+            return NodeAgentErrors.NodeNotFound;
         }
 
         change();
@@ -162,7 +161,7 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
     {
         if (write.Nodes.Find(id) is not { } node)
         {
-            return AgentErrors.NodeNotFound;
+            return NodeAgentErrors.NodeNotFound;
         }
 
         var index = write.Index + 1;
@@ -178,7 +177,7 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
     {
         if (write.Nodes.Find(id) is not { } node)
         {
-            return AgentErrors.NodeNotFound;
+            return NodeAgentErrors.NodeNotFound;
         }
 
         if (NodeStatusRules.IsDownAgain(node, status))

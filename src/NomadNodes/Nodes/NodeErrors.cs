@@ -1,5 +1,6 @@
 using NomadNodes.Errors;
 using NomadNodes.Filtering;
+using NomadNodes.Model;
 
 namespace NomadNodes.Nodes;
 
@@ -25,4 +26,24 @@ internal static class NodeErrors
     public static ApiError LookupFailed(string reason) => new(500, "node lookup failed: index error: " + reason);
 
     public static ApiError BadListField(string reason) => new(400, "Failed to parse node list fields: " + reason);
+}
+
+/// <summary>
+/// The errors that a server returns to the agent of a node. Nomad returns them over RPC, and this server returns them in the control API.
+/// </summary>
+internal static class NodeAgentErrors
+{
+    public static readonly ApiError NodeNotFound = new(404, "node not found");
+
+    /// <summary>A silent agent cannot send a heartbeat. A real server does not have this text.</summary>
+    public static readonly ApiError NodeSilent = new(409, "The node is silent: its agent sends no heartbeats until {\"Silent\": false}.");
+
+    public static readonly ApiError NodeInAllPool = new(400, "node is not allowed to register in node pool \"all\"");
+
+    public static readonly ApiError SecretMismatch = new(400, "node secret ID does not match. Not registering node.");
+
+    public static ApiError MayNotUpdateAllocs(string nodeId, string status) => new(400, $"node {nodeId} is not allowed to update allocs while in status {status}");
+
+    public static ApiError InvalidNodePool(string name) =>
+        new(400, $"invalid node pool: invalid name \"{name}\", must match regex {NodePoolName.Pattern}");
 }

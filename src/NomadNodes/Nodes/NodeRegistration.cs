@@ -18,16 +18,16 @@ internal static class NodeRegistration
     {
         if (node.NodePool == NodePool.All)
         {
-            return AgentErrors.NodeInAllPool;
+            return NodeAgentErrors.NodeInAllPool;
         }
 
         if (node.NodePool.Length > 0 && !NodePoolName.IsValid(node.NodePool))
         {
-            return AgentErrors.InvalidNodePool(node.NodePool);
+            return NodeAgentErrors.InvalidNodePool(node.NodePool);
         }
 
         var known = write.Nodes.Find(UuidKey.Of(node.ID));
-        return known is not null && node.SecretID.Length > 0 && known.SecretID != node.SecretID ? AgentErrors.SecretMismatch : null;
+        return known is not null && node.SecretID.Length > 0 && known.SecretID != node.SecretID ? NodeAgentErrors.SecretMismatch : null;
     }
 
     /// <summary>Stores the node. Returns it if the registration requires evaluations of jobs.</summary>

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Time.Testing;
-using NomadNodes.Agent;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
@@ -40,7 +39,7 @@ public sealed class NodeAgentsTests : IDisposable
 
         var refused = await _agents.RegisterAsync([StateWrites.Node(0) with { NodePool = "new" }, StateWrites.Node(5) with { SecretID = "wrong" }]);
 
-        Assert.Equal(AgentErrors.SecretMismatch, refused.Error);
+        Assert.Equal(NodeAgentErrors.SecretMismatch, refused.Error);
         Assert.Same(state, _store.Current);
     }
 
@@ -52,7 +51,7 @@ public sealed class NodeAgentsTests : IDisposable
         Assert.Equal((8UL, 9UL, "second"), (Stored.CreateIndex, Stored.ModifyIndex, Stored.Name));
         Assert.Equal([Stored.SecretID, Stored.SecretID], registered.Nodes.Select(node => node.SecretID));
         var both = new[] { StateWrites.Node(1) with { SecretID = "one" }, StateWrites.Node(1) with { SecretID = "other" } };
-        Assert.Equal(AgentErrors.SecretMismatch, (await _agents.RegisterAsync(both)).Error);
+        Assert.Equal(NodeAgentErrors.SecretMismatch, (await _agents.RegisterAsync(both)).Error);
         Assert.Null(Find(1));
     }
 
@@ -124,9 +123,9 @@ public sealed class NodeAgentsTests : IDisposable
     {
         var missing = StateWrites.Key(404);
 
-        Assert.Equal(AgentErrors.NodeNotFound, (await _agents.ReportStatusAsync(missing, NodeStatus.Ready)).Error);
-        Assert.Equal(AgentErrors.NodeNotFound, (await _agents.AddEventsAsync(missing, [new NodeEvent()])).Error);
-        Assert.Equal(AgentErrors.NodeNotFound, (await _agents.RemoveAsync(missing)).Error);
+        Assert.Equal(NodeAgentErrors.NodeNotFound, (await _agents.ReportStatusAsync(missing, NodeStatus.Ready)).Error);
+        Assert.Equal(NodeAgentErrors.NodeNotFound, (await _agents.AddEventsAsync(missing, [new NodeEvent()])).Error);
+        Assert.Equal(NodeAgentErrors.NodeNotFound, (await _agents.RemoveAsync(missing)).Error);
         Assert.Equal(0, _store.Commits);
     }
 
