@@ -20,16 +20,17 @@ internal static class NodeControl
 
     public static void MapAgents(this IEndpointRouteBuilder control, ClusterServices cluster, ClockDriver clock)
     {
-        control.MapPut("/nodes", context => RegisterAsync(context, cluster.Nodes.Agents)).Describe(() => ControlDocs.Register);
+        control.MapPut("/nodes", context => RegisterAsync(context, cluster.Nodes.Agents)).Describe(() => NodeControlDocs.Register);
         var node = control.MapGroup("/node/{id}");
-        node.MapGet("/", context => ControlNode.ShowAsync(context, cluster.Nodes.Agents.FindAsync)).Describe(() => AgentDocs.Show);
-        node.MapPut("/status", context => StatusAsync(context, cluster.Nodes.Agents)).Describe(() => AgentDocs.Status);
-        node.MapPut("/events", context => EventsAsync(context, cluster.Nodes.Agents)).Describe(() => AgentDocs.Events);
-        node.MapPut("/heartbeat", context => HeartbeatAsync(context, cluster.Nodes.Agents)).Describe(() => AgentDocs.Heartbeat);
-        node.MapPut("/expire", context => ExpireAsync(context, cluster.Nodes.Agents, clock)).Describe(() => AgentDocs.Expire);
-        node.MapPut("/silence", context => SilenceAsync(context, cluster.Nodes.Agents)).Describe(() => AgentDocs.Silence);
-        node.MapPut("/reachable", context => ReachableAsync(context, cluster.Nodes.Agents)).Describe(() => AgentDocs.Reachable);
-        node.MapDelete("/", context => ControlNode.ActAsync(context, cluster.Nodes.Agents.RemoveAsync)).Describe(() => AgentDocs.Remove);
+        node.MapGet("/", context => ControlNode.ShowAsync(context, cluster.Nodes.Agents.FindAsync)).Describe(() => NodeControlDocs.Show);
+        node.MapPut("/status", context => StatusAsync(context, cluster.Nodes.Agents)).Describe(() => NodeControlDocs.Status);
+        node.MapPut("/events", context => EventsAsync(context, cluster.Nodes.Agents)).Describe(() => NodeControlDocs.Events);
+        node.MapPut("/heartbeat", context => HeartbeatAsync(context, cluster.Nodes.Agents)).Describe(() => NodeControlDocs.Heartbeat);
+        node.MapPut("/expire", context => ExpireAsync(context, cluster.Nodes.Agents, clock)).Describe(() => NodeControlDocs.Expire);
+        node.MapPut("/silence", context => SilenceAsync(context, cluster.Nodes.Agents)).Describe(() => NodeControlDocs.Silence);
+        node.MapPut("/reachable", context => ReachableAsync(context, cluster.Nodes.Agents)).Describe(() => NodeControlDocs.Reachable);
+        node.MapDelete("/", context => ControlNode.ActAsync(context, cluster.Nodes.Agents.RemoveAsync))
+            .Describe(() => NodeControlDocs.Remove);
     }
 
     private static async Task RegisterAsync(HttpContext context, NodeAgents agents)
@@ -339,7 +340,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
 }
 
 /// <summary>The API document of the endpoints that act as the client of a node.</summary>
-internal static class AgentDocs
+internal static class NodeControlDocs
 {
     private const string View = """{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Status": "ready", "Silent": false, "Reachable": true, "LastHeartbeat": null}""";
 
@@ -366,4 +367,17 @@ internal static class AgentDocs
 
     public static readonly EndpointDoc Remove = ControlDocs.Node(
         "Remove a node", "Its client does not register again.", null, ControlDocs.Index("Done."));
+
+    public static readonly EndpointDoc Register = new("Register nodes, as their clients would")
+    {
+        Description = "One node, a list, or an object with Nodes and Fill. Either all nodes register or none. ID, Name, Datacenter and SecretID are generated if they are left out. With Fill, so are the attributes and resources of a typical machine.",
+        Parameters = [ControlDocs.Token],
+        Body = new BodyDoc("The nodes.", new Example("""{"Nodes": [{"Name": "web-1", "NodePool": "gpu", "Status": "ready"}], "Fill": true}""", typeof(NodesRequest))),
+        Responses =
+        [
+            ControlDocs.Response("Registered. Index is that of the last node.", """{"Index": 22, "Nodes": [{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "SecretID": "46b6f5b4-0d4c-4b0b-9a58-6a1c5f1d4f11"}]}"""),
+            ControlDocs.Invalid("Nodes[0].Status: 'up' is not one of initializing, ready, down, disconnected."),
+            ControlDocs.Rejected,
+        ],
+    };
 }

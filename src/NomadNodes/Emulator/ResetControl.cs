@@ -15,7 +15,7 @@ internal static class ResetControl
     private static readonly ModeValidator<ModeRequest> Validator = new();
 
     public static void MapReset(this IEndpointRouteBuilder control, ClusterServices cluster) =>
-        control.MapPost("/reset", context => ResetAsync(context, cluster)).Describe(() => ControlDocs.Reset);
+        control.MapPost("/reset", context => ResetAsync(context, cluster)).Describe(() => ResetDocs.Reset);
 
     private static async Task ResetAsync(HttpContext context, ClusterServices cluster)
     {
@@ -57,4 +57,16 @@ internal class ModeValidator<T> : AbstractValidator<T>
         RuleFor(request => request.Simulation).MustBeChoice(typeof(SimulationMode), nameof(ModeRequest.Simulation));
         RuleFor(request => request.Edition).MustBeChoice(typeof(Edition), nameof(ModeRequest.Edition));
     }
+}
+
+/// <summary>The API document of the reset.</summary>
+internal static class ResetDocs
+{
+    public static readonly EndpointDoc Reset = new("Reset the cluster to its seed")
+    {
+        Description = "Blocking queries return the new state at once, and event streams end. Members that are left out have the values of the server's settings.",
+        Parameters = [ControlDocs.Token],
+        Body = new BodyDoc("Options that apply until the next reset.", new Example("""{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false}""", typeof(ModeRequest)), Required: false),
+        Responses = [ControlDocs.Index("Done."), ControlDocs.Invalid("Seed: 'x' is not one of demo, empty."), ControlDocs.Rejected],
+    };
 }

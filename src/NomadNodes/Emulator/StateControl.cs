@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -13,8 +14,8 @@ internal static class StateControl
 {
     public static void MapState(this IEndpointRouteBuilder control, ClusterServices cluster)
     {
-        control.MapGet("/state", context => WriteAsync(context, cluster.Emulator.States.Export)).Describe(() => ControlDocs.Export);
-        control.MapPut("/state", context => ImportAsync(context, cluster.Emulator.States)).Describe(() => ControlDocs.Import);
+        control.MapGet("/state", context => WriteAsync(context, cluster.Emulator.States.Export)).Describe(() => StateDocs.Export);
+        control.MapPut("/state", context => ImportAsync(context, cluster.Emulator.States)).Describe(() => StateDocs.Import);
     }
 
     /// <summary>
@@ -68,4 +69,28 @@ internal static class SchemaControl
             ?? throw new InvalidOperationException("The schema of seeds is not in the assembly.");
         await schema.CopyToAsync(context.Response.Body, context.RequestAborted);
     }
+}
+
+/// <summary>The API document of export and import.</summary>
+internal static class StateDocs
+{
+    public static readonly EndpointDoc Export = new("Export the whole state as one document")
+    {
+        Description = "Any server can import it. On import without secrets, existing nodes and tokens keep theirs, and others get new ones.",
+        Parameters = [ControlDocs.Secrets, ControlDocs.Token],
+        Responses =
+        [
+            ControlDocs.Response("The state.", new Example("""{"Index": 21, "NodePools": [], "Nodes": []}""", typeof(JsonObject))),
+            ControlDocs.Invalid("secrets: is not true or false."),
+            ControlDocs.Rejected,
+        ],
+    };
+
+    public static readonly EndpointDoc Import = new("Replace the whole state")
+    {
+        Description = "An exported document, or a seed with node pools, nodes, namespaces, jobs and allocations.",
+        Parameters = [ControlDocs.Token],
+        Body = new BodyDoc("The state.", new Example("""{"NodePools": [{"Name": "gpu"}], "Nodes": [{"ID": "1ac61e33-a465-2ace-f63f-cffa1285e7eb", "Name": "mew", "Datacenter": "dc1", "NodePool": "gpu"}]}""", typeof(JsonObject))),
+        Responses = [ControlDocs.Index("Done."), ControlDocs.Invalid("Nodes[0].ID: 'x' is not a valid UUID."), ControlDocs.Rejected],
+    };
 }
