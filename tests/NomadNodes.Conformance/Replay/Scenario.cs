@@ -19,7 +19,7 @@ internal sealed class Scenario
     private readonly Recording _recording;
     private readonly RawClient _client;
     private readonly EmulatorDriver _driver;
-    private readonly AnswerComparer _comparer;
+    private readonly ResponseComparer _comparer;
     private readonly CancellationToken _stop;
     private readonly Placeholders _answers = new();
     private readonly Dictionary<string, Watch> _watches = [];
@@ -30,7 +30,7 @@ internal sealed class Scenario
         _recording = recording;
         _client = new RawClient(server);
         _driver = new EmulatorDriver(_client, stop);
-        _comparer = new AnswerComparer(recording.Inputs);
+        _comparer = new ResponseComparer(recording.Inputs);
         _stop = stop;
     }
 

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Acl;
-using NomadNodes.Tests.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Agent;
 
@@ -12,7 +12,7 @@ public sealed class AgentApiTests
     [Fact]
     public async Task Schedulers_AreOneWorker()
     {
-        await using var own = await OwnServer.StartAsync(Named);
+        await using var own = await DedicatedServer.StartAsync(Named);
 
         var response = await own.Server.TellAsync("GET", "/v1/agent/schedulers");
 
@@ -36,7 +36,7 @@ public sealed class AgentApiTests
     [InlineData("GET", "reload", 405, "Invalid method")]
     public async Task Servers_NeitherComeNorGo(string method, string path, int status, string text)
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
 
         Assert.Equal(((HttpStatusCode)status, text), await own.Server.SendAsync(method, "/v1/agent/" + path));
     }
@@ -44,7 +44,7 @@ public sealed class AgentApiTests
     [Fact]
     public async Task Host_IsRefused_WhileAclsAreOff()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
 
         Assert.Equal((HttpStatusCode.Forbidden, "Permission denied"), await own.Server.SendAsync("GET", "/v1/agent/host"));
     }
@@ -52,7 +52,7 @@ public sealed class AgentApiTests
     [Fact]
     public async Task Servers_AreThisOne_IfTheAgentIsAClient()
     {
-        await using var own = await OwnServer.StartAsync(settings => settings with { Client = new ClientSettings { Enabled = true } });
+        await using var own = await DedicatedServer.StartAsync(settings => settings with { Client = new ClientSettings { Enabled = true } });
 
         Assert.Equal((HttpStatusCode.OK, "[\"127.0.0.1:4647\"]"), await own.Server.SendAsync("GET", "/v1/agent/servers"));
         Assert.Equal((HttpStatusCode.BadRequest, "missing server address"), await own.Server.SendAsync("PUT", "/v1/agent/servers"));

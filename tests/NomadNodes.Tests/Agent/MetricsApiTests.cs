@@ -3,7 +3,7 @@ using System.Net;
 using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
-using NomadNodes.Tests.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Agent;
 
@@ -17,7 +17,7 @@ public sealed class MetricsApiTests
     [Fact]
     public async Task Prometheus_IsRefused_UnlessItIsSwitchedOn()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
 
         Assert.Equal((HttpStatusCode.UnsupportedMediaType, "Prometheus is not enabled"), await own.Server.SendAsync("GET", Prometheus));
     }
@@ -130,7 +130,7 @@ public sealed class MetricsApiTests
         Assert.Equal(0, (await ReadAsync(own.Server))["nomad_nomad_blocked_evals_total_blocked"]);
     }
 
-    private static Task<OwnServer> StartAsync(TelemetrySettings? telemetry = null) => OwnServer.StartAsync(settings => settings with
+    private static Task<DedicatedServer> StartAsync(TelemetrySettings? telemetry = null) => DedicatedServer.StartAsync(settings => settings with
     {
         Telemetry = telemetry ?? new TelemetrySettings { PrometheusMetrics = true },
         Clock = new ClockSettings { Mode = ClockMode.Manual },

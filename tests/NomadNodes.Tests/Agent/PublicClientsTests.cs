@@ -2,24 +2,24 @@ using System.Net;
 using System.Text.Json.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
-using NomadNodes.Tests.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Agent;
 
 /// <summary>Responses that the tests of public clients check.</summary>
 public sealed class PublicClientsTests : IAsyncLifetime
 {
-    private OwnServer _own = null!;
+    private DedicatedServer _dedicated = null!;
 
-    private ControlServer Server => _own.Server;
+    private ControlServer Server => _dedicated.Server;
 
-    public async Task InitializeAsync() => _own = await OwnServer.StartAsync(settings => settings with
+    public async Task InitializeAsync() => _dedicated = await DedicatedServer.StartAsync(settings => settings with
     {
         AgentFile = new AgentFileSettings { Shown = new JsonObject { ["enable_debug"] = true } },
         Simulation = new SimulationSettings { SchedulingDelay = TimeSpan.FromSeconds(60) },
     });
 
-    public async Task DisposeAsync() => await _own.DisposeAsync();
+    public async Task DisposeAsync() => await _dedicated.DisposeAsync();
 
     [Theory]
     [InlineData("cmdline", 200)]
@@ -37,7 +37,7 @@ public sealed class PublicClientsTests : IAsyncLifetime
     [Fact]
     public async Task Profile_IsRefused_IfDebuggingIsOff()
     {
-        await using var plain = await OwnServer.StartAsync();
+        await using var plain = await DedicatedServer.StartAsync();
 
         Assert.Equal((HttpStatusCode.Forbidden, "Permission denied"), await plain.Server.SendAsync("GET", "/v1/agent/pprof/heap"));
     }

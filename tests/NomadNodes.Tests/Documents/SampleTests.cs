@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using NomadNodes.Tests.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents;
 
@@ -51,5 +51,5 @@ public sealed class SampleTests
 
     private static bool IsChanged(Sample sample, SampleMember member) => ChangedMember.All.Any(changed => changed.Covers(sample.Path, member.Path));
 
-    private static Task<OwnServer> StartDemoAsync() => OwnServer.StartAsync(settings => settings with { Seed = "demo" });
+    private static Task<DedicatedServer> StartDemoAsync() => DedicatedServer.StartAsync(settings => settings with { Seed = "demo" });
 }

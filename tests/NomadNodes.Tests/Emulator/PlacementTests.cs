@@ -1,4 +1,5 @@
 using System.Text.Json;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -101,7 +102,7 @@ public sealed class PlacementTests : ControlTest
     [Fact]
     public async Task Allocation_IsStartedByItsClient_IfItIsPending()
     {
-        await using var server = await Http.OwnServer.StartAsync(settings => settings with
+        await using var server = await DedicatedServer.StartAsync(settings => settings with
         {
             Clock = new() { Mode = NomadNodes.Settings.ClockMode.Manual },
         });

@@ -2,24 +2,24 @@ using System.Net;
 using NomadNodes.Jobs;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
-using NomadNodes.Tests.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Jobs;
 
 /// <summary>Evaluating, marking and planning jobs.</summary>
 public sealed class JobActionsApiTests : IAsyncLifetime
 {
-    private OwnServer _own = null!;
+    private DedicatedServer _dedicated = null!;
 
-    private ControlServer Server => _own.Server;
+    private ControlServer Server => _dedicated.Server;
 
     public async Task InitializeAsync()
     {
-        _own = await OwnServer.StartAsync(settings => settings with { Simulation = new SimulationSettings { SchedulingDelay = TimeSpan.FromSeconds(60) } });
+        _dedicated = await DedicatedServer.StartAsync(settings => settings with { Simulation = new SimulationSettings { SchedulingDelay = TimeSpan.FromSeconds(60) } });
         await RegisterAsync("web", "");
     }
 
-    public async Task DisposeAsync() => await _own.DisposeAsync();
+    public async Task DisposeAsync() => await _dedicated.DisposeAsync();
 
     [Fact]
     public async Task Evaluate_MovesTheIndexOfAllocations()

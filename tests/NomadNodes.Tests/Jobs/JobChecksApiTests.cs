@@ -3,7 +3,7 @@ using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Acl;
 using NomadNodes.Tests.Emulator;
-using NomadNodes.Tests.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Jobs;
 
@@ -20,7 +20,7 @@ public sealed class JobChecksApiTests
     [InlineData("""{"Job": {"ID": "x", "NodePool": "nope"}}""", "job \"x\" is in nonexistent node pool \"nope\"|Missing job task groups", "")]
     public async Task Validate_TellsWhatARegistrationWouldRefuse(string body, string? errors, string warnings)
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
 
         var verdict = await own.Server.TellAsync("PUT", "/v1/validate/job", body);
 
@@ -51,7 +51,7 @@ public sealed class JobChecksApiTests
     [InlineData("GET", "/v1/client/fs/nope/x", null, 404, "Invalid method")]
     public async Task Request_IsAnswered_WithTheServersText(string method, string path, string? body, int status, string text)
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
 
         Assert.Equal(((HttpStatusCode)status, text), await own.Server.SendAsync(method, path, body));
     }
@@ -116,7 +116,7 @@ public sealed class JobChecksApiTests
         Assert.Equal((HttpStatusCode.NotFound, "No path to node"), await own.Server.SendAsync("GET", $"/v1/client/fs/ls/{id}"));
     }
 
-    private static Task<OwnServer> StartAsync() => OwnServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
+    private static Task<DedicatedServer> StartAsync() => DedicatedServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
 
     private static async Task PlaceAsync(ControlServer server)
     {

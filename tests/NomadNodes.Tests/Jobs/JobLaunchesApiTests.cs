@@ -1,24 +1,24 @@
 using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
-using NomadNodes.Tests.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Jobs;
 
 /// <summary>The children of parameterized and periodic jobs.</summary>
 public sealed class JobLaunchesApiTests : IAsyncLifetime
 {
-    private OwnServer _own = null!;
+    private DedicatedServer _dedicated = null!;
 
-    private ControlServer Server => _own.Server;
+    private ControlServer Server => _dedicated.Server;
 
     public async Task InitializeAsync()
     {
-        _own = await OwnServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
+        _dedicated = await DedicatedServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
         await Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
     }
 
-    public async Task DisposeAsync() => await _own.DisposeAsync();
+    public async Task DisposeAsync() => await _dedicated.DisposeAsync();
 
     [Fact]
     public async Task DispatchedJob_Runs_AndIsCollectedWhenItIsDead()

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using NomadNodes.Tests.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Jobs;
 
@@ -9,7 +9,7 @@ public sealed class JobVersionsApiTests
     [Fact]
     public async Task Versions_AreTheLastSix_NewestFirst()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         for (var i = 0; i < 8; i++)
         {
             await own.Server.TellAsync("PUT", "/v1/jobs", $$$"""{"Job": {"ID": "web", "Meta": {"i": "{{{i}}}"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]}}""");
@@ -29,7 +29,7 @@ public sealed class JobVersionsApiTests
     [Fact]
     public async Task Versions_AreNotFound_WithoutAJob()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
 
         Assert.Equal((HttpStatusCode.NotFound, "job versions not found"), await own.Server.SendAsync("GET", "/v1/job/web/versions"));
         Assert.Equal(HttpStatusCode.NotFound, (await own.Server.SendAsync("GET", "/v1/job/web/versions?diffs=true")).Status);
@@ -38,7 +38,7 @@ public sealed class JobVersionsApiTests
     [Fact]
     public async Task Versions_AreKept_IfTheyHaveATag()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         await RegisterAsync(own, 0);
         Assert.Equal("good/one", (await own.Server.TellAsync("POST", "/v1/job/web/versions/good%2Fone/tag", """{"Version": 0}""")).GetProperty("Name").GetString());
         for (var i = 1; i < 9; i++)
@@ -56,7 +56,7 @@ public sealed class JobVersionsApiTests
     [Fact]
     public async Task Revert_BringsBackTheTextOfTheVersion()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         await RegisterAsync(own, 0);
         await RegisterAsync(own, 1);
 
@@ -73,12 +73,12 @@ public sealed class JobVersionsApiTests
     [InlineData("""{"DeploymentID": "11111111-2222-3333-4444-555555555555", "HealthyAllocationIDs": ["x"]}""", HttpStatusCode.InternalServerError, "deployment not found")]
     public async Task AllocationHealth_IsRefused(string body, HttpStatusCode status, string text)
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
 
         Assert.Equal((status, text), await own.Server.SendAsync("PUT", "/v1/deployment/allocation-health/11111111-2222-3333-4444-555555555555", body));
     }
 
-    private static Task<JsonElement> RegisterAsync(OwnServer own, int number) => own.Server.TellAsync(
+    private static Task<JsonElement> RegisterAsync(DedicatedServer own, int number) => own.Server.TellAsync(
         "PUT", "/v1/jobs", $$$"""{"Job": {"ID": "web", "Meta": {"i": "{{{number}}}"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]}, "Submission": {"Source": "source {{{number}}}"}}""");
 
     private static IEnumerable<string?> Marks(JsonElement response) => response.GetProperty("Versions").EnumerateArray().Select(job => job.GetProperty("Meta").GetProperty("i").GetString());

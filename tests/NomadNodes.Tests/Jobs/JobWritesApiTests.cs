@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using NomadNodes.Http;
 using NomadNodes.Tests.Emulator;
-using NomadNodes.Tests.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Jobs;
 
@@ -11,7 +11,7 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
     private const string NoPath = "No path to region";
 
     /// <summary>Method, path, body, status and text.</summary>
-    public static TheoryData<string, string, string?, int, string> Refusals => new()
+    public static TheoryData<string, string, string?, int, string> InvalidRequests => new()
     {
         { "PUT", "/v1/jobs", null, 400, "Request body is empty" },
         { "PUT", "/v1/jobs", "{}", 400, "Job must be specified" },
@@ -34,7 +34,7 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
     };
 
     [Theory]
-    [MemberData(nameof(Refusals))]
+    [MemberData(nameof(InvalidRequests))]
     public async Task Write_IsRefused_WithTheServersText(string method, string path, string? body, int status, string text)
     {
         var index = server.Index;
@@ -56,7 +56,7 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
     [Fact]
     public async Task Job_IsRegisteredStoppedAndPurged()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         var registered = await own.Server.TellAsync("PUT", "/v1/job/a%2Fb", Body("", "a/b"));
         var stopped = await own.Server.TellAsync("DELETE", "/v1/job/a%2Fb");
         var purged = await own.Server.TellAsync("DELETE", "/v1/job/a%2Fb?purge=true");
@@ -78,7 +78,7 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
     [InlineData("DELETE", "0")]
     public async Task Write_SaysItsIndex_AndThatOfNoWriteIsZero(string method, string index)
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         using var request = new HttpRequestMessage(new HttpMethod(method), "/v1/job/web");
         if (method == "PUT")
         {

@@ -27,7 +27,7 @@ public sealed class NodePoolRulesTests
     /// <summary>
     /// Name, description, algorithm (null: no configuration), whether the edition takes one, and the refusal's status and text.
     /// </summary>
-    public static TheoryData<string, string, string?, bool, int, string> Refusals => new()
+    public static TheoryData<string, string, string?, bool, int, string> InvalidRequests => new()
     {
         { "bad name", "", "", false, 500, "Feature \"Node Pools Governance\" is unlicensed" },
         { "all", "", "spread", false, 500, "Feature \"Node Pools Governance\" is unlicensed" },
@@ -81,7 +81,7 @@ public sealed class NodePoolRulesTests
     }
 
     [Theory]
-    [MemberData(nameof(Refusals))]
+    [MemberData(nameof(InvalidRequests))]
     public void Check_SaysWhatIsWrong_InNomadsOrder(string name, string description, string? algorithm, bool acceptsConfiguration, int status, string text) =>
         Assert.Equal(new ApiError(status, text), NodePoolRules.Check(Pool(name, description, algorithm), acceptsConfiguration));
 

@@ -18,7 +18,7 @@ public sealed class NodePoolWritesTests : IDisposable
     public NodePoolWritesTests() => _pools = new NodePoolWrites(_store, () => _acceptsConfiguration, "eu-1");
 
     /// <summary>The name, the pool of the only node, the refusal and whether it uses up an index.</summary>
-    public static TheoryData<string, string, int, string, bool> Refusals => new()
+    public static TheoryData<string, string, int, string, bool> InvalidRequests => new()
     {
         { "", "blue", 400, "node pool name is empty", false },
         { "blue", "blue", 500, "1 error occurred:\n\t* node pool \"blue\" has nodes in regions: [eu-1]\n\n", false },
@@ -78,7 +78,7 @@ public sealed class NodePoolWritesTests : IDisposable
     }
 
     [Theory]
-    [MemberData(nameof(Refusals))]
+    [MemberData(nameof(InvalidRequests))]
     public async Task DeleteAsync_SaysWhatIsWrong_AndUsesUpAnIndexOrNot(string name, string poolOfNode, int status, string text, bool usesIndex)
     {
         Value(await _pools.UpsertAsync(new NodePool { Name = "blue" }));

@@ -1,7 +1,7 @@
 using System.Net;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
-using NomadNodes.Tests.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Nodes;
 
@@ -13,7 +13,7 @@ public sealed class NodeClientsApiTests
     [Fact]
     public async Task Stats_AreThoseOfTheMachine()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         await own.Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready"}], "Fill": true}""");
         var megabytes = (await own.Server.TellAsync("GET", $"/v1/node/{Node}")).GetProperty("NodeResources").GetProperty("Memory").GetProperty("MemoryMB").GetInt64();
 
@@ -32,7 +32,7 @@ public sealed class NodeClientsApiTests
     [InlineData("gc")]
     public async Task Client_IsOutOfReach_IfItIsToldToBe(string what)
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         await own.Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "ready"}""");
         Assert.Equal(HttpStatusCode.OK, (await own.Server.SendAsync("GET", $"/v1/client/{what}?node_id={Node}")).Status);
 
@@ -44,7 +44,7 @@ public sealed class NodeClientsApiTests
     [Fact]
     public async Task Metadata_IsChanged_AndShownByTheNode()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         await own.Server.TellAsync("PUT", "/_emulator/nodes", $$$"""{"ID": "{{{Node}}}", "Status": "ready", "Meta": {"rack": "r1", "row": "1"}}""");
 
         var changed = await own.Server.TellAsync("POST", $"/v1/client/metadata?node_id={Node}", """{"Meta": {"rack": null, "a.b": "c", "none": null}}""");
@@ -61,7 +61,7 @@ public sealed class NodeClientsApiTests
     [InlineData("""{"Meta": {"a..b": "x"}}""", "\"a..b\" is invalid; metadata keys must be valid dotted hcl identifiers")]
     public async Task Metadata_IsRefused_IfItIsNoneOrItsKeysAre(string body, string text)
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         await own.Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "ready"}""");
 
         Assert.Equal((HttpStatusCode.BadRequest, text), await own.Server.SendAsync("POST", $"/v1/client/metadata?node_id={Node}", body));
@@ -70,7 +70,7 @@ public sealed class NodeClientsApiTests
     [Fact]
     public async Task Client_IsTheAgentsOwn_IfNoNodeIsNamed()
     {
-        await using var own = await OwnServer.StartAsync(settings => settings with
+        await using var own = await DedicatedServer.StartAsync(settings => settings with
         {
             Client = new ClientSettings { Enabled = true, Meta = ["rack=r1"] },
             Clock = new ClockSettings { Mode = ClockMode.Manual },
@@ -92,7 +92,7 @@ public sealed class NodeClientsApiTests
     [Fact]
     public async Task Preflight_IsAnswered_WhereOtherOriginsMayRead()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         using var request = new HttpRequestMessage(HttpMethod.Options, "/v1/client/stats");
         request.Headers.Add("Origin", "http://x.test");
         request.Headers.Add("Access-Control-Request-Method", "GET");
@@ -107,7 +107,7 @@ public sealed class NodeClientsApiTests
     [Fact]
     public async Task Unknown_IsCounted_ForWhoeverLooks()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         await own.Server.SendAsync("GET", "/v1/nope?a=b");
         await own.Server.SendAsync("GET", "/v1/nope");
         await own.Server.SendAsync("GET", "/v1/nodes");
@@ -124,7 +124,7 @@ public sealed class NodeClientsApiTests
     [InlineData("POST", "/v1/deployment/cancel/" + Node)]
     public async Task Unserved_IsCounted_BelowWhatIsServed(string method, string path)
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
 
         Assert.Equal((HttpStatusCode.NotFound, ""), await own.Server.SendAsync(method, path, "{}"));
 

@@ -30,7 +30,7 @@ public sealed class NodeWritesTests : IDisposable
     }
 
     /// <summary>ID and eligibility, whether the node drains, and the refusal. What is wrong first is said.</summary>
-    public static TheoryData<string, string, bool, string> Refusals => new()
+    public static TheoryData<string, string, bool, string> InvalidRequests => new()
     {
         { "no UUID", "maybe", true, "invalid scheduling eligibility \"maybe\"" },
         { Id, "", false, "invalid scheduling eligibility \"\"" },
@@ -40,7 +40,7 @@ public sealed class NodeWritesTests : IDisposable
     };
 
     [Theory]
-    [MemberData(nameof(Refusals))]
+    [MemberData(nameof(InvalidRequests))]
     public async Task SetEligibilityAsync_SaysWhatIsWrong_AndTakesNoIndex(string id, string eligibility, bool drains, string text)
     {
         await PutAsync(drains ? new DrainStrategy() : null, "eligible");

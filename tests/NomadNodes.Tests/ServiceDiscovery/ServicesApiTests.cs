@@ -1,7 +1,7 @@
 using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
-using NomadNodes.Tests.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.ServiceDiscovery;
 
@@ -10,13 +10,13 @@ public sealed class ServicesApiTests : IAsyncLifetime
 {
     private const string Node = ControlServer.NodeId;
 
-    private OwnServer _own = null!;
+    private DedicatedServer _dedicated = null!;
 
-    private ControlServer Server => _own.Server;
+    private ControlServer Server => _dedicated.Server;
 
     public async Task InitializeAsync()
     {
-        _own = await OwnServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
+        _dedicated = await DedicatedServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
         await Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
         await Server.TellAsync("PUT", "/v1/jobs", """
             {"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Networks": [{"DynamicPorts": [{"Label": "http"}]}],
@@ -29,7 +29,7 @@ public sealed class ServicesApiTests : IAsyncLifetime
         await AdvanceAsync();
     }
 
-    public async Task DisposeAsync() => await _own.DisposeAsync();
+    public async Task DisposeAsync() => await _dedicated.DisposeAsync();
 
     [Fact]
     public async Task Services_AreRegistered_WhileTheAllocationRuns()

@@ -31,7 +31,7 @@ public sealed class MutationTests
         {
             var recording = Pick(random, RecordingFiles.All);
             var step = Pick(random, [.. recording.Steps.Where(one => one.Answer is not null)]);
-            Mutation[] mutations = [.. AnswerMutations.Of(step)];
+            Mutation[] mutations = [.. ResponseMutations.Of(step)];
             random.Shuffle(mutations);
             foreach (var mutation in mutations.Take(MutationsARound))
             {
@@ -48,7 +48,7 @@ public sealed class MutationTests
 
     private static List<string> Compare(Recording recording, Func<Step, Answer> seen)
     {
-        var comparer = new AnswerComparer(recording.Inputs);
+        var comparer = new ResponseComparer(recording.Inputs);
         foreach (var step in recording.Steps.Where(step => step.Answer is not null))
         {
             comparer.Compare(step.ToString(), step.Answer!, seen(step), new Looseness(step.Loose));

@@ -1,6 +1,6 @@
 using System.Net;
 using NomadNodes.Tests.Emulator;
-using NomadNodes.Tests.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Jobs;
 
@@ -11,7 +11,7 @@ public sealed class ScalingApiTests
     [Fact]
     public async Task Policies_AreListedByJob()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         foreach (var id in "hcafdbge")
         {
             await own.Server.TellAsync("PUT", "/v1/jobs", Web.Replace("web", $"{id}", StringComparison.Ordinal));
@@ -25,7 +25,7 @@ public sealed class ScalingApiTests
     [Fact]
     public async Task Policy_StaysTheSame_IfTheJobIsSentAgain()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         await own.Server.TellAsync("PUT", "/v1/jobs", Web);
         var policy = await PolicyAsync(own.Server);
 
@@ -38,7 +38,7 @@ public sealed class ScalingApiTests
     [Fact]
     public async Task PolicyAndEvents_ArePartOfTheExportedState()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         await own.Server.TellAsync("PUT", "/v1/jobs", Web);
         await own.Server.TellAsync("POST", "/v1/job/web/scale", """{"Target": {"Group": "g"}, "Count": 3, "Message": "more", "Meta": {"load": 7}}""");
         var before = ((await own.Server.SendAsync("GET", "/v1/job/web/scale")).Text, await PolicyAsync(own.Server));
@@ -54,7 +54,7 @@ public sealed class ScalingApiTests
     [Fact]
     public async Task Events_AreTheLastTwenty()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         await own.Server.TellAsync("PUT", "/v1/jobs", Web);
         for (var i = 0; i < 22; i++)
         {
@@ -69,7 +69,7 @@ public sealed class ScalingApiTests
     [Fact]
     public async Task Scale_IsRefused_OutsideThePolicy()
     {
-        await using var own = await OwnServer.StartAsync();
+        await using var own = await DedicatedServer.StartAsync();
         await own.Server.TellAsync("PUT", "/v1/jobs", Web);
         Assert.Equal((HttpStatusCode.BadRequest, "group count was greater than scaling policy maximum: 6 > 5"), await own.Server.SendAsync("PUT", "/v1/job/web/scale", """{"Target": {"Group": "g"}, "Count": 6}"""));
     }

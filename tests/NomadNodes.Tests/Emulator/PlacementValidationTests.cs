@@ -3,7 +3,7 @@ using System.Net;
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>If one allocation of a request is not valid, none is created, and the response contains all errors.</summary>
-public sealed class PlacementRefusalTests : ControlTest
+public sealed class PlacementValidationTests : ControlTest
 {
     private const string Path = "/_emulator/allocations";
     private const string Node = $"\"NodeID\": \"{ControlServer.NodeId}\"";

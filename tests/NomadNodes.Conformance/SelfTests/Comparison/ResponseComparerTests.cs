@@ -4,7 +4,7 @@ using NomadNodes.Conformance.Scenarios;
 namespace NomadNodes.Conformance.SelfTests.Comparison;
 
 /// <summary>Each case: what was recorded, what is seen, how loose the step is.</summary>
-public sealed class AnswerComparerTests
+public sealed class ResponseComparerTests
 {
     private const string Chosen = "05a1b2c3-1111-4aaa-8bbb-000000000001";
     private const string IdA = "11111111-2222-3333-4444-555555555555";
@@ -101,7 +101,7 @@ public sealed class AnswerComparerTests
     [InlineData("{\"A\":1}", "{\"A\": 1}", false)]
     public void Text_IsComparedExactly_ButForGeneratedIds(string recorded, string seen, bool alike)
     {
-        var comparer = new AnswerComparer(Chosen);
+        var comparer = new ResponseComparer(Chosen);
         comparer.Compare("x", Of(recorded, "Content-Type: text/plain"), Of(seen, "Content-Type: text/plain"), Looseness.None);
         Assert.Equal(alike, comparer.Problems.Lines.Count == 0);
     }
@@ -124,7 +124,7 @@ public sealed class AnswerComparerTests
     [InlineData("X-Nomad-Nexttoken: a", "", "", false)]
     public void Headers_AreComparedByTheirRules(string recorded, string seen, string loose, bool alike)
     {
-        var comparer = new AnswerComparer(Chosen);
+        var comparer = new ResponseComparer(Chosen);
         comparer.Compare("x", Of("", recorded), Of("", seen), new Looseness(loose.Split(' ')));
         Assert.Equal(alike, comparer.Problems.Lines.Count == 0);
     }
@@ -132,7 +132,7 @@ public sealed class AnswerComparerTests
     [Fact]
     public void Status_IsComparedFirst_AndEvenIfEverythingElseIsLoose()
     {
-        var comparer = new AnswerComparer("");
+        var comparer = new ResponseComparer("");
         comparer.Compare("x", Of("a", "Vary: b"), Of("c", "") with { Status = 500 }, new Looseness(["body", "headers"]));
         Assert.Equal("x status: recorded 200 a, got 500 c", Assert.Single(comparer.Problems.Lines));
     }
@@ -140,7 +140,7 @@ public sealed class AnswerComparerTests
     [Fact]
     public void IndexesAndIds_Correspond_AcrossAnswers()
     {
-        var comparer = new AnswerComparer("");
+        var comparer = new ResponseComparer("");
         comparer.Compare("one", Json($$"""{"ID":"{{IdA}}","ModifyIndex":5}"""), Json($$"""{"ID":"{{IdB}}","ModifyIndex":9}"""), Looseness.None);
         comparer.Compare("two", Json($$"""{"ID":"{{IdA}}","ModifyIndex":6}"""), Json($$"""{"ID":"{{IdA}}","ModifyIndex":8}"""), Looseness.None);
         Assert.Equal(
@@ -150,7 +150,7 @@ public sealed class AnswerComparerTests
 
     private static IReadOnlyList<string> Compare(string recorded, string seen, string loose)
     {
-        var comparer = new AnswerComparer(Chosen);
+        var comparer = new ResponseComparer(Chosen);
         comparer.Compare("x", Json(recorded), Json(seen), new Looseness(loose.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
         return comparer.Problems.Lines;
     }

@@ -4,7 +4,7 @@ using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Http;
+namespace NomadNodes.Tests.Nodes;
 
 /// <summary>
 /// What <c>nomad node drain -monitor</c> does, against agents and clients that act by themselves: both of its loops of blocking queries
@@ -34,7 +34,7 @@ public sealed class DrainMonitorTests
     [MemberData(nameof(Drains))]
     public async Task BothLoopsEnd_IfTheNodeRunsServiceBatchAndSystemJobs(string spec, string[] left)
     {
-        await using var own = await OwnServer.StartAsync(settings => settings with { Simulation = Quick(settings.Simulation) });
+        await using var own = await DedicatedServer.StartAsync(settings => settings with { Simulation = Quick(settings.Simulation) });
         var server = own.Server;
         await FillAsync(server);
 

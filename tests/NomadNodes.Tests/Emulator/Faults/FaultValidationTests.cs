@@ -2,7 +2,7 @@ using System.Net;
 
 namespace NomadNodes.Tests.Emulator;
 
-public sealed class FaultRefusalTests : FaultTest
+public sealed class FaultValidationTests : FaultTest
 {
     private const string NoDuration = "is not a valid duration. Use 0s to 24h, such as 250ms or 1m30s.";
     private const string NoPath = "is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.";

@@ -6,13 +6,13 @@ using NomadNodes.Conformance.Scenarios;
 namespace NomadNodes.Conformance.Comparison;
 
 /// <summary>Compares the answers of one scenario, in the order of its steps: ids and indexes correspond across all of them.</summary>
-internal sealed class AnswerComparer
+internal sealed class ResponseComparer
 {
     private readonly IndexOrder _indexes;
     private readonly TextComparer _texts;
 
     /// <summary>Reads the IDs that the scenario chooses itself (<see cref="Recording.Inputs"/>).</summary>
-    public AnswerComparer(string inputs)
+    public ResponseComparer(string inputs)
     {
         _indexes = new IndexOrder(Problems);
         _texts = new TextComparer(Problems, inputs);

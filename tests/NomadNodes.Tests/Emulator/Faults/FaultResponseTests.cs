@@ -5,7 +5,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>Faults that leave the connection whole, as clients see them.</summary>
-public sealed class FaultAnswerTests : FaultTest
+public sealed class FaultResponseTests : FaultTest
 {
     [Theory]
     [InlineData("""{"Status": 503, "Text": "busy"}""", 503, "busy")]

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>Documents that replace nothing.</summary>
-public sealed class StateRefusalTests(ControlServer server) : IClassFixture<ControlServer>
+public sealed class StateValidationTests(ControlServer server) : IClassFixture<ControlServer>
 {
     private const string Missing = "is missing. A document with an Index must be a complete exported state.";
     private const string Wrong = "has the wrong type or is out of range.";

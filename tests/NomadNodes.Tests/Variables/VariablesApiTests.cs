@@ -1,22 +1,23 @@
 using System.Net;
+using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Http;
+namespace NomadNodes.Tests.Variables;
 
 /// <summary>Variables: what the recorded conversations do not show.</summary>
 public sealed class VariablesApiTests : IAsyncLifetime
 {
-    private OwnServer _own = null!;
+    private DedicatedServer _dedicated = null!;
 
-    public async Task InitializeAsync() => _own = await OwnServer.StartAsync();
+    public async Task InitializeAsync() => _dedicated = await DedicatedServer.StartAsync();
 
-    public async Task DisposeAsync() => await _own.DisposeAsync();
+    public async Task DisposeAsync() => await _dedicated.DisposeAsync();
 
     [Theory]
     [InlineData("", "{\"Items\": {\"k\": \"v\"}}", "default")]
     [InlineData("", "{\"Namespace\": \"dev\", \"Items\": {\"k\": \"v\"}}", "dev")]
     [InlineData("?namespace=prod", "{\"Namespace\": \"dev\", \"Items\": {\"k\": \"v\"}}", "prod")]
     public async Task Put_TakesTheNamespaceOfTheQuery_ElseOfTheBody(string query, string body, string ns) =>
-        Assert.Equal(ns, (await _own.Server.TellAsync("PUT", "/v1/var/a" + query, body)).GetProperty("Namespace").GetString());
+        Assert.Equal(ns, (await _dedicated.Server.TellAsync("PUT", "/v1/var/a" + query, body)).GetProperty("Namespace").GetString());
 
     [Theory]
     [InlineData("nomad", 400)]
@@ -26,13 +27,13 @@ public sealed class VariablesApiTests : IAsyncLifetime
     [InlineData("a.b", 400)]
     [InlineData("a~_-/B9", 200)]
     public async Task Put_ValidatesThePath(string path, int status) =>
-        Assert.Equal((HttpStatusCode)status, (await _own.Server.SendAsync("PUT", "/v1/var/" + path, """{"Items": {"k": "v"}}""")).Status);
+        Assert.Equal((HttpStatusCode)status, (await _dedicated.Server.SendAsync("PUT", "/v1/var/" + path, """{"Items": {"k": "v"}}""")).Status);
 
     [Theory]
     [InlineData(64 * 1024 - 1, 200)]
     [InlineData(64 * 1024, 400)]
     public async Task Put_LimitsTheSizeOfTheItems(int length, int status) =>
-        Assert.Equal((HttpStatusCode)status, (await _own.Server.SendAsync("PUT", "/v1/var/a", $$$"""{"Items": {"k": "{{{new string('v', length)}}}"}}""")).Status);
+        Assert.Equal((HttpStatusCode)status, (await _dedicated.Server.SendAsync("PUT", "/v1/var/a", $$$"""{"Items": {"k": "{{{new string('v', length)}}}"}}""")).Status);
 
     [Theory]
     [InlineData("VariableMetadata.Path contains \"two\"", "b/two")]
@@ -43,7 +44,7 @@ public sealed class VariablesApiTests : IAsyncLifetime
         await PutAsync("a/one");
         await PutAsync("b/two");
 
-        var listed = await _own.Server.TellAsync("GET", "/v1/vars?filter=" + Uri.EscapeDataString(filter));
+        var listed = await _dedicated.Server.TellAsync("GET", "/v1/vars?filter=" + Uri.EscapeDataString(filter));
 
         Assert.Equal(paths, string.Join(' ', listed.EnumerateArray().Select(variable => variable.GetProperty("Path").GetString())));
     }
@@ -53,8 +54,8 @@ public sealed class VariablesApiTests : IAsyncLifetime
     {
         await PutAsync("app/db");
 
-        var found = (await _own.Server.TellAsync("PUT", "/v1/search", """{"Prefix": "app", "Context": "vars"}""")).GetProperty("Matches");
-        var fuzzy = (await _own.Server.TellAsync("PUT", "/v1/search/fuzzy", """{"Text": "db", "Context": "vars"}""")).GetProperty("Matches");
+        var found = (await _dedicated.Server.TellAsync("PUT", "/v1/search", """{"Prefix": "app", "Context": "vars"}""")).GetProperty("Matches");
+        var fuzzy = (await _dedicated.Server.TellAsync("PUT", "/v1/search/fuzzy", """{"Text": "db", "Context": "vars"}""")).GetProperty("Matches");
 
         Assert.Equal("""{"vars":["app/db"]}""", found.GetRawText());
         Assert.Equal("""{"vars":[{"ID":"app/db","Scope":["default","app/db"]}]}""", fuzzy.GetRawText());
@@ -63,10 +64,10 @@ public sealed class VariablesApiTests : IAsyncLifetime
     [Fact]
     public async Task Namespace_WithVariables_CannotBeDeleted()
     {
-        await _own.Server.SendAsync("PUT", "/v1/namespace", """{"Name": "dev"}""");
-        await _own.Server.TellAsync("PUT", "/v1/var/a?namespace=dev", """{"Items": {"k": "v"}}""");
+        await _dedicated.Server.SendAsync("PUT", "/v1/namespace", """{"Name": "dev"}""");
+        await _dedicated.Server.TellAsync("PUT", "/v1/var/a?namespace=dev", """{"Items": {"k": "v"}}""");
 
-        var (status, text) = await _own.Server.SendAsync("DELETE", "/v1/namespace/dev");
+        var (status, text) = await _dedicated.Server.SendAsync("DELETE", "/v1/namespace/dev");
 
         Assert.Equal((HttpStatusCode.InternalServerError, "1 error occurred:\n\t* namespace \"dev\" has variables associated with it in regions: [global]\n\n"), (status, text));
     }
@@ -77,22 +78,22 @@ public sealed class VariablesApiTests : IAsyncLifetime
     public async Task State_ContainsVariables_AndTheirItemsOnRequest(string query, string items)
     {
         await PutAsync("a", "a");
-        var state = await _own.Server.TellAsync("GET", "/_emulator/state" + query);
+        var state = await _dedicated.Server.TellAsync("GET", "/_emulator/state" + query);
         await PutAsync("a", "b");
 
-        await _own.Server.TellAsync("PUT", "/_emulator/state", state.GetRawText());
+        await _dedicated.Server.TellAsync("PUT", "/_emulator/state", state.GetRawText());
 
-        var variable = await _own.Server.TellAsync("GET", "/v1/var/a");
+        var variable = await _dedicated.Server.TellAsync("GET", "/v1/var/a");
         Assert.Equal(("8", items), (variable.GetProperty("ModifyIndex").GetRawText(), variable.GetProperty("Items").GetRawText()));
     }
 
     [Fact]
     public async Task Seed_CanContainVariables()
     {
-        await _own.Server.TellAsync("PUT", "/_emulator/state", """{"Variables": [{"Path": "a", "Items": {"k": "v"}}, {"Namespace": "dev", "Path": "a", "Items": {"k": "w"}}]}""");
+        await _dedicated.Server.TellAsync("PUT", "/_emulator/state", """{"Variables": [{"Path": "a", "Items": {"k": "v"}}, {"Namespace": "dev", "Path": "a", "Items": {"k": "w"}}]}""");
 
-        Assert.Equal("""{"k":"v"}""", (await _own.Server.TellAsync("GET", "/v1/var/a")).GetProperty("Items").GetRawText());
-        Assert.Equal(2, (await _own.Server.TellAsync("GET", "/v1/vars?namespace=*")).GetArrayLength());
+        Assert.Equal("""{"k":"v"}""", (await _dedicated.Server.TellAsync("GET", "/v1/var/a")).GetProperty("Items").GetRawText());
+        Assert.Equal(2, (await _dedicated.Server.TellAsync("GET", "/v1/vars?namespace=*")).GetArrayLength());
     }
 
     [Theory]
@@ -102,11 +103,11 @@ public sealed class VariablesApiTests : IAsyncLifetime
     [InlineData("{\"Path\": \"a\", \"Items\": {\"k\": \"v\"}, \"ModifyIndex\": 5}", "Variables[0]: its indexes are only valid in an exported state")]
     public async Task Seed_IsValidated(string variables, string error)
     {
-        var (status, text) = await _own.Server.SendAsync("PUT", "/_emulator/state", $$"""{"Variables": [{{variables}}]}""");
+        var (status, text) = await _dedicated.Server.SendAsync("PUT", "/_emulator/state", $$"""{"Variables": [{{variables}}]}""");
 
         Assert.Equal(HttpStatusCode.BadRequest, status);
         Assert.Contains(error, text, StringComparison.Ordinal);
     }
 
-    private async Task PutAsync(string path, string value = "v") => await _own.Server.TellAsync("PUT", "/v1/var/" + path, $$$"""{"Items": {"k": "{{{value}}}"}}""");
+    private async Task PutAsync(string path, string value = "v") => await _dedicated.Server.TellAsync("PUT", "/v1/var/" + path, $$$"""{"Items": {"k": "{{{value}}}"}}""");
 }

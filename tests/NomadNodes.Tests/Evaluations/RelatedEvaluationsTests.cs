@@ -1,6 +1,6 @@
 using NomadNodes.Tests.Emulator;
 
-namespace NomadNodes.Tests.Http;
+namespace NomadNodes.Tests.Evaluations;
 
 /// <summary>
 /// GET /v1/evaluation/:id?related=true, of a job that found no place: its evaluation and the blocked one name each other.

@@ -3,7 +3,7 @@ using System.Net;
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>Bodies of PUT /_emulator/nodes that register nothing.</summary>
-public sealed class RegisterRefusalTests(ControlServer server) : IClassFixture<ControlServer>
+public sealed class RegisterValidationTests(ControlServer server) : IClassFixture<ControlServer>
 {
     private const string Wrong = "has the wrong type or is out of range.";
     private const string Id = ControlServer.NodeId;

@@ -3,7 +3,7 @@ using System.Net;
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>Calls about a node that change nothing.</summary>
-public sealed class NodeCallRefusalTests(ControlServer server) : IClassFixture<ControlServer>
+public sealed class NodeCallValidationTests(ControlServer server) : IClassFixture<ControlServer>
 {
     private const string Empty = "is not a known member. Send an empty object or no body.";
     private const string NoList = "The body is not a list of events. Send [{\"Message\": \"…\", \"Subsystem\": \"Driver\"}].";
