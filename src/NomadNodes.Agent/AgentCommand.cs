@@ -23,9 +23,9 @@ internal static partial class AgentCommand
     public static async Task<int> RunAsync(string[] args)
     {
         var line = AgentCommandLine.Parse(args);
-        if (line.WantsHelp || line.Fault is not null)
+        if (line.WantsHelp || line.Error is not null)
         {
-            return Explain(line.Fault);
+            return Explain(line.Error);
         }
 
         ServerApp.Preload();
@@ -51,9 +51,9 @@ internal static partial class AgentCommand
     internal static (AgentPlan Plan, ServerSettings Settings) Prepare(AgentCommandLine line, TextWriter errors)
     {
         var plan = AgentPlan.Make(line, warning => errors.WriteLine($"==> WARNING: {warning}"));
-        var (settings, faults) = SettingsSources.Read([.. line.Settings], PlanSettings.Of(plan, Environment.MachineName));
-        return faults.Count > 0
-            ? throw new AgentConfigException(new SettingsException(faults).Message)
+        var (settings, invalid) = SettingsSources.Read([.. line.Settings], PlanSettings.Of(plan, Environment.MachineName));
+        return invalid.Count > 0
+            ? throw new AgentConfigException(new SettingsException(invalid).Message)
             : (plan, settings with { AgentFile = PlanSettings.FileSettingsOf(plan.Tree) });
     }
 

@@ -12,13 +12,13 @@ internal static class SettingsSources
     /// <summary>The prefix of environment variables that contain settings.</summary>
     internal const string EnvironmentPrefix = "NOMADNODES_";
 
-    public static (ServerSettings Settings, IReadOnlyList<string> Faults) Read(string[] args) =>
+    public static (ServerSettings Settings, IReadOnlyList<string> Errors) Read(string[] args) =>
         Read(args, AppContext.BaseDirectory, EnvironmentPrefix);
 
     /// <summary>Reads the settings.</summary>
     /// <param name="args">The arguments of the command line that are settings.</param>
     /// <param name="nomad">The values of Nomad's files and flags.</param>
-    public static (ServerSettings Settings, IReadOnlyList<string> Faults) Read(string[] args, NomadSettings nomad) =>
+    public static (ServerSettings Settings, IReadOnlyList<string> Errors) Read(string[] args, NomadSettings nomad) =>
         Read(args, AppContext.BaseDirectory, EnvironmentPrefix, nomad);
 
     /// <summary>Reads the settings.</summary>
@@ -26,7 +26,7 @@ internal static class SettingsSources
     /// <param name="folder">The folder of appsettings.json, which is optional.</param>
     /// <param name="environmentPrefix">The prefix of environment variables that contain settings.</param>
     /// <param name="nomad">The values of Nomad's files and flags, or null if there are none.</param>
-    internal static (ServerSettings Settings, IReadOnlyList<string> Faults) Read(string[] args, string folder, string environmentPrefix, NomadSettings? nomad = null)
+    internal static (ServerSettings Settings, IReadOnlyList<string> Errors) Read(string[] args, string folder, string environmentPrefix, NomadSettings? nomad = null)
     {
         if (ArgumentError(args) is { } error)
         {

@@ -38,12 +38,12 @@ internal sealed class AgentCommandLine
     public string? ReadyFilePath { get; private set; }
 
     /// <summary>Gets Go's error text for the first flag that is not valid, or null.</summary>
-    public string? Fault { get; private set; }
+    public string? Error { get; private set; }
 
     public static AgentCommandLine Parse(string[] args)
     {
         var line = new AgentCommandLine(args);
-        while (line.Fault is null && line.ReadNext())
+        while (line.Error is null && line.ReadNext())
         {
         }
 
@@ -66,7 +66,7 @@ internal sealed class AgentCommandLine
         var (name, value) = end < 0 ? (text, null) : (text[..end], text[(end + 1)..]);
         if (name.Length == 0 || name[0] is '-')
         {
-            Fault = $"bad flag syntax: {argument}";
+            Error = $"bad flag syntax: {argument}";
         }
         else if (name is "h" or "help")
         {
@@ -82,7 +82,7 @@ internal sealed class AgentCommandLine
         }
         else
         {
-            Fault = $"flag provided but not defined: -{name}";
+            Error = $"flag provided but not defined: -{name}";
         }
 
         return true;
@@ -146,15 +146,15 @@ internal sealed class AgentCommandLine
     {
         if (kind is AgentFlagKind.Switch && !GoBool.TryParse(text, out _, out _))
         {
-            Fault = $"invalid boolean value \"{text}\" for -{name}: parse error";
+            Error = $"invalid boolean value \"{text}\" for -{name}: parse error";
         }
 
         if (kind is AgentFlagKind.Number && !long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _))
         {
-            Fault = $"invalid value \"{text}\" for flag -{name}: parse error";
+            Error = $"invalid value \"{text}\" for flag -{name}: parse error";
         }
 
-        return Fault is null;
+        return Error is null;
     }
 
     private void TakeMeta(string pair)
@@ -162,7 +162,7 @@ internal sealed class AgentCommandLine
         var end = pair.IndexOf('=', StringComparison.Ordinal);
         if (end <= 0)
         {
-            Fault = $"invalid value \"{pair}\" for flag -{AgentFlags.Meta}: it is not key=value";
+            Error = $"invalid value \"{pair}\" for flag -{AgentFlags.Meta}: it is not key=value";
         }
         else
         {
@@ -177,7 +177,7 @@ internal sealed class AgentCommandLine
             return value;
         }
 
-        Fault = $"flag needs an argument: -{name}";
+        Error = $"flag needs an argument: -{name}";
         return null;
     }
 }

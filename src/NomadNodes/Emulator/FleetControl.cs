@@ -30,12 +30,12 @@ internal static class FleetControl
         }
 
         var errors = ControlBody.ErrorsOf(context);
-        var order = ScaleRequest.Parse(body, errors);
-        if (order is null || errors.Count > 0)
+        var request = ScaleRequest.Parse(body, errors);
+        if (request is null || errors.Count > 0)
         {
             await ControlJson.RejectAsync(context, errors);
         }
-        else if ((await fleet.ScaleAsync(order)).Succeeded(out var change, out var error))
+        else if ((await fleet.ScaleAsync(request)).Succeeded(out var change, out var error))
         {
             await ControlJson.WriteAsync(context, change);
         }

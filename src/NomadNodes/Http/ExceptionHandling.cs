@@ -30,11 +30,11 @@ internal sealed partial class ExceptionHandling(RequestDelegate next, ILogger<Ex
             LogRejected(logger, context.Request.Method, path, error.Message);
             await RespondAsync(context, new ApiError(error.StatusCode, error.Message));
         }
-        catch (ServerFaultException fault)
+        catch (ServerFaultException failure)
         {
             var path = PathOf(context);
-            LogFault(logger, context.Request.Method, path, fault.Message);
-            await RespondAsync(context, fault.Error);
+            LogServerError(logger, context.Request.Method, path, failure.Message);
+            await RespondAsync(context, failure.Error);
         }
         catch (Exception failure) when (failure is not ConnectionAbortedException)
         {
@@ -73,7 +73,7 @@ internal sealed partial class ExceptionHandling(RequestDelegate next, ILogger<Ex
     private static partial void LogRejected(ILogger logger, string method, string path, string reason);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "{Method} {Path}: {Reason}")]
-    private static partial void LogFault(ILogger logger, string method, string path, string reason);
+    private static partial void LogServerError(ILogger logger, string method, string path, string reason);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "{Method} {Path} failed")]
     private static partial void LogFailed(ILogger logger, Exception failure, string method, string path);

@@ -8,23 +8,23 @@ internal sealed record Table<TKey, T>(SortedTree<TKey, Row<T>> Rows, ulong Index
     where T : class
 {
     /// <summary>Gets the secondary indexes that the schema declares.</summary>
-    public IReadOnlyList<IIndexedRows<TKey, T>> Orders { get; init; } = [];
+    public IReadOnlyList<IIndexedRows<TKey, T>> SecondaryIndexes { get; init; } = [];
 
     public int Count => Rows.Count;
 
     public Row<T>? Find(TKey key) => Rows.Find(key);
 
-    public IIndexedRows<TKey, T> IndexedRows(ISecondaryIndex<TKey, T> order)
+    public IIndexedRows<TKey, T> IndexedRows(ISecondaryIndex<TKey, T> secondary)
     {
-        foreach (var rows in Orders)
+        foreach (var rows in SecondaryIndexes)
         {
-            if (ReferenceEquals(rows.Order, order))
+            if (ReferenceEquals(rows.Definition, secondary))
             {
                 return rows;
             }
         }
 
-        throw new ArgumentException("The table's schema does not declare this index.", nameof(order));
+        throw new ArgumentException("The table's schema does not declare this index.", nameof(secondary));
     }
 }
 

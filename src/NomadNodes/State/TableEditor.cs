@@ -14,7 +14,7 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
     private readonly Table<TKey, T> _before;
     private readonly List<(TKey Key, Row<T>? Previous, bool IsFirst)> _undo = [];
     private readonly HashSet<TKey> _changed = [];
-    private ISecondaryIndexEditor<TKey, T>[]? _orders;
+    private ISecondaryIndexEditor<TKey, T>[]? _secondaryIndexes;
     private ulong _index;
     private ulong _indexAtCheckpoint;
 
@@ -67,22 +67,27 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
     public SortedTree<TKey, Row<T>> Rows() => _rows.ToTree();
 
     /// <summary>Gets the current rows of a secondary index.</summary>
-    public IIndexedRows<TKey, T> IndexedRows(ISecondaryIndex<TKey, T> order)
+    public IIndexedRows<TKey, T> IndexedRows(ISecondaryIndex<TKey, T> secondary)
     {
-        foreach (var editor in _orders ?? [])
+        foreach (var editor in _secondaryIndexes ?? [])
         {
-            if (ReferenceEquals(editor.Order, order))
+            if (ReferenceEquals(editor.Definition, secondary))
             {
                 return editor.ToRows();
             }
         }
 
-        return _before.IndexedRows(order);
+        return _before.IndexedRows(secondary);
     }
 
     /// <summary>The table as it was, itself, if nothing changed: what is made of it can be kept.</summary>
     public ITable ToTable() => IsChanged
-        ? new Table<TKey, T>(_rows.ToTree(), _index) { Orders = _orders is null ? _before.Orders : Array.ConvertAll(_orders, one => one.ToRows()) }
+        ? new Table<TKey, T>(_rows.ToTree(), _index)
+        {
+            SecondaryIndexes = _secondaryIndexes is null
+                ? _before.SecondaryIndexes
+                : Array.ConvertAll(_secondaryIndexes, one => one.ToRows()),
+        }
         : _before;
 
     /// <summary>Gets each changed row before the batch and now. A row that did not exist or was removed is null.</summary>
@@ -136,21 +141,21 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
     private Row<T>? Set(TKey key, Row<T>? row)
     {
         var previous = row is null ? _rows.Remove(key) : _rows.Set(key, row);
-        _orders ??= EditOrders();
-        foreach (var order in _orders)
+        _secondaryIndexes ??= EditSecondaryIndexes();
+        foreach (var secondary in _secondaryIndexes)
         {
-            order.Follow(key, previous, row);
+            secondary.Follow(key, previous, row);
         }
 
         return previous;
     }
 
-    private ISecondaryIndexEditor<TKey, T>[] EditOrders()
+    private ISecondaryIndexEditor<TKey, T>[] EditSecondaryIndexes()
     {
-        var editors = new ISecondaryIndexEditor<TKey, T>[_before.Orders.Count];
+        var editors = new ISecondaryIndexEditor<TKey, T>[_before.SecondaryIndexes.Count];
         for (var i = 0; i < editors.Length; i++)
         {
-            editors[i] = _before.Orders[i].Edit();
+            editors[i] = _before.SecondaryIndexes[i].Edit();
         }
 
         return editors;

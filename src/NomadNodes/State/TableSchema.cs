@@ -44,12 +44,13 @@ internal sealed class TableSchema<TKey, T> : ITableSchema
     public IReadOnlyList<WatchedMember<T>> Watched { get; init; } = [];
 
     /// <summary>Gets the secondary indexes of the table.</summary>
-    public IReadOnlyList<ISecondaryIndex<TKey, T>> Orders { get; init; } = [];
+    public IReadOnlyList<ISecondaryIndex<TKey, T>> SecondaryIndexes { get; init; } = [];
 
     public Table<TKey, T> Empty => TableOf(SortedTree<TKey, Row<T>>.Empty, 0);
 
     /// <summary>Creates a table from all its rows.</summary>
-    public Table<TKey, T> TableOf(SortedTree<TKey, Row<T>> rows, ulong index) => new(rows, index) { Orders = [.. Orders.Select(order => order.Of(rows))] };
+    public Table<TKey, T> TableOf(SortedTree<TKey, Row<T>> rows, ulong index) =>
+        new(rows, index) { SecondaryIndexes = [.. SecondaryIndexes.Select(secondary => secondary.Of(rows))] };
 
     public Row<T> RowOf(T record) => new(record, WriteElement(record), WriteFull);
 

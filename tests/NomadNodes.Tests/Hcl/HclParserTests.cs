@@ -56,11 +56,11 @@ public sealed class HclParserTests
     [InlineData("a = <<END\nx", "At 2:1: heredoc not terminated")]
     [InlineData("a = <x", "At 1:6: heredoc expected second '<', didn't see it")]
     [InlineData("a = <<\nx", "At 1:7: zero-length heredoc anchor")]
-    public void Parse_SaysWhatIsWrongAndWhere(string text, string fault) => Assert.Equal("fault: " + fault, HclText.Of(text));
+    public void Parse_SaysWhatIsWrongAndWhere(string text, string error) => Assert.Equal("error: " + error, HclText.Of(text));
 
     [Fact]
     public void Bytes_ThatAreNotUtf8_AreRefused_WithTheirPlace() =>
-        Assert.Equal("fault: At 1:8: illegal UTF-8 encoding", HclText.Of(HclBytes.ToText([.. "a = \"Ké"u8, 0xF6, .. "ln\""u8])));
+        Assert.Equal("error: At 1:8: illegal UTF-8 encoding", HclText.Of(HclBytes.ToText([.. "a = \"Ké"u8, 0xF6, .. "ln\""u8])));
 
     [Theory]
     [InlineData("{}", "")]
@@ -76,13 +76,13 @@ public sealed class HclParserTests
     [InlineData("{\"a\": ", "")]
     [InlineData("{\"a\": 1", "a=Number:1")]
     [InlineData("{\"a\": {\"b\": 1", "a={b=Number:1}")]
-    [InlineData("{\"a\" 1}", "fault: expected: STRING got: NUMBER")]
-    [InlineData("{: 1}", "fault: expected: STRING got: COLON")]
-    [InlineData("{\"a\": ]}", "fault: Expected object value, got unknown token: 0:0 RBRACK ]")]
-    [InlineData("{\"a\": [[1]]}", "fault: unexpected token while parsing list: LBRACK")]
-    [InlineData("{\"a\": x}", "fault: 1:7: illegal char")]
-    [InlineData("{\"a\": ?}", "fault: 1:7: illegal char: ?")]
-    [InlineData("{\"a\": \"x", "fault: 1:9: literal not terminated")]
+    [InlineData("{\"a\" 1}", "error: expected: STRING got: NUMBER")]
+    [InlineData("{: 1}", "error: expected: STRING got: COLON")]
+    [InlineData("{\"a\": ]}", "error: Expected object value, got unknown token: 0:0 RBRACK ]")]
+    [InlineData("{\"a\": [[1]]}", "error: unexpected token while parsing list: LBRACK")]
+    [InlineData("{\"a\": x}", "error: 1:7: illegal char")]
+    [InlineData("{\"a\": ?}", "error: 1:7: illegal char: ?")]
+    [InlineData("{\"a\": \"x", "error: 1:9: literal not terminated")]
     public void ParseOfJson_GivesTheItems(string text, string items) => Assert.Equal(items, HclText.Of(text));
 
     [Theory]
@@ -90,6 +90,6 @@ public sealed class HclParserTests
     [InlineData("", "a {", "nested too deep")]
     [InlineData("{\"a\": ", "[", "unexpected token while parsing list: LBRACK")]
     [InlineData("", "{\"a\": ", "nested too deep")]
-    public void Parse_RefusesTextsThatWouldExhaustTheStack(string head, string repeated, string fault) =>
-        Assert.Contains(fault, HclText.Of(head + string.Concat(Enumerable.Repeat(repeated, 100_000))));
+    public void Parse_RefusesTextsThatWouldExhaustTheStack(string head, string repeated, string error) =>
+        Assert.Contains(error, HclText.Of(head + string.Concat(Enumerable.Repeat(repeated, 100_000))));
 }

@@ -80,10 +80,10 @@ public sealed class JobValidationTests
 
     [Theory]
     [MemberData(nameof(Faults))]
-    public void FaultsOf_SaysWhatIsWrong(string job, string fault) => Assert.Equal([fault], JobValidation.Validate(SentJobs.Canonical(job)));
+    public void Validate_SaysWhatIsWrong(string job, string fault) => Assert.Equal([fault], JobValidation.Validate(SentJobs.Canonical(job)));
 
     [Fact]
-    public void FaultsOf_TellsAllAtOnce_InOrder()
+    public void Validate_TellsAllAtOnce_InOrder()
     {
         var job = SentJobs.Canonical("""{"ID":"a b","Type":"x","Priority":101,"TaskGroups":[{"Tasks":[{"Name":"t","Driver":"d"}]},{"Name":"h","Count":-1,"Tasks":[{"Name":"t"}]}]}""");
 
@@ -105,10 +105,10 @@ public sealed class JobValidationTests
     [InlineData("\"Count\":0", "\"Type\":\"batch\",\"ParameterizedJob\":{}")]
     [InlineData("\"ReschedulePolicy\":{\"Attempts\":0,\"Unlimited\":false,\"Delay\":0}", "")]
     [InlineData("\"Count\":1", "\"Type\":\"sysbatch\",\"Periodic\":{\"Spec\":\"@daily\"},\"Priority\":100")]
-    public void FaultsOf_IsEmpty_IfTheJobIsInOrder(string group, string members) => Assert.Empty(JobValidation.Validate(SentJobs.Canonical(SentJobs.OfGroup(group, members))));
+    public void Validate_IsEmpty_IfTheJobIsInOrder(string group, string members) => Assert.Empty(JobValidation.Validate(SentJobs.Canonical(SentJobs.OfGroup(group, members))));
 
     [Fact]
-    public void FaultsOf_SaysThatATaskHasNoName_InBothPlaces()
+    public void Validate_SaysThatATaskHasNoName_InBothPlaces()
     {
         var job = SentJobs.Canonical(Groups("""{"Name":"g","Tasks":[{"Driver":"d"}]}"""));
 

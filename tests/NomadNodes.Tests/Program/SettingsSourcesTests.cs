@@ -73,7 +73,7 @@ public sealed class SettingsSourcesTests : IDisposable
     [InlineData("--Http:Port: the value is missing. Write --Http:Port VALUE.", "--Http:Port")]
     [InlineData("--Seed: the value is missing. Write --Seed VALUE.", "--Http:Port=1", "--Seed")]
     [InlineData("--Acl:Enabled: the value is missing. Write --Acl:Enabled VALUE.", "--Acl:Enabled", "--Http:Port", "1")]
-    public void WrongArgument_IsAFault_ThatSaysWhatToWrite(string error, params string[] args)
+    public void WrongArgument_IsAnError_ThatSaysWhatToWrite(string error, params string[] args)
     {
         var (_, errors) = Read(args);
 
@@ -84,7 +84,7 @@ public sealed class SettingsSourcesTests : IDisposable
     [InlineData("""{"Seed": "demo",""")]
     [InlineData("""{"Seed": "demo", "seed": "empty"}""")]
     [InlineData("[]")]
-    public void File_IsAFault_ThatNamesIt_IfItCannotBeRead(string text)
+    public void File_IsAnError_ThatNamesIt_IfItCannotBeRead(string text)
     {
         WriteFile(text);
 
@@ -94,11 +94,11 @@ public sealed class SettingsSourcesTests : IDisposable
     }
 
     [Fact]
-    public void File_IsAFault_ThatSaysWhere_IfItIsNoJson()
+    public void File_IsAnError_ThatSaysWhere_IfItIsNoJson()
     {
         WriteFile("{\n  \"Seed\": demo\n}");
 
-        Assert.Contains("LineNumber: 1", Assert.Single(Read().Faults), StringComparison.Ordinal);
+        Assert.Contains("LineNumber: 1", Assert.Single(Read().Errors), StringComparison.Ordinal);
     }
 
     public void Dispose()
@@ -111,7 +111,7 @@ public sealed class SettingsSourcesTests : IDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private (ServerSettings Settings, IReadOnlyList<string> Faults) Read(params string[] args) => SettingsSources.Read(args, _folder, _prefix);
+    private (ServerSettings Settings, IReadOnlyList<string> Errors) Read(params string[] args) => SettingsSources.Read(args, _folder, _prefix);
 
     private void WriteFile(string text) => File.WriteAllText(Path.Combine(_folder, "appsettings.json"), text);
 

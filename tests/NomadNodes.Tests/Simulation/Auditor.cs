@@ -13,7 +13,7 @@ internal sealed class Auditor : ISimulationComponent
 
     public string Name => "auditor";
 
-    public List<string> Faults { get; } = [];
+    public List<string> Errors { get; } = [];
 
     public int Placements { get; private set; }
 
@@ -23,7 +23,7 @@ internal sealed class Auditor : ISimulationComponent
     {
         if (snapshot.Index <= _before!.Index)
         {
-            Faults.Add($"index {snapshot.Index} follows {_before.Index}");
+            Errors.Add($"index {snapshot.Index} follows {_before.Index}");
         }
 
         var changed = changes.IdsIn(StateTable.Allocs).Distinct().ToList();
@@ -85,11 +85,11 @@ internal sealed class Auditor : ISimulationComponent
         }
         else if (before.IsOverForClient && before.ClientStatus != alloc.ClientStatus)
         {
-            Faults.Add($"{id}: {before.ClientStatus} became {alloc.ClientStatus}");
+            Errors.Add($"{id}: {before.ClientStatus} became {alloc.ClientStatus}");
         }
         else if (before.IsServerTerminal && !alloc.IsServerTerminal)
         {
-            Faults.Add($"{id} shall run again");
+            Errors.Add($"{id} shall run again");
         }
 
         var job = new JobKey(alloc.Namespace, alloc.JobID);
@@ -107,19 +107,19 @@ internal sealed class Auditor : ISimulationComponent
         var node = snapshot.Nodes.Find(UuidKey.Of(alloc.NodeID))?.Record;
         if (node is not { Status: NodeStatus.Ready, DrainStrategy: null, SchedulingEligibility: NodeEligibility.Eligible })
         {
-            Faults.Add($"{alloc.ID}: node is {node?.Status} {node?.SchedulingEligibility}");
+            Errors.Add($"{alloc.ID}: node is {node?.Status} {node?.SchedulingEligibility}");
         }
         else if (alloc.Job!.NodePool != NodePool.All && alloc.Job.NodePool != node.NodePool)
         {
-            Faults.Add($"{alloc.ID}: in pool {node.NodePool}");
+            Errors.Add($"{alloc.ID}: in pool {node.NodePool}");
         }
         else if (alloc.Job.Datacenters![0] is not "*" and var datacenter && datacenter != node.Datacenter)
         {
-            Faults.Add($"{alloc.ID}: in datacenter {node.Datacenter}");
+            Errors.Add($"{alloc.ID}: in datacenter {node.Datacenter}");
         }
         else if (alloc.Job.Constraints is [{ LTarget: "${meta.rack}" } constraint, ..] && !IsKept(constraint, snapshot, alloc, node.Meta!["rack"]))
         {
-            Faults.Add($"{alloc.ID}: in rack {node.Meta["rack"]}, against {constraint.Operand} {constraint.RTarget}");
+            Errors.Add($"{alloc.ID}: in rack {node.Meta["rack"]}, against {constraint.Operand} {constraint.RTarget}");
         }
     }
 
@@ -150,7 +150,7 @@ internal sealed class Auditor : ISimulationComponent
     {
         if (SettledState.OverloadOf(node, allocs) is { } overload)
         {
-            Faults.Add(overload);
+            Errors.Add(overload);
         }
     }
 }

@@ -9,7 +9,7 @@ internal static class SettledState
 {
     public static void Check(Snapshot state, DateTimeOffset now, Auditor auditor)
     {
-        Assert.Empty(auditor.Faults);
+        Assert.Empty(auditor.Errors);
         Check(state, now);
         foreach (var job in Tables.RecordsOf(state.Jobs))
         {

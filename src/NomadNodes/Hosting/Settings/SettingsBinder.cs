@@ -18,7 +18,7 @@ public static class SettingsBinder
         return [.. reader.Keys];
     }
 
-    internal static (ServerSettings Settings, IReadOnlyList<string> Faults) Bind(SettingsReader reader)
+    internal static (ServerSettings Settings, IReadOnlyList<string> Errors) Bind(SettingsReader reader)
     {
         var defaults = new ServerSettings();
         var settings = new ServerSettings
@@ -65,7 +65,7 @@ public static class SettingsBinder
             Edition = reader.Choice("Edition", defaults.Edition),
         };
         reader.RejectUnknownKeys();
-        return (settings, [.. reader.Faults, .. SettingsCheck.FaultsOf(settings)]);
+        return (settings, [.. reader.Errors, .. SettingsCheck.FaultsOf(settings)]);
     }
 
     private static HttpSettings BindHttp(SettingsReader reader, HttpSettings defaults) => new()

@@ -10,7 +10,7 @@ internal sealed class SettingsReader(IConfiguration configuration)
     private readonly HashSet<string> _known = new(StringComparer.OrdinalIgnoreCase);
     private readonly HashSet<string> _lists = new(StringComparer.OrdinalIgnoreCase);
 
-    public List<string> Faults { get; } = [];
+    public List<string> Errors { get; } = [];
 
     /// <summary>Gets the sorted keys that were read.</summary>
     public IEnumerable<string> Keys => _known.Order(StringComparer.Ordinal);
@@ -30,7 +30,7 @@ internal sealed class SettingsReader(IConfiguration configuration)
             return number;
         }
 
-        Faults.Add($"{key}: '{text}' is not a whole number.");
+        Errors.Add($"{key}: '{text}' is not a whole number.");
         return fallback;
     }
 
@@ -50,7 +50,7 @@ internal sealed class SettingsReader(IConfiguration configuration)
             return number;
         }
 
-        Faults.Add($"{key}: '{text}' is not a number.");
+        Errors.Add($"{key}: '{text}' is not a number.");
         return fallback;
     }
 
@@ -68,7 +68,7 @@ internal sealed class SettingsReader(IConfiguration configuration)
             return time.ToDateTimeOffset();
         }
 
-        Faults.Add($"{key}: '{text}' is not a valid time. Write it as 2026-01-01T00:00:00Z.");
+        Errors.Add($"{key}: '{text}' is not a valid time. Write it as 2026-01-01T00:00:00Z.");
         return fallback;
     }
 
@@ -85,7 +85,7 @@ internal sealed class SettingsReader(IConfiguration configuration)
             return value;
         }
 
-        Faults.Add($"{key}: '{text}' is not true or false.");
+        Errors.Add($"{key}: '{text}' is not true or false.");
         return fallback;
     }
 
@@ -105,7 +105,7 @@ internal sealed class SettingsReader(IConfiguration configuration)
             return (T)value;
         }
 
-        Faults.Add(ChoiceNames.ErrorFor(type, key, text));
+        Errors.Add(ChoiceNames.ErrorFor(type, key, text));
         return fallback;
     }
 
@@ -123,7 +123,7 @@ internal sealed class SettingsReader(IConfiguration configuration)
             return TimeSpan.FromTicks(nanoseconds / TimeSpan.NanosecondsPerTick);
         }
 
-        Faults.Add($"{key}: '{text}' is not a valid duration. Use 500ms, 10s or 1m30s.");
+        Errors.Add($"{key}: '{text}' is not a valid duration. Use 500ms, 10s or 1m30s.");
         return fallback;
     }
 
@@ -165,7 +165,7 @@ internal sealed class SettingsReader(IConfiguration configuration)
                 continue;
             }
 
-            Faults.Add($"{section.Path}: is not a setting. {SettingNames.Advice(FirstValueIn(section).Path, Keys)}");
+            Errors.Add($"{section.Path}: is not a setting. {SettingNames.Advice(FirstValueIn(section).Path, Keys)}");
         }
     }
 

@@ -65,7 +65,7 @@ internal static class GoDuration
         while (error is null && !rest.IsEmpty)
         {
             var part = GoDurationPart.Read(ref rest);
-            error = Fault(part, text);
+            error = ErrorText(part, text);
             // The sum is at most twice 2^63, so it fits in 64 bits.
             sum += part.Nanoseconds;
             if (sum > GoDurationPart.Limit)
@@ -76,7 +76,7 @@ internal static class GoDuration
         return error is null;
     }
 
-    private static string? Fault(GoDurationPart part, string text) => part.Fault switch
+    private static string? ErrorText(GoDurationPart part, string text) => part.Error switch
     {
         GoDurationError.None => null,
         GoDurationError.MissingUnit => $"time: missing unit in duration {GoDurationText.Quote(text)}",
@@ -107,7 +107,7 @@ internal readonly ref struct GoDurationPart
 
     internal ReadOnlySpan<char> Unit { get; private init; }
 
-    internal GoDurationError Fault { get; private init; }
+    internal GoDurationError Error { get; private init; }
 
     internal static GoDurationPart Read(scoped ref ReadOnlySpan<char> rest)
     {
@@ -120,27 +120,27 @@ internal readonly ref struct GoDurationPart
         }
         if (digits.IsEmpty && fraction.IsEmpty || !TryWhole(digits, out var whole))
         {
-            return new() { Fault = GoDurationError.Invalid };
+            return new() { Error = GoDurationError.Invalid };
         }
 
         var unit = TakeUnit(ref rest);
         if (unit.IsEmpty)
         {
-            return new() { Fault = GoDurationError.MissingUnit };
+            return new() { Error = GoDurationError.MissingUnit };
         }
 
-        return Scale(unit) is { } scale ? Multiply(whole, fraction, scale) : new() { Fault = GoDurationError.UnknownUnit, Unit = unit };
+        return Scale(unit) is { } scale ? Multiply(whole, fraction, scale) : new() { Error = GoDurationError.UnknownUnit, Unit = unit };
     }
 
     private static GoDurationPart Multiply(ulong whole, ReadOnlySpan<char> fraction, ulong scale)
     {
         if (whole > Limit / scale)
         {
-            return new() { Fault = GoDurationError.Invalid };
+            return new() { Error = GoDurationError.Invalid };
         }
 
         var sum = whole * scale + Fraction(fraction, scale);
-        return sum > Limit ? new() { Fault = GoDurationError.Invalid } : new() { Nanoseconds = sum };
+        return sum > Limit ? new() { Error = GoDurationError.Invalid } : new() { Nanoseconds = sum };
     }
 
     private static bool TryWhole(ReadOnlySpan<char> digits, out ulong value)

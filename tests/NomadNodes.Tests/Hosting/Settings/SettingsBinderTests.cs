@@ -107,7 +107,7 @@ public sealed class SettingsBinderTests
     [InlineData("Control:Access", "all", "Control:Access: 'all' is not one of loopback, any, off.")]
     [InlineData("Log:Level", "verbose", "Log:Level: 'verbose' is not one of trace, debug, info, warn, error, off.")]
     [InlineData("Log:Json", "1", "Log:Json: '1' is not true or false.")]
-    public void WrongValue_IsOneFault_ThatNamesKeyAndValueAndWhatIsAllowed(string key, string text, string fault)
+    public void WrongValue_IsOneError_ThatNamesKeyAndValueAndWhatIsAllowed(string key, string text, string fault)
     {
         var (_, errors) = Bind((key, text));
 
@@ -121,7 +121,7 @@ public sealed class SettingsBinderTests
     [InlineData("HTTP_PORT", "Did you mean Http:Port? In an environment variable, write it as Http__Port.")]
     [InlineData("Http:Limits:Speed", "The settings are Http:Address, Http:Limits:MaxBodyBytes, Http:Limits:MaxConnections, Http:Port, ")]
     [InlineData("Http", "The settings are Acl:Enabled, Agent:Datacenter, ")]
-    public void UnknownKey_IsOneFault_ThatNamesTheSettingThatWasMeant(string key, string advice)
+    public void UnknownKey_IsOneError_ThatNamesTheSettingThatWasMeant(string key, string advice)
     {
         var (_, errors) = Bind((key, "1"));
 
@@ -129,7 +129,7 @@ public sealed class SettingsBinderTests
     }
 
     [Fact]
-    public void UnknownSection_IsOneFault_ThatNamesTheSettingThatWasMeant() => Assert.Equal(["Htpp: is not a setting. Did you mean Http:Port?"], Bind(("Htpp:Port", "1")).Faults);
+    public void UnknownSection_IsOneError_ThatNamesTheSettingThatWasMeant() => Assert.Equal(["Htpp: is not a setting. Did you mean Http:Port?"], Bind(("Htpp:Port", "1")).Faults);
 
     [Fact]
     public void AllFaults_AreListed_IfThereAreMany()

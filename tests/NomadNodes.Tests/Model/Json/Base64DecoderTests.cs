@@ -5,8 +5,8 @@ namespace NomadNodes.Tests.Model;
 
 public sealed class Base64DecoderTests
 {
-    /// <summary>What Go's base64.StdEncoding says: a text and the place of its fault.</summary>
-    public static TheoryData<string, int> Faults => new()
+    /// <summary>What Go's base64.StdEncoding says: a text and the place of its error.</summary>
+    public static TheoryData<string, int> Errors => new()
     {
         { "A", 0 },
         { "AQ", 0 },
@@ -30,7 +30,7 @@ public sealed class Base64DecoderTests
     };
 
     [Theory]
-    [MemberData(nameof(Faults))]
+    [MemberData(nameof(Errors))]
     public void TryDecode_PlacesFault_IfTextIsNoBase64(string text, int at)
     {
         Assert.False(Base64Decoder.TryDecode(Encoding.UTF8.GetBytes(text), out _, out var wrongAt));

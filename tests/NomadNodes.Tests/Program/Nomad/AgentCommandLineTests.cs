@@ -34,7 +34,7 @@ public sealed class AgentCommandLineTests
     {
         var parsed = Parse(line);
 
-        Assert.Null(parsed.Fault);
+        Assert.Null(parsed.Error);
         Assert.Equal(value, parsed.Flags.Text(path.Split('.')));
     }
 
@@ -59,7 +59,7 @@ public sealed class AgentCommandLineTests
     [InlineData("-=1", "bad flag syntax: -=1")]
     [InlineData("-meta rack", "invalid value \"rack\" for flag -meta: it is not key=value")]
     [InlineData("--Http:Port", "flag needs an argument: -Http:Port")]
-    public void WrongFlag_IsAFault_InTheWordsOfGo(string line, string fault) => Assert.Equal(fault, Parse(line).Fault);
+    public void WrongFlag_IsAnError_InTheWordsOfGo(string line, string error) => Assert.Equal(error, Parse(line).Error);
 
     [Fact]
     public void ConfigPaths_AreKeptInOrder() => Assert.Equal(["a", "b", "c"], Parse("-config a --config=b -dev -config c").ConfigPaths);

@@ -54,7 +54,7 @@ public sealed class ConfigFilesTests : IDisposable
     {
         var file = Write("f", "nope = 1\nregion = \"a\"\nalso { x = 1 }");
 
-        Assert.Equal($"Error loading configuration from {file}: Error loading {file}: unexpected keys also, nope", FaultOf(file));
+        Assert.Equal($"Error loading configuration from {file}: Error loading {file}: unexpected keys also, nope", ErrorOf(file));
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed class ConfigFilesTests : IDisposable
     {
         var file = Write("f.hcl", "nope = 1");
 
-        Assert.Equal($"Error loading configuration from {_folder}: Error loading {file}: unexpected keys nope", FaultOf(_folder));
+        Assert.Equal($"Error loading configuration from {_folder}: Error loading {file}: unexpected keys nope", ErrorOf(_folder));
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public sealed class ConfigFilesTests : IDisposable
     {
         var path = Path.Combine(_folder, "missing");
 
-        Assert.Equal($"Error loading configuration from {path}: stat {path}: no such file or directory", FaultOf(path));
+        Assert.Equal($"Error loading configuration from {path}: stat {path}: no such file or directory", ErrorOf(path));
     }
 
     [Theory]
@@ -98,7 +98,7 @@ public sealed class ConfigFilesTests : IDisposable
     {
         var file = Write("f.hcl", text);
 
-        Assert.Equal(error is null ? null : $"Error loading configuration from {file}: Error loading {file}: failed to decode HCL file {file}: {error}", FaultOrNull(file));
+        Assert.Equal(error is null ? null : $"Error loading configuration from {file}: Error loading {file}: failed to decode HCL file {file}: {error}", ErrorOrNull(file));
     }
 
     [Theory]
@@ -110,14 +110,14 @@ public sealed class ConfigFilesTests : IDisposable
     {
         var file = Write("f.hcl", text);
 
-        Assert.Equal(error is null ? null : $"Error loading configuration from {file}: Error loading {file}: {error}", FaultOrNull(file));
+        Assert.Equal(error is null ? null : $"Error loading configuration from {file}: Error loading {file}: {error}", ErrorOrNull(file));
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    private static string? FaultOrNull(string path) => (Record.Exception(() => ConfigFiles.Read([path])) as AgentConfigException)?.Message;
+    private static string? ErrorOrNull(string path) => (Record.Exception(() => ConfigFiles.Read([path])) as AgentConfigException)?.Message;
 
-    private static string FaultOf(string path) => Assert.Throws<AgentConfigException>(() => ConfigFiles.Read([path])).Message;
+    private static string ErrorOf(string path) => Assert.Throws<AgentConfigException>(() => ConfigFiles.Read([path])).Message;
 
     private string Write(string name, string text)
     {

@@ -85,7 +85,7 @@ public sealed class PlanSettingsTests : IDisposable
     [InlineData("-dev", "tls { http = true }", null)]
     [InlineData("-dev", "tls { http = true cert_file = \"FILE\" }", "Http:Tls:CertFile, Http:Tls:KeyFile: only one is set. Set both, or neither.")]
     [InlineData("-dev", "tls { http = true cert_file = \"FILE\" key_file = \"FILE\" verify_https_client = true }", "Http:Tls:VerifyClient: needs Http:Tls:CertFile and Http:Tls:CaFile.")]
-    public void WrongValue_IsAFaultOfTheSetting(string flags, string file, string? error)
+    public void WrongValue_IsAnErrorOfTheSetting(string flags, string file, string? error)
     {
         var (_, errors) = Read(flags, file);
 
@@ -121,12 +121,12 @@ public sealed class PlanSettingsTests : IDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private (ServerSettings Settings, IReadOnlyList<string> Faults) Read(string flags, string file)
+    private (ServerSettings Settings, IReadOnlyList<string> Errors) Read(string flags, string file)
     {
         var path = Path.Combine(_folder, "agent");
         File.WriteAllText(path, file.Replace("FILE", path, StringComparison.Ordinal));
         var line = AgentCommandLine.Parse(["-config", path, .. flags.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
-        Assert.Null(line.Fault);
+        Assert.Null(line.Error);
         return SettingsSources.Read([.. line.Settings], _folder, _prefix, PlanSettings.Of(AgentPlan.Make(line), "host-1"));
     }
 }

@@ -53,26 +53,26 @@ internal sealed class SecondaryIndex<TGroup, TKey, T> : ISecondaryIndex<TKey, T>
 
     private TGroup? GroupOf(Row<T>? row) => row is null ? null : _groupOf(row.Record);
 
-    private sealed class IndexedRows(SecondaryIndex<TGroup, TKey, T> order, SortedTree<SecondaryKey<TGroup, TKey>, Row<T>> tree) : IIndexedRows<TKey, T>
+    private sealed class IndexedRows(SecondaryIndex<TGroup, TKey, T> secondary, SortedTree<SecondaryKey<TGroup, TKey>, Row<T>> tree) : IIndexedRows<TKey, T>
     {
-        public ISecondaryIndex<TKey, T> Order => order;
+        public ISecondaryIndex<TKey, T> Definition => secondary;
 
         public SortedTree<SecondaryKey<TGroup, TKey>, Row<T>> Tree => tree;
 
-        public ISecondaryIndexEditor<TKey, T> Edit() => new Editor(order, this);
+        public ISecondaryIndexEditor<TKey, T> Edit() => new Editor(secondary, this);
     }
 
-    private sealed class Editor(SecondaryIndex<TGroup, TKey, T> order, IndexedRows rows) : ISecondaryIndexEditor<TKey, T>
+    private sealed class Editor(SecondaryIndex<TGroup, TKey, T> secondary, IndexedRows rows) : ISecondaryIndexEditor<TKey, T>
     {
         private readonly SortedTreeEditor<SecondaryKey<TGroup, TKey>, Row<T>> _tree = rows.Tree.Edit();
         private IndexedRows _rows = rows;
 
-        public ISecondaryIndex<TKey, T> Order => order;
+        public ISecondaryIndex<TKey, T> Definition => secondary;
 
         public void Follow(TKey key, Row<T>? before, Row<T>? after)
         {
-            var old = order.GroupOf(before);
-            var now = order.GroupOf(after);
+            var old = secondary.GroupOf(before);
+            var now = secondary.GroupOf(after);
             if (old is { } left && !(now is { } same && left.CompareTo(same) == 0))
             {
                 _tree.Remove(new(left, key));
@@ -87,7 +87,7 @@ internal sealed class SecondaryIndex<TGroup, TKey, T> : ISecondaryIndex<TKey, T>
         public IIndexedRows<TKey, T> ToRows()
         {
             var tree = _tree.ToTree();
-            return ReferenceEquals(tree, _rows.Tree) ? _rows : _rows = new IndexedRows(order, tree);
+            return ReferenceEquals(tree, _rows.Tree) ? _rows : _rows = new IndexedRows(secondary, tree);
         }
     }
 }
@@ -106,7 +106,7 @@ internal interface ISecondaryIndexEditor<TKey, T>
     where TKey : struct, IComparable<TKey>
     where T : class
 {
-    ISecondaryIndex<TKey, T> Order { get; }
+    ISecondaryIndex<TKey, T> Definition { get; }
 
     /// <summary>Applies a change of the table.</summary>
     /// <param name="key">The key of both rows.</param>
@@ -123,7 +123,7 @@ internal interface IIndexedRows<TKey, T>
     where TKey : struct, IComparable<TKey>
     where T : class
 {
-    ISecondaryIndex<TKey, T> Order { get; }
+    ISecondaryIndex<TKey, T> Definition { get; }
 
     ISecondaryIndexEditor<TKey, T> Edit();
 }
@@ -135,8 +135,8 @@ internal readonly record struct SecondaryKey<TGroup, TKey>(TGroup Group, TKey Ke
 {
     public int CompareTo(SecondaryKey<TGroup, TKey> other)
     {
-        var order = Group.CompareTo(other.Group);
-        return order != 0 ? order : Key.CompareTo(other.Key);
+        var secondary = Group.CompareTo(other.Group);
+        return secondary != 0 ? secondary : Key.CompareTo(other.Key);
     }
 }
 
