@@ -99,7 +99,7 @@ internal sealed record ExportOptions
             TlsServerName = environment("NOMAD_TLS_SERVER_NAME") ?? "",
             ClientCertFile = environment("NOMAD_CLIENT_CERT") ?? "",
             ClientKeyFile = environment("NOMAD_CLIENT_KEY") ?? "",
-            SkipVerify = environment("NOMAD_SKIP_VERIFY") is "1" or "t" or "true" or "TRUE" or "True",
+            SkipVerify = GoBool.IsTrue(environment("NOMAD_SKIP_VERIFY")),
         };
     }
 

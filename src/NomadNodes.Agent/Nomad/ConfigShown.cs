@@ -47,7 +47,7 @@ internal static class ConfigShown
     private static JsonNode? ValueOf(ConfigKey key, ConfigLeaf leaf) => key.Kind switch
     {
         _ when Secrets.Contains(key.Name) => Hidden,
-        ConfigKind.Switch => leaf.Text is "true" or "1" or "t" or "T" or "TRUE" or "True",
+        ConfigKind.Switch => GoBool.IsTrue(leaf.Text),
         ConfigKind.Number => long.Parse(leaf.Text, CultureInfo.InvariantCulture),
         ConfigKind.Fraction => double.Parse(leaf.Text, CultureInfo.InvariantCulture),
         ConfigKind.Duration when GoDuration.TryParse(leaf.Text, out var nanoseconds, out _) => nanoseconds,

@@ -3,6 +3,7 @@ using System.Buffers.Text;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using NomadNodes.Filtering;
+using NomadNodes.Filtering.Compilation;
 
 namespace NomadNodes.Model;
 
@@ -241,8 +242,8 @@ internal static class GoBool
     /// <param name="error">The error text, such as <c>strconv.ParseBool: parsing "yes": invalid syntax</c>.</param>
     internal static bool TryParse(string text, out bool value, [NotNullWhen(false)] out string? error)
     {
-        value = text is "1" or "t" or "T" or "true" or "TRUE" or "True";
-        if (value || text is "0" or "f" or "F" or "false" or "FALSE" or "False")
+        (value, var failure) = GoNumber.ParseBool(text);
+        if (failure == NumberError.None)
         {
             error = null;
             return true;
@@ -250,6 +251,9 @@ internal static class GoBool
         error = $"strconv.ParseBool: parsing {GoText.Quote(text)}: invalid syntax";
         return false;
     }
+
+    /// <summary>Gets whether the text means true. A missing or invalid text does not.</summary>
+    internal static bool IsTrue(string? text) => GoNumber.ParseBool(text ?? "").Value;
 }
 
 /// <summary>

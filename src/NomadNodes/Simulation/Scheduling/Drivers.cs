@@ -29,6 +29,6 @@ internal static class Drivers
             return info is { Detected: true, Healthy: true };
         }
 
-        return node.Attributes?.GetValueOrDefault("driver." + driver) is "1" or "t" or "T" or "true" or "TRUE" or "True";
+        return GoBool.IsTrue(node.Attributes?.GetValueOrDefault("driver." + driver));
     }
 }

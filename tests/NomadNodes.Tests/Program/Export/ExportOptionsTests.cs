@@ -1,0 +1,19 @@
+using NomadNodes.Agent.Export;
+
+namespace NomadNodes.Tests.Program.Export;
+
+public sealed class ExportOptionsTests
+{
+    [Theory]
+    [InlineData("T", true)]
+    [InlineData("1", true)]
+    [InlineData("F", false)]
+    [InlineData("yes", false)]
+    [InlineData(null, false)]
+    public void SkipVerify_IsReadAsGoReadsABool(string? text, bool expected)
+    {
+        var options = ExportOptions.Parse(["--from", "https://127.0.0.1:1"], name => name == "NOMAD_SKIP_VERIFY" ? text : null);
+
+        Assert.Equal(expected, options.SkipVerify);
+    }
+}
