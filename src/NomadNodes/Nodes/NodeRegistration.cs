@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-using NomadNodes.Agent;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.State;
@@ -112,22 +110,14 @@ internal static class NodeRegistration
 /// Checks whether a node's agent is new enough to have a signed identity. Nomad: the attribute nomad.version must be 1.11.0 or later.
 /// Pre-release and build metadata are ignored.
 /// </summary>
-internal static partial class NodeIdentity
+internal static class NodeIdentity
 {
-    private static readonly Version First = new(1, 11, 0);
+    private static readonly SoftwareVersion First = SoftwareVersion.Parse("1.11.0", strict: true)!;
 
     public static bool HasIdentity(Node node) =>
         node.Attributes is not null
         && node.Attributes.TryGetValue("nomad.version", out var text)
-        && VersionText().Match(text) is { Success: true } match
-        && Parse(match) >= First;
-
-    private static Version Parse(Match match) => new(Part(match, 1), Part(match, 2), Part(match, 3));
-
-    private static int Part(Match match, int group) => match.Groups[group].Success && int.TryParse(match.Groups[group].Value, out var part) ? part : 0;
-
-    [GeneratedRegex(@"^v?([0-9]{1,9})(?:\.([0-9]{1,9}))?(?:\.([0-9]{1,9}))?(?:\.[0-9]+)*(?:-[0-9A-Za-z.~-]+)?(?:\+[0-9A-Za-z.~-]+)?\z", RegexOptions.CultureInvariant)]
-    private static partial Regex VersionText();
+        && SoftwareVersion.Parse(text, strict: true)?.CompareSegments(First) >= 0;
 }
 
 /// <summary>Compares a node before and after a registration.</summary>

@@ -18,7 +18,12 @@ internal static class Examples
         HTTPAddr = "10.138.0.5:4646",
         NodePool = "prod-eng",
         Status = NodeStatus.Ready,
-        Attributes = new Dictionary<string, string> { ["kernel.name"] = "linux", ["nomad.version"] = "2.0.6", ["os.name"] = "ubuntu" },
+        Attributes = new Dictionary<string, string>
+        {
+            ["kernel.name"] = "linux",
+            ["nomad.version"] = NomadVersion.Number,
+            ["os.name"] = "ubuntu",
+        },
         Meta = new Dictionary<string, string> { ["rack"] = "r1" },
         Links = new Dictionary<string, string> { ["consul"] = "dc1.nomad-4" },
         Drivers = new Dictionary<string, DriverInfo> { ["docker"] = new() { Detected = true, Healthy = true, HealthDescription = "Healthy" } },

@@ -1,3 +1,5 @@
+using NomadNodes.Model;
+
 namespace NomadNodes.Simulation;
 
 /// <summary>A list of conditions for a version, such as <c>&gt;= 1.6, &lt; 3.0</c>. All of them must match.</summary>

@@ -1,13 +1,12 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 
-namespace NomadNodes.Simulation;
+namespace NomadNodes.Model;
 
 /// <summary>
 /// A version in the syntax of go-version: one or more numbers separated by dots, an optional pre-release, and optional metadata, which is
 /// ignored.
 /// </summary>
-internal sealed partial class SoftwareVersion : IComparable<SoftwareVersion>
+internal sealed class SoftwareVersion : IComparable<SoftwareVersion>
 {
     private const int LeastSegments = 3;
 
@@ -26,13 +25,21 @@ internal sealed partial class SoftwareVersion : IComparable<SoftwareVersion>
     /// <remarks><paramref name="strict"/>: whether a pre-release must begin with a hyphen.</remarks>
     internal static SoftwareVersion? Parse(string text, bool strict)
     {
-        var match = (strict ? StrictForm() : LooseForm()).Match(text);
-        if (!match.Success)
+        // The server parses versions while it starts, so this method does not load the library of regular expressions.
+        var halves = (text.StartsWith('v') ? text[1..] : text).Split('+', 2);
+        var version = halves[0];
+        var end = 0;
+        while (end < version.Length && (char.IsAsciiDigit(version[end]) || version[end] == '.'))
+        {
+            end++;
+        }
+
+        if (ReadPrerelease(version[end..], strict) is not { } prerelease || (halves is [_, var metadata] && !IsLabel(metadata, strict)))
         {
             return null;
         }
 
-        var parts = match.Groups["n"].Value.Split('.');
+        var parts = version[..end].Split('.');
         var segments = new long[Math.Max(LeastSegments, parts.Length)];
         for (var i = 0; i < parts.Length; i++)
         {
@@ -42,7 +49,7 @@ internal sealed partial class SoftwareVersion : IComparable<SoftwareVersion>
             }
         }
 
-        return new SoftwareVersion(segments, parts.Length, match.Groups["pre"].Value);
+        return new SoftwareVersion(segments, parts.Length, prerelease);
     }
 
     public int CompareTo(SoftwareVersion? other)
@@ -113,13 +120,15 @@ internal sealed partial class SoftwareVersion : IComparable<SoftwareVersion>
         return leftIsNumber != rightIsNumber ? (leftIsNumber ? -1 : 1) : string.CompareOrdinal(left, right);
     }
 
-    [GeneratedRegex(
-        @"^v?(?<n>[0-9]+(\.[0-9]+)*?)((-(?<pre>[0-9]+[0-9A-Za-z~-]*(\.[0-9A-Za-z~-]+)*))|(-?(?<pre>[A-Za-z~-]+[0-9A-Za-z~-]*(\.[0-9A-Za-z~-]+)*)))?(\+[0-9A-Za-z~-]+(\.[0-9A-Za-z~-]+)*)?\z",
-        RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant)]
-    private static partial Regex LooseForm();
+    /// <summary>Reads the text after the numbers. Returns null if it is not valid.</summary>
+    private static string? ReadPrerelease(string text, bool strict) => text switch
+    {
+        "" => "",
+        ['-', .. var label] when IsLabel(label, strict) => label,
+        _ => !strict && IsLabel(text, strict) ? text : null,
+    };
 
-    [GeneratedRegex(
-        @"^v?(?<n>[0-9]+(\.[0-9]+)*)(-(?<pre>[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*))?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?\z",
-        RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant)]
-    private static partial Regex StrictForm();
+    /// <summary>A label has parts of letters, digits and hyphens, separated by dots. The loose form also accepts tildes.</summary>
+    private static bool IsLabel(string text, bool strict) =>
+        text.Split('.').All(part => part.Length > 0 && part.All(c => char.IsAsciiLetterOrDigit(c) || c == '-' || (c == '~' && !strict)));
 }
