@@ -152,31 +152,41 @@ internal sealed class MapKind<V>(GoKind<V> element, string? type = null)
     }
 }
 
-/// <summary>A Go pointer to a value type. Null clears it.</summary>
-internal sealed class NullableKind<V>(GoKind<V> target) : GoKind<V?>(target.Type)
-    where V : struct
+/// <summary>A Go pointer. Null clears it. Any other value is merged with the existing one.</summary>
+/// <typeparam name="V">The type of the target.</typeparam>
+/// <typeparam name="TPointer">The nullable form of that type, which C# has in different ways for structs and classes.</typeparam>
+internal abstract class PointerKind<V, TPointer>(GoKind<V> target) : GoKind<TPointer>(target.Type)
 {
     public override string DeclaredType => "*" + target.DeclaredType;
 
-    public override V? Zero => null;
+    public override TPointer Zero => default!;
 
-    public override bool TryRead(ref GoReader reader, ref V? value)
+    public override bool TryRead(ref GoReader reader, ref TPointer value)
     {
         if (reader.TryTakeNull())
         {
-            value = null;
+            value = Zero;
             return true;
         }
 
-        var pointee = value ?? target.Zero;
+        var pointee = value is V existing ? existing : target.Zero;
         if (!target.TryRead(ref reader, ref pointee))
         {
             return false;
         }
 
-        value = pointee;
+        value = PointerTo(pointee);
         return true;
     }
+
+    protected abstract TPointer PointerTo(V value);
+}
+
+/// <summary>A Go pointer to a value type.</summary>
+internal sealed class NullableKind<V>(GoKind<V> target) : PointerKind<V, V?>(target)
+    where V : struct
+{
+    protected override V? PointerTo(V value) => value;
 }
 
 /// <summary>Converts a JSON value to a Go type, which is stored as <typeparamref name="V"/>.</summary>
@@ -454,29 +464,9 @@ internal sealed class ListKind<V>(GoKind<V> element, string? type = null) : GoKi
     }
 }
 
-/// <summary>A Go pointer to a type that is a class here. Null clears it. Otherwise, the value is merged with the existing object.</summary>
-internal sealed class PointerKind<V>(GoKind<V> target) : GoKind<V?>(target.Type)
+/// <summary>A Go pointer to a type that is a class here.</summary>
+internal sealed class PointerKind<V>(GoKind<V> target) : PointerKind<V, V?>(target)
     where V : class
 {
-    public override string DeclaredType => "*" + target.DeclaredType;
-
-    public override V? Zero => null;
-
-    public override bool TryRead(ref GoReader reader, ref V? value)
-    {
-        if (reader.TryTakeNull())
-        {
-            value = null;
-            return true;
-        }
-
-        var pointee = value ?? target.Zero;
-        if (!target.TryRead(ref reader, ref pointee))
-        {
-            return false;
-        }
-
-        value = pointee;
-        return true;
-    }
+    protected override V? PointerTo(V value) => value;
 }

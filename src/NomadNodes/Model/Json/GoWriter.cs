@@ -242,39 +242,13 @@ internal static class GoWriterCollections
         w.EndArray();
     }
 
-    internal static void Map(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, string>? map)
-    {
-        if (!w.TryBeginObject(name, map))
-        {
-            return;
-        }
-
-        if (map is CompactMap<string> compact)
-        {
-            foreach (var (key, value) in compact)
-            {
-                w.Entry(key, value);
-            }
-        }
-        else if (map is Dictionary<string, string> dictionary)
-        {
-            foreach (var (key, value) in dictionary)
-            {
-                w.Entry(key, value);
-            }
-        }
-        else
-        {
-            foreach (var (key, value) in map!)
-            {
-                w.Entry(key, value);
-            }
-        }
-        w.EndObject();
-    }
+    internal static void Map(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, string>? map) =>
+        w.Map(name, map, static (w, value) => w.Text(value));
 
     internal static void Map<T>(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, T>? map)
-        where T : class?, IWireForm?
+        where T : class?, IWireForm? => w.Map(name, map, static (w, value) => w.Value(value));
+
+    internal static void Map<T>(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, T>? map, Action<GoWriter, T> write)
     {
         if (!w.TryBeginObject(name, map))
         {
@@ -285,37 +259,27 @@ internal static class GoWriterCollections
         {
             foreach (var (key, value) in compact)
             {
-                w.Entry(key, value);
+                w.Name(key);
+                write(w, value);
             }
         }
         else if (map is Dictionary<string, T> dictionary)
         {
             foreach (var (key, value) in dictionary)
             {
-                w.Entry(key, value);
+                w.Name(key);
+                write(w, value);
             }
         }
         else
         {
             foreach (var (key, value) in map!)
             {
-                w.Entry(key, value);
+                w.Name(key);
+                write(w, value);
             }
         }
         w.EndObject();
-    }
-
-    private static void Entry(this GoWriter w, string key, string value)
-    {
-        w.Name(key);
-        w.Text(value);
-    }
-
-    private static void Entry<T>(this GoWriter w, string key, T? value)
-        where T : class?, IWireForm?
-    {
-        w.Name(key);
-        w.Value(value);
     }
 
     private static bool TryBeginArray(this GoWriter w, ReadOnlySpan<byte> name, object? values)
@@ -548,13 +512,13 @@ internal static class GoWriterOmitting
 internal static class GoWriterScalarMaps
 {
     internal static void Map(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, long>? map) =>
-        Map(w, name, map, static (w, value) => w.Number(value));
+        w.Map(name, map, static (w, value) => w.Number(value));
 
     internal static void Map(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, bool>? map) =>
-        Map(w, name, map, static (w, value) => w.Bool(value));
+        w.Map(name, map, static (w, value) => w.Bool(value));
 
     internal static void Map(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, double>? map) =>
-        Map(w, name, map, static (w, value) => w.Float(value));
+        w.Map(name, map, static (w, value) => w.Float(value));
 
     internal static void OmitEmpty(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, long>? map)
     {
@@ -570,24 +534,5 @@ internal static class GoWriterScalarMaps
         {
             w.Map(name, map);
         }
-    }
-
-    private static void Map<T>(GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, T>? map, Action<GoWriter, T> write)
-    {
-        w.Name(name);
-        if (map is null)
-        {
-            w.Null();
-            return;
-        }
-
-        w.BeginObject();
-        foreach (var (key, value) in map)
-        {
-            w.Name(key);
-            write(w, value);
-        }
-
-        w.EndObject();
     }
 }
