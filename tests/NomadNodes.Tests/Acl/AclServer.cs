@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
@@ -15,7 +16,7 @@ public sealed class AclServer : IAsyncLifetime
     internal const string Unknown = "99999999-8888-7777-6666-555555555555";
 
     private readonly Func<ServerSettings, ServerSettings> _change;
-    private readonly ManualTimeProvider _clock = new();
+    private readonly FakeTimeProvider _clock = new(TestTime.Start);
     private (ServerApp App, HttpClient Client) _running;
 
     public AclServer()
@@ -27,7 +28,7 @@ public sealed class AclServer : IAsyncLifetime
 
     internal ServerApp App => _running.App;
 
-    internal ManualTimeProvider Clock => _clock;
+    internal FakeTimeProvider Clock => _clock;
 
     internal HttpClient Client => _running.Client;
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -9,7 +10,7 @@ public sealed class NodeCallTests : IAsyncLifetime
 {
     private const string Node = "/_emulator/node/" + ControlServer.NodeId;
 
-    private readonly ManualTimeProvider _clock = new();
+    private readonly FakeTimeProvider _clock = new(TestTime.Start);
     private readonly ControlServer _server;
 
     public NodeCallTests() => _server = new ControlServer(settings => settings, _clock);

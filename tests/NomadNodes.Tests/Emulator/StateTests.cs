@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
 using NomadNodes.Tests.State;
 using NomadNodes.Tests.Storage;
@@ -11,7 +12,7 @@ public sealed class StateTests : IAsyncLifetime
 {
     private const string State = "/_emulator/state";
 
-    private readonly ControlServer _server = new(settings => settings, new ManualTimeProvider());
+    private readonly ControlServer _server = new(settings => settings, new FakeTimeProvider(TestTime.Start));
 
     public Task InitializeAsync() => _server.InitializeAsync();
 

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Model;
 using NomadNodes.Tests.State;
 using NomadNodes.Tests.Support;
@@ -7,7 +8,7 @@ namespace NomadNodes.Tests.Events;
 /// <summary>The stream over a real connection.</summary>
 public sealed class EventStreamApiTests : IAsyncLifetime
 {
-    private readonly ManualTimeProvider _realTime = new();
+    private readonly FakeTimeProvider _realTime = new(TestTime.Start);
     private ServerApp? _app;
 
     private ServerApp App => _app!;

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Agent;
 using NomadNodes.Tests.Support;
 
@@ -8,7 +9,7 @@ public sealed class IdleMemoryTests : IDisposable
 {
     private const long Megabyte = 1024 * 1024;
 
-    private readonly ManualTimeProvider _time = new();
+    private readonly FakeTimeProvider _time = new(TestTime.Start);
     private readonly IdleMemory _memory;
     private long _allocated;
     private long _resident = 800 * Megabyte;

@@ -1,13 +1,15 @@
 namespace NomadNodes.Tests.Support;
 
-/// <summary>A manual clock. Timers run on the thread that advances it, in order and each at its own time.</summary>
+/// <summary>
+/// A manual clock for tests that need more than FakeTimeProvider: it counts its timers, and runs each one at the time when it is due.
+/// </summary>
 internal sealed class ManualTimeProvider : TimeProvider
 {
     private readonly Lock _lock = new();
     private readonly List<ManualTimer> _timers = [];
     private TimeSpan _elapsed;
 
-    public DateTimeOffset Start { get; init; } = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    public DateTimeOffset Start { get; init; } = TestTime.Start;
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
@@ -22,9 +24,6 @@ internal sealed class ManualTimeProvider : TimeProvider
             }
         }
     }
-
-    /// <summary>Gets how often timers have run.</summary>
-    public int Firings { get; private set; }
 
     public override long GetTimestamp()
     {
@@ -71,7 +70,6 @@ internal sealed class ManualTimeProvider : TimeProvider
             if (timer is not null)
             {
                 timer.Due = timer.Period > TimeSpan.Zero ? _elapsed + timer.Period : null;
-                Firings++;
             }
 
             return timer;

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Emulator;
 using NomadNodes.Simulation;
 using NomadNodes.Tests.Support;
@@ -8,7 +9,7 @@ public sealed class FaultRulesTests
 {
     private const string Token = "0a0a0a0a-0000-4000-8000-000000000001";
 
-    private readonly ManualTimeProvider _time = new();
+    private readonly FakeTimeProvider _time = new(TestTime.Start);
     private readonly FaultRules _rules;
 
     public FaultRulesTests() => _rules = new FaultRules(new SeededRandom(7).Fraction, _time);

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -7,7 +8,7 @@ namespace NomadNodes.Tests.Emulator;
 /// <summary>Waits for requests, with a real time that only the test advances.</summary>
 public sealed class RequestsWaitTests : IAsyncLifetime
 {
-    private readonly ManualTimeProvider _time = new();
+    private readonly FakeTimeProvider _time = new(TestTime.Start);
     private readonly ControlServer _server;
 
     public RequestsWaitTests() => _server = new ControlServer(settings => settings, _time);
