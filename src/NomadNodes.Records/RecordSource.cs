@@ -29,11 +29,13 @@ internal static class RecordSource
 
     public static string Lines(IEnumerable<string> lines) => string.Join("\n", lines.Select(line => "            " + line));
 
-    private static string JsonWriter(RecordDeclaration record) => $$"""
-                public void WriteTo(GoWriter w)
+    private static string JsonWriter(RecordDeclaration record) => JsonWriter("public void WriteTo", record.Written);
+
+    public static string JsonWriter(string method, IEnumerable<RecordProperty> written) => $$"""
+                {{method}}(GoWriter w)
                 {
                     w.BeginObject();
-        {{Lines(record.Written.Select(p => $"w.{WriterMethod(p)}(\"{p.JsonName}\"u8, {p.Name});"))}}
+        {{Lines(written.Select(p => $"w.{WriterMethod(p)}(\"{p.JsonName}\"u8, {p.Name});"))}}
                     w.EndObject();
                 }
         """;

@@ -108,7 +108,7 @@ internal sealed class AclPolicyEndpoints(AclReads acls, AclPolicyWrites writes)
 internal static class AclPolicyDocs
 {
     private static Example Policy => new("""{"Name":"readonly","Description":"","Rules":"node { policy = \"read\" }","RulesJSON":{"Agent":null,"ExtraKeysHCL":null,"HostVolumes":null,"Namespaces":null,"Node":{"Policy":"read"},"NodePools":null,"Operator":null,"Plugin":null,"Quota":null,"Raw":"node { policy = \"read\" }","Sentinel":null},"JobACL":null,"Hash":"TM1tBQfhhoQMpPiWX5usr5mpXRMKOox2GSGYMA/zDJM=","CreateIndex":9,"ModifyIndex":9}""", typeof(ACLPolicy));
-    private static Example Stub => new("""[{"Name":"readonly","Description":"","JobACL":null,"Hash":"TM1tBQfhhoQMpPiWX5usr5mpXRMKOox2GSGYMA/zDJM=","CreateIndex":9,"ModifyIndex":9}]""", typeof(ACLPolicy), "ACLPolicyListStub");
+    private static Example Stub => new("""[{"Name":"readonly","Description":"","JobACL":null,"Hash":"TM1tBQfhhoQMpPiWX5usr5mpXRMKOox2GSGYMA/zDJM=","CreateIndex":9,"ModifyIndex":9}]""", typeof(ACLPolicyStub), "ACLPolicyListStub");
 
     public static readonly EndpointDoc List = new("List policies")
     {

@@ -164,7 +164,7 @@ internal sealed class ACLBootstrapRequest
 internal static class AclTokenDocs
 {
     private static Example Token => new("""{"ExpirationTTL":"","AccessorID":"d1a5e04c-0606-48b2-8fbd-874f885088d4","SecretID":"62e19d4b-65ab-bb90-3d94-250efd8a0f85","Name":"ci","Type":"client","Policies":["readonly"],"Roles":null,"Global":false,"Hash":"EDfJuQd4KhXX58eZsffLXQpI9kckZ3cRvUGBW4ADT7U=","CreateTime":"2026-11-22T01:40:01.865563301Z","ExpirationTime":null,"CreateIndex":9,"ModifyIndex":9}""", typeof(ACLToken));
-    private static Example Stub => new("""[{"AccessorID":"d1a5e04c-0606-48b2-8fbd-874f885088d4","Name":"ci","Type":"client","Policies":["readonly"],"Roles":null,"Global":false,"Hash":"EDfJuQd4KhXX58eZsffLXQpI9kckZ3cRvUGBW4ADT7U=","CreateTime":"2026-11-22T01:40:01.865563301Z","ExpirationTime":null,"CreateIndex":9,"ModifyIndex":9}]""", typeof(ACLToken), "ACLTokenListStub");
+    private static Example Stub => new("""[{"AccessorID":"d1a5e04c-0606-48b2-8fbd-874f885088d4","Name":"ci","Type":"client","Policies":["readonly"],"Roles":null,"Global":false,"Hash":"EDfJuQd4KhXX58eZsffLXQpI9kckZ3cRvUGBW4ADT7U=","CreateTime":"2026-11-22T01:40:01.865563301Z","ExpirationTime":null,"CreateIndex":9,"ModifyIndex":9}]""", typeof(ACLTokenStub), "ACLTokenListStub");
 
     public static readonly EndpointDoc Bootstrap = new("Create the first management token")
     {

@@ -111,10 +111,10 @@ internal static class JobExamples
 
     public static Example Deployment { get; } = Text(SampleDeployment);
 
-    public static Example JobList { get; } = Text(static w => JobListStub.Write(w, SampleJob, SampleSummary, withMeta: true), typeof(Job), "JobListStub").AsList();
+    public static Example JobList { get; } = Text(static w => JobListStub.Write(w, SampleJob, SampleSummary, withMeta: true), typeof(JobListStub), "JobListStub").AsList();
 
     public static Example AllocationList { get; } =
-        Text(static w => AllocListStub.Write(w, SampleAllocation, AllocListFields.Resources | AllocListFields.TaskStates), typeof(Allocation), "AllocationListStub").AsList();
+        Text(static w => AllocListStub.Write(w, SampleAllocation, AllocListFields.Resources | AllocListFields.TaskStates), typeof(AllocListStub), "AllocationListStub").AsList();
 
     private static Example Text(IWireForm record) => Text(record.WriteTo, record.GetType());
 

@@ -27,12 +27,7 @@ internal sealed record Variable : IWireForm
         w.EndObject();
     }
 
-    internal static void WriteStub(GoWriter w, Variable variable)
-    {
-        w.BeginObject();
-        variable.WriteMetadata(w);
-        w.EndObject();
-    }
+    internal static void WriteStub(GoWriter w, Variable variable) => new VariableStub(variable).WriteTo(w);
 
     private void WriteMetadata(GoWriter w)
     {
@@ -44,4 +39,23 @@ internal sealed record Variable : IWireForm
         w.Member("ModifyIndex"u8, ModifyIndex);
         w.Member("ModifyTime"u8, ModifyTime);
     }
+}
+
+/// <summary>A variable in lists, without its items.</summary>
+[NomadStub]
+internal readonly partial struct VariableStub(Variable variable)
+{
+    public string Namespace => variable.Namespace;
+
+    public string Path => variable.Path;
+
+    public static AnyValue? Lock => null;
+
+    public ulong CreateIndex => variable.CreateIndex;
+
+    public long CreateTime => variable.CreateTime;
+
+    public ulong ModifyIndex => variable.ModifyIndex;
+
+    public long ModifyTime => variable.ModifyTime;
 }

@@ -13,16 +13,6 @@ namespace NomadNodes.Tests.OpenApi;
 /// <summary>Makes the schemas of the API document. The types that declare requests and records become named schemas.</summary>
 internal sealed class SchemaMaker(OpenApiDocument document)
 {
-    // A list's stub is written by a method of its own. With nothing to show it has the members that every stub has.
-    private static readonly Dictionary<string, Action<GoWriter>> Stubs = new()
-    {
-        ["ACLPolicyListStub"] = w => ACLPolicy.WriteStub(w, new ACLPolicy()),
-        ["ACLTokenListStub"] = w => ACLToken.WriteStub(w, new ACLToken()),
-        ["AllocationListStub"] = w => AllocListStub.Write(w, new Allocation(), default),
-        ["JobListStub"] = w => JobListStub.Write(w, new Job(), new JobSummary(), withMeta: false),
-        ["NodeListStub"] = w => NodeStub.Write(w, new Node(), default),
-    };
-
     private static readonly NullabilityInfoContext Nullability = new();
 
     // PUT and POST share the description of an endpoint.
@@ -46,7 +36,8 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         }
 
         var sample = (node as JsonArray)?[0] ?? node;
-        return ListIf(node is JsonArray, example.Name is { } stub ? Component(stub, () => Written(type, sample!.AsObject(), ObjectOf(Stubs[stub]))) : Scalar(type) ?? Record(type, sample));
+        var schema = example.Name is { } stub ? Component(stub, () => Stub(type)) : Scalar(type) ?? Record(type, sample);
+        return ListIf(node is JsonArray, schema);
     }
 
     private IOpenApiSchema Shown(JsonNode? body, string name)
@@ -78,6 +69,14 @@ internal sealed class SchemaMaker(OpenApiDocument document)
 
         return new OpenApiSchemaReference(name, document);
     }
+
+    /// <summary>A stub always has all of its members.</summary>
+    private OpenApiSchema Stub(Type type) => new()
+    {
+        Type = JsonSchemaType.Object,
+        Properties = type.GetProperties().ToDictionary(property => property.Name, property => Value(property, null, Record)),
+        Required = type.GetProperties().Select(property => property.Name).ToHashSet(),
+    };
 
     /// <summary>A record as the server writes it.</summary>
     private IOpenApiSchema Record(Type type, JsonNode? sample) => Component(type.Name, () => typeof(IWireForm).IsAssignableFrom(type)
@@ -178,6 +177,9 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         _ when type == typeof(Timestamp) || type == typeof(DateTimeOffset) => new() { Type = JsonSchemaType.String, Format = "date-time" },
         // Exported states have a separate schema, which the server also returns.
         _ when type == typeof(JsonObject) => new() { Type = JsonSchemaType.Object },
+        _ when type == typeof(ReadOnlySpan<char>) => Scalar(typeof(string)),
+        _ when type == typeof(KeyValuePair<string, string>) =>
+            new() { Type = JsonSchemaType.Object, AdditionalProperties = Scalar(typeof(string)) },
         _ when type == typeof(byte[]) => new() { Type = JsonSchemaType.String, Format = "byte" },
         _ when type == typeof(AnyValue) || type == typeof(object) || type == typeof(JsonElement) => new(),
         _ => null,

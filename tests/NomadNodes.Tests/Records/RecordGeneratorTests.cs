@@ -11,6 +11,7 @@ public sealed class RecordGeneratorTests
         {
             internal sealed class NomadRecordAttribute : System.Attribute { public NomadRecordAttribute(string goName) { } public bool AlphabeticalJson { get; set; } }
             internal sealed class JsonOnlyAttribute : System.Attribute { public JsonOnlyAttribute(string name = null) { } }
+            internal sealed class NomadStubAttribute : System.Attribute { }
             internal sealed class OmitEmptyAttribute : System.Attribute { }
         }
         """;
@@ -60,6 +61,14 @@ public sealed class RecordGeneratorTests
         Assert.Equal(DiagnosticSeverity.Error, error.Severity);
         Assert.StartsWith("The record generator does not support the type of 'Pet.Chip'.", error.GetMessage(null), StringComparison.Ordinal);
         Assert.Empty(result.GeneratedTrees);
+    }
+
+    [Fact]
+    public void Stub_WritesItsProperties()
+    {
+        var text = Generated("[NomadStub] partial struct PetStub { public string Name => null; public long Age => 1; }");
+
+        Assert.Equal(["Member(\"Name\"u8, Name)", "Member(\"Age\"u8, Age)"], Written(text));
     }
 
     private static string Generated(string record) => Assert.Single(Run(record).GeneratedTrees).ToString();

@@ -95,9 +95,7 @@ internal sealed record HeaderDoc(string Name, string Description, string Example
 /// <param name="Type">
 /// The record or request that declares the members of the object. If it is null, the schema is derived from the text.
 /// </param>
-/// <param name="Name">
-/// The name of the schema, if the object has other members than <paramref name="Type"/>, as the stubs in lists do.
-/// </param>
+/// <param name="Name">Nomad's name of the schema, if <paramref name="Type"/> is a stub.</param>
 internal sealed record Example(string Json, Type? Type = null, string? Name = null)
 {
     public static implicit operator Example(string json) => new(json);

@@ -57,7 +57,7 @@ internal static class Examples
     public static Example Node { get; } = Text(SampleNode);
 
     public static Example NodeList { get; } = new Example(
-        Encoding.UTF8.GetString(WireBytes.Of(SampleNode, static (w, node) => NodeStub.Write(w, node, NodeListFields.Resources | NodeListFields.OS))), typeof(Node), "NodeListStub").AsList();
+        Encoding.UTF8.GetString(WireBytes.Of(SampleNode, static (w, node) => NodeStub.Write(w, node, NodeListFields.Resources | NodeListFields.OS))), typeof(NodeStub), "NodeListStub").AsList();
 
     public static Example Pool { get; } = Text(SamplePool with { Hash = NodePoolHash.Compute(SamplePool) });
 

@@ -46,17 +46,7 @@ internal sealed record ACLAuthMethod : IWireForm
         w.Raw(HtmlEscape.Of(buffer.WrittenSpan.ToArray()));
     }
 
-    internal static void WriteStub(GoWriter w, ACLAuthMethod method)
-    {
-        w.BeginObject();
-        w.Member("Name"u8, method.Name);
-        w.Member("Type"u8, method.Type);
-        w.Member("Default"u8, method.Default);
-        w.Member("Hash"u8, method.Hash);
-        w.Member("CreateIndex"u8, method.CreateIndex);
-        w.Member("ModifyIndex"u8, method.ModifyIndex);
-        w.EndObject();
-    }
+    internal static void WriteStub(GoWriter w, ACLAuthMethod method) => new ACLAuthMethodStub(method).WriteTo(w);
 
     private void WriteMembers(GoWriter w)
     {
@@ -152,4 +142,21 @@ internal sealed record ACLAuthMethodConfig : IWireForm
     }
 
     private static string Leeway(long nanoseconds) => nanoseconds == 0 ? "" : GoDuration.Format(nanoseconds);
+}
+
+/// <summary>An auth method in lists.</summary>
+[NomadStub]
+internal readonly partial struct ACLAuthMethodStub(ACLAuthMethod method)
+{
+    public string Name => method.Name;
+
+    public string Type => method.Type;
+
+    public bool Default => method.Default;
+
+    public byte[]? Hash => method.Hash;
+
+    public ulong CreateIndex => method.CreateIndex;
+
+    public ulong ModifyIndex => method.ModifyIndex;
 }

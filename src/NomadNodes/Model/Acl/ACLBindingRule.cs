@@ -33,15 +33,22 @@ internal sealed partial record ACLBindingRule
 
     public ulong ModifyIndex { get; init; }
 
-    internal static void WriteStub(GoWriter w, ACLBindingRule rule)
-    {
-        w.BeginObject();
-        w.Member("ID"u8, rule.ID);
-        w.Member("Description"u8, rule.Description);
-        w.Member("AuthMethod"u8, rule.AuthMethod);
-        w.Member("Hash"u8, rule.Hash);
-        w.Member("CreateIndex"u8, rule.CreateIndex);
-        w.Member("ModifyIndex"u8, rule.ModifyIndex);
-        w.EndObject();
-    }
+    internal static void WriteStub(GoWriter w, ACLBindingRule rule) => new ACLBindingRuleStub(rule).WriteTo(w);
+}
+
+/// <summary>A binding rule in lists.</summary>
+[NomadStub]
+internal readonly partial struct ACLBindingRuleStub(ACLBindingRule rule)
+{
+    public string ID => rule.ID;
+
+    public string Description => rule.Description;
+
+    public string AuthMethod => rule.AuthMethod;
+
+    public byte[]? Hash => rule.Hash;
+
+    public ulong CreateIndex => rule.CreateIndex;
+
+    public ulong ModifyIndex => rule.ModifyIndex;
 }

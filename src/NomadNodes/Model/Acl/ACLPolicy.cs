@@ -37,13 +37,7 @@ internal sealed record ACLPolicy : IWireForm
         WriteRest(w);
     }
 
-    internal static void WriteStub(GoWriter w, ACLPolicy policy)
-    {
-        w.BeginObject();
-        w.Member("Name"u8, policy.Name);
-        w.Member("Description"u8, policy.Description);
-        policy.WriteRest(w);
-    }
+    internal static void WriteStub(GoWriter w, ACLPolicy policy) => new ACLPolicyStub(policy).WriteTo(w);
 
     private void WriteRest(GoWriter w)
     {
@@ -53,4 +47,21 @@ internal sealed record ACLPolicy : IWireForm
         w.Member("ModifyIndex"u8, ModifyIndex);
         w.EndObject();
     }
+}
+
+/// <summary>A policy in lists, without its rules.</summary>
+[NomadStub]
+internal readonly partial struct ACLPolicyStub(ACLPolicy policy)
+{
+    public string Name => policy.Name;
+
+    public string Description => policy.Description;
+
+    public JobACL? JobACL => policy.JobACL;
+
+    public byte[]? Hash => policy.Hash;
+
+    public ulong CreateIndex => policy.CreateIndex;
+
+    public ulong ModifyIndex => policy.ModifyIndex;
 }

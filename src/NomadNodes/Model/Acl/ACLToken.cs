@@ -73,17 +73,7 @@ internal sealed partial record ACLToken
         w.Raw(HtmlEscape.Of(buffer.WrittenSpan.ToArray()));
     }
 
-    /// <summary>Writes the element of the list, which has no secret and no TTL.</summary>
-    internal static void WriteStub(GoWriter w, ACLToken token)
-    {
-        w.BeginObject();
-        w.Member("AccessorID"u8, token.AccessorID);
-        token.WriteShared(w);
-        w.Member("CreateTime"u8, token.CreateTime);
-        w.Member("ExpirationTime"u8, token.ExpirationTime);
-        token.WriteIndexes(w);
-        w.EndObject();
-    }
+    internal static void WriteStub(GoWriter w, ACLToken token) => new ACLTokenStub(token).WriteTo(w);
 
     private void WriteMembers(GoWriter w)
     {
@@ -132,4 +122,31 @@ internal sealed partial record ACLTokenRoleLink
 
     /// <summary>Gets the name of the role when the token was written. Responses contain the current name.</summary>
     public string Name { get; init => field = value ?? ""; } = "";
+}
+
+/// <summary>A token in lists, without its secret and its TTL.</summary>
+[NomadStub]
+internal readonly partial struct ACLTokenStub(ACLToken token)
+{
+    public string AccessorID => token.AccessorID;
+
+    public string Name => token.Name;
+
+    public string Type => token.Type;
+
+    public IReadOnlyList<string>? Policies => token.Policies;
+
+    public IReadOnlyList<ACLTokenRoleLink>? Roles => token.Roles;
+
+    public bool Global => token.Global;
+
+    public byte[]? Hash => token.Hash;
+
+    public Timestamp CreateTime => token.CreateTime;
+
+    public Timestamp ExpirationTime => token.ExpirationTime;
+
+    public ulong CreateIndex => token.CreateIndex;
+
+    public ulong ModifyIndex => token.ModifyIndex;
 }

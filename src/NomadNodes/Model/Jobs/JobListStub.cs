@@ -1,33 +1,50 @@
 namespace NomadNodes.Model;
 
-/// <summary>Writes the stubs of jobs, which include their summaries.</summary>
-internal static class JobListStub
+/// <summary>A job with its summary in lists.</summary>
+/// <param name="withMeta">Whether to include Meta. Nomad: otherwise, it is null. It is also null if it is empty.</param>
+[NomadStub]
+internal readonly partial struct JobListStub(Job job, JobSummary summary, bool withMeta)
 {
-    /// <summary>Writes a stub.</summary>
-    /// <param name="withMeta">Whether to include Meta. Nomad: otherwise, it is null. It is also null if it is empty.</param>
-    internal static void Write(GoWriter w, Job job, JobSummary summary, bool withMeta)
-    {
-        w.BeginObject();
-        w.Member("ID"u8, job.ID);
-        w.Member("ParentID"u8, job.ParentID);
-        w.Member("Name"u8, job.Name);
-        w.Member("Namespace"u8, job.Namespace);
-        w.List("Datacenters"u8, job.Datacenters);
-        w.Member("NodePool"u8, job.NodePool);
-        w.Member("Multiregion"u8, job.Multiregion);
-        w.Member("Type"u8, job.Type);
-        w.Member("Priority"u8, job.Priority);
-        w.Member("Periodic"u8, job.Periodic is not null);
-        w.Member("ParameterizedJob"u8, job is { ParameterizedJob: not null, Dispatched: false });
-        w.Member("Stop"u8, job.Stop);
-        w.Member("Status"u8, job.Status);
-        w.Member("StatusDescription"u8, job.StatusDescription);
-        w.Member("JobSummary"u8, summary);
-        w.Member("CreateIndex"u8, job.CreateIndex);
-        w.Member("ModifyIndex"u8, job.ModifyIndex);
-        w.Member("JobModifyIndex"u8, job.JobModifyIndex);
-        w.Member("SubmitTime"u8, job.SubmitTime);
-        w.Map("Meta"u8, withMeta && job.Meta is { Count: > 0 } meta ? meta : null);
-        w.EndObject();
-    }
+    public string ID => job.ID;
+
+    public string ParentID => job.ParentID;
+
+    public string Name => job.Name;
+
+    public string Namespace => job.Namespace;
+
+    public IReadOnlyList<string>? Datacenters => job.Datacenters;
+
+    public string NodePool => job.NodePool;
+
+    public AnyValue? Multiregion => job.Multiregion;
+
+    public string Type => job.Type;
+
+    public long Priority => job.Priority;
+
+    public bool Periodic => job.Periodic is not null;
+
+    public bool ParameterizedJob => job is { ParameterizedJob: not null, Dispatched: false };
+
+    public bool Stop => job.Stop;
+
+    public string Status => job.Status;
+
+    public string StatusDescription => job.StatusDescription;
+
+    public JobSummary JobSummary => summary;
+
+    public ulong CreateIndex => job.CreateIndex;
+
+    public ulong ModifyIndex => job.ModifyIndex;
+
+    public ulong JobModifyIndex => job.JobModifyIndex;
+
+    public long SubmitTime => job.SubmitTime;
+
+    public IReadOnlyDictionary<string, string>? Meta => withMeta && job.Meta is { Count: > 0 } meta ? meta : null;
+
+    internal static void Write(GoWriter w, Job job, JobSummary summary, bool withMeta) =>
+        new JobListStub(job, summary, withMeta).WriteTo(w);
 }

@@ -32,18 +32,24 @@ internal sealed partial record ScalingPolicy
 
     internal string Group => TargetOf("Group");
 
-    /// <summary>Writes the form for lists.</summary>
-    internal static void WriteStub(GoWriter w, ScalingPolicy policy)
-    {
-        w.BeginObject();
-        w.Member("ID"u8, policy.ID);
-        w.Member("Enabled"u8, policy.Enabled);
-        w.Member("Type"u8, policy.Type);
-        w.Map("Target"u8, policy.Target);
-        w.Member("CreateIndex"u8, policy.CreateIndex);
-        w.Member("ModifyIndex"u8, policy.ModifyIndex);
-        w.EndObject();
-    }
+    internal static void WriteStub(GoWriter w, ScalingPolicy policy) => new ScalingPolicyStub(policy).WriteTo(w);
 
     private string TargetOf(string name) => Target?.GetValueOrDefault(name) ?? "";
+}
+
+/// <summary>A scaling policy in lists.</summary>
+[NomadStub]
+internal readonly partial struct ScalingPolicyStub(ScalingPolicy policy)
+{
+    public string ID => policy.ID;
+
+    public bool Enabled => policy.Enabled;
+
+    public string Type => policy.Type;
+
+    public IReadOnlyDictionary<string, string>? Target => policy.Target;
+
+    public ulong CreateIndex => policy.CreateIndex;
+
+    public ulong ModifyIndex => policy.ModifyIndex;
 }

@@ -322,6 +322,28 @@ internal static class GoWriterMembers
         w.Text(value);
     }
 
+    internal static void Member(this GoWriter w, ReadOnlySpan<byte> name, ReadOnlySpan<char> value)
+    {
+        w.Name(name);
+        w.Text(value);
+    }
+
+    /// <summary>Writes a map with one entry, or null.</summary>
+    internal static void Member(this GoWriter w, ReadOnlySpan<byte> name, KeyValuePair<string, string>? entry)
+    {
+        w.Name(name);
+        if (entry is not var (key, value))
+        {
+            w.Null();
+            return;
+        }
+
+        w.BeginObject();
+        w.Name(key);
+        w.Text(value);
+        w.EndObject();
+    }
+
     /// <summary>Writes a Go pointer to a string. Null is <c>null</c> and not an empty string.</summary>
     internal static void MemberOrNull(this GoWriter w, ReadOnlySpan<byte> name, string? value)
     {

@@ -63,3 +63,10 @@ internal sealed class JsonOnlyAttribute(string? name = null) : Attribute
 {
     public string? Name { get; } = name;
 }
+
+/// <summary>
+/// Marks the short form of a record in lists. Its JSON writer and its schema follow from its properties. A stub is a struct that reads
+/// from the record, so writing it allocates nothing.
+/// </summary>
+[AttributeUsage(AttributeTargets.Struct)]
+internal sealed class NomadStubAttribute : Attribute;

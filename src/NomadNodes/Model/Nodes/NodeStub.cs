@@ -1,53 +1,53 @@
 namespace NomadNodes.Model;
 
-/// <summary>Writes the stubs of nodes.</summary>
-internal static class NodeStub
+/// <summary>A node in lists.</summary>
+[NomadStub]
+internal readonly partial struct NodeStub(Node node, NodeListFields fields)
 {
     private const string OSName = "os.name";
     private const string NomadVersion = "nomad.version";
 
-    internal static void Write(GoWriter w, Node node, NodeListFields fields)
-    {
-        var resources = (fields & NodeListFields.Resources) != 0;
-        w.BeginObject();
-        w.Name("Address"u8);
-        w.Text(HostPort.Host(node.HTTPAddr));
-        w.Member("ID"u8, node.ID);
-        w.Name("Attributes"u8);
-        WriteOS(w, node, fields);
-        w.Member("Datacenter"u8, node.Datacenter);
-        w.Member("Name"u8, node.Name);
-        w.Member("NodePool"u8, node.NodePool);
-        w.Member("NodeClass"u8, node.NodeClass);
-        w.Member("Version"u8, Attribute(node, NomadVersion));
-        w.Member("Drain"u8, node.DrainStrategy is not null);
-        w.Member("SchedulingEligibility"u8, node.SchedulingEligibility);
-        w.Member("Status"u8, node.Status);
-        w.Member("StatusDescription"u8, node.StatusDescription);
-        w.Map("Drivers"u8, node.Drivers);
-        w.Map("HostVolumes"u8, node.HostVolumes);
-        w.Member("NodeResources"u8, resources ? node.NodeResources : null);
-        w.Member("ReservedResources"u8, resources ? node.ReservedResources : null);
-        w.Member("LastDrain"u8, node.LastDrain);
-        w.Member("CreateIndex"u8, node.CreateIndex);
-        w.Member("ModifyIndex"u8, node.ModifyIndex);
-        w.EndObject();
-    }
+    public ReadOnlySpan<char> Address => HostPort.Host(node.HTTPAddr);
 
-    private static void WriteOS(GoWriter w, Node node, NodeListFields fields)
-    {
-        if ((fields & NodeListFields.OS) == 0)
-        {
-            w.Null();
-            return;
-        }
-        w.BeginObject();
-        w.Member("os.name"u8, Attribute(node, OSName));
-        w.EndObject();
-    }
+    public string ID => node.ID;
 
-    private static string Attribute(Node node, string key)
-        => node.Attributes is not null && node.Attributes.TryGetValue(key, out var value) ? value : "";
+    public KeyValuePair<string, string>? Attributes => (fields & NodeListFields.OS) != 0 ? new(OSName, Attribute(OSName)) : null;
+
+    public string Datacenter => node.Datacenter;
+
+    public string Name => node.Name;
+
+    public string NodePool => node.NodePool;
+
+    public string NodeClass => node.NodeClass;
+
+    public string Version => Attribute(NomadVersion);
+
+    public bool Drain => node.DrainStrategy is not null;
+
+    public string SchedulingEligibility => node.SchedulingEligibility;
+
+    public string Status => node.Status;
+
+    public string StatusDescription => node.StatusDescription;
+
+    public IReadOnlyDictionary<string, DriverInfo>? Drivers => node.Drivers;
+
+    public IReadOnlyDictionary<string, HostVolume>? HostVolumes => node.HostVolumes;
+
+    public NodeResources? NodeResources => (fields & NodeListFields.Resources) != 0 ? node.NodeResources : null;
+
+    public NodeReservedResources? ReservedResources => (fields & NodeListFields.Resources) != 0 ? node.ReservedResources : null;
+
+    public DrainMetadata? LastDrain => node.LastDrain;
+
+    public ulong CreateIndex => node.CreateIndex;
+
+    public ulong ModifyIndex => node.ModifyIndex;
+
+    internal static void Write(GoWriter w, Node node, NodeListFields fields) => new NodeStub(node, fields).WriteTo(w);
+
+    private string Attribute(string key) => node.Attributes is not null && node.Attributes.TryGetValue(key, out var value) ? value : "";
 }
 
 /// <summary>The members of the node list that are included only on request.</summary>
