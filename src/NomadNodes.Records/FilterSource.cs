@@ -5,6 +5,7 @@ internal static class FilterSource
 {
     /// <summary>The properties of an embedded Go struct are also members of that struct.</summary>
     public static IEnumerable<string> MembersOf(RecordDeclaration record) => record.Stored
+        .Where(p => p.IsInFilters)
         .GroupBy(p => p.EmbeddedIn ?? p.Name)
         .Select(group => group.First().EmbeddedIn is { } goName
             ? $".Struct(\"{goName.Substring(goName.LastIndexOf('.') + 1)}\", static r => r, FilterTypes.Struct<{record.FullName}>(\"{goName}\", static m => m{string.Concat(group.Select(Member))}))"

@@ -11,6 +11,7 @@ internal sealed class RecordDeclaration
         Namespace = type.ContainingNamespace.ToDisplayString();
         GoName = (string)attribute.ConstructorArguments[0].Value!;
         RequestGoName = type.GetAttributes().FirstOrDefault(a => a.AttributeClass?.Name == "RequestTypeAttribute")?.ConstructorArguments[0].Value as string;
+        EscapesHtml = attribute.NamedArguments.Any(a => a.Key == "EscapesHtml" && a.Value.Value is true);
         HasOwnWriter = type.GetMembers("WriteTo").Length > 0;
 
         var properties = type.GetMembers().OfType<IPropertySymbol>().Where(p => !p.IsImplicitlyDeclared && !p.IsIndexer).Select(p => new RecordProperty(p)).ToList();
@@ -38,6 +39,8 @@ internal sealed class RecordDeclaration
     /// <summary>Gets whether the record has its own method that writes its JSON.</summary>
     public bool HasOwnWriter { get; }
 
+    public bool EscapesHtml { get; }
+
     public List<RecordProperty> Stored { get; }
 
     /// <summary>Gets the properties of the stored JSON.</summary>
@@ -57,6 +60,6 @@ internal sealed class RecordDeclaration
             written.Insert(before is null ? 0 : written.IndexOf(before) + 1, added);
         }
 
-        return written;
+        return written.OrderBy(p => p.ResponseOrder).ToList();
     }
 }

@@ -15,6 +15,8 @@ internal sealed class RecordProperty
         JsonName = jsonOnly?.ConstructorArguments.FirstOrDefault().Value as string ?? property.Name;
         OmitEmpty = Find("OmitEmptyAttribute") is not null;
         IsOptionalInRequest = Find("OptionalInRequestAttribute") is not null;
+        IsInFilters = Find("NotInFiltersAttribute") is null;
+        ResponseOrder = Find("ResponseOrderAttribute")?.ConstructorArguments[0].Value as int? ?? 0;
         GoType = Find("GoTypeAttribute")?.ConstructorArguments[0].Value as string;
         IsStatus = Find("JsonConverterAttribute")?.ConstructorArguments[0].Value is INamedTypeSymbol { Name: "StatusConverter" };
         IsInStoredForm = IsStored && Find("JsonIgnoreAttribute") is null;
@@ -47,6 +49,10 @@ internal sealed class RecordProperty
     public bool OmitEmpty { get; }
 
     public bool IsOptionalInRequest { get; }
+
+    public bool IsInFilters { get; }
+
+    public int ResponseOrder { get; }
 
     public string? GoType { get; }
 

@@ -29,7 +29,10 @@ internal static class RecordSource
 
     public static string Lines(IEnumerable<string> lines) => string.Join("\n", lines.Select(line => "            " + line));
 
-    private static string JsonWriter(RecordDeclaration record) => JsonWriter("public void WriteTo", record.Written);
+    private static string JsonWriter(RecordDeclaration record) => record.EscapesHtml
+        ? "        public void WriteTo(GoWriter w) => HtmlEscape.Write(w, WriteUnescaped);\n\n"
+            + JsonWriter("private void WriteUnescaped", record.Written)
+        : JsonWriter("public void WriteTo", record.Written);
 
     public static string JsonWriter(string method, IEnumerable<RecordProperty> written) => $$"""
                 {{method}}(GoWriter w)

@@ -66,11 +66,7 @@ internal sealed class AclReads(StateStore store, BlockingQuery blocking)
 
     private static bool MayRead(Caller caller, string id) => caller.IsManagement || (caller.Token is { } token && TokenPolicies.HasRole(token, id));
 
-    private static byte[] WritePolicy(ACLPolicy policy) => WireBytes.Of(policy, static (w, policy) => policy.Write(w, static (w, rules) =>
-    {
-        // Stored rules are valid, because they were validated when they were written.
-        RulesJson.Write(w, PolicyRules.TryParse(rules, out var document, out _) ? document : new PolicyDocument(rules));
-    }));
+    private static byte[] WritePolicy(ACLPolicy policy) => WireBytes.Of(policy with { RulesJSON = new ParsedRules(policy.Rules) });
 
     /// <param name="write">Writes the record, or null to use the schema.</param>
     private static RowResult Find<TRecord>(Table<TextKey, TRecord> table, TableSchema<TextKey, TRecord> schema, TextKey key, Func<TRecord, byte[]>? write = null)
@@ -99,6 +95,13 @@ internal sealed class AclReads(StateStore store, BlockingQuery blocking)
     private ValueTask<TResult> RunAsync<TResult>(
         Func<AclState, TResult> read, Func<TResult, ulong> indexOf, ReadOptions options, CancellationToken aborted, params StateTable[] tables) =>
         blocking.RunAsync(new StateQuery<TResult>(store, read, indexOf, tables), options, aborted);
+
+    private sealed class ParsedRules(string rules) : IWireForm
+    {
+        // Stored rules are valid, because they were validated when they were written.
+        public void WriteTo(GoWriter w) =>
+            RulesJson.Write(w, PolicyRules.TryParse(rules, out var document, out _) ? document : new PolicyDocument(rules));
+    }
 }
 
 /// <summary>A blocking query for ACL objects. The tables are small and rarely change, so the query watches whole tables.</summary>

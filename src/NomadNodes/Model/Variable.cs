@@ -1,44 +1,30 @@
 namespace NomadNodes.Model;
 
 /// <summary>A variable, which contains items. Nomad: its path is unique in its namespace, which does not have to exist.</summary>
-internal sealed record Variable : IWireForm
+[NomadRecord("structs.VariableEncrypted")]
+internal sealed partial record Variable
 {
-    public string Namespace { get; init => field = value ?? ""; } = "";
+    private const string Metadata = "structs.VariableMetadata";
 
-    public string Path { get; init => field = value ?? ""; } = "";
+    [EmbeddedIn(Metadata)] public string Namespace { get; init => field = value ?? ""; } = "";
 
-    public ulong CreateIndex { get; init; }
+    [EmbeddedIn(Metadata)] public string Path { get; init => field = value ?? ""; } = "";
+
+    [JsonOnly] internal static AnyValue? Lock => null;
+
+    [EmbeddedIn(Metadata)] public ulong CreateIndex { get; init; }
 
     /// <summary>Gets the time in Unix nanoseconds, like <see cref="ModifyTime"/>.</summary>
-    public long CreateTime { get; init; }
+    [EmbeddedIn(Metadata), GoType("int64")] public long CreateTime { get; init; }
 
-    public ulong ModifyIndex { get; init; }
+    [EmbeddedIn(Metadata)] public ulong ModifyIndex { get; init; }
 
-    public long ModifyTime { get; init; }
+    [EmbeddedIn(Metadata), GoType("int64")] public long ModifyTime { get; init; }
 
-    /// <summary>Gets the secret items, or null if they are left out.</summary>
-    public IReadOnlyDictionary<string, string>? Items { get; init; }
-
-    public void WriteTo(GoWriter w)
-    {
-        w.BeginObject();
-        WriteMetadata(w);
-        w.Map("Items"u8, Items);
-        w.EndObject();
-    }
+    /// <summary>Gets the secret items, or null if they are left out. Nomad: they are encrypted, so filters cannot use them.</summary>
+    [NotInFilters] public IReadOnlyDictionary<string, string>? Items { get; init; }
 
     internal static void WriteStub(GoWriter w, Variable variable) => new VariableStub(variable).WriteTo(w);
-
-    private void WriteMetadata(GoWriter w)
-    {
-        w.Member("Namespace"u8, Namespace);
-        w.Member("Path"u8, Path);
-        w.MemberOrNull("Lock"u8, null);
-        w.Member("CreateIndex"u8, CreateIndex);
-        w.Member("CreateTime"u8, CreateTime);
-        w.Member("ModifyIndex"u8, ModifyIndex);
-        w.Member("ModifyTime"u8, ModifyTime);
-    }
 }
 
 /// <summary>A variable in lists, without its items.</summary>

@@ -1,6 +1,5 @@
 using NomadNodes.Acl;
 using NomadNodes.Errors;
-using NomadNodes.Filtering.Description;
 using NomadNodes.Model;
 using NomadNodes.State;
 
@@ -66,21 +65,4 @@ internal sealed class VariableListQuery(StateStore store, string ns, string pref
     }
 
     public ulong IndexOf(Outcome<ListResult> response) => response.Succeeded(out var list, out _) ? list.Index : ulong.MaxValue;
-}
-
-/// <summary>
-/// The type of variables in filters. Nomad: filters can use only the metadata, which is below the name of its struct, because the items are
-/// encrypted.
-/// </summary>
-internal static class VariableFilterType
-{
-    private static readonly FilterType<Variable> Metadata = FilterTypes.Struct<Variable>("structs.VariableMetadata", static m => m
-        .String("Namespace", static v => v.Namespace)
-        .String("Path", static v => v.Path)
-        .Add("CreateIndex", static v => v.CreateIndex, FilterTypes.UInt64)
-        .Add("CreateTime", static v => v.CreateTime, FilterTypes.Int64)
-        .Add("ModifyIndex", static v => v.ModifyIndex, FilterTypes.UInt64)
-        .Add("ModifyTime", static v => v.ModifyTime, FilterTypes.Int64));
-
-    public static readonly FilterType<Variable> Instance = FilterTypes.Struct<Variable>("structs.VariableEncrypted", static m => m.Struct("VariableMetadata", static v => v, Metadata));
 }

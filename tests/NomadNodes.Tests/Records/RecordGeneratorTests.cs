@@ -12,6 +12,8 @@ public sealed class RecordGeneratorTests
             internal sealed class NomadRecordAttribute : System.Attribute { public NomadRecordAttribute(string goName) { } public bool AlphabeticalJson { get; set; } }
             internal sealed class JsonOnlyAttribute : System.Attribute { public JsonOnlyAttribute(string name = null) { } }
             internal sealed class NomadStubAttribute : System.Attribute { }
+            internal sealed class ResponseOrderAttribute : System.Attribute { public ResponseOrderAttribute(int order) { } }
+            internal sealed class NotInFiltersAttribute : System.Attribute { }
             internal sealed class OmitEmptyAttribute : System.Attribute { }
         }
         """;
@@ -69,6 +71,21 @@ public sealed class RecordGeneratorTests
         var text = Generated("[NomadStub] partial struct PetStub { public string Name => null; public long Age => 1; }");
 
         Assert.Equal(["Member(\"Name\"u8, Name)", "Member(\"Age\"u8, Age)"], Written(text));
+    }
+
+    [Fact]
+    public void Member_CanMoveInResponses_AndStayOutOfFilters()
+    {
+        var text = Generated("""
+            [NomadRecord("structs.Pet")] partial record Pet
+            {
+                [ResponseOrder(1), NotInFilters] public string Chip { get; init; }
+                public long Age { get; init; }
+            }
+            """);
+
+        Assert.Equal(["Member(\"Age\"u8, Age)", "Member(\"Chip\"u8, Chip)"], Written(text));
+        Assert.DoesNotContain("r => r.Chip", text, StringComparison.Ordinal);
     }
 
     private static string Generated(string record) => Assert.Single(Run(record).GeneratedTrees).ToString();

@@ -1,9 +1,7 @@
-using System.Buffers;
-
 namespace NomadNodes.Model;
 
 /// <summary>An ACL token. Its secret authenticates a caller.</summary>
-[NomadRecord("structs.ACLToken")]
+[NomadRecord("structs.ACLToken", EscapesHtml = true)]
 internal sealed partial record ACLToken
 {
     internal const string Client = "client";
@@ -32,11 +30,18 @@ internal sealed partial record ACLToken
 
     public Timestamp CreateTime { get; init; }
 
+    /// <summary>Nomad: unlike in most records, the zero time is a text.</summary>
+    [JsonOnly(nameof(CreateTime))]
+    internal string CreateTimeText => CreateTime.IsZero ? "0001-01-01T00:00:00Z" : CreateTime.ToString();
+
     /// <summary>Gets the expiration time. The zero time means that the token does not expire.</summary>
     public Timestamp ExpirationTime { get; init; }
 
     /// <summary>Gets the TTL in nanoseconds with which the token was created.</summary>
     public long ExpirationTTL { get; init; }
+
+    [JsonOnly(nameof(ExpirationTTL)), ResponseOrder(-1)]
+    internal string ExpirationTTLText => ExpirationTTL == 0 ? "" : GoDuration.Format(ExpirationTTL);
 
     public ulong CreateIndex { get; init; }
 
@@ -59,59 +64,7 @@ internal sealed partial record ACLToken
     /// <summary>A token is still valid at its expiration time.</summary>
     internal bool IsExpired(DateTimeOffset now) => !ExpirationTime.IsZero && ExpirationTime < Timestamp.FromDateTimeOffset(now);
 
-    /// <summary>
-    /// Nomad: unlike most records, a token is written by encoding/json. The zero time is written as a text, and <c>&lt; &gt; &amp;</c> are
-    /// escaped.
-    /// </summary>
-    public void WriteTo(GoWriter w)
-    {
-        // The shared buffer is in use by the caller.
-        var buffer = new ArrayBufferWriter<byte>(512);
-        var members = new GoWriter(buffer);
-        WriteMembers(members);
-        members.Flush();
-        w.Raw(HtmlEscape.Of(buffer.WrittenSpan.ToArray()));
-    }
-
     internal static void WriteStub(GoWriter w, ACLToken token) => new ACLTokenStub(token).WriteTo(w);
-
-    private void WriteMembers(GoWriter w)
-    {
-        w.BeginObject();
-        w.Member("ExpirationTTL"u8, ExpirationTTL == 0 ? "" : GoDuration.Format(ExpirationTTL));
-        w.Member("AccessorID"u8, AccessorID);
-        w.Member("SecretID"u8, SecretID);
-        WriteShared(w);
-        w.Name("CreateTime"u8);
-        if (CreateTime.IsZero)
-        {
-            w.Text("0001-01-01T00:00:00Z");
-        }
-        else
-        {
-            w.Time(CreateTime);
-        }
-
-        w.Member("ExpirationTime"u8, ExpirationTime);
-        WriteIndexes(w);
-        w.EndObject();
-    }
-
-    private void WriteShared(GoWriter w)
-    {
-        w.Member("Name"u8, Name);
-        w.Member("Type"u8, Type);
-        w.List("Policies"u8, Policies);
-        w.List("Roles"u8, Roles);
-        w.Member("Global"u8, Global);
-        w.Member("Hash"u8, Hash);
-    }
-
-    private void WriteIndexes(GoWriter w)
-    {
-        w.Member("CreateIndex"u8, CreateIndex);
-        w.Member("ModifyIndex"u8, ModifyIndex);
-    }
 }
 
 /// <summary>A role of a token.</summary>

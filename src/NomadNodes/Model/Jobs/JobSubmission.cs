@@ -1,7 +1,8 @@
 namespace NomadNodes.Model;
 
 /// <summary>The source text of a job's version, as its client sent it.</summary>
-internal sealed record JobSubmission : IWireForm
+[NomadRecord("structs.JobSubmission")]
+internal sealed partial record JobSubmission
 {
     public string Source { get; init => field = value ?? ""; } = "";
 
@@ -19,20 +20,6 @@ internal sealed record JobSubmission : IWireForm
     public ulong Version { get; init; }
 
     public ulong JobModifyIndex { get; init; }
-
-    public void WriteTo(GoWriter w)
-    {
-        w.BeginObject();
-        w.Member("Source"u8, Source);
-        w.Member("Format"u8, Format);
-        w.Map("VariableFlags"u8, VariableFlags);
-        w.Member("Variables"u8, Variables);
-        w.Member("Namespace"u8, Namespace);
-        w.Member("JobID"u8, JobID);
-        w.Member("Version"u8, Version);
-        w.Member("JobModifyIndex"u8, JobModifyIndex);
-        w.EndObject();
-    }
 }
 
 /// <summary>The submissions of a job's versions, the newest first.</summary>

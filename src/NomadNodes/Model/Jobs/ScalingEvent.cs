@@ -1,7 +1,8 @@
 namespace NomadNodes.Model;
 
 /// <summary>A request to scale a task group, or a note of an autoscaler.</summary>
-internal sealed record ScalingEvent : IWireForm
+[NomadRecord("structs.ScalingEvent")]
+internal sealed partial record ScalingEvent
 {
     /// <summary>The time is in Unix nanoseconds.</summary>
     public long Time { get; init; }
@@ -21,20 +22,6 @@ internal sealed record ScalingEvent : IWireForm
     public string? EvalID { get; init; }
 
     public ulong CreateIndex { get; init; }
-
-    public void WriteTo(GoWriter w)
-    {
-        w.BeginObject();
-        w.Member("Time"u8, Time);
-        w.Member("Count"u8, Count);
-        w.Member("PreviousCount"u8, PreviousCount);
-        w.Member("Message"u8, Message);
-        w.Member("Error"u8, Error);
-        w.Member("Meta"u8, Meta);
-        w.MemberOrNull("EvalID"u8, EvalID);
-        w.Member("CreateIndex"u8, CreateIndex);
-        w.EndObject();
-    }
 }
 
 /// <summary>The scaling events of a job by task group, the newest first. Nomad: 20 of each group are kept.</summary>

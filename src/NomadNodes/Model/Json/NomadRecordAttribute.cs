@@ -12,6 +12,9 @@ internal sealed class NomadRecordAttribute(string goName) : Attribute
     /// <summary>Gets whether the JSON members are in alphabetical order and not in the order of the declaration.</summary>
     public bool AlphabeticalJson { get; init; }
 
+    /// <summary>Gets whether JSON escapes <c>&lt; &gt; &amp;</c>. Nomad: this applies to records that encoding/json writes.</summary>
+    public bool EscapesHtml { get; init; }
+
     /// <summary>Gets whether Go's lists and maps contain the struct itself and not a pointer to it.</summary>
     public bool HeldByValue { get; init; }
 }
@@ -70,3 +73,16 @@ internal sealed class JsonOnlyAttribute(string? name = null) : Attribute
 /// </summary>
 [AttributeUsage(AttributeTargets.Struct)]
 internal sealed class NomadStubAttribute : Attribute;
+
+/// <summary>
+/// Moves a member before (negative) or after (positive) the others in responses. The stored form keeps the order of the declaration.
+/// </summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class ResponseOrderAttribute(int order) : Attribute
+{
+    public int Order { get; } = order;
+}
+
+/// <summary>Marks a property that filters cannot use.</summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class NotInFiltersAttribute : Attribute;

@@ -43,6 +43,17 @@ internal static class WireBytes
 /// </summary>
 internal static class HtmlEscape
 {
+    /// <summary>Writes a value with the characters escaped.</summary>
+    public static void Write(GoWriter w, Action<GoWriter> write)
+    {
+        // The shared buffer is in use by the caller.
+        var buffer = new ArrayBufferWriter<byte>(512);
+        var unescaped = new GoWriter(buffer);
+        write(unescaped);
+        unescaped.Flush();
+        w.Raw(Of(buffer.WrittenSpan.ToArray()));
+    }
+
     /// <summary>Escapes the characters.</summary>
     /// <param name="json">
     /// Compact JSON, in which these characters occur only in strings. It is returned unchanged if it contains none.

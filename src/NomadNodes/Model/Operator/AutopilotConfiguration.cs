@@ -7,8 +7,14 @@ internal sealed partial record AutopilotConfiguration
     /// <summary>The value is in nanoseconds.</summary>
     public long LastContactThreshold { get; init; }
 
+    [JsonOnly(nameof(LastContactThreshold))]
+    internal string LastContactThresholdText => GoDuration.Format(LastContactThreshold);
+
     /// <summary>The value is in nanoseconds.</summary>
     public long ServerStabilizationTime { get; init; }
+
+    [JsonOnly(nameof(ServerStabilizationTime))]
+    internal string ServerStabilizationTimeText => GoDuration.Format(ServerStabilizationTime);
 
     public bool CleanupDeadServers { get; init; }
 
@@ -36,20 +42,4 @@ internal sealed partial record AutopilotConfiguration
         CreateIndex = 4,
         ModifyIndex = 4,
     };
-
-    public void WriteTo(GoWriter w)
-    {
-        w.BeginObject();
-        w.Member("LastContactThreshold"u8, GoDuration.Format(LastContactThreshold));
-        w.Member("ServerStabilizationTime"u8, GoDuration.Format(ServerStabilizationTime));
-        w.Member("CleanupDeadServers"u8, CleanupDeadServers);
-        w.Member("MaxTrailingLogs"u8, MaxTrailingLogs);
-        w.Member("MinQuorum"u8, MinQuorum);
-        w.Member("EnableRedundancyZones"u8, EnableRedundancyZones);
-        w.Member("DisableUpgradeMigration"u8, DisableUpgradeMigration);
-        w.Member("EnableCustomUpgrades"u8, EnableCustomUpgrades);
-        w.Member("CreateIndex"u8, CreateIndex);
-        w.Member("ModifyIndex"u8, ModifyIndex);
-        w.EndObject();
-    }
 }
