@@ -15,6 +15,7 @@ internal sealed class RecordProperty
         JsonName = jsonOnly?.ConstructorArguments.FirstOrDefault().Value as string ?? property.Name;
         OmitEmpty = Find("OmitEmptyAttribute") is not null;
         IsOptionalInRequest = Find("OptionalInRequestAttribute") is not null;
+        IsIgnoredInRequest = Find("IgnoredInRequestAttribute") is not null;
         IsInFilters = Find("NotInFiltersAttribute") is null;
         ResponseOrder = Find("ResponseOrderAttribute")?.ConstructorArguments[0].Value as int? ?? 0;
         GoType = Find("GoTypeAttribute")?.ConstructorArguments[0].Value as string;
@@ -49,6 +50,8 @@ internal sealed class RecordProperty
     public bool OmitEmpty { get; }
 
     public bool IsOptionalInRequest { get; }
+
+    public bool IsIgnoredInRequest { get; }
 
     public bool IsInFilters { get; }
 

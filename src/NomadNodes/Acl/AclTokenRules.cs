@@ -30,7 +30,7 @@ internal static class AclTokenRules
             Name = request.Name,
             Type = request.Type,
             Policies = request.Policies,
-            Roles = request.Roles,
+            Roles = request.Roles?.ConvertAll(role => role?.Over(new()) ?? new()),
             Global = request.Global,
             ExpirationTime = request.ExpirationTime,
             ExpirationTTL = ttl,

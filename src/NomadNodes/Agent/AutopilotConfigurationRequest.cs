@@ -4,6 +4,7 @@ using NomadNodes.Model;
 namespace NomadNodes.Agent;
 
 /// <summary>The body of a request to replace the autopilot configuration. Missing members become empty.</summary>
+/// <remarks>Not generated: its durations are only texts, and error texts do not name an embedded struct.</remarks>
 internal sealed class AutopilotConfigurationRequest
 {
     /// <summary>

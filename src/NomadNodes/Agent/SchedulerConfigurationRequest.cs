@@ -3,6 +3,7 @@ using NomadNodes.Model;
 namespace NomadNodes.Agent;
 
 /// <summary>The body of a request to replace the scheduler configuration. Missing members become empty.</summary>
+/// <remarks>Not generated: PreemptionConfig is not a pointer, and error texts have the client library's type of the algorithm.</remarks>
 internal sealed class SchedulerConfigurationRequest
 {
     public static readonly GoObject<SchedulerConfigurationRequest> Form = new GoObject<SchedulerConfigurationRequest>("api.SchedulerConfiguration")
@@ -31,33 +32,10 @@ internal sealed class SchedulerConfigurationRequest
     public OperatorSchedulerConfiguration ToConfiguration() => new()
     {
         SchedulerAlgorithm = SchedulerAlgorithm.Length == 0 ? OperatorSchedulerConfiguration.Binpack : SchedulerAlgorithm,
-        PreemptionConfig = new()
-        {
-            SystemSchedulerEnabled = PreemptionConfig.SystemSchedulerEnabled,
-            SysBatchSchedulerEnabled = PreemptionConfig.SysBatchSchedulerEnabled,
-            BatchSchedulerEnabled = PreemptionConfig.BatchSchedulerEnabled,
-            ServiceSchedulerEnabled = PreemptionConfig.ServiceSchedulerEnabled,
-        },
+        PreemptionConfig = PreemptionConfig.Over(new()),
         MemoryOversubscriptionEnabled = MemoryOversubscriptionEnabled,
         RejectJobRegistration = RejectJobRegistration,
         PauseEvalBroker = PauseEvalBroker,
         NodeLimitForFeasibilityChecks = NodeLimitForFeasibilityChecks,
     };
-}
-
-internal sealed class PreemptionConfigRequest
-{
-    public static readonly GoObject<PreemptionConfigRequest> Form = new GoObject<PreemptionConfigRequest>("api.PreemptionConfig")
-        .Bool("SystemSchedulerEnabled", (r, v) => r.SystemSchedulerEnabled = v)
-        .Bool("SysBatchSchedulerEnabled", (r, v) => r.SysBatchSchedulerEnabled = v)
-        .Bool("BatchSchedulerEnabled", (r, v) => r.BatchSchedulerEnabled = v)
-        .Bool("ServiceSchedulerEnabled", (r, v) => r.ServiceSchedulerEnabled = v);
-
-    public bool SystemSchedulerEnabled { get; set; }
-
-    public bool SysBatchSchedulerEnabled { get; set; }
-
-    public bool BatchSchedulerEnabled { get; set; }
-
-    public bool ServiceSchedulerEnabled { get; set; }
 }

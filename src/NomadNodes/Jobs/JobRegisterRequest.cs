@@ -40,6 +40,9 @@ internal sealed class JobRegisterRequest
 }
 
 /// <summary>The source text of a job, with the values of its variables.</summary>
+/// <remarks>
+/// Not generated: a request has only the source. The other members of the record are unknown, so their types are not checked.
+/// </remarks>
 internal sealed class JobSubmissionRequest
 {
     public static readonly GoObject<JobSubmissionRequest> Form = new GoObject<JobSubmissionRequest>("api.JobSubmission")

@@ -1,6 +1,7 @@
 using NomadNodes.Acl;
 using NomadNodes.Http;
 using NomadNodes.Jobs;
+using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.State;
 

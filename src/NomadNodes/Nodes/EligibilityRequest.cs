@@ -28,6 +28,7 @@ internal sealed class EligibilityRequest
 /// <summary>
 /// A node event in a request body. Nomad: the server checks the types of its members and then rejects it, so no value is stored.
 /// </summary>
+/// <remarks>Not generated: an event is always rejected, so no value is kept.</remarks>
 internal sealed class NodeEventRequest
 {
     public static readonly GoObject<NodeEventRequest> Form = new GoObject<NodeEventRequest>("structs.NodeEvent")

@@ -1,4 +1,4 @@
-using NomadNodes.NodePools;
+using NomadNodes.Model;
 using NomadNodes.Tests.Model;
 
 namespace NomadNodes.Tests.NodePools;

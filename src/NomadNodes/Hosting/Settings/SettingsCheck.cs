@@ -1,6 +1,5 @@
 using System.Net;
 using NomadNodes.Model;
-using NomadNodes.Simulation;
 
 namespace NomadNodes.Settings;
 

@@ -2,6 +2,7 @@ namespace NomadNodes.Model;
 
 /// <summary>An auth method: an identity provider whose users can log in to get a token.</summary>
 [NomadRecord("structs.ACLAuthMethod", EscapesHtml = true)]
+[RequestType("struct { MaxTokenTTL interface {}; *structs.Alias }")]
 internal sealed partial record ACLAuthMethod
 {
     internal const string DefaultTokenNameFormat = "${auth_method_type}-${auth_method_name}";
@@ -27,21 +28,22 @@ internal sealed partial record ACLAuthMethod
 
     public ACLAuthMethodConfig? Config { get; init; }
 
-    public byte[]? Hash { get; init; }
+    [IgnoredInRequest] public byte[]? Hash { get; init; }
 
-    public Timestamp CreateTime { get; init; }
+    [IgnoredInRequest] public Timestamp CreateTime { get; init; }
 
-    public Timestamp ModifyTime { get; init; }
+    [IgnoredInRequest] public Timestamp ModifyTime { get; init; }
 
-    public ulong CreateIndex { get; init; }
+    [IgnoredInRequest] public ulong CreateIndex { get; init; }
 
-    public ulong ModifyIndex { get; init; }
+    [IgnoredInRequest] public ulong ModifyIndex { get; init; }
 
     internal static void WriteStub(GoWriter w, ACLAuthMethod method) => new ACLAuthMethodStub(method).WriteTo(w);
 }
 
 /// <summary>The configuration with which an auth method verifies users and reads their claims.</summary>
 [NomadRecord("structs.ACLAuthMethodConfig")]
+[RequestType("struct { ExpirationLeeway interface {}; NotBeforeLeeway interface {}; ClockSkewLeeway interface {}; *structs.Alias }")]
 internal sealed partial record ACLAuthMethodConfig
 {
     /// <summary>The value is in nanoseconds, and so are the other leeways.</summary>
@@ -71,7 +73,7 @@ internal sealed partial record ACLAuthMethodConfig
     public string OIDCClientSecret { get; init => field = value ?? ""; } = "";
 
     /// <summary>The value is stored as the client sent it.</summary>
-    public AnyValue? OIDCClientAssertion { get; init; }
+    [GoType("structs.OIDCClientAssertion")] public AnyValue? OIDCClientAssertion { get; init; }
 
     public bool OIDCEnablePKCE { get; init; }
 

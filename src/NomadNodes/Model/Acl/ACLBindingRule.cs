@@ -2,6 +2,7 @@ namespace NomadNodes.Model;
 
 /// <summary>Assigns roles or policies to the users of an auth method.</summary>
 [NomadRecord("structs.ACLBindingRule")]
+[RequestType("structs.ACLBindingRule")]
 internal sealed partial record ACLBindingRule
 {
     internal const string ToRole = "role";
@@ -23,15 +24,15 @@ internal sealed partial record ACLBindingRule
     /// <summary>Gets the name of the role or policy. It is empty for management tokens.</summary>
     public string BindName { get; init => field = value ?? ""; } = "";
 
-    public byte[]? Hash { get; init; }
+    [IgnoredInRequest] public byte[]? Hash { get; init; }
 
-    public Timestamp CreateTime { get; init; }
+    [IgnoredInRequest] public Timestamp CreateTime { get; init; }
 
-    public Timestamp ModifyTime { get; init; }
+    [IgnoredInRequest] public Timestamp ModifyTime { get; init; }
 
-    public ulong CreateIndex { get; init; }
+    [IgnoredInRequest] public ulong CreateIndex { get; init; }
 
-    public ulong ModifyIndex { get; init; }
+    [IgnoredInRequest] public ulong ModifyIndex { get; init; }
 
     internal static void WriteStub(GoWriter w, ACLBindingRule rule) => new ACLBindingRuleStub(rule).WriteTo(w);
 }
@@ -51,4 +52,10 @@ internal readonly partial struct ACLBindingRuleStub(ACLBindingRule rule)
     public ulong CreateIndex => rule.CreateIndex;
 
     public ulong ModifyIndex => rule.ModifyIndex;
+}
+
+/// <summary>The body of PUT /v1/acl/binding-rule. The ID is empty for a new rule.</summary>
+internal sealed partial class ACLBindingRuleRequest
+{
+    public ACLBindingRule ToRule() => Over(new());
 }

@@ -2,6 +2,7 @@ namespace NomadNodes.Model;
 
 /// <summary>An ACL policy, which grants permissions.</summary>
 [NomadRecord("structs.ACLPolicy")]
+[RequestType("structs.ACLPolicy")]
 internal sealed partial record ACLPolicy
 {
     /// <summary>The name of the policy for requests without a token.</summary>
@@ -20,11 +21,11 @@ internal sealed partial record ACLPolicy
     /// <summary>Gets the job for whose workloads the policy is, or null.</summary>
     public JobACL? JobACL { get; init; }
 
-    public byte[]? Hash { get; init; }
+    [IgnoredInRequest] public byte[]? Hash { get; init; }
 
-    public ulong CreateIndex { get; init; }
+    [IgnoredInRequest] public ulong CreateIndex { get; init; }
 
-    public ulong ModifyIndex { get; init; }
+    [IgnoredInRequest] public ulong ModifyIndex { get; init; }
 
     internal static void WriteStub(GoWriter w, ACLPolicy policy) => new ACLPolicyStub(policy).WriteTo(w);
 }
@@ -44,4 +45,10 @@ internal readonly partial struct ACLPolicyStub(ACLPolicy policy)
     public ulong CreateIndex => policy.CreateIndex;
 
     public ulong ModifyIndex => policy.ModifyIndex;
+}
+
+/// <summary>The body of PUT /v1/acl/policy/:name.</summary>
+internal sealed partial class ACLPolicyRequest
+{
+    public ACLPolicy ToPolicy() => Over(new() { JobACL = JobACL?.Over(new()) });
 }

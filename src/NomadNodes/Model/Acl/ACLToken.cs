@@ -2,6 +2,7 @@ namespace NomadNodes.Model;
 
 /// <summary>An ACL token. Its secret authenticates a caller.</summary>
 [NomadRecord("structs.ACLToken", EscapesHtml = true)]
+[RequestType("struct { ExpirationTTL interface {}; Hash string; *structs.Alias }")]
 internal sealed partial record ACLToken
 {
     internal const string Client = "client";
@@ -26,9 +27,9 @@ internal sealed partial record ACLToken
 
     public bool Global { get; init; }
 
-    public byte[]? Hash { get; init; }
+    [IgnoredInRequest] public byte[]? Hash { get; init; }
 
-    public Timestamp CreateTime { get; init; }
+    [IgnoredInRequest] public Timestamp CreateTime { get; init; }
 
     /// <summary>Nomad: unlike in most records, the zero time is a text.</summary>
     [JsonOnly(nameof(CreateTime))]
@@ -43,9 +44,9 @@ internal sealed partial record ACLToken
     [JsonOnly(nameof(ExpirationTTL)), ResponseOrder(-1)]
     internal string ExpirationTTLText => ExpirationTTL == 0 ? "" : GoDuration.Format(ExpirationTTL);
 
-    public ulong CreateIndex { get; init; }
+    [IgnoredInRequest] public ulong CreateIndex { get; init; }
 
-    public ulong ModifyIndex { get; init; }
+    [IgnoredInRequest] public ulong ModifyIndex { get; init; }
 
     internal bool IsManagement => Type == Management;
 
@@ -69,6 +70,7 @@ internal sealed partial record ACLToken
 
 /// <summary>A role of a token.</summary>
 [NomadRecord("structs.ACLTokenRoleLink")]
+[RequestType("structs.ACLTokenRoleLink")]
 internal sealed partial record ACLTokenRoleLink
 {
     public string ID { get; init => field = value ?? ""; } = "";

@@ -19,7 +19,14 @@ internal sealed class NomadRecordAttribute(string goName) : Attribute
     public bool HeldByValue { get; init; }
 }
 
-/// <summary>Marks a record that clients can also send. A class for requests is generated, with this name of the Go type.</summary>
+/// <summary>
+/// Marks a record that clients can also send. A class for requests is generated. Its partial method <c>AddMembers</c> adds members that
+/// only requests have.
+/// </summary>
+/// <param name="goName">
+/// The name of the Go type in error texts. Nomad: some records are embedded in an anonymous struct, so that a duration can be a text or a
+/// number: <c>struct { TTL interface {}; *structs.Alias }</c>. The members of that struct replace those of the record.
+/// </param>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class RequestTypeAttribute(string goName) : Attribute
 {
@@ -86,3 +93,10 @@ internal sealed class ResponseOrderAttribute(int order) : Attribute
 /// <summary>Marks a property that filters cannot use.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class NotInFiltersAttribute : Attribute;
+
+/// <summary>
+/// Marks a property that the server sets. In a request, its type is checked and its value is ignored, so that a client can send a response
+/// back.
+/// </summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class IgnoredInRequestAttribute : Attribute;

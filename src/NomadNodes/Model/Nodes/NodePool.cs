@@ -1,8 +1,10 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Text;
 
 namespace NomadNodes.Model;
 
 [NomadRecord("structs.NodePool")]
+[RequestType("struct { NodeIdentityTTL interface {}; *structs.Alias }")]
 internal sealed partial record NodePool
 {
     /// <summary>The node pool that contains every node.</summary>
@@ -28,11 +30,11 @@ internal sealed partial record NodePool
     /// <summary>
     /// Gets the hash that <see cref="NodePoolHash"/> calculates. It is null for node pools that the server has created itself.
     /// </summary>
-    public byte[]? Hash { get; init; }
+    [IgnoredInRequest] public byte[]? Hash { get; init; }
 
-    public ulong CreateIndex { get; init; }
+    [IgnoredInRequest] public ulong CreateIndex { get; init; }
 
-    public ulong ModifyIndex { get; init; }
+    [IgnoredInRequest] public ulong ModifyIndex { get; init; }
 
     /// <summary>Gets the built-in node pools, which a server creates at index 1.</summary>
     internal static IReadOnlyList<NodePool> BuiltIn { get; } =
@@ -97,10 +99,31 @@ internal static class NodePoolName
 
 /// <summary>The scheduler configuration for the jobs of a node pool. This is an Enterprise feature.</summary>
 [NomadRecord("structs.NodePoolSchedulerConfiguration", AlphabeticalJson = true)]
+[RequestType("structs.NodePoolSchedulerConfiguration")]
 internal sealed partial record NodePoolSchedulerConfiguration
 {
     /// <summary>Gets the algorithm: <c>binpack</c>, <c>spread</c> or an empty string.</summary>
-    public string SchedulerAlgorithm { get; init => field = value ?? ""; } = "";
+    [GoType("structs.SchedulerAlgorithm")] public string SchedulerAlgorithm { get; init => field = value ?? ""; } = "";
 
-    public bool? MemoryOversubscriptionEnabled { get; init; }
+    [OptionalInRequest] public bool? MemoryOversubscriptionEnabled { get; init; }
+}
+
+/// <summary>The body of a request to create or replace a node pool.</summary>
+internal sealed partial class NodePoolRequest
+{
+    /// <summary>
+    /// Converts the TTL. Nomad: a number is a number of nanoseconds, and its fraction is ignored. A text is a Go duration, which is parsed
+    /// after the rest of the body was validated. An empty text and all other values are 0, which stands for the default of 24 hours.
+    /// </summary>
+    /// <param name="nanoseconds">The TTL, which can be negative.</param>
+    /// <param name="text">The duration to parse if the method returns false.</param>
+    public bool TryGetTtl(out long nanoseconds, [NotNullWhen(false)] out string? text)
+    {
+        text = NodeIdentityTTL is string { Length: > 0 } duration ? duration : null;
+        nanoseconds = NodeIdentityTTL is double number ? Truncate(number) : 0;
+        return text is null;
+    }
+
+    // Go on amd64: a number that does not fit in an int64 becomes the minimum.
+    private static long Truncate(double number) => number is >= long.MinValue and < 9223372036854775808.0 ? (long)number : long.MinValue;
 }

@@ -1,4 +1,3 @@
-using NomadNodes.Emulator;
 using NomadNodes.Errors;
 using NomadNodes.Settings;
 
