@@ -5,7 +5,6 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
-using NomadNodes.Jobs;
 using NomadNodes.Model;
 
 namespace NomadNodes.Tests.Emulator;
