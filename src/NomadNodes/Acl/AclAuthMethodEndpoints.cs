@@ -69,33 +69,29 @@ internal static class AclAuthMethodDocs
     public static readonly EndpointDoc List = new("List auth methods")
     {
         Description = "The auth methods, ordered by name. Every caller can read all of them, because login pages need the list.",
-        Parameters = CommonDocs.Read,
         Responses =
         [
             ResponseDoc.Read("The auth methods.", new Example("""[{"Name": "ci", "Type": "JWT", "Default": false, "Hash": "rmHyX9TDuR7H412QquRBfwDC9OLzqmIDTzjKctYYOE8=", "CreateIndex": 9, "ModifyIndex": 9}]""")),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Find = new("Read an auth method")
     {
         Description = "The request requires a management token.",
-        Parameters = [Name, .. CommonDocs.Read],
+        Parameters = [Name],
         Responses =
         [
             ResponseDoc.Read("The auth method.", Sample),
             CommonDocs.Error("The auth method does not exist", AclLoginErrors.MethodNotFound) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("The name is empty", AclLoginErrors.MissingMethodName),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Create = new("Create or replace an auth method")
     {
         Description = "The request requires a management token.",
-        Parameters = CommonDocs.Write,
         Body = Body,
         Responses = WriteResponses,
     };
@@ -103,22 +99,22 @@ internal static class AclAuthMethodDocs
     public static readonly EndpointDoc Update = new("Create or replace an auth method by name")
     {
         Description = "The Name in the body must match the path. The request requires a management token.",
-        Parameters = [Name, .. CommonDocs.Write],
+        Parameters = [Name],
         Body = Body,
         Responses = [.. WriteResponses, CommonDocs.Error("The name is empty", AclLoginErrors.MissingMethodName), CommonDocs.Error("The body contains another name", AclLoginErrors.MethodMismatch)],
     };
 
     public static readonly EndpointDoc Delete = new("Delete an auth method")
     {
+        AcceptsAnyRegion = true,
         Description = "The request requires a management token.",
-        Parameters = [Name, .. CommonDocs.Write],
+        Parameters = [Name],
         Responses =
         [
             ResponseDoc.WrittenEmpty("The auth method was deleted."),
             CommonDocs.Error("The auth method does not exist", AclLoginErrors.MethodNotFoundByDelete),
             CommonDocs.Error("The name is empty", AclLoginErrors.MissingMethodName),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            CommonDocs.Denied,
         ],
     };
 

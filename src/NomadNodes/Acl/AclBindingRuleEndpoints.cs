@@ -70,33 +70,29 @@ internal static class AclBindingRuleDocs
     public static readonly EndpointDoc List = new("List binding rules")
     {
         Description = "The binding rules, ordered by ID. The request requires a management token.",
-        Parameters = CommonDocs.Read,
         Responses =
         [
             ResponseDoc.Read("The binding rules.", new Example($$"""[{"ID": "{{RuleId}}", "Description": "", "AuthMethod": "ci", "Hash": "N0jdI+b2i9aAHI6X2EB9tXOPeAiuhXSeKKRx3v56+Tg=", "CreateIndex": 10, "ModifyIndex": 10}]""")),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Find = new("Read a binding rule")
     {
         Description = "The request requires a management token.",
-        Parameters = [Id, .. CommonDocs.Read],
+        Parameters = [Id],
         Responses =
         [
             ResponseDoc.Read("The binding rule.", Sample),
             CommonDocs.Error("The binding rule does not exist", AclLoginErrors.RuleNotFound) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("The ID is empty", AclLoginErrors.MissingRuleId),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Create = new("Create a binding rule")
     {
         Description = "If the body contains the ID of an existing rule, the rule is replaced. The request requires a management token.",
-        Parameters = CommonDocs.Write,
         Body = Body,
         Responses = WriteResponses,
     };
@@ -104,22 +100,22 @@ internal static class AclBindingRuleDocs
     public static readonly EndpointDoc Update = new("Replace a binding rule")
     {
         Description = "The ID in the body must match the path. The request requires a management token.",
-        Parameters = [Id, .. CommonDocs.Write],
+        Parameters = [Id],
         Body = Body,
         Responses = [.. WriteResponses, CommonDocs.Error("The ID is empty", AclLoginErrors.MissingRuleId), CommonDocs.Error("The body contains another ID", AclLoginErrors.RuleMismatch)],
     };
 
     public static readonly EndpointDoc Delete = new("Delete a binding rule")
     {
+        AcceptsAnyRegion = true,
         Description = "The request requires a management token.",
-        Parameters = [Id, .. CommonDocs.Write],
+        Parameters = [Id],
         Responses =
         [
             ResponseDoc.WrittenEmpty("The binding rule was deleted."),
             CommonDocs.Error("The binding rule does not exist", AclLoginErrors.RuleNotFoundByDelete),
             CommonDocs.Error("The ID is empty", AclLoginErrors.MissingRuleId),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            CommonDocs.Denied,
         ],
     };
 

@@ -113,34 +113,32 @@ internal static class AclPolicyDocs
     public static readonly EndpointDoc List = new("List policies")
     {
         Description = "The policies, ordered by name. A management token can read all policies, and other tokens only their own.",
-        Parameters = [ParameterDoc.Text("prefix", "The beginning of the policy name.", "read"), .. CommonDocs.Read],
-        Responses = [ResponseDoc.Read("The policies.", Stub), CommonDocs.Error("ACLs are disabled", AclErrors.Disabled), .. CommonDocs.ReadErrors],
+        Parameters = [ParameterDoc.Text("prefix", "The beginning of the policy name.", "read")],
+        Responses = [ResponseDoc.Read("The policies.", Stub), CommonDocs.Error("ACLs are disabled", AclErrors.Disabled)],
     };
 
     public static readonly EndpointDoc Self = new("List the caller's policies")
     {
         Description = "The response is null if the caller has no policies.",
-        Parameters = CommonDocs.Read,
-        Responses = [ResponseDoc.Read("The policies.", Stub), CommonDocs.Error("ACLs are disabled", AclErrors.Disabled), .. CommonDocs.ReadErrors],
+        Responses = [ResponseDoc.Read("The policies.", Stub), CommonDocs.Error("ACLs are disabled", AclErrors.Disabled)],
     };
 
     public static readonly EndpointDoc Find = new("Read a policy")
     {
         Description = "The policy with its parsed rules. The caller must have the policy or a management token. Everyone can read the policy anonymous.",
-        Parameters = [Name, .. CommonDocs.Read],
+        Parameters = [Name],
         Responses =
         [
             ResponseDoc.Read("The policy.", Policy),
             CommonDocs.Error("The policy does not exist", AclErrors.PolicyNotFound) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Upsert = new("Create or replace a policy")
     {
         Description = "The Name in the body must match the path. The request requires a management token.",
-        Parameters = [Name, .. CommonDocs.Write],
+        Parameters = [Name],
         Body = new BodyDoc("Rules are HCL, or JSON with the same content.", new Example("""{"Name": "readonly", "Description": "Looks at nodes", "Rules": "node { policy = \"read\" }"}""", typeof(ACLPolicyRequest))),
         Responses =
         [
@@ -154,9 +152,10 @@ internal static class AclPolicyDocs
 
     public static readonly EndpointDoc Delete = new("Delete a policy")
     {
+        AcceptsAnyRegion = true,
         Description = "If the policy does not exist, the request succeeds, too. It requires a management token.",
-        Parameters = [Name, .. CommonDocs.Write],
-        Responses = [ResponseDoc.WrittenEmpty("Done."), CommonDocs.Error("ACLs are disabled", AclErrors.Disabled), CommonDocs.Denied],
+        Parameters = [Name],
+        Responses = [ResponseDoc.WrittenEmpty("Done."), CommonDocs.Error("ACLs are disabled", AclErrors.Disabled)],
     };
 
     private static ParameterDoc Name => ParameterDoc.Path("id", "The name of the policy. It is case-sensitive.", "readonly");

@@ -111,27 +111,25 @@ internal static class AclRoleDocs
     public static readonly EndpointDoc List = new("List roles")
     {
         Description = "The roles, ordered by ID. A management token can read all roles, and other tokens only their own.",
-        Parameters = [ParameterDoc.Text("prefix", "The beginning of the role ID.", "7e76"), .. CommonDocs.Read],
-        Responses = [ResponseDoc.Read("The roles.", Role.AsList()), CommonDocs.Error("ACLs are disabled", AclErrors.Disabled), .. CommonDocs.ReadErrors],
+        Parameters = [ParameterDoc.Text("prefix", "The beginning of the role ID.", "7e76")],
+        Responses = [ResponseDoc.Read("The roles.", Role.AsList()), CommonDocs.Error("ACLs are disabled", AclErrors.Disabled)],
     };
 
     public static readonly EndpointDoc Find = new("Read a role")
     {
         Description = "With `name/ops` in place of the ID, the role with the name ops is returned. The caller must have the role or a management token.",
-        Parameters = [Id, .. CommonDocs.Read],
+        Parameters = [Id],
         Responses =
         [
             ResponseDoc.Read("The role.", Role),
             CommonDocs.Error("The role does not exist", AclErrors.RoleNotFound) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Create = new("Create a role")
     {
         Description = "If the body contains the ID of an existing role, the role is replaced. The request requires a management token.",
-        Parameters = CommonDocs.Write,
         Body = Body,
         Responses = WriteResponses,
     };
@@ -139,21 +137,21 @@ internal static class AclRoleDocs
     public static readonly EndpointDoc Update = new("Replace a role")
     {
         Description = "The ID in the body must match the path. The request requires a management token.",
-        Parameters = [Id, .. CommonDocs.Write],
+        Parameters = [Id],
         Body = Body,
         Responses = [.. WriteResponses, CommonDocs.Error("The body contains another ID", AclErrors.RoleMismatch)],
     };
 
     public static readonly EndpointDoc Delete = new("Delete a role")
     {
+        AcceptsAnyRegion = true,
         Description = "Tokens with the role lose its permissions. The request requires a management token.",
-        Parameters = [Id, .. CommonDocs.Write],
+        Parameters = [Id],
         Responses =
         [
             ResponseDoc.WrittenEmpty("Done."),
             CommonDocs.Error("The role does not exist", AclErrors.RoleNotFoundByDelete),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            CommonDocs.Denied,
         ],
     };
 

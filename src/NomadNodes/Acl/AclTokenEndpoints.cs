@@ -168,8 +168,9 @@ internal static class AclTokenDocs
 
     public static readonly EndpointDoc Bootstrap = new("Create the first management token")
     {
+        AcceptsAnyRegion = true,
+        AcceptsAnyToken = true,
         Description = "The request does not require a token. It succeeds once, unless the file acl-bootstrap-reset in the data directory contains the index of the latest bootstrap.",
-        Parameters = CommonDocs.Write,
         Body = new BodyDoc("The secret of the token. Without a body, the secret is generated.", new Example("""{"BootstrapSecret": "2b778dd9-f5f1-6f29-b4b4-9a5fa948757a"}""", typeof(ACLBootstrapRequest)), Required: false),
         Responses =
         [
@@ -184,20 +185,19 @@ internal static class AclTokenDocs
     public static readonly EndpointDoc List = new("List tokens")
     {
         Description = "The tokens without their secrets, in the order of their creation. The request requires a management token.",
-        Parameters = [ParameterDoc.Text("prefix", "The beginning of the accessor ID. The number of hexadecimal digits must be even.", "d1a5"), .. CommonDocs.Page, .. CommonDocs.Read],
+        Parameters = [ParameterDoc.Text("prefix", "The beginning of the accessor ID. The number of hexadecimal digits must be even.", "d1a5"), .. CommonDocs.Page],
         Responses =
         [
             ResponseDoc.Read("The tokens.", Stub, HeaderDoc.NextToken),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
             CommonDocs.Error("The prefix is not valid", AclErrors.LookupFailed("Input (without hyphens) must be even length")),
-            .. CommonDocs.PageErrors, .. CommonDocs.ReadErrors,
+            .. CommonDocs.PageErrors,
         ],
     };
 
     public static readonly EndpointDoc Create = new("Create a token")
     {
         Description = "If the body contains the AccessorID of an existing token, the token is changed. The request requires a management token.",
-        Parameters = CommonDocs.Write,
         Body = Body,
         Responses = WriteResponses,
     };
@@ -205,7 +205,7 @@ internal static class AclTokenDocs
     public static readonly EndpointDoc Update = new("Change a token")
     {
         Description = "The AccessorID in the body must match the path. The secret, the times and Global cannot change. The request requires a management token.",
-        Parameters = [Accessor, .. CommonDocs.Write],
+        Parameters = [Accessor],
         Body = Body,
         Responses = [.. WriteResponses, CommonDocs.Error("The body contains another AccessorID", AclErrors.AccessorMismatch)],
     };
@@ -213,7 +213,6 @@ internal static class AclTokenDocs
     public static readonly EndpointDoc CreateOneTime = new("Create a one-time token")
     {
         Description = "The one-time token can be exchanged for the caller's token once, within 10 minutes.",
-        Parameters = CommonDocs.Write,
         Responses =
         [
             ResponseDoc.Written("The one-time token.", """
@@ -222,13 +221,11 @@ internal static class AclTokenDocs
                 """),
             CommonDocs.Error("The request has no token", AclLoginErrors.MissingSecret),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            CommonDocs.Denied,
         ],
     };
 
     public static readonly EndpointDoc Exchange = new("Exchange a one-time token")
     {
-        Parameters = CommonDocs.Write,
         Body = new("The secret of the one-time token.", new Example("""{"OneTimeSecretID": "c782d039-8127-f48f-28ea-e61f6a2754d7"}""", typeof(OneTimeTokenExchangeRequest))),
         Responses =
         [
@@ -243,40 +240,37 @@ internal static class AclTokenDocs
     public static readonly EndpointDoc Self = new("Read the caller's token")
     {
         Description = "Without a token, or if ACLs are disabled, the response is a placeholder token.",
-        Parameters = CommonDocs.Read,
         Responses =
         [
             ResponseDoc.Read("The token, with its secret.", Token),
             CommonDocs.Error("The token has expired", AclErrors.TokenExpired),
             CommonDocs.Error("The secret belongs to a node", AclErrors.TokenNotFound) with { Headers = HeaderDoc.ReadMeta },
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Find = new("Read a token")
     {
         Description = "A management token can read all tokens, and other tokens only themselves.",
-        Parameters = [Accessor, .. CommonDocs.Read],
+        Parameters = [Accessor],
         Responses =
         [
             ResponseDoc.Read("The token, with its secret.", Token),
             CommonDocs.Error("The token does not exist", AclErrors.TokenNotFound) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("The AccessorID is not a UUID", AclErrors.LookupFailed("UUID must be 36 characters")),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Delete = new("Delete a token")
     {
+        AcceptsAnyRegion = true,
         Description = "The request requires a management token.",
-        Parameters = [Accessor, .. CommonDocs.Write],
+        Parameters = [Accessor],
         Responses =
         [
             ResponseDoc.WrittenEmpty("Done."),
             CommonDocs.Error("The token does not exist", AclErrors.MissingOnDelete("d1a5e04c-0606-48b2-8fbd-874f885088d4")),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            CommonDocs.Denied,
         ],
     };
 

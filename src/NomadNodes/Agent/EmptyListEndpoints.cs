@@ -106,29 +106,29 @@ internal static class EmptyDocs
 
     public static readonly EndpointDoc Snapshots = new("List the snapshots of CSI volumes")
     {
+        AcceptsAnyToken = true,
         Description = "The request always fails, because there are no plugins.",
-        Parameters = CommonDocs.Read,
         Responses = [CommonDocs.Error("Always", EmptyErrors.NoSuchPlugin)],
     };
 
     private static EndpointDoc List(string summary) => new(summary)
     {
         Description = "The request always fails, because there are no such objects.",
-        Parameters = CommonDocs.ReadOfNamespaces,
-        Responses = [ResponseDoc.Read("None.", "[]"), .. CommonDocs.ReadErrors],
+        Parameters = [CommonDocs.Namespaces],
+        Responses = [ResponseDoc.Read("None.", "[]")],
     };
 
     private static EndpointDoc ByType(string summary, string types) => List(summary) with
     {
-        Parameters = [ParameterDoc.Text("type", $"The type: {types}. Without it, the list is empty and has no index.", "csi"), .. CommonDocs.ReadOfNamespaces],
-        Responses = [ResponseDoc.Read("None.", "[]"), CommonDocs.Error("The type is unknown", ClientErrors.ResourceNotFound), .. CommonDocs.ReadErrors],
+        Parameters = [ParameterDoc.Text("type", $"The type: {types}. Without it, the list is empty and has no index.", "csi"), CommonDocs.Namespaces],
+        Responses = [ResponseDoc.Read("None.", "[]"), CommonDocs.Error("The type is unknown", ClientErrors.ResourceNotFound)],
     };
 
     private static EndpointDoc One(string summary, ApiError missing) => new(summary)
     {
         Description = "The request always fails, because there are no such objects.",
-        Parameters = [Id("a"), .. CommonDocs.ReadOfNamespace],
-        Responses = [CommonDocs.Error("Always", missing) with { Headers = HeaderDoc.ReadMeta }, .. CommonDocs.ReadErrors],
+        Parameters = [Id("a"), CommonDocs.Namespace],
+        Responses = [CommonDocs.Error("Always", missing) with { Headers = HeaderDoc.ReadMeta }],
     };
 
     private static ParameterDoc Id(string example) => ParameterDoc.Path("id", "The ID or path of the object.", example);

@@ -31,15 +31,16 @@ internal static class EnterpriseDocs
 {
     public static readonly EndpointDoc License = new("Read the licence")
     {
+        AcceptsAnyToken = true,
         Description = "The community edition has no licence.",
-        Parameters = CommonDocs.Read,
         Responses = [new ResponseDoc(204, "There is no licence.", "", "")],
     };
 
     public static readonly EndpointDoc EnterpriseOnly = new("An Enterprise endpoint")
     {
+        AcceptsAnyRegion = true,
+        AcceptsAnyToken = true,
         Description = "The community edition always rejects the request.",
-        Parameters = CommonDocs.Write,
         Responses = [CommonDocs.Error("Always", EnterpriseEndpoints.EnterpriseOnly)],
     };
 }

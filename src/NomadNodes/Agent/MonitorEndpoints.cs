@@ -58,7 +58,6 @@ internal static class MonitorDocs
             ParameterDoc.Switch("log_json", "Whether each line is a JSON object.", "true"),
             ParameterDoc.Switch("plain", "Whether the lines are sent as plain text and not in frames.", "true"),
             .. AgentDocs.Target,
-            .. CommonDocs.Read,
         ],
         Responses =
         [
@@ -69,7 +68,6 @@ internal static class MonitorDocs
             CommonDocs.Error("Both a node and a server are specified", MonitorErrors.TwoTargets),
             CommonDocs.Error("The node does not exist", ClientErrors.UnknownNode(400, Examples.NodeId)),
             CommonDocs.Error("The server does not exist", MonitorErrors.UnknownServer("x")),
-            .. CommonDocs.ReadErrors,
         ],
     };
 }

@@ -138,7 +138,6 @@ internal static class OperatorDocs
     public static readonly EndpointDoc Scheduler = new("Read the scheduler's configuration")
     {
         Description = "The request does not wait for changes. The index of the response is the index of the configuration.",
-        Parameters = CommonDocs.Read,
         Responses =
         [
             ResponseDoc.Read(
@@ -148,14 +147,13 @@ internal static class OperatorDocs
                 "ServiceSchedulerEnabled": false}, "MemoryOversubscriptionEnabled": false, "RejectJobRegistration": false, "PauseEvalBroker": false, "NodeLimitForFeasibilityChecks": 0,
                 "CreateIndex": 5, "ModifyIndex": 5}, "Index": 5, "LastContact": 0, "KnownLeader": true, "NextToken": ""}
                 """),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc SetScheduler = new("Replace the scheduler's configuration")
     {
         Description = "Missing members become empty, and the default algorithm is binpack. The algorithm and the memory oversubscription have an effect on placements. The other members are only stored.",
-        Parameters = [Cas, .. CommonDocs.Write],
+        Parameters = [Cas],
         Body = new("The configuration. The server sets the indexes.", new Example("""{"SchedulerAlgorithm": "spread", "PreemptionConfig": {"SystemSchedulerEnabled": true}}""", typeof(SchedulerConfigurationRequest))),
         Responses =
         [
@@ -173,7 +171,7 @@ internal static class OperatorDocs
     public static readonly EndpointDoc SetAutopilot = new("Replace the autopilot's configuration")
     {
         Description = "Missing members become empty. The configuration is stored, but has no effect.",
-        Parameters = [Cas, .. CommonDocs.Write],
+        Parameters = [Cas],
         Body = new("The configuration, with durations as texts.", new Example("""{"CleanupDeadServers": true, "LastContactThreshold": "300ms", "MaxTrailingLogs": 300}""", typeof(AutopilotConfigurationRequest))),
         Responses =
         [
@@ -194,7 +192,7 @@ internal static class OperatorDocs
     public static readonly EndpointDoc RemovePeer = new("Remove a server")
     {
         Description = "The request always fails, because there is no other server.",
-        Parameters = [ParameterDoc.Text("id", "The ID of the server.", "7e6ba7f6-95f9-84bc-49f8-07efba33d6ab"), .. CommonDocs.Write],
+        Parameters = [ParameterDoc.Text("id", "The ID of the server.", "7e6ba7f6-95f9-84bc-49f8-07efba33d6ab")],
         Responses =
         [
             CommonDocs.Error("The ID is missing", OperatorErrors.PeerWithoutId),

@@ -40,7 +40,8 @@ internal static class SearchDocs
     public static readonly EndpointDoc Prefix = new("Search by prefix")
     {
         Description = "Finds nodes, allocations, evaluations, deployments and jobs by ID, and node pools and namespaces by name. The response contains at most 20 objects of each type. For a prefix with an odd number of characters, only the first 20 objects that match without the last character are compared.",
-        Parameters = CommonDocs.ReadOfNamespaces,
+        Parameters = [CommonDocs.Namespaces],
+        HasReadParameters = true,
         Body = new("Context is a type of object or all.", """{"Prefix": "f7", "Context": "nodes"}"""),
         Responses =
         [
@@ -52,7 +53,8 @@ internal static class SearchDocs
     public static readonly EndpointDoc Fuzzy = new("Search for parts of names")
     {
         Description = "Letter case is ignored. The search compares the first 20 objects of each type. Jobs are also found by their groups, tasks, services, images, commands and classes. Matches near the beginning of a short name come first. Objects without a name are found by the beginning of their ID.",
-        Parameters = CommonDocs.ReadOfNamespaces,
+        Parameters = [CommonDocs.Namespaces],
+        HasReadParameters = true,
         Body = new("Context is a type of object or all. Text must have at least two bytes.", """{"Text": "web", "Context": "nodes"}"""),
         Responses =
         [

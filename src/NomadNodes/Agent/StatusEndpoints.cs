@@ -41,7 +41,6 @@ internal static class StatusDocs
     public static EndpointDoc Plain(string summary, string description, string example) => new(summary)
     {
         Description = description,
-        Parameters = CommonDocs.Read,
-        Responses = [new ResponseDoc(200, "The request succeeded.", ResponseDoc.Json, example), .. CommonDocs.ReadErrors],
+        Responses = [new ResponseDoc(200, "The request succeeded.", ResponseDoc.Json, example)],
     };
 }

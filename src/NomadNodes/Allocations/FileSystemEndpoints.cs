@@ -125,7 +125,6 @@ internal static class FileSystemDocs
             ParameterDoc.Text("path", "The path in the allocation's folder. The default is the folder itself.", "/"),
             ParameterDoc.Text("task", "The name of the task. It is required for logs.", "web"),
             ParameterDoc.Text("type", "The type of the log: stdout or stderr. It is required for logs.", "stdout"),
-            .. CommonDocs.Read,
         ],
         Responses =
         [
@@ -136,7 +135,6 @@ internal static class FileSystemDocs
             CommonDocs.Error("The action does not exist", FileSystemErrors.NoSuchAction),
             CommonDocs.Error("The file does not exist", FileSystemErrors.NoFile("/x")),
             CommonDocs.Error("The allocation does not exist", ClientErrors.UnknownAllocation("99999999-8888-7777-6666-555555555555")),
-            .. CommonDocs.ReadErrors,
         ],
     };
 }

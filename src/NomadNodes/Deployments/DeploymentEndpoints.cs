@@ -101,20 +101,20 @@ internal static class DeploymentDocs
         Parameters =
         [
             ParameterDoc.Text("prefix", "The beginning of the deployment ID. The number of hexadecimal digits must be even. Hyphens are ignored.", "5456bd7a"),
-            .. CommonDocs.Page, .. CommonDocs.ReadOfNamespaces,
+            .. CommonDocs.Page, CommonDocs.Namespaces,
         ],
         Responses =
         [
             ResponseDoc.Read("The deployments.", JobExamples.Deployment.AsList(), HeaderDoc.NextToken),
             CommonDocs.Error("The prefix is not valid", DeploymentErrors.PrefixFailed("Input (without hyphens) must be even length")),
-            .. CommonDocs.PageErrors, .. CommonDocs.ReadErrors,
+            .. CommonDocs.PageErrors,
         ],
     };
 
     public static readonly EndpointDoc SetHealth = new("Set the health of allocations")
     {
         Description = "For groups with the health check manual. An unhealthy allocation makes the deployment fail. With auto_revert, the last stable version of the job is then restored.",
-        Parameters = [ParameterDoc.Path("id", "The full ID of the deployment.", JobExamples.DeploymentId), .. CommonDocs.Write],
+        Parameters = [ParameterDoc.Path("id", "The full ID of the deployment.", JobExamples.DeploymentId)],
         Body = new BodyDoc("The ID of the deployment and the IDs of its allocations.", $$"""{"DeploymentID": "{{JobExamples.DeploymentId}}", "HealthyAllocationIDs": ["5456bd7a-9fc0-c0dd-6131-cbee77f57577"]}"""),
         Responses =
         [
@@ -128,8 +128,8 @@ internal static class DeploymentDocs
 
     public static readonly EndpointDoc Allocations = new("List the allocations of a deployment")
     {
-        Parameters = [Id, .. CommonDocs.Read],
-        Responses = [ResponseDoc.Read("The allocations by ID. A deployment that does not exist has none.", JobExamples.AllocationList), .. CommonDocs.ReadErrors],
+        Parameters = [Id],
+        Responses = [ResponseDoc.Read("The allocations by ID. A deployment that does not exist has none.", JobExamples.AllocationList)],
     };
 
     public static readonly EndpointDoc Promote = Action(
@@ -149,13 +149,12 @@ internal static class DeploymentDocs
 
     public static readonly EndpointDoc Find = new("Read a deployment")
     {
-        Parameters = [ParameterDoc.Path("id", "The full ID of the deployment.", JobExamples.DeploymentId), .. CommonDocs.Read],
+        Parameters = [ParameterDoc.Path("id", "The full ID of the deployment.", JobExamples.DeploymentId)],
         Responses =
         [
             ResponseDoc.Read("The deployment.", JobExamples.Deployment),
             CommonDocs.Error("The deployment does not exist", DeploymentErrors.NotFound) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("The ID is not valid", DeploymentErrors.LookupFailed("UUID must be 36 characters")),
-            .. CommonDocs.ReadErrors,
         ],
     };
     private static ParameterDoc Id => ParameterDoc.Path("id", "The deployment's ID, in full.", JobExamples.DeploymentId);
@@ -163,7 +162,7 @@ internal static class DeploymentDocs
     private static EndpointDoc Action(string summary, string description, string action, BodyDoc? body, params ResponseDoc[] errors) => new(summary)
     {
         Description = description,
-        Parameters = [Id, .. CommonDocs.Write],
+        Parameters = [Id],
         Body = body,
         Responses =
         [
@@ -171,7 +170,7 @@ internal static class DeploymentDocs
             CommonDocs.Error("The deployment does not exist", DeploymentErrors.Unknown),
             CommonDocs.Error("The deployment is over", DeploymentErrors.EndedFor(action)),
             .. errors,
-            .. body is null ? [CommonDocs.Error("The region is another", RegionErrors.NoPath), CommonDocs.Denied] : CommonDocs.BodyErrors,
+            .. body is null ? [] : CommonDocs.BodyErrors,
         ],
     };
 }

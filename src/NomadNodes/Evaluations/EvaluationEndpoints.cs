@@ -88,21 +88,21 @@ internal static class EvaluationDocs
             ParameterDoc.Text("prefix", "The beginning of the evaluation ID. The number of hexadecimal digits must be even. Hyphens are ignored.", "5456bd7a"),
             ParameterDoc.Text("status", "The status of the evaluations. It cannot be combined with a filter.", "blocked"),
             ParameterDoc.Text("job", "The job of the evaluations. It cannot be combined with a filter.", JobExamples.JobId),
-            .. CommonDocs.Page, .. CommonDocs.ReadOfNamespaces,
+            .. CommonDocs.Page, CommonDocs.Namespaces,
         ],
         Responses =
         [
             ResponseDoc.Read("The evaluations.", JobExamples.Evaluation.AsList(), HeaderDoc.NextToken),
             CommonDocs.Error("filter is combined with status or job", EvaluationErrors.FilterAmongOthers),
             CommonDocs.Error("The prefix is not valid", EvaluationErrors.PrefixFailed("Input (without hyphens) must be even length")),
-            .. CommonDocs.PageErrors, .. CommonDocs.ReadErrors,
+            .. CommonDocs.PageErrors,
         ],
     };
 
     public static readonly EndpointDoc Delete = new("Delete evaluations")
     {
         Description = "With IDs, either all evaluations are deleted or none. With a filter, the matching evaluations that have ended are deleted. The broker of the scheduler must be paused (PauseEvalBroker).",
-        Parameters = [ParameterDoc.Text("namespace", "The namespace for the filter. The default is default, and * stands for all namespaces.", "*"), .. CommonDocs.Write],
+        Parameters = [ParameterDoc.Text("namespace", "The namespace for the filter. The default is default, and * stands for all namespaces.", "*")],
         Body = new BodyDoc("Either EvalIDs or Filter.", new Example("""{"EvalIDs": ["5456bd7a-9fc0-c0dd-6131-cbee77f57577"], "Filter": ""}""", typeof(EvalDeleteRequest))),
         Responses =
         [
@@ -119,37 +119,34 @@ internal static class EvaluationDocs
     public static readonly EndpointDoc Count = new("Count evaluations")
     {
         Description = "The request does not wait for changes.",
-        Parameters = [.. CommonDocs.Page.Where(one => one.Name == "filter"), .. CommonDocs.ReadOfNamespaces],
+        Parameters = [.. CommonDocs.Page.Where(one => one.Name == "filter"), CommonDocs.Namespaces],
         Responses =
         [
             ResponseDoc.Read("The number of evaluations.", """{"Count": 3, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
             CommonDocs.Error("The filter cannot be parsed", EvaluationErrors.FilterUnreadable("1:1 (0): no match found, expected: …")),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Find = new("Read an evaluation")
     {
         Description = "Empty members are left out.",
-        Parameters = [Id, ParameterDoc.Text("related", "If the value is true, the response includes stubs of the related evaluations.", "true"), .. CommonDocs.Read],
+        Parameters = [Id, ParameterDoc.Text("related", "If the value is true, the response includes stubs of the related evaluations.", "true")],
         Responses =
         [
             ResponseDoc.Read("The evaluation.", JobExamples.Evaluation),
             CommonDocs.Error("The evaluation does not exist", EvaluationErrors.NotFound) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("The ID is not valid", EvaluationErrors.LookupFailed("UUID must be 36 characters")),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Allocations = new("List an evaluation's allocations")
     {
         Description = "The stubs of the allocations that the evaluation placed or was the last to change, ordered by ID. For an evaluation that does not exist, the list is empty.",
-        Parameters = [Id, .. CommonDocs.Read],
+        Parameters = [Id],
         Responses =
         [
             ResponseDoc.Read("The allocations.", JobExamples.AllocationList),
             CommonDocs.Error("The ID is not valid", AllocationErrors.LookupFailed("UUID must be 36 characters")),
-            .. CommonDocs.ReadErrors,
         ],
     };
 

@@ -51,6 +51,8 @@ internal static class EventDocs
 {
     public static readonly EndpointDoc Stream = new("Stream events")
     {
+        AcceptsAnyRegion = true,
+        AcceptsAnyToken = true,
         Description = "Each line is a JSON object: `{}` at once and every 30 s, and one line for each write with matching events. The stream continues until the client closes it.",
         Parameters =
         [

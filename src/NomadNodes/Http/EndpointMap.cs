@@ -5,7 +5,10 @@ using NomadNodes.Errors;
 
 namespace NomadNodes.Http;
 
-/// <summary>Maps the endpoints of one subject: binds the common parameters, calls the endpoint, and writes its response.</summary>
+/// <summary>
+/// Maps the endpoints of one subject: binds the common parameters, calls the endpoint, and writes its response. It also adds the common
+/// parameters and errors to the API document.
+/// </summary>
 /// <param name="routes">The routes of the cluster.</param>
 /// <param name="access">The access rules of the cluster.</param>
 /// <param name="subject">The heading in the API document.</param>
@@ -40,11 +43,11 @@ internal sealed class EndpointMap(IEndpointRouteBuilder routes, Access access, s
     public IEndpointConventionBuilder Delete(string pattern, Func<WriteRequest, ValueTask<Response>> endpoint, Func<EndpointDoc> doc) => Write(pattern, [HttpMethods.Delete], endpoint, doc);
 
     public IEndpointConventionBuilder Write(string pattern, IEnumerable<string> methods, Func<WriteRequest, ValueTask<Response>> endpoint, Func<EndpointDoc> doc) =>
-        _group.MapMethods(pattern, methods, context => WriteAsync(context, endpoint)).Describe(doc);
+        _group.MapMethods(pattern, methods, context => WriteAsync(context, endpoint)).Describe(() => CommonDocs.OfWrite(doc()));
 
     /// <summary>Maps a read that clients can also send as POST, with a body that says what to read.</summary>
     public IEndpointConventionBuilder ReadByPost(string pattern, Func<ReadRequest, ValueTask<Response>> endpoint, Func<EndpointDoc> doc) =>
-        _group.MapMethods(pattern, [HttpMethods.Post], context => ReadAsync(context, endpoint)).Describe(doc);
+        _group.MapMethods(pattern, [HttpMethods.Post], context => ReadAsync(context, endpoint)).Describe(() => CommonDocs.OfRead(doc()));
 
     /// <summary>Maps a read that completes synchronously.</summary>
     public IEndpointConventionBuilder Read(string pattern, Func<ReadRequest, Response> endpoint, Func<EndpointDoc> doc, bool anyMethod = false) =>
@@ -62,7 +65,8 @@ internal sealed class EndpointMap(IEndpointRouteBuilder routes, Access access, s
         Write(pattern, methods, request => ValueTask.FromResult(endpoint(request)), doc);
 
     /// <summary>Maps a read without common parameters. Nomad: some reads ignore them, so a malformed one is not an error.</summary>
-    public IEndpointConventionBuilder ReadWithoutParameters(string pattern, Func<WriteRequest, Response> endpoint, Func<EndpointDoc> doc) => Write(pattern, [HttpMethods.Get], endpoint, doc);
+    public IEndpointConventionBuilder ReadWithoutParameters(string pattern, Func<WriteRequest, Response> endpoint, Func<EndpointDoc> doc) =>
+        Write(pattern, [HttpMethods.Get], endpoint, () => doc() with { AcceptsAnyRegion = true });
 
     /// <summary>Sets the response for all other methods of a path, for paths that do not have Nomad's usual response.</summary>
     public void RejectOtherMethods(string pattern, Response response) => _group.Map(pattern, context => response.WriteAsync(context, pretty: false));
@@ -74,7 +78,7 @@ internal sealed class EndpointMap(IEndpointRouteBuilder routes, Access access, s
             _group.Map(pattern, handler);
         }
 
-        return _group.MapGet(pattern, handler).Describe(doc);
+        return _group.MapGet(pattern, handler).Describe(() => CommonDocs.OfRead(doc()));
     }
 
     private async Task ReadAsync(HttpContext context, Func<ReadRequest, ValueTask<Response>> endpoint)

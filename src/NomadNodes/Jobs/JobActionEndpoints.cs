@@ -79,7 +79,7 @@ internal static class JobActionDocs
 {
     public static readonly EndpointDoc Evaluate = new("Evaluate a job")
     {
-        Parameters = [Id, Namespace, .. CommonDocs.Write],
+        Parameters = [Id, Namespace],
         Body = new("If ForceReschedule is true, failed allocations are replaced at once.", new Example("""{"JobID": "web", "EvalOptions": {"ForceReschedule": true}}""", typeof(JobEvaluateRequest)), Required: false),
         Responses =
         [
@@ -89,14 +89,12 @@ internal static class JobActionDocs
             CommonDocs.Error("The job does not exist", JobErrors.MissingOnEvaluate),
             CommonDocs.Error("The job is periodic", JobErrors.PeriodicEvaluated),
             CommonDocs.Error("The job is parameterized", JobErrors.ParameterizedEvaluated),
-            CommonDocs.Error("The region is unknown", RegionErrors.NoPath),
-            CommonDocs.Denied,
         ],
     };
 
     public static readonly EndpointDoc SetStable = new("Mark a job as stable or not")
     {
-        Parameters = [Id, Namespace, .. CommonDocs.Write],
+        Parameters = [Id, Namespace],
         Body = new("JobVersion is the version to mark.", new Example("""{"JobID": "web", "JobVersion": 2, "Stable": true}""", typeof(JobStabilityRequest))),
         Responses =
         [

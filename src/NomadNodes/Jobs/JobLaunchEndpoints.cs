@@ -43,7 +43,7 @@ internal static class JobLaunchDocs
     public static readonly EndpointDoc Dispatch = new("Dispatch a parameterized job")
     {
         Description = "Runs a copy of the job with a payload and metadata.",
-        Parameters = [Id, Namespace, ParameterDoc.Text("idempotency_token", "A second request with the same token returns the child of the first.", "order-17"), .. CommonDocs.Write],
+        Parameters = [Id, Namespace, ParameterDoc.Text("idempotency_token", "A second request with the same token returns the child of the first.", "order-17")],
         Body = new("The payload is base64. Meta can have the keys that the job declares.", new Example("""{"Payload": "aGVsbG8=", "Meta": {"input": "a.mp4"}}""", typeof(JobDispatchRequest))),
         Responses =
         [
@@ -60,15 +60,13 @@ internal static class JobLaunchDocs
 
     public static readonly EndpointDoc Force = new("Launch a periodic job now")
     {
-        Parameters = [Id, Namespace, .. CommonDocs.Write],
+        Parameters = [Id, Namespace],
         Responses =
         [
             ResponseDoc.Written("The evaluation of the child.", """{"EvalID": "861cbe9f-5fba-d0c0-ea57-13cc25e10eca", "EvalCreateIndex": 11, "Index": 11}"""),
             CommonDocs.Error("The job does not exist", JobErrors.MissingOnEvaluate),
             CommonDocs.Error("The job is not periodic", PeriodicErrors.NotPeriodic),
             CommonDocs.Error("The job is stopped or disabled", PeriodicErrors.NotActive("beat", "default")),
-            CommonDocs.Error("The region is unknown", RegionErrors.NoPath),
-            CommonDocs.Denied,
         ],
     };
 

@@ -176,7 +176,7 @@ internal static class JobRegistrationDocs
     {
         Description = "Stores a new job, or a new version of an existing job, and an evaluation of it in one write. An unchanged job is evaluated again. "
             + "Periodic and parameterized jobs are not evaluated.",
-        Parameters = [Namespace, .. CommonDocs.Write],
+        Parameters = [Namespace],
         Body = Body,
         Responses = Responses,
     };
@@ -184,7 +184,7 @@ internal static class JobRegistrationDocs
     public static readonly EndpointDoc RegisterNamed = new("Register a job by ID")
     {
         Description = "Like PUT /v1/jobs. The ID of the job must match the path.",
-        Parameters = [Id, Namespace, .. CommonDocs.Write],
+        Parameters = [Id, Namespace],
         Body = Body,
         Responses = [.. Responses, CommonDocs.Error("The body contains another job ID", JobErrors.PathMismatch)],
     };
@@ -192,19 +192,18 @@ internal static class JobRegistrationDocs
     public static readonly EndpointDoc Deregister = new("Stop or purge a job")
     {
         Description = "Stopping creates a new version. Purging removes the job with its summary, deployments and allocations. If the job does not exist, the request succeeds and nothing is written.",
-        Parameters = [Id, Namespace, ParameterDoc.Switch("purge", "Remove the job and its data.", "true"), ParameterDoc.Number("eval_priority", "The priority of the evaluation. The default is the priority of the job.", "50"), .. CommonDocs.Write],
+        Parameters = [Id, Namespace, ParameterDoc.Switch("purge", "Remove the job and its data.", "true"), ParameterDoc.Number("eval_priority", "The priority of the evaluation. The default is the priority of the job.", "50")],
         Responses =
         [
             ResponseDoc.Written("Done.", Examples.JobDeregisterResponse),
             CommonDocs.Error("purge is not a boolean", JobErrors.BadParameter("Failed to parse value of \"purge\" (x) as a bool: …")),
-            CommonDocs.Error("The region is unknown", RegionErrors.NoPath),
         ],
     };
 
     public static readonly EndpointDoc Validate = new("Validate a job")
     {
         Description = "Returns the errors that a registration would have, with status 200. Nothing is stored.",
-        Parameters = [Namespace, .. CommonDocs.Write],
+        Parameters = [Namespace],
         Body = new BodyDoc("The job.", new Example(Job, typeof(JobRegisterRequest))),
         Responses =
         [
@@ -216,8 +215,9 @@ internal static class JobRegistrationDocs
 
     public static readonly EndpointDoc Parse = new("Parse a job in HCL")
     {
+        AcceptsAnyRegion = true,
+        AcceptsAnyToken = true,
         Description = "This request always fails, because the server accepts jobs only as JSON.",
-        Parameters = CommonDocs.Write,
         Body = new BodyDoc("The body is not read.", """{"JobHCL": "job \"web\" {}", "Canonicalize": true}""", Required: false),
         Responses = [CommonDocs.Error("Always", JobErrors.NoParser)],
     };
@@ -225,7 +225,7 @@ internal static class JobRegistrationDocs
     public static readonly EndpointDoc Plan = new("Plan the registration of a job")
     {
         Description = "The scheduler decides as if the job was registered, and nothing is stored. With Diff, the response compares the job with the stored one.",
-        Parameters = [Id, Namespace, .. CommonDocs.Write],
+        Parameters = [Id, Namespace],
         Body = new("The body of a registration.", new Example(
             """{"Job": {"ID": "web", "Datacenters": ["dc1"], "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}, "Diff": false}""", typeof(JobPlanRequest))),
         Responses =

@@ -122,7 +122,7 @@ internal static class JobVersionDocs
             ParameterDoc.Switch("diffs", "Show what each version changed.", "true"),
             ParameterDoc.Number("diff_version", "Compare all versions with this one.", "0"),
             ParameterDoc.Text("diff_tag", "Compare all versions with the one that has this tag.", "good"),
-            .. CommonDocs.ReadOfNamespace,
+            CommonDocs.Namespace,
         ],
         Responses =
         [
@@ -130,26 +130,24 @@ internal static class JobVersionDocs
             CommonDocs.Error("The job does not exist", JobErrors.VersionsNotFound) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("The job does not have this version", VersionErrors.NoVersion(9)),
             CommonDocs.Error("No version has this tag", VersionErrors.NoTag("good")),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Submission = new("Read the text of a job's version")
     {
         Description = "The text that the client sent with the job, such as its HCL. A version that was registered without one has that of the version before.",
-        Parameters = [Id, ParameterDoc.Number("version", "The version. Required.", "0"), .. CommonDocs.ReadOfNamespace],
+        Parameters = [Id, ParameterDoc.Number("version", "The version. Required.", "0"), CommonDocs.Namespace],
         Responses =
         [
             ResponseDoc.Read("The text.", """{"Source": "job \"web\" {}", "Format": "hcl2", "VariableFlags": {"count": "2"}, "Variables": "", "Namespace": "default", "JobID": "web", "Version": 0, "JobModifyIndex": 8}"""),
             CommonDocs.Error("There is no text", VersionErrors.NoSubmission) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("version is missing or not a number", VersionErrors.BadVersion),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc SetTag = new("Tag a job's version")
     {
-        Parameters = [Tag, Namespace, .. CommonDocs.Write],
+        Parameters = [Tag, Namespace],
         Body = new("Without a Version, the newest one gets the tag.", new Example("""{"Version": 0, "Description": "works"}""", typeof(VersionTagRequest))),
         Responses = [Tagged("""{"Name": "good", "Description": "works", "TaggedTime": 1797533251700432136, "Index": 15, "LastContact": 0, "KnownLeader": false, "NextToken": ""}"""),
             CommonDocs.Error("The job does not have this version", VersionErrors.NoVersionOfJob("web", 7)), CommonDocs.Error("Another version has the tag", VersionErrors.TagIsTaken("web", "good")), .. CommonDocs.BodyErrors],
@@ -157,15 +155,15 @@ internal static class JobVersionDocs
 
     public static readonly EndpointDoc RemoveTag = new("Remove the tag of a job's version")
     {
-        Parameters = [Tag, Namespace, .. CommonDocs.Write],
+        Parameters = [Tag, Namespace],
         Responses = [Tagged("""{"Name": "", "Description": "", "TaggedTime": 0, "Index": 20, "LastContact": 0, "KnownLeader": false, "NextToken": ""}"""),
-            CommonDocs.Error("No version has the tag", VersionErrors.NoTagOfJob("web", "good")), CommonDocs.Error("The region is another", RegionErrors.NoPath), CommonDocs.Denied],
+            CommonDocs.Error("No version has the tag", VersionErrors.NoTagOfJob("web", "good"))],
     };
 
     public static readonly EndpointDoc Revert = new("Return to an older version of a job")
     {
         Description = "Registers the version again, as the newest one.",
-        Parameters = [Id, Namespace, .. CommonDocs.Write],
+        Parameters = [Id, Namespace],
         Body = new("EnforcePriorVersion: only if the job has that version.", new Example("""{"JobID": "web", "JobVersion": 0, "EnforcePriorVersion": 1}""", typeof(JobRevertRequest))),
         Responses =
         [

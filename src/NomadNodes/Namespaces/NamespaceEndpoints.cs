@@ -68,26 +68,24 @@ internal static class NamespaceDocs
     public static readonly EndpointDoc List = new("List namespaces")
     {
         Description = "All namespaces, ordered by name. The index is the index of the table, at least 1.",
-        Parameters = [ParameterDoc.Text("prefix", "The beginning of the namespace name.", "api"), .. CommonDocs.Read],
-        Responses = [ResponseDoc.Read("The namespaces.", Sample.AsList()), .. CommonDocs.ReadErrors],
+        Parameters = [ParameterDoc.Text("prefix", "The beginning of the namespace name.", "api")],
+        Responses = [ResponseDoc.Read("The namespaces.", Sample.AsList())],
     };
 
     public static readonly EndpointDoc Find = new("Read a namespace")
     {
-        Parameters = [Name, .. CommonDocs.Read],
+        Parameters = [Name],
         Responses =
         [
             ResponseDoc.Read("The namespace.", Sample),
             CommonDocs.Error("The namespace does not exist", NamespaceErrors.NotFound) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("The name is empty", NamespaceErrors.MissingName),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Upsert = new("Create or replace a namespace")
     {
         Description = "An existing namespace is replaced completely. Every successful request is a write.",
-        Parameters = CommonDocs.Write,
         Body = Body,
         Responses = UpsertResponses,
     };
@@ -95,7 +93,7 @@ internal static class NamespaceDocs
     public static readonly EndpointDoc UpsertNamed = new("Create or replace a namespace by name")
     {
         Description = "Like PUT /v1/namespace. The Name in the body must match the path.",
-        Parameters = [Name, .. CommonDocs.Write],
+        Parameters = [Name],
         Body = Body,
         Responses = [.. UpsertResponses, CommonDocs.Error("The name is empty", NamespaceErrors.MissingName), CommonDocs.Error("The body contains another name", NamespaceErrors.PathMismatch)],
     };
@@ -103,7 +101,7 @@ internal static class NamespaceDocs
     public static readonly EndpointDoc Delete = new("Delete a namespace")
     {
         Description = "A namespace that has jobs that are not dead, or allocations that have not ended, cannot be deleted.",
-        Parameters = [Name, .. CommonDocs.Write],
+        Parameters = [Name],
         Responses =
         [
             ResponseDoc.WrittenEmpty("Done."),

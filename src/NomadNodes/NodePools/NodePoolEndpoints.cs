@@ -99,51 +99,49 @@ internal static class NodePoolDocs
     public static readonly EndpointDoc List = new("List node pools")
     {
         Description = "All node pools, ordered by name. The index is the index of the table, at least 1. A pool that the registration of a node creates does not change it.",
-        Parameters = [ParameterDoc.Text("prefix", "The beginning of the pool name.", "prod"), .. CommonDocs.Page, .. CommonDocs.Read],
-        Responses = [ResponseDoc.Read("The pools.", Examples.PoolList, HeaderDoc.NextToken), .. CommonDocs.PageErrors, .. CommonDocs.ReadErrors],
+        Parameters = [ParameterDoc.Text("prefix", "The beginning of the pool name.", "prod"), .. CommonDocs.Page],
+        Responses = [ResponseDoc.Read("The pools.", Examples.PoolList, HeaderDoc.NextToken), .. CommonDocs.PageErrors],
     };
 
     public static readonly EndpointDoc Find = new("Read a node pool")
     {
-        Parameters = [Name, .. CommonDocs.Read],
+        Parameters = [Name],
         Responses =
         [
             ResponseDoc.Read("The pool.", Examples.Pool),
             CommonDocs.Error("The pool does not exist", NodePoolErrors.NotFound) with { Headers = HeaderDoc.ReadMeta },
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Nodes = new("List a pool's nodes")
     {
         Description = "The stubs of the pool's nodes, ordered by ID. The pool `all` contains every node. For a pool that does not exist, the list is empty and the index is 0.",
-        Parameters = [Name, .. NodeDocs.Fields, .. CommonDocs.Page, .. CommonDocs.Read],
+        Parameters = [Name, .. NodeDocs.Fields, .. CommonDocs.Page],
         Responses =
         [
             ResponseDoc.Read("The nodes.", Examples.NodeList, HeaderDoc.NextToken),
             CommonDocs.Error("The request has a prefix", NodePoolErrors.PrefixNotAllowed),
             CommonDocs.Error("resources or os is not a boolean", NodeErrors.BadListField("Failed to parse value of \"os\" (x) as a bool: …")),
-            .. CommonDocs.PageErrors, .. CommonDocs.ReadErrors,
+            .. CommonDocs.PageErrors,
         ],
     };
 
     public static readonly EndpointDoc Jobs = new("List a pool's jobs")
     {
         Description = "The stubs of the jobs in the pool, ordered by namespace and ID. For a pool that does not exist, the list is empty and the index is 0.",
-        Parameters = [Name, JobDocs.Meta, .. CommonDocs.Page, .. CommonDocs.ReadOfNamespaces],
+        Parameters = [Name, JobDocs.Meta, .. CommonDocs.Page, CommonDocs.Namespaces],
         Responses =
         [
             ResponseDoc.Read("The jobs.", JobExamples.JobList, HeaderDoc.NextToken),
             CommonDocs.Error("The request has a prefix", NodePoolErrors.PrefixNotAllowed),
             CommonDocs.Error("meta is not a boolean", ListErrors.BadBool("Failed to parse value of \"meta\" (x) as a bool: …")),
-            .. CommonDocs.PageErrors, .. CommonDocs.ReadErrors,
+            .. CommonDocs.PageErrors,
         ],
     };
 
     public static readonly EndpointDoc Upsert = new("Create or replace a node pool")
     {
         Description = "An existing pool is replaced completely. Every successful request is a write.",
-        Parameters = CommonDocs.Write,
         Body = Body,
         Responses = UpsertResponses,
     };
@@ -151,7 +149,7 @@ internal static class NodePoolDocs
     public static readonly EndpointDoc UpsertNamed = new("Create or replace a node pool by name")
     {
         Description = "Like PUT /v1/node/pools. The Name in the body must match the path.",
-        Parameters = [Name, .. CommonDocs.Write],
+        Parameters = [Name],
         Body = Body,
         Responses = [.. UpsertResponses, CommonDocs.Error("The body contains another name", NodePoolErrors.PathMismatch)],
     };
@@ -159,7 +157,7 @@ internal static class NodePoolDocs
     public static readonly EndpointDoc Delete = new("Delete a node pool")
     {
         Description = "A pool that has nodes, or jobs that are not dead, cannot be deleted.",
-        Parameters = [Name, .. CommonDocs.Write],
+        Parameters = [Name],
         Responses =
         [
             ResponseDoc.WrittenEmpty("Done."),

@@ -165,20 +165,18 @@ internal static class NodeClientDocs
     public static readonly EndpointDoc AllocationStats = new("Read the resource usage of an allocation")
     {
         Description = "Simulated: about half of the resources that the tasks request.",
-        Parameters = [ParameterDoc.Path("id", "The allocation's ID, in full.", Id), .. CommonDocs.Read],
+        Parameters = [ParameterDoc.Path("id", "The allocation's ID, in full.", Id)],
         Responses =
         [
             new ResponseDoc(200, "The resource usage.", ResponseDoc.Json, """{"ResourceUsage": {"MemoryStats": {"RSS": 33554432}, "CpuStats": {"TotalTicks": 50.5}}, "Tasks": {}, "Timestamp": 1795311890585302414}"""),
             CommonDocs.Error("The allocation does not exist", ClientErrors.UnknownAllocation(Id)),
             CommonDocs.Error("The server cannot connect to the client", ClientErrors.NoPath),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Introduce = new("Create a token with which a client can join")
     {
         Description = "The token is signed with the cluster's key. Clients of this server do not need one.",
-        Parameters = CommonDocs.Write,
         Body = new("TTL is a number of nanoseconds or a Go duration. The default is 5m, and the maximum is 30m.", new Example("""{"TTL": "10m", "NodeName": "web-1", "NodePool": "gpu"}""", typeof(IntroductionRequest))),
         Responses = [new ResponseDoc(200, "The token.", ResponseDoc.Json, """{"JWT": "eyJhbGciOiJSUzI1NiJ9.eyJhdWQiOiJub21hZHByb2plY3QuaW8ifQ.c2ln"}"""), .. CommonDocs.BodyErrors],
     };
@@ -186,7 +184,7 @@ internal static class NodeClientDocs
     private static EndpointDoc Of(string summary, string description, Example example, int unknown) => new(summary)
     {
         Description = description,
-        Parameters = [ParameterDoc.Text("node_id", "The full ID of the node. The default is the agent's local client, if it has one (Client:Enabled).", Id), .. CommonDocs.Read],
+        Parameters = [ParameterDoc.Text("node_id", "The full ID of the node. The default is the agent's local client, if it has one (Client:Enabled).", Id)],
         Responses =
         [
             new ResponseDoc(200, "The request succeeded.", example.Json.Length == 0 ? "" : ResponseDoc.Json, example),
@@ -194,7 +192,6 @@ internal static class NodeClientDocs
             CommonDocs.Error("The ID is not valid", NodeErrors.LookupFailed("UUID must be 36 characters")),
             CommonDocs.Error("The node does not exist", ClientErrors.UnknownNode(unknown, Id)),
             CommonDocs.Error("The server cannot connect to the client", ClientErrors.NoPath),
-            .. CommonDocs.ReadErrors,
         ],
     };
 }

@@ -131,34 +131,34 @@ internal static class NodeDocs
         Parameters =
         [
             ParameterDoc.Text("prefix", "The beginning of the node ID. The number of hexadecimal digits must be even. Hyphens are ignored.", "f7476465"),
-            .. Fields, .. CommonDocs.Page, .. CommonDocs.Read,
+            .. Fields, .. CommonDocs.Page,
         ],
         Responses =
         [
             ResponseDoc.Read("The nodes.", Examples.NodeList, HeaderDoc.NextToken),
             CommonDocs.Error("resources or os is not a boolean", NodeErrors.BadListField("Failed to parse value of \"os\" (x) as a bool: …")),
             CommonDocs.Error("The prefix is not valid", NodeErrors.LookupFailed("Input (without hyphens) must be even length")),
-            .. CommonDocs.PageErrors, .. CommonDocs.ReadErrors,
+            .. CommonDocs.PageErrors,
         ],
     };
 
     public static readonly EndpointDoc Find = new("Read a node")
     {
         Description = "The whole node without its secret. With index, the request waits for a change of this node.",
-        Parameters = [Id, .. CommonDocs.Read],
+        Parameters = [Id],
         Responses =
         [
             ResponseDoc.Read("The node.", Examples.Node),
             CommonDocs.Error("The node does not exist", NodeErrors.NotFound) with { Headers = HeaderDoc.ReadMeta },
-            .. LookupErrors, .. CommonDocs.ReadErrors,
+            .. LookupErrors,
         ],
     };
 
     public static readonly EndpointDoc Allocations = new("List a node's allocations")
     {
         Description = "The allocations of all nodes whose ID begins with the text in the path, which is not validated. They are ordered by node, then allocations that have not ended come first, then by ID. Empty members are left out.",
-        Parameters = [Id, .. CommonDocs.Read],
-        Responses = [ResponseDoc.Read("The allocations.", JobExamples.Allocation.AsList()), CommonDocs.Error("The ID is empty", NodeErrors.MissingId), .. CommonDocs.ReadErrors],
+        Parameters = [Id],
+        Responses = [ResponseDoc.Read("The allocations.", JobExamples.Allocation.AsList()), CommonDocs.Error("The ID is empty", NodeErrors.MissingId)],
     };
 
     public static ParameterDoc Id => ParameterDoc.Path("id", "The full ID of the node, in any letter case.", Examples.NodeId);
@@ -172,7 +172,7 @@ internal static class NodeDocs
     public static readonly EndpointDoc Eligibility = new("Set a node's scheduling eligibility")
     {
         Description = "If the node already has the value, nothing is written, and the index is 0.",
-        Parameters = [Id, .. CommonDocs.Write],
+        Parameters = [Id],
         Body = new BodyDoc("`eligible` or `ineligible`. A NodeID that is not empty takes precedence over the path.", new Example("""{"Eligibility": "ineligible"}""", typeof(EligibilityRequest))),
         Responses =
         [
@@ -187,7 +187,7 @@ internal static class NodeDocs
     public static readonly EndpointDoc Drain = new("Start, change or cancel the drain of a node")
     {
         Description = "With a DrainSpec, the drain starts or its settings change. Without one, the drain is cancelled. Every request is a write. The drain of a node without allocations to move completes automatically (Simulation:DrainDelay), and the node stays ineligible.",
-        Parameters = [Id, .. CommonDocs.Write],
+        Parameters = [Id],
         Body = new BodyDoc(
             "DrainSpec.Deadline is in nanoseconds: 0 means no deadline, and a negative value stops all allocations at once. MarkEligible has an effect only without a DrainSpec. Meta is stored in the node's LastDrain.",
             new Example("""{"DrainSpec": {"Deadline": 3600000000000, "IgnoreSystemJobs": false}, "MarkEligible": false, "Meta": {"message": "maintenance"}}""", typeof(DrainRequest))),
@@ -197,14 +197,14 @@ internal static class NodeDocs
     public static readonly EndpointDoc Evaluate = new("Evaluate a node")
     {
         Description = "Creates evaluations for the jobs that concern the node. Without such jobs, nothing is written, and the index is 0. The body is not read.",
-        Parameters = [Id, .. CommonDocs.Write],
+        Parameters = [Id],
         Responses = [ResponseDoc.Written("Done.", Examples.EvaluateResponse), .. WriteErrors],
     };
 
     public static readonly EndpointDoc Purge = new("Purge a node")
     {
         Description = "Removes the node. The body is not read.",
-        Parameters = [Id, .. CommonDocs.Write],
+        Parameters = [Id],
         Responses = [ResponseDoc.Written("Done.", Examples.PurgeResponse), .. WriteErrors],
     };
 

@@ -80,8 +80,8 @@ internal static class ServiceDocs
     public static readonly EndpointDoc List = new("List services")
     {
         Description = "The names and tags of the services that simulated clients have registered with Nomad: those of running allocations with the provider nomad.",
-        Parameters = CommonDocs.ReadOfNamespaces,
-        Responses = [ResponseDoc.Read("The services by namespace.", """[{"Namespace": "default", "Services": [{"ServiceName": "web", "Tags": ["blue"]}]}]"""), .. CommonDocs.ReadErrors],
+        Parameters = [CommonDocs.Namespaces],
+        Responses = [ResponseDoc.Read("The services by namespace.", """[{"Namespace": "default", "Services": [{"ServiceName": "web", "Tags": ["blue"]}]}]""")],
     };
 
     public static readonly EndpointDoc Find = Of("List the instances of a service", ParameterDoc.Path("id", "The name of the service.", "web"));
@@ -96,7 +96,7 @@ internal static class ServiceDocs
     private static EndpointDoc Of(string summary, ParameterDoc id, params ResponseDoc[] errors) => new(summary)
     {
         Description = "The instances by ID, each with its address and port.",
-        Parameters = [id, .. CommonDocs.Page, .. CommonDocs.ReadOfNamespace],
-        Responses = [ResponseDoc.Read("The instances.", Instances, HeaderDoc.NextToken), .. errors, .. CommonDocs.PageErrors, .. CommonDocs.ReadErrors],
+        Parameters = [id, .. CommonDocs.Page, CommonDocs.Namespace],
+        Responses = [ResponseDoc.Read("The instances.", Instances, HeaderDoc.NextToken), .. errors, .. CommonDocs.PageErrors],
     };
 }

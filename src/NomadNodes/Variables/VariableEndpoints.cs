@@ -115,26 +115,25 @@ internal static class VariableDocs
     public static readonly EndpointDoc List = new("List variables")
     {
         Description = "The variables that the caller may list, ordered by namespace and path, without their items.",
-        Parameters = [ParameterDoc.Text("prefix", "The beginning of the path.", "app/"), .. CommonDocs.ReadOfNamespaces, .. CommonDocs.Page],
-        Responses = [ResponseDoc.Read("The variables.", new Example($"[{{{Metadata}}}]")), .. CommonDocs.ReadErrors, .. CommonDocs.PageErrors],
+        Parameters = [ParameterDoc.Text("prefix", "The beginning of the path.", "app/"), CommonDocs.Namespaces, .. CommonDocs.Page],
+        Responses = [ResponseDoc.Read("The variables.", new Example($"[{{{Metadata}}}]")), .. CommonDocs.PageErrors],
     };
 
     public static readonly EndpointDoc Find = new("Read a variable")
     {
-        Parameters = [Path, .. CommonDocs.ReadOfNamespace],
+        Parameters = [Path, CommonDocs.Namespace],
         Responses =
         [
             ResponseDoc.Read("The variable.", Sample),
             CommonDocs.Error("The variable does not exist", VariableErrors.NotFound) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("The path is empty", VariableErrors.MissingPath),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Put = new("Create or replace a variable")
     {
         Description = "All items are replaced.",
-        Parameters = [Path, CheckIndex, Namespace, .. CommonDocs.Write],
+        Parameters = [Path, CheckIndex, Namespace],
         Body = new("The path of the URL replaces the Path, and a namespace in the query replaces the Namespace.", new Example("""{"Items": {"user": "db", "password": "example"}}""", typeof(VariableRequest))),
         Responses =
         [
@@ -152,14 +151,13 @@ internal static class VariableDocs
     public static readonly EndpointDoc Delete = new("Delete a variable")
     {
         Description = "If the variable does not exist, the request succeeds, too.",
-        Parameters = [Path, CheckIndex, Namespace, .. CommonDocs.Write],
+        Parameters = [Path, CheckIndex, Namespace],
         Responses =
         [
             new(204, "The variable no longer exists.", "", "") { Headers = [HeaderDoc.Index] },
             Conflict,
             CommonDocs.Error("The path is empty", VariableErrors.MissingPath),
             CommonDocs.Error("cas is not a number", VariableErrors.BadCheckIndex("strconv.ParseUint: parsing \"x\": invalid syntax")),
-            CommonDocs.Denied,
         ],
     };
 

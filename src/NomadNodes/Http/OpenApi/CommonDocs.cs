@@ -4,10 +4,10 @@ using NomadNodes.State;
 
 namespace NomadNodes.Http;
 
-/// <summary>Parameters and errors that many endpoints share.</summary>
+/// <summary>Parameters and errors that many endpoints share. <see cref="EndpointMap"/> adds those of all reads and writes.</summary>
 internal static class CommonDocs
 {
-    public static readonly IReadOnlyList<ParameterDoc> Read =
+    private static readonly IReadOnlyList<ParameterDoc> Read =
     [
         ParameterDoc.Number("index", "Wait until the index of the response is greater than this value. With 0 or without it, the request returns immediately.", "42"),
         ParameterDoc.Text("wait", "The maximum time to wait as a Go duration. A random time of up to 1/16 is added. The default and the maximum are 5m.", "60s"),
@@ -18,13 +18,13 @@ internal static class CommonDocs
         Token,
     ];
 
-    /// <summary>The parameters of reads of one object in a namespace.</summary>
-    public static readonly IReadOnlyList<ParameterDoc> ReadOfNamespace =
-        [.. Read.Where(one => one.Name != "namespace"), ParameterDoc.Text("namespace", "The namespace of the object. The default is default.", "default")];
+    /// <summary>The parameter of reads of one object in a namespace.</summary>
+    public static readonly ParameterDoc Namespace =
+        ParameterDoc.Text("namespace", "The namespace of the object. The default is default.", "default");
 
-    /// <summary>The parameters of lists of objects in namespaces.</summary>
-    public static readonly IReadOnlyList<ParameterDoc> ReadOfNamespaces =
-        [.. Read.Where(one => one.Name != "namespace"), ParameterDoc.Text("namespace", "The namespace of the objects. The default is default, and * stands for all namespaces.", "*")];
+    /// <summary>The parameter of lists of objects in namespaces.</summary>
+    public static readonly ParameterDoc Namespaces =
+        ParameterDoc.Text("namespace", "The namespace of the objects. The default is default, and * stands for all namespaces.", "*");
 
     public static readonly IReadOnlyList<ParameterDoc> Page =
     [
@@ -34,20 +34,18 @@ internal static class CommonDocs
         ParameterDoc.Text("reverse", "If the value is true, the order is reversed. Some lists ignore it.", "true"),
     ];
 
-    public static readonly IReadOnlyList<ParameterDoc> Write =
+    private static readonly IReadOnlyList<ParameterDoc> Write =
     [
         ParameterDoc.Text("region", "The region of the request. Only the server's own region is known.", "global"),
         ParameterDoc.Switch("pretty", "Indent the response.", "true"),
         Token,
     ];
 
-    public static readonly IReadOnlyList<ResponseDoc> ReadErrors =
+    private static readonly IReadOnlyList<ResponseDoc> ReadErrors =
     [
         Error("wait is not a valid duration", RequestErrors.InvalidWaitTime),
         Error("index is not a number", RequestErrors.InvalidIndex),
         Error("stale is not a boolean", RequestErrors.InvalidStale),
-        Error("The region is unknown", RegionErrors.NoPath),
-        Denied,
     ];
 
     public static readonly IReadOnlyList<ResponseDoc> PageErrors =
@@ -61,15 +59,29 @@ internal static class CommonDocs
     [
         Error("The body is missing", RequestErrors.EmptyBody),
         Error("The body is not valid JSON, or a member has the wrong type", RequestErrors.UnreadableBody("unexpected EOF")),
-        Error("The region is unknown", RegionErrors.NoPath),
-        Denied,
     ];
 
     private static ParameterDoc Token =>
         ParameterDoc.Header("X-Nomad-Token", "The secret of an ACL token. Authorization: Bearer is also accepted. It is not used if ACLs are disabled (Acl:Enabled).", "");
 
     /// <summary>The response if ACLs are enabled and the token is not valid or does not have the permission.</summary>
-    public static ResponseDoc Denied => Error("The token is not valid or does not have the permission", AclErrors.PermissionDenied);
+    private static ResponseDoc Denied => Error("The token is not valid or does not have the permission", AclErrors.PermissionDenied);
 
     public static ResponseDoc Error(string description, ApiError error) => ResponseDoc.Error(error.Status, description, error.Text);
+
+    public static EndpointDoc OfRead(EndpointDoc doc) => Complete(doc, Read, ReadErrors);
+
+    public static EndpointDoc OfWrite(EndpointDoc doc) => doc.HasReadParameters ? OfRead(doc) : Complete(doc, Write, []);
+
+    /// <summary>If the endpoint describes a common parameter itself, its description is used.</summary>
+    private static EndpointDoc Complete(EndpointDoc doc, IReadOnlyList<ParameterDoc> parameters, IReadOnlyList<ResponseDoc> errors)
+    {
+        ResponseDoc[] region = doc.AcceptsAnyRegion ? [] : [Error("The region is unknown", RegionErrors.NoPath)];
+        ResponseDoc[] token = doc.AcceptsAnyToken ? [] : [Denied];
+        return doc with
+        {
+            Parameters = [.. doc.Parameters.UnionBy(parameters, parameter => (parameter.Name, parameter.In))],
+            Responses = [.. doc.Responses, .. errors, .. region, .. token],
+        };
+    }
 }

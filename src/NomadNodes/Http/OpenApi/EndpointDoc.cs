@@ -17,6 +17,15 @@ internal sealed record EndpointDoc(string Summary)
     public BodyDoc? Body { get; init; }
 
     public IReadOnlyList<ResponseDoc> Responses { get; init; } = [];
+
+    /// <summary>Gets whether the endpoint does not have the common error for an unknown region.</summary>
+    public bool AcceptsAnyRegion { get; init; }
+
+    /// <summary>Gets whether the endpoint does not have the common error for a token without the permission.</summary>
+    public bool AcceptsAnyToken { get; init; }
+
+    /// <summary>Gets whether a write calls <see cref="WriteRequest.ValidateReadParameters"/>.</summary>
+    public bool HasReadParameters { get; init; }
 }
 
 /// <summary>The metadata of an endpoint that creates its description in the API document.</summary>
