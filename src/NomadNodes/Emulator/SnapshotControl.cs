@@ -1,9 +1,9 @@
-using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
+using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
 
@@ -101,7 +101,7 @@ internal static class SnapshotDocs
     public static readonly EndpointDoc Show = Named(
         "Export a snapshot as one document",
         "In the form of GET /_emulator/state.",
-        ControlDocs.Response("The state.", new Example("""{"Index": 22, "NodePools": [], "Nodes": []}""", typeof(JsonObject))),
+        ControlDocs.Response("The state.", new Example("""{"Index": 22, "NodePools": [], "Nodes": []}""", typeof(StateDocument))),
         ControlDocs.Secrets);
 
     public static readonly EndpointDoc Keep = Named(

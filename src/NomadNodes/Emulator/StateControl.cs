@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -80,7 +79,7 @@ internal static class StateDocs
         Parameters = [ControlDocs.Secrets, ControlDocs.Token],
         Responses =
         [
-            ControlDocs.Response("The state.", new Example("""{"Index": 21, "NodePools": [], "Nodes": []}""", typeof(JsonObject))),
+            ControlDocs.Response("The state.", new Example("""{"Index": 21, "NodePools": [], "Nodes": []}""", typeof(StateDocument))),
             ControlDocs.Invalid("secrets: is not true or false."),
             ControlDocs.Rejected,
         ],
@@ -90,7 +89,7 @@ internal static class StateDocs
     {
         Description = "An exported document, or a seed with node pools, nodes, namespaces, jobs and allocations.",
         Parameters = [ControlDocs.Token],
-        Body = new BodyDoc("The state.", new Example("""{"NodePools": [{"Name": "gpu"}], "Nodes": [{"ID": "1ac61e33-a465-2ace-f63f-cffa1285e7eb", "Name": "mew", "Datacenter": "dc1", "NodePool": "gpu"}]}""", typeof(JsonObject))),
+        Body = new BodyDoc("The state.", new Example("""{"NodePools": [{"Name": "gpu"}], "Nodes": [{"ID": "1ac61e33-a465-2ace-f63f-cffa1285e7eb", "Name": "mew", "Datacenter": "dc1", "NodePool": "gpu"}]}""", typeof(StateDocument))),
         Responses = [ControlDocs.Index("Done."), ControlDocs.Invalid("Nodes[0].ID: 'x' is not a valid UUID."), ControlDocs.Rejected],
     };
 }

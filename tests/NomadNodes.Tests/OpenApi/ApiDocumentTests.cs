@@ -110,6 +110,17 @@ public sealed class ApiDocumentTests
         schema, JsonSerializer.Serialize(Document.GetProperty("components").GetProperty("schemas").GetProperty(name).GetProperty("properties").GetProperty(member)));
 
     [Fact]
+    public async Task ExportedState_FitsItsSchema()
+    {
+        await using var app = await TestServer.StartAsync(TestServer.Settings with { Seed = "demo" });
+        using var client = new HttpClient { BaseAddress = app.Address };
+        var state = JsonSerializer.Deserialize<JsonElement>(await client.GetStringAsync("/_emulator/state"));
+        var schema = Document.GetProperty("components").GetProperty("schemas").GetProperty("StateDocument");
+
+        Assert.Empty(new SchemaCheck(Document).Validate(state, schema));
+    }
+
+    [Fact]
     public async Task SwaggerPage_IsThere()
     {
         await using var app = await TestServer.StartAsync();

@@ -35,6 +35,12 @@ internal sealed class SchemaMaker(OpenApiDocument document)
             return Shown(node, operation + "Response");
         }
 
+        // An exported state has the stored form of its records, and is also the body of an import.
+        if (type == typeof(StateDocument))
+        {
+            return Sent(type);
+        }
+
         var sample = (node as JsonArray)?[0] ?? node;
         var schema = example.Name is { } stub ? Component(stub, () => Stub(type)) : Scalar(type) ?? Record(type, sample);
         return ListIf(node is JsonArray, schema);
@@ -175,8 +181,6 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         TypeCode.UInt32 or TypeCode.Int64 or TypeCode.UInt64 => new() { Type = JsonSchemaType.Integer, Format = "int64" },
         TypeCode.Single or TypeCode.Double => new() { Type = JsonSchemaType.Number, Format = "double" },
         _ when type == typeof(Timestamp) || type == typeof(DateTimeOffset) => new() { Type = JsonSchemaType.String, Format = "date-time" },
-        // Exported states have a separate schema, which the server also returns.
-        _ when type == typeof(JsonObject) => new() { Type = JsonSchemaType.Object },
         _ when type == typeof(ReadOnlySpan<char>) => Scalar(typeof(string)),
         _ when type == typeof(KeyValuePair<string, string>) =>
             new() { Type = JsonSchemaType.Object, AdditionalProperties = Scalar(typeof(string)) },
