@@ -26,6 +26,7 @@ internal static class StateTables
     internal const string Services = "service_registrations";
     internal const string JobSubmissions = "job_submissions";
 
+    /// <summary>Gets all names. Storage cannot use the schemas of State, so SchemasTests checks that both have the same tables.</summary>
     internal static IReadOnlyList<string> All { get; } =
     [
         Nodes, NodePools, Jobs, JobSummaries, Allocs, Evals, Deployments, Namespaces, AclPolicies, AclTokens, AclRoles, SchedulerConfig,

@@ -1,3 +1,4 @@
+using NomadNodes.Model;
 using NomadNodes.State;
 using NomadNodes.Storage;
 
@@ -10,4 +11,13 @@ public sealed class SchemasTests
 
     [Fact]
     public void StorageNames_AreThoseOfTheStorage() => Assert.Equal(StateTables.All.Order(), Schemas.All.Select(schema => schema.StorageName).Order());
+
+    [Fact]
+    public void ExportedState_HasEveryTable_ExceptOneTimeTokens()
+    {
+        var exported = typeof(StateDocument).GetProperties().Concat(typeof(StateAcl).GetProperties())
+            .Select(member => member.PropertyType.GenericTypeArguments.FirstOrDefault() ?? member.PropertyType);
+
+        Assert.Equal([typeof(OneTimeToken)], Schemas.All.Select(schema => schema.GetType().GenericTypeArguments[1]).Except(exported));
+    }
 }

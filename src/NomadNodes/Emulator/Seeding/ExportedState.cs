@@ -3,7 +3,10 @@ using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Converts between snapshots and exported states.</summary>
+/// <summary>
+/// Converts between snapshots and exported states. It names each table, because the released format has no uniform place for rows and
+/// indexes: they can be nested, derived or left out. SchemasTests checks that the document has every table.
+/// </summary>
 internal static class ExportedState
 {
     /// <summary>Exports a snapshot.</summary>
