@@ -3,7 +3,7 @@ namespace NomadNodes.Tests.Architecture;
 public sealed class ArchitectureTests
 {
     private const string AllRooms = "all";
-    private static readonly string[] UsableFromEverywhere = ["Model"];
+    private static readonly string[] UsableFromEverywhere = ["Model", "Errors", "Filtering"];
     private static readonly string[] RoomsWithAspNet = ["Hosting", "Http", "Emulator"];
     private static readonly IReadOnlyDictionary<string, IReadOnlySet<string>> Table = RoomTable.Read();
 
@@ -22,7 +22,7 @@ public sealed class ArchitectureTests
         var forbidden =
             from file in SourceFile.All
             where file.Room == room && !allowed.Contains(AllRooms)
-            from used in file.UsedRooms.Where(Table.ContainsKey).Except(UsableFromEverywhere).Except(allowed)
+            from used in file.UsedRooms.Except(UsableFromEverywhere).Except(allowed)
             where used != room
             select $"{file.Path} uses {used}";
 

@@ -8,7 +8,8 @@ internal sealed partial record SourceFile(string Path, string Text)
 {
     public static IReadOnlyList<SourceFile> All { get; } = ReadAll();
 
-    public string Room => Path[..Path.IndexOf('/')];
+    /// <summary>The folder. Settings and Errors are public namespaces inside of other folders, and count as separate rooms.</summary>
+    public string Room => InnerRoom().Match(Text) is { Success: true } inner ? inner.Groups[1].Value : Path[..Path.IndexOf('/')];
 
     public string Name => System.IO.Path.GetFileNameWithoutExtension(Path);
 
@@ -30,7 +31,11 @@ internal sealed partial record SourceFile(string Path, string Text)
             .Select(path => new SourceFile(path, File.ReadAllText(System.IO.Path.Combine(root, path))))];
     }
 
-    [GeneratedRegex(@"\bNomadNodes\.([A-Z][A-Za-z]+)")]
+    [GeneratedRegex(@"^namespace NomadNodes\.(Settings|Errors);", RegexOptions.Multiline)]
+    private static partial Regex InnerRoom();
+
+    // Names of resources and loggers follow a quote, and paths follow a slash.
+    [GeneratedRegex(@"(?<![""/])\bNomadNodes\.([A-Z][A-Za-z]+)")]
     private static partial Regex Mention();
 
     [GeneratedRegex(@"\b[A-Z]\w+\b")]
