@@ -70,33 +70,29 @@ internal static class AclBindingRuleDocs
     public static readonly EndpointDoc List = new("List binding rules")
     {
         Description = "The binding rules, ordered by ID. The request requires a management token.",
-        Parameters = CommonDocs.Read,
         Responses =
         [
             ResponseDoc.Read("The binding rules.", new Example($$"""[{"ID": "{{RuleId}}", "Description": "", "AuthMethod": "ci", "Hash": "N0jdI+b2i9aAHI6X2EB9tXOPeAiuhXSeKKRx3v56+Tg=", "CreateIndex": 10, "ModifyIndex": 10}]""")),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Find = new("Read a binding rule")
     {
         Description = "The request requires a management token.",
-        Parameters = [Id, .. CommonDocs.Read],
+        Parameters = [Id],
         Responses =
         [
             ResponseDoc.Read("The binding rule.", Sample),
             CommonDocs.Error("The binding rule does not exist", AclLoginErrors.RuleNotFound) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("The ID is empty", AclLoginErrors.MissingRuleId),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            .. CommonDocs.ReadErrors,
         ],
     };
 
     public static readonly EndpointDoc Create = new("Create a binding rule")
     {
         Description = "If the body contains the ID of an existing rule, the rule is replaced. The request requires a management token.",
-        Parameters = CommonDocs.Write,
         Body = Body,
         Responses = WriteResponses,
     };
@@ -104,22 +100,22 @@ internal static class AclBindingRuleDocs
     public static readonly EndpointDoc Update = new("Replace a binding rule")
     {
         Description = "The ID in the body must match the path. The request requires a management token.",
-        Parameters = [Id, .. CommonDocs.Write],
+        Parameters = [Id],
         Body = Body,
         Responses = [.. WriteResponses, CommonDocs.Error("The ID is empty", AclLoginErrors.MissingRuleId), CommonDocs.Error("The body contains another ID", AclLoginErrors.RuleMismatch)],
     };
 
     public static readonly EndpointDoc Delete = new("Delete a binding rule")
     {
+        AcceptsAnyRegion = true,
         Description = "The request requires a management token.",
-        Parameters = [Id, .. CommonDocs.Write],
+        Parameters = [Id],
         Responses =
         [
             ResponseDoc.WrittenEmpty("The binding rule was deleted."),
             CommonDocs.Error("The binding rule does not exist", AclLoginErrors.RuleNotFoundByDelete),
             CommonDocs.Error("The ID is empty", AclLoginErrors.MissingRuleId),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            CommonDocs.Denied,
         ],
     };
 
@@ -141,44 +137,4 @@ internal static class AclBindingRuleDocs
         CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
         .. CommonDocs.BodyErrors,
     ];
-}
-
-/// <summary>The body of PUT /v1/acl/binding-rule. Hash, times and indexes are ignored.</summary>
-internal sealed class ACLBindingRuleRequest
-{
-    public static readonly GoObject<ACLBindingRuleRequest> Form = new GoObject<ACLBindingRuleRequest>("structs.ACLBindingRule")
-        .String("ID", (r, v) => r.ID = v)
-        .String("Description", (r, v) => r.Description = v)
-        .String("AuthMethod", (r, v) => r.AuthMethod = v)
-        .String("Selector", (r, v) => r.Selector = v)
-        .String("BindType", (r, v) => r.BindType = v)
-        .String("BindName", (r, v) => r.BindName = v)
-        .Ignored("Hash", GoKinds.Bytes)
-        .Ignored("CreateTime", GoTime.Kind)
-        .Ignored("ModifyTime", GoTime.Kind)
-        .Ignored("CreateIndex", GoKinds.Uint64)
-        .Ignored("ModifyIndex", GoKinds.Uint64);
-
-    /// <summary>Gets the ID. It is empty for a new rule.</summary>
-    public string ID { get; private set; } = "";
-
-    public string Description { get; private set; } = "";
-
-    public string AuthMethod { get; private set; } = "";
-
-    public string Selector { get; private set; } = "";
-
-    public string BindType { get; private set; } = "";
-
-    public string BindName { get; private set; } = "";
-
-    public ACLBindingRule ToRule() => new()
-    {
-        ID = ID,
-        Description = Description,
-        AuthMethod = AuthMethod,
-        Selector = Selector,
-        BindType = BindType,
-        BindName = BindName,
-    };
 }

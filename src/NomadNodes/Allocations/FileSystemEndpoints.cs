@@ -41,7 +41,7 @@ internal sealed class FileSystemEndpoints(NodeClientFinder finder)
 
         if (!request.Authenticate(out _, out var error)
             || !finder.FindAllocation(id).Succeeded(out var alloc, out error)
-            || !request.Authorize(Permission.Namespace(alloc.Namespace, action.Capability), out error)
+            || !request.Require(Permission.Namespace(alloc.Namespace, action.Capability), out error)
             || !action.Read(request, alloc).Succeeded(out var response, out error))
         {
             return action.ErrorOf(error);
@@ -125,7 +125,6 @@ internal static class FileSystemDocs
             ParameterDoc.Text("path", "The path in the allocation's folder. The default is the folder itself.", "/"),
             ParameterDoc.Text("task", "The name of the task. It is required for logs.", "web"),
             ParameterDoc.Text("type", "The type of the log: stdout or stderr. It is required for logs.", "stdout"),
-            .. CommonDocs.Read,
         ],
         Responses =
         [
@@ -136,7 +135,6 @@ internal static class FileSystemDocs
             CommonDocs.Error("The action does not exist", FileSystemErrors.NoSuchAction),
             CommonDocs.Error("The file does not exist", FileSystemErrors.NoFile("/x")),
             CommonDocs.Error("The allocation does not exist", ClientErrors.UnknownAllocation("99999999-8888-7777-6666-555555555555")),
-            .. CommonDocs.ReadErrors,
         ],
     };
 }

@@ -22,7 +22,7 @@ internal sealed class EventStreamEndpoints(EventStreams events)
     /// <summary>Nomad: the stream begins for every caller. A caller without the permission receives no events.</summary>
     private Response Stream(ReadRequest request, TopicSelection topics)
     {
-        var stream = new EventStreamRequest(request.Region, request.Options.Index, topics, request.Namespace, request.Token);
+        var stream = new EventStreamRequest(request.ValidateRegion(out _), request.Options.Index, topics, request.Namespace, request.Token);
         return Response.Custom(context => SendAsync(context, stream));
     }
 
@@ -51,6 +51,8 @@ internal static class EventDocs
 {
     public static readonly EndpointDoc Stream = new("Stream events")
     {
+        AcceptsAnyRegion = true,
+        AcceptsAnyToken = true,
         Description = "Each line is a JSON object: `{}` at once and every 30 s, and one line for each write with matching events. The stream continues until the client closes it.",
         Parameters =
         [

@@ -17,6 +17,15 @@ internal sealed record EndpointDoc(string Summary)
     public BodyDoc? Body { get; init; }
 
     public IReadOnlyList<ResponseDoc> Responses { get; init; } = [];
+
+    /// <summary>Gets whether the endpoint does not have the common error for an unknown region.</summary>
+    public bool AcceptsAnyRegion { get; init; }
+
+    /// <summary>Gets whether the endpoint does not have the common error for a token without the permission.</summary>
+    public bool AcceptsAnyToken { get; init; }
+
+    /// <summary>Gets whether a write calls <see cref="WriteRequest.ValidateReadParameters"/>.</summary>
+    public bool HasReadParameters { get; init; }
 }
 
 /// <summary>The metadata of an endpoint that creates its description in the API document.</summary>
@@ -95,9 +104,7 @@ internal sealed record HeaderDoc(string Name, string Description, string Example
 /// <param name="Type">
 /// The record or request that declares the members of the object. If it is null, the schema is derived from the text.
 /// </param>
-/// <param name="Name">
-/// The name of the schema, if the object has other members than <paramref name="Type"/>, as the stubs in lists do.
-/// </param>
+/// <param name="Name">Nomad's name of the schema, if <paramref name="Type"/> is a stub.</param>
 internal sealed record Example(string Json, Type? Type = null, string? Name = null)
 {
     public static implicit operator Example(string json) => new(json);

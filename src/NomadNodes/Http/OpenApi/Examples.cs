@@ -18,7 +18,12 @@ internal static class Examples
         HTTPAddr = "10.138.0.5:4646",
         NodePool = "prod-eng",
         Status = NodeStatus.Ready,
-        Attributes = new Dictionary<string, string> { ["kernel.name"] = "linux", ["nomad.version"] = "2.0.6", ["os.name"] = "ubuntu" },
+        Attributes = new Dictionary<string, string>
+        {
+            ["kernel.name"] = "linux",
+            ["nomad.version"] = NomadVersion.Number,
+            ["os.name"] = "ubuntu",
+        },
         Meta = new Dictionary<string, string> { ["rack"] = "r1" },
         Links = new Dictionary<string, string> { ["consul"] = "dc1.nomad-4" },
         Drivers = new Dictionary<string, DriverInfo> { ["docker"] = new() { Detected = true, Healthy = true, HealthDescription = "Healthy" } },
@@ -52,7 +57,7 @@ internal static class Examples
     public static Example Node { get; } = Text(SampleNode);
 
     public static Example NodeList { get; } = new Example(
-        Encoding.UTF8.GetString(WireBytes.Of(SampleNode, static (w, node) => NodeStub.Write(w, node, NodeListFields.Resources | NodeListFields.OS))), typeof(Node), "NodeListStub").AsList();
+        Encoding.UTF8.GetString(WireBytes.Of(SampleNode, static (w, node) => NodeStub.Write(w, node, NodeListFields.Resources | NodeListFields.OS))), typeof(NodeStub), "NodeListStub").AsList();
 
     public static Example Pool { get; } = Text(SamplePool with { Hash = NodePoolHash.Compute(SamplePool) });
 

@@ -1,9 +1,8 @@
-using System.Buffers;
-
 namespace NomadNodes.Model;
 
 /// <summary>An ACL token. Its secret authenticates a caller.</summary>
-[NomadRecord("structs.ACLToken")]
+[NomadRecord("structs.ACLToken", EscapesHtml = true)]
+[RequestType("struct { ExpirationTTL interface {}; Hash string; *structs.Alias }")]
 internal sealed partial record ACLToken
 {
     internal const string Client = "client";
@@ -28,9 +27,13 @@ internal sealed partial record ACLToken
 
     public bool Global { get; init; }
 
-    public byte[]? Hash { get; init; }
+    [IgnoredInRequest] public byte[]? Hash { get; init; }
 
-    public Timestamp CreateTime { get; init; }
+    [IgnoredInRequest] public Timestamp CreateTime { get; init; }
+
+    /// <summary>Nomad: unlike in most records, the zero time is a text.</summary>
+    [JsonOnly(nameof(CreateTime))]
+    internal string CreateTimeText => CreateTime.IsZero ? "0001-01-01T00:00:00Z" : CreateTime.ToString();
 
     /// <summary>Gets the expiration time. The zero time means that the token does not expire.</summary>
     public Timestamp ExpirationTime { get; init; }
@@ -38,9 +41,12 @@ internal sealed partial record ACLToken
     /// <summary>Gets the TTL in nanoseconds with which the token was created.</summary>
     public long ExpirationTTL { get; init; }
 
-    public ulong CreateIndex { get; init; }
+    [JsonOnly(nameof(ExpirationTTL)), ResponseOrder(-1)]
+    internal string ExpirationTTLText => ExpirationTTL == 0 ? "" : GoDuration.Format(ExpirationTTL);
 
-    public ulong ModifyIndex { get; init; }
+    [IgnoredInRequest] public ulong CreateIndex { get; init; }
+
+    [IgnoredInRequest] public ulong ModifyIndex { get; init; }
 
     internal bool IsManagement => Type == Management;
 
@@ -59,77 +65,43 @@ internal sealed partial record ACLToken
     /// <summary>A token is still valid at its expiration time.</summary>
     internal bool IsExpired(DateTimeOffset now) => !ExpirationTime.IsZero && ExpirationTime < Timestamp.FromDateTimeOffset(now);
 
-    /// <summary>
-    /// Nomad: unlike most records, a token is written by encoding/json. The zero time is written as a text, and <c>&lt; &gt; &amp;</c> are
-    /// escaped.
-    /// </summary>
-    public void WriteTo(GoWriter w)
-    {
-        // The shared buffer is in use by the caller.
-        var buffer = new ArrayBufferWriter<byte>(512);
-        var members = new GoWriter(buffer);
-        WriteMembers(members);
-        members.Flush();
-        w.Raw(HtmlEscape.Of(buffer.WrittenSpan.ToArray()));
-    }
-
-    /// <summary>Writes the element of the list, which has no secret and no TTL.</summary>
-    internal static void WriteStub(GoWriter w, ACLToken token)
-    {
-        w.BeginObject();
-        w.Member("AccessorID"u8, token.AccessorID);
-        token.WriteShared(w);
-        w.Member("CreateTime"u8, token.CreateTime);
-        w.Member("ExpirationTime"u8, token.ExpirationTime);
-        token.WriteIndexes(w);
-        w.EndObject();
-    }
-
-    private void WriteMembers(GoWriter w)
-    {
-        w.BeginObject();
-        w.Member("ExpirationTTL"u8, ExpirationTTL == 0 ? "" : GoDuration.Format(ExpirationTTL));
-        w.Member("AccessorID"u8, AccessorID);
-        w.Member("SecretID"u8, SecretID);
-        WriteShared(w);
-        w.Name("CreateTime"u8);
-        if (CreateTime.IsZero)
-        {
-            w.Text("0001-01-01T00:00:00Z");
-        }
-        else
-        {
-            w.Time(CreateTime);
-        }
-
-        w.Member("ExpirationTime"u8, ExpirationTime);
-        WriteIndexes(w);
-        w.EndObject();
-    }
-
-    private void WriteShared(GoWriter w)
-    {
-        w.Member("Name"u8, Name);
-        w.Member("Type"u8, Type);
-        w.List("Policies"u8, Policies);
-        w.List("Roles"u8, Roles);
-        w.Member("Global"u8, Global);
-        w.Member("Hash"u8, Hash);
-    }
-
-    private void WriteIndexes(GoWriter w)
-    {
-        w.Member("CreateIndex"u8, CreateIndex);
-        w.Member("ModifyIndex"u8, ModifyIndex);
-    }
+    internal static void WriteStub(GoWriter w, ACLToken token) => new ACLTokenStub(token).WriteTo(w);
 }
 
 /// <summary>A role of a token.</summary>
 [NomadRecord("structs.ACLTokenRoleLink")]
+[RequestType("structs.ACLTokenRoleLink")]
 internal sealed partial record ACLTokenRoleLink
 {
     public string ID { get; init => field = value ?? ""; } = "";
 
     /// <summary>Gets the name of the role when the token was written. Responses contain the current name.</summary>
     public string Name { get; init => field = value ?? ""; } = "";
+}
+
+/// <summary>A token in lists, without its secret and its TTL.</summary>
+[NomadStub]
+internal readonly partial struct ACLTokenStub(ACLToken token)
+{
+    public string AccessorID => token.AccessorID;
+
+    public string Name => token.Name;
+
+    public string Type => token.Type;
+
+    public IReadOnlyList<string>? Policies => token.Policies;
+
+    public IReadOnlyList<ACLTokenRoleLink>? Roles => token.Roles;
+
+    public bool Global => token.Global;
+
+    public byte[]? Hash => token.Hash;
+
+    public Timestamp CreateTime => token.CreateTime;
+
+    public Timestamp ExpirationTime => token.ExpirationTime;
+
+    public ulong CreateIndex => token.CreateIndex;
+
+    public ulong ModifyIndex => token.ModifyIndex;
 }

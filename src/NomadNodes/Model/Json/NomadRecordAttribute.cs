@@ -12,11 +12,21 @@ internal sealed class NomadRecordAttribute(string goName) : Attribute
     /// <summary>Gets whether the JSON members are in alphabetical order and not in the order of the declaration.</summary>
     public bool AlphabeticalJson { get; init; }
 
+    /// <summary>Gets whether JSON escapes <c>&lt; &gt; &amp;</c>. Nomad: this applies to records that encoding/json writes.</summary>
+    public bool EscapesHtml { get; init; }
+
     /// <summary>Gets whether Go's lists and maps contain the struct itself and not a pointer to it.</summary>
     public bool HeldByValue { get; init; }
 }
 
-/// <summary>Marks a record that clients can also send. A class for requests is generated, with this name of the Go type.</summary>
+/// <summary>
+/// Marks a record that clients can also send. A class for requests is generated. Its partial method <c>AddMembers</c> adds members that
+/// only requests have.
+/// </summary>
+/// <param name="goName">
+/// The name of the Go type in error texts. Nomad: some records are embedded in an anonymous struct, so that a duration can be a text or a
+/// number: <c>struct { TTL interface {}; *structs.Alias }</c>. The members of that struct replace those of the record.
+/// </param>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class RequestTypeAttribute(string goName) : Attribute
 {
@@ -63,3 +73,30 @@ internal sealed class JsonOnlyAttribute(string? name = null) : Attribute
 {
     public string? Name { get; } = name;
 }
+
+/// <summary>
+/// Marks the short form of a record in lists. Its JSON writer and its schema follow from its properties. A stub is a struct that reads
+/// from the record, so writing it allocates nothing.
+/// </summary>
+[AttributeUsage(AttributeTargets.Struct)]
+internal sealed class NomadStubAttribute : Attribute;
+
+/// <summary>
+/// Moves a member before (negative) or after (positive) the others in responses. The stored form keeps the order of the declaration.
+/// </summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class ResponseOrderAttribute(int order) : Attribute
+{
+    public int Order { get; } = order;
+}
+
+/// <summary>Marks a property that filters cannot use.</summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class NotInFiltersAttribute : Attribute;
+
+/// <summary>
+/// Marks a property that the server sets. In a request, its type is checked and its value is ignored, so that a client can send a response
+/// back.
+/// </summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class IgnoredInRequestAttribute : Attribute;
