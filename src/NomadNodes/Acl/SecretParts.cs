@@ -42,7 +42,7 @@ internal sealed class SecretParts(StateStore store)
         return isPart;
     }
 
-    // All secrets are compared in each case, so that the duration reveals little about them.
+    // The comparison does not end at a match, so that the duration reveals little about them.
     private static bool IsPart(Snapshot state, string digits)
     {
         var (isOfToken, isOfNode) = (false, false);
@@ -51,13 +51,18 @@ internal sealed class SecretParts(StateStore store)
             isOfToken |= Has(token.SecretID, digits);
         }
 
+        // The beginning of an ID is not the secret of a node, although tests often use one UUID for both. Most texts end here.
+        if (BeginsId(state.Nodes, digits))
+        {
+            return isOfToken;
+        }
+
         foreach (var node in Tables.RecordsOf(state.Nodes))
         {
             isOfNode |= Has(node.SecretID, digits);
         }
 
-        // Tests often use the same UUID as the ID and the secret of a node. It is then not a secret.
-        return isOfToken || (isOfNode && !BeginsId(state.Nodes, digits));
+        return isOfToken || isOfNode;
     }
 
     private static bool Has(string secret, string digits)
