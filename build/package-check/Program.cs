@@ -14,7 +14,9 @@ foreach (var name in new[] { "NomadNodes.Filtering", "NomadNodes.Server", "Nomad
     }
 
     using var reader = new StreamReader(package.GetEntry($"{name}.nuspec")!.Open());
-    if (!reader.ReadToEnd().Contains("<license type=\"expression\">MIT</license>", StringComparison.Ordinal)) throw new InvalidOperationException($"{file} says no licence.");
+    if (!reader.ReadToEnd().Contains(
+        "<license type=\"expression\">MIT</license>",
+        StringComparison.Ordinal)) throw new InvalidOperationException($"{file} says no licence.");
     if (!File.Exists(Path.ChangeExtension(file, ".snupkg"))) throw new InvalidOperationException($"{file} has no symbols beside it.");
 }
 
@@ -24,6 +26,9 @@ var node = await nomad.Nodes.AddAsync(n => n.Named("packed"));
 using var http = nomad.CreateClient();
 var nodes = await http.GetFromJsonAsync<JsonElement>("/v1/nodes");
 if (nodes[0].GetProperty("ID").GetString() != node.ID) throw new InvalidOperationException($"The server shows {nodes}.");
-var loaded = AppDomain.CurrentDomain.GetAssemblies().Select(assembly => assembly.GetName().Name!).Where(name => name.Contains("Sqlite", StringComparison.OrdinalIgnoreCase) || name.Contains("EntityFramework", StringComparison.Ordinal));
+var loaded = AppDomain.CurrentDomain.GetAssemblies()
+    .Select(assembly => assembly.GetName().Name!)
+    .Where(name =>
+        name.Contains("Sqlite", StringComparison.OrdinalIgnoreCase) || name.Contains("EntityFramework", StringComparison.Ordinal));
 if (loaded.Any()) throw new InvalidOperationException($"A server in memory loads {string.Join(", ", loaded)}.");
 Console.WriteLine("The packages are complete, and a program that has nothing else starts a server.");

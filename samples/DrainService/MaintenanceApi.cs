@@ -67,7 +67,9 @@ internal static class MaintenanceApi
         }
         catch (NomadException error)
         {
-            var status = error.Status is HttpStatusCode.NotFound or HttpStatusCode.Forbidden ? (int)error.Status : StatusCodes.Status502BadGateway;
+            var status = error.Status is HttpStatusCode.NotFound or HttpStatusCode.Forbidden
+                ? (int)error.Status
+                : StatusCodes.Status502BadGateway;
             return Results.Text($"Nomad: {error.Message}", statusCode: status);
         }
     }

@@ -25,14 +25,23 @@ internal sealed class NomadClient(HttpClient http)
 
     public async Task DrainAsync(string id, TimeSpan deadline, CancellationToken aborted)
     {
-        var request = new { DrainSpec = new { Deadline = deadline.Ticks * TimeSpan.NanosecondsPerTick }, Meta = new Dictionary<string, string> { ["by"] = "drain-service" } };
-        using var response = await http.PutAsJsonAsync(new Uri($"/v1/node/{Uri.EscapeDataString(id)}/drain", UriKind.Relative), request, JsonSerializerOptions.Default, aborted);
+        var request = new
+        {
+            DrainSpec = new { Deadline = deadline.Ticks * TimeSpan.NanosecondsPerTick },
+            Meta = new Dictionary<string, string> { ["by"] = "drain-service" },
+        };
+        using var response = await http.PutAsJsonAsync(
+            new Uri($"/v1/node/{Uri.EscapeDataString(id)}/drain", UriKind.Relative), request, JsonSerializerOptions.Default, aborted);
         await ThrowIfFailedAsync(response, aborted);
     }
 
     public async Task MakeEligibleAsync(string id, CancellationToken aborted)
     {
-        using var response = await http.PutAsJsonAsync(new Uri($"/v1/node/{Uri.EscapeDataString(id)}/eligibility", UriKind.Relative), new { Eligibility = "eligible" }, JsonSerializerOptions.Default, aborted);
+        using var response = await http.PutAsJsonAsync(
+            new Uri($"/v1/node/{Uri.EscapeDataString(id)}/eligibility", UriKind.Relative),
+            new { Eligibility = "eligible" },
+            JsonSerializerOptions.Default,
+            aborted);
         await ThrowIfFailedAsync(response, aborted);
     }
 

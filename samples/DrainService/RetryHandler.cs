@@ -2,7 +2,9 @@ using System.Net;
 
 namespace DrainService;
 
-/// <summary>A cluster has no leader for a moment now and then, and proxies are busy: what changes nothing by being sent twice is sent again.</summary>
+/// <summary>
+/// A cluster has no leader for a moment now and then, and proxies are busy: what changes nothing by being sent twice is sent again.
+/// </summary>
 internal sealed class RetryHandler(TimeProvider time) : DelegatingHandler
 {
     private const int MostTries = 3;

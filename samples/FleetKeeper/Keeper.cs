@@ -3,7 +3,9 @@ using System.Globalization;
 namespace FleetKeeper;
 
 /// <summary>Keeps a node pool at its size, and drains nodes before their maintenance.</summary>
-internal sealed partial class Keeper(IHttpClientFactory clients, IMachines machines, TimeProvider time, IConfiguration settings, ILogger<Keeper> log) : BackgroundService
+internal sealed partial class Keeper(
+    IHttpClientFactory clients, IMachines machines, TimeProvider time, IConfiguration settings, ILogger<Keeper> log)
+    : BackgroundService
 {
     private static readonly TimeSpan DrainTime = TimeSpan.FromHours(1);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);

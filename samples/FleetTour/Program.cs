@@ -27,9 +27,13 @@ await nomad.Nodes.SilenceAsync(lost);
 await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(10));
 Console.WriteLine($"drained  {(await nomad.Nodes.GetAsync(drained)).LastDrain?.Status}");
 Console.WriteLine($"silent   {(await nomad.Nodes.GetAsync(lost)).Status}");
-Console.WriteLine($"web      {(await nomad.Jobs.WaitForRunningAsync("web")).Count(one => one.NodeID != drained && one.NodeID != lost),4} allocations elsewhere");
+Console.WriteLine(
+    $"web      {(await nomad.Jobs.WaitForRunningAsync("web")).Count(one => one.NodeID != drained && one.NodeID != lost),4} "
+        + "allocations elsewhere");
 
 // Any client can ask, as it would ask a real cluster.
 using var http = nomad.CreateClient();
 var down = await http.GetFromJsonAsync<JsonElement>(new Uri("/v1/nodes?filter=Status+==+down", UriKind.Relative));
-Console.WriteLine($"down     {down.GetArrayLength(),4} node of {(await nomad.Nodes.ListAsync()).Count}, asked for at {(await nomad.Requests.ListAsync()).Single().Path}");
+Console.WriteLine(
+    $"down     {down.GetArrayLength(),4} node of {(await nomad.Nodes.ListAsync()).Count}, "
+        + $"asked for at {(await nomad.Requests.ListAsync()).Single().Path}");

@@ -100,7 +100,8 @@ internal static partial class AgentCommand
                 _ => socket.Message,
             };
             var address = AdvertisedAddresses.Join(null, settings.Http.Address, settings.Http.Port);
-            throw new AgentConfigException($"Error starting http server: 1 error occurred:\n\t* failed to start HTTP listener: listen tcp {address}: bind: {reason}");
+            throw new AgentConfigException(
+                $"Error starting http server: 1 error occurred:\n\t* failed to start HTTP listener: listen tcp {address}: bind: {reason}");
         }
     }
 

@@ -25,7 +25,10 @@ internal sealed class IdleMemory : IDisposable
     private int _idleIntervals = LastCollection;
 
     public IdleMemory(TimeProvider time)
-        : this(time, static () => (GC.GetTotalAllocatedBytes(), Environment.WorkingSet), static () => GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true))
+        : this(
+            time,
+            static () => (GC.GetTotalAllocatedBytes(), Environment.WorkingSet),
+            static () => GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true))
     {
     }
 

@@ -14,7 +14,8 @@ internal static class ProbeCommand
 {
     public const string Name = "probe";
 
-    private const string Usage = "Usage: nomadnodes probe [URL | --Key value...], as in nomadnodes probe http://127.0.0.1:4646/_emulator/health";
+    private const string Usage =
+        "Usage: nomadnodes probe [URL | --Key value...], as in nomadnodes probe http://127.0.0.1:4646/_emulator/health";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
@@ -89,7 +90,10 @@ internal static class ProbeCommand
         try
         {
             using var response = await client.GetAsync(url);
-            return response.IsSuccessStatusCode ? null : $"{Credentials.HideIn(url.ToString())} responded with {(int)response.StatusCode}: {await response.Content.ReadAsStringAsync()}";
+            return response.IsSuccessStatusCode
+                ? null
+                : $"{Credentials.HideIn(url.ToString())} responded with {(int)response.StatusCode}: "
+                    + $"{await response.Content.ReadAsStringAsync()}";
         }
         catch (Exception error) when (error is HttpRequestException or TaskCanceledException)
         {
@@ -102,14 +106,20 @@ internal static class ProbeCommand
 internal static class ProbeTarget
 {
     /// <summary>
-    /// Returns the health path of the control API. If the control API does not accept this machine, returns a path of Nomad's that requires no permission.
+    /// Returns the health path of the control API. If the control API does not accept this machine, returns a path of Nomad's that requires
+    /// no permission.
     /// </summary>
     public static Uri UrlOf(ServerSettings settings)
     {
         var address = SettingsCheck.ParseAddress(settings.Http.Address) ?? IPAddress.Loopback;
         address = address.Equals(IPAddress.Any) ? IPAddress.Loopback : address.Equals(IPAddress.IPv6Any) ? IPAddress.IPv6Loopback : address;
-        var isOpen = settings.Control.Access == ControlAccess.Any || (settings.Control.Access == ControlAccess.Loopback && IPAddress.IsLoopback(address));
-        return new UriBuilder(settings.Http.Tls.CertFile.Length > 0 ? "https" : "http", address.ToString(), settings.Http.Port, isOpen ? "/_emulator/health" : "/v1/status/leader").Uri;
+        var isOpen = settings.Control.Access == ControlAccess.Any
+            || (settings.Control.Access == ControlAccess.Loopback && IPAddress.IsLoopback(address));
+        return new UriBuilder(
+            settings.Http.Tls.CertFile.Length > 0 ? "https" : "http",
+            address.ToString(),
+            settings.Http.Port,
+            isOpen ? "/_emulator/health" : "/v1/status/leader").Uri;
     }
 
     /// <summary>
@@ -125,7 +135,8 @@ internal static class ProbeTarget
 #pragma warning restore CA5359
         if (tls.VerifyClient && TlsSetup.LoadOrNull(tls) is { ServerCertificate: { } certificate } server)
         {
-            handler.SslOptions.ClientCertificateContext = SslStreamCertificateContext.Create(certificate, server.ServerCertificateChain, offline: true);
+            handler.SslOptions.ClientCertificateContext = SslStreamCertificateContext
+                .Create(certificate, server.ServerCertificateChain, offline: true);
         }
 
         return handler;

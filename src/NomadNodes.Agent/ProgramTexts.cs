@@ -11,7 +11,8 @@ internal static class ProgramTexts
     /// <summary>Nomad: the exit code for a command that does not exist.</summary>
     private const int NoSuchCommand = 127;
 
-    private static readonly string[] Commands = [AgentCommand.Name, ProbeCommand.Name, ExportCommand.Name, RehearseCommand.Name, "version", "help"];
+    private static readonly string[] Commands =
+        [AgentCommand.Name, ProbeCommand.Name, ExportCommand.Name, RehearseCommand.Name, "version", "help"];
 
     private static readonly string Usage = $"""
         NomadNodes {ProductVersion.Text}, a server that responds like Nomad v{NomadVersion.Text}

@@ -47,5 +47,6 @@ internal static class ServeCommand
     /// <summary>
     /// A port that is taken, a directory or a certificate that cannot be used. Anything else is ours and keeps its stack trace.
     /// </summary>
-    internal static bool IsUserError(Exception error) => error is StorageException or SettingsException or IOException or UnauthorizedAccessException;
+    internal static bool IsUserError(Exception error) =>
+        error is StorageException or SettingsException or IOException or UnauthorizedAccessException;
 }

@@ -26,7 +26,8 @@ internal static class SettingsSources
     /// <param name="folder">The folder of appsettings.json, which is optional.</param>
     /// <param name="environmentPrefix">The prefix of environment variables that contain settings.</param>
     /// <param name="nomad">The values of Nomad's files and flags, or null if there are none.</param>
-    internal static (ServerSettings Settings, IReadOnlyList<string> Errors) Read(string[] args, string folder, string environmentPrefix, NomadSettings? nomad = null)
+    internal static (ServerSettings Settings, IReadOnlyList<string> Errors) Read(
+        string[] args, string folder, string environmentPrefix, NomadSettings? nomad = null)
     {
         if (ArgumentError(args) is { } error)
         {
@@ -93,7 +94,9 @@ internal static class SettingsSources
             : "Write --Key value, as in --Http:Port 4700.";
     }
 
-    private static bool IsSetting(string argument) => argument.StartsWith("--", StringComparison.Ordinal) && SettingsBinder.Names().Contains(NameOf(argument), StringComparer.OrdinalIgnoreCase);
+    private static bool IsSetting(string argument) =>
+        argument.StartsWith("--", StringComparison.Ordinal)
+        && SettingsBinder.Names().Contains(NameOf(argument), StringComparer.OrdinalIgnoreCase);
 
     private static string NameOf(string argument) => argument.TrimStart('-').Split('=')[0];
 }

@@ -21,7 +21,10 @@ public static class NomadNodesResourceBuilderExtensions
     /// </param>
     /// <param name="configure">Changes the options of the server. By default, it is in memory and empty.</param>
     public static IResourceBuilder<NomadNodesResource> AddNomadNodes(
-        this IDistributedApplicationBuilder builder, [ResourceName] string name, int? port = null, Action<NomadServerOptions>? configure = null)
+        this IDistributedApplicationBuilder builder,
+        [ResourceName] string name,
+        int? port = null,
+        Action<NomadServerOptions>? configure = null)
     {
         ArgumentNullException.ThrowIfNull(builder);
         var resource = new NomadNodesResource(name) { Configure = configure };
@@ -33,13 +36,23 @@ public static class NomadNodesResourceBuilderExtensions
         // The application disposes the server after the services that use it.
         builder.Services.AddKeyedSingleton<ServerInAppHost>(name);
         return builder.AddResource(resource)
-            .WithInitialState(new CustomResourceSnapshot { ResourceType = "NomadNodes", State = KnownResourceStates.NotStarted, Properties = [] })
+            .WithInitialState(
+                new CustomResourceSnapshot { ResourceType = "NomadNodes", State = KnownResourceStates.NotStarted, Properties = [] })
             .WithHttpEndpoint(name: NomadNodesResource.EndpointName, isProxied: false)
             .WithHttpHealthCheck("/_emulator/health")
-            .WithServerCommand("reset-to-seed", "Reset to seed", "ArrowReset", static (server, cancelled) => server.State.ResetAsync(cancellationToken: cancelled))
-            .WithServerCommand("advance-one-hour", "Advance one hour", "FastForward", static (server, cancelled) => server.Clock.AdvanceAsync(TimeSpan.FromHours(1), cancelled))
+            .WithServerCommand(
+                "reset-to-seed",
+                "Reset to seed",
+                "ArrowReset",
+                static (server, cancelled) => server.State.ResetAsync(cancellationToken: cancelled))
+            .WithServerCommand(
+                "advance-one-hour",
+                "Advance one hour",
+                "FastForward",
+                static (server, cancelled) => server.Clock.AdvanceAsync(TimeSpan.FromHours(1), cancelled))
             .ExcludeFromManifest()
-            .OnInitializeResource(static (resource, start, cancelled) => start.Services.GetRequiredKeyedService<ServerInAppHost>(resource.Name).StartAsync(resource, start, cancelled));
+            .OnInitializeResource(static (resource, start, cancelled) =>
+                start.Services.GetRequiredKeyedService<ServerInAppHost>(resource.Name).StartAsync(resource, start, cancelled));
     }
 
     /// <summary>Sets the state with which the cluster starts, and to which a reset returns.</summary>
@@ -63,7 +76,8 @@ public static class NomadNodesResourceBuilderExtensions
     /// </summary>
     /// <param name="builder">The service that uses the server.</param>
     /// <param name="nomad">The server.</param>
-    public static IResourceBuilder<TDestination> WithReference<TDestination>(this IResourceBuilder<TDestination> builder, IResourceBuilder<NomadNodesResource> nomad)
+    public static IResourceBuilder<TDestination> WithReference<TDestination>(
+        this IResourceBuilder<TDestination> builder, IResourceBuilder<NomadNodesResource> nomad)
         where TDestination : IResourceWithEnvironment
     {
         ArgumentNullException.ThrowIfNull(builder);
@@ -97,13 +111,19 @@ public static class NomadNodesResourceBuilderExtensions
     }
 
     private static IResourceBuilder<NomadNodesResource> WithServerCommand(
-        this IResourceBuilder<NomadNodesResource> builder, string name, string displayName, string icon, Func<NomadServer, CancellationToken, Task> run)
+        this IResourceBuilder<NomadNodesResource> builder,
+        string name,
+        string displayName,
+        string icon,
+        Func<NomadServer, CancellationToken, Task> run)
     {
         var options = new CommandOptions
         {
             IconName = icon,
             IsHighlighted = true,
-            UpdateState = static context => context.ResourceSnapshot.State?.Text == KnownResourceStates.Running ? ResourceCommandState.Enabled : ResourceCommandState.Disabled,
+            UpdateState = static context => context.ResourceSnapshot.State?.Text == KnownResourceStates.Running
+                ? ResourceCommandState.Enabled
+                : ResourceCommandState.Disabled,
         };
         return builder.WithCommand(name, displayName, ExecuteAsync, options);
 

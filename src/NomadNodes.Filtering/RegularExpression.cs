@@ -10,7 +10,8 @@ public sealed class RegularExpression
     private RegularExpression(Pattern pattern) => _pattern = pattern;
 
     /// <summary>Parses an expression. Returns null if it is not valid or too large.</summary>
-    public static RegularExpression? Parse(string text) => Pattern.Compile(text).Pattern is { } pattern ? new RegularExpression(pattern) : null;
+    public static RegularExpression? Parse(string text) =>
+        Pattern.Compile(text).Pattern is { } pattern ? new RegularExpression(pattern) : null;
 
     /// <summary>Returns Go's error text for an expression that cannot be used, or null.</summary>
     public static string? ErrorOf(string text) => Pattern.Compile(text).Error;

@@ -8,22 +8,27 @@ internal static class FilterSource
         .Where(p => p.IsInFilters)
         .GroupBy(p => p.EmbeddedIn ?? p.Name)
         .Select(group => group.First().EmbeddedIn is { } goName
-            ? $".Struct(\"{goName.Substring(goName.LastIndexOf('.') + 1)}\", static r => r, FilterTypes.Struct<{record.FullName}>(\"{goName}\", static m => m{string.Concat(group.Select(Member))}))"
+            ? $".Struct(\"{goName.Substring(goName.LastIndexOf('.') + 1)}\", static r => r, "
+                + $"FilterTypes.Struct<{record.FullName}>(\"{goName}\", static m => m{string.Concat(group.Select(Member))}))"
             : Member(group.First()));
 
     private static string Member(RecordProperty p) => p switch
     {
         { Type.Shape: Shape.Time } => $".Time(\"{p.Name}\")",
-        { Type.Shape: Shape.Any, GoType: { } go } when go.StartsWith("[]") => $".List(\"{p.Name}\", static r => r.{p.Name}?.Value as IReadOnlyList<object?>, FilterTypes.Any)",
-        { Type.Shape: Shape.Any, GoType: { } go } when go.StartsWith("map") => $".Map(\"{p.Name}\", static r => r.{p.Name}?.Value as IReadOnlyDictionary<string, object?>, FilterTypes.Any)",
+        { Type.Shape: Shape.Any, GoType: { } go } when go.StartsWith("[]") =>
+            $".List(\"{p.Name}\", static r => r.{p.Name}?.Value as IReadOnlyList<object?>, FilterTypes.Any)",
+        { Type.Shape: Shape.Any, GoType: { } go } when go.StartsWith("map") =>
+            $".Map(\"{p.Name}\", static r => r.{p.Name}?.Value as IReadOnlyDictionary<string, object?>, FilterTypes.Any)",
         { Type.Shape: Shape.Any } => $".Add(\"{p.Name}\", static r => r.{p.Name}?.Value, FilterTypes.Any)",
-        { Type.Shape: Shape.Text, GoType: "*string" } => $".Add(\"{p.Name}\", static r => r.{p.Name}, FilterTypes.Pointer(FilterTypes.String))",
+        { Type.Shape: Shape.Text, GoType: "*string" } =>
+            $".Add(\"{p.Name}\", static r => r.{p.Name}, FilterTypes.Pointer(FilterTypes.String))",
         { Type.Shape: Shape.Text } => $".String(\"{p.Name}\", static r => r.{p.Name})",
         { Type.Shape: Shape.Record } => $".Struct(\"{p.Name}\", static r => r.{p.Name}, {TypeOf(p.Type, p.GoType)})",
         { Type: { Shape: Shape.List }, GoType: not null } => $".Add(\"{p.Name}\", static r => r.{p.Name}, {TypeOf(p.Type, p.GoType)})",
         { Type: { Shape: Shape.List, Element: { } element } } => $".List(\"{p.Name}\", static r => r.{p.Name}, {ElementOf(element)})",
         { Type: { Shape: Shape.Map, Element: { } value } } => $".Map(\"{p.Name}\", static r => r.{p.Name}, {ElementOf(value)})",
-        { Type: { IsNullable: true, Shape: not Shape.Bytes } } => $".Add(\"{p.Name}\", static r => r.{p.Name}, FilterTypes.OptionalValue({TypeOf(p.Type, p.GoType)}))",
+        { Type: { IsNullable: true, Shape: not Shape.Bytes } } =>
+            $".Add(\"{p.Name}\", static r => r.{p.Name}, FilterTypes.OptionalValue({TypeOf(p.Type, p.GoType)}))",
         _ => $".Add(\"{p.Name}\", static r => r.{p.Name}, {TypeOf(p.Type, p.GoType)})",
     };
 
@@ -32,7 +37,9 @@ internal static class FilterSource
 
     // Signed numbers always have one of Go's built-in types.
     private static string TypeOf(PropertyType type, string? goType) =>
-        goType is null || type.Shape == Shape.Signed ? PlainTypeOf(type, goType) : $"FilterTypes.Named(\"{goType}\", {PlainTypeOf(type, null)})";
+        goType is null || type.Shape == Shape.Signed
+            ? PlainTypeOf(type, goType)
+            : $"FilterTypes.Named(\"{goType}\", {PlainTypeOf(type, null)})";
 
     private static string PlainTypeOf(PropertyType type, string? goType) => type.Shape switch
     {

@@ -10,11 +10,16 @@ internal sealed class RecordDeclaration
         Name = type.Name;
         Namespace = type.ContainingNamespace.ToDisplayString();
         GoName = (string)attribute.ConstructorArguments[0].Value!;
-        RequestGoName = type.GetAttributes().FirstOrDefault(a => a.AttributeClass?.Name == "RequestTypeAttribute")?.ConstructorArguments[0].Value as string;
+        RequestGoName = type.GetAttributes().FirstOrDefault(a =>
+            a.AttributeClass?.Name == "RequestTypeAttribute")?.ConstructorArguments[0].Value as string;
         EscapesHtml = attribute.NamedArguments.Any(a => a.Key == "EscapesHtml" && a.Value.Value is true);
         HasOwnWriter = type.GetMembers("WriteTo").Length > 0;
 
-        var properties = type.GetMembers().OfType<IPropertySymbol>().Where(p => !p.IsImplicitlyDeclared && !p.IsIndexer).Select(p => new RecordProperty(p)).ToList();
+        var properties = type.GetMembers()
+            .OfType<IPropertySymbol>()
+            .Where(p => !p.IsImplicitlyDeclared && !p.IsIndexer)
+            .Select(p => new RecordProperty(p))
+            .ToList();
         Stored = properties.Where(p => p.IsStored).ToList();
         InStoredForm = properties.Where(p => p.IsInStoredForm || p.IsStoredIfSet).ToList();
         Written = InJsonOrder(properties);

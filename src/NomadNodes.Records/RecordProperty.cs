@@ -11,7 +11,10 @@ internal sealed class RecordProperty
         _property = property;
         var jsonOnly = Find("JsonOnlyAttribute");
         IsJsonOnly = jsonOnly is not null;
-        IsStored = !IsJsonOnly && !property.IsStatic && property.DeclaredAccessibility == Accessibility.Public && property.SetMethod is not null;
+        IsStored = !IsJsonOnly
+            && !property.IsStatic
+            && property.DeclaredAccessibility == Accessibility.Public
+            && property.SetMethod is not null;
         JsonName = jsonOnly?.ConstructorArguments.FirstOrDefault().Value as string ?? property.Name;
         OmitEmpty = Find("OmitEmptyAttribute") is not null;
         IsOptionalInRequest = Find("OptionalInRequestAttribute") is not null;

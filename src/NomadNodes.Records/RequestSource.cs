@@ -68,7 +68,8 @@ internal sealed class RequestSource(RecordDeclaration record)
         { Shape: Shape.Text } when !IsApiType && p.GoType is { } go => $".String(\"{p.Name}\", (r, v) => r.{p.Name} = v, \"{go}\")",
         { Shape: Shape.Text } => $".{Optional(p)}String(\"{p.Name}\", (r, v) => r.{p.Name} = v)",
         { Shape: Shape.Bool } => $".{Optional(p)}Bool(\"{p.Name}\", (r, v) => r.{p.Name} = v)",
-        { Shape: Shape.Signed } when p.IsOptionalInRequest => $".OptionalInt(\"{p.Name}\", (r, v) => r.{p.Name} = v, GoKinds.{IntegerKind(p.GoType)})",
+        { Shape: Shape.Signed } when p.IsOptionalInRequest =>
+            $".OptionalInt(\"{p.Name}\", (r, v) => r.{p.Name} = v, GoKinds.{IntegerKind(p.GoType)})",
         { Shape: Shape.Signed } => $".Int(\"{p.Name}\", (r, v) => r.{p.Name} = v, \"{p.GoType ?? "int"}\")",
         { Shape: Shape.Unsigned } => $".{Optional(p)}Uint(\"{p.Name}\", (r, v) => r.{p.Name} = v)",
         _ => Member(p),
@@ -107,7 +108,8 @@ internal sealed class RequestSource(RecordDeclaration record)
         { Shape: Shape.Record } => $"GoKinds.Pointer({RequestOf(p.Type)}.Form)",
         { Shape: Shape.Map, Element: { Shape: Shape.Record } e } => $"GoKinds.Map(GoKinds.Pointer({RequestOf(e)}.Form))",
         { Shape: Shape.Map } => "GoKinds.StringMap",
-        { Shape: Shape.List, Element: { Shape: Shape.Record } e } => e.IsHeldByValue ? $"GoKinds.List({RequestOf(e)}.Form)" : $"GoKinds.List(GoKinds.Pointer({RequestOf(e)}.Form))",
+        { Shape: Shape.List, Element: { Shape: Shape.Record } e } =>
+            e.IsHeldByValue ? $"GoKinds.List({RequestOf(e)}.Form)" : $"GoKinds.List(GoKinds.Pointer({RequestOf(e)}.Form))",
         _ => "GoKinds.Strings",
     };
 

@@ -51,14 +51,17 @@ internal static class StoredSource
         _ => $"w.Put({value})",
     };
 
-    private static string Writer(PropertyType type) => type.Shape == Shape.Record ? $"{type.Name}.WriteStored" : $"static (w, value) => {Write(type, "value")}";
+    private static string Writer(PropertyType type) =>
+        type.Shape == Shape.Record ? $"{type.Name}.WriteStored" : $"static (w, value) => {Write(type, "value")}";
 
     private static string Value(PropertyType type, bool isStatus = false) => type.Shape switch
     {
         Shape.Text => isStatus ? "r.Status()" : "r.Text()",
         Shape.Bool => $"r.{Optional(type)}Bool()",
-        Shape.Signed => type.Name == "int" ? $"({NameOf(type)})r.{Optional(type)}Signed(int.MinValue, int.MaxValue)" : $"r.{Optional(type)}Signed()",
-        Shape.Unsigned => type.Name == "ulong" ? $"r.{Optional(type)}Unsigned()" : $"({NameOf(type)})r.{Optional(type)}Unsigned({type.Name}.MaxValue)",
+        Shape.Signed =>
+            type.Name == "int" ? $"({NameOf(type)})r.{Optional(type)}Signed(int.MinValue, int.MaxValue)" : $"r.{Optional(type)}Signed()",
+        Shape.Unsigned =>
+            type.Name == "ulong" ? $"r.{Optional(type)}Unsigned()" : $"({NameOf(type)})r.{Optional(type)}Unsigned({type.Name}.MaxValue)",
         Shape.Float => $"r.{Optional(type)}Float()",
         Shape.Time => "r.Time()",
         Shape.Bytes => "r.Bytes()",
@@ -69,7 +72,8 @@ internal static class StoredSource
         _ => $"r.Map<{type.Element!.Name}>({Reader(type.Element)})",
     };
 
-    private static string Reader(PropertyType type) => type.Shape == Shape.Record ? $"{type.Name}.ReadStored" : $"static (ref StoredReader r) => {Value(type)}";
+    private static string Reader(PropertyType type) =>
+        type.Shape == Shape.Record ? $"{type.Name}.ReadStored" : $"static (ref StoredReader r) => {Value(type)}";
 
     private static string Optional(PropertyType type) => type.IsNullable ? "Optional" : "";
 

@@ -14,7 +14,8 @@ public static class WebApplicationFactoryExtensions
     /// <param name="factory">The factory of the service.</param>
     /// <param name="nomad">The server.</param>
     /// <param name="token">The secret of the token that the service uses, or null to use <see cref="NomadServer.Token"/>.</param>
-    public static WebApplicationFactory<TEntryPoint> WithNomad<TEntryPoint>(this WebApplicationFactory<TEntryPoint> factory, NomadServer nomad, string? token = null)
+    public static WebApplicationFactory<TEntryPoint> WithNomad<TEntryPoint>(
+        this WebApplicationFactory<TEntryPoint> factory, NomadServer nomad, string? token = null)
         where TEntryPoint : class
     {
         ArgumentNullException.ThrowIfNull(factory);

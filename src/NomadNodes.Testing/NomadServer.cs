@@ -119,7 +119,9 @@ public sealed class NomadServer : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(address);
         if (!address.IsAbsoluteUri || (address.Scheme != Uri.UriSchemeHttp && address.Scheme != Uri.UriSchemeHttps))
         {
-            throw new ArgumentException($"'{address}' is not the address of a server. Use a form such as http://localhost:4646.", nameof(address));
+            throw new ArgumentException(
+                $"'{address}' is not the address of a server. Use a form such as http://localhost:4646.",
+                nameof(address));
         }
 
         return new NomadServer(new ServerLink(new LinkTarget(address, ControlToken: controlToken)) { Token = token });

@@ -121,17 +121,22 @@ public sealed class NomadServerOptions
 
         if ((SeedFile ?? SeedDocument) is not null && Seed != "empty")
         {
-            throw new ArgumentException($"{nameof(Seed)} is '{Seed}', and {(SeedFile is null ? nameof(SeedDocument) : nameof(SeedFile))} is set too. Set only one of them.");
+            throw new ArgumentException(
+                $"{nameof(Seed)} is '{Seed}', and {(SeedFile is null ? nameof(SeedDocument) : nameof(SeedFile))} is set too. "
+                    + "Set only one of them.");
         }
 
         if (Token is not null && !Acl)
         {
-            throw new ArgumentException($"{nameof(Token)} is set, but {nameof(Acl)} is false. Set {nameof(Acl)} to true, or leave out the token.");
+            throw new ArgumentException(
+                $"{nameof(Token)} is set, but {nameof(Acl)} is false. Set {nameof(Acl)} to true, or leave out the token.");
         }
 
         if (TimeProvider is not null && (Clock is not ClockMode.Real || ClockStart is not null))
         {
-            throw new ArgumentException($"{nameof(TimeProvider)} and {(ClockStart is null ? nameof(Clock) : nameof(ClockStart))} are both set. Set only one of them.");
+            throw new ArgumentException(
+                $"{nameof(TimeProvider)} and {(ClockStart is null ? nameof(Clock) : nameof(ClockStart))} are both set. "
+                    + "Set only one of them.");
         }
 
         var settings = new ServerSettings
@@ -172,6 +177,11 @@ public sealed class NomadServerOptions
     private AgentSettings AgentSettings()
     {
         var defaults = new AgentSettings();
-        return defaults with { Region = Region ?? defaults.Region, Datacenter = Datacenter ?? defaults.Datacenter, Version = Version ?? defaults.Version };
+        return defaults with
+        {
+            Region = Region ?? defaults.Region,
+            Datacenter = Datacenter ?? defaults.Datacenter,
+            Version = Version ?? defaults.Version,
+        };
     }
 }

@@ -6,7 +6,10 @@ namespace NomadNodes.Testing;
 public sealed class NomadTimeoutException : TimeoutException
 {
     internal NomadTimeoutException(string what, string time, string? lastSeen, string? state, string? hint)
-        : base($"Waited {time} for {what}. {(lastSeen is null ? "The server did not respond." : state)}{(hint is null ? "" : $"{Environment.NewLine}{hint}")}") => LastSeen = lastSeen;
+        : base(
+            $"Waited {time} for {what}. "
+                + $"{(lastSeen is null ? "The server did not respond." : state)}{(hint is null ? "" : $"{Environment.NewLine}{hint}")}") =>
+        LastSeen = lastSeen;
 
     internal NomadTimeoutException(string what, TimeSpan timeout, string? lastSeen, string? state, string? hint)
         : this(what, $"{timeout.TotalSeconds:0.###} s", lastSeen, state, hint)

@@ -45,7 +45,10 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
         Assert.Equal(server.Address, new Uri(Assert.Single(healthy.Snapshot.Urls).Url));
 
         var context = _app.Services.GetRequiredService<DistributedApplicationExecutionContext>();
-        var client = await ExecutionConfigurationBuilder.Create(_client.Resource).WithEnvironmentVariablesConfig().BuildAsync(context, NullLogger.Instance, _patience);
+        var client = await ExecutionConfigurationBuilder
+            .Create(_client.Resource)
+            .WithEnvironmentVariablesConfig()
+            .BuildAsync(context, NullLogger.Instance, _patience);
         var variables = client.EnvironmentVariables.ToDictionary();
         Assert.Equal(server.Address.GetLeftPart(UriPartial.Authority), variables["NOMAD_ADDR"]);
         Assert.Equal(Token, variables["NOMAD_TOKEN"]);
@@ -72,5 +75,6 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
         Assert.Contains(Path.Combine("samples", "DrainService.AppHost", "missing.json"), error.Message, StringComparison.Ordinal);
     }
 
-    private Task<ExecuteCommandResult> ExecuteAsync(string command) => _app.ResourceCommands.ExecuteCommandAsync("cluster", command, _patience);
+    private Task<ExecuteCommandResult> ExecuteAsync(string command) =>
+        _app.ResourceCommands.ExecuteCommandAsync("cluster", command, _patience);
 }

@@ -35,7 +35,10 @@ public sealed class FilterTests
     [InlineData("Name == \"x\" and\u00a0y", "1:16 (15): no match found, expected: [ \\t\\r\\n]")]
     [InlineData("Name\n== x or\n", "3:1 (13): no match found")]
     [InlineData("Meta.\n", "2:0 (5): no match found, expected: [0-9] or [a-zA-Z]")]
-    [InlineData("", "1:1 (0): no match found, expected: \"(\", \"-\", \"0\", \"\\\"\", \"`\", \"all\", \"any\", \"not\", [ \\t\\r\\n], [1-9] or [a-zA-Z]")]
+    [InlineData(
+        "",
+        "1:1 (0): no match found, expected: \"(\", \"-\", \"0\", \"\\\"\", \"`\", \"all\", \"any\", \"not\", "
+            + "[ \\t\\r\\n], [1-9] or [a-zA-Z]")]
     public void Parse_NamesPlaceAndExpectation_IfTextIsWrong(string filter, string expected) =>
         Assert.StartsWith(expected, Assert.Throws<FilterSyntaxException>(() => Filter.Parse(filter)).Message, StringComparison.Ordinal);
 
@@ -46,8 +49,12 @@ public sealed class FilterTests
             .Add("First", static all => all[0], FilterTypes.Named("hw.MHz", FilterTypes.UInt64))
             .Add("All", static all => (IReadOnlyList<ulong>?)all, FilterTypes.Named("hw.List", FilterTypes.List(FilterTypes.UInt64))));
 
-        Assert.Equal("value of type hw.MHz is not convertible to []byte", Filter.Parse("First matches \"1\"").Compile(speeds).Evaluate([1000]).Error);
-        Assert.Equal("value of type hw.List is not convertible to []byte", Filter.Parse("All matches \"1\"").Compile(speeds).Evaluate([1000]).Error);
+        Assert.Equal(
+            "value of type hw.MHz is not convertible to []byte",
+            Filter.Parse("First matches \"1\"").Compile(speeds).Evaluate([1000]).Error);
+        Assert.Equal(
+            "value of type hw.List is not convertible to []byte",
+            Filter.Parse("All matches \"1\"").Compile(speeds).Evaluate([1000]).Error);
         Assert.True(Filter.Parse("First == 1000").Compile(speeds).Evaluate([1000]).IsMatch);
     }
 

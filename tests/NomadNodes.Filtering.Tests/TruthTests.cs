@@ -52,7 +52,8 @@ public sealed class TruthTests
     private sealed class Thing
     {
         public FrozenDictionary<string, string> Attributes { get; } =
-            new Dictionary<string, string> { ["os.name"] = "ubuntu", ["path"] = "/var/lib", ["cpu"] = "8", ["a/b"] = "x" }.ToFrozenDictionary();
+            new Dictionary<string, string> { ["os.name"] = "ubuntu", ["path"] = "/var/lib", ["cpu"] = "8", ["a/b"] = "x" }
+                .ToFrozenDictionary();
 
         public ImmutableArray<string> Datacenters { get; } = ["dc1", "dc2"];
 

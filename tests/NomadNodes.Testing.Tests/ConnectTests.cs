@@ -30,7 +30,8 @@ public sealed class ConnectTests
     [Fact]
     public async Task Handle_SaysControlAccess_IfTheControlApiIsSwitchedOff()
     {
-        await using var started = await NomadServer.StartAsync(o => o.Adjust = settings => settings with { Control = new ControlSettings { Access = ControlAccess.Off } });
+        await using var started = await NomadServer.StartAsync(o =>
+            o.Adjust = settings => settings with { Control = new ControlSettings { Access = ControlAccess.Off } });
         await using var nomad = NomadServer.Connect(started.Address);
 
         var error = await Assert.ThrowsAsync<NomadControlException>(() => nomad.Nodes.AddAsync());
@@ -43,7 +44,8 @@ public sealed class ConnectTests
     public async Task ControlToken_IsSent()
     {
         const string Token = "let me in";
-        await using var started = await NomadServer.StartAsync(o => o.Adjust = settings => settings with { Control = new ControlSettings { Token = Token } });
+        await using var started =
+            await NomadServer.StartAsync(o => o.Adjust = settings => settings with { Control = new ControlSettings { Token = Token } });
         await using var without = NomadServer.Connect(started.Address);
         await using var with = NomadServer.Connect(started.Address, controlToken: Token);
 

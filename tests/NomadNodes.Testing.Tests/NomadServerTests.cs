@@ -44,7 +44,8 @@ public sealed class NomadServerTests
     [Fact]
     public async Task StartAsync_HasWhatTheDocumentSays_AlsoAfterAReset()
     {
-        await using var nomad = await NomadServer.StartAsync(o => o.SeedDocument = """{"NodePools": [{"Name": "gpu"}], "Nodes": [{"Name": "a", "NodePool": "gpu"}]}""");
+        await using var nomad = await NomadServer.StartAsync(o =>
+            o.SeedDocument = """{"NodePools": [{"Name": "gpu"}], "Nodes": [{"Name": "a", "NodePool": "gpu"}]}""");
 
         await nomad.Nodes.AddAsync();
         await nomad.State.ResetAsync();
@@ -99,7 +100,8 @@ public sealed class NomadServerTests
     [Fact]
     public async Task StartAsync_SaysAllThatIsWrong_IfTheSeedDocumentIs()
     {
-        var error = await Assert.ThrowsAsync<NomadControlException>(() => NomadServer.StartAsync(o => o.SeedDocument = """{"Nodes": [{"Status": "broken", "NodePool": "all"}]}"""));
+        var error = await Assert.ThrowsAsync<NomadControlException>(() =>
+            NomadServer.StartAsync(o => o.SeedDocument = """{"Nodes": [{"Status": "broken", "NodePool": "all"}]}"""));
 
         Assert.Equal(HttpStatusCode.BadRequest, error.StatusCode);
         Assert.True(error.Errors.Count > 1, error.Message);
@@ -131,7 +133,8 @@ public sealed class NomadServerTests
 
     [Fact]
     public async Task StartAsync_Ends_IfItIsCancelled() =>
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => NomadServer.StartAsync(cancellationToken: new CancellationToken(canceled: true)));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            NomadServer.StartAsync(cancellationToken: new CancellationToken(canceled: true)));
 
     [Fact]
     public async Task Options_ReachTheServer()
@@ -206,7 +209,9 @@ public sealed class NomadServerTests
 
         Assert.Equal(HttpStatusCode.OK, (await mine.GetAsync(new Uri("/v1/nodes", UriKind.Relative))).StatusCode);
         Assert.Equal(HttpStatusCode.Forbidden, (await nobodys.GetAsync(new Uri("/v1/nodes", UriKind.Relative))).StatusCode);
-        Assert.Equal("management", (await mine.GetFromJsonAsync<JsonElement>(new Uri("/v1/acl/token/self", UriKind.Relative))).GetProperty("Type").GetString());
+        Assert.Equal(
+            "management",
+            (await mine.GetFromJsonAsync<JsonElement>(new Uri("/v1/acl/token/self", UriKind.Relative))).GetProperty("Type").GetString());
     }
 
     [Fact]

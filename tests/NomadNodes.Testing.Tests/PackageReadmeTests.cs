@@ -20,9 +20,16 @@ public sealed class PackageReadmeTests
             folder = folder.Parent!;
         }
 
-        var source = File.ReadAllLines(Path.Combine(folder.FullName, "tests", "NomadNodes.Testing.Tests", $"{nameof(PackageReadmeTests)}.cs")).Select(line => line.Trim()).ToHashSet();
+        var source = File.ReadAllLines(
+            Path.Combine(folder.FullName, "tests", "NomadNodes.Testing.Tests", $"{nameof(PackageReadmeTests)}.cs"))
+            .Select(line => line.Trim())
+            .ToHashSet();
         var readme = File.ReadAllLines(Path.Combine(folder.FullName, "src", project, "README.md"));
-        var example = readme.SkipWhile(line => line != "```csharp").Skip(1).TakeWhile(line => line != "```").Where(line => !line.StartsWith("using NomadNodes", StringComparison.Ordinal)).ToList();
+        var example = readme.SkipWhile(line => line != "```csharp")
+            .Skip(1)
+            .TakeWhile(line => line != "```")
+            .Where(line => !line.StartsWith("using NomadNodes", StringComparison.Ordinal))
+            .ToList();
 
         Assert.NotEmpty(example);
         Assert.All(example, line => Assert.Contains(line.Trim(), source));

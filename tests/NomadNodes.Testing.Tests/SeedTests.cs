@@ -30,7 +30,8 @@ public sealed class SeedTests
     [Fact]
     public async Task Fleet_IsRefused_WithThePlaceOfEachError()
     {
-        var error = await Assert.ThrowsAsync<NomadControlException>(() => StartAsync("""{"Fleet": {"Count": -1, "NodePool": "all", "Size": 3}}"""));
+        var error =
+            await Assert.ThrowsAsync<NomadControlException>(() => StartAsync("""{"Fleet": {"Count": -1, "NodePool": "all", "Size": 3}}"""));
 
         Assert.Equal(
             [
@@ -62,9 +63,12 @@ public sealed class SeedTests
     {
         var nodes = Enumerable.Range(100, 300).Select(number => new { ID = pattern.Replace("###", $"{number}", StringComparison.Ordinal) });
 
-        await using var nomad = await NomadServer.StartAsync(o => o.SeedDocument = JsonSerializer.Serialize(new { Nodes = nodes, Fill = true }));
+        await using var nomad =
+            await NomadServer.StartAsync(o => o.SeedDocument = JsonSerializer.Serialize(new { Nodes = nodes, Fill = true }));
 
-        Assert.Equal(300, (await nomad.Nodes.ListAsync()).Select(node => IPAddress.Parse(node.Address)).Distinct().Count(IPAddress.IsLoopback));
+        Assert.Equal(
+            300,
+            (await nomad.Nodes.ListAsync()).Select(node => IPAddress.Parse(node.Address)).Distinct().Count(IPAddress.IsLoopback));
     }
 
     [Fact]
@@ -85,5 +89,6 @@ public sealed class SeedTests
         await Assert.ThrowsAsync<SettingsException>(() => NomadServer.StartAsync(o => o.Version = "one"));
     }
 
-    private static Task<NomadServer> StartAsync(string seed) => NomadServer.StartAsync(o => (o.SeedDocument, o.Clock) = (seed, ClockMode.Manual));
+    private static Task<NomadServer> StartAsync(string seed) =>
+        NomadServer.StartAsync(o => (o.SeedDocument, o.Clock) = (seed, ClockMode.Manual));
 }

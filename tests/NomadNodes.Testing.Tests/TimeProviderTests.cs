@@ -108,7 +108,8 @@ public sealed class TimeProviderTests
         await using var nomad = await StartAsync();
         var node = await nomad.Nodes.AddAsync();
 
-        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Nodes.WaitForAsync(node.ID, n => n.Status == "down", TimeSpan.FromMilliseconds(100)));
+        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() =>
+            nomad.Nodes.WaitForAsync(node.ID, n => n.Status == "down", TimeSpan.FromMilliseconds(100)));
 
         Assert.Contains("follows the TimeProvider of the test", error.Message, StringComparison.Ordinal);
     }
@@ -116,7 +117,8 @@ public sealed class TimeProviderTests
     [Fact]
     public async Task Options_AreRefused_IfTheyNameTwoClocks()
     {
-        var error = await Assert.ThrowsAsync<ArgumentException>(() => NomadServer.StartAsync(o => (o.TimeProvider, o.Clock) = (_time, ClockMode.Manual)));
+        var error = await Assert.ThrowsAsync<ArgumentException>(() =>
+            NomadServer.StartAsync(o => (o.TimeProvider, o.Clock) = (_time, ClockMode.Manual)));
 
         Assert.Equal("TimeProvider and Clock are both set. Set only one of them.", error.Message);
     }

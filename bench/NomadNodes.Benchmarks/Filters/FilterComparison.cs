@@ -7,8 +7,8 @@ using NomadNodes.State;
 namespace NomadNodes.Benchmarks.Filters;
 
 /// <summary>
-/// A filtered list of a state's nodes as the server makes it, from the filter's text to the answer's pieces, against a walk over the same table
-/// with the same decision written by hand; in turns within one run.
+/// A filtered list of a state's nodes as the server makes it, from the filter's text to the answer's pieces, against a walk over the same
+/// table with the same decision written by hand; in turns within one run.
 /// </summary>
 internal static class FilterComparison
 {
@@ -25,12 +25,16 @@ internal static class FilterComparison
         using var store = StoredFleet.Open(nodes);
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"{nodes:N0} nodes, {Rounds} rounds: ms of the list (lowest, median), of the walk by hand (lowest, median), median ratio, bytes a list allocates"));
+            $"{nodes:N0} nodes, {Rounds} rounds: ms of the list (lowest, median), of the walk by hand (lowest, median), median ratio, "
+                + $"bytes a list allocates"));
         Compare(store, "Name == \"node-777\"", node => node.Name == "node-777");
         Compare(store, "NodePool == gpu", node => node.NodePool == "gpu");
         Compare(store, "Status == down", node => node.Status == "down");
         Compare(store, "Status == ready and NodeClass != \"\"", node => node.Status == "ready" && node.NodeClass != "");
-        Compare(store, "Attributes[\"os.name\"] == \"nixos\"", node => node.Attributes is { } all && all.TryGetValue("os.name", out var os) && os == "nixos");
+        Compare(
+            store,
+            "Attributes[\"os.name\"] == \"nixos\"",
+            node => node.Attributes is { } all && all.TryGetValue("os.name", out var os) && os == "nixos");
         Compare(store, "NodeResources.Memory.MemoryMB == 1", node => node.NodeResources!.Memory!.MemoryMB == 1);
         Compare(store, "Drivers.docker.Healthy == false", node => !node.Drivers!["docker"].Healthy);
         Compare(store, "Name matches \"^node-[0-9]{1,5}x$\"", node => node.Name.EndsWith('x'));
@@ -58,7 +62,8 @@ internal static class FilterComparison
 
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"{text,-38} {ours.Min(),7:0.000} {Median(ours),7:0.000}   {hand.Min(),7:0.000} {Median(hand),7:0.000}   {Median(ratios),5:0.00}   {allocated,6:N0} B"));
+            $"{text,-38} {ours.Min(),7:0.000} {Median(ours),7:0.000}   {hand.Min(),7:0.000} {Median(hand),7:0.000}   "
+                + $"{Median(ratios),5:0.00}   {allocated,6:N0} B"));
     }
 
     /// <summary>Bytes of the elements that match, each with a comma.</summary>
@@ -69,8 +74,11 @@ internal static class FilterComparison
             throw new InvalidOperationException(unreadable.Text);
         }
 
-        var query = new NodeListQuery(store, new NodeListRequest("", text, NodeListFields.None, new ListOptions(0, "", false)), default, filter);
-        return query.Run().Succeeded(out var list, out var error) ? list.Page.Pieces.Sum(piece => piece.Length + 1) : throw new InvalidOperationException(error.Text);
+        var query = new NodeListQuery(
+            store, new NodeListRequest("", text, NodeListFields.None, new ListOptions(0, "", false)), default, filter);
+        return query.Run().Succeeded(out var list, out var error)
+            ? list.Page.Pieces.Sum(piece => piece.Length + 1)
+            : throw new InvalidOperationException(error.Text);
     }
 
     private static int Walk(StateStore store, Func<Node, bool> matches)

@@ -6,11 +6,19 @@ using NomadNodes.Storage;
 
 namespace NomadNodes.Benchmarks.Filters;
 
-/// <summary>Plausible nodes as a storage holds them, so that a state has them as after a start of the server: parsed, each with strings of its own.</summary>
+/// <summary>
+/// Plausible nodes as a storage holds them, so that a state has them as after a start of the server: parsed, each with strings of its own.
+/// </summary>
 internal sealed class StoredFleet(int nodes) : IStateStorage
 {
     public static StateStore Open(int nodes) => StateStore.Open(
-        new StoredFleet(nodes), new WatchRegistry(), new EventLog(100, TimeProvider.System), TimeProvider.System, Guid.NewGuid, null, out _);
+        new StoredFleet(nodes),
+        new WatchRegistry(),
+        new EventLog(100, TimeProvider.System),
+        TimeProvider.System,
+        Guid.NewGuid,
+        null,
+        out _);
 
     public StoredState Load(Func<string, StoredRow, object?>? parse = null) => StoredState.Empty with
     {

@@ -4,8 +4,8 @@ using NomadNodes.Settings;
 namespace NomadNodes.Benchmarks.Servers;
 
 /// <summary>
-/// How long a hundred servers take to start, answer once and stop in a process that has started some before, as the suites of users do; and how long a further cluster of a
-/// server takes to be made and removed.
+/// How long a hundred servers take to start, answer once and stop in a process that has started some before, as the suites of users do; and
+/// how long a further cluster of a server takes to be made and removed.
 /// </summary>
 internal static class ServerStarts
 {
@@ -27,8 +27,12 @@ internal static class ServerStarts
             await UseOneAsync();
         }
 
-        Console.WriteLine($"{Servers} servers, one after another: {await TimeAsync(async () => { for (var i = 0; i < Servers; i++) { await UseOneAsync(); } }):0} ms");
-        Console.WriteLine($"{Servers} servers, all at once: {await TimeAsync(() => Task.WhenAll(Enumerable.Range(0, Servers).Select(_ => UseOneAsync()))):0} ms");
+        Console.WriteLine(
+            $"{Servers} servers, one after another: "
+                + $"{await TimeAsync(async () => { for (var i = 0; i < Servers; i++) { await UseOneAsync(); } }):0} ms");
+        Console.WriteLine(
+            $"{Servers} servers, all at once: "
+                + $"{await TimeAsync(() => Task.WhenAll(Enumerable.Range(0, Servers).Select(_ => UseOneAsync()))):0} ms");
         await using var app = await ServerApp.StartAsync(Settings);
         using var client = new HttpClient { BaseAddress = app.Address };
         await UseClustersAsync(client);

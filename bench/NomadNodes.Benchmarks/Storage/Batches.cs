@@ -13,7 +13,8 @@ internal static class Batches
         var changes = new RowChange[rows];
         for (var i = 0; i < rows; i++)
         {
-            changes[i] = new RowChange(StateTables.Nodes, Key((int)(((index * 7919) + (ulong)i) % (ulong)keys)), 1, index, Document(index, bytes));
+            changes[i] = new RowChange(
+                StateTables.Nodes, Key((int)(((index * 7919) + (ulong)i) % (ulong)keys)), 1, index, Document(index, bytes));
         }
 
         return new StorageBatch(index, changes, [new TableIndex(StateTables.Nodes, index)], new Dictionary<string, string>());

@@ -6,7 +6,10 @@ using NomadNodes.Storage;
 
 namespace NomadNodes.Benchmarks.Storage;
 
-/// <summary>Opens and loads a stored state with a reader, as the storage does, and through EF without tracking; the first turn of each is the cold one.</summary>
+/// <summary>
+/// Opens and loads a stored state with a reader, as the storage does, and through EF without tracking; the first turn of each is the cold
+/// one.
+/// </summary>
 internal static class StorageLoadComparison
 {
     private const int StoredRows = 100_000;

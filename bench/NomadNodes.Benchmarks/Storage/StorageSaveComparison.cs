@@ -6,8 +6,8 @@ using NomadNodes.Storage;
 namespace NomadNodes.Benchmarks.Storage;
 
 /// <summary>
-/// Saves the same batches by SaveChanges and by the storage's prepared upserts, with full sync, to one file each. No BenchmarkDotNet: what counts is
-/// the disk's sync, which a run of fixed length shows as well.
+/// Saves the same batches by SaveChanges and by the storage's prepared upserts, with full sync, to one file each. No BenchmarkDotNet: what
+/// counts is the disk's sync, which a run of fixed length shows as well.
 /// </summary>
 internal static class StorageSaveComparison
 {

@@ -32,7 +32,8 @@ internal static class BareServer
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore();
         builder.Services.AddSingleton<IHostLifetime, ConsoleLifetime>();
-        builder.Services.Configure<KestrelServerOptions>(options => KestrelSetup.Configure(options, IPAddress.Loopback, port, maxBodySize: null));
+        builder.Services.Configure<KestrelServerOptions>(options =>
+            KestrelSetup.Configure(options, IPAddress.Loopback, port, maxBodySize: null));
         builder.Services.Configure<SocketTransportOptions>(KestrelSetup.Configure);
         await using var app = builder.Build();
         app.Run(context => SendAsync(context, response));

@@ -93,7 +93,8 @@ internal sealed class LoadConnection : IDisposable
         }
     }
 
-    private int ReadChunkSize() => Utf8Parser.TryParse(Take("\r\n"u8), out int size, out _, 'x') ? size : throw new InvalidDataException("No chunk.");
+    private int ReadChunkSize() =>
+        Utf8Parser.TryParse(Take("\r\n"u8), out int size, out _, 'x') ? size : throw new InvalidDataException("No chunk.");
 
     /// <summary>What comes up to and with a mark.</summary>
     private ReadOnlySpan<byte> Take(ReadOnlySpan<byte> mark)

@@ -9,7 +9,8 @@ namespace NomadNodes.Benchmarks.Table;
 /// <param name="P99">Milliseconds.</param>
 internal sealed record LoadRound(double Rate, double Megabytes, double P50, double P99)
 {
-    internal static LoadRound Run(int port, byte[] request, int connections, double seconds) => Run(port, _ => [request], connections, seconds);
+    internal static LoadRound Run(int port, byte[] request, int connections, double seconds) =>
+        Run(port, _ => [request], connections, seconds);
 
     /// <param name="port">The port of the server.</param>
     /// <param name="requestsOf">Gets the requests that a connection sends in turns.</param>

@@ -15,7 +15,9 @@ internal static class PlacementMeasurements
             await ours.ScaleAsync(nodes);
             var (_, first) = await PlaceAsync(ours, "first", allocations);
             var (_, again) = await PlaceAsync(ours, "again", allocations);
-            SpeedTable.Print(SpeedTable.Describe($"place {allocations:N0} allocations on {nodes:N0} nodes, first and again"), SpeedTable.Describe($"{first / 1000:0.0} s, {again / 1000:0.0} s"));
+            SpeedTable.Print(
+                SpeedTable.Describe($"place {allocations:N0} allocations on {nodes:N0} nodes, first and again"),
+                SpeedTable.Describe($"{first / 1000:0.0} s, {again / 1000:0.0} s"));
         }
 
         var jobs = new List<List<double>>();
@@ -36,14 +38,24 @@ internal static class PlacementMeasurements
 
         SpeedTable.Print(
             "from a registration's response until its allocation is listed, first job and later",
-            SpeedTable.Describe($"{SpeedTable.Median(jobs.Select(server => server[0])):0} ms, {SpeedTable.Median(jobs.SelectMany(server => server.Skip(1))):0} ms"));
+            SpeedTable.Describe(
+                $"{SpeedTable.Median(jobs.Select(server => server[0])):0} ms, {SpeedTable.Median(jobs.SelectMany(server => server.Skip(1))):0} ms"));
     }
 
     internal static async Task<(double AfterResponse, double Whole)> PlaceAsync(ServerProcess server, string name, int count)
     {
         var start = Stopwatch.GetTimestamp();
         var task = new { Name = "t", Driver = "raw_exec", Config = new { command = "sleep" }, Resources = new { CPU = 50, MemoryMB = 32 } };
-        await server.SendAsync(HttpMethod.Put, "/v1/jobs", new { Job = new { ID = name, Name = name, Datacenters = AnyDatacenter, TaskGroups = new[] { new { Name = "g", Count = count, Tasks = new[] { task } } } } });
+        await server.SendAsync(HttpMethod.Put, "/v1/jobs", new
+        {
+            Job = new
+            {
+                ID = name,
+                Name = name,
+                Datacenters = AnyDatacenter,
+                TaskGroups = new[] { new { Name = "g", Count = count, Tasks = new[] { task } } },
+            },
+        });
         var registered = Stopwatch.GetTimestamp();
         while ((await server.SendAsync(HttpMethod.Get, $"/v1/job/{name}/allocations")).GetArrayLength() < count)
         {

@@ -2,7 +2,9 @@ using System.Text.Json;
 
 namespace NomadNodes.Benchmarks.Table;
 
-/// <summary>Reads per second. Both servers take turns in short rounds, so that whatever else the machine does slows down both alike.</summary>
+/// <summary>
+/// Reads per second. Both servers take turns in short rounds, so that whatever else the machine does slows down both alike.
+/// </summary>
 internal static class ReadMeasurements
 {
     private const string Gzip = "Accept-Encoding: gzip\r\n";
@@ -28,7 +30,11 @@ internal static class ReadMeasurements
             ("a page of 100", "/v1/nodes?per_page=100", "", 4),
             ("a page far down the list", $"/v1/nodes?per_page=100&next_token={far}", "", 4),
             ("`filter=Name==\"…\"`", "/v1/nodes?filter=Name%3D%3D%22fleet-00100%22", "", 4),
-            ("a filter of class, attribute and driver", "/v1/nodes?filter=NodeClass%3D%3D%22%22%20and%20Attributes%5B%22os.name%22%5D%3D%3D%22plan9%22%20and%20Drivers.docker.Healthy%3D%3Dtrue", "", 4),
+            (
+                "a filter of class, attribute and driver",
+                "/v1/nodes?filter=NodeClass%3D%3D%22%22%20and%20Attributes%5B%22os.name%22%5D%3D%3D%22plan9%22%20and%20Drivers.docker.Healthy%3D%3Dtrue",
+                "",
+                4),
             ("`prefix=`", $"/v1/nodes?prefix={middle[..8]}", "", 4),
             ("nodes of a pool", "/v1/node/pool/default/nodes", "", 4),
         ])
@@ -60,7 +66,8 @@ internal static class ReadMeasurements
         LoadRound.Run(ours.Port, request, connections, options.WarmUpSeconds);
         LoadRound.Run(bare.Port, request, connections, options.WarmUpSeconds);
         var rounds = Enumerable.Range(0, options.Rounds).Select(_ => (Ours: Measure(ours), Bare: Measure(bare))).ToList();
-        var (own, other) = (LoadRound.MedianOf(rounds.ConvertAll(round => round.Ours)), LoadRound.MedianOf(rounds.ConvertAll(round => round.Bare)));
+        var (own, other) =
+            (LoadRound.MedianOf(rounds.ConvertAll(round => round.Ours)), LoadRound.MedianOf(rounds.ConvertAll(round => round.Bare)));
         SpeedTable.Print(
             SpeedTable.Describe($"{name}, {connections} connection{(connections == 1 ? "" : "s")}, {response.Length / 1000.0:N1} KB"),
             SpeedTable.Describe($"{own.Rate:N0}/s, p99 {own.P99:0.0} ms"),
@@ -68,5 +75,6 @@ internal static class ReadMeasurements
             SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Ours.Rate / round.Bare.Rate)):P0}"));
     }
 
-    private static string IdAt(JsonElement nodes, double part) => nodes[(int)(part * nodes.GetArrayLength())].GetProperty("ID").GetString()!;
+    private static string IdAt(JsonElement nodes, double part) =>
+        nodes[(int)(part * nodes.GetArrayLength())].GetProperty("ID").GetString()!;
 }

@@ -21,7 +21,10 @@ internal static class ReaderMeasurements
     {
         await using var ours = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty");
         await ours.ScaleAsync(count);
-        var ids = (await ours.SendAsync(HttpMethod.Get, "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("ID").GetString()!).ToList();
+        var ids = (await ours.SendAsync(HttpMethod.Get, "/v1/nodes"))
+            .EnumerateArray()
+            .Select(node => node.GetProperty("ID").GetString()!)
+            .ToList();
         await using var bare = await ServerProcess.StartBareAsync(WireResponse.Fetch(ours.Port, Requests.Get($"/v1/node/{ids[0]}")));
         var (own, other) = (await WakeOneAsync(options, ours, ids), await WakeOneAsync(options, bare, ids));
         SpeedTable.Print(SpeedTable.Describe($"one write wakes its one reader, {count:N0} blocked"), own.Times, other.Times);
@@ -112,5 +115,6 @@ internal static class ReaderMeasurements
         return server.WaitUntilIdleAsync();
     }
 
-    private static List<LoadConnection> Connect(int port, int count) => [.. Enumerable.Range(0, count).Select(_ => new LoadConnection(port, [], BufferSize))];
+    private static List<LoadConnection> Connect(int port, int count) =>
+        [.. Enumerable.Range(0, count).Select(_ => new LoadConnection(port, [], BufferSize))];
 }

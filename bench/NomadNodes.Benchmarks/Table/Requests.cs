@@ -12,6 +12,8 @@ internal static class Requests
     internal static byte[] Eligibility(string node, bool isEligible)
     {
         var body = $$"""{"Eligibility":"{{(isEligible ? "eligible" : "ineligible")}}"}""";
-        return Encoding.ASCII.GetBytes($"PUT /v1/node/{node}/eligibility HTTP/1.1\r\nHost: 127.0.0.1:4646\r\nUser-Agent: bench\r\nContent-Length: {body.Length}\r\n\r\n{body}");
+        return Encoding.ASCII.GetBytes(
+            $"PUT /v1/node/{node}/eligibility HTTP/1.1\r\nHost: 127.0.0.1:4646\r\nUser-Agent: bench\r\nContent-Length: "
+                + $"{body.Length}\r\n\r\n{body}");
     }
 }

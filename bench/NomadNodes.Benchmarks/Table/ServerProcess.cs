@@ -64,7 +64,17 @@ internal sealed class ServerProcess : IAsyncDisposable
 
     /// <summary>Starts a minimal handler on the same web server, which sends the response of a file.</summary>
     internal static Task<ServerProcess> StartBareAsync(params string[] file) =>
-        StartAsync(Environment.ProcessPath!, port => [.. Environment.ProcessPath!.EndsWith("dotnet", StringComparison.Ordinal) ? [typeof(ServerProcess).Assembly.Location] : Array.Empty<string>(), BareServer.Command, $"{port}", .. file]);
+        StartAsync(
+            Environment.ProcessPath!,
+            port =>
+            [
+                .. Environment.ProcessPath!.EndsWith("dotnet", StringComparison.Ordinal)
+                    ? [typeof(ServerProcess).Assembly.Location]
+                    : Array.Empty<string>(),
+                BareServer.Command,
+                $"{port}",
+                .. file,
+            ]);
 
     /// <summary>Starts a bare server that sends the same response.</summary>
     internal static async Task<ServerProcess> StartBareAsync(WireResponse response)
@@ -87,10 +97,15 @@ internal sealed class ServerProcess : IAsyncDisposable
 
     internal async Task<JsonElement> SendAsync(HttpMethod method, string path, object? body = null)
     {
-        using var request = new HttpRequestMessage(method, path) { Content = body is null ? null : new StringContent(JsonSerializer.Serialize(body), Encoding.UTF8, "application/json") };
+        using var request = new HttpRequestMessage(method, path)
+        {
+            Content = body is null ? null : new StringContent(JsonSerializer.Serialize(body), Encoding.UTF8, "application/json"),
+        };
         using var response = await _client.SendAsync(request);
         var text = await response.Content.ReadAsStringAsync();
-        return response.IsSuccessStatusCode ? JsonSerializer.Deserialize<JsonElement>(text.Length == 0 ? "null" : text) : throw new InvalidOperationException($"{path}: {text}");
+        return response.IsSuccessStatusCode
+            ? JsonSerializer.Deserialize<JsonElement>(text.Length == 0 ? "null" : text)
+            : throw new InvalidOperationException($"{path}: {text}");
     }
 
     internal Task ScaleAsync(int nodes) => SendAsync(HttpMethod.Post, "/_emulator/nodes/scale", new { Count = nodes });
@@ -108,7 +123,8 @@ internal sealed class ServerProcess : IAsyncDisposable
     {
         var port = FreePort();
         var start = Stopwatch.GetTimestamp();
-        var process = Process.Start(new ProcessStartInfo(program, arguments(port)) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        var process =
+            Process.Start(new ProcessStartInfo(program, arguments(port)) { RedirectStandardOutput = true, RedirectStandardError = true })!;
         process.OutputDataReceived += (_, _) => { };
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();

@@ -25,12 +25,14 @@ internal static class SpeedTable
         }
     }
 
-    internal static void Print(string work, string ours, string bare = "", string ratio = "") => Console.WriteLine($"| {work} | {ours} | {bare} | {ratio} |");
+    internal static void Print(string work, string ours, string bare = "", string ratio = "") =>
+        Console.WriteLine($"| {work} | {ours} | {bare} | {ratio} |");
 
     internal static string Describe(FormattableString figure) => figure.ToString(CultureInfo.InvariantCulture);
 
     internal static double Median(IEnumerable<double> values) => values.Order().ToArray() is var sorted ? sorted[sorted.Length / 2] : 0;
 
     /// <summary>Gets the value that 99 % do not exceed.</summary>
-    internal static double Percentile99(IEnumerable<double> values) => values.Order().ToArray() is var sorted ? sorted[sorted.Length * 99 / 100] : 0;
+    internal static double Percentile99(IEnumerable<double> values) =>
+        values.Order().ToArray() is var sorted ? sorted[sorted.Length * 99 / 100] : 0;
 }

@@ -9,7 +9,9 @@ internal static class StartMeasurements
     {
         using var scratch = new ScratchDirectory();
         var configuration = Path.Combine(scratch.Path, "agent.hcl");
-        await File.WriteAllTextAsync(configuration, $"data_dir = \"{scratch.Path}/agent\"\nserver {{\n  enabled = true\n  bootstrap_expect = 1\n}}\n");
+        await File.WriteAllTextAsync(
+            configuration,
+            $"data_dir = \"{scratch.Path}/agent\"\nserver {{\n  enabled = true\n  bootstrap_expect = 1\n}}\n");
         var stored = $"--Data:Directory={scratch.Path}/stored";
         var (nodes, allocations) = options.IsShort ? (200, 20) : (20_000, 2_000);
         await using (var server = await ServerProcess.StartOursAsync(options, stored, "--Seed=empty"))
@@ -49,8 +51,10 @@ internal static class StartMeasurements
 
         SpeedTable.Print(
             name,
-            SpeedTable.Describe($"{SpeedTable.Median(starts.Select(start => start.Ours)) / 1000:0.00} s, processor {SpeedTable.Median(starts.Select(start => start.Work)) / 1000:0.00} s"),
-            SpeedTable.Describe($"{SpeedTable.Median(starts.Select(start => start.Bare)) / 1000:0.00} s, {SpeedTable.Median(starts.Select(start => start.BareWork)) / 1000:0.00} s"),
+            SpeedTable.Describe(
+                $"{SpeedTable.Median(starts.Select(start => start.Ours)) / 1000:0.00} s, processor {SpeedTable.Median(starts.Select(start => start.Work)) / 1000:0.00} s"),
+            SpeedTable.Describe(
+                $"{SpeedTable.Median(starts.Select(start => start.Bare)) / 1000:0.00} s, {SpeedTable.Median(starts.Select(start => start.BareWork)) / 1000:0.00} s"),
             SpeedTable.Describe($"{SpeedTable.Median(starts.Select(start => start.Ours / start.Bare)):0.0} times"));
     }
 }

@@ -5,7 +5,8 @@ namespace NomadNodes.Benchmarks.Table;
 /// <param name="Only">A part of the names of the rows to measure, or an empty string for all.</param>
 internal sealed record TableOptions(string Server, bool IsShort, string Only)
 {
-    internal const string Usage = "table SERVER [--short] [--only TEXT]   SERVER: the folder of a published server (dotnet publish src/NomadNodes.Agent -c Release -o SERVER)";
+    internal const string Usage = "table SERVER [--short] [--only TEXT]   SERVER: the folder of a published server (dotnet publish "
+        + "src/NomadNodes.Agent -c Release -o SERVER)";
 
     /// <summary>Gets the number of nodes in most measurements.</summary>
     internal int Nodes => IsShort ? 200 : 5_000;

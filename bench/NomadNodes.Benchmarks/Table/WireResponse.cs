@@ -46,7 +46,10 @@ internal sealed record WireResponse(IReadOnlyList<KeyValuePair<string, StringVal
     }
 
     internal void Save(string path) =>
-        File.WriteAllBytes(path, JsonSerializer.SerializeToUtf8Bytes(new StoredResponse(Headers.ToDictionary(header => header.Key, header => header.Value.ToString()), Pieces)));
+        File.WriteAllBytes(
+            path,
+            JsonSerializer.SerializeToUtf8Bytes(
+                new StoredResponse(Headers.ToDictionary(header => header.Key, header => header.Value.ToString()), Pieces)));
 
     /// <summary>Whether a client could tell the two apart by more than the time of day.</summary>
     internal bool IsLike(WireResponse other) =>

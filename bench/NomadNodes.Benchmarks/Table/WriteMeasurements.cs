@@ -25,7 +25,10 @@ internal static class WriteMeasurements
             await ours.ScaleAsync(0);
         }
 
-        SpeedTable.Print(SpeedTable.Describe($"register {options.Nodes:N0} nodes, first and later"), SpeedTable.Describe($"{registrations[0]:0.00} s, {SpeedTable.Median(registrations.Skip(1).DefaultIfEmpty(registrations[0])):0.00} s"));
+        SpeedTable.Print(
+            SpeedTable.Describe($"register {options.Nodes:N0} nodes, first and later"),
+            SpeedTable.Describe(
+                $"{registrations[0]:0.00} s, {SpeedTable.Median(registrations.Skip(1).DefaultIfEmpty(registrations[0])):0.00} s"));
         await ours.ScaleAsync(options.Nodes);
         var nodes = await ours.SendAsync(HttpMethod.Get, "/v1/nodes");
         await using var inMemory = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty");
@@ -41,7 +44,9 @@ internal static class WriteMeasurements
 
             LoadRound Measure() => LoadRound.Run(ours.Port, RequestsOf, connections, options.Seconds);
             LoadRound.Run(ours.Port, RequestsOf, connections, 2 * options.WarmUpSeconds);
-            var rounds = Enumerable.Range(0, options.Rounds).Select(_ => (Ours: Measure(), Rows: RowsPerSecond(sqlite, connections, options.Seconds))).ToList();
+            var rounds = Enumerable.Range(0, options.Rounds)
+                .Select(_ => (Ours: Measure(), Rows: RowsPerSecond(sqlite, connections, options.Seconds)))
+                .ToList();
             var own = LoadRound.MedianOf(rounds.ConvertAll(round => round.Ours));
             SpeedTable.Print(
                 SpeedTable.Describe($"durable writes, {connections} connection{(connections == 1 ? "" : "s")}"),
@@ -49,7 +54,8 @@ internal static class WriteMeasurements
                 SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Rows)):N0}/s in SQLite alone"),
                 SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Ours.Rate / round.Rows)):P0}"));
             LoadRound.Run(inMemory.Port, RequestsOf, connections, options.WarmUpSeconds);
-            var unsaved = LoadRound.MedianOf(rounds.ConvertAll(_ => LoadRound.Run(inMemory.Port, RequestsOf, connections, options.Seconds)));
+            var unsaved =
+                LoadRound.MedianOf(rounds.ConvertAll(_ => LoadRound.Run(inMemory.Port, RequestsOf, connections, options.Seconds)));
             SpeedTable.Print("the same in memory", SpeedTable.Describe($"{unsaved.Rate:N0}/s, p99 {unsaved.P99:0.0} ms"));
         }
 

@@ -12,7 +12,10 @@ internal static class DashboardFiles
     private static readonly Assembly Program = typeof(DashboardFiles).Assembly;
 
     private static readonly FrozenSet<string> Names =
-        Program.GetManifestResourceNames().Where(name => name.StartsWith(Prefix, StringComparison.Ordinal)).Select(name => name[Prefix.Length..]).ToFrozenSet();
+        Program.GetManifestResourceNames()
+            .Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
+            .Select(name => name[Prefix.Length..])
+            .ToFrozenSet();
 
     private static readonly string Version = $"\"{Program.ManifestModule.ModuleVersionId:N}\"";
 

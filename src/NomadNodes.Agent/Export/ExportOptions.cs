@@ -79,8 +79,9 @@ internal sealed record ExportOptions
         if (!Uri.TryCreate(from, UriKind.Absolute, out var url) || url.Scheme is not ("http" or "https") || HasMisplacedCredentials(url))
         {
             throw new ExportException(
-                $"{(values.ContainsKey("from") ? "--from" : "NOMAD_ADDR")}: '{Credentials.HideIn(from)}' is not a valid URL. Use a form such as http://localhost:4646." +
-                (from.Contains('@', StringComparison.Ordinal) ? " In a password, write / as %2F, ? as %3F and # as %23." : ""));
+                $"{(values.ContainsKey("from") ? "--from" : "NOMAD_ADDR")}: '{Credentials.HideIn(from)}' is not a valid URL. "
+                + "Use a form such as http://localhost:4646."
+                + (from.Contains('@', StringComparison.Ordinal) ? " In a password, write / as %2F, ? as %3F and # as %23." : ""));
         }
 
         return new ExportOptions
@@ -118,7 +119,8 @@ internal sealed record ExportOptions
             return $"{argument}: the value is missing. Write --{name} VALUE.";
         }
 
-        return $"{argument}: is not a flag of nomadnodes export. {(Suggestion.Nearest(name, [.. Texts, .. Switches]) is { } nearest ? $"Did you mean --{nearest}?" : Environment.NewLine + Usage)}";
+        return $"{argument}: is not a flag of nomadnodes export. "
+            + $"{(Suggestion.Nearest(name, [.. Texts, .. Switches]) is { } nearest ? $"Did you mean --{nearest}?" : Environment.NewLine + Usage)}";
     }
 
     /// <summary>Returns how many of the next arguments belong to this one.</summary>

@@ -12,7 +12,10 @@ internal sealed partial class JobSecrets(bool keeps)
 {
     public const string Replacement = "redacted";
 
-    private static readonly HashSet<string> SecretMembers = new(StringComparer.OrdinalIgnoreCase) { "Env", "EmbeddedTmpl", "GetterHeaders", "GetterOptions", "Header", "auth" };
+    private static readonly HashSet<string> SecretMembers = new(StringComparer.OrdinalIgnoreCase)
+    {
+        "Env", "EmbeddedTmpl", "GetterHeaders", "GetterOptions", "Header", "auth",
+    };
 
     /// <summary>Gets the number of replaced values.</summary>
     public int Redacted { get; private set; }
@@ -61,6 +64,8 @@ internal sealed partial class JobSecrets(bool keeps)
 
     private static bool HasSecretName(string name) => SecretMembers.Contains(name) || Credential().IsMatch(name);
 
-    [GeneratedRegex("password|passwd|secret|token|credential|private_?key|access_?key|api_?key|authorization|cookie", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        "password|passwd|secret|token|credential|private_?key|access_?key|api_?key|authorization|cookie",
+        RegexOptions.IgnoreCase)]
     private static partial Regex Credential();
 }

@@ -38,7 +38,8 @@ internal sealed class RemoteCluster : IDisposable
     {
         var response = await GetAsync(path);
         return response.IsAllowed ? ListOf(response) : throw new ExportException(
-            $"GET {response.Path} was refused with {(int)response.Status}: {response.Text}. Use a token that may read it, in --token or NOMAD_TOKEN.");
+            $"GET {response.Path} was refused with {(int)response.Status}: {response.Text}. "
+                + "Use a token that may read it, in --token or NOMAD_TOKEN.");
     }
 
     /// <summary>Reads a list that the token may not be allowed to read.</summary>
@@ -71,7 +72,9 @@ internal sealed class RemoteCluster : IDisposable
         try
         {
             // Nomad: without ACLs, the response is a client token, too.
-            return await FindAsync("/v1/acl/token/self") is ({ } token, _) && token["Type"]?.ToString() == "client" && token["AccessorID"]?.ToString() != "acls-disabled";
+            return await FindAsync("/v1/acl/token/self") is ({ } token, _)
+                && token["Type"]?.ToString() == "client"
+                && token["AccessorID"]?.ToString() != "acls-disabled";
         }
         catch (ExportException)
         {
@@ -109,7 +112,9 @@ internal sealed class RemoteCluster : IDisposable
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException)
         {
             handler.Dispose();
-            throw new ExportException($"{(options.CaDirectory.Length > 0 ? "NOMAD_CAPATH, " : "")}NOMAD_CACERT, NOMAD_CLIENT_CERT or NOMAD_CLIENT_KEY names a file that cannot be read: {error.Message}");
+            throw new ExportException(
+                $"{(options.CaDirectory.Length > 0 ? "NOMAD_CAPATH, " : "")}NOMAD_CACERT, NOMAD_CLIENT_CERT or NOMAD_CLIENT_KEY names a "
+                    + $"file that cannot be read: {error.Message}");
         }
 
 #pragma warning disable CA5359 // NOMAD_SKIP_VERIFY disables the validation in Nomad's own client, too.
@@ -123,7 +128,9 @@ internal sealed class RemoteCluster : IDisposable
 
     private async Task<RemoteResponse> GetAsync(string path)
     {
-        var url = _options.Region.Length == 0 ? path : $"{path}{(path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}region={Uri.EscapeDataString(_options.Region)}";
+        var url = _options.Region.Length == 0
+            ? path
+            : $"{path}{(path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}region={Uri.EscapeDataString(_options.Region)}";
         try
         {
             using var response = await SendAsync(new Uri(_options.From, url));
@@ -131,7 +138,8 @@ internal sealed class RemoteCluster : IDisposable
             return response.StatusCode switch
             {
                 HttpStatusCode.OK => new(url, response.StatusCode, text, JsonNode.Parse(text)),
-                HttpStatusCode.NotFound or HttpStatusCode.Forbidden or HttpStatusCode.Unauthorized => new(url, response.StatusCode, text.Trim(), null),
+                HttpStatusCode.NotFound or HttpStatusCode.Forbidden or HttpStatusCode.Unauthorized =>
+                    new(url, response.StatusCode, text.Trim(), null),
                 _ => throw new ExportException($"GET {url} failed with {(int)response.StatusCode}: {text.Trim()}"),
             };
         }
@@ -151,7 +159,8 @@ internal sealed class RemoteCluster : IDisposable
         for (var redirects = 0; ; redirects++)
         {
             using var request = new HttpRequestMessage(HttpMethod.Get, url);
-            if (Uri.Compare(url, _options.From, UriComponents.SchemeAndServer, UriFormat.Unescaped, StringComparison.OrdinalIgnoreCase) == 0)
+            if (Uri.Compare(
+                url, _options.From, UriComponents.SchemeAndServer, UriFormat.Unescaped, StringComparison.OrdinalIgnoreCase) == 0)
             {
                 Authenticate(request);
             }
@@ -177,7 +186,8 @@ internal sealed class RemoteCluster : IDisposable
         if (_options.HttpAuth.Length > 0)
         {
             var credentials = _options.HttpAuth.Contains(':', StringComparison.Ordinal) ? _options.HttpAuth : _options.HttpAuth + ":";
-            request.Headers.Authorization = new AuthenticationHeaderValue("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(credentials)));
+            request.Headers.Authorization = new AuthenticationHeaderValue(
+                "Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(credentials)));
         }
 
         // .NET takes the name that it expects in the certificate from this header.
@@ -189,11 +199,13 @@ internal sealed class RemoteCluster : IDisposable
 
     private IReadOnlyList<JsonObject> ListOf(RemoteResponse response) => response.Body is JsonArray list
         ? [.. list.OfType<JsonObject>()]
-        : throw new ExportException($"GET {response.Path} did not return a list, but {(int)response.Status}. Is {_options.From} the address of a Nomad server?");
+        : throw new ExportException(
+            $"GET {response.Path} did not return a list, but {(int)response.Status}. Is {_options.From} the address of a Nomad server?");
 
-    private static string HintAt(Exception error) => error.GetBaseException() is AuthenticationException || error.InnerException is AuthenticationException
-        ? " Set NOMAD_CACERT to the file of the certificate authority that signed the server's certificate."
-        : "";
+    private static string HintAt(Exception error) =>
+        error.GetBaseException() is AuthenticationException || error.InnerException is AuthenticationException
+            ? " Set NOMAD_CACERT to the file of the certificate authority that signed the server's certificate."
+            : "";
 
     /// <summary>Go's clients use the directory only where there is no file.</summary>
     private static string[] FindRoots(ExportOptions options)

@@ -17,13 +17,31 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
 
     private static readonly string[] OfNodes =
     [
-        "SecretID", "ComputedClass", "Drain", "DrainStrategy", "LastDrain", "Events", "StatusUpdatedAt", "StatusDescription", "LastMissedHeartbeatIndex", "LastAllocUpdateIndex",
+        "SecretID",
+        "ComputedClass",
+        "Drain",
+        "DrainStrategy",
+        "LastDrain",
+        "Events",
+        "StatusUpdatedAt",
+        "StatusDescription",
+        "LastMissedHeartbeatIndex",
+        "LastAllocUpdateIndex",
         "IdentitySigningKeyID", "Resources", "Reserved", .. OfEveryRecord,
     ];
 
     private static readonly string[] OfJobs =
     [
-        "Status", "StatusDescription", "Stable", "Version", "VersionTag", "SubmitTime", "JobModifyIndex", "Dispatched", "DispatchIdempotencyToken", "ParentID",
+        "Status",
+        "StatusDescription",
+        "Stable",
+        "Version",
+        "VersionTag",
+        "SubmitTime",
+        "JobModifyIndex",
+        "Dispatched",
+        "DispatchIdempotencyToken",
+        "ParentID",
         "NomadTokenID", "VaultToken", "ConsulToken", "Payload", .. OfEveryRecord,
     ];
 
@@ -40,7 +58,10 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
     /// <exception cref="ExportException">A required list cannot be read.</exception>
     public async Task<ExportedSeed> ReadAsync()
     {
-        var nodes = await ReadEachAsync(await cluster.ReadListAsync("/v1/nodes"), stub => $"/v1/node/{Text(stub, "ID")}", stub => $"node '{Text(stub, "Name")}'");
+        var nodes = await ReadEachAsync(
+            await cluster.ReadListAsync("/v1/nodes"),
+            stub => $"/v1/node/{Text(stub, "ID")}",
+            stub => $"node '{Text(stub, "Name")}'");
         var seed = new JsonObject
         {
             ["NodePools"] = ListOf(await ReadNodePoolsAsync(nodes), OfEveryRecord),
@@ -81,7 +102,8 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
         _ => value.ToString().Length == 0,
     };
 
-    private static string Text(JsonObject record, string member) => record[member] is JsonValue value && value.TryGetValue<string>(out var text) ? text : "";
+    private static string Text(JsonObject record, string member) =>
+        record[member] is JsonValue value && value.TryGetValue<string>(out var text) ? text : "";
 
     private static JsonArray ListOf(IEnumerable<JsonObject> records, string[] without)
     {
@@ -119,7 +141,12 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
     private async Task<IReadOnlyList<JsonObject>> ReadJobsAsync(string[] namespaces)
     {
         var stubs = await ReadOfNamespacesAsync(namespaces, "jobs", "");
-        var living = stubs.Where(stub => Text(stub, "Status") != "dead" && stub["Stop"]?.GetValueKind() is not JsonValueKind.True && Text(stub, "ParentID").Length == 0).ToList();
+        var living = stubs
+            .Where(stub =>
+                Text(stub, "Status") != "dead"
+                && stub["Stop"]?.GetValueKind() is not JsonValueKind.True
+                && Text(stub, "ParentID").Length == 0)
+            .ToList();
         _leftOut = stubs.Count - living.Count;
         return await ReadEachAsync(
             living,
@@ -172,8 +199,10 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
 
     private static JsonObject Described(JsonObject alloc)
     {
-        string[] members = ["ID", "Namespace", "JobID", "TaskGroup", "Name", "NodeID", "ClientStatus", "AllocatedResources", "CreateTime", "ModifyTime"];
-        var own = new JsonObject(members.Where(alloc.ContainsKey).Select(member => KeyValuePair.Create(member, alloc[member]?.DeepClone())));
+        string[] members =
+            ["ID", "Namespace", "JobID", "TaskGroup", "Name", "NodeID", "ClientStatus", "AllocatedResources", "CreateTime", "ModifyTime"];
+        var own =
+            new JsonObject(members.Where(alloc.ContainsKey).Select(member => KeyValuePair.Create(member, alloc[member]?.DeepClone())));
         if (alloc["DeploymentStatus"]?["Healthy"] is { } healthy)
         {
             own["DeploymentStatus"] = new JsonObject { ["Healthy"] = healthy.DeepClone() };
@@ -183,7 +212,8 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
     }
 
     /// <summary>Reads the objects in the order of the stubs. Objects that no longer exist are left out.</summary>
-    private async Task<IReadOnlyList<JsonObject>> ReadEachAsync(IReadOnlyList<JsonObject> stubs, Func<JsonObject, string> pathOf, Func<JsonObject, string> nameOf)
+    private async Task<IReadOnlyList<JsonObject>> ReadEachAsync(
+        IReadOnlyList<JsonObject> stubs, Func<JsonObject, string> pathOf, Func<JsonObject, string> nameOf)
     {
         var read = new JsonObject?[stubs.Count];
         await Parallel.ForAsync(0, stubs.Count, new ParallelOptions { MaxDegreeOfParallelism = AtOnce }, async (i, _) =>
@@ -201,20 +231,28 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
     {
         var read = string.Join(", ", seed.Select(member => $"{member.Value!.AsArray().Count} {member.Key}"));
         var jobs = _leftOut > 0 ? $", {_leftOut} jobs that have ended or were started by other jobs" : "";
-        var redacted = _secrets.Redacted > 0 ? $" {_secrets.Redacted} values in jobs that may be secret were replaced with '{JobSecrets.Replacement}' (--keep-values keeps them)." : "";
-        return $"Exported from {cluster.Address}: {read}. Not included: node secrets, ACL tokens, variables, drains, history{jobs}.{redacted}{await DescribeForbiddenAsync()}{await DescribeRegionAsync(seed)}";
+        var redacted = _secrets.Redacted > 0
+            ? $" {_secrets.Redacted} values in jobs that may be secret were replaced with '{JobSecrets.Replacement}' "
+                + "(--keep-values keeps them)."
+            : "";
+        return $"Exported from {cluster.Address}: {read}. Not included: node secrets, ACL tokens, variables, drains, "
+            + $"history{jobs}.{redacted}{await DescribeForbiddenAsync()}{await DescribeRegionAsync(seed)}";
     }
 
     private async Task<string> DescribeForbiddenAsync()
     {
         var forbidden = _forbidden.IsEmpty ? "" : $" The token cannot read: {string.Join(", ", _forbidden.Order(StringComparer.Ordinal))}.";
         // Servers do not list these objects for a token without the permission.
-        return options.NodesOnly || !await cluster.HasLimitedTokenAsync() ? forbidden : $"{forbidden} It is not a management token, so there can be further namespaces that it cannot list.";
+        return options.NodesOnly || !await cluster.HasLimitedTokenAsync()
+            ? forbidden
+            : $"{forbidden} It is not a management token, so there can be further namespaces that it cannot list.";
     }
 
     private async Task<string> DescribeRegionAsync(JsonObject seed)
     {
-        var region = options.Region.Length > 0 ? options.Region : (seed["Jobs"] as JsonArray)?.Select(job => Text(job!.AsObject(), "Region")).FirstOrDefault(name => name.Length > 0);
+        var region = options.Region.Length > 0
+            ? options.Region
+            : (seed["Jobs"] as JsonArray)?.Select(job => Text(job!.AsObject(), "Region")).FirstOrDefault(name => name.Length > 0);
         region ??= await cluster.FindOnlyRegionAsync();
         return region is null or DefaultRegion ? "" : $" Start the server with --Agent:Region {region}, the region of this cluster.";
     }

@@ -19,7 +19,9 @@ internal sealed class NomadLogFormatter : ITextFormatter
     }
 
     private static string? SourceOf(LogEvent logEvent) =>
-        logEvent.Properties.TryGetValue(Constants.SourceContextPropertyName, out var source) && source is ScalarValue { Value: string name } ? name : null;
+        logEvent.Properties.TryGetValue(Constants.SourceContextPropertyName, out var source) && source is ScalarValue { Value: string name }
+            ? name
+            : null;
 
     private static LogLevel ToLogLevel(LogEventLevel level) => level switch
     {

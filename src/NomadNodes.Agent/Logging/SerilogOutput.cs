@@ -18,7 +18,9 @@ internal static class SerilogOutput
     {
         // Kestrel logs every exception that it receives. A CutOffException is not an error, because a fault rule throws it to close the
         // connection.
-        var logger = new LoggerConfiguration().MinimumLevel.Is(ToEventLevel(settings.Level)).Filter.ByExcluding(static line => line.Exception is CutOffException);
+        var logger = new LoggerConfiguration()
+            .MinimumLevel.Is(ToEventLevel(settings.Level))
+            .Filter.ByExcluding(static line => line.Exception is CutOffException);
         logger = settings switch
         {
             { Json: true } => logger.WriteTo.Console(new JsonFormatter(renderMessage: true)),

@@ -7,7 +7,8 @@ namespace NomadNodes.Agent.Nomad;
 /// <summary>Validates the addresses on which an agent listens and those that it advertises.</summary>
 internal static class AgentAddresses
 {
-    private static readonly (string Name, string Key, int Port)[] Services = [("HTTP", "http", 4646), ("RPC", "rpc", 4647), ("Serf", "serf", 4648)];
+    private static readonly (string Name, string Key, int Port)[] Services =
+        [("HTTP", "http", 4646), ("RPC", "rpc", 4647), ("Serf", "serf", 4648)];
 
     public static AdvertisedAddresses Advertised(ConfigTree tree) => new()
     {
@@ -41,9 +42,12 @@ internal static class AgentAddresses
         return null;
     }
 
-    private static int PortOf(ConfigTree tree, string key, int otherwise) => (int)Math.Clamp(tree.NumberOrNull("ports", key) ?? otherwise, 0, ushort.MaxValue);
+    private static int PortOf(ConfigTree tree, string key, int otherwise) =>
+        (int)Math.Clamp(tree.NumberOrNull("ports", key) ?? otherwise, 0, ushort.MaxValue);
 
-    private static bool IsLoopback(string address) => address is "localhost" || (IPAddress.TryParse(address, out var ip) && IPAddress.IsLoopback(ip));
+    private static bool IsLoopback(string address) =>
+        address is "localhost" || (IPAddress.TryParse(address, out var ip) && IPAddress.IsLoopback(ip));
 
-    private static bool HasPort(string address) => ushort.TryParse(address.AsSpan(address.LastIndexOf(':') + 1), NumberStyles.None, CultureInfo.InvariantCulture, out _);
+    private static bool HasPort(string address) =>
+        ushort.TryParse(address.AsSpan(address.LastIndexOf(':') + 1), NumberStyles.None, CultureInfo.InvariantCulture, out _);
 }

@@ -33,7 +33,8 @@ internal sealed class AgentCommandLine
     /// <param name="key">The key of the setting, such as <c>Http:Port</c>.</param>
     public bool IsSet(string key) =>
         Settings.Exists(setting => setting.StartsWith($"--{key}=", StringComparison.OrdinalIgnoreCase))
-        || Environment.GetEnvironmentVariable(SettingsSources.EnvironmentPrefix + key.Replace(":", "__", StringComparison.Ordinal)) is { Length: > 0 };
+        || Environment.GetEnvironmentVariable(SettingsSources.EnvironmentPrefix + key.Replace(":", "__", StringComparison.Ordinal))
+            is { Length: > 0 };
 
     public string? ReadyFilePath { get; private set; }
 
@@ -117,7 +118,8 @@ internal sealed class AgentCommandLine
             case AgentFlags.Meta:
                 TakeMeta(text);
                 break;
-            case var _ when flag.Path.Length > 0 && (flag.Kind is not AgentFlagKind.Switch || GoBool.TryParse(text, out var isOn, out _) && isOn):
+            case var _
+                when flag.Path.Length > 0 && (flag.Kind is not AgentFlagKind.Switch || GoBool.TryParse(text, out var isOn, out _) && isOn):
                 Flags.Set(text, flag.Path);
                 break;
             case var _ when AgentFlags.IsDev(name) && GoBool.TryParse(text, out var isDev, out _) && isDev:

@@ -28,20 +28,27 @@ internal static class AgentFlags
     private static readonly string[] OtherTexts =
     [
         Config, Meta, ReadyFile.Flag,
-        "acl-replication-token", "alloc-dir", "alloc-mounts-dir", "authoritative-region", "common-plugin-dir", "consul-address", "consul-auth", "consul-ca-file",
+        "acl-replication-token", "alloc-dir", "alloc-mounts-dir", "authoritative-region",
+        "common-plugin-dir", "consul-address", "consul-auth", "consul-ca-file",
         "consul-cert-file", "consul-client-http-check-name", "consul-client-service-name", "consul-key-file", "consul-namespace",
-        "consul-server-http-check-name", "consul-server-rpc-check-name", "consul-server-serf-check-name", "consul-server-service-name", "consul-token",
-        "encrypt", "host-volume-plugin-dir", "host-volumes-dir", "join", "log-file", "network-interface", "plugin-dir", "preferred-address-family",
-        "redundancy-zone", "retry-interval", "retry-join", "server-join-retry-interval", "servers", "state-dir", "upgrade-version", "vault-address", "vault-ca-file",
-        "vault-ca-path", "vault-cert-file", "vault-create-from-role", "vault-key-file", "vault-namespace", "vault-tls-server-name", "vault-token",
+        "consul-server-http-check-name", "consul-server-rpc-check-name",
+        "consul-server-serf-check-name", "consul-server-service-name", "consul-token",
+        "encrypt", "host-volume-plugin-dir", "host-volumes-dir", "join", "log-file",
+        "network-interface", "plugin-dir", "preferred-address-family",
+        "redundancy-zone", "retry-interval", "retry-join", "server-join-retry-interval",
+        "servers", "state-dir", "upgrade-version", "vault-address", "vault-ca-file",
+        "vault-ca-path", "vault-cert-file", "vault-create-from-role", "vault-key-file",
+        "vault-namespace", "vault-tls-server-name", "vault-token",
     ];
 
-    private static readonly string[] OtherNumbers = ["cpu-total-compute", "gc-max-allocs", "memory-total-mb", "network-speed", "raft-protocol", "retry-max"];
+    private static readonly string[] OtherNumbers =
+        ["cpu-total-compute", "gc-max-allocs", "memory-total-mb", "network-speed", "raft-protocol", "retry-max"];
 
     private static readonly string[] OtherSwitches =
     [
         Dev, "dev-connect", "dev-consul", "dev-vault",
-        "consul-auto-advertise", "consul-checks-use-advertise", "consul-client-auto-join", "consul-server-auto-join", "consul-ssl", "consul-verify-ssl",
+        "consul-auto-advertise", "consul-checks-use-advertise", "consul-client-auto-join",
+        "consul-server-auto-join", "consul-ssl", "consul-verify-ssl",
         "log-include-location", "rejoin", "vault-allow-unauthenticated", "vault-enabled", "vault-tls-skip-verify",
     ];
 

@@ -47,7 +47,8 @@ internal static class AgentOutput
         AdvertisedAddresses.Join(plan.Tree.Text("advertise", "http"), Callable(app.Address.Host), app.Address.Port);
 
     private static string Endpoints(AgentPlan plan, string http, string host) =>
-        $"HTTP: {http}; RPC: {host}:{plan.Tree.Text("ports", "rpc") ?? DefaultRpcPort}; Serf: {host}:{plan.Tree.Text("ports", "serf") ?? DefaultSerfPort}";
+        $"HTTP: {http}; RPC: {host}:{plan.Tree.Text("ports", "rpc") ?? DefaultRpcPort}; Serf: "
+        + $"{host}:{plan.Tree.Text("ports", "serf") ?? DefaultSerfPort}";
 
     // Clients cannot connect to an address that stands for all interfaces.
     private static string Callable(string host) => host is "0.0.0.0" ? "127.0.0.1" : host is "[::]" ? "[::1]" : host;

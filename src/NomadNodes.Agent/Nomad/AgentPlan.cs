@@ -66,11 +66,14 @@ internal sealed class AgentPlan
             throw new AgentConfigException($"Error starting agent: {wrong}");
         }
 
-        return ConfigRules.ServerError(tree) is { } serverError ? throw new AgentConfigException($"Error starting agent: server config setup failed: {serverError}") : plan;
+        return ConfigRules.ServerError(tree) is { } serverError
+            ? throw new AgentConfigException($"Error starting agent: server config setup failed: {serverError}")
+            : plan;
     }
 
     // If the settings of NomadNodes contain the address, the addresses in the files have no effect.
-    private string? AddressError() => Line.IsSet("Http:Address") || Line.IsSet("Http:Port") ? null : AgentAddresses.Validate(Tree, Line.IsDev);
+    private string? AddressError() =>
+        Line.IsSet("Http:Address") || Line.IsSet("Http:Port") ? null : AgentAddresses.Validate(Tree, Line.IsDev);
 
     private string? DataError()
     {

@@ -19,7 +19,8 @@ internal static class AgentTls
             if (tree.Text("tls", name) is { } file && !File.Exists(file))
             {
                 warn?.Invoke($"Error when parsing TLS configuration: open {file}: no such file or directory");
-                return $"failed to set up TLS expiration metrics: failed to parse {what} file: failed to read file: open {file}: no such file or directory";
+                return $"failed to set up TLS expiration metrics: failed to parse {what} file: failed to read file: open {file}: "
+                    + "no such file or directory";
             }
         }
 

@@ -40,7 +40,9 @@ internal static class ConfigFiles
             throw new AgentConfigException($"Error loading configuration from {path}: stat {path}: no such file or directory");
         }
 
-        return Directory.EnumerateFiles(path).Where(file => Path.GetExtension(file) is ".hcl" or ".json" && !IsLock(file)).Order(StringComparer.Ordinal);
+        return Directory.EnumerateFiles(path)
+            .Where(file => Path.GetExtension(file) is ".hcl" or ".json" && !IsLock(file))
+            .Order(StringComparer.Ordinal);
     }
 
     // Some editors create such a lock file next to an open file.

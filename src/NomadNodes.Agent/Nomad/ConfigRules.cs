@@ -27,7 +27,8 @@ internal static class ConfigRules
 
     private static readonly string[] Intervals =
     [
-        "node_gc_threshold", "job_gc_interval", "job_gc_threshold", "eval_gc_threshold", "batch_eval_gc_threshold", "deployment_gc_threshold",
+        "node_gc_threshold", "job_gc_interval", "job_gc_threshold",
+        "eval_gc_threshold", "batch_eval_gc_threshold", "deployment_gc_threshold",
         "csi_volume_claim_gc_interval", "csi_volume_claim_gc_threshold", "csi_plugin_gc_threshold", "acl_token_gc_threshold",
         "root_key_gc_interval", "root_key_gc_threshold", "root_key_rotation_threshold",
     ];
@@ -80,7 +81,9 @@ internal static class ConfigRules
     private static string? LogLevelError(ConfigTree tree)
     {
         var level = tree.Text("log_level")?.ToUpperInvariant();
-        return level is null || LogLevels.Contains(level) ? null : $"Invalid log level: {level}. Valid log levels are: [{string.Join(' ', LogLevels)}]";
+        return level is null || LogLevels.Contains(level)
+            ? null
+            : $"Invalid log level: {level}. Valid log levels are: [{string.Join(' ', LogLevels)}]";
     }
 
     private static string? ClientError(ConfigTree tree)
@@ -106,7 +109,9 @@ internal static class ConfigRules
 
     private static string? PortError(ConfigTree client)
     {
-        var (first, last) = (client.NumberOrNull("min_dynamic_port") ?? DefaultMinDynamicPort, client.NumberOrNull("max_dynamic_port") ?? DefaultMaxDynamicPort);
+        var (first, last) = (
+            client.NumberOrNull("min_dynamic_port") ?? DefaultMinDynamicPort,
+            client.NumberOrNull("max_dynamic_port") ?? DefaultMaxDynamicPort);
         if (first < 0 || last > ushort.MaxValue || first > last)
         {
             return $"Invalid dynamic port range: min_dynamic_port={first} and max_dynamic_port={last}";

@@ -36,7 +36,16 @@ internal static class ConfigSchema
     private static readonly ConfigBlock HostNetwork = new(Keys(Text, "cidr=CIDR", "interface=Interface", "reserved_ports=ReservedPorts"));
 
     private static readonly ConfigBlock Artifact = new(
-        Keys(Text, "http_read_timeout", "http_max_size", "gcs_timeout", "git_timeout", "hg_timeout", "s3_timeout", "decompression_size_limit", "set_environment_variables"),
+        Keys(
+            Text,
+            "http_read_timeout",
+            "http_max_size",
+            "gcs_timeout",
+            "git_timeout",
+            "hg_timeout",
+            "s3_timeout",
+            "decompression_size_limit",
+            "set_environment_variables"),
         Keys(Number, "decompression_file_count_limit?"),
         Keys(Switch, "disable_artifact_inspection?", "disable_filesystem_isolation?"),
         Keys(Texts, "filesystem_isolation_extra_paths"))
@@ -45,14 +54,48 @@ internal static class ConfigSchema
     };
 
     private static readonly ConfigBlock Client = new(
-        Keys(Switch, "enabled", "cpu_disable_dmidecode", "disable_remote_exec", "no_host_uuid?", "default_ineligible", "bridge_network_hairpin_mode", "gc_volumes_on_node_gc"),
+        Keys(
+            Switch,
+            "enabled",
+            "cpu_disable_dmidecode",
+            "disable_remote_exec",
+            "no_host_uuid?",
+            "default_ineligible",
+            "bridge_network_hairpin_mode",
+            "gc_volumes_on_node_gc"),
         Keys(Switch, "nomad_service_discovery?", "bind_wildcard_default_host_network?"),
-        Keys(Text, "state_dir", "alloc_dir", "alloc_mounts_dir", "common_plugin_dir", "host_volumes_dir", "host_volume_plugin_dir", "node_class", "node_pool", "intro_token"),
-        Keys(Text, "network_interface", "preferred_address_family", "reservable_cores", "max_kill_timeout", "cni_path", "cni_config_dir", "cgroup_parent", "log_file"),
+        Keys(
+            Text,
+            "state_dir",
+            "alloc_dir",
+            "alloc_mounts_dir",
+            "common_plugin_dir",
+            "host_volumes_dir",
+            "host_volume_plugin_dir",
+            "node_class",
+            "node_pool",
+            "intro_token"),
+        Keys(
+            Text,
+            "network_interface",
+            "preferred_address_family",
+            "reservable_cores",
+            "max_kill_timeout",
+            "cni_path",
+            "cni_config_dir",
+            "cgroup_parent",
+            "log_file"),
         Keys(Text, "bridge_network_name", "bridge_network_subnet", "bridge_network_subnet_ipv6"),
         Keys(Texts, "servers"),
         Keys(Map, "options", "meta", "chroot_env"),
-        Keys(Number, "network_speed", "cpu_total_compute=CpuCompute", "memory_total_mb=MemoryMB", "disk_total_mb", "disk_free_mb", "node_max_allocs"),
+        Keys(
+            Number,
+            "network_speed",
+            "cpu_total_compute=CpuCompute",
+            "memory_total_mb=MemoryMB",
+            "disk_total_mb",
+            "disk_free_mb",
+            "node_max_allocs"),
         Keys(Number, "client_max_port", "client_min_port", "max_dynamic_port", "min_dynamic_port", "gc_parallel_destroys", "gc_max_allocs"),
         Keys(Fraction, "gc_disk_usage_threshold", "gc_inode_usage_threshold"),
         Keys(Duration, "gc_interval"),
@@ -70,50 +113,162 @@ internal static class ConfigSchema
 
     private static readonly ConfigBlock Scheduler = new(
         Keys(Text, "scheduler_algorithm=SchedulerAlgorithm"),
-        Keys(Switch, "memory_oversubscription_enabled=MemoryOversubscriptionEnabled", "reject_job_registration=RejectJobRegistration", "pause_eval_broker=PauseEvalBroker"),
+        Keys(
+            Switch,
+            "memory_oversubscription_enabled=MemoryOversubscriptionEnabled",
+            "reject_job_registration=RejectJobRegistration",
+            "pause_eval_broker=PauseEvalBroker"),
         Keys(Number, "node_limit_for_feasibility_checks=NodeLimitForFeasibilityChecks"),
         Blocks(Preemption, "preemption_config=PreemptionConfig"));
 
     private static readonly ConfigBlock Server = new(
         Keys(Switch, "enabled", "rejoin_after_leave", "non_voting_server", "enable_event_broker?"),
-        Keys(Number, "bootstrap_expect", "raft_protocol", "raft_multiplier?", "raft_snapshot_threshold?", "raft_trailing_logs?", "num_schedulers?"),
-        Keys(Number, "event_buffer_size", "job_default_priority?", "job_max_priority?", "job_max_count?", "job_tracked_versions?", "retry_max=RetryMaxAttempts"),
+        Keys(
+            Number,
+            "bootstrap_expect",
+            "raft_protocol",
+            "raft_multiplier?",
+            "raft_snapshot_threshold?",
+            "raft_trailing_logs?",
+            "num_schedulers?"),
+        Keys(
+            Number,
+            "event_buffer_size",
+            "job_default_priority?",
+            "job_max_priority?",
+            "job_max_count?",
+            "job_tracked_versions?",
+            "retry_max=RetryMaxAttempts"),
         Keys(Fraction, "max_heartbeats_per_second", "deployment_query_rate_limit"),
         Keys(Duration, "heartbeat_grace", "min_heartbeat_ttl", "failover_heartbeat_ttl", "retry_interval"),
-        Keys(Text, "authoritative_region", "data_dir", "encrypt", "license_path", "license_env", "oidc_issuer", "redundancy_zone", "upgrade_version", "start_timeout", "log_file"),
-        Keys(Text, "node_gc_threshold", "job_gc_interval", "job_gc_threshold", "eval_gc_threshold", "batch_eval_gc_threshold", "deployment_gc_threshold"),
+        Keys(
+            Text,
+            "authoritative_region",
+            "data_dir",
+            "encrypt",
+            "license_path",
+            "license_env",
+            "oidc_issuer",
+            "redundancy_zone",
+            "upgrade_version",
+            "start_timeout",
+            "log_file"),
+        Keys(
+            Text,
+            "node_gc_threshold",
+            "job_gc_interval",
+            "job_gc_threshold",
+            "eval_gc_threshold",
+            "batch_eval_gc_threshold",
+            "deployment_gc_threshold"),
         Keys(Text, "csi_volume_claim_gc_interval", "csi_volume_claim_gc_threshold", "csi_plugin_gc_threshold", "acl_token_gc_threshold"),
-        Keys(Text, "root_key_gc_interval", "root_key_gc_threshold", "root_key_rotation_threshold", "job_max_source_size", "raft_snapshot_interval"),
+        Keys(
+            Text,
+            "root_key_gc_interval",
+            "root_key_gc_threshold",
+            "root_key_rotation_threshold",
+            "job_max_source_size",
+            "raft_snapshot_interval"),
         Keys(Texts, "enabled_schedulers", "start_join", "retry_join"),
         Blocks(Scheduler, "default_scheduler_config"),
         Blocks(ServerJoin, "server_join"),
         Blocks(new(Keys(Switch, "enabled"), Keys(Number, "node_threshold"), Keys(Duration, "node_window")), "plan_rejection_tracker"),
-        Blocks(new(Keys(Switch, "fuzzy_enabled?"), Keys(Number, "limit_query", "limit_results", "min_term_length")) { IgnoresUnknownKeys = true }, "search"),
-        Blocks(new(Keys(Duration, "default_identity_ttl", "max_identity_ttl"), Keys(Text, "enforcement")) { IgnoresUnknownKeys = true }, "client_introduction"),
+        Blocks(
+            new(Keys(Switch, "fuzzy_enabled?"), Keys(Number, "limit_query", "limit_results", "min_term_length"))
+            {
+                IgnoresUnknownKeys = true,
+            },
+            "search"),
+        Blocks(
+            new(Keys(Duration, "default_identity_ttl", "max_identity_ttl"), Keys(Text, "enforcement")) { IgnoresUnknownKeys = true },
+            "client_introduction"),
         Blocks(Anything, "raft_boltdb", "raft_logstore"));
 
     private static readonly ConfigBlock Telemetry = new(
-        Keys(Switch, "prometheus_metrics", "publish_node_metrics", "publish_allocation_metrics", "disable_hostname", "use_node_name", "filter_default?"),
-        Keys(Switch, "disable_dispatched_job_summary_metrics", "disable_quota_utilization_metrics", "disable_rpc_rate_metrics_labels", "disable_allocation_hook_metrics"),
+        Keys(
+            Switch,
+            "prometheus_metrics",
+            "publish_node_metrics",
+            "publish_allocation_metrics",
+            "disable_hostname",
+            "use_node_name",
+            "filter_default?"),
+        Keys(
+            Switch,
+            "disable_dispatched_job_summary_metrics",
+            "disable_quota_utilization_metrics",
+            "disable_rpc_rate_metrics_labels",
+            "disable_allocation_hook_metrics"),
         Keys(Switch, "include_alloc_metadata_in_metrics", "disable_tagged_metrics", "backwards_compatible_metrics"),
         Keys(Text, "collection_interval", "in_memory_collection_interval", "in_memory_retention_period"),
         Keys(Text, "statsd_address=StatsdAddr", "statsite_address=StatsiteAddr", "datadog_address=DataDogAddr"),
-        Keys(Text, "circonus_api_token", "circonus_api_app", "circonus_api_url", "circonus_submission_interval", "circonus_submission_url=CirconusCheckSubmissionURL"),
-        Keys(Text, "circonus_check_id", "circonus_check_force_metric_activation", "circonus_check_instance_id", "circonus_check_search_tag", "circonus_check_display_name"),
+        Keys(
+            Text,
+            "circonus_api_token",
+            "circonus_api_app",
+            "circonus_api_url",
+            "circonus_submission_interval",
+            "circonus_submission_url=CirconusCheckSubmissionURL"),
+        Keys(
+            Text,
+            "circonus_check_id",
+            "circonus_check_force_metric_activation",
+            "circonus_check_instance_id",
+            "circonus_check_search_tag",
+            "circonus_check_display_name"),
         Keys(Text, "circonus_check_tags", "circonus_broker_id", "circonus_broker_select_tag"),
         Keys(Texts, "datadog_tags", "prefix_filter", "allowed_metadata_keys_in_metrics"));
 
     private static readonly ConfigBlock Tls = new(
-        Keys(Switch, "http=EnableHTTP", "rpc=EnableRPC", "verify_server_hostname", "verify_https_client", "rpc_upgrade_mode", "tls_prefer_server_cipher_suites"),
+        Keys(
+            Switch,
+            "http=EnableHTTP",
+            "rpc=EnableRPC",
+            "verify_server_hostname",
+            "verify_https_client",
+            "rpc_upgrade_mode",
+            "tls_prefer_server_cipher_suites"),
         Keys(Text, "ca_file", "cert_file", "key_file", "tls_cipher_suites", "tls_min_version"));
 
     private static readonly ConfigBlock Consul = new(
-        Keys(Text, "name", "address=Addr", "auth", "token", "namespace", "ca_file", "cert_file", "key_file", "grpc_address=GRPCAddr", "grpc_ca_file"),
-        Keys(Text, "server_service_name", "server_http_check_name", "server_serf_check_name", "server_rpc_check_name", "client_service_name", "client_http_check_name"),
+        Keys(
+            Text,
+            "name",
+            "address=Addr",
+            "auth",
+            "token",
+            "namespace",
+            "ca_file",
+            "cert_file",
+            "key_file",
+            "grpc_address=GRPCAddr",
+            "grpc_ca_file"),
+        Keys(
+            Text,
+            "server_service_name",
+            "server_http_check_name",
+            "server_serf_check_name",
+            "server_rpc_check_name",
+            "client_service_name",
+            "client_http_check_name"),
         Keys(Text, "service_auth_method=ServiceIdentityAuthMethod", "task_auth_method=TaskIdentityAuthMethod", "timeout="),
         Keys(Texts, "tags"),
-        Keys(Number, "server_failures_before_critical", "server_failures_before_warning", "client_failures_before_critical", "client_failures_before_warning"),
-        Keys(Switch, "auto_advertise?", "checks_use_advertise?", "server_auto_join?", "client_auto_join?", "ssl=EnableSSL?", "verify_ssl?", "share_ssl?", "allow_unauthenticated?"),
+        Keys(
+            Number,
+            "server_failures_before_critical",
+            "server_failures_before_warning",
+            "client_failures_before_critical",
+            "client_failures_before_warning"),
+        Keys(
+            Switch,
+            "auto_advertise?",
+            "checks_use_advertise?",
+            "server_auto_join?",
+            "client_auto_join?",
+            "ssl=EnableSSL?",
+            "verify_ssl?",
+            "share_ssl?",
+            "allow_unauthenticated?"),
         Blocks(Anything, "service_identity", "task_identity"));
 
     private static readonly ConfigBlock Vault = new(
@@ -140,8 +295,26 @@ internal static class ConfigSchema
 
     /// <summary>Gets the schema of a whole file.</summary>
     public static ConfigBlock Root { get; } = new(
-        Keys(Text, "region", "datacenter", "name=NodeName", "data_dir", "plugin_dir", "log_level", "bind_addr", "log_file", "log_rotate_duration", "syslog_facility"),
-        Keys(Switch, "log_json", "log_include_location", "enable_debug", "leave_on_interrupt=LeaveOnInt", "leave_on_terminate=LeaveOnTerm", "enable_syslog"),
+        Keys(
+            Text,
+            "region",
+            "datacenter",
+            "name=NodeName",
+            "data_dir",
+            "plugin_dir",
+            "log_level",
+            "bind_addr",
+            "log_file",
+            "log_rotate_duration",
+            "syslog_facility"),
+        Keys(
+            Switch,
+            "log_json",
+            "log_include_location",
+            "enable_debug",
+            "leave_on_interrupt=LeaveOnInt",
+            "leave_on_terminate=LeaveOnTerm",
+            "enable_syslog"),
         Keys(Switch, "disable_update_check?", "disable_anonymous_signature"),
         Keys(Number, "log_rotate_bytes", "log_rotate_max_files"),
         Keys(Map, "http_api_response_headers"),
@@ -164,7 +337,11 @@ internal static class ConfigSchema
     {
         // Nomad: these keys belong to the blocks client, server and telemetry. HCL's JSON form also moves some of their members to the top
         // level, so they are ignored there.
-        IgnoredKeys = ["options", "meta", "chroot_env", "servers", "server_join", "template", "enabled_schedulers", "start_join", "retry_join", "datadog_tags"],
+        IgnoredKeys =
+        [
+            "options", "meta", "chroot_env", "servers", "server_join", "template",
+            "enabled_schedulers", "start_join", "retry_join", "datadog_tags",
+        ],
     };
 
     private static IEnumerable<ConfigKey> Keys(ConfigKind kind, params string[] names) => names.Select(name =>
@@ -173,11 +350,14 @@ internal static class ConfigSchema
         return new ConfigKey(parts[0], kind, parts[^1]) { TakesZero = name.EndsWith('?') };
     });
 
-    private static IEnumerable<ConfigKey> Blocks(ConfigBlock block, params string[] names) => Keys(Block, names).Select(key => key with { Block = block });
+    private static IEnumerable<ConfigKey> Blocks(ConfigBlock block, params string[] names) =>
+        Keys(Block, names).Select(key => key with { Block = block });
 
-    private static IEnumerable<ConfigKey> Repeated(ConfigBlock block, string name) => Blocks(block, name).Select(key => key with { MayRepeat = true });
+    private static IEnumerable<ConfigKey> Repeated(ConfigBlock block, string name) =>
+        Blocks(block, name).Select(key => key with { MayRepeat = true });
 
-    private static IEnumerable<ConfigKey> Labelled(ConfigBlock block, string name) => Keys(ConfigKind.Labelled, name).Select(key => key with { Block = block, MayRepeat = true });
+    private static IEnumerable<ConfigKey> Labelled(ConfigBlock block, string name) =>
+        Keys(ConfigKind.Labelled, name).Select(key => key with { Block = block, MayRepeat = true });
 }
 
 /// <summary>A key in the schema of a configuration block.</summary>

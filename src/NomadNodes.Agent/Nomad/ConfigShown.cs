@@ -27,7 +27,8 @@ internal static class ConfigShown
             {
                 shown[key.Member] = key.Kind switch
                 {
-                    ConfigKind.Map => new JsonObject(branch.Leaves.Select(pair => KeyValuePair.Create(pair.Key, (JsonNode?)pair.Value.Text))),
+                    ConfigKind.Map =>
+                        new JsonObject(branch.Leaves.Select(pair => KeyValuePair.Create(pair.Key, (JsonNode?)pair.Value.Text))),
                     ConfigKind.Labelled => new JsonArray([.. branch.Branches.Select(one => Labelled(key, one.Key, one.Value))]),
                     _ => Of(key.Block!, branch),
                 };

@@ -64,7 +64,8 @@ internal sealed class ConfigTree
     public bool IsOn(params ReadOnlySpan<string> path) => GoBool.TryParse(Text(path) ?? "", out var isOn, out _) && isOn;
 
     /// <summary>Gets a number, or null if it is missing.</summary>
-    public long? NumberOrNull(params ReadOnlySpan<string> path) => Text(path) is { } text ? long.Parse(text, CultureInfo.InvariantCulture) : null;
+    public long? NumberOrNull(params ReadOnlySpan<string> path) =>
+        Text(path) is { } text ? long.Parse(text, CultureInfo.InvariantCulture) : null;
 
     /// <summary>Returns false if no part of the block has a value.</summary>
     public bool TryFind(ReadOnlySpan<string> path, [NotNullWhen(true)] out ConfigTree? tree)

@@ -31,8 +31,15 @@ internal static class PlanClient
             },
             HostVolumes = Blocks(client, "host_volume").ToDictionary(
                 volume => volume.Key,
-                volume => new HostVolume { Name = volume.Key, Path = volume.Value.Text("path") ?? "", ReadOnly = volume.Value.IsOn("read_only") }),
-            HostNetworks = client.Branches.ContainsKey("host_network") ? Blocks(client, "host_network").ToDictionary(network => network.Key, NetworkOf) : null,
+                volume => new HostVolume
+                {
+                    Name = volume.Key,
+                    Path = volume.Value.Text("path") ?? "",
+                    ReadOnly = volume.Value.IsOn("read_only"),
+                }),
+            HostNetworks = client.Branches.ContainsKey("host_network")
+                ? Blocks(client, "host_network").ToDictionary(network => network.Key, NetworkOf)
+                : null,
         };
     }
 

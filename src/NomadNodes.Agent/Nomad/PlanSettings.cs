@@ -43,7 +43,12 @@ internal static class PlanSettings
         ResponseHeaders = TextsOf(tree, "http_api_response_headers"),
         Scheduler = SchedulerOf(tree),
         Jobs = new JobLimits(
-            tree.NumberOrNull("server", "job_max_count") switch { null => JobLimits.Default.MaxCount, 0 => long.MaxValue, var most => most.Value },
+            tree.NumberOrNull("server", "job_max_count") switch
+            {
+                null => JobLimits.Default.MaxCount,
+                0 => long.MaxValue,
+                var most => most.Value,
+            },
             tree.NumberOrNull("server", "job_max_priority") ?? JobLimits.Default.MaxPriority,
             tree.NumberOrNull("server", "job_default_priority") ?? JobLimits.Default.DefaultPriority),
         Advertised = AgentAddresses.Advertised(tree),
@@ -51,7 +56,8 @@ internal static class PlanSettings
     };
 
     private static Dictionary<string, string> TextsOf(ConfigTree tree, string name) =>
-        (tree.Branches.GetValueOrDefault(name)?.Leaves ?? new Dictionary<string, ConfigLeaf>()).ToDictionary(pair => pair.Key, pair => pair.Value.Text);
+        (tree.Branches.GetValueOrDefault(name)?.Leaves ?? new Dictionary<string, ConfigLeaf>())
+            .ToDictionary(pair => pair.Key, pair => pair.Value.Text);
 
     private static OperatorSchedulerConfiguration? SchedulerOf(ConfigTree tree)
     {

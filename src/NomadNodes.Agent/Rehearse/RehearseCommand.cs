@@ -13,7 +13,8 @@ internal static class RehearseCommand
 
     private const int Unplaced = 2;
 
-    private const string Usage = """Usage: nomadnodes rehearse --seed cluster.json --drain 'NodeClass == "old"' [--deadline 1h] [--ignore-system] [--json]""";
+    private const string Usage =
+        """Usage: nomadnodes rehearse --seed cluster.json --drain 'NodeClass == "old"' [--deadline 1h] [--ignore-system] [--json]""";
 
     private static readonly string[] Headings = ["JOB", "GROUP", "BEFORE", "LOWEST", "AFTER", "TIME BELOW", ""];
     private static readonly string[] Members = ["JobID", "TaskGroup", "Before", "Lowest", "After", "TimeBelow", "Unplaced"];
@@ -87,12 +88,18 @@ internal static class RehearseCommand
         using var settled = await client.PostAsJsonAsync(new Uri("/_emulator/clock/advance", UriKind.Relative), new { By = "1m" });
         using var response = await client.PostAsJsonAsync(
             new Uri("/_emulator/rehearse", UriKind.Relative),
-            new { Filter = options["--drain"], Deadline = options.GetValueOrDefault("--deadline"), IgnoreSystemJobs = options.ContainsKey("--ignore-system") });
+            new
+            {
+                Filter = options["--drain"],
+                Deadline = options.GetValueOrDefault("--deadline"),
+                IgnoreSystemJobs = options.ContainsKey("--ignore-system"),
+            });
         var text = await response.Content.ReadAsStringAsync();
         using var document = JsonDocument.Parse(text);
         if (!response.IsSuccessStatusCode)
         {
-            await errors.WriteLineAsync(string.Join('\n', document.RootElement.GetProperty("Errors").EnumerateArray().Select(error => error.GetString())));
+            await errors.WriteLineAsync(
+                string.Join('\n', document.RootElement.GetProperty("Errors").EnumerateArray().Select(error => error.GetString())));
             return 1;
         }
 
@@ -107,10 +114,12 @@ internal static class RehearseCommand
         var nodes = report.GetProperty("Nodes").GetInt32();
         var lines = new List<string>
         {
-            $"{nodes} {(nodes == 1 ? "node" : "nodes")} drained in {report.GetProperty("Duration")}{(report.GetProperty("Finished").GetBoolean() ? "" : " (not finished)")}",
+            $"{nodes} {(nodes == 1 ? "node" : "nodes")} drained in "
+                + $"{report.GetProperty("Duration")}{(report.GetProperty("Finished").GetBoolean() ? "" : " (not finished)")}",
         };
         var rows = new List<string[]> { Headings };
-        rows.AddRange(report.GetProperty("Jobs").EnumerateArray().Select(job => Members.Select(name => job.GetProperty(name).ToString()).ToArray()));
+        rows.AddRange(
+            report.GetProperty("Jobs").EnumerateArray().Select(job => Members.Select(name => job.GetProperty(name).ToString()).ToArray()));
         var widths = Enumerable.Range(0, Headings.Length).Select(column => rows.Max(row => row[column].Length)).ToArray();
         lines.AddRange(rows.Select(row => string.Join("  ", row.Select((cell, column) => cell.PadRight(widths[column]))).TrimEnd()));
         return string.Join(Environment.NewLine, lines);

@@ -6,7 +6,8 @@ internal sealed class NotTest(Test operand) : Test
 {
     public override bool Evaluate(ref Evaluation evaluation) => !operand.Evaluate(ref evaluation);
 
-    public override BatchTest<T>? ToBatchTest<T>(FilterType<T> record) => operand.ToBatchTest(record) is { } batchTest ? new BatchNot<T>(batchTest) : null;
+    public override BatchTest<T>? ToBatchTest<T>(FilterType<T> record) =>
+        operand.ToBatchTest(record) is { } batchTest ? new BatchNot<T>(batchTest) : null;
 }
 
 /// <summary>
@@ -32,7 +33,11 @@ internal sealed class ChainTest(Test[] operands, bool decider) : Test
     public override BatchTest<T>? ToBatchTest<T>(FilterType<T> record)
     {
         // If an operand has no batch test, only the operands before it are used.
-        var batchTest = operands.Select(operand => operand.ToBatchTest(record)).TakeWhile(test => test is not null).Select(test => test!).ToArray();
+        var batchTest = operands
+            .Select(operand => operand.ToBatchTest(record))
+            .TakeWhile(test => test is not null)
+            .Select(test => test!)
+            .ToArray();
         if (batchTest.Length == 0)
         {
             return null;

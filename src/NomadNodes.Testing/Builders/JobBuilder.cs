@@ -43,7 +43,8 @@ public sealed class JobBuilder
     /// <summary>
     /// Sets the datacenters in which the job may run. The wildcards <c>*</c> and <c>?</c> are supported. The default is <c>*</c>.
     /// </summary>
-    public JobBuilder InDatacenters(params string[] datacenters) => With("Datacenters", new JsonArray([.. datacenters.Select(name => JsonValue.Create(name))]));
+    public JobBuilder InDatacenters(params string[] datacenters) =>
+        With("Datacenters", new JsonArray([.. datacenters.Select(name => JsonValue.Create(name))]));
 
     /// <summary>Sets the priority of the job, from 1 to 100. The default is 50.</summary>
     public JobBuilder WithPriority(int priority) => With("Priority", priority);

@@ -12,5 +12,6 @@ internal sealed class GoDurationConverter : JsonConverter<TimeSpan>
         return GoDurationText.TryParse(text, out var duration) ? duration : throw new JsonException($"'{text}' is not a valid duration.");
     }
 
-    public override void Write(Utf8JsonWriter writer, TimeSpan value, JsonSerializerOptions options) => writer.WriteStringValue(GoDurationText.Of(value));
+    public override void Write(Utf8JsonWriter writer, TimeSpan value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(GoDurationText.Of(value));
 }

@@ -14,7 +14,9 @@ internal static class GoDurationText
             return Text(ticks / TimeSpan.TicksPerSecond, "s");
         }
 
-        return ticks % TimeSpan.TicksPerMillisecond == 0 ? Text(ticks / TimeSpan.TicksPerMillisecond, "ms") : Text(ticks * TimeSpan.NanosecondsPerTick, "ns");
+        return ticks % TimeSpan.TicksPerMillisecond == 0
+            ? Text(ticks / TimeSpan.TicksPerMillisecond, "ms")
+            : Text(ticks * TimeSpan.NanosecondsPerTick, "ns");
     }
 
     public static bool TryParse(string text, out TimeSpan duration)

@@ -8,9 +8,15 @@ internal static class InProcessServer
         var settings = options.ToSettings();
         cancellationToken.ThrowIfCancellationRequested();
         // The synchronization context of a test framework may run only one operation at a time, so the server starts outside of it.
-        var app = await Task.Run(() => ServerApp.StartAsync(new ServerAppOptions { Settings = settings, ClusterTime = options.TimeProvider, Log = options.Log }), CancellationToken.None);
+        var app = await Task.Run(
+            () => ServerApp.StartAsync(new ServerAppOptions { Settings = settings, ClusterTime = options.TimeProvider, Log = options.Log }),
+            CancellationToken.None);
         var controlToken = settings.Control.Token.Length == 0 ? null : settings.Control.Token;
-        var link = new ServerLink(new LinkTarget(app.Address, ControlToken: controlToken) { IsInProcess = true }) { Patience = options.Patience, TimeProvider = options.TimeProvider };
+        var link = new ServerLink(new LinkTarget(app.Address, ControlToken: controlToken) { IsInProcess = true })
+        {
+            Patience = options.Patience,
+            TimeProvider = options.TimeProvider,
+        };
         try
         {
             var reseeding = new Reseeding(options.SeedDocument, settings.Acl.Enabled, options.Token);

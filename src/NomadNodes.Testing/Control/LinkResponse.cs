@@ -18,7 +18,11 @@ internal sealed class LinkResponse
         _path = request.RequestUri!.IsAbsoluteUri ? request.RequestUri.PathAndQuery : request.RequestUri.OriginalString;
         _body = body;
         Status = response.StatusCode;
-        Index = response.Headers.TryGetValues("X-Nomad-Index", out var values) && ulong.TryParse(values.First(), CultureInfo.InvariantCulture, out var index) ? index : null;
+        Index =
+            response.Headers.TryGetValues("X-Nomad-Index", out var values)
+                && ulong.TryParse(values.First(), CultureInfo.InvariantCulture, out var index)
+                ? index
+                : null;
     }
 
     public HttpStatusCode Status { get; }
@@ -33,13 +37,16 @@ internal sealed class LinkResponse
 
     private bool IsControl => _path.StartsWith("/_emulator", StringComparison.Ordinal);
 
-    public static async Task<LinkResponse> ReadAsync(HttpRequestMessage request, HttpResponseMessage response, CancellationToken cancellationToken) =>
+    public static async Task<LinkResponse> ReadAsync(
+        HttpRequestMessage request, HttpResponseMessage response, CancellationToken cancellationToken) =>
         new(request, response, await response.Content.ReadAsByteArrayAsync(cancellationToken));
 
     /// <summary>Returns this response if it is successful.</summary>
     /// <exception cref="NomadControlException">The server rejected the request.</exception>
     public LinkResponse Checked() =>
-        Status is >= HttpStatusCode.OK and < HttpStatusCode.MultipleChoices ? this : throw new NomadControlException(_method, _path, Status, Errors());
+        Status is >= HttpStatusCode.OK and < HttpStatusCode.MultipleChoices
+            ? this
+            : throw new NomadControlException(_method, _path, Status, Errors());
 
     public T Read<T>()
     {
@@ -66,7 +73,11 @@ internal sealed class LinkResponse
             return Text.Length == 0 ? [$"The response has no body."] : [Text];
         }
 
-        return [$"This is not a response of NomadNodes. Check the address: a real Nomad server does not have {_path}, and an older version of NomadNodes may not have it."];
+        return
+        [
+            $"This is not a response of NomadNodes. Check the address: a real Nomad server does not have {_path}, "
+                + "and an older version of NomadNodes may not have it.",
+        ];
     }
 
     private IReadOnlyList<string>? ErrorsOrNull()

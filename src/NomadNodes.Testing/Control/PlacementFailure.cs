@@ -12,7 +12,8 @@ internal static class PlacementFailure
     public static async Task<string?> ExplainAsync(ServerLink link, Func<string, string> pathOf, CancellationToken cancellationToken)
     {
         var evaluations = await link.GetAsync<IReadOnlyList<Evaluation>>(pathOf("/evaluations"), cancellationToken);
-        if (!evaluations.Any(one => one.Status == "blocked") || evaluations.Where(one => one.FailedTGAllocs is { Count: > 0 }).MaxBy(one => one.ModifyIndex) is not { } failed)
+        if (!evaluations.Any(one => one.Status == "blocked")
+            || evaluations.Where(one => one.FailedTGAllocs is { Count: > 0 }).MaxBy(one => one.ModifyIndex) is not { } failed)
         {
             return null;
         }
@@ -25,15 +26,21 @@ internal static class PlacementFailure
     private static string Describe(NomadJob job, string group, Metric metric, IReadOnlyList<NomadAllocation> allocations)
     {
         var name = job.TaskGroups.Count == 1 ? job.ID : $"{job.ID}.{group}";
-        var placed = allocations.Count(one => one.TaskGroup == group && one.DesiredStatus == "run" && one.ClientStatus is "pending" or "running");
+        var placed =
+            allocations.Count(one => one.TaskGroup == group && one.DesiredStatus == "run" && one.ClientStatus is "pending" or "running");
         var count = job.TaskGroups.FirstOrDefault(one => one.Name == group)?.Count ?? 0;
-        var nodes = metric.NodesEvaluated == 0 ? $"no node is ready and eligible in the node pool {job.NodePool}" : $"{metric.NodesEvaluated} {(metric.NodesEvaluated == 1 ? "node" : "nodes")} evaluated";
-        return $"{name}: {placed} of {count} placed; {nodes}{Reasons("exhausted", metric.DimensionExhausted)}{Reasons("filtered by", metric.ConstraintFiltered)}";
+        var nodes = metric.NodesEvaluated == 0
+            ? $"no node is ready and eligible in the node pool {job.NodePool}"
+            : $"{metric.NodesEvaluated} {(metric.NodesEvaluated == 1 ? "node" : "nodes")} evaluated";
+        return $"{name}: {placed} of {count} placed; "
+            + $"{nodes}{Reasons("exhausted", metric.DimensionExhausted)}{Reasons("filtered by", metric.ConstraintFiltered)}";
     }
 
-    private static string Reasons(string what, IReadOnlyDictionary<string, long>? counts) => counts is { Count: > 0 } ? $", {what}: {string.Join(", ", counts.Keys)}" : "";
+    private static string Reasons(string what, IReadOnlyDictionary<string, long>? counts) =>
+        counts is { Count: > 0 } ? $", {what}: {string.Join(", ", counts.Keys)}" : "";
 
     private sealed record Evaluation(string Status, ulong ModifyIndex, IReadOnlyDictionary<string, Metric>? FailedTGAllocs);
 
-    private sealed record Metric(long NodesEvaluated, IReadOnlyDictionary<string, long>? DimensionExhausted, IReadOnlyDictionary<string, long>? ConstraintFiltered);
+    private sealed record Metric(
+        long NodesEvaluated, IReadOnlyDictionary<string, long>? DimensionExhausted, IReadOnlyDictionary<string, long>? ConstraintFiltered);
 }

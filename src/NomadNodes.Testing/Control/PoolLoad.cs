@@ -29,20 +29,24 @@ internal sealed class PoolLoad
     {
         var prefix = $"load-{pool}-";
         var allocations = new AllocationsHandle(link);
-        var earlier = (await allocations.ListAsync(cancellationToken: cancellationToken)).Where(one => one.JobID.StartsWith(prefix, StringComparison.Ordinal)).ToList();
+        var earlier = (await allocations.ListAsync(cancellationToken: cancellationToken))
+            .Where(one => one.JobID.StartsWith(prefix, StringComparison.Ordinal))
+            .ToList();
         foreach (var one in earlier.Where(one => one.ClientStatus == "running"))
         {
             await allocations.SetStatusAsync(one.NodeID, one.JobID, Complete, cancellationToken);
         }
 
-        var number = earlier.Select(one => int.Parse(one.JobID.AsSpan(prefix.Length), CultureInfo.InvariantCulture)).DefaultIfEmpty().Max() + 1;
+        var number = earlier.Select(one => int.Parse(one.JobID.AsSpan(prefix.Length), CultureInfo.InvariantCulture)).DefaultIfEmpty().Max()
+            + 1;
         return new PoolLoad(link, pool, string.Create(CultureInfo.InvariantCulture, $"{prefix}{number}"));
     }
 
     /// <param name="nodes">The nodes, with their resources.</param>
     /// <param name="share">The share of each node's CPU.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
-    public async Task<IReadOnlyList<NomadAllocation>> OccupyAsync(IReadOnlyList<NomadNodeStub> nodes, double share, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<NomadAllocation>> OccupyAsync(
+        IReadOnlyList<NomadNodeStub> nodes, double share, CancellationToken cancellationToken)
     {
         var sizes = nodes.Select(node => (node.ID, Cpu: (int)(CpuOf(node) * share))).Where(node => node.Cpu > 0).ToList();
         if (sizes.Count == 0)
@@ -50,7 +54,10 @@ internal sealed class PoolLoad
             return [];
         }
 
-        var requests = sizes.Select(node => new JsonObject { ["JobID"] = _job, ["NodeID"] = node.ID, ["TaskGroup"] = GroupOf(node.Cpu), ["ClientStatus"] = "running" }).ToArray();
+        var requests = sizes
+            .Select(node =>
+                new JsonObject { ["JobID"] = _job, ["NodeID"] = node.ID, ["TaskGroup"] = GroupOf(node.Cpu), ["ClientStatus"] = "running" })
+            .ToArray();
         requests[0]["Job"] = CreateJob(sizes.CountBy(node => node.Cpu));
         return await new AllocationsHandle(_link).PlaceAsync(new JsonArray([.. requests]), cancellationToken);
     }

@@ -11,7 +11,8 @@ namespace NomadNodes.Testing.Control;
 internal sealed class Reseeding(string? document, bool isAclOn, string? secret)
 {
     private const string OtherToken =
-        $"The cluster's state contains a management token that this server object does not know. Set its secret as {nameof(NomadServerOptions)}.{nameof(NomadServerOptions.Token)}.";
+        "The cluster's state contains a management token that this server object does not know. "
+        + $"Set its secret as {nameof(NomadServerOptions)}.{nameof(NomadServerOptions.Token)}.";
 
     private string? _secret = secret;
 

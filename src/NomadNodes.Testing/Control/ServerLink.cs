@@ -64,11 +64,14 @@ internal sealed class ServerLink : IDisposable
         }
     }
 
-    public async Task<T> GetAsync<T>(string path, CancellationToken cancellationToken) => (await SendAsync(HttpMethod.Get, path, null, cancellationToken)).Read<T>();
+    public async Task<T> GetAsync<T>(string path, CancellationToken cancellationToken) =>
+        (await SendAsync(HttpMethod.Get, path, null, cancellationToken)).Read<T>();
 
-    public async Task<T> PutAsync<T>(string path, JsonNode? body, CancellationToken cancellationToken) => (await SendAsync(HttpMethod.Put, path, body, cancellationToken)).Read<T>();
+    public async Task<T> PutAsync<T>(string path, JsonNode? body, CancellationToken cancellationToken) =>
+        (await SendAsync(HttpMethod.Put, path, body, cancellationToken)).Read<T>();
 
-    public async Task<T> PostAsync<T>(string path, JsonNode? body, CancellationToken cancellationToken) => (await SendAsync(HttpMethod.Post, path, body, cancellationToken)).Read<T>();
+    public async Task<T> PostAsync<T>(string path, JsonNode? body, CancellationToken cancellationToken) =>
+        (await SendAsync(HttpMethod.Post, path, body, cancellationToken)).Read<T>();
 
     /// <summary>Sends a write request and returns the index of the write, or 0 if nothing changed.</summary>
     public async Task<ulong> WriteAsync(HttpMethod method, string path, JsonNode? body, CancellationToken cancellationToken) =>
@@ -109,7 +112,8 @@ internal sealed class ServerLink : IDisposable
         }
     }
 
-    private ObjectDisposedException Ended() => new(nameof(NomadServer), $"The {nameof(NomadServer)} at {_target.Address} was disposed and can no longer be used.");
+    private ObjectDisposedException Ended() =>
+        new(nameof(NomadServer), $"The {nameof(NomadServer)} at {_target.Address} was disposed and can no longer be used.");
 
     private HttpRequestMessage CreateRequest(HttpMethod method, string path, byte[]? body)
     {

@@ -28,7 +28,8 @@ internal static class ShortText
     }
 
     public static string OfNode(string id, string name, string status, string eligibility, bool drain, NomadLastDrain? lastDrain) =>
-        $"{name} ({Start(id)}): {status}, {eligibility}{(drain ? ", draining" : lastDrain is null ? "" : $", last drain {lastDrain.Status}")}";
+        $"{name} ({Start(id)}): "
+        + $"{status}, {eligibility}{(drain ? ", draining" : lastDrain is null ? "" : $", last drain {lastDrain.Status}")}";
 
     public static string OfAllocation(NomadAllocation allocation)
     {

@@ -11,6 +11,8 @@ internal static class StateDocuments
         return response.Checked().Read<IndexResponse>().Index;
     }
 
-    public static async Task<string> ExportAsync(this ServerLink link, string path, bool withSecrets, CancellationToken cancellationToken) =>
-        (await link.SendAsync(HttpMethod.Get, LinkPath.WithQuery(path, ("secrets", withSecrets ? "true" : null)), null, cancellationToken)).Text;
+    public static async Task<string> ExportAsync(
+        this ServerLink link, string path, bool withSecrets, CancellationToken cancellationToken) =>
+        (await link.SendAsync(
+            HttpMethod.Get, LinkPath.WithQuery(path, ("secrets", withSecrets ? "true" : null)), null, cancellationToken)).Text;
 }

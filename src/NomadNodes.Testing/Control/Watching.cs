@@ -18,7 +18,13 @@ internal static class Watching
     /// <param name="explain">Finds the reason for a timeout, or returns null if there is none.</param>
     /// <exception cref="NomadTimeoutException">The condition was not met in time.</exception>
     public static async Task<T?> WaitAsync<T>(
-        this ServerLink link, string path, Func<T?, bool> condition, string what, TimeSpan? timeout, CancellationToken cancellationToken, Func<CancellationToken, Task<string?>>? explain = null)
+        this ServerLink link,
+        string path,
+        Func<T?, bool> condition,
+        string what,
+        TimeSpan? timeout,
+        CancellationToken cancellationToken,
+        Func<CancellationToken, Task<string?>>? explain = null)
         where T : class
     {
         var patience = PatienceOf(link, timeout);
@@ -40,7 +46,8 @@ internal static class Watching
         }
         catch (OperationCanceledException) when (deadline.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {
-            throw new NomadTimeoutException(what, patience, seen?.Text, $"Last state: {ShortText.Of(value)}.", await HintAsync(link, cancellationToken, explain));
+            throw new NomadTimeoutException(
+                what, patience, seen?.Text, $"Last state: {ShortText.Of(value)}.", await HintAsync(link, cancellationToken, explain));
         }
     }
 
@@ -57,7 +64,8 @@ internal static class Watching
     }
 
     /// <summary>Finds a probable reason for a timeout, such as a job that does not fit or a manual clock.</summary>
-    public static async Task<string?> HintAsync(ServerLink link, CancellationToken cancellationToken, Func<CancellationToken, Task<string?>>? explain = null)
+    public static async Task<string?> HintAsync(
+        ServerLink link, CancellationToken cancellationToken, Func<CancellationToken, Task<string?>>? explain = null)
     {
         using var brief = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         brief.CancelAfter(HintPatience);
@@ -76,10 +84,14 @@ internal static class Watching
 
             if (status.Clock.Mode == "provider")
             {
-                return $"The cluster's clock follows the TimeProvider of the test, which is at {status.Clock.Now:O}. Advance it, for example with FakeTimeProvider.Advance.";
+                return $"The cluster's clock follows the TimeProvider of the test, which is at {status.Clock.Now:O}. "
+                    + "Advance it, for example with FakeTimeProvider.Advance.";
             }
 
-            return status.Simulation == "manual" ? "The simulation is in manual mode, so nodes and clients do nothing by themselves. Call Allocations.RunAsync or Nodes.ExpireAsync, for example." : null;
+            return status.Simulation == "manual"
+                ? "The simulation is in manual mode, so nodes and clients do nothing by themselves. "
+                    + "Call Allocations.RunAsync or Nodes.ExpireAsync, for example."
+                : null;
         }
         catch (Exception error) when (error is NomadControlException or OperationCanceledException)
         {
@@ -97,7 +109,10 @@ internal static class Watching
             return path;
         }
 
-        var index = Math.Max(seen.Index ?? throw new InvalidOperationException($"The response to {path} has no X-Nomad-Index header, so it cannot be waited for."), 1);
+        var index = Math.Max(
+            seen.Index
+                ?? throw new InvalidOperationException($"The response to {path} has no X-Nomad-Index header, so it cannot be waited for."),
+            1);
         return $"{path}{(path.Contains('?') ? '&' : '?')}index={index.ToString(CultureInfo.InvariantCulture)}&wait=2s";
     }
 }

@@ -13,13 +13,15 @@ public sealed class AllocationsHandle
 
     /// <summary>Gets an allocation.</summary>
     /// <exception cref="NomadControlException">The allocation does not exist.</exception>
-    public Task<NomadAllocation> GetAsync(string id, CancellationToken cancellationToken = default) => _link.GetAsync<NomadAllocation>(PathOf(id), cancellationToken);
+    public Task<NomadAllocation> GetAsync(string id, CancellationToken cancellationToken = default) =>
+        _link.GetAsync<NomadAllocation>(PathOf(id), cancellationToken);
 
     /// <summary>Gets the allocations of all namespaces.</summary>
     /// <param name="filter">An expression in Nomad's filter language, or null for all allocations.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
     public Task<IReadOnlyList<NomadAllocation>> ListAsync(string? filter = null, CancellationToken cancellationToken = default) =>
-        _link.GetAsync<IReadOnlyList<NomadAllocation>>(LinkPath.WithQuery("/v1/allocations", ("namespace", "*"), ("filter", filter)), cancellationToken);
+        _link.GetAsync<IReadOnlyList<NomadAllocation>>(
+            LinkPath.WithQuery("/v1/allocations", ("namespace", "*"), ("filter", filter)), cancellationToken);
 
     /// <summary>Gets all allocations of a node, including those that have ended.</summary>
     public Task<IReadOnlyList<NomadAllocation>> OnNodeAsync(string nodeId, CancellationToken cancellationToken = default) =>
@@ -37,7 +39,8 @@ public sealed class AllocationsHandle
     /// </param>
     /// <param name="healthy">The deployment health, or null if it is not known yet.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
-    public async Task<NomadAllocation> PlaceAsync(string jobId, string nodeId, string clientStatus = "running", bool? healthy = null, CancellationToken cancellationToken = default)
+    public async Task<NomadAllocation> PlaceAsync(
+        string jobId, string nodeId, string clientStatus = "running", bool? healthy = null, CancellationToken cancellationToken = default)
     {
         var allocation = new JsonObject { ["JobID"] = jobId, ["NodeID"] = nodeId, ["ClientStatus"] = clientStatus };
         if (healthy is not null)
@@ -61,11 +64,13 @@ public sealed class AllocationsHandle
 
     /// <summary>Makes the node's client start all pending allocations.</summary>
     /// <returns>The index of the write, or 0 if nothing changed.</returns>
-    public Task<ulong> RunAsync(string nodeId, CancellationToken cancellationToken = default) => MoveAsync(nodeId, new JsonObject { ["Step"] = "run" }, cancellationToken);
+    public Task<ulong> RunAsync(string nodeId, CancellationToken cancellationToken = default) =>
+        MoveAsync(nodeId, new JsonObject { ["Step"] = "run" }, cancellationToken);
 
     /// <summary>Makes the node's client stop all allocations that should stop.</summary>
     /// <returns>The index of the write, or 0 if nothing changed.</returns>
-    public Task<ulong> StopAsync(string nodeId, CancellationToken cancellationToken = default) => MoveAsync(nodeId, new JsonObject { ["Step"] = "stop" }, cancellationToken);
+    public Task<ulong> StopAsync(string nodeId, CancellationToken cancellationToken = default) =>
+        MoveAsync(nodeId, new JsonObject { ["Step"] = "stop" }, cancellationToken);
 
     /// <summary>Makes the node's client report a status for all allocations of a job that have not ended.</summary>
     /// <returns>The index of the write, or 0 if nothing changed.</returns>
@@ -75,10 +80,12 @@ public sealed class AllocationsHandle
     /// <summary>Waits until an allocation meets a condition.</summary>
     /// <exception cref="NomadTimeoutException">The condition was not met in time.</exception>
     /// <exception cref="NomadControlException">The allocation does not exist or was removed.</exception>
-    public async Task<NomadAllocation> WaitForAsync(string id, Func<NomadAllocation, bool> isIt, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
+    public async Task<NomadAllocation> WaitForAsync(
+        string id, Func<NomadAllocation, bool> isIt, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(isIt);
-        var allocation = await _link.WaitAsync<NomadAllocation>(PathOf(id), one => one is null || isIt(one), $"allocation {id}", timeout, cancellationToken);
+        var allocation = await _link.WaitAsync<NomadAllocation>(
+            PathOf(id), one => one is null || isIt(one), $"allocation {id}", timeout, cancellationToken);
         return allocation ?? await GetAsync(id, cancellationToken);
     }
 

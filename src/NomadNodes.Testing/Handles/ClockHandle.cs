@@ -40,7 +40,8 @@ public sealed class ClockHandle
     /// <param name="atMost">The longest advance, or null for one day.</param>
     /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
     /// <exception cref="NomadTimeoutException">The condition is not met after the longest advance.</exception>
-    public async Task<NomadClock> AdvanceUntilAsync(Func<Task<bool>> condition, TimeSpan? atMost = null, CancellationToken cancellationToken = default)
+    public async Task<NomadClock> AdvanceUntilAsync(
+        Func<Task<bool>> condition, TimeSpan? atMost = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(condition);
         var longest = atMost ?? TimeSpan.FromDays(1);
@@ -51,7 +52,8 @@ public sealed class ClockHandle
         {
             if (clock.Now >= end)
             {
-                throw new NomadTimeoutException("the condition", $"{longest} of the cluster's time", "", $"The clock is at {clock.Now:O}.", hint: null);
+                throw new NomadTimeoutException(
+                    "the condition", $"{longest} of the cluster's time", "", $"The clock is at {clock.Now:O}.", hint: null);
             }
 
             var body = new JsonObject { ["By"] = GoDurationText.Of(end - clock.Now), ["To"] = "next" };
@@ -66,7 +68,8 @@ public sealed class ClockHandle
     /// <param name="scale">The speed of a scaled clock as a multiple of real time.</param>
     /// <param name="now">A later time to which the clock is advanced.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
-    public Task<NomadClock> SetAsync(ClockMode? mode = null, double? scale = null, DateTimeOffset? now = null, CancellationToken cancellationToken = default)
+    public Task<NomadClock> SetAsync(
+        ClockMode? mode = null, double? scale = null, DateTimeOffset? now = null, CancellationToken cancellationToken = default)
     {
         var change = new JsonObject();
         if (mode is not null)

@@ -25,13 +25,16 @@ public sealed class ClustersHandle
     /// <param name="configure">Changes the options.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <exception cref="NomadControlException">The name is in use, or the server has reached the limit of clusters.</exception>
-    public async Task<NomadServer> CreateAsync(string name, Action<ClusterOptions>? configure = null, CancellationToken cancellationToken = default)
+    public async Task<NomadServer> CreateAsync(
+        string name, Action<ClusterOptions>? configure = null, CancellationToken cancellationToken = default)
     {
         var options = new ClusterOptions();
         configure?.Invoke(options);
         options.Port ??= _link.Target.IsInProcess ? 0 : null;
         var created = await _link.PostAsync<ClusterInfo>(PathOf(name), ToJson(options), cancellationToken);
-        var target = options.Port is null ? _link.Target with { Cluster = name } : _link.Target with { Address = new Uri(created.Address), Cluster = null };
+        var target = options.Port is null
+            ? _link.Target with { Cluster = name }
+            : _link.Target with { Address = new Uri(created.Address), Cluster = null };
         var link = new ServerLink(target) { Patience = _link.Patience, TimeProvider = options.Clock is null ? _link.TimeProvider : null };
         try
         {
@@ -49,11 +52,13 @@ public sealed class ClustersHandle
     }
 
     /// <summary>Gets all additional clusters. The default cluster is not in the list.</summary>
-    public async Task<IReadOnlyList<ClusterInfo>> ListAsync(CancellationToken cancellationToken = default) => (await _link.GetAsync<ClusterList>(Path, cancellationToken)).Clusters;
+    public async Task<IReadOnlyList<ClusterInfo>> ListAsync(CancellationToken cancellationToken = default) =>
+        (await _link.GetAsync<ClusterList>(Path, cancellationToken)).Clusters;
 
     /// <summary>Removes a cluster.</summary>
     /// <exception cref="NomadControlException">The cluster does not exist.</exception>
-    public Task RemoveAsync(string name, CancellationToken cancellationToken = default) => _link.SendAsync(HttpMethod.Delete, PathOf(name), null, cancellationToken);
+    public Task RemoveAsync(string name, CancellationToken cancellationToken = default) =>
+        _link.SendAsync(HttpMethod.Delete, PathOf(name), null, cancellationToken);
 
     private static string PathOf(string name) => $"{Path}/{LinkPath.Segment(name)}";
 

@@ -30,14 +30,17 @@ public sealed class FaultsHandle
     }
 
     /// <summary>Gets all rules with the number of requests that each has matched.</summary>
-    public async Task<IReadOnlyList<FaultRule>> ListAsync(CancellationToken cancellationToken = default) => (await _link.GetAsync<RuleList>(Path, cancellationToken)).Faults;
+    public async Task<IReadOnlyList<FaultRule>> ListAsync(CancellationToken cancellationToken = default) =>
+        (await _link.GetAsync<RuleList>(Path, cancellationToken)).Faults;
 
     /// <summary>Removes a rule.</summary>
     /// <exception cref="NomadControlException">The rule does not exist.</exception>
-    public Task RemoveAsync(string name, CancellationToken cancellationToken = default) => _link.SendAsync(HttpMethod.Delete, $"{Path}/{LinkPath.Segment(name)}", null, cancellationToken);
+    public Task RemoveAsync(string name, CancellationToken cancellationToken = default) =>
+        _link.SendAsync(HttpMethod.Delete, $"{Path}/{LinkPath.Segment(name)}", null, cancellationToken);
 
     /// <summary>Removes all rules.</summary>
-    public Task ClearAsync(CancellationToken cancellationToken = default) => _link.SendAsync(HttpMethod.Delete, Path, null, cancellationToken);
+    public Task ClearAsync(CancellationToken cancellationToken = default) =>
+        _link.SendAsync(HttpMethod.Delete, Path, null, cancellationToken);
 
     // The counters belong to the server and are not part of a rule.
     private static JsonNode ToJson(FaultRule rule) => LinkJson.NodeOf(rule with { Matched = null, Applied = null });

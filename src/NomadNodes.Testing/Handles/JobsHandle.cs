@@ -56,7 +56,12 @@ public sealed class JobsHandle
 
         var running = await WaitForRunningAsync(id, timeout, job.Namespace, cancellationToken);
         await _link.WaitAsync<IReadOnlyList<Deployment>>(
-            PathOf(id, "/deployments", job.Namespace), all => AreSuccessful(all!), $"the deployment of job {id}", timeout, cancellationToken, Explain(id, job.Namespace));
+            PathOf(id, "/deployments", job.Namespace),
+            all => AreSuccessful(all!),
+            $"the deployment of job {id}",
+            timeout,
+            cancellationToken,
+            Explain(id, job.Namespace));
         return running;
     }
 
@@ -76,42 +81,62 @@ public sealed class JobsHandle
         _link.GetAsync<NomadJob>(PathOf(id, "", @namespace), cancellationToken);
 
     /// <summary>Gets a job, or null if it does not exist.</summary>
-    public Task<NomadJob?> FindOrNullAsync(string id, string @namespace = DefaultNamespace, CancellationToken cancellationToken = default) =>
+    public Task<NomadJob?> FindOrNullAsync(
+        string id, string @namespace = DefaultNamespace, CancellationToken cancellationToken = default) =>
         _link.FindOrNullAsync<NomadJob>(PathOf(id, "", @namespace), cancellationToken);
 
     /// <summary>Gets the jobs of one or all namespaces.</summary>
     /// <param name="filter">An expression in Nomad's filter language, or null for all jobs.</param>
     /// <param name="namespace">The namespace. The default, <c>*</c>, stands for all namespaces.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
-    public Task<IReadOnlyList<NomadJobStub>> ListAsync(string? filter = null, string @namespace = "*", CancellationToken cancellationToken = default) =>
-        _link.GetAsync<IReadOnlyList<NomadJobStub>>(LinkPath.WithQuery("/v1/jobs", ("namespace", @namespace), ("filter", filter)), cancellationToken);
+    public Task<IReadOnlyList<NomadJobStub>> ListAsync(
+        string? filter = null, string @namespace = "*", CancellationToken cancellationToken = default) =>
+        _link.GetAsync<IReadOnlyList<NomadJobStub>>(
+            LinkPath.WithQuery("/v1/jobs", ("namespace", @namespace), ("filter", filter)), cancellationToken);
 
     /// <summary>Gets all allocations of a job, including those that have ended.</summary>
-    public Task<IReadOnlyList<NomadAllocation>> AllocationsAsync(string id, string @namespace = DefaultNamespace, CancellationToken cancellationToken = default) =>
+    public Task<IReadOnlyList<NomadAllocation>> AllocationsAsync(
+        string id, string @namespace = DefaultNamespace, CancellationToken cancellationToken = default) =>
         _link.GetAsync<IReadOnlyList<NomadAllocation>>(PathOf(id, "/allocations", @namespace), cancellationToken);
 
     /// <summary>Stops a job. If <paramref name="purge"/> is true, the job is also removed at once.</summary>
-    public Task StopAsync(string id, bool purge = false, string @namespace = DefaultNamespace, CancellationToken cancellationToken = default) =>
-        _link.SendAsync(HttpMethod.Delete, LinkPath.WithQuery($"/v1/job/{LinkPath.Segment(id)}", ("purge", purge ? "true" : null), ("namespace", @namespace)), null, cancellationToken);
+    public Task StopAsync(
+        string id, bool purge = false, string @namespace = DefaultNamespace, CancellationToken cancellationToken = default) =>
+        _link.SendAsync(
+            HttpMethod.Delete,
+            LinkPath.WithQuery($"/v1/job/{LinkPath.Segment(id)}", ("purge", purge ? "true" : null), ("namespace", @namespace)),
+            null,
+            cancellationToken);
 
     /// <summary>Waits until a job meets a condition.</summary>
     /// <exception cref="NomadTimeoutException">The condition was not met in time.</exception>
     /// <exception cref="NomadControlException">The job does not exist or was removed.</exception>
-    public async Task<NomadJob> WaitForAsync(string id, Func<NomadJob, bool> isIt, TimeSpan? timeout = null, string @namespace = DefaultNamespace, CancellationToken cancellationToken = default)
+    public async Task<NomadJob> WaitForAsync(
+        string id,
+        Func<NomadJob, bool> isIt,
+        TimeSpan? timeout = null,
+        string @namespace = DefaultNamespace,
+        CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(isIt);
-        var job = await _link.WaitAsync<NomadJob>(PathOf(id, "", @namespace), job => job is null || isIt(job), $"job {id}", timeout, cancellationToken, Explain(id, @namespace));
+        var job = await _link.WaitAsync<NomadJob>(
+            PathOf(id, "", @namespace), job => job is null || isIt(job), $"job {id}", timeout, cancellationToken, Explain(id, @namespace));
         return job ?? await GetAsync(id, @namespace, cancellationToken);
     }
 
     /// <summary>Waits until the allocations of a job meet a condition.</summary>
     /// <exception cref="NomadTimeoutException">The condition was not met in time.</exception>
     public async Task<IReadOnlyList<NomadAllocation>> WaitForAllocationsAsync(
-        string id, Func<IReadOnlyList<NomadAllocation>, bool> isIt, TimeSpan? timeout = null, string @namespace = DefaultNamespace, CancellationToken cancellationToken = default)
+        string id,
+        Func<IReadOnlyList<NomadAllocation>, bool> isIt,
+        TimeSpan? timeout = null,
+        string @namespace = DefaultNamespace,
+        CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(isIt);
         var path = PathOf(id, "/allocations", @namespace);
-        return (await _link.WaitAsync<IReadOnlyList<NomadAllocation>>(path, allocations => isIt(allocations!), $"the allocations of job {id}", timeout, cancellationToken, Explain(id, @namespace)))!;
+        return (await _link.WaitAsync<IReadOnlyList<NomadAllocation>>(
+            path, allocations => isIt(allocations!), $"the allocations of job {id}", timeout, cancellationToken, Explain(id, @namespace)))!;
     }
 
     /// <summary>
@@ -121,7 +146,8 @@ public sealed class JobsHandle
     /// <returns>The running allocations.</returns>
     /// <exception cref="NomadTimeoutException">Not all allocations were running in time.</exception>
     /// <exception cref="NomadControlException">The job does not exist.</exception>
-    public async Task<IReadOnlyList<NomadAllocation>> WaitForRunningAsync(string id, TimeSpan? timeout = null, string @namespace = DefaultNamespace, CancellationToken cancellationToken = default)
+    public async Task<IReadOnlyList<NomadAllocation>> WaitForRunningAsync(
+        string id, TimeSpan? timeout = null, string @namespace = DefaultNamespace, CancellationToken cancellationToken = default)
     {
         var job = await GetAsync(id, @namespace, cancellationToken);
         var allocations = await WaitForAllocationsAsync(id, all => IsRunning(job, all), timeout, @namespace, cancellationToken);
@@ -138,18 +164,25 @@ public sealed class JobsHandle
         {
             var reason = await Watching.HintAsync(_link, cancellationToken, Explain(job.ID, job.Namespace));
             var allocations = await AllocationsAsync(job.ID, job.Namespace, cancellationToken);
-            throw new NomadTimeoutException($"job {job.ID}", $"{LongestStart.TotalMinutes:0} min of the cluster's time", error.LastSeen, $"Last state: {ShortText.Of(allocations)}.", reason);
+            throw new NomadTimeoutException(
+                $"job {job.ID}",
+                $"{LongestStart.TotalMinutes:0} min of the cluster's time",
+                error.LastSeen,
+                $"Last state: {ShortText.Of(allocations)}.",
+                reason);
         }
 
         async Task<bool> IsHealthyAsync() =>
             IsRunning(job, await AllocationsAsync(job.ID, job.Namespace, cancellationToken))
-            && AreSuccessful(await _link.GetAsync<IReadOnlyList<Deployment>>(PathOf(job.ID, "/deployments", job.Namespace), cancellationToken));
+            && AreSuccessful(
+                await _link.GetAsync<IReadOnlyList<Deployment>>(PathOf(job.ID, "/deployments", job.Namespace), cancellationToken));
     }
 
     private Func<CancellationToken, Task<string?>> Explain(string id, string @namespace) =>
         cancellationToken => PlacementFailure.ExplainAsync(_link, part => PathOf(id, part, @namespace), cancellationToken);
 
-    private static bool AreSuccessful(IReadOnlyList<Deployment> deployments) => deployments.All(one => one.Status is "successful" or "cancelled");
+    private static bool AreSuccessful(IReadOnlyList<Deployment> deployments) =>
+        deployments.All(one => one.Status is "successful" or "cancelled");
 
     private static bool IsRunning(NomadJob job, IReadOnlyList<NomadAllocation> allocations)
     {

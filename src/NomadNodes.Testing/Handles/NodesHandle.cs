@@ -20,7 +20,8 @@ public sealed class NodesHandle
         (await AddAsync(1, (node, _) => build?.Invoke(node), cancellationToken))[0];
 
     /// <summary>Registers several nodes in one write. The builder receives the zero-based number of each node.</summary>
-    public async Task<IReadOnlyList<NomadNode>> AddAsync(int count, Action<NodeBuilder, int>? build = null, CancellationToken cancellationToken = default)
+    public async Task<IReadOnlyList<NomadNode>> AddAsync(
+        int count, Action<NodeBuilder, int>? build = null, CancellationToken cancellationToken = default)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(count, 1);
         var nodes = new JsonArray();
@@ -50,7 +51,11 @@ public sealed class NodesHandle
     /// <param name="template">Configures the nodes.</param>
     /// <param name="pools">The node pools among which the nodes are distributed, with a weight for each pool.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
-    public async Task<FleetSize> ScaleAsync(int count, Action<NodeBuilder>? template = null, IReadOnlyDictionary<string, double>? pools = null, CancellationToken cancellationToken = default)
+    public async Task<FleetSize> ScaleAsync(
+        int count,
+        Action<NodeBuilder>? template = null,
+        IReadOnlyDictionary<string, double>? pools = null,
+        CancellationToken cancellationToken = default)
     {
         var node = new NodeBuilder();
         template?.Invoke(node);
@@ -65,20 +70,25 @@ public sealed class NodesHandle
 
     /// <summary>Gets a node.</summary>
     /// <exception cref="NomadControlException">The node does not exist.</exception>
-    public Task<NomadNode> GetAsync(string id, CancellationToken cancellationToken = default) => _link.GetAsync<NomadNode>(PathOf(id), cancellationToken);
+    public Task<NomadNode> GetAsync(string id, CancellationToken cancellationToken = default) =>
+        _link.GetAsync<NomadNode>(PathOf(id), cancellationToken);
 
     /// <summary>Gets a node, or null if it does not exist.</summary>
-    public Task<NomadNode?> FindOrNullAsync(string id, CancellationToken cancellationToken = default) => _link.FindOrNullAsync<NomadNode>(PathOf(id), cancellationToken);
+    public Task<NomadNode?> FindOrNullAsync(string id, CancellationToken cancellationToken = default) =>
+        _link.FindOrNullAsync<NomadNode>(PathOf(id), cancellationToken);
 
     /// <summary>Gets the nodes.</summary>
     /// <param name="filter">An expression in Nomad's filter language, or null for all nodes.</param>
     /// <param name="prefix">The beginning of the node IDs.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
-    public Task<IReadOnlyList<NomadNodeStub>> ListAsync(string? filter = null, string? prefix = null, CancellationToken cancellationToken = default) =>
-        _link.GetAsync<IReadOnlyList<NomadNodeStub>>(LinkPath.WithQuery("/v1/nodes", ("filter", filter), ("prefix", prefix)), cancellationToken);
+    public Task<IReadOnlyList<NomadNodeStub>> ListAsync(
+        string? filter = null, string? prefix = null, CancellationToken cancellationToken = default) =>
+        _link.GetAsync<IReadOnlyList<NomadNodeStub>>(
+            LinkPath.WithQuery("/v1/nodes", ("filter", filter), ("prefix", prefix)), cancellationToken);
 
     /// <summary>Gets the state of the node's agent.</summary>
-    public Task<NomadAgent> AgentAsync(string id, CancellationToken cancellationToken = default) => _link.GetAsync<NomadAgent>(ControlPathOf(id), cancellationToken);
+    public Task<NomadAgent> AgentAsync(string id, CancellationToken cancellationToken = default) =>
+        _link.GetAsync<NomadAgent>(ControlPathOf(id), cancellationToken);
 
     /// <summary>Makes the agent report a status: <c>initializing</c>, <c>ready</c>, <c>down</c> or <c>disconnected</c>.</summary>
     /// <returns>The index of the write, or 0 if the node already had the status.</returns>
@@ -86,7 +96,12 @@ public sealed class NodesHandle
         ActAsync(id, "status", new JsonObject { ["Status"] = status }, cancellationToken);
 
     /// <summary>Makes the agent report a node event.</summary>
-    public Task<ulong> AddEventAsync(string id, string message, string subsystem = "Cluster", IReadOnlyDictionary<string, string>? details = null, CancellationToken cancellationToken = default)
+    public Task<ulong> AddEventAsync(
+        string id,
+        string message,
+        string subsystem = "Cluster",
+        IReadOnlyDictionary<string, string>? details = null,
+        CancellationToken cancellationToken = default)
     {
         var nodeEvent = new JsonObject { ["Message"] = message, ["Subsystem"] = subsystem };
         if (details is not null)
@@ -98,7 +113,8 @@ public sealed class NodesHandle
     }
 
     /// <summary>Makes the agent send a heartbeat.</summary>
-    public Task<ulong> HeartbeatAsync(string id, CancellationToken cancellationToken = default) => ActAsync(id, "heartbeat", null, cancellationToken);
+    public Task<ulong> HeartbeatAsync(string id, CancellationToken cancellationToken = default) =>
+        ActAsync(id, "heartbeat", null, cancellationToken);
 
     /// <summary>
     /// Stops or resumes the heartbeats of the agent. A node without heartbeats goes down when its heartbeat TTL expires on the cluster's
@@ -108,14 +124,16 @@ public sealed class NodesHandle
         _link.PutAsync<NomadAgent>(ControlPathOf(id) + "/silence", new JsonObject { ["Silent"] = silent }, cancellationToken);
 
     /// <summary>Expires the heartbeat TTL of the node at once. The node is down until the agent sends a heartbeat.</summary>
-    public Task<ulong> ExpireAsync(string id, CancellationToken cancellationToken = default) => ActAsync(id, "expire", null, cancellationToken);
+    public Task<ulong> ExpireAsync(string id, CancellationToken cancellationToken = default) =>
+        ActAsync(id, "expire", null, cancellationToken);
 
     /// <summary>Sets whether the server can connect to the agent.</summary>
     public Task<NomadAgent> SetReachableAsync(string id, bool reachable, CancellationToken cancellationToken = default) =>
         _link.PutAsync<NomadAgent>(ControlPathOf(id) + "/reachable", new JsonObject { ["Reachable"] = reachable }, cancellationToken);
 
     /// <summary>Removes the node.</summary>
-    public Task<ulong> RemoveAsync(string id, CancellationToken cancellationToken = default) => _link.WriteAsync(HttpMethod.Delete, ControlPathOf(id), null, cancellationToken);
+    public Task<ulong> RemoveAsync(string id, CancellationToken cancellationToken = default) =>
+        _link.WriteAsync(HttpMethod.Delete, ControlPathOf(id), null, cancellationToken);
 
     /// <summary>Starts a drain, as an operator does.</summary>
     /// <param name="id">The node's ID.</param>
@@ -125,7 +143,8 @@ public sealed class NodesHandle
     /// </param>
     /// <param name="ignoreSystemJobs">Whether allocations of system jobs keep running.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
-    public Task DrainAsync(string id, TimeSpan? deadline = null, bool ignoreSystemJobs = false, CancellationToken cancellationToken = default)
+    public Task DrainAsync(
+        string id, TimeSpan? deadline = null, bool ignoreSystemJobs = false, CancellationToken cancellationToken = default)
     {
         var nanoseconds = (deadline ?? TimeSpan.FromHours(1)).Ticks * TimeSpan.NanosecondsPerTick;
         var spec = new JsonObject { ["Deadline"] = nanoseconds, ["IgnoreSystemJobs"] = ignoreSystemJobs };
@@ -138,7 +157,11 @@ public sealed class NodesHandle
 
     /// <summary>Sets whether the scheduler may place new allocations on the node.</summary>
     public Task SetEligibilityAsync(string id, bool eligible, CancellationToken cancellationToken = default) =>
-        _link.SendAsync(HttpMethod.Put, PathOf(id) + "/eligibility", new JsonObject { ["Eligibility"] = eligible ? "eligible" : "ineligible" }, cancellationToken);
+        _link.SendAsync(
+            HttpMethod.Put,
+            PathOf(id) + "/eligibility",
+            new JsonObject { ["Eligibility"] = eligible ? "eligible" : "ineligible" },
+            cancellationToken);
 
     /// <summary>Waits until a node meets a condition.</summary>
     /// <param name="id">The node's ID.</param>
@@ -147,10 +170,12 @@ public sealed class NodesHandle
     /// <param name="cancellationToken">A token that cancels the wait.</param>
     /// <exception cref="NomadTimeoutException">The condition was not met in time.</exception>
     /// <exception cref="NomadControlException">The node does not exist or was removed.</exception>
-    public async Task<NomadNode> WaitForAsync(string id, Func<NomadNode, bool> isIt, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
+    public async Task<NomadNode> WaitForAsync(
+        string id, Func<NomadNode, bool> isIt, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(isIt);
-        var node = await _link.WaitAsync<NomadNode>(PathOf(id), node => node is null || isIt(node), $"node {id}", timeout, cancellationToken);
+        var node = await _link.WaitAsync<NomadNode>(
+            PathOf(id), node => node is null || isIt(node), $"node {id}", timeout, cancellationToken);
         return node ?? await GetAsync(id, cancellationToken);
     }
 
@@ -161,10 +186,12 @@ public sealed class NodesHandle
 
     /// <summary>Waits until the list of all nodes meets a condition.</summary>
     /// <exception cref="NomadTimeoutException">The condition was not met in time.</exception>
-    public async Task<IReadOnlyList<NomadNodeStub>> WaitForAllAsync(Func<IReadOnlyList<NomadNodeStub>, bool> isIt, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
+    public async Task<IReadOnlyList<NomadNodeStub>> WaitForAllAsync(
+        Func<IReadOnlyList<NomadNodeStub>, bool> isIt, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(isIt);
-        return (await _link.WaitAsync<IReadOnlyList<NomadNodeStub>>("/v1/nodes", nodes => isIt(nodes!), "the nodes", timeout, cancellationToken))!;
+        return (await _link.WaitAsync<IReadOnlyList<NomadNodeStub>>(
+            "/v1/nodes", nodes => isIt(nodes!), "the nodes", timeout, cancellationToken))!;
     }
 
     private static string PathOf(string id) => $"/v1/node/{LinkPath.Segment(id)}";

@@ -23,13 +23,16 @@ public sealed class PoolsHandle
 
     /// <summary>Gets a node pool.</summary>
     /// <exception cref="NomadControlException">The node pool does not exist.</exception>
-    public Task<NomadPool> GetAsync(string name, CancellationToken cancellationToken = default) => _link.GetAsync<NomadPool>(PathOf(name), cancellationToken);
+    public Task<NomadPool> GetAsync(string name, CancellationToken cancellationToken = default) =>
+        _link.GetAsync<NomadPool>(PathOf(name), cancellationToken);
 
     /// <summary>Gets a node pool, or null if it does not exist.</summary>
-    public Task<NomadPool?> FindOrNullAsync(string name, CancellationToken cancellationToken = default) => _link.FindOrNullAsync<NomadPool>(PathOf(name), cancellationToken);
+    public Task<NomadPool?> FindOrNullAsync(string name, CancellationToken cancellationToken = default) =>
+        _link.FindOrNullAsync<NomadPool>(PathOf(name), cancellationToken);
 
     /// <summary>Gets all node pools, including the built-in pools <c>all</c> and <c>default</c>.</summary>
-    public Task<IReadOnlyList<NomadPool>> ListAsync(CancellationToken cancellationToken = default) => _link.GetAsync<IReadOnlyList<NomadPool>>("/v1/node/pools", cancellationToken);
+    public Task<IReadOnlyList<NomadPool>> ListAsync(CancellationToken cancellationToken = default) =>
+        _link.GetAsync<IReadOnlyList<NomadPool>>("/v1/node/pools", cancellationToken);
 
     /// <summary>Gets the nodes of a node pool.</summary>
     public Task<IReadOnlyList<NomadNodeStub>> NodesAsync(string name, CancellationToken cancellationToken = default) =>
@@ -54,7 +57,8 @@ public sealed class PoolsHandle
 
     /// <summary>Removes a node pool.</summary>
     /// <exception cref="NomadControlException">The node pool does not exist, or it still has nodes or jobs.</exception>
-    public Task RemoveAsync(string name, CancellationToken cancellationToken = default) => _link.SendAsync(HttpMethod.Delete, PathOf(name), null, cancellationToken);
+    public Task RemoveAsync(string name, CancellationToken cancellationToken = default) =>
+        _link.SendAsync(HttpMethod.Delete, PathOf(name), null, cancellationToken);
 
     private static string PathOf(string name) => $"/v1/node/pool/{LinkPath.Segment(name)}";
 }

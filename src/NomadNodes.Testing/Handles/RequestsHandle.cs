@@ -19,7 +19,8 @@ public sealed class RequestsHandle
     internal RequestsHandle(ServerLink link) => _link = link;
 
     /// <summary>Gets the recorded requests, oldest first.</summary>
-    public async Task<IReadOnlyList<RecordedRequest>> ListAsync(RequestFilter? filter = null, CancellationToken cancellationToken = default) =>
+    public async Task<IReadOnlyList<RecordedRequest>> ListAsync(
+        RequestFilter? filter = null, CancellationToken cancellationToken = default) =>
         (await _link.GetAsync<Journal>(LinkPath.WithQuery(Path, Parameters(filter)), cancellationToken)).Requests;
 
     /// <summary>
@@ -32,18 +33,21 @@ public sealed class RequestsHandle
     /// <param name="timeout">The timeout in real time, or null to use <see cref="NomadServerOptions.Patience"/> (30 s by default).</param>
     /// <param name="cancellationToken">A token that cancels the wait.</param>
     /// <exception cref="NomadTimeoutException">Not enough requests arrived in time.</exception>
-    public Task<IReadOnlyList<RecordedRequest>> WaitForAsync(string method, string path, int count = 1, TimeSpan? timeout = null, CancellationToken cancellationToken = default) =>
+    public Task<IReadOnlyList<RecordedRequest>> WaitForAsync(
+        string method, string path, int count = 1, TimeSpan? timeout = null, CancellationToken cancellationToken = default) =>
         WaitForAsync(new RequestFilter { Method = method, Path = path }, count, timeout, cancellationToken);
 
     /// <summary>Waits until the journal contains a number of requests that match a filter, including earlier ones.</summary>
     /// <exception cref="NomadTimeoutException">Not enough requests arrived in time.</exception>
-    public async Task<IReadOnlyList<RecordedRequest>> WaitForAsync(RequestFilter filter, int count = 1, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
+    public async Task<IReadOnlyList<RecordedRequest>> WaitForAsync(
+        RequestFilter filter, int count = 1, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(filter);
         ArgumentOutOfRangeException.ThrowIfLessThan(count, 1);
         var patience = Watching.PatienceOf(_link, timeout);
         (string, string?)[] terms = [("count", count.ToString(CultureInfo.InvariantCulture)), ("timeout", GoDurationText.Of(patience))];
-        var response = await _link.ExchangeAsync(HttpMethod.Get, LinkPath.WithQuery(Path + "/wait", [.. Parameters(filter), .. terms]), null, cancellationToken);
+        var response = await _link.ExchangeAsync(
+            HttpMethod.Get, LinkPath.WithQuery(Path + "/wait", [.. Parameters(filter), .. terms]), null, cancellationToken);
         if (response.Status is HttpStatusCode.RequestTimeout)
         {
             throw new NomadTimeoutException(Describe(filter, count), patience, response.Text, ErrorsOf(response), hint: null);
@@ -61,16 +65,20 @@ public sealed class RequestsHandle
     /// <param name="timeout">The timeout in real time, or null to use <see cref="NomadServerOptions.Patience"/> (30 s by default).</param>
     /// <param name="cancellationToken">A token that cancels the wait.</param>
     /// <exception cref="NomadTimeoutException">Not enough clients waited for changes in time.</exception>
-    public async Task WaitForWatchersAsync(string path, int count = 1, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
+    public async Task WaitForWatchersAsync(
+        string path, int count = 1, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(path);
         ArgumentOutOfRangeException.ThrowIfLessThan(count, 1);
         var patience = Watching.PatienceOf(_link, timeout);
-        (string, string?)[] parameters = [("path", path), ("count", count.ToString(CultureInfo.InvariantCulture)), ("timeout", GoDurationText.Of(patience))];
-        var response = await _link.ExchangeAsync(HttpMethod.Get, LinkPath.WithQuery(Path + "/watchers", parameters), null, cancellationToken);
+        (string, string?)[] parameters =
+            [("path", path), ("count", count.ToString(CultureInfo.InvariantCulture)), ("timeout", GoDurationText.Of(patience))];
+        var response = await _link.ExchangeAsync(
+            HttpMethod.Get, LinkPath.WithQuery(Path + "/watchers", parameters), null, cancellationToken);
         if (response.Status is HttpStatusCode.RequestTimeout)
         {
-            throw new NomadTimeoutException($"{count} client(s) that watch {path}", patience, response.Text, ErrorsOf(response), hint: null);
+            throw new NomadTimeoutException(
+                $"{count} client(s) that watch {path}", patience, response.Text, ErrorsOf(response), hint: null);
         }
 
         response.Checked();
@@ -83,14 +91,16 @@ public sealed class RequestsHandle
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <returns>The matching requests, oldest first.</returns>
     /// <exception cref="NomadAssertionException">The number of matching requests is different.</exception>
-    public Task<IReadOnlyList<RecordedRequest>> ShouldHaveAsync(string method, string path, int? count = null, CancellationToken cancellationToken = default) =>
+    public Task<IReadOnlyList<RecordedRequest>> ShouldHaveAsync(
+        string method, string path, int? count = null, CancellationToken cancellationToken = default) =>
         ShouldHaveAsync(new RequestFilter { Method = method, Path = path }, count, cancellationToken);
 
     /// <summary>
     /// Checks that the journal contains requests that match a filter. The exception lists the requests that arrived instead.
     /// </summary>
     /// <exception cref="NomadAssertionException">The number of matching requests is different.</exception>
-    public async Task<IReadOnlyList<RecordedRequest>> ShouldHaveAsync(RequestFilter filter, int? count = null, CancellationToken cancellationToken = default)
+    public async Task<IReadOnlyList<RecordedRequest>> ShouldHaveAsync(
+        RequestFilter filter, int? count = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(filter);
         var found = await ListAsync(filter, cancellationToken);
@@ -100,12 +110,17 @@ public sealed class RequestsHandle
         }
 
         var all = await ListAsync(null, cancellationToken);
-        var requests = all.Count == 0 ? "The journal is empty." : $"The journal contains:{string.Concat(all.TakeLast(MaxListed).Select(one => $"{Environment.NewLine}  {one}"))}";
-        throw new NomadAssertionException($"Expected {count?.ToString(CultureInfo.InvariantCulture) ?? "at least 1"} request(s) {NameOf(filter)}, but found {found.Count}. {requests}");
+        var requests = all.Count == 0
+            ? "The journal is empty."
+            : $"The journal contains:{string.Concat(all.TakeLast(MaxListed).Select(one => $"{Environment.NewLine}  {one}"))}";
+        throw new NomadAssertionException(
+            $"Expected {count?.ToString(CultureInfo.InvariantCulture) ?? "at least 1"} request(s) {NameOf(filter)}, "
+                + $"but found {found.Count}. {requests}");
     }
 
     /// <summary>Removes all recorded requests.</summary>
-    public Task ClearAsync(CancellationToken cancellationToken = default) => _link.SendAsync(HttpMethod.Delete, Path, null, cancellationToken);
+    public Task ClearAsync(CancellationToken cancellationToken = default) =>
+        _link.SendAsync(HttpMethod.Delete, Path, null, cancellationToken);
 
     private static (string Name, string? Value)[] Parameters(RequestFilter? filter) => filter is null ? [] :
     [

@@ -18,7 +18,8 @@ public sealed class SnapshotsHandle
     }
 
     /// <summary>Saves the current state. An existing snapshot with the same name is replaced.</summary>
-    public Task<SnapshotInfo> SaveAsync(string name, CancellationToken cancellationToken = default) => _link.PutAsync<SnapshotInfo>(PathOf(name), null, cancellationToken);
+    public Task<SnapshotInfo> SaveAsync(string name, CancellationToken cancellationToken = default) =>
+        _link.PutAsync<SnapshotInfo>(PathOf(name), null, cancellationToken);
 
     /// <summary>Restores a snapshot, including its index. Blocking queries continue to wait for later changes.</summary>
     /// <exception cref="NomadControlException">The snapshot does not exist.</exception>
@@ -29,14 +30,17 @@ public sealed class SnapshotsHandle
     }
 
     /// <summary>Gets all snapshots.</summary>
-    public async Task<IReadOnlyList<SnapshotInfo>> ListAsync(CancellationToken cancellationToken = default) => (await _link.GetAsync<SnapshotList>(Path, cancellationToken)).Snapshots;
+    public async Task<IReadOnlyList<SnapshotInfo>> ListAsync(CancellationToken cancellationToken = default) =>
+        (await _link.GetAsync<SnapshotList>(Path, cancellationToken)).Snapshots;
 
     /// <summary>Exports a snapshot as a document in the form of <see cref="StateHandle.ExportAsync"/>.</summary>
-    public Task<string> ExportAsync(string name, bool withSecrets = false, CancellationToken cancellationToken = default) => _link.ExportAsync(PathOf(name), withSecrets, cancellationToken);
+    public Task<string> ExportAsync(string name, bool withSecrets = false, CancellationToken cancellationToken = default) =>
+        _link.ExportAsync(PathOf(name), withSecrets, cancellationToken);
 
     /// <summary>Removes a snapshot.</summary>
     /// <exception cref="NomadControlException">The snapshot does not exist.</exception>
-    public Task RemoveAsync(string name, CancellationToken cancellationToken = default) => _link.SendAsync(HttpMethod.Delete, PathOf(name), null, cancellationToken);
+    public Task RemoveAsync(string name, CancellationToken cancellationToken = default) =>
+        _link.SendAsync(HttpMethod.Delete, PathOf(name), null, cancellationToken);
 
     private static string PathOf(string name) => $"{Path}/{LinkPath.Segment(name)}";
 

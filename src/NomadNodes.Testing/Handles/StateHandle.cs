@@ -19,7 +19,8 @@ public sealed class StateHandle
     }
 
     /// <summary>Gets the status and the settings of the server.</summary>
-    public Task<ServerStatus> StatusAsync(CancellationToken cancellationToken = default) => _link.GetAsync<ServerStatus>("/_emulator", cancellationToken);
+    public Task<ServerStatus> StatusAsync(CancellationToken cancellationToken = default) =>
+        _link.GetAsync<ServerStatus>("/_emulator", cancellationToken);
 
     /// <summary>
     /// Restores the initial state. Blocking queries end, fault rules and the request journal are cleared, and the clock starts again. If
@@ -64,7 +65,8 @@ public sealed class StateHandle
     /// ones are generated.
     /// </param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
-    public Task<string> ExportAsync(bool withSecrets = false, CancellationToken cancellationToken = default) => _link.ExportAsync(Path, withSecrets, cancellationToken);
+    public Task<string> ExportAsync(bool withSecrets = false, CancellationToken cancellationToken = default) =>
+        _link.ExportAsync(Path, withSecrets, cancellationToken);
 
     /// <summary>
     /// Replaces the state with an exported document or with a seed, which contains pools, nodes and jobs as clients send them.

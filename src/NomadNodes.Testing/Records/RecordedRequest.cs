@@ -21,7 +21,11 @@ public sealed record RecordedRequest
     public string Query { get; init; } = "";
 
     /// <summary>Gets the headers without secrets. The names are not case-sensitive.</summary>
-    public IReadOnlyDictionary<string, string> Headers { get; init => field = new Dictionary<string, string>(value ?? Empty, StringComparer.OrdinalIgnoreCase); } = Empty;
+    public IReadOnlyDictionary<string, string> Headers
+    {
+        get;
+        init => field = new Dictionary<string, string>(value ?? Empty, StringComparer.OrdinalIgnoreCase);
+    } = Empty;
 
     /// <summary>Gets the first 64 KB of the body.</summary>
     public string Body { get; init => field = value ?? ""; } = "";
@@ -55,5 +59,7 @@ public sealed record RecordedRequest
     }
 
     /// <summary>Returns the request and the status of its response in one short line.</summary>
-    public override string ToString() => $"{Sequence}: {Method} {Path}{(Query.Length > 0 ? "?" : "")}{Query}: {Status switch { null => "waiting for the response", 0 => "no response", var status => $"{status}" }}";
+    public override string ToString() =>
+        $"{Sequence}: {Method} {Path}{(Query.Length > 0 ? "?" : "")}{Query}: "
+        + $"{Status switch { null => "waiting for the response", 0 => "no response", var status => $"{status}" }}";
 }

@@ -19,9 +19,12 @@ internal sealed class AclAuthMethodEndpoints(AclReads acls, AclAuthMethodWrites 
 
     /// <summary>Nomad: login pages need the list, so every token is accepted, even an unknown one.</summary>
     private async ValueTask<Response> ListAsync(ReadRequest request) =>
-        request.RequireAcl(out var error) && request.ValidateRegion(out error) ? await acls.AuthMethodsAsync(request.Options, request.Aborted) : error;
+        request.RequireAcl(out var error) && request.ValidateRegion(out error)
+            ? await acls.AuthMethodsAsync(request.Options, request.Aborted)
+            : error;
 
-    private static Outcome<string> ReadName(HttpContext context) => RouteId.Of(context) is { Length: > 0 } name ? name : AclLoginErrors.MissingMethodName;
+    private static Outcome<string> ReadName(HttpContext context) =>
+        RouteId.Of(context) is { Length: > 0 } name ? name : AclLoginErrors.MissingMethodName;
 
     private async ValueTask<Response> FindAsync(ReadRequest request, string name) =>
         request.RequireAcl(out var error) && request.Authorize(Permission.Management, out error)
@@ -37,7 +40,8 @@ internal sealed class AclAuthMethodEndpoints(AclReads acls, AclAuthMethodWrites 
             return AclLoginErrors.MissingMethodName;
         }
 
-        if (!(await request.ReadBodyAsync(ACLAuthMethodRequest.Form)).Succeeded(out var body, out var error) || !AclAuthMethodRules.Read(body).Succeeded(out var method, out error))
+        if (!(await request.ReadBodyAsync(ACLAuthMethodRequest.Form)).Succeeded(out var body, out var error)
+            || !AclAuthMethodRules.Read(body).Succeeded(out var method, out error))
         {
             return error;
         }
@@ -59,7 +63,9 @@ internal sealed class AclAuthMethodEndpoints(AclReads acls, AclAuthMethodWrites 
             return AclLoginErrors.MissingMethodName;
         }
 
-        return request.RequireAcl(out var error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error) ? Response.Written(await writes.DeleteAsync(request.Id)) : error;
+        return request.RequireAcl(out var error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error)
+            ? Response.Written(await writes.DeleteAsync(request.Id))
+            : error;
     }
 }
 
@@ -71,7 +77,9 @@ internal static class AclAuthMethodDocs
         Description = "The auth methods, ordered by name. Every caller can read all of them, because login pages need the list.",
         Responses =
         [
-            ResponseDoc.Read("The auth methods.", new Example("""[{"Name": "ci", "Type": "JWT", "Default": false, "Hash": "rmHyX9TDuR7H412QquRBfwDC9OLzqmIDTzjKctYYOE8=", "CreateIndex": 9, "ModifyIndex": 9}]""")),
+            ResponseDoc.Read(
+                "The auth methods.",
+                new Example("""[{"Name": "ci", "Type": "JWT", "Default": false, "Hash": "rmHyX9TDuR7H412QquRBfwDC9OLzqmIDTzjKctYYOE8=", "CreateIndex": 9, "ModifyIndex": 9}]""")),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
         ],
     };
@@ -101,7 +109,12 @@ internal static class AclAuthMethodDocs
         Description = "The Name in the body must match the path. The request requires a management token.",
         Parameters = [Name],
         Body = Body,
-        Responses = [.. WriteResponses, CommonDocs.Error("The name is empty", AclLoginErrors.MissingMethodName), CommonDocs.Error("The body contains another name", AclLoginErrors.MethodMismatch)],
+        Responses =
+        [
+            .. WriteResponses,
+            CommonDocs.Error("The name is empty", AclLoginErrors.MissingMethodName),
+            CommonDocs.Error("The body contains another name", AclLoginErrors.MethodMismatch),
+        ],
     };
 
     public static readonly EndpointDoc Delete = new("Delete an auth method")

@@ -62,7 +62,8 @@ internal static class AclAuthMethodRules
 
         if (method.MaxTokenTTL is < ShortestTTL or > LongestTTL)
         {
-            yield return $"invalid MaxTokenTTL value '{GoDuration.Format(method.MaxTokenTTL)}' (should be between {GoDuration.Format(ShortestTTL)} and {GoDuration.Format(LongestTTL)})";
+            yield return $"invalid MaxTokenTTL value '{GoDuration.Format(method.MaxTokenTTL)}' (should be between "
+                + $"{GoDuration.Format(ShortestTTL)} and {GoDuration.Format(LongestTTL)})";
         }
 
         if (method.Config is null)
@@ -109,7 +110,9 @@ internal static class AclAuthMethodRules
     private static bool TryReadDuration(object? value, out long nanoseconds, [NotNullWhen(false)] out ApiError? error)
     {
         nanoseconds = value is double number ? (long)number : 0;
-        error = value is string { Length: > 0 } text && !GoDuration.TryParse(text, out nanoseconds, out var reason) ? RequestErrors.UnreadableBody(reason) : null;
+        error = value is string { Length: > 0 } text && !GoDuration.TryParse(text, out nanoseconds, out var reason)
+            ? RequestErrors.UnreadableBody(reason)
+            : null;
         return error is null;
     }
 }

@@ -18,9 +18,12 @@ internal sealed class AclBindingRuleEndpoints(AclReads acls, AclBindingRuleWrite
     }
 
     private async ValueTask<Response> ListAsync(ReadRequest request) =>
-        request.RequireAcl(out var error) && request.Authorize(Permission.Management, out error) ? await acls.BindingRulesAsync(request.Options, request.Aborted) : error;
+        request.RequireAcl(out var error) && request.Authorize(Permission.Management, out error)
+            ? await acls.BindingRulesAsync(request.Options, request.Aborted)
+            : error;
 
-    private static Outcome<string> ReadId(HttpContext context) => RouteId.Of(context) is { Length: > 0 } id ? id : AclLoginErrors.MissingRuleId;
+    private static Outcome<string> ReadId(HttpContext context) =>
+        RouteId.Of(context) is { Length: > 0 } id ? id : AclLoginErrors.MissingRuleId;
 
     private async ValueTask<Response> FindAsync(ReadRequest request, string id) =>
         request.RequireAcl(out var error) && request.Authorize(Permission.Management, out error)
@@ -58,7 +61,9 @@ internal sealed class AclBindingRuleEndpoints(AclReads acls, AclBindingRuleWrite
             return AclLoginErrors.MissingRuleId;
         }
 
-        return request.RequireAcl(out var error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error) ? Response.Written(await writes.DeleteAsync(request.Id)) : error;
+        return request.RequireAcl(out var error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error)
+            ? Response.Written(await writes.DeleteAsync(request.Id))
+            : error;
     }
 }
 
@@ -72,7 +77,9 @@ internal static class AclBindingRuleDocs
         Description = "The binding rules, ordered by ID. The request requires a management token.",
         Responses =
         [
-            ResponseDoc.Read("The binding rules.", new Example($$"""[{"ID": "{{RuleId}}", "Description": "", "AuthMethod": "ci", "Hash": "N0jdI+b2i9aAHI6X2EB9tXOPeAiuhXSeKKRx3v56+Tg=", "CreateIndex": 10, "ModifyIndex": 10}]""")),
+            ResponseDoc.Read(
+                "The binding rules.",
+                new Example($$"""[{"ID": "{{RuleId}}", "Description": "", "AuthMethod": "ci", "Hash": "N0jdI+b2i9aAHI6X2EB9tXOPeAiuhXSeKKRx3v56+Tg=", "CreateIndex": 10, "ModifyIndex": 10}]""")),
             CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
         ],
     };
@@ -102,7 +109,12 @@ internal static class AclBindingRuleDocs
         Description = "The ID in the body must match the path. The request requires a management token.",
         Parameters = [Id],
         Body = Body,
-        Responses = [.. WriteResponses, CommonDocs.Error("The ID is empty", AclLoginErrors.MissingRuleId), CommonDocs.Error("The body contains another ID", AclLoginErrors.RuleMismatch)],
+        Responses =
+        [
+            .. WriteResponses,
+            CommonDocs.Error("The ID is empty", AclLoginErrors.MissingRuleId),
+            CommonDocs.Error("The body contains another ID", AclLoginErrors.RuleMismatch),
+        ],
     };
 
     public static readonly EndpointDoc Delete = new("Delete a binding rule")
@@ -126,7 +138,11 @@ internal static class AclBindingRuleDocs
 
     private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the binding rule.", RuleId);
 
-    private static BodyDoc Body => new("The auth method must exist.", new Example("""{"AuthMethod": "ci", "Selector": "value.team == \"ops\"", "BindType": "role", "BindName": "ops"}""", typeof(ACLBindingRuleRequest)));
+    private static BodyDoc Body => new(
+        "The auth method must exist.",
+        new Example(
+            """{"AuthMethod": "ci", "Selector": "value.team == \"ops\"", "BindType": "role", "BindName": "ops"}""",
+            typeof(ACLBindingRuleRequest)));
 
     private static IReadOnlyList<ResponseDoc> WriteResponses =>
     [

@@ -13,7 +13,8 @@ internal static class AclErrors
     public static readonly ApiError TokenExpired = new(500, "ACL token expired");
 
     /// <summary>Nomad: a token that is not a UUID is treated as a signed token, and the text comes from a library.</summary>
-    public static readonly ApiError NotSigned = new(500, "failed to parse signed token: go-jose/go-jose: compact JWS format must have three parts");
+    public static readonly ApiError NotSigned =
+        new(500, "failed to parse signed token: go-jose/go-jose: compact JWS format must have three parts");
 
     public static readonly ApiError InvalidBootstrapSecret = new(400, "invalid acl token");
 
@@ -58,7 +59,8 @@ internal static class AclErrors
 
     /// <param name="status">Nomad: 500 if a token is written, and 400 if it is deleted.</param>
     /// <param name="reason">The reason why the text is not a valid UUID.</param>
-    public static ApiError LookupFailedByWrite(int status, string reason) => new(status, "token lookup failed: acl token lookup failed: index error: " + reason);
+    public static ApiError LookupFailedByWrite(int status, string reason) =>
+        new(status, "token lookup failed: acl token lookup failed: index error: " + reason);
 
     public static ApiError MissingOnDelete(string accessor) => new(400, "Cannot delete nonexistent tokens: " + accessor);
 

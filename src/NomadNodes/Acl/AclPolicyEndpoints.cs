@@ -27,7 +27,9 @@ internal sealed class AclPolicyEndpoints(AclReads acls, AclPolicyWrites writes)
             return error;
         }
 
-        return caller.Token is null ? AclErrors.PermissionDenied : await acls.PoliciesAsync(caller, request.Prefix, request.Options, request.Aborted);
+        return caller.Token is null
+            ? AclErrors.PermissionDenied
+            : await acls.PoliciesAsync(caller, request.Prefix, request.Options, request.Aborted);
     }
 
     /// <summary>
@@ -59,7 +61,8 @@ internal sealed class AclPolicyEndpoints(AclReads acls, AclPolicyWrites writes)
         return policies.Page.Pieces.Count > 0 ? policies : Response.Read(policies.Index, Null);
     }
 
-    private static Outcome<string> ReadName(HttpContext context) => RouteId.Of(context) is { Length: > 0 } name ? name : AclErrors.MissingPolicyName;
+    private static Outcome<string> ReadName(HttpContext context) =>
+        RouteId.Of(context) is { Length: > 0 } name ? name : AclErrors.MissingPolicyName;
 
     private async ValueTask<Response> FindAsync(ReadRequest request, string name)
     {
@@ -100,15 +103,22 @@ internal sealed class AclPolicyEndpoints(AclReads acls, AclPolicyWrites writes)
             return AclErrors.MissingPolicyName;
         }
 
-        return request.RequireAcl(out var error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error) ? Response.Written(await writes.DeleteAsync(request.Id)) : error;
+        return request.RequireAcl(out var error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error)
+            ? Response.Written(await writes.DeleteAsync(request.Id))
+            : error;
     }
 }
 
 /// <summary>The API document of the endpoints of policies.</summary>
 internal static class AclPolicyDocs
 {
-    private static Example Policy => new("""{"Name":"readonly","Description":"","Rules":"node { policy = \"read\" }","RulesJSON":{"Agent":null,"ExtraKeysHCL":null,"HostVolumes":null,"Namespaces":null,"Node":{"Policy":"read"},"NodePools":null,"Operator":null,"Plugin":null,"Quota":null,"Raw":"node { policy = \"read\" }","Sentinel":null},"JobACL":null,"Hash":"TM1tBQfhhoQMpPiWX5usr5mpXRMKOox2GSGYMA/zDJM=","CreateIndex":9,"ModifyIndex":9}""", typeof(ACLPolicy));
-    private static Example Stub => new("""[{"Name":"readonly","Description":"","JobACL":null,"Hash":"TM1tBQfhhoQMpPiWX5usr5mpXRMKOox2GSGYMA/zDJM=","CreateIndex":9,"ModifyIndex":9}]""", typeof(ACLPolicyStub), "ACLPolicyListStub");
+    private static Example Policy => new(
+        """{"Name":"readonly","Description":"","Rules":"node { policy = \"read\" }","RulesJSON":{"Agent":null,"ExtraKeysHCL":null,"HostVolumes":null,"Namespaces":null,"Node":{"Policy":"read"},"NodePools":null,"Operator":null,"Plugin":null,"Quota":null,"Raw":"node { policy = \"read\" }","Sentinel":null},"JobACL":null,"Hash":"TM1tBQfhhoQMpPiWX5usr5mpXRMKOox2GSGYMA/zDJM=","CreateIndex":9,"ModifyIndex":9}""",
+        typeof(ACLPolicy));
+    private static Example Stub => new(
+        """[{"Name":"readonly","Description":"","JobACL":null,"Hash":"TM1tBQfhhoQMpPiWX5usr5mpXRMKOox2GSGYMA/zDJM=","CreateIndex":9,"ModifyIndex":9}]""",
+        typeof(ACLPolicyStub),
+        "ACLPolicyListStub");
 
     public static readonly EndpointDoc List = new("List policies")
     {
@@ -125,7 +135,8 @@ internal static class AclPolicyDocs
 
     public static readonly EndpointDoc Find = new("Read a policy")
     {
-        Description = "The policy with its parsed rules. The caller must have the policy or a management token. Everyone can read the policy anonymous.",
+        Description = "The policy with its parsed rules. The caller must have the policy or a management token. "
+            + "Everyone can read the policy anonymous.",
         Parameters = [Name],
         Responses =
         [
@@ -139,7 +150,11 @@ internal static class AclPolicyDocs
     {
         Description = "The Name in the body must match the path. The request requires a management token.",
         Parameters = [Name],
-        Body = new BodyDoc("Rules are HCL, or JSON with the same content.", new Example("""{"Name": "readonly", "Description": "Looks at nodes", "Rules": "node { policy = \"read\" }"}""", typeof(ACLPolicyRequest))),
+        Body = new BodyDoc(
+            "Rules are HCL, or JSON with the same content.",
+            new Example(
+                """{"Name": "readonly", "Description": "Looks at nodes", "Rules": "node { policy = \"read\" }"}""",
+                typeof(ACLPolicyRequest))),
         Responses =
         [
             ResponseDoc.WrittenEmpty("Done."),

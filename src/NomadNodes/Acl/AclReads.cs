@@ -14,7 +14,9 @@ internal sealed class AclReads(StateStore store, BlockingQuery blocking)
             var own = caller.IsManagement ? null : TokenPolicies.NamesOf(state, caller.Token!);
             return new ListResult(
                 Math.Max(1, state.Policies.Index),
-                Page(state.Policies, policy => policy.Name.StartsWith(prefix, StringComparison.Ordinal) && own?.Contains(policy.Name) != false));
+                Page(
+                    state.Policies,
+                    policy => policy.Name.StartsWith(prefix, StringComparison.Ordinal) && own?.Contains(policy.Name) != false));
         },
         static response => response.Index, options, aborted, StateTable.AclPolicies, StateTable.AclRoles);
 
@@ -24,8 +26,16 @@ internal sealed class AclReads(StateStore store, BlockingQuery blocking)
     /// </summary>
     public ValueTask<Outcome<RowResult>> FindPolicyAsync(Caller caller, string name, ReadOptions options, CancellationToken aborted)
     {
-        var isOpen = caller.IsManagement || name == ACLPolicy.Anonymous || (caller.Token is { } token && TokenPolicies.NamesOf(store.Current.Acl, token).Contains(name));
-        return isOpen ? FoundAsync(state => Find(state.Policies, Schemas.AclPolicies, new TextKey(name), WritePolicy), options, StateTable.AclPolicies, aborted) : new(AclErrors.PermissionDenied);
+        var isOpen = caller.IsManagement
+            || name == ACLPolicy.Anonymous
+            || (caller.Token is { } token && TokenPolicies.NamesOf(store.Current.Acl, token).Contains(name));
+        return isOpen
+            ? FoundAsync(
+                state => Find(state.Policies, Schemas.AclPolicies, new TextKey(name), WritePolicy),
+                options,
+                StateTable.AclPolicies,
+                aborted)
+            : new(AclErrors.PermissionDenied);
     }
 
     public ValueTask<ListResult> RolesAsync(Caller caller, string prefix, ReadOptions options, CancellationToken aborted) => RunAsync(
@@ -34,9 +44,10 @@ internal sealed class AclReads(StateStore store, BlockingQuery blocking)
             Page(state.Roles, role => role.ID.StartsWith(prefix, StringComparison.Ordinal) && MayRead(caller, role.ID))),
         static response => response.Index, options, aborted, StateTable.AclRoles);
 
-    public ValueTask<Outcome<RowResult>> FindRoleAsync(Caller caller, string id, ReadOptions options, CancellationToken aborted) => MayRead(caller, id)
-        ? FoundAsync(state => Find(state.Roles, Schemas.AclRoles, new TextKey(id)), options, StateTable.AclRoles, aborted)
-        : new(AclErrors.PermissionDenied);
+    public ValueTask<Outcome<RowResult>> FindRoleAsync(Caller caller, string id, ReadOptions options, CancellationToken aborted) =>
+        MayRead(caller, id)
+            ? FoundAsync(state => Find(state.Roles, Schemas.AclRoles, new TextKey(id)), options, StateTable.AclRoles, aborted)
+            : new(AclErrors.PermissionDenied);
 
     public ValueTask<Outcome<RowResult>> FindRoleByNameAsync(Caller caller, string name, ReadOptions options, CancellationToken aborted)
     {
@@ -46,30 +57,44 @@ internal sealed class AclReads(StateStore store, BlockingQuery blocking)
             return new(AclErrors.PermissionDenied);
         }
 
-        return FoundAsync(state => Find(state.Roles, Schemas.AclRoles, new TextKey(AclRoleNames.Find(state.Roles.Rows, name)?.ID ?? "")), options, StateTable.AclRoles, aborted);
+        return FoundAsync(
+            state => Find(state.Roles, Schemas.AclRoles, new TextKey(AclRoleNames.Find(state.Roles.Rows, name)?.ID ?? "")),
+            options,
+            StateTable.AclRoles,
+            aborted);
     }
 
     public ValueTask<ListResult> AuthMethodsAsync(ReadOptions options, CancellationToken aborted) =>
-        RunAsync(static state => WholeTable(state.AuthMethods), static response => response.Index, options, aborted, StateTable.AclAuthMethods);
+        RunAsync(
+            static state => WholeTable(state.AuthMethods), static response => response.Index, options, aborted, StateTable.AclAuthMethods);
 
     public ValueTask<Outcome<RowResult>> FindAuthMethodAsync(string name, ReadOptions options, CancellationToken aborted) =>
-        FoundAsync(state => Find(state.AuthMethods, Schemas.AclAuthMethods, new TextKey(name)), options, StateTable.AclAuthMethods, aborted);
+        FoundAsync(
+            state => Find(state.AuthMethods, Schemas.AclAuthMethods, new TextKey(name)), options, StateTable.AclAuthMethods, aborted);
 
     public ValueTask<ListResult> BindingRulesAsync(ReadOptions options, CancellationToken aborted) =>
-        RunAsync(static state => WholeTable(state.BindingRules), static response => response.Index, options, aborted, StateTable.AclBindingRules);
+        RunAsync(
+            static state => WholeTable(state.BindingRules),
+            static response => response.Index,
+            options,
+            aborted,
+            StateTable.AclBindingRules);
 
     public ValueTask<Outcome<RowResult>> FindBindingRuleAsync(string id, ReadOptions options, CancellationToken aborted) =>
-        FoundAsync(state => Find(state.BindingRules, Schemas.AclBindingRules, new TextKey(id)), options, StateTable.AclBindingRules, aborted);
+        FoundAsync(
+            state => Find(state.BindingRules, Schemas.AclBindingRules, new TextKey(id)), options, StateTable.AclBindingRules, aborted);
 
     private static ListResult WholeTable<TRecord>(Table<TextKey, TRecord> table)
         where TRecord : class => new(Math.Max(1, table.Index), Page(table, static _ => true));
 
-    private static bool MayRead(Caller caller, string id) => caller.IsManagement || (caller.Token is { } token && TokenPolicies.HasRole(token, id));
+    private static bool MayRead(Caller caller, string id) =>
+        caller.IsManagement || (caller.Token is { } token && TokenPolicies.HasRole(token, id));
 
     private static byte[] WritePolicy(ACLPolicy policy) => WireBytes.Of(policy with { RulesJSON = new ParsedRules(policy.Rules) });
 
     /// <param name="write">Writes the record, or null to use the schema.</param>
-    private static RowResult Find<TRecord>(Table<TextKey, TRecord> table, TableSchema<TextKey, TRecord> schema, TextKey key, Func<TRecord, byte[]>? write = null)
+    private static RowResult Find<TRecord>(
+        Table<TextKey, TRecord> table, TableSchema<TextKey, TRecord> schema, TextKey key, Func<TRecord, byte[]>? write = null)
         where TRecord : class => table.Find(key) is { } row
             ? new RowResult(schema.IndexesOf(row.Record).Modify, write?.Invoke(row.Record) ?? row.Full)
             : new RowResult(Math.Max(1, table.Index), null);
@@ -89,11 +114,16 @@ internal sealed class AclReads(StateStore store, BlockingQuery blocking)
         return new ListPage(shown, null);
     }
 
-    private async ValueTask<Outcome<RowResult>> FoundAsync(Func<AclState, RowResult> read, ReadOptions options, StateTable table, CancellationToken aborted) =>
+    private async ValueTask<Outcome<RowResult>> FoundAsync(
+        Func<AclState, RowResult> read, ReadOptions options, StateTable table, CancellationToken aborted) =>
         await RunAsync(read, static found => found.Index, options, aborted, table);
 
     private ValueTask<TResult> RunAsync<TResult>(
-        Func<AclState, TResult> read, Func<TResult, ulong> indexOf, ReadOptions options, CancellationToken aborted, params StateTable[] tables) =>
+        Func<AclState, TResult> read,
+        Func<TResult, ulong> indexOf,
+        ReadOptions options,
+        CancellationToken aborted,
+        params StateTable[] tables) =>
         blocking.RunAsync(new StateQuery<TResult>(store, read, indexOf, tables), options, aborted);
 
     private sealed class ParsedRules(string rules) : IWireForm
@@ -108,7 +138,9 @@ internal sealed class AclReads(StateStore store, BlockingQuery blocking)
 /// <param name="read">Creates the result.</param>
 /// <param name="indexOf">Returns the index of a result.</param>
 /// <param name="tables">The tables to watch.</param>
-internal sealed class StateQuery<TResult>(StateStore store, Func<AclState, TResult> read, Func<TResult, ulong> indexOf, params StateTable[] tables) : IBlockingQuery<TResult>
+internal sealed class StateQuery<TResult>(
+    StateStore store, Func<AclState, TResult> read, Func<TResult, ulong> indexOf, params StateTable[] tables)
+    : IBlockingQuery<TResult>
 {
     public void Watch(ref WatchSet keys)
     {

@@ -80,7 +80,9 @@ internal sealed class AclRoleEndpoints(AclReads acls, AclRoleWrites writes)
             return pathError;
         }
 
-        return request.RequireAcl(out var error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error) ? Response.Written(await writes.DeleteAsync(request.Id)) : error;
+        return request.RequireAcl(out var error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error)
+            ? Response.Written(await writes.DeleteAsync(request.Id))
+            : error;
     }
 
     private static ApiError? Validate(string path)
@@ -100,13 +102,16 @@ internal sealed class AclRoleEndpoints(AclReads acls, AclRoleWrites writes)
     }
 
     /// <summary>Nomad: a role can only be written by its ID.</summary>
-    private static ApiError? ValidateWrite(string path) => path.StartsWith(ByName, StringComparison.Ordinal) ? RequestErrors.InvalidMethod : Validate(path);
+    private static ApiError? ValidateWrite(string path) =>
+        path.StartsWith(ByName, StringComparison.Ordinal) ? RequestErrors.InvalidMethod : Validate(path);
 }
 
 /// <summary>The API document of the endpoints of roles.</summary>
 internal static class AclRoleDocs
 {
-    private static Example Role => new("""{"ID":"7e765a82-445d-d3ac-ac0a-2e975001740d","Name":"ops","Description":"","Policies":[{"Name":"readonly"}],"Hash":"/kcgCQW58BPflncmZ5gmdqzVRxn6I4X5dwQsY+J2bI4=","CreateIndex":13,"ModifyIndex":13}""", typeof(ACLRole));
+    private static Example Role => new(
+        """{"ID":"7e765a82-445d-d3ac-ac0a-2e975001740d","Name":"ops","Description":"","Policies":[{"Name":"readonly"}],"Hash":"/kcgCQW58BPflncmZ5gmdqzVRxn6I4X5dwQsY+J2bI4=","CreateIndex":13,"ModifyIndex":13}""",
+        typeof(ACLRole));
 
     public static readonly EndpointDoc List = new("List roles")
     {
@@ -117,7 +122,8 @@ internal static class AclRoleDocs
 
     public static readonly EndpointDoc Find = new("Read a role")
     {
-        Description = "With `name/ops` in place of the ID, the role with the name ops is returned. The caller must have the role or a management token.",
+        Description = "With `name/ops` in place of the ID, the role with the name ops is returned. "
+            + "The caller must have the role or a management token.",
         Parameters = [Id],
         Responses =
         [
@@ -157,7 +163,9 @@ internal static class AclRoleDocs
 
     private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the role.", "7e765a82-445d-d3ac-ac0a-2e975001740d");
 
-    private static BodyDoc Body => new("The policies must exist. Duplicates are ignored.", new Example("""{"Name": "ops", "Description": "Operators", "Policies": [{"Name": "readonly"}]}""", typeof(ACLRoleRequest)));
+    private static BodyDoc Body => new(
+        "The policies must exist. Duplicates are ignored.",
+        new Example("""{"Name": "ops", "Description": "Operators", "Policies": [{"Name": "readonly"}]}""", typeof(ACLRoleRequest)));
 
     private static IReadOnlyList<ResponseDoc> WriteResponses =>
     [

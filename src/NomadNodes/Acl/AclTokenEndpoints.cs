@@ -57,9 +57,12 @@ internal sealed class AclTokenEndpoints(AclServices acls)
 
     /// <summary>Nomad: this endpoint works even if ACLs are disabled.</summary>
     private async ValueTask<Response> FindSelfAsync(ReadRequest request) =>
-        request.Identify(out var caller, out var error) ? Found(await acls.Tokens.FindSelfAsync(caller, request.Options, request.Aborted)) : error;
+        request.Identify(out var caller, out var error)
+            ? Found(await acls.Tokens.FindSelfAsync(caller, request.Options, request.Aborted))
+            : error;
 
-    private static Outcome<string> ReadAccessor(HttpContext context) => RouteId.Of(context) is { Length: > 0 } accessor ? accessor : AclErrors.MissingAccessor;
+    private static Outcome<string> ReadAccessor(HttpContext context) =>
+        RouteId.Of(context) is { Length: > 0 } accessor ? accessor : AclErrors.MissingAccessor;
 
     private async ValueTask<Response> FindAsync(ReadRequest request, string accessor)
     {
@@ -82,7 +85,8 @@ internal sealed class AclTokenEndpoints(AclServices acls)
             return AclErrors.MissingAccessor;
         }
 
-        if (!(await request.ReadBodyAsync(ACLTokenRequest.Form)).Succeeded(out var body, out var error) || !AclTokenRules.Read(body).Succeeded(out var token, out error))
+        if (!(await request.ReadBodyAsync(ACLTokenRequest.Form)).Succeeded(out var body, out var error)
+            || !AclTokenRules.Read(body).Succeeded(out var token, out error))
         {
             return error;
         }
@@ -92,7 +96,9 @@ internal sealed class AclTokenEndpoints(AclServices acls)
             return AclErrors.AccessorMismatch;
         }
 
-        return request.RequireAcl(out error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error) ? Written(await acls.TokenWrites.UpsertAsync(token)) : error;
+        return request.RequireAcl(out error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error)
+            ? Written(await acls.TokenWrites.UpsertAsync(token))
+            : error;
     }
 
     private async ValueTask<Response> DeleteAsync(WriteRequest request)
@@ -136,7 +142,9 @@ internal sealed class AclTokenEndpoints(AclServices acls)
     /// <summary>Nomad: the one-time token authenticates the caller, so no other token is checked.</summary>
     private async ValueTask<Response> ExchangeAsync(WriteRequest request)
     {
-        if (!(await request.ReadBodyAsync(OneTimeTokenExchangeRequest.Form)).Succeeded(out var body, out var error) || !request.RequireAcl(out error) || !request.ValidateRegion(out error))
+        if (!(await request.ReadBodyAsync(OneTimeTokenExchangeRequest.Form)).Succeeded(out var body, out var error)
+            || !request.RequireAcl(out error)
+            || !request.ValidateRegion(out error))
         {
             return error;
         }
@@ -147,7 +155,8 @@ internal sealed class AclTokenEndpoints(AclServices acls)
     /// <summary>Nomad: a whole token writes its own JSON.</summary>
     private static Response Found(RowResult token) => Response.Find(token.Index, token.Body, AclErrors.TokenNotFound).NeverPretty();
 
-    private static Response Written(Outcome<ACLToken> token) => Response.Written(token, static written => written.ModifyIndex).NeverPretty();
+    private static Response Written(Outcome<ACLToken> token) =>
+        Response.Written(token, static written => written.ModifyIndex).NeverPretty();
 }
 
 /// <summary>The body of PUT /v1/acl/bootstrap, which is optional.</summary>
@@ -163,15 +172,24 @@ internal sealed class ACLBootstrapRequest
 /// <summary>The API document of the endpoints of tokens.</summary>
 internal static class AclTokenDocs
 {
-    private static Example Token => new("""{"ExpirationTTL":"","AccessorID":"d1a5e04c-0606-48b2-8fbd-874f885088d4","SecretID":"62e19d4b-65ab-bb90-3d94-250efd8a0f85","Name":"ci","Type":"client","Policies":["readonly"],"Roles":null,"Global":false,"Hash":"EDfJuQd4KhXX58eZsffLXQpI9kckZ3cRvUGBW4ADT7U=","CreateTime":"2026-11-22T01:40:01.865563301Z","ExpirationTime":null,"CreateIndex":9,"ModifyIndex":9}""", typeof(ACLToken));
-    private static Example Stub => new("""[{"AccessorID":"d1a5e04c-0606-48b2-8fbd-874f885088d4","Name":"ci","Type":"client","Policies":["readonly"],"Roles":null,"Global":false,"Hash":"EDfJuQd4KhXX58eZsffLXQpI9kckZ3cRvUGBW4ADT7U=","CreateTime":"2026-11-22T01:40:01.865563301Z","ExpirationTime":null,"CreateIndex":9,"ModifyIndex":9}]""", typeof(ACLTokenStub), "ACLTokenListStub");
+    private static Example Token => new(
+        """{"ExpirationTTL":"","AccessorID":"d1a5e04c-0606-48b2-8fbd-874f885088d4","SecretID":"62e19d4b-65ab-bb90-3d94-250efd8a0f85","Name":"ci","Type":"client","Policies":["readonly"],"Roles":null,"Global":false,"Hash":"EDfJuQd4KhXX58eZsffLXQpI9kckZ3cRvUGBW4ADT7U=","CreateTime":"2026-11-22T01:40:01.865563301Z","ExpirationTime":null,"CreateIndex":9,"ModifyIndex":9}""",
+        typeof(ACLToken));
+    private static Example Stub => new(
+        """[{"AccessorID":"d1a5e04c-0606-48b2-8fbd-874f885088d4","Name":"ci","Type":"client","Policies":["readonly"],"Roles":null,"Global":false,"Hash":"EDfJuQd4KhXX58eZsffLXQpI9kckZ3cRvUGBW4ADT7U=","CreateTime":"2026-11-22T01:40:01.865563301Z","ExpirationTime":null,"CreateIndex":9,"ModifyIndex":9}]""",
+        typeof(ACLTokenStub),
+        "ACLTokenListStub");
 
     public static readonly EndpointDoc Bootstrap = new("Create the first management token")
     {
         AcceptsAnyRegion = true,
         AcceptsAnyToken = true,
-        Description = "The request does not require a token. It succeeds once, unless the file acl-bootstrap-reset in the data directory contains the index of the latest bootstrap.",
-        Body = new BodyDoc("The secret of the token. Without a body, the secret is generated.", new Example("""{"BootstrapSecret": "2b778dd9-f5f1-6f29-b4b4-9a5fa948757a"}""", typeof(ACLBootstrapRequest)), Required: false),
+        Description = "The request does not require a token. It succeeds once, unless the file acl-bootstrap-reset in the data directory "
+            + "contains the index of the latest bootstrap.",
+        Body = new BodyDoc(
+            "The secret of the token. Without a body, the secret is generated.",
+            new Example("""{"BootstrapSecret": "2b778dd9-f5f1-6f29-b4b4-9a5fa948757a"}""", typeof(ACLBootstrapRequest)),
+            Required: false),
         Responses =
         [
             ResponseDoc.Written("The token, with its secret.", Token),
@@ -185,7 +203,11 @@ internal static class AclTokenDocs
     public static readonly EndpointDoc List = new("List tokens")
     {
         Description = "The tokens without their secrets, in the order of their creation. The request requires a management token.",
-        Parameters = [ParameterDoc.Text("prefix", "The beginning of the accessor ID. The number of hexadecimal digits must be even.", "d1a5"), .. CommonDocs.Page],
+        Parameters =
+        [
+            ParameterDoc.Text("prefix", "The beginning of the accessor ID. The number of hexadecimal digits must be even.", "d1a5"),
+            .. CommonDocs.Page,
+        ],
         Responses =
         [
             ResponseDoc.Read("The tokens.", Stub, HeaderDoc.NextToken),
@@ -197,14 +219,16 @@ internal static class AclTokenDocs
 
     public static readonly EndpointDoc Create = new("Create a token")
     {
-        Description = "If the body contains the AccessorID of an existing token, the token is changed. The request requires a management token.",
+        Description =
+            "If the body contains the AccessorID of an existing token, the token is changed. The request requires a management token.",
         Body = Body,
         Responses = WriteResponses,
     };
 
     public static readonly EndpointDoc Update = new("Change a token")
     {
-        Description = "The AccessorID in the body must match the path. The secret, the times and Global cannot change. The request requires a management token.",
+        Description = "The AccessorID in the body must match the path. The secret, the times and Global cannot change. "
+            + "The request requires a management token.",
         Parameters = [Accessor],
         Body = Body,
         Responses = [.. WriteResponses, CommonDocs.Error("The body contains another AccessorID", AclErrors.AccessorMismatch)],
@@ -226,7 +250,9 @@ internal static class AclTokenDocs
 
     public static readonly EndpointDoc Exchange = new("Exchange a one-time token")
     {
-        Body = new("The secret of the one-time token.", new Example("""{"OneTimeSecretID": "c782d039-8127-f48f-28ea-e61f6a2754d7"}""", typeof(OneTimeTokenExchangeRequest))),
+        Body = new(
+            "The secret of the one-time token.",
+            new Example("""{"OneTimeSecretID": "c782d039-8127-f48f-28ea-e61f6a2754d7"}""", typeof(OneTimeTokenExchangeRequest))),
         Responses =
         [
             ResponseDoc.Written("The token, with its secret.", $$"""{"Token": {{Token.Json}}, "Index": 12}"""),
@@ -277,8 +303,11 @@ internal static class AclTokenDocs
     private static ParameterDoc Accessor => ParameterDoc.Path("id", "The AccessorID of the token.", "d1a5e04c-0606-48b2-8fbd-874f885088d4");
 
     private static BodyDoc Body => new(
-        "Type is client or management. A client token has Policies or Roles, which are specified by ID or Name. ExpirationTTL is a Go duration or a number of nanoseconds, from 1m to 24h.",
-        new Example("""{"Name": "ci", "Type": "client", "Policies": ["readonly"], "Roles": [{"Name": "ops"}], "ExpirationTTL": "1h"}""", typeof(ACLTokenRequest)));
+        "Type is client or management. A client token has Policies or Roles, which are specified by ID or Name. "
+            + "ExpirationTTL is a Go duration or a number of nanoseconds, from 1m to 24h.",
+        new Example(
+            """{"Name": "ci", "Type": "client", "Policies": ["readonly"], "Roles": [{"Name": "ops"}], "ExpirationTTL": "1h"}""",
+            typeof(ACLTokenRequest)));
 
     private static IReadOnlyList<ResponseDoc> WriteResponses =>
     [

@@ -12,7 +12,11 @@ namespace NomadNodes.Acl;
 internal static class AclTokenPage
 {
     public static Outcome<ListPage> Of(
-        IEnumerable<ACLToken> sorted, ListOptions options, RowFilter<ACLToken> filter, Func<ACLToken, string> tokenOf, Comparison<string> compare)
+        IEnumerable<ACLToken> sorted,
+        ListOptions options,
+        RowFilter<ACLToken> filter,
+        Func<ACLToken, string> tokenOf,
+        Comparison<string> compare)
     {
         var pieces = new List<ReadOnlyMemory<byte>>();
         var count = 0;

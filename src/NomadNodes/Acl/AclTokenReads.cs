@@ -7,7 +7,8 @@ namespace NomadNodes.Acl;
 internal sealed class AclTokenReads(StateStore store, BlockingQuery blocking)
 {
     /// <summary>Nomad: the order is the order of creation or, with a prefix, the order of the accessor IDs.</summary>
-    public async ValueTask<Outcome<ListResult>> ListAsync(string prefixText, string filterText, ListOptions page, ReadOptions options, CancellationToken aborted)
+    public async ValueTask<Outcome<ListResult>> ListAsync(
+        string prefixText, string filterText, ListOptions page, ReadOptions options, CancellationToken aborted)
     {
         if (!UuidPrefix.TryParse(prefixText, out var prefix, out var reason))
         {
@@ -35,7 +36,10 @@ internal sealed class AclTokenReads(StateStore store, BlockingQuery blocking)
             return AclErrors.LookupFailed(reason);
         }
 
-        var isOwn = key is { } wanted && caller.Token is { IsManagement: false } own && UuidKey.IsCanonical(own.AccessorID) && UuidKey.Of(own.AccessorID) == wanted;
+        var isOwn = key is { } wanted
+            && caller.Token is { IsManagement: false } own
+            && UuidKey.IsCanonical(own.AccessorID)
+            && UuidKey.Of(own.AccessorID) == wanted;
         if (!caller.IsManagement && !isOwn)
         {
             return AclErrors.PermissionDenied;
@@ -63,7 +67,9 @@ internal sealed class AclTokenReads(StateStore store, BlockingQuery blocking)
 
     private static Outcome<ListResult> List(AclState state, UuidPrefix prefix, RowFilter<ACLToken> filter, ListOptions options)
     {
-        var tokens = Tables.RecordsOf(state.Tokens).Where(token => prefix.Matches(UuidKey.Of(token.AccessorID))).Select(TokenPolicies.AsStored);
+        var tokens = Tables.RecordsOf(state.Tokens)
+            .Where(token => prefix.Matches(UuidKey.Of(token.AccessorID)))
+            .Select(TokenPolicies.AsStored);
         var hasPrefix = prefix.Length > 0 || prefix.MatchesNothing;
         // The tokens are sorted by accessor ID. The sort is stable, so tokens with the same index stay in that order.
         var up = hasPrefix ? tokens : tokens.OrderBy(token => token.CreateIndex);
@@ -74,6 +80,7 @@ internal sealed class AclTokenReads(StateStore store, BlockingQuery blocking)
         return page.Succeeded(out var made, out var error) ? new ListResult(Math.Max(1, state.Tokens.Index), made) : error;
     }
 
-    private ValueTask<TResult> RunAsync<TResult>(Func<AclState, TResult> read, Func<TResult, ulong> indexOf, ReadOptions options, CancellationToken aborted) =>
+    private ValueTask<TResult> RunAsync<TResult>(
+        Func<AclState, TResult> read, Func<TResult, ulong> indexOf, ReadOptions options, CancellationToken aborted) =>
         blocking.RunAsync(new StateQuery<TResult>(store, read, indexOf, StateTable.AclTokens, StateTable.AclRoles), options, aborted);
 }

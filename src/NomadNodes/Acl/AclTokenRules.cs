@@ -88,11 +88,13 @@ internal static class AclTokenRules
         var life = Between(token.CreateTime, token.ExpirationTime);
         if (life > LongestLife)
         {
-            yield return $"expiration time cannot be more than {GoDuration.Format(LongestLife)} in the future (was {GoDuration.Format(life)})";
+            yield return $"expiration time cannot be more than {GoDuration.Format(LongestLife)} in the future (was "
+                + $"{GoDuration.Format(life)})";
         }
         else if (life < ShortestLife)
         {
-            yield return $"expiration time cannot be less than {GoDuration.Format(ShortestLife)} in the future (was {GoDuration.Format(life)})";
+            yield return $"expiration time cannot be less than {GoDuration.Format(ShortestLife)} in the future (was "
+                + $"{GoDuration.Format(life)})";
         }
     }
 

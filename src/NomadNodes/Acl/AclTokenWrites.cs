@@ -115,7 +115,9 @@ internal sealed class AclTokenWrites(StateStore store, Func<Guid> newId)
         var links = new List<ACLTokenRoleLink>();
         foreach (var link in token.Roles)
         {
-            var role = link.ID.Length > 0 ? write.Acl.Roles.Find(new TextKey(link.ID)) : AclRoleNames.Find(write.Acl.Roles.Rows(), link.Name);
+            var role = link.ID.Length > 0
+                ? write.Acl.Roles.Find(new TextKey(link.ID))
+                : AclRoleNames.Find(write.Acl.Roles.Rows(), link.Name);
             if (role is null)
             {
                 return AclErrors.CannotFindRole(link.ID.Length > 0 ? link.ID : link.Name);

@@ -20,7 +20,8 @@ internal sealed record Caller(Permissions Permissions, string Identity, ACLToken
     /// <summary>Gets the accessor ID of the token, which jobs store. It is empty if the request has no stored token.</summary>
     public string TokenId => Token is { SecretID.Length: > 0 } token ? token.AccessorID : "";
 
-    public static Caller Of(ACLToken token, Permissions permissions) => new(permissions, ReferenceEquals(token, ACLToken.Anonymous) ? "" : "token:" + token.AccessorID, token);
+    public static Caller Of(ACLToken token, Permissions permissions) =>
+        new(permissions, ReferenceEquals(token, ACLToken.Anonymous) ? "" : "token:" + token.AccessorID, token);
 
     public static Caller Of(Node node) => new(Permissions.OfNode, "client:" + node.ID, null, node);
 }

@@ -70,7 +70,9 @@ internal sealed class Callers(StateStore store, TimeProvider clock, Func<bool> i
     public string? AccessorOf(string secret)
     {
         var state = store.Current.Acl;
-        return UuidKey.IsCanonical(secret) && state.Secrets.Find(secret) is { } accessor ? state.Tokens.Find(accessor)?.Record.AccessorID : null;
+        return UuidKey.IsCanonical(secret) && state.Secrets.Find(secret) is { } accessor
+            ? state.Tokens.Find(accessor)?.Record.AccessorID
+            : null;
     }
 
     /// <summary>Gets whether a text is a secret of a token or node, or a part of one, and not an ID.</summary>
@@ -90,7 +92,10 @@ internal sealed class Callers(StateStore store, TimeProvider clock, Func<bool> i
         // IDs are checked first, because most UUIDs are IDs and there is no index of the secrets of nodes.
         var state = store.Current;
         return UuidKey.TryParse(uuid, out var id, out _) && id is { } key
-            && state.Nodes.Find(key) is null && state.Allocs.Find(key) is null && state.Evals.Find(key) is null && state.Deployments.Find(key) is null
+            && state.Nodes.Find(key) is null
+            && state.Allocs.Find(key) is null
+            && state.Evals.Find(key) is null
+            && state.Deployments.Find(key) is null
             && _nodes.Find(uuid) is not null;
     }
 

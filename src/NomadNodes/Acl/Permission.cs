@@ -32,10 +32,12 @@ internal readonly record struct Permission(PermissionKind Kind, string Name = ""
     /// Requires a capability in a namespace. With the name <c>*</c>, the capability in any namespace is enough, and the endpoint must
     /// filter its response by namespace.
     /// </summary>
-    public static Permission Namespace(string name, NamespaceCapability capability) => new(PermissionKind.Namespace, name, (ulong)capability);
+    public static Permission Namespace(string name, NamespaceCapability capability) =>
+        new(PermissionKind.Namespace, name, (ulong)capability);
 
     /// <summary>Requires one of several capabilities in a namespace.</summary>
-    public static Permission OneInNamespace(string name, NamespaceCapability capabilities) => new(PermissionKind.OneInNamespace, name, (ulong)capabilities);
+    public static Permission OneInNamespace(string name, NamespaceCapability capabilities) =>
+        new(PermissionKind.OneInNamespace, name, (ulong)capabilities);
 
     /// <summary>Requires any capability in a namespace, which is enough to see that the namespace exists.</summary>
     public static Permission AnyOfNamespace(string name) => new(PermissionKind.AnyOfNamespace, name);
@@ -45,7 +47,8 @@ internal readonly record struct Permission(PermissionKind Kind, string Name = ""
     /// <summary>Requires a rule for any node pool that does not deny the access, even if it grants nothing.</summary>
     public static readonly Permission SomeNodePool = new(PermissionKind.SomeNodePool);
 
-    public static Permission HostVolume(string name, HostVolumeCapability capability) => new(PermissionKind.HostVolume, name, (ulong)capability);
+    public static Permission HostVolume(string name, HostVolumeCapability capability) =>
+        new(PermissionKind.HostVolume, name, (ulong)capability);
 
     public static Permission Operator(OperatorCapability capability) => new(PermissionKind.Operator, "", (ulong)capability);
 

@@ -70,7 +70,8 @@ internal sealed class Permissions
         PermissionKind.Namespace => Namespaces.Find(permission.Name)?.Has(permission.Bits) == true,
         PermissionKind.OneInNamespace when permission.Name == Permission.AllNamespaces => HasAnyOneOf(Namespaces, permission.Bits),
         PermissionKind.OneInNamespace => Namespaces.Find(permission.Name)?.HasOneOf(permission.Bits) == true,
-        PermissionKind.AnyOfNamespace when permission.Name == Permission.AllNamespaces => Namespaces.Any(static grant => grant.Capabilities != NoCapabilities),
+        PermissionKind.AnyOfNamespace when permission.Name == Permission.AllNamespaces =>
+            Namespaces.Any(static grant => grant.Capabilities != NoCapabilities),
         PermissionKind.AnyOfNamespace => Namespaces.Find(permission.Name) is { Capabilities: not NoCapabilities },
         PermissionKind.NodePool => NodePools.Find(permission.Name)?.Has(permission.Bits) == true,
         PermissionKind.SomeNodePool => NodePools.Any(static grant => !grant.IsDenied),

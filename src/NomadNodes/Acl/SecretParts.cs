@@ -81,7 +81,9 @@ internal sealed class SecretParts(StateStore store)
     }
 
     private static bool BeginsId(Table<UuidKey, Node> nodes, string digits) =>
-        UuidPrefix.TryParse(digits[..(digits.Length & ~1)], out var range, out _) && nodes.Rows.LowerBound(range.First) is { IsValid: true } first && range.Matches(first.Key);
+        UuidPrefix.TryParse(digits[..(digits.Length & ~1)], out var range, out _)
+        && nodes.Rows.LowerBound(range.First) is { IsValid: true } first
+        && range.Matches(first.Key);
 
     private sealed record SearchResults(AclState Acl, Table<UuidKey, Node> Nodes, ConcurrentDictionary<string, bool> ByDigits);
 }

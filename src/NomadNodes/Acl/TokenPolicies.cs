@@ -26,7 +26,13 @@ internal static class TokenPolicies
     /// <summary>Returns the token with the current names of its roles. Nomad: deleted roles are left out.</summary>
     public static ACLToken WithPresentRoles(AclState state, ACLToken token) => token.Roles is null ? token : token with
     {
-        Roles = [.. token.Roles.Select(link => state.Roles.Find(new TextKey(link.ID))?.Record).OfType<ACLRole>().Select(role => new ACLTokenRoleLink { ID = role.ID, Name = role.Name })],
+        Roles =
+        [
+            .. token.Roles
+                .Select(link => state.Roles.Find(new TextKey(link.ID))?.Record)
+                .OfType<ACLRole>()
+                .Select(role => new ACLTokenRoleLink { ID = role.ID, Name = role.Name }),
+        ],
     };
 
     /// <summary>

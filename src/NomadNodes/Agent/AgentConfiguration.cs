@@ -36,7 +36,10 @@ internal static class AgentConfiguration
         config["Version"]!["Version"] = settings.Agent.Release;
         config["Version"]!["VersionPrerelease"] = settings.Agent.Version[settings.Agent.Release.Length..].TrimStart('-').Split('+')[0];
         config["Addresses"] = Addresses(http.Host, http.Host, http.Host);
-        config["AdvertiseAddrs"] = Addresses(AdvertisedAddresses.Join(file.Advertised.Http, http.Host, http.Port), facts.RpcAddress, facts.SerfAddress);
+        config["AdvertiseAddrs"] = Addresses(
+            AdvertisedAddresses.Join(file.Advertised.Http, http.Host, http.Port),
+            facts.RpcAddress,
+            facts.SerfAddress);
         config["Ports"] = new JsonObject { ["HTTP"] = http.Port, ["RPC"] = file.Advertised.RpcPort, ["Serf"] = file.Advertised.SerfPort };
         return config;
     }

@@ -18,7 +18,10 @@ internal sealed class AgentEndpoints(AgentSelf self, AgentSchedulers schedulers,
         map.Read("/v1/agent/health", ReadHealth, () => AgentDocs.Health);
         map.ReadWithoutParameters("/v1/agent/host", ReadHost, () => AgentDocs.Host);
         map.ReadWithoutParameters("/v1/agent/schedulers", request => Read(request, schedulers.Workers), () => AgentDocs.Schedulers);
-        map.ReadWithoutParameters("/v1/agent/schedulers/config", request => Read(request, schedulers.Configuration), () => AgentDocs.SchedulerWorkers);
+        map.ReadWithoutParameters(
+            "/v1/agent/schedulers/config",
+            request => Read(request, schedulers.Configuration),
+            () => AgentDocs.SchedulerWorkers);
         map.Write("/v1/agent/schedulers/config", ConfigureSchedulersAsync, () => AgentDocs.ConfigureSchedulers);
         map.ReadWithoutParameters("/v1/agent/servers", ListServers, () => AgentDocs.Servers);
         map.Write("/v1/agent/servers", SetServers, () => AgentDocs.SetServers);
@@ -41,7 +44,8 @@ internal sealed class AgentEndpoints(AgentSelf self, AgentSchedulers schedulers,
         return Response.Json(self.Describe((connection.LocalIpAddress?.ToString() ?? "127.0.0.1", connection.LocalPort)));
     }
 
-    private Response ListMembers(ReadRequest request) => request.AuthorizeInAnyRegion(Permission.NodeRead, out var error) ? Response.Json(self.Members()) : error;
+    private Response ListMembers(ReadRequest request) =>
+        request.AuthorizeInAnyRegion(Permission.NodeRead, out var error) ? Response.Json(self.Members()) : error;
 
     private Response ReadHealth(ReadRequest request)
     {
@@ -58,7 +62,8 @@ internal sealed class AgentEndpoints(AgentSelf self, AgentSchedulers schedulers,
         }
 
         var (node, server) = (request.Query.Get("node_id"), request.Query.Get("server_id"));
-        if (!request.AuthorizeInAnyRegion(Permission.AgentRead, ServerErrors.BadToken, out var error) || (error = targets.Validate(node, server)) is not null)
+        if (!request.AuthorizeInAnyRegion(Permission.AgentRead, ServerErrors.BadToken, out var error)
+            || (error = targets.Validate(node, server)) is not null)
         {
             return error;
         }
@@ -82,7 +87,8 @@ internal sealed class AgentEndpoints(AgentSelf self, AgentSchedulers schedulers,
         return schedulers.Configure(body) is { } invalid ? invalid : Response.Json(schedulers.Configuration());
     }
 
-    private Response ListServers(WriteRequest request) => self.HasClient ? Read(request, () => StatusEndpoints.ListOf([self.RpcAddress])) : ServerErrors.NoClient;
+    private Response ListServers(WriteRequest request) =>
+        self.HasClient ? Read(request, () => StatusEndpoints.ListOf([self.RpcAddress])) : ServerErrors.NoClient;
 
     /// <summary>The client always uses its own server, so the new list has no effect.</summary>
     private Response SetServers(WriteRequest request)
@@ -146,7 +152,8 @@ internal sealed class AgentEndpoints(AgentSelf self, AgentSchedulers schedulers,
     }
 
     /// <summary>Settings are read only at the start.</summary>
-    private static Response Reload(WriteRequest request) => request.AuthorizeInAnyRegion(Permission.AgentWrite, ServerErrors.BadToken, out var error) ? Response.Empty : error;
+    private static Response Reload(WriteRequest request) =>
+        request.AuthorizeInAnyRegion(Permission.AgentWrite, ServerErrors.BadToken, out var error) ? Response.Empty : error;
 }
 
 /// <summary>The API document of the endpoints of the agent.</summary>
@@ -161,31 +168,47 @@ internal static class AgentDocs
     ];
 
     public static readonly EndpointDoc Self = StatusDocs.Plain(
-        "Read the agent", "The configuration (Nomad's defaults with the settings of this server), the membership and the statistics of the agent. All statistics are texts.",
+        "Read the agent",
+        "The configuration (Nomad's defaults with the settings of this server), the membership and the statistics of the agent. "
+            + "All statistics are texts.",
         """{"config": {"Region": "global", "Datacenter": "dc1"}, "member": {"Name": "nomadnodes.global", "Status": "alive"}, "stats": {"nomad": {"server": "true", "leader": "true"}}}""");
 
     public static readonly EndpointDoc Members = StatusDocs.Plain(
         "List the servers of the cluster", "A cluster has one server.",
         """{"ServerName": "nomadnodes", "ServerRegion": "global", "ServerDC": "dc1", "Members": [{"Name": "nomadnodes.global", "Addr": "127.0.0.1", "Port": 4648, "Tags": {"role": "nomad", "port": "4647"}, "Status": "alive", "ProtocolMin": 1, "ProtocolMax": 5, "ProtocolCur": 2, "DelegateMin": 2, "DelegateMax": 5, "DelegateCur": 4}]}""");
 
-    public static readonly EndpointDoc Health = StatusDocs.Plain("Read the agent's health", "The health of the requested roles. By default, the agent is only a server.", """{"server": {"message": "ok", "ok": true}}""") with
+    public static readonly EndpointDoc Health = StatusDocs.Plain(
+        "Read the agent's health",
+        "The health of the requested roles. By default, the agent is only a server.",
+        """{"server": {"message": "ok", "ok": true}}""") with
     {
-        Parameters = [ParameterDoc.Text("type", "client or server. The parameter can be repeated. The default is every role of the agent.", "server")],
+        Parameters =
+        [
+            ParameterDoc.Text("type", "client or server. The parameter can be repeated. The default is every role of the agent.", "server"),
+        ],
         Responses =
         [
             new ResponseDoc(200, "The agent is healthy.", ResponseDoc.Json, """{"server": {"message": "ok", "ok": true}}"""),
-            ResponseDoc.Error(500, "The agent does not have a requested role", """{"client":{"ok":false,"message":"client not enabled"}}"""),
+            ResponseDoc.Error(
+                500,
+                "The agent does not have a requested role",
+                """{"client":{"ok":false,"message":"client not enabled"}}"""),
         ],
     };
 
     public static readonly EndpointDoc Host = StatusDocs.Plain(
-        "Read information about the agent's machine", "Only the operating system is included. The request requires agent:read and fails if ACLs are disabled.",
+        "Read information about the agent's machine",
+        "Only the operating system is included. The request requires agent:read and fails if ACLs are disabled.",
         """{"AgentID": "f7476465-4d6e-c0de-26d0-e383c49be941", "HostData": {"OS": "Linux", "Network": [], "ResolvConf": "", "Hosts": "", "Environment": {}, "Disk": {}}}""") with
     {
         Parameters = [.. Target],
         Responses =
         [
-            new ResponseDoc(200, "The information.", ResponseDoc.Json, """{"AgentID": "f7476465-4d6e-c0de-26d0-e383c49be941", "HostData": {"OS": "Linux"}}"""),
+            new ResponseDoc(
+                200,
+                "The information.",
+                ResponseDoc.Json,
+                """{"AgentID": "f7476465-4d6e-c0de-26d0-e383c49be941", "HostData": {"OS": "Linux"}}"""),
             CommonDocs.Error("The node does not exist", ClientErrors.UnknownNode(400, NodeId)),
             CommonDocs.Error("The server does not exist", MonitorErrors.UnknownServer("x")),
         ],
@@ -203,16 +226,29 @@ internal static class AgentDocs
     {
         AcceptsAnyRegion = true,
         Description = "The values are reported, but have no effect on the scheduler. The request requires agent:write.",
-        Body = new("The type _core is required.", new Example("""{"num_schedulers": 2, "enabled_schedulers": ["service", "batch", "_core"]}""", typeof(SchedulerWorkersRequest))),
+        Body = new(
+            "The type _core is required.",
+            new Example("""{"num_schedulers": 2, "enabled_schedulers": ["service", "batch", "_core"]}""", typeof(SchedulerWorkersRequest))),
         Responses =
         [
-            new ResponseDoc(200, "The new values.", ResponseDoc.Json, """{"enabled_schedulers": ["service", "batch", "_core"], "num_schedulers": 2, "server_id": "nomadnodes.global"}"""),
+            new ResponseDoc(
+                200,
+                "The new values.",
+                ResponseDoc.Json,
+                """{"enabled_schedulers": ["service", "batch", "_core"], "num_schedulers": 2, "server_id": "nomadnodes.global"}"""),
             CommonDocs.Error("The number or a type is not valid", ServerErrors.InvalidWorkers),
         ],
     };
-    public static readonly EndpointDoc Servers = Read("List the servers that the agent's client knows", "Returns the address of this server. The request requires agent:read and fails without a local client (Client:Enabled).", """["127.0.0.1:4647"]""") with
+    public static readonly EndpointDoc Servers = Read(
+        "List the servers that the agent's client knows",
+        "Returns the address of this server. The request requires agent:read and fails without a local client (Client:Enabled).",
+        """["127.0.0.1:4647"]""") with
     {
-        Responses = [new ResponseDoc(200, "The addresses.", ResponseDoc.Json, """["127.0.0.1:4647"]"""), CommonDocs.Error("The agent is not a client", ServerErrors.NoClient)],
+        Responses =
+        [
+            new ResponseDoc(200, "The addresses.", ResponseDoc.Json, """["127.0.0.1:4647"]"""),
+            CommonDocs.Error("The agent is not a client", ServerErrors.NoClient),
+        ],
     };
 
     public static readonly EndpointDoc SetServers = new("Set the servers that the agent's client knows")
@@ -222,7 +258,8 @@ internal static class AgentDocs
         Parameters = [ParameterDoc.Text("address", "An address as host:port. The parameter can be repeated.", "127.0.0.1:4647")],
         Responses =
         [
-            new ResponseDoc(200, "The request was accepted.", "", ""), CommonDocs.Error("The address is missing", ServerErrors.MissingServers),
+            new ResponseDoc(200, "The request was accepted.", "", ""),
+            CommonDocs.Error("The address is missing", ServerErrors.MissingServers),
             CommonDocs.Error("The agent is not a client", ServerErrors.NoClient),
         ],
     };
@@ -231,11 +268,22 @@ internal static class AgentDocs
     {
         AcceptsAnyRegion = true,
         AcceptsAnyToken = true,
-        Description = "Agents on the same machine that run as `nomad agent` can join each other. They share only the list of members. The request requires no permission.",
-        Parameters = [ParameterDoc.Text("address", "The address of a server's Serf port as host:port. The parameter can be repeated.", "127.0.0.1:4648")],
+        Description = "Agents on the same machine that run as `nomad agent` can join each other. They share only the list of members. "
+            + "The request requires no permission.",
+        Parameters =
+        [
+            ParameterDoc.Text(
+                "address",
+                "The address of a server's Serf port as host:port. The parameter can be repeated.",
+                "127.0.0.1:4648"),
+        ],
         Responses =
         [
-            new ResponseDoc(200, "The number of servers that were joined, and the errors for the others.", ResponseDoc.Json, """{"error": "", "num_joined": 1, "warning": ""}"""),
+            new ResponseDoc(
+                200,
+                "The number of servers that were joined, and the errors for the others.",
+                ResponseDoc.Json,
+                """{"error": "", "num_joined": 1, "warning": ""}"""),
             CommonDocs.Error("The address is missing", ServerErrors.MissingJoinAddress),
         ],
     };
@@ -244,8 +292,16 @@ internal static class AgentDocs
     {
         AcceptsAnyRegion = true,
         Description = "The member gets the status leaving. An unknown name is accepted. The request requires agent:write.",
-        Parameters = [ParameterDoc.Text("node", "The name of the server.", "server-2.global"), ParameterDoc.Switch("prune", "Remove the member from the list.", "true")],
-        Responses = [new ResponseDoc(200, "The request was accepted.", "", ""), CommonDocs.Error("The name of the server is missing", ServerErrors.MissingLeaver)],
+        Parameters =
+        [
+            ParameterDoc.Text("node", "The name of the server.", "server-2.global"),
+            ParameterDoc.Switch("prune", "Remove the member from the list.", "true"),
+        ],
+        Responses =
+        [
+            new ResponseDoc(200, "The request was accepted.", "", ""),
+            CommonDocs.Error("The name of the server is missing", ServerErrors.MissingLeaver),
+        ],
     };
 
     public static readonly EndpointDoc Reload = new("Reload the configuration")

@@ -67,7 +67,8 @@ internal sealed class AgentSchedulers(AgentSelf self, TimeProvider clock)
 
     private string ServerName => self.MemberName;
 
-    private string WorkerId(int number) => HashedId.Of(number == 0 ? $"nomadnodes scheduler of {self.Id}" : $"nomadnodes scheduler {number} of {self.Id}").ToString();
+    private string WorkerId(int number) =>
+        HashedId.Of(number == 0 ? $"nomadnodes scheduler of {self.Id}" : $"nomadnodes scheduler {number} of {self.Id}").ToString();
 
     private sealed record WorkerConfiguration(int Count, IReadOnlyList<string> Types);
 }
@@ -75,9 +76,10 @@ internal sealed class AgentSchedulers(AgentSelf self, TimeProvider clock)
 /// <summary>The body of PUT /v1/agent/schedulers/config.</summary>
 internal sealed class SchedulerWorkersRequest
 {
-    public static readonly GoObject<SchedulerWorkersRequest> Form = new GoObject<SchedulerWorkersRequest>("agent.schedulerWorkerConfigRequest")
-        .Int("num_schedulers", (r, v) => r.Count = v)
-        .Member("enabled_schedulers", GoKinds.Strings, r => r.Types, (r, v) => r.Types = v);
+    public static readonly GoObject<SchedulerWorkersRequest> Form =
+        new GoObject<SchedulerWorkersRequest>("agent.schedulerWorkerConfigRequest")
+            .Int("num_schedulers", (r, v) => r.Count = v)
+            .Member("enabled_schedulers", GoKinds.Strings, r => r.Types, (r, v) => r.Types = v);
 
     public long Count { get; private set; }
 

@@ -47,7 +47,10 @@ internal sealed class AgentSelf(ServerSettings settings, StateStore store, Func<
     {
         ["config"] = AgentConfiguration.Of(settings, _facts, http, isAclOn()),
         // Nomad: the members of this object are sorted by name.
-        ["member"] = new JsonObject(Member().OrderBy(member => member.Key, StringComparer.Ordinal).Select(member => KeyValuePair.Create(member.Key, member.Value?.DeepClone()))),
+        ["member"] = new JsonObject(
+            Member()
+                .OrderBy(member => member.Key, StringComparer.Ordinal)
+                .Select(member => KeyValuePair.Create(member.Key, member.Value?.DeepClone()))),
         ["stats"] = Stats(),
     });
 
@@ -62,7 +65,14 @@ internal sealed class AgentSelf(ServerSettings settings, StateStore store, Func<
 
     /// <summary>Gets the sorted regions of all members.</summary>
     public IReadOnlyList<string> Regions() =>
-        [.. _members.Others.Select(member => member["Tags"]?["region"]?.ToString() ?? "").Append(settings.Agent.Region).Where(region => region.Length > 0).Distinct().Order(StringComparer.Ordinal)];
+    [
+        .. _members.Others
+            .Select(member => member["Tags"]?["region"]?.ToString() ?? "")
+            .Append(settings.Agent.Region)
+            .Where(region => region.Length > 0)
+            .Distinct()
+            .Order(StringComparer.Ordinal),
+    ];
 
     /// <summary>Listens for other agents on the Serf port if the server was started as <c>nomad agent</c>.</summary>
     public void ListenForMembers(ILogger logger)
@@ -129,14 +139,18 @@ internal sealed class AgentSelf(ServerSettings settings, StateStore store, Func<
         {
             ["nomad"] = Object("server=true leader=true bootstrap=true known_regions=1 leader_addr=" + RpcAddress),
             ["raft"] = Object(
-                $"state=Leader num_peers=0 term=2 last_log_term=2 last_contact=0 fsm_pending=0 applied_index={index} commit_index={index} last_log_index={index} "
-                + "last_snapshot_index=0 last_snapshot_term=0 latest_configuration_index=0 protocol_version=3 protocol_version_min=0 protocol_version_max=3 "
+                $"state=Leader num_peers=0 term=2 last_log_term=2 last_contact=0 fsm_pending=0 applied_index={index} commit_index={index} "
+                + $"last_log_index={index} "
+                + "last_snapshot_index=0 last_snapshot_term=0 latest_configuration_index=0 protocol_version=3 protocol_version_min=0 "
+                + "protocol_version_max=3 "
                 + "snapshot_version_min=0 snapshot_version_max=1 logstore_backend=boltdb",
                 ("latest_configuration", $"[{{Suffrage:Voter ID:{Id} Address:{RpcAddress}}}]")),
             ["serf"] = Object(
-                "members=1 failed=0 left=0 health_score=0 member_time=1 event_time=1 query_time=1 intent_queue=0 event_queue=0 query_queue=0 coordinate_resets=0 encrypted=false"),
+                "members=1 failed=0 left=0 health_score=0 member_time=1 event_time=1 query_time=1 intent_queue=0 event_queue=0 "
+                    + "query_queue=0 coordinate_resets=0 encrypted=false"),
             ["runtime"] = Object(
-                $"cpu_count={Text(Environment.ProcessorCount)} max_procs={Text(Environment.ProcessorCount)} goroutines={Text(ThreadPool.ThreadCount)} kernel.name=linux "
+                $"cpu_count={Text(Environment.ProcessorCount)} max_procs={Text(Environment.ProcessorCount)} "
+                + $"goroutines={Text(ThreadPool.ThreadCount)} kernel.name=linux "
                 + $"arch={(RuntimeInformation.ProcessArchitecture is Architecture.Arm64 ? "arm64" : "amd64")} version=go1.26.8"),
         };
         if (HasClient)
@@ -150,7 +164,9 @@ internal sealed class AgentSelf(ServerSettings settings, StateStore store, Func<
     private JsonObject ClientStats()
     {
         var id = LocalClients.IdOf(Id);
-        return Object($"node_id={id} known_servers={RpcAddress} num_allocations={Text(store.Current.AllocsOnNode(id).Count())} last_heartbeat=1s heartbeat_ttl=12s");
+        return Object(
+            $"node_id={id} known_servers={RpcAddress} num_allocations={Text(store.Current.AllocsOnNode(id).Count())} "
+                + "last_heartbeat=1s heartbeat_ttl=12s");
     }
 
     private static JsonObject Object(string pairs, params (string Name, string Value)[] more)

@@ -14,7 +14,14 @@ internal sealed class AgentServices : IDisposable
     /// <param name="nodes">Finds the nodes to which requests are forwarded.</param>
     /// <param name="load">The load of the nodes.</param>
     /// <param name="isAclOn">Gets whether ACLs are enabled, which a reset can change.</param>
-    public AgentServices(StateStore store, BlockingQuery blocking, TimeProvider clock, ServerSettings settings, NodeClientFinder nodes, NodeLoad load, Func<bool> isAclOn)
+    public AgentServices(
+        StateStore store,
+        BlockingQuery blocking,
+        TimeProvider clock,
+        ServerSettings settings,
+        NodeClientFinder nodes,
+        NodeLoad load,
+        Func<bool> isAclOn)
     {
         Self = new AgentSelf(settings, store, isAclOn);
         Schedulers = new AgentSchedulers(Self, clock);

@@ -20,6 +20,8 @@ internal sealed class AgentTargets(AgentSelf self, NodeClientFinder nodes)
             return nodes.Find(nodeId, 400).Succeeded(out _, out var error) ? null : error;
         }
 
-        return serverId.Length == 0 || serverId == Leader || serverId == self.MemberName || serverId == self.Id ? null : MonitorErrors.UnknownServer(serverId);
+        return serverId.Length == 0 || serverId == Leader || serverId == self.MemberName || serverId == self.Id
+            ? null
+            : MonitorErrors.UnknownServer(serverId);
     }
 }

@@ -16,9 +16,18 @@ internal sealed class EmptyListEndpoints(Func<ulong> pluginsIndex)
     public void Map(EndpointMap map)
     {
         map.Read("/v1/volumes", static request => ListByType(request, VolumesOf), () => EmptyDocs.Volumes);
-        map.Read("/v1/plugins", request => ListByType(request, type => type == "csi" ? (pluginsIndex(), EmptyListPermissions.Plugins) : null), () => EmptyDocs.Plugins);
-        map.Read("/v1/volume/csi/{id}", static request => Find(request, EmptyListPermissions.CsiVolume, Untouched, EmptyErrors.VolumeNotFound), () => EmptyDocs.Volume);
-        map.Read("/v1/plugin/csi/{id}", request => Find(request, EmptyListPermissions.Plugin, pluginsIndex(), EmptyErrors.PluginNotFound), () => EmptyDocs.Plugin);
+        map.Read(
+            "/v1/plugins",
+            request => ListByType(request, type => type == "csi" ? (pluginsIndex(), EmptyListPermissions.Plugins) : null),
+            () => EmptyDocs.Plugins);
+        map.Read(
+            "/v1/volume/csi/{id}",
+            static request => Find(request, EmptyListPermissions.CsiVolume, Untouched, EmptyErrors.VolumeNotFound),
+            () => EmptyDocs.Volume);
+        map.Read(
+            "/v1/plugin/csi/{id}",
+            request => Find(request, EmptyListPermissions.Plugin, pluginsIndex(), EmptyErrors.PluginNotFound),
+            () => EmptyDocs.Plugin);
         map.ReadWithoutParameters("/v1/volumes/snapshot", static _ => EmptyErrors.NoSuchPlugin, () => EmptyDocs.Snapshots);
     }
 
@@ -50,7 +59,8 @@ internal sealed class EmptyListEndpoints(Func<ulong> pluginsIndex)
         Authorize(request, allows) is { } error ? error : Response.Find(index, null, missing);
 
     private static ApiError? Authorize(ReadRequest request, Func<Permissions, string, bool> allows) =>
-        !request.Authenticate(out var caller, out var error) ? error : allows(caller.Permissions, request.Namespace) ? null : AclErrors.PermissionDenied;
+        !request.Authenticate(out var caller, out var error) ? error
+            : allows(caller.Permissions, request.Namespace) ? null : AclErrors.PermissionDenied;
 }
 
 /// <summary>The errors for objects that this server never has.</summary>
@@ -67,7 +77,12 @@ internal static class EmptyErrors
 internal static class EmptyListPermissions
 {
     public static bool CsiVolumes(Permissions permissions, string ns) => HasAny(
-        permissions, ns, NamespaceCapability.CsiListVolume, NamespaceCapability.CsiReadVolume, NamespaceCapability.CsiMountVolume, NamespaceCapability.ListJobs);
+        permissions,
+        ns,
+        NamespaceCapability.CsiListVolume,
+        NamespaceCapability.CsiReadVolume,
+        NamespaceCapability.CsiMountVolume,
+        NamespaceCapability.ListJobs);
 
     public static bool CsiVolume(Permissions permissions, string ns) =>
         HasAny(permissions, ns, NamespaceCapability.CsiReadVolume, NamespaceCapability.CsiMountVolume, NamespaceCapability.ReadJob);
@@ -120,7 +135,11 @@ internal static class EmptyDocs
 
     private static EndpointDoc ByType(string summary, string types) => List(summary) with
     {
-        Parameters = [ParameterDoc.Text("type", $"The type: {types}. Without it, the list is empty and has no index.", "csi"), CommonDocs.Namespaces],
+        Parameters =
+        [
+            ParameterDoc.Text("type", $"The type: {types}. Without it, the list is empty and has no index.", "csi"),
+            CommonDocs.Namespaces,
+        ],
         Responses = [ResponseDoc.Read("None.", "[]"), CommonDocs.Error("The type is unknown", ClientErrors.ResourceNotFound)],
     };
 

@@ -21,10 +21,12 @@ internal sealed class KeyEndpoints(SigningKey key)
         map.ReadWithoutParameters("/.well-known/openid-configuration", static _ => NoDiscovery, () => KeyDocs.Discovery);
     }
 
-    private Response ListKeys(ReadRequest request) => request.Authorize(Permission.Management, out var error) ? Response.Read(KeysIndex, key.ToList(KeysIndex)) : error;
+    private Response ListKeys(ReadRequest request) =>
+        request.Authorize(Permission.Management, out var error) ? Response.Read(KeysIndex, key.ToList(KeysIndex)) : error;
 
     /// <summary>Nomad: this endpoint requires no permission.</summary>
-    private Response ReadKeySet(ReadRequest request) => request.ValidateRegion(out var error) ? Response.Read(KeysIndex, key.ToKeySet()) : error;
+    private Response ReadKeySet(ReadRequest request) =>
+        request.ValidateRegion(out var error) ? Response.Read(KeysIndex, key.ToKeySet()) : error;
 }
 
 /// <summary>The API document of the endpoints for public keys.</summary>
@@ -32,10 +34,13 @@ internal static class KeyDocs
 {
     public static readonly EndpointDoc Keys = new("Read the cluster's public keys")
     {
-        Description = "The keys are a JSON Web Key Set, with which other services can verify tokens that the cluster signed. A new key is generated at each start of the server.",
+        Description = "The keys are a JSON Web Key Set, with which other services can verify tokens that the cluster signed. "
+            + "A new key is generated at each start of the server.",
         Responses =
         [
-            ResponseDoc.Read("The keys.", """{"keys": [{"use": "sig", "kty": "RSA", "kid": "53ef1fe9-5aac-7747-a9df-5c8fa72d5d31", "alg": "RS256", "n": "txzP7Vm9HmyKHOUur738nA28tvoNMoFI", "e": "AQAB"}]}"""),
+            ResponseDoc.Read(
+                "The keys.",
+                """{"keys": [{"use": "sig", "kty": "RSA", "kid": "53ef1fe9-5aac-7747-a9df-5c8fa72d5d31", "alg": "RS256", "n": "txzP7Vm9HmyKHOUur738nA28tvoNMoFI", "e": "AQAB"}]}"""),
         ],
     };
 
@@ -44,7 +49,9 @@ internal static class KeyDocs
         Description = "The cluster has one key, which is not rotated. The response does not contain the key itself.",
         Responses =
         [
-            ResponseDoc.Read("The keys.", """[{"Algorithm": "aes256-gcm", "CreateIndex": 7, "CreateTime": 1662665630638648800, "KeyID": "53ef1fe9-5aac-7747-a9df-5c8fa72d5d31", "ModifyIndex": 7, "State": "active"}]"""),
+            ResponseDoc.Read(
+                "The keys.",
+                """[{"Algorithm": "aes256-gcm", "CreateIndex": 7, "CreateTime": 1662665630638648800, "KeyID": "53ef1fe9-5aac-7747-a9df-5c8fa72d5d31", "ModifyIndex": 7, "State": "active"}]"""),
         ],
     };
 

@@ -22,7 +22,8 @@ internal sealed partial class MemberList : IDisposable
     private TcpListener? _listener;
 
     /// <summary>Gets the other members, sorted by name.</summary>
-    public IEnumerable<JsonObject> Others => _others.OrderBy(member => member.Key, StringComparer.Ordinal).Select(member => member.Value.DeepClone().AsObject());
+    public IEnumerable<JsonObject> Others =>
+        _others.OrderBy(member => member.Key, StringComparer.Ordinal).Select(member => member.Value.DeepClone().AsObject());
 
     /// <summary>Listens for agents that join. Only agents on the same machine can connect.</summary>
     /// <param name="port">The port, or 0 for any free port.</param>
@@ -166,8 +167,11 @@ internal sealed partial class MemberList : IDisposable
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Other agents cannot join, because the Serf port {Port} is not available: {Reason}")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Other agents cannot join, because the Serf port {Port} is not available: {Reason}")]
     private static partial void LogNotListening(ILogger logger, int port, string reason);
 
-    private static string NameOf(JsonObject member) => member["Name"] is JsonValue value && value.TryGetValue<string>(out var name) ? name : "";
+    private static string NameOf(JsonObject member) =>
+        member["Name"] is JsonValue value && value.TryGetValue<string>(out var name) ? name : "";
 }

@@ -19,7 +19,11 @@ internal sealed class MetricsEndpoints(MetricReader metrics, RequestCounters cou
         }
 
         return metrics.HasPrometheus
-            ? Response.Custom(context => ResponseWriter.WriteAsync(context, PrometheusText.ContentType, PrometheusText.Of(metrics.Read(counters.Requests), ProcessMetrics.OfPrometheus())))
+            ? Response.Custom(context =>
+                ResponseWriter.WriteAsync(
+                    context,
+                    PrometheusText.ContentType,
+                    PrometheusText.Of(metrics.Read(counters.Requests), ProcessMetrics.OfPrometheus())))
             : NoPrometheus;
     }
 }
@@ -30,8 +34,17 @@ internal static class MetricsDocs
     public static readonly EndpointDoc Read = new("Read the server's metrics")
     {
         AcceptsAnyToken = true,
-        Description = "The values are those of this process: requests, query runs, blocked queries, commits, nodes by status, and jobs with their groups. With Telemetry:PublishNodeMetrics and Telemetry:PublishAllocationMetrics, the metrics of all nodes and tasks are included. Counters are totals since the start.",
-        Parameters = [ParameterDoc.Text("format", "prometheus selects Prometheus' text format, which requires Telemetry:PrometheusMetrics. With any other value, the response is JSON.", "json")],
+        Description = "The values are those of this process: requests, query runs, blocked queries, commits, nodes by status, "
+            + "and jobs with their groups. With Telemetry:PublishNodeMetrics and Telemetry:PublishAllocationMetrics, "
+            + "the metrics of all nodes and tasks are included. Counters are totals since the start.",
+        Parameters =
+        [
+            ParameterDoc.Text(
+                "format",
+                "prometheus selects Prometheus' text format, which requires Telemetry:PrometheusMetrics. "
+                    + "With any other value, the response is JSON.",
+                "json"),
+        ],
         Responses =
         [
             new ResponseDoc(

@@ -10,11 +10,16 @@ internal sealed class MonitorEndpoints(LogTap log, AgentTargets targets, Cancell
 {
     /// <summary>Nomad: the endpoint's own parameters are validated before the common ones.</summary>
     public void Map(EndpointMap map) =>
-        map.Read("/v1/agent/monitor", static context => MonitorRequest.Bind(GoQuery.Parse(RawTarget.Of(context))), MonitorAsync, () => MonitorDocs.Monitor);
+        map.Read(
+            "/v1/agent/monitor",
+            static context => MonitorRequest.Bind(GoQuery.Parse(RawTarget.Of(context))),
+            MonitorAsync,
+            () => MonitorDocs.Monitor);
 
     private ValueTask<Response> MonitorAsync(ReadRequest request, MonitorRequest monitor)
     {
-        if (!request.Authorize(Permission.AgentRead, out var error) || (error = targets.Validate(monitor.NodeId, monitor.ServerId)) is not null)
+        if (!request.Authorize(Permission.AgentRead, out var error)
+            || (error = targets.Validate(monitor.NodeId, monitor.ServerId)) is not null)
         {
             return ValueTask.FromResult<Response>(error);
         }
@@ -51,17 +56,25 @@ internal static class MonitorDocs
 {
     public static readonly EndpointDoc Monitor = new("Stream the server's log")
     {
-        Description = "The stream contains new lines until the connection ends. Its level does not depend on the level of the server's log. There are no separators between frames. The request requires agent:read.",
+        Description = "The stream contains new lines until the connection ends. Its level does not depend on the level of the server's "
+            + "log. There are no separators between frames. The request requires agent:read.",
         Parameters =
         [
-            ParameterDoc.Text("log_level", "The minimum level of the lines: trace, debug, info, warn or error. The default is info.", "debug"),
+            ParameterDoc.Text(
+                "log_level",
+                "The minimum level of the lines: trace, debug, info, warn or error. The default is info.",
+                "debug"),
             ParameterDoc.Switch("log_json", "Whether each line is a JSON object.", "true"),
             ParameterDoc.Switch("plain", "Whether the lines are sent as plain text and not in frames.", "true"),
             .. AgentDocs.Target,
         ],
         Responses =
         [
-            new ResponseDoc(200, "The lines in base64 or, with plain=true, as text.", ResponseDoc.Json, """{"Data": "MjAyNi0xMS0yMlQwMTo0NToyNC45MzdaIFtERUJVR10gaHR0cDogR0VUIC92MS9ub2Rlcwo="}"""),
+            new ResponseDoc(
+                200,
+                "The lines in base64 or, with plain=true, as text.",
+                ResponseDoc.Json,
+                """{"Data": "MjAyNi0xMS0yMlQwMTo0NToyNC45MzdaIFtERUJVR10gaHR0cDogR0VUIC92MS9ub2Rlcwo="}"""),
             CommonDocs.Error("The log level is unknown", MonitorErrors.UnknownLevel("loud")),
             CommonDocs.Error("log_json is not a boolean", MonitorErrors.BadLogJson("strconv.ParseBool: parsing \"x\": invalid syntax")),
             CommonDocs.Error("plain is not a boolean", MonitorErrors.BadPlain("strconv.ParseBool: parsing \"x\": invalid syntax")),

@@ -16,12 +16,21 @@ internal sealed class OperatorEndpoints(OperatorConfigurations configurations, A
     {
         map.Read("/v1/operator/scheduler/configuration", ReadScheduler, () => OperatorDocs.Scheduler);
         map.Write("/v1/operator/scheduler/configuration", SetSchedulerAsync, () => OperatorDocs.SetScheduler);
-        map.Read("/v1/operator/autopilot/configuration", request => Read(request, Permission.OperatorRead, () => WireBytes.Of(configurations.Autopilot)), () => OperatorDocs.Autopilot);
+        map.Read(
+            "/v1/operator/autopilot/configuration",
+            request => Read(request, Permission.OperatorRead, () => WireBytes.Of(configurations.Autopilot)),
+            () => OperatorDocs.Autopilot);
         map.Write("/v1/operator/autopilot/configuration", [HttpMethods.Put], SetAutopilotAsync, () => OperatorDocs.SetAutopilot);
         map.RejectOtherMethods("/v1/operator/autopilot/configuration", OperatorErrors.WrongMethod);
-        map.Read("/v1/operator/autopilot/health", request => Read(request, Permission.OperatorRead, () => WireBytes.Of(self, ServerForms.Health)), () => OperatorDocs.AutopilotHealth);
+        map.Read(
+            "/v1/operator/autopilot/health",
+            request => Read(request, Permission.OperatorRead, () => WireBytes.Of(self, ServerForms.Health)),
+            () => OperatorDocs.AutopilotHealth);
         map.RejectOtherMethods("/v1/operator/autopilot/health", OperatorErrors.WrongMethod);
-        map.Read("/v1/operator/raft/configuration", request => Read(request, Permission.Management, () => WireBytes.Of(self, ServerForms.Raft)), () => OperatorDocs.Raft);
+        map.Read(
+            "/v1/operator/raft/configuration",
+            request => Read(request, Permission.Management, () => WireBytes.Of(self, ServerForms.Raft)),
+            () => OperatorDocs.Raft);
         map.RejectOtherMethods("/v1/operator/raft/configuration", Response.WithoutText(StatusCodes.Status405MethodNotAllowed));
         map.Write("/v1/operator/raft/peer", [HttpMethods.Delete], RemovePeer, () => OperatorDocs.RemovePeer);
         map.RejectOtherMethods("/v1/operator/raft/peer", OperatorErrors.WrongMethod);
@@ -29,7 +38,8 @@ internal sealed class OperatorEndpoints(OperatorConfigurations configurations, A
         map.RejectOtherMethods("/v1/operator/raft/{id}", OperatorErrors.WrongMethod);
     }
 
-    private static Response Read(ReadRequest request, in Permission permission, Func<byte[]> body) => request.Authorize(permission, out var error) ? Response.Json(body()) : error;
+    private static Response Read(ReadRequest request, in Permission permission, Func<byte[]> body) =>
+        request.Authorize(permission, out var error) ? Response.Json(body()) : error;
 
     private Response ReadScheduler(ReadRequest request)
     {
@@ -84,7 +94,8 @@ internal sealed class OperatorEndpoints(OperatorConfigurations configurations, A
 
     private static async ValueTask<Outcome<AutopilotConfiguration>> ReadAutopilotAsync(WriteRequest request)
     {
-        if (!(await request.ReadBodyAsync(AutopilotConfigurationRequest.Form)).Succeeded(out var body, out var error) || !body.ToConfiguration().Succeeded(out var config, out error))
+        if (!(await request.ReadBodyAsync(AutopilotConfigurationRequest.Form)).Succeeded(out var body, out var error)
+            || !body.ToConfiguration().Succeeded(out var config, out error))
         {
             return OperatorErrors.AutopilotUnreadable(error);
         }
@@ -152,9 +163,14 @@ internal static class OperatorDocs
 
     public static readonly EndpointDoc SetScheduler = new("Replace the scheduler's configuration")
     {
-        Description = "Missing members become empty, and the default algorithm is binpack. The algorithm and the memory oversubscription have an effect on placements. The other members are only stored.",
+        Description = "Missing members become empty, and the default algorithm is binpack. "
+            + "The algorithm and the memory oversubscription have an effect on placements. The other members are only stored.",
         Parameters = [Cas],
-        Body = new("The configuration. The server sets the indexes.", new Example("""{"SchedulerAlgorithm": "spread", "PreemptionConfig": {"SystemSchedulerEnabled": true}}""", typeof(SchedulerConfigurationRequest))),
+        Body = new(
+            "The configuration. The server sets the indexes.",
+            new Example(
+                """{"SchedulerAlgorithm": "spread", "PreemptionConfig": {"SystemSchedulerEnabled": true}}""",
+                typeof(SchedulerConfigurationRequest))),
         Responses =
         [
             ResponseDoc.Written("Updated is true if the configuration was replaced.", """{"Updated": true, "Index": 19}"""),
@@ -172,7 +188,11 @@ internal static class OperatorDocs
     {
         Description = "Missing members become empty. The configuration is stored, but has no effect.",
         Parameters = [Cas],
-        Body = new("The configuration, with durations as texts.", new Example("""{"CleanupDeadServers": true, "LastContactThreshold": "300ms", "MaxTrailingLogs": 300}""", typeof(AutopilotConfigurationRequest))),
+        Body = new(
+            "The configuration, with durations as texts.",
+            new Example(
+                """{"CleanupDeadServers": true, "LastContactThreshold": "300ms", "MaxTrailingLogs": 300}""",
+                typeof(AutopilotConfigurationRequest))),
         Responses =
         [
             new ResponseDoc(200, "True if the configuration was replaced.", ResponseDoc.Json, "true"),
@@ -203,5 +223,6 @@ internal static class OperatorDocs
 
     private static ParameterDoc Cas => ParameterDoc.Number("cas", "Replace the configuration only if it has this ModifyIndex.", "5");
 
-    private static ResponseDoc CasError => CommonDocs.Error("cas is not a number", OperatorErrors.BadCas("strconv.ParseUint: parsing \"x\": invalid syntax"));
+    private static ResponseDoc CasError =>
+        CommonDocs.Error("cas is not a number", OperatorErrors.BadCas("strconv.ParseUint: parsing \"x\": invalid syntax"));
 }

@@ -11,7 +11,8 @@ internal static class OperatorErrors
 
     public static readonly ApiError PeerWithoutId = new(400, "Must specify the peer's ID to remove");
 
-    public static readonly ApiError PeerByAddress = new(400, "Removing a peer by address is not supported in the current raft protocol version");
+    public static readonly ApiError PeerByAddress =
+        new(400, "Removing a peer by address is not supported in the current raft protocol version");
 
     public static ApiError SchedulerUnreadable(ApiError error) => new(400, "Error parsing scheduler config: " + error.Text);
 

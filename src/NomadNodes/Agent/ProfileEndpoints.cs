@@ -34,7 +34,11 @@ internal sealed class ProfileEndpoints(AgentSelf self, AgentTargets targets)
 
         // The arguments of the process can contain secrets.
         return name == "cmdline"
-            ? Response.Custom(static context => ResponseWriter.WriteAsync(context, "text/plain; charset=utf-8", Encoding.UTF8.GetBytes(Path.GetFileName(Environment.ProcessPath ?? "nomadnodes"))))
+            ? Response.Custom(static context =>
+                ResponseWriter.WriteAsync(
+                    context,
+                    "text/plain; charset=utf-8",
+                    Encoding.UTF8.GetBytes(Path.GetFileName(Environment.ProcessPath ?? "nomadnodes"))))
             : Response.Custom(static context => ResponseWriter.WriteAsync(context, "application/octet-stream", Figures()));
     }
 
@@ -68,8 +72,13 @@ internal static class ProfileDocs
 {
     public static readonly EndpointDoc Profile = new("Read a profile of the agent's process")
     {
-        Description = "The response contains statistics of the process as text. It is the same for all profiles except cmdline. The request requires agent:write or, if ACLs are disabled, enable_debug in the agent's configuration.",
-        Parameters = [ParameterDoc.Path("id", "cmdline, profile, trace, heap, goroutine, allocs, block, mutex or threadcreate.", "heap"), .. AgentDocs.Target],
+        Description = "The response contains statistics of the process as text. It is the same for all profiles except cmdline. "
+            + "The request requires agent:write or, if ACLs are disabled, enable_debug in the agent's configuration.",
+        Parameters =
+        [
+            ParameterDoc.Path("id", "cmdline, profile, trace, heap, goroutine, allocs, block, mutex or threadcreate.", "heap"),
+            .. AgentDocs.Target,
+        ],
         Responses =
         [
             new ResponseDoc(200, "The statistics.", ResponseDoc.PlainText, "nomadnodes"),

@@ -6,15 +6,16 @@ namespace NomadNodes.Agent;
 /// <remarks>Not generated: PreemptionConfig is not a pointer, and error texts have the client library's type of the algorithm.</remarks>
 internal sealed class SchedulerConfigurationRequest
 {
-    public static readonly GoObject<SchedulerConfigurationRequest> Form = new GoObject<SchedulerConfigurationRequest>("api.SchedulerConfiguration")
-        .String("SchedulerAlgorithm", (r, v) => r.SchedulerAlgorithm = v, "api.SchedulerAlgorithm")
-        .Member("PreemptionConfig", PreemptionConfigRequest.Form, r => r.PreemptionConfig, (r, v) => r.PreemptionConfig = v)
-        .Bool("MemoryOversubscriptionEnabled", (r, v) => r.MemoryOversubscriptionEnabled = v)
-        .Bool("RejectJobRegistration", (r, v) => r.RejectJobRegistration = v)
-        .Bool("PauseEvalBroker", (r, v) => r.PauseEvalBroker = v)
-        .Int("NodeLimitForFeasibilityChecks", (r, v) => r.NodeLimitForFeasibilityChecks = v)
-        .Ignored("CreateIndex", GoKinds.Uint64)
-        .Ignored("ModifyIndex", GoKinds.Uint64);
+    public static readonly GoObject<SchedulerConfigurationRequest> Form =
+        new GoObject<SchedulerConfigurationRequest>("api.SchedulerConfiguration")
+            .String("SchedulerAlgorithm", (r, v) => r.SchedulerAlgorithm = v, "api.SchedulerAlgorithm")
+            .Member("PreemptionConfig", PreemptionConfigRequest.Form, r => r.PreemptionConfig, (r, v) => r.PreemptionConfig = v)
+            .Bool("MemoryOversubscriptionEnabled", (r, v) => r.MemoryOversubscriptionEnabled = v)
+            .Bool("RejectJobRegistration", (r, v) => r.RejectJobRegistration = v)
+            .Bool("PauseEvalBroker", (r, v) => r.PauseEvalBroker = v)
+            .Int("NodeLimitForFeasibilityChecks", (r, v) => r.NodeLimitForFeasibilityChecks = v)
+            .Ignored("CreateIndex", GoKinds.Uint64)
+            .Ignored("ModifyIndex", GoKinds.Uint64);
 
     public string SchedulerAlgorithm { get; set; } = "";
 

@@ -10,13 +10,22 @@ internal sealed class SearchEndpoints(Searches searches)
 {
     public void Map(EndpointMap map)
     {
-        map.Write("/v1/search", request => SearchAsync(request, SearchRequest.Form, searches.ByPrefix, SearchForms.WritePrefix), () => SearchDocs.Prefix);
-        map.Write("/v1/search/fuzzy", request => SearchAsync(request, SearchRequest.FuzzyForm, searches.Fuzzy, SearchForms.WriteFuzzy), () => SearchDocs.Fuzzy);
+        map.Write(
+            "/v1/search",
+            request => SearchAsync(request, SearchRequest.Form, searches.ByPrefix, SearchForms.WritePrefix),
+            () => SearchDocs.Prefix);
+        map.Write(
+            "/v1/search/fuzzy",
+            request => SearchAsync(request, SearchRequest.FuzzyForm, searches.Fuzzy, SearchForms.WriteFuzzy),
+            () => SearchDocs.Fuzzy);
     }
 
     /// <summary>Nomad: the region and the namespace of the query take precedence over those of the body.</summary>
     private static async ValueTask<Response> SearchAsync(
-        WriteRequest request, GoObject<SearchRequest> form, Func<string, string, string, Permissions, Outcome<SearchResult>> search, Action<GoWriter, SearchResult> write)
+        WriteRequest request,
+        GoObject<SearchRequest> form,
+        Func<string, string, string, Permissions, Outcome<SearchResult>> search,
+        Action<GoWriter, SearchResult> write)
     {
         if (!(await request.ReadBodyAsync(form)).Succeeded(out var body, out var error) || !request.ValidateReadParameters(out error))
         {
@@ -25,7 +34,8 @@ internal sealed class SearchEndpoints(Searches searches)
 
         request.CompleteFrom(body.Region, token: "");
         var ns = body.Namespace.Length == 0 || request.Query.Has("namespace") ? request.Namespace : body.Namespace;
-        if (!request.Authenticate(out var caller, out error) || !search(body.Text, body.Context, ns, caller.Permissions).Succeeded(out var result, out error))
+        if (!request.Authenticate(out var caller, out error)
+            || !search(body.Text, body.Context, ns, caller.Permissions).Succeeded(out var result, out error))
         {
             return error;
         }
@@ -39,26 +49,34 @@ internal static class SearchDocs
 {
     public static readonly EndpointDoc Prefix = new("Search by prefix")
     {
-        Description = "Finds nodes, allocations, evaluations, deployments and jobs by ID, and node pools and namespaces by name. The response contains at most 20 objects of each type. For a prefix with an odd number of characters, only the first 20 objects that match without the last character are compared.",
+        Description = "Finds nodes, allocations, evaluations, deployments and jobs by ID, and node pools and namespaces by name. "
+            + "The response contains at most 20 objects of each type. For a prefix with an odd number of characters, "
+            + "only the first 20 objects that match without the last character are compared.",
         Parameters = [CommonDocs.Namespaces],
         HasReadParameters = true,
         Body = new("Context is a type of object or all.", """{"Prefix": "f7", "Context": "nodes"}"""),
         Responses =
         [
-            ResponseDoc.Read("The objects by type.", """{"Matches": {"nodes": ["f7476465-4d6e-c0de-26d0-e383c49be941"]}, "Truncations": {"nodes": false}, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
+            ResponseDoc.Read(
+                "The objects by type.",
+                """{"Matches": {"nodes": ["f7476465-4d6e-c0de-26d0-e383c49be941"]}, "Truncations": {"nodes": false}, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
             BadContext, .. CommonDocs.BodyErrors,
         ],
     };
 
     public static readonly EndpointDoc Fuzzy = new("Search for parts of names")
     {
-        Description = "Letter case is ignored. The search compares the first 20 objects of each type. Jobs are also found by their groups, tasks, services, images, commands and classes. Matches near the beginning of a short name come first. Objects without a name are found by the beginning of their ID.",
+        Description = "Letter case is ignored. The search compares the first 20 objects of each type. "
+            + "Jobs are also found by their groups, tasks, services, images, commands and classes. "
+            + "Matches near the beginning of a short name come first. Objects without a name are found by the beginning of their ID.",
         Parameters = [CommonDocs.Namespaces],
         HasReadParameters = true,
         Body = new("Context is a type of object or all. Text must have at least two bytes.", """{"Text": "web", "Context": "nodes"}"""),
         Responses =
         [
-            ResponseDoc.Read("The objects by type.", """{"Matches": {"nodes": [{"ID": "web-1", "Scope": ["f7476465-4d6e-c0de-26d0-e383c49be941"]}]}, "Truncations": {"nodes": false}, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
+            ResponseDoc.Read(
+                "The objects by type.",
+                """{"Matches": {"nodes": [{"ID": "web-1", "Scope": ["f7476465-4d6e-c0de-26d0-e383c49be941"]}]}, "Truncations": {"nodes": false}, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
             CommonDocs.Error("The text is too short", SearchErrors.ShortText(2, 1)),
             BadContext, .. CommonDocs.BodyErrors,
         ],

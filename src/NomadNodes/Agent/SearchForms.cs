@@ -8,7 +8,8 @@ namespace NomadNodes.Agent;
 internal static class SearchForms
 {
     /// <summary>Writes only the IDs.</summary>
-    public static void WritePrefix(GoWriter w, SearchResult response) => Write(w, response, static (w, name, items) => w.List(name, items?.Select(item => item.Id).ToArray()));
+    public static void WritePrefix(GoWriter w, SearchResult response) =>
+        Write(w, response, static (w, name, items) => w.List(name, items?.Select(item => item.Id).ToArray()));
 
     /// <summary>Writes the names with the locations of the objects.</summary>
     public static void WriteFuzzy(GoWriter w, SearchResult response) => Write(w, response, static (w, name, items) =>

@@ -40,19 +40,20 @@ internal sealed class SigningKey(StateStore store, TimeProvider clock) : IDispos
 
     /// <summary>Writes the list of root keys, which describes the key and does not contain it.</summary>
     /// <param name="index">The index at which the key was generated.</param>
-    public byte[] ToList(ulong index) => WireBytes.Of((Id: store.Current.Identity.SigningKeyId, Created: _created.ToUnixNanoseconds(), Index: index), static (w, key) =>
-    {
-        w.BeginArray();
-        w.BeginObject();
-        w.Member("Algorithm"u8, "aes256-gcm");
-        w.Member("CreateIndex"u8, key.Index);
-        w.Member("CreateTime"u8, key.Created);
-        w.Member("KeyID"u8, key.Id);
-        w.Member("ModifyIndex"u8, key.Index);
-        w.Member("State"u8, "active");
-        w.EndObject();
-        w.EndArray();
-    });
+    public byte[] ToList(ulong index) =>
+        WireBytes.Of((Id: store.Current.Identity.SigningKeyId, Created: _created.ToUnixNanoseconds(), Index: index), static (w, key) =>
+        {
+            w.BeginArray();
+            w.BeginObject();
+            w.Member("Algorithm"u8, "aes256-gcm");
+            w.Member("CreateIndex"u8, key.Index);
+            w.Member("CreateTime"u8, key.Created);
+            w.Member("KeyID"u8, key.Id);
+            w.Member("ModifyIndex"u8, key.Index);
+            w.Member("State"u8, "active");
+            w.EndObject();
+            w.EndArray();
+        });
 
     /// <summary>Creates a signed JSON Web Token.</summary>
     /// <param name="claims">The claims as a JSON object.</param>

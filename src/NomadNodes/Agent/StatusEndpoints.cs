@@ -8,7 +8,10 @@ internal sealed class StatusEndpoints(AgentSelf self)
 {
     public void Map(EndpointMap map)
     {
-        map.Read("/v1/status/leader", request => Read(request, WireBytes.Of(self.RpcAddress, static (w, text) => w.Text(text))), () => StatusDocs.Leader);
+        map.Read(
+            "/v1/status/leader",
+            request => Read(request, WireBytes.Of(self.RpcAddress, static (w, text) => w.Text(text))),
+            () => StatusDocs.Leader);
         map.Read("/v1/status/peers", request => Read(request, ListOf([self.RpcAddress])), () => StatusDocs.Peers);
         // Nomad: every server knows the regions, so the region of the request is not checked.
         map.Read("/v1/regions", _ => Response.Json(ListOf(self.Regions())), () => StatusDocs.Regions);
@@ -32,9 +35,13 @@ internal sealed class StatusEndpoints(AgentSelf self)
 /// <summary>The API document of the endpoints of status.</summary>
 internal static class StatusDocs
 {
-    public static readonly EndpointDoc Leader = Plain("Read the leader's RPC address", "The server does not listen on this address.", "\"127.0.0.1:4647\"");
+    public static readonly EndpointDoc Leader = Plain(
+        "Read the leader's RPC address",
+        "The server does not listen on this address.",
+        "\"127.0.0.1:4647\"");
 
-    public static readonly EndpointDoc Peers = Plain("List the servers' RPC addresses", "A cluster has one server.", """["127.0.0.1:4647"]""");
+    public static readonly EndpointDoc Peers = Plain(
+        "List the servers' RPC addresses", "A cluster has one server.", """["127.0.0.1:4647"]""");
 
     public static readonly EndpointDoc Regions = Plain("List the regions", "A cluster has one region.", """["global"]""");
 

@@ -33,10 +33,13 @@ internal sealed class AllocationEndpoints(AllocationReads allocations, Allocatio
         return await allocations.ListAsync(request.CreationList, fields, request.Options, request.Aborted);
     }
 
-    private static Outcome<string> ReadId(HttpContext context) => RouteId.Of(context) is var id && id.Contains('/') ? AllocationErrors.NoSuchAction : id;
+    private static Outcome<string> ReadId(HttpContext context) =>
+        RouteId.Of(context) is var id && id.Contains('/') ? AllocationErrors.NoSuchAction : id;
 
     private async ValueTask<Response> FindAsync(ReadRequest request, string id) =>
-        request.Authenticate(out _, out var error) ? Response.Find(await allocations.FindAsync(id, request.Options, request.Aborted), AllocationErrors.NotFound) : error;
+        request.Authenticate(out _, out var error)
+            ? Response.Find(await allocations.FindAsync(id, request.Options, request.Aborted), AllocationErrors.NotFound)
+            : error;
 
     private async ValueTask<Response> StopAsync(WriteRequest request)
     {
@@ -57,10 +60,14 @@ internal static class AllocationDocs
 {
     public static readonly EndpointDoc List = new("List allocations")
     {
-        Description = "The stubs in the order of their creation or, with a prefix, ordered by ID. The token of a page has the form CreateIndex.ID or, with a prefix, ID.",
+        Description = "The stubs in the order of their creation or, with a prefix, ordered by ID. "
+            + "The token of a page has the form CreateIndex.ID or, with a prefix, ID.",
         Parameters =
         [
-            ParameterDoc.Text("prefix", "The beginning of the allocation ID. The number of hexadecimal digits must be even. Hyphens are ignored.", "5456bd7a"),
+            ParameterDoc.Text(
+                "prefix",
+                "The beginning of the allocation ID. The number of hexadecimal digits must be even. Hyphens are ignored.",
+                "5456bd7a"),
             ParameterDoc.Switch("resources", "Include AllocatedResources.", "true"),
             ParameterDoc.Switch("task_states", "Include TaskStates. The default is true.", "false"),
             .. CommonDocs.Page, CommonDocs.Namespaces,
@@ -68,7 +75,9 @@ internal static class AllocationDocs
         Responses =
         [
             ResponseDoc.Read("The allocations.", JobExamples.AllocationList, HeaderDoc.NextToken),
-            CommonDocs.Error("resources or task_states is not a boolean", ListErrors.BadBool("Failed to parse value of \"resources\" (x) as a bool: …")),
+            CommonDocs.Error(
+                "resources or task_states is not a boolean",
+                ListErrors.BadBool("Failed to parse value of \"resources\" (x) as a bool: …")),
             CommonDocs.Error("The prefix is not valid", AllocationErrors.LookupFailed("Input (without hyphens) must be even length")),
             .. CommonDocs.PageErrors,
         ],

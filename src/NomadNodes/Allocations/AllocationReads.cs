@@ -8,7 +8,8 @@ namespace NomadNodes.Allocations;
 /// <summary>Reads allocations: the list, one allocation, and the allocations of an evaluation.</summary>
 internal sealed class AllocationReads(StateStore store, BlockingQuery blocking)
 {
-    public ValueTask<Outcome<ListResult>> ListAsync(CreationListRequest list, AllocListFields fields, ReadOptions options, CancellationToken aborted)
+    public ValueTask<Outcome<ListResult>> ListAsync(
+        CreationListRequest list, AllocListFields fields, ReadOptions options, CancellationToken aborted)
     {
         if (!UuidPrefix.TryParse(list.Prefix, out var prefix, out var reason))
         {
@@ -21,7 +22,17 @@ internal sealed class AllocationReads(StateStore store, BlockingQuery blocking)
         }
 
         var elements = fields == AllocListFields.Default ? null : new AllocationElements(fields);
-        return blocking.RunAsync(new CreationListQuery<Allocation>(store, CreationLists.Allocs, list, prefix, options.Narrow(filter, static alloc => alloc.Namespace, NamespaceCapability.ReadJob), null, elements), options, aborted);
+        return blocking.RunAsync(
+            new CreationListQuery<Allocation>(
+                store,
+                CreationLists.Allocs,
+                list,
+                prefix,
+                options.Narrow(filter, static alloc => alloc.Namespace, NamespaceCapability.ReadJob),
+                null,
+                elements),
+            options,
+            aborted);
     }
 
     public async ValueTask<Outcome<RowResult>> FindAsync(string id, ReadOptions options, CancellationToken aborted)
@@ -31,12 +42,17 @@ internal sealed class AllocationReads(StateStore store, BlockingQuery blocking)
             return AllocationErrors.LookupFailed(reason);
         }
 
-        if (key is { } wanted && store.Current.Allocs.Find(wanted) is { } alloc && !options.Shows(alloc.Record.Namespace, NamespaceCapability.ReadJob))
+        if (key is { } wanted
+            && store.Current.Allocs.Find(wanted) is { } alloc
+            && !options.Shows(alloc.Record.Namespace, NamespaceCapability.ReadJob))
         {
             return AllocationErrors.Unknown(id);
         }
 
-        return await blocking.RunAsync(new RowQuery<UuidKey, Allocation>(store, Schemas.Allocs, static state => state.Allocs, key), options, aborted);
+        return await blocking.RunAsync(
+            new RowQuery<UuidKey, Allocation>(store, Schemas.Allocs, static state => state.Allocs, key),
+            options,
+            aborted);
     }
 
     /// <summary>Nomad: the server does not check whether the evaluation exists.</summary>
@@ -47,12 +63,16 @@ internal sealed class AllocationReads(StateStore store, BlockingQuery blocking)
             return AllocationErrors.LookupFailed(reason);
         }
 
-        if (key is { } eval && store.Current.Evals.Find(eval) is { } row && !options.Shows(row.Record.Namespace, NamespaceCapability.ReadJob))
+        if (key is { } eval
+            && store.Current.Evals.Find(eval) is { } row
+            && !options.Shows(row.Record.Namespace, NamespaceCapability.ReadJob))
         {
             return AclErrors.PermissionDenied;
         }
 
-        var watch = key is { } known ? WatchKey.Exact(StateTable.Allocs, known.ToHex(), WatchSpace.Eval) : WatchKey.Whole(StateTable.Allocs);
+        var watch = key is { } known
+            ? WatchKey.Exact(StateTable.Allocs, known.ToHex(), WatchSpace.Eval)
+            : WatchKey.Whole(StateTable.Allocs);
         var query = new GroupListQuery<UuidKey, Allocation>(store, static state => state.Allocs, AllocIndexes.ByEval, key, watch);
         return await blocking.RunAsync(query, options, aborted);
     }
@@ -61,5 +81,6 @@ internal sealed class AllocationReads(StateStore store, BlockingQuery blocking)
 /// <summary>Writes the stubs of allocations with members that the stored rows do not contain.</summary>
 internal sealed class AllocationElements(AllocListFields fields) : IElementWriter<Allocation>
 {
-    public ReadOnlyMemory<byte> Write(Allocation record) => WireBytes.Of((record, fields), static (w, one) => AllocListStub.Write(w, one.record, one.fields));
+    public ReadOnlyMemory<byte> Write(Allocation record) =>
+        WireBytes.Of((record, fields), static (w, one) => AllocListStub.Write(w, one.record, one.fields));
 }

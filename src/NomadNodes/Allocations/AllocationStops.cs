@@ -13,32 +13,36 @@ internal sealed class AllocationStops(StateStore store, Func<Guid> newId)
 
     /// <param name="id">The full ID.</param>
     /// <param name="noShutdownDelay">Whether the tasks are stopped without their shutdown delay.</param>
-    public Task<Outcome<AllocationStopResponse>> StopAsync(string id, bool noShutdownDelay) => store.WriteAsync<Outcome<AllocationStopResponse>>(write =>
-    {
-        if (!UuidKey.TryParse(id, out var key, out var reason))
+    public Task<Outcome<AllocationStopResponse>> StopAsync(string id, bool noShutdownDelay) =>
+        store.WriteAsync<Outcome<AllocationStopResponse>>(write =>
         {
-            return AllocationErrors.LookupFailed(reason);
-        }
+            if (!UuidKey.TryParse(id, out var key, out var reason))
+            {
+                return AllocationErrors.LookupFailed(reason);
+            }
 
-        if (key is not { } known || write.Allocs.Find(known) is not { Job: { } job } alloc)
-        {
-            return AllocationErrors.NotFoundOnStop;
-        }
+            if (key is not { } known || write.Allocs.Find(known) is not { Job: { } job } alloc)
+            {
+                return AllocationErrors.NotFoundOnStop;
+            }
 
-        var index = write.NextIndex();
-        var stopped = alloc with
-        {
-            DesiredTransition = alloc.DesiredTransition with { Migrate = true, Reschedule = false, NoShutdownDelay = noShutdownDelay },
-            ModifyIndex = index,
-            AllocModifyIndex = index,
-            ModifyTime = write.Now.ToUnixNanoseconds(),
-        };
-        write.Allocs.Put(stopped, index);
-        write.Events.Allocation(EventType.AllocationUpdateDesiredStatus, stopped);
-        var eval = NewEvaluation.Of(newId().ToString(), job, EvalTrigger.AllocStop, index, write.Now) with { JobModifyIndex = job.ModifyIndex };
-        NewEvaluation.Store(write, eval, EventType.AllocationUpdateDesiredStatus);
-        return new AllocationStopResponse(eval.ID, index);
-    });
+            var index = write.NextIndex();
+            var stopped = alloc with
+            {
+                DesiredTransition = alloc.DesiredTransition with { Migrate = true, Reschedule = false, NoShutdownDelay = noShutdownDelay },
+                ModifyIndex = index,
+                AllocModifyIndex = index,
+                ModifyTime = write.Now.ToUnixNanoseconds(),
+            };
+            write.Allocs.Put(stopped, index);
+            write.Events.Allocation(EventType.AllocationUpdateDesiredStatus, stopped);
+            var eval = NewEvaluation.Of(newId().ToString(), job, EvalTrigger.AllocStop, index, write.Now) with
+            {
+                JobModifyIndex = job.ModifyIndex,
+            };
+            NewEvaluation.Store(write, eval, EventType.AllocationUpdateDesiredStatus);
+            return new AllocationStopResponse(eval.ID, index);
+        });
 }
 
 /// <summary>The response of a request to stop an allocation.</summary>

@@ -26,7 +26,10 @@ internal sealed class ClientReport(WriteTransaction write, Node node, Func<Guid>
         write.NextIndex();
         foreach (var update in updates)
         {
-            if (UuidKey.TryParse(update.AllocId, out var key, out _) && key is { } id && write.Allocs.Find(id) is { IsOverForClient: false } alloc && alloc.NodeID == node.ID)
+            if (UuidKey.TryParse(update.AllocId, out var key, out _)
+                && key is { } id
+                && write.Allocs.Find(id) is { IsOverForClient: false } alloc
+                && alloc.NodeID == node.ID)
             {
                 Apply(alloc, update);
             }
@@ -41,7 +44,8 @@ internal sealed class ClientReport(WriteTransaction write, Node node, Func<Guid>
     private void RegisterServices(ClientUpdate update)
     {
         if (update.ClientStatus == AllocClientStatus.Running && UuidKey.OfOrNull(update.AllocId) is { } id
-            && write.Allocs.Find(id) is { ClientStatus: AllocClientStatus.Pending, IsServerTerminal: false } alloc && alloc.NodeID == node.ID)
+            && write.Allocs.Find(id) is { ClientStatus: AllocClientStatus.Pending, IsServerTerminal: false } alloc
+            && alloc.NodeID == node.ID)
         {
             ServiceRegistrations.Register(write, alloc, node);
         }
@@ -58,14 +62,18 @@ internal sealed class ClientReport(WriteTransaction write, Node node, Func<Guid>
         {
             Reconnect(changed);
         }
-        else if (changed.ClientStatus == AllocClientStatus.Failed && alloc.ClientStatus != AllocClientStatus.Failed && IsTriedAgain(changed))
+        else if (changed.ClientStatus == AllocClientStatus.Failed
+            && alloc.ClientStatus != AllocClientStatus.Failed
+            && IsTriedAgain(changed))
         {
             Evaluate(changed, EvalTrigger.AllocFailure);
         }
     }
 
     private bool IsTriedAgain(Allocation alloc) =>
-        !alloc.IsServerTerminal && alloc.FollowupEvalID.Length == 0 && RescheduleRules.IsAllowed(alloc.Group?.ReschedulePolicy, alloc.RescheduleTracker, write.Now);
+        !alloc.IsServerTerminal
+        && alloc.FollowupEvalID.Length == 0
+        && RescheduleRules.IsAllowed(alloc.Group?.ReschedulePolicy, alloc.RescheduleTracker, write.Now);
 
     // Nomad: the evaluation that would have replaced the allocation is cancelled. Other evaluations and the time limit of the node stay as
     // they are.
@@ -75,7 +83,9 @@ internal sealed class ClientReport(WriteTransaction write, Node node, Func<Guid>
         List<Allocation> waiting = [.. write.AllocsOfJob(key).Where(other => other.FollowupEvalID.Length > 0 && other.ID != alloc.ID)];
         foreach (var eval in write.EvalsOfJob(key))
         {
-            if (eval is { Status: EvalStatus.Pending, TriggeredBy: EvalTrigger.AllocReschedule } && !waiting.Exists(other => other.FollowupEvalID == eval.ID) && !_evals.Exists(one => one.ID == eval.ID))
+            if (eval is { Status: EvalStatus.Pending, TriggeredBy: EvalTrigger.AllocReschedule }
+                && !waiting.Exists(other => other.FollowupEvalID == eval.ID)
+                && !_evals.Exists(one => one.ID == eval.ID))
             {
                 Cancel(eval);
             }
@@ -94,7 +104,8 @@ internal sealed class ClientReport(WriteTransaction write, Node node, Func<Guid>
 
     private void Evaluate(Allocation alloc, string trigger)
     {
-        if (alloc.Job is not { } job || _evals.Exists(one => one.TriggeredBy == trigger && one.JobID == job.ID && one.Namespace == job.Namespace))
+        if (alloc.Job is not { } job
+            || _evals.Exists(one => one.TriggeredBy == trigger && one.JobID == job.ID && one.Namespace == job.Namespace))
         {
             return;
         }

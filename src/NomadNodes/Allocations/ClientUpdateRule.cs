@@ -25,7 +25,9 @@ internal static class ClientUpdateRule
             ModifyIndex = index,
             ModifyTime = now.ToUnixNanoseconds(),
         };
-        return alloc.ClientStatus == AllocClientStatus.Unknown && update.ClientStatus != AllocClientStatus.Unknown ? changed with { FollowupEvalID = "" } : changed;
+        return alloc.ClientStatus == AllocClientStatus.Unknown && update.ClientStatus != AllocClientStatus.Unknown
+            ? changed with { FollowupEvalID = "" }
+            : changed;
     }
 
     private static AllocDeploymentStatus? HealthOf(AllocDeploymentStatus? known, bool? healthy, ulong index)
@@ -52,7 +54,10 @@ internal static class ClientUpdateRule
             return alloc.TaskStates;
         }
 
-        return tasks.ToDictionary(task => task.Name, _ => new TaskState { State = state, Failed = status == AllocClientStatus.Failed }, StringComparer.Ordinal);
+        return tasks.ToDictionary(
+            task => task.Name,
+            _ => new TaskState { State = state, Failed = status == AllocClientStatus.Failed },
+            StringComparer.Ordinal);
     }
 }
 
@@ -61,7 +66,8 @@ internal static class ClientUpdateRule
 /// <param name="ClientStatus">A value of <see cref="AllocClientStatus"/>.</param>
 /// <param name="Healthy">The deployment health, or null if it is not known yet.</param>
 /// <param name="TaskStates">The states of the tasks, or null to derive them from the status.</param>
-internal sealed record ClientUpdate(string AllocId, string ClientStatus, bool? Healthy = null, IReadOnlyDictionary<string, TaskState>? TaskStates = null)
+internal sealed record ClientUpdate(
+    string AllocId, string ClientStatus, bool? Healthy = null, IReadOnlyDictionary<string, TaskState>? TaskStates = null)
 {
     /// <summary>Gets the network status, or null to keep the previous one.</summary>
     public AnyValue? NetworkStatus { get; init; }

@@ -31,7 +31,11 @@ internal sealed class ClientWrites(StateStore store, Func<Guid> newId)
 
     /// <summary>Starts the allocations of a node that should run. They are running and, if a deployment requires it, healthy.</summary>
     public Task<Outcome<ulong>> RunAsync(UuidKey node) => WriteAsync(node, static (write, key) => Updates(
-        write, key, alloc => alloc is { ClientStatus: AllocClientStatus.Pending, IsServerTerminal: false }, AllocClientStatus.Running, alloc => alloc.ReportsHealth ? true : null));
+        write,
+        key,
+        alloc => alloc is { ClientStatus: AllocClientStatus.Pending, IsServerTerminal: false },
+        AllocClientStatus.Running,
+        alloc => alloc.ReportsHealth ? true : null));
 
     /// <summary>Ends the allocations of a node that should stop.</summary>
     public Task<Outcome<ulong>> StopAsync(UuidKey node) => WriteAsync(node, static (write, key) => Updates(
@@ -47,7 +51,8 @@ internal sealed class ClientWrites(StateStore store, Func<Guid> newId)
     public Task<Outcome<ulong>> SetAsync(UuidKey node, string jobId, string status) => WriteAsync(node, (write, key) => Updates(
         write, key, alloc => alloc.JobID == jobId && !alloc.IsOverForClient, status));
 
-    private static List<ClientUpdate> Updates(WriteTransaction write, UuidKey node, Func<Allocation, bool> concerns, string status, Func<Allocation, bool?>? healthOf = null)
+    private static List<ClientUpdate> Updates(
+        WriteTransaction write, UuidKey node, Func<Allocation, bool> concerns, string status, Func<Allocation, bool?>? healthOf = null)
     {
         List<ClientUpdate> updates = [];
         foreach (var alloc in write.AllocsOnNode(node))
@@ -61,21 +66,22 @@ internal sealed class ClientWrites(StateStore store, Func<Guid> newId)
         return updates;
     }
 
-    private Task<Outcome<ulong>> WriteAsync(UuidKey node, Func<WriteTransaction, UuidKey, IReadOnlyList<ClientUpdate>> choose) => store.WriteAsync<Outcome<ulong>>(write =>
-    {
-        if (write.Nodes.Find(node) is not { } known)
+    private Task<Outcome<ulong>> WriteAsync(UuidKey node, Func<WriteTransaction, UuidKey, IReadOnlyList<ClientUpdate>> choose) =>
+        store.WriteAsync<Outcome<ulong>>(write =>
         {
-            return NodeAgentErrors.NodeNotFound;
-        }
+            if (write.Nodes.Find(node) is not { } known)
+            {
+                return NodeAgentErrors.NodeNotFound;
+            }
 
-        if (known.Status is NodeStatus.Down or NodeStatus.Disconnected)
-        {
-            return NodeAgentErrors.MayNotUpdateAllocs(known.ID, known.Status);
-        }
+            if (known.Status is NodeStatus.Down or NodeStatus.Disconnected)
+            {
+                return NodeAgentErrors.MayNotUpdateAllocs(known.ID, known.Status);
+            }
 
-        var updates = choose(write, node);
-        return updates.Count == 0 ? 0ul : new ClientReport(write, known, newId).Apply(updates);
-    });
+            var updates = choose(write, node);
+            return updates.Count == 0 ? 0ul : new ClientReport(write, known, newId).Apply(updates);
+        });
 }
 
 /// <summary>A client's report about the allocations of its node.</summary>

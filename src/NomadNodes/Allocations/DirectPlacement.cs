@@ -20,7 +20,10 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId)
     {
         write.NextIndex();
         // A job can exist if it came with an allocation that another server has exported. It does not change.
-        foreach (var job in requests.Select(request => request.Job).OfType<Job>().Where(job => write.Jobs.Find(new JobKey(job.Namespace, job.ID)) is null))
+        foreach (var job in requests
+            .Select(request => request.Job)
+            .OfType<Job>()
+            .Where(job => write.Jobs.Find(new JobKey(job.Namespace, job.ID)) is null))
         {
             JobRegistration.StoreUnevaluated(write, job);
         }
@@ -34,7 +37,8 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId)
     {
         var job = write.Jobs.Find(request.Key) ?? throw new InvalidOperationException($"There is no job '{request.Key.ID}'.");
         var group = request.GroupOf(job) ?? throw new InvalidOperationException($"'{job.ID}' has no such group.");
-        var node = write.Nodes.Find(UuidKey.Of(request.Given.NodeID)) ?? throw new InvalidOperationException($"There is no node '{request.Given.NodeID}'.");
+        var node = write.Nodes.Find(UuidKey.Of(request.Given.NodeID))
+            ?? throw new InvalidOperationException($"There is no node '{request.Given.NodeID}'.");
         var alloc = WithResources(Completed(request.Given, job, group, node), group, node);
         alloc = alloc with { TaskStates = request.Given.TaskStates ?? StatesOf(alloc) };
         write.Allocs.Put(alloc, write.Index);

@@ -17,8 +17,11 @@ internal sealed class DirectPlacementWrites(StateStore store, Func<Guid> newId)
             return new PlacedAllocations(write.Index, [], []);
         }
 
-        List<string> errors = [.. RequestedAllocationRules.Validate(requests, ExistingRecords.Of(write), place), .. ValidateJob(write, requests, place)];
-        return errors.Count > 0 ? new PlacedAllocations(0, [], errors) : new PlacedAllocations(write.Index + 1, new DirectPlacement(write, newId).Place(requests), []);
+        List<string> errors =
+            [.. RequestedAllocationRules.Validate(requests, ExistingRecords.Of(write), place), .. ValidateJob(write, requests, place)];
+        return errors.Count > 0
+            ? new PlacedAllocations(0, [], errors)
+            : new PlacedAllocations(write.Index + 1, new DirectPlacement(write, newId).Place(requests), []);
     });
 
     private static IEnumerable<string> ValidateJob(WriteTransaction write, IReadOnlyList<RequestedAllocation> requests, string place)

@@ -21,7 +21,11 @@ internal sealed class FileSystemEndpoints(NodeClientFinder finder)
         ["cat"] = new(NamespaceCapability.ReadFs, NoFile) { Validate = ValidatePath, ErrorOf = FileSystemErrors.AsContent },
         ["readat"] = new(NamespaceCapability.ReadFs, NoFile) { Validate = ValidatePath, ErrorOf = FileSystemErrors.AsContent },
         ["stream"] = new(NamespaceCapability.ReadFs, NoFile) { Validate = ValidatePath, ErrorOf = FileSystemErrors.OfStream },
-        ["logs"] = new(NamespaceCapability.ReadLogs, static (_, _) => Response.Empty) { Validate = ValidateLog, ErrorOf = FileSystemErrors.OfStream },
+        ["logs"] = new(NamespaceCapability.ReadLogs, static (_, _) => Response.Empty)
+        {
+            Validate = ValidateLog,
+            ErrorOf = FileSystemErrors.OfStream,
+        },
     };
 
     public void Map(EndpointMap map) =>
@@ -81,9 +85,10 @@ internal sealed class FileSystemEndpoints(NodeClientFinder finder)
         }));
     }
 
-    private static Outcome<Response> Describe(ReadRequest request, Allocation alloc) => AllocationFolders.Find(alloc, PathOf(request)) is null
-        ? NoFile(request, alloc)
-        : Response.Json(WireBytes.Of((AllocationFolders.NameOf(alloc, PathOf(request)), alloc.CreateTime), WriteFolder));
+    private static Outcome<Response> Describe(ReadRequest request, Allocation alloc) =>
+        AllocationFolders.Find(alloc, PathOf(request)) is null
+            ? NoFile(request, alloc)
+            : Response.Json(WireBytes.Of((AllocationFolders.NameOf(alloc, PathOf(request)), alloc.CreateTime), WriteFolder));
 
     private static Outcome<Response> NoFile(ReadRequest request, Allocation alloc) => FileSystemErrors.NoFile(PathOf(request));
 
@@ -118,7 +123,8 @@ internal static class FileSystemDocs
 {
     public static readonly EndpointDoc Read = new("Read the files of an allocation")
     {
-        Description = "ls/ID lists the folders of the allocation. Simulated tasks do not write files, so stat, cat, readat and stream find no file, and logs are empty. Every method is accepted.",
+        Description = "ls/ID lists the folders of the allocation. Simulated tasks do not write files, so stat, cat, "
+            + "readat and stream find no file, and logs are empty. Every method is accepted.",
         Parameters =
         [
             ParameterDoc.Path("id", "The action, a slash, and the ID of the allocation.", "ls/554510e5-0b1f-8f3a-9d7c-2f6f1f3f9a01"),
@@ -128,7 +134,11 @@ internal static class FileSystemDocs
         ],
         Responses =
         [
-            new ResponseDoc(200, "The folders.", ResponseDoc.Json, """[{"Name": "alloc", "IsDir": true, "Size": 4096, "FileMode": "drwxrwxrwx", "ModTime": "2026-11-22T01:45:24.937Z", "ContentType": ""}]"""),
+            new ResponseDoc(
+                200,
+                "The folders.",
+                ResponseDoc.Json,
+                """[{"Name": "alloc", "IsDir": true, "Size": 4096, "FileMode": "drwxrwxrwx", "ModTime": "2026-11-22T01:45:24.937Z", "ContentType": ""}]"""),
             CommonDocs.Error("The ID of the allocation is missing", FileSystemErrors.NoAllocation),
             CommonDocs.Error("The name of the task is missing", FileSystemErrors.NoTask),
             CommonDocs.Error("The type of the log is not valid", FileSystemErrors.NoLogType),
@@ -166,5 +176,6 @@ internal static class AllocationFolders
 
     private static string[] NamesOf(string path) => [.. path.Split('/').Where(name => name is not ("" or "."))];
 
-    private static IEnumerable<string> TasksOf(Allocation alloc) => alloc.AllocatedResources?.Tasks?.Keys.Order(StringComparer.Ordinal) ?? Enumerable.Empty<string>();
+    private static IEnumerable<string> TasksOf(Allocation alloc) =>
+        alloc.AllocatedResources?.Tasks?.Keys.Order(StringComparer.Ordinal) ?? Enumerable.Empty<string>();
 }

@@ -53,9 +53,12 @@ internal sealed class NominalResources(Node node, NodePorts ports)
     private NetworkResource Host => node.NodeResources?.Networks is [var first, ..] ? first : new NetworkResource();
 
     private IReadOnlyList<NetworkResource>? Networks(IReadOnlyList<NetworkResource>? requested, string device, string ip) =>
-        requested is null || requested.Count == 0 ? null : [.. requested.Select(network => network with { Device = device, IP = ip, DynamicPorts = Filled(network.DynamicPorts) })];
+        requested is null || requested.Count == 0
+            ? null
+            : [.. requested.Select(network => network with { Device = device, IP = ip, DynamicPorts = Filled(network.DynamicPorts) })];
 
-    private IReadOnlyList<Port>? Filled(IReadOnlyList<Port>? requested) => requested is null ? null : [.. requested.Select(port => port.Assign(ports.Take()))];
+    private IReadOnlyList<Port>? Filled(IReadOnlyList<Port>? requested) =>
+        requested is null ? null : [.. requested.Select(port => port.Assign(ports.Take()))];
 
     private static List<AllocatedPortMapping>? Mappings(IReadOnlyList<NetworkResource>? networks) => networks is null ? null :
     [

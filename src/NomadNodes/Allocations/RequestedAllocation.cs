@@ -11,7 +11,8 @@ internal sealed record RequestedAllocation(Allocation Given, Job? Job = null, bo
 {
     private const string DefaultNamespace = "default";
 
-    public JobKey Key => Job is null ? new(Given.Namespace.Length > 0 ? Given.Namespace : DefaultNamespace, Given.JobID) : new(Job.Namespace, Job.ID);
+    public JobKey Key =>
+        Job is null ? new(Given.Namespace.Length > 0 ? Given.Namespace : DefaultNamespace, Given.JobID) : new(Job.Namespace, Job.ID);
 
     /// <summary>Gets the group with the requested name, or the only group. Returns null if there is no such group.</summary>
     public TaskGroup? GroupOf(Job job)

@@ -22,13 +22,17 @@ internal static class RequestedAllocationRules
         {
             var at = place.Length == 0 ? "" : $"{place}[{i}].";
             var own = Own.Validate(requests[i]).Errors;
-            errors.AddRange(own.Count > 0 ? own.Select(error => at + error.ErrorMessage) : ErrorsBetween(requests[i], existing, jobs, ids).Select(error => at + error));
+            errors.AddRange(
+                own.Count > 0
+                    ? own.Select(error => at + error.ErrorMessage)
+                    : ErrorsBetween(requests[i], existing, jobs, ids).Select(error => at + error));
         }
 
         return errors;
     }
 
-    private static IEnumerable<string> ErrorsBetween(RequestedAllocation request, ExistingRecords existing, Dictionary<JobKey, Job> jobs, HashSet<UuidKey> ids)
+    private static IEnumerable<string> ErrorsBetween(
+        RequestedAllocation request, ExistingRecords existing, Dictionary<JobKey, Job> jobs, HashSet<UuidKey> ids)
     {
         var key = request.Key;
         if (request.Job is { } sent && (existing.FindJob(key) is not null || !jobs.TryAdd(key, sent)) && !request.JobMayExist)
@@ -84,15 +88,24 @@ internal static class RequestedAllocationRules
 internal sealed class RequestedAllocationValidator : AbstractValidator<RequestedAllocation>
 {
     private static readonly string[] ClientStatuses =
-        [AllocClientStatus.Pending, AllocClientStatus.Running, AllocClientStatus.Complete, AllocClientStatus.Failed, AllocClientStatus.Lost, AllocClientStatus.Unknown];
+    [
+        AllocClientStatus.Pending, AllocClientStatus.Running, AllocClientStatus.Complete,
+        AllocClientStatus.Failed, AllocClientStatus.Lost, AllocClientStatus.Unknown,
+    ];
 
     private static readonly string[] DesiredStatuses = [AllocDesiredStatus.Run, AllocDesiredStatus.Stop, AllocDesiredStatus.Evict];
 
     public RequestedAllocationValidator()
     {
         RuleFor(request => request.Given.NodeID).Must(UuidKey.IsCanonical).WithMessage("NodeID: is missing or not a valid UUID.");
-        RuleFor(request => request.Given.JobID).NotEmpty().When(request => request.Job is null).WithMessage("JobID: is missing. Send the ID of a job.");
-        RuleFor(request => request.Given.JobID).Must((request, id) => id.Length == 0 || id == request.Job!.ID).When(request => request.Job is not null).WithMessage("JobID: '{PropertyValue}' is not the ID of the Job.");
+        RuleFor(request => request.Given.JobID)
+            .NotEmpty()
+            .When(request => request.Job is null)
+            .WithMessage("JobID: is missing. Send the ID of a job.");
+        RuleFor(request => request.Given.JobID)
+            .Must((request, id) => id.Length == 0 || id == request.Job!.ID)
+            .When(request => request.Job is not null)
+            .WithMessage("JobID: '{PropertyValue}' is not the ID of the Job.");
         RuleForId(request => request.Given.ID, nameof(Allocation.ID));
         RuleForId(request => request.Given.EvalID, nameof(Allocation.EvalID));
         RuleForId(request => request.Given.DeploymentID, nameof(Allocation.DeploymentID));
@@ -102,10 +115,14 @@ internal sealed class RequestedAllocationValidator : AbstractValidator<Requested
     }
 
     private void RuleForId(Expression<Func<RequestedAllocation, string>> member, string name) =>
-        RuleFor(member).Must(id => id.Length == 0 || UuidKey.IsCanonical(id)).WithMessage($"{name}: '{{PropertyValue}}' is not a valid UUID.");
+        RuleFor(member)
+            .Must(id => id.Length == 0 || UuidKey.IsCanonical(id))
+            .WithMessage($"{name}: '{{PropertyValue}}' is not a valid UUID.");
 
     private void RuleForStatus(Expression<Func<RequestedAllocation, string>> member, string name, string[] known) =>
-        RuleFor(member).Must(status => status.Length == 0 || known.Contains(status)).WithMessage((_, status) => Suggestion.NotOneOf(name, status, known));
+        RuleFor(member)
+            .Must(status => status.Length == 0 || known.Contains(status))
+            .WithMessage((_, status) => Suggestion.NotOneOf(name, status, known));
 }
 
 /// <summary>Finds the records that a request to create an allocation refers to.</summary>

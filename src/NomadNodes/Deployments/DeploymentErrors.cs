@@ -26,7 +26,8 @@ internal static class DeploymentErrors
     /// <param name="errors">An error for each group that is not healthy.</param>
     public static ApiError NotHealthy(IReadOnlyList<string> errors) => new(500, MultiError.Text(errors));
 
-    public static string GroupNotHealthy(string group, long healthy, long wanted) => $"Task group {GoText.Quote(group)} has {healthy}/{wanted} healthy allocations";
+    public static string GroupNotHealthy(string group, long healthy, long wanted) =>
+        $"Task group {GoText.Quote(group)} has {healthy}/{wanted} healthy allocations";
 
     public static ApiError LookupFailed(string reason) => new(500, "deployment lookup failed: " + PrefixFailed(reason).Text);
 

@@ -46,7 +46,9 @@ internal static class DeploymentFailure
             return "no stable job version to auto revert to";
         }
 
-        return returns ? $"rolling back to job version {stable.Version}" : $"not rolling back to stable job version {stable.Version} as current job has same specification";
+        return returns
+            ? $"rolling back to job version {stable.Version}"
+            : $"not rolling back to stable job version {stable.Version} as current job has same specification";
     }
 
     // Nomad: the restored version becomes the latest one and is marked as stable at once.

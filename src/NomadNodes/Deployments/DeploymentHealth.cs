@@ -14,37 +14,43 @@ internal sealed class DeploymentHealth(StateStore store, Func<Guid> newId)
     /// Nomad: the health, the changes of the deployment and its job, and an evaluation are one write. An unhealthy allocation makes the
     /// deployment fail at once.
     /// </summary>
-    public Task<Outcome<DeploymentUpdateResponse>> SetAsync(DeploymentAllocHealthRequest request) => store.WriteAsync<Outcome<DeploymentUpdateResponse>>(write =>
-    {
-        if (!UuidKey.TryParse(request.DeploymentID, out var key, out var reason))
+    public Task<Outcome<DeploymentUpdateResponse>> SetAsync(DeploymentAllocHealthRequest request) =>
+        store.WriteAsync<Outcome<DeploymentUpdateResponse>>(write =>
         {
-            return DeploymentErrors.LookupFailed(reason);
-        }
+            if (!UuidKey.TryParse(request.DeploymentID, out var key, out var reason))
+            {
+                return DeploymentErrors.LookupFailed(reason);
+            }
 
-        if (key is not { } id || write.Deployments.Find(id) is not { } deployment || write.Jobs.Find(new JobKey(deployment.Namespace, deployment.JobID)) is not { } job)
-        {
-            return DeploymentErrors.Unknown;
-        }
+            if (key is not { } id
+                || write.Deployments.Find(id) is not { } deployment
+                || write.Jobs.Find(new JobKey(deployment.Namespace, deployment.JobID)) is not { } job)
+            {
+                return DeploymentErrors.Unknown;
+            }
 
-        if (!deployment.IsActive)
-        {
-            return DeploymentErrors.Ended;
-        }
+            if (!deployment.IsActive)
+            {
+                return DeploymentErrors.Ended;
+            }
 
-        var healthy = Find(write, deployment, request.HealthyAllocationIDs);
-        var unhealthy = Find(write, deployment, request.UnhealthyAllocationIDs);
-        write.NextIndex();
-        healthy.ForEach(alloc => Set(write, alloc, isHealthy: true));
-        unhealthy.ForEach(alloc => Set(write, alloc, isHealthy: false));
-        ulong? reverted = null;
-        if (unhealthy.Count > 0)
-        {
-            var reverts = unhealthy.Exists(alloc => deployment.TaskGroups?.GetValueOrDefault(alloc.TaskGroup)?.AutoRevert == true);
-            reverted = DeploymentFailure.Apply(write, write.Deployments.Find(id)!, job, DeploymentStatus.UnhealthyDescription, reverts);
-        }
+            var healthy = Find(write, deployment, request.HealthyAllocationIDs);
+            var unhealthy = Find(write, deployment, request.UnhealthyAllocationIDs);
+            write.NextIndex();
+            healthy.ForEach(alloc => Set(write, alloc, isHealthy: true));
+            unhealthy.ForEach(alloc => Set(write, alloc, isHealthy: false));
+            ulong? reverted = null;
+            if (unhealthy.Count > 0)
+            {
+                var reverts = unhealthy.Exists(alloc => deployment.TaskGroups?.GetValueOrDefault(alloc.TaskGroup)?.AutoRevert == true);
+                reverted = DeploymentFailure.Apply(write, write.Deployments.Find(id)!, job, DeploymentStatus.UnhealthyDescription, reverts);
+            }
 
-        return new DeploymentUpdateResponse(DeploymentEvaluation.Create(write, deployment, newId, EventType.DeploymentAllocHealth), write.Index, reverted);
-    });
+            return new DeploymentUpdateResponse(
+                DeploymentEvaluation.Create(write, deployment, newId, EventType.DeploymentAllocHealth),
+                write.Index,
+                reverted);
+        });
 
     private static List<Allocation> Find(WriteTransaction write, Deployment deployment, IReadOnlyList<string>? ids) =>
     [
@@ -57,7 +63,12 @@ internal sealed class DeploymentHealth(StateStore store, Func<Guid> newId)
     {
         var changed = alloc with
         {
-            DeploymentStatus = (alloc.DeploymentStatus ?? new AllocDeploymentStatus()) with { Healthy = isHealthy, Timestamp = write.Now, ModifyIndex = write.Index },
+            DeploymentStatus = (alloc.DeploymentStatus ?? new AllocDeploymentStatus()) with
+            {
+                Healthy = isHealthy,
+                Timestamp = write.Now,
+                ModifyIndex = write.Index,
+            },
             ModifyIndex = write.Index,
             ModifyTime = write.Now.ToUnixNanoseconds(),
         };

@@ -21,7 +21,9 @@ internal static class DeploymentPromotion
         var stored = deployment with
         {
             TaskGroups = groups,
-            StatusDescription = groups.Values.Any(DeploymentRules.AwaitsPromotion) ? deployment.StatusDescription : DeploymentStatus.RunningDescription,
+            StatusDescription = groups.Values.Any(DeploymentRules.AwaitsPromotion)
+                ? deployment.StatusDescription
+                : DeploymentStatus.RunningDescription,
             ModifyIndex = write.Index,
             ModifyTime = write.Now.ToUnixNanoseconds(),
         };

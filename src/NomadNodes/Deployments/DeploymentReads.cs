@@ -16,7 +16,17 @@ internal sealed class DeploymentReads(StateStore store, BlockingQuery blocking)
         }
 
         return RowFilter<Deployment>.Create(request.Filter, DeploymentFilterType.Instance).Succeeded(out var filter, out var error)
-            ? blocking.RunAsync(new CreationListQuery<Deployment>(store, CreationLists.Deployments, request, prefix, options.Narrow(filter, static one => one.Namespace, NamespaceCapability.ReadJob), null, null), options, aborted)
+            ? blocking.RunAsync(
+                new CreationListQuery<Deployment>(
+                    store,
+                    CreationLists.Deployments,
+                    request,
+                    prefix,
+                    options.Narrow(filter, static one => one.Namespace, NamespaceCapability.ReadJob),
+                    null,
+                    null),
+                options,
+                aborted)
             : new(error);
     }
 
@@ -34,7 +44,8 @@ internal sealed class DeploymentReads(StateStore store, BlockingQuery blocking)
         }
 
         var job = new JobKey(deployment.Namespace, deployment.JobID);
-        var query = new GroupListQuery<JobKey, Allocation>(store, static state => state.Allocs, AllocIndexes.ByJob, job, WatchKey.Exact(StateTable.Allocs, job.ToString(), WatchSpace.Job))
+        var query = new GroupListQuery<JobKey, Allocation>(
+            store, static state => state.Allocs, AllocIndexes.ByJob, job, WatchKey.Exact(StateTable.Allocs, job.ToString(), WatchSpace.Job))
         {
             Choice = _ => alloc => alloc.DeploymentID == deployment.ID,
         };
@@ -48,11 +59,16 @@ internal sealed class DeploymentReads(StateStore store, BlockingQuery blocking)
             return DeploymentErrors.LookupFailed(reason);
         }
 
-        if (key is { } known && store.Current.Deployments.Find(known) is { } one && !options.Shows(one.Record.Namespace, NamespaceCapability.ReadJob))
+        if (key is { } known
+            && store.Current.Deployments.Find(known) is { } one
+            && !options.Shows(one.Record.Namespace, NamespaceCapability.ReadJob))
         {
             return AclErrors.PermissionDenied;
         }
 
-        return await blocking.RunAsync(new RowQuery<UuidKey, Deployment>(store, Schemas.Deployments, static state => state.Deployments, key), options, aborted);
+        return await blocking.RunAsync(
+            new RowQuery<UuidKey, Deployment>(store, Schemas.Deployments, static state => state.Deployments, key),
+            options,
+            aborted);
     }
 }

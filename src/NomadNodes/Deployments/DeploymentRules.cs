@@ -36,7 +36,8 @@ internal static class DeploymentRules
     }
 
     /// <summary>Nomad: a group without a progress deadline fails with its first unhealthy allocation.</summary>
-    public static bool IsUnhealthy(Deployment deployment) => (deployment.TaskGroups?.Values ?? []).Any(state => state is { ProgressDeadline: 0, UnhealthyAllocs: > 0 });
+    public static bool IsUnhealthy(Deployment deployment) =>
+        (deployment.TaskGroups?.Values ?? []).Any(state => state is { ProgressDeadline: 0, UnhealthyAllocs: > 0 });
 
     /// <summary>
     /// Gets the time by which the next allocation must be healthy. Returns null if no group has a deadline, which is the case until an
@@ -66,7 +67,9 @@ internal static class DeploymentRules
     /// deadline or have an unhealthy allocation.
     /// </summary>
     public static bool Reverts(Deployment deployment, Timestamp now) => (deployment.TaskGroups?.Values ?? []).Any(state =>
-        state.AutoRevert && (state is { ProgressDeadline: 0, UnhealthyAllocs: > 0 } || (state.PlacedAllocs > 0 && !state.RequireProgressBy.IsZero && IsShort(state) && state.RequireProgressBy <= now)));
+        state.AutoRevert
+        && (state is { ProgressDeadline: 0, UnhealthyAllocs: > 0 }
+            || (state.PlacedAllocs > 0 && !state.RequireProgressBy.IsZero && IsShort(state) && state.RequireProgressBy <= now)));
 
     /// <summary>Gets the number of healthy allocations.</summary>
     public static long Healthy(Deployment deployment) => (deployment.TaskGroups?.Values ?? []).Sum(state => state.HealthyAllocs);
@@ -80,9 +83,11 @@ internal static class DeploymentRules
         return waiting.Count > 0 && waiting.TrueForAll(state => state.AutoPromote && !IsShort(state));
     }
 
-    private static bool IsShort(DeploymentState state) => state.HealthyAllocs < (AwaitsPromotion(state) ? state.DesiredCanaries : state.DesiredTotal);
+    private static bool IsShort(DeploymentState state) =>
+        state.HealthyAllocs < (AwaitsPromotion(state) ? state.DesiredCanaries : state.DesiredTotal);
 
-    private static bool IsOf(Deployment deployment, Job job) => !job.Stop && job.Version == deployment.JobVersion && job.CreateIndex == deployment.JobCreateIndex;
+    private static bool IsOf(Deployment deployment, Job job) =>
+        !job.Stop && job.Version == deployment.JobVersion && job.CreateIndex == deployment.JobCreateIndex;
 }
 
 /// <summary>The next step of a running deployment.</summary>

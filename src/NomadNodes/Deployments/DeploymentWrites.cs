@@ -41,7 +41,9 @@ internal sealed class DeploymentWrites(StateStore store, Func<Guid> newId)
                 DeploymentPromotion.Apply(write, deployment, static _ => true);
                 return EventType.DeploymentPromotion;
             case DeploymentStep.Fail:
-                var reason = DeploymentRules.IsUnhealthy(deployment) ? DeploymentStatus.UnhealthyDescription : DeploymentStatus.ProgressDeadlineDescription;
+                var reason = DeploymentRules.IsUnhealthy(deployment)
+                    ? DeploymentStatus.UnhealthyDescription
+                    : DeploymentStatus.ProgressDeadlineDescription;
                 DeploymentFailure.Apply(write, deployment, job, reason, DeploymentRules.Reverts(deployment, write.Now));
                 return EventType.DeploymentStatusUpdate;
             default:
@@ -57,7 +59,10 @@ internal static class DeploymentEvaluation
     public static string Create(WriteTransaction write, Deployment deployment, Func<Guid> newId, string eventType)
     {
         var job = write.Jobs.Find(new JobKey(deployment.Namespace, deployment.JobID))!;
-        var eval = NewEvaluation.Of(newId().ToString(), job, EvalTrigger.DeploymentWatcher, write.Index, write.Now) with { DeploymentID = deployment.ID };
+        var eval = NewEvaluation.Of(newId().ToString(), job, EvalTrigger.DeploymentWatcher, write.Index, write.Now) with
+        {
+            DeploymentID = deployment.ID,
+        };
         NewEvaluation.Store(write, eval, eventType);
         return eval.ID;
     }

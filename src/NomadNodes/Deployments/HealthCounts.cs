@@ -12,12 +12,15 @@ internal static class HealthCounts
     /// </summary>
     public static void Count(WriteTransaction write, Allocation before, Allocation after)
     {
-        if (after.DeploymentID.Length == 0 || after.DeploymentStatus?.Healthy is not { } healthy || before.DeploymentStatus?.Healthy == healthy)
+        if (after.DeploymentID.Length == 0
+            || after.DeploymentStatus?.Healthy is not { } healthy
+            || before.DeploymentStatus?.Healthy == healthy)
         {
             return;
         }
 
-        if (write.Deployments.Find(UuidKey.Of(after.DeploymentID)) is not { } deployment || deployment.TaskGroups?.GetValueOrDefault(after.TaskGroup) is not { } state)
+        if (write.Deployments.Find(UuidKey.Of(after.DeploymentID)) is not { } deployment
+            || deployment.TaskGroups?.GetValueOrDefault(after.TaskGroup) is not { } state)
         {
             return;
         }

@@ -42,7 +42,10 @@ internal sealed class ClientRequest
     private static readonly string[] Steps = [Run, Stop, Set];
 
     private static readonly string[] Statuses =
-        [AllocClientStatus.Pending, AllocClientStatus.Running, AllocClientStatus.Complete, AllocClientStatus.Failed, AllocClientStatus.Lost, AllocClientStatus.Unknown];
+    [
+        AllocClientStatus.Pending, AllocClientStatus.Running, AllocClientStatus.Complete,
+        AllocClientStatus.Failed, AllocClientStatus.Lost, AllocClientStatus.Unknown,
+    ];
 
     public static IValidator<ClientRequest> Rules { get; } = new Validator();
 
@@ -57,11 +60,17 @@ internal sealed class ClientRequest
     {
         public Validator()
         {
-            RuleFor(request => request.Step).Must(step => Steps.Contains(step)).WithMessage((_, step) => Suggestion.NotOneOf("Step", step, Steps));
+            RuleFor(request => request.Step)
+                .Must(step => Steps.Contains(step))
+                .WithMessage((_, step) => Suggestion.NotOneOf("Step", step, Steps));
             When(request => request.Step == Set, () =>
             {
-                RuleFor(request => request.Job).NotEmpty().WithMessage("Job: is missing. Send the ID of the job whose allocations on this node report the status.");
-                RuleFor(request => request.ClientStatus).Must(status => Statuses.Contains(status)).WithMessage((_, status) => Suggestion.NotOneOf("ClientStatus", status, Statuses));
+                RuleFor(request => request.Job)
+                    .NotEmpty()
+                    .WithMessage("Job: is missing. Send the ID of the job whose allocations on this node report the status.");
+                RuleFor(request => request.ClientStatus)
+                    .Must(status => Statuses.Contains(status))
+                    .WithMessage((_, status) => Suggestion.NotOneOf("ClientStatus", status, Statuses));
             }).Otherwise(() =>
             {
                 RuleFor(request => request.Job).Null().WithMessage("Job: is only valid with the step set. Leave it out.");
@@ -76,7 +85,8 @@ internal static class ClientDocs
 {
     public static readonly EndpointDoc Move = ControlDocs.Node(
         "Advance the allocations of a node by one step",
-        "run: pending allocations become running and healthy. stop: allocations that should stop become complete. set: all allocations of a job on the node that have not ended report the ClientStatus. Index is 0 if nothing changed.",
+        "run: pending allocations become running and healthy. stop: allocations that should stop become complete. "
+            + "set: all allocations of a job on the node that have not ended report the ClientStatus. Index is 0 if nothing changed.",
         new BodyDoc("The step.", new Example("""{"Step": "set", "Job": "web", "ClientStatus": "failed"}""", typeof(ClientRequest))),
         ControlDocs.Index("Done."));
 }

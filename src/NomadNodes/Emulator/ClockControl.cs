@@ -24,7 +24,8 @@ internal static class ClockControl
     }
 
     /// <summary>Gets the clock in the form of the responses.</summary>
-    public static object Describe(ClockDriver driver) => new { Mode = ModeOf(driver), driver.Clock.Scale, Now = driver.Clock.GetUtcNow(), Next = driver.Clock.NextDue };
+    public static object Describe(ClockDriver driver) =>
+        new { Mode = ModeOf(driver), driver.Clock.Scale, Now = driver.Clock.GetUtcNow(), Next = driver.Clock.NextDue };
 
     private static async Task ChangeAsync(HttpContext context, StateStore store, ClockDriver driver)
     {
@@ -33,7 +34,8 @@ internal static class ClockControl
             return;
         }
 
-        await RespondAsync(context, store, driver, await driver.ChangeAsync(request.ParsedMode, request.Scale, request.ParsedNow, context.RequestAborted));
+        await RespondAsync(
+            context, store, driver, await driver.ChangeAsync(request.ParsedMode, request.Scale, request.ParsedNow, context.RequestAborted));
     }
 
     private static async Task AdvanceAsync(HttpContext context, StateStore store, ClockDriver driver)
@@ -44,7 +46,8 @@ internal static class ClockControl
         }
 
         // Without a limit, and with nothing due, the clock stays where it is.
-        var by = request.By is not null ? request.ParsedBy : driver.Clock.NextDue is { } next ? next - driver.Clock.GetUtcNow() : TimeSpan.Zero;
+        var by = request.By is not null ? request.ParsedBy
+            : driver.Clock.NextDue is { } next ? next - driver.Clock.GetUtcNow() : TimeSpan.Zero;
         await RespondAsync(context, store, driver, await driver.AdvanceAsync(by, context.RequestAborted, toNext: request.To is not null));
     }
 
@@ -53,7 +56,8 @@ internal static class ClockControl
             ? ControlJson.WriteAsync(context, new { store.Current.Index, Mode = ModeOf(driver), driver.Clock.Scale, Now = now })
             : ControlJson.RejectAsync(context, error);
 
-    private static string ModeOf(ClockDriver driver) => driver.Clock.IsFollowing ? "provider" : driver.Clock.Mode.ToString().ToLowerInvariant();
+    private static string ModeOf(ClockDriver driver) =>
+        driver.Clock.IsFollowing ? "provider" : driver.Clock.Mode.ToString().ToLowerInvariant();
 }
 
 /// <summary>The body of PUT /_emulator/clock. Missing members do not change.</summary>
@@ -103,8 +107,13 @@ internal sealed class AdvanceRequest
     {
         public Validator()
         {
-            RuleFor(request => request.By).Must(by => DurationText.Parse(by) is not null).When(request => request.To is null || request.By is not null).WithMessage((_, by) => ErrorFor(by));
-            RuleFor(request => request.To).Must(to => to is null or Next).WithMessage("To: '{PropertyValue}' is not known. Use next, or By with a duration.");
+            RuleFor(request => request.By)
+                .Must(by => DurationText.Parse(by) is not null)
+                .When(request => request.To is null || request.By is not null)
+                .WithMessage((_, by) => ErrorFor(by));
+            RuleFor(request => request.To)
+                .Must(to => to is null or Next)
+                .WithMessage("To: '{PropertyValue}' is not known. Use next, or By with a duration.");
         }
 
         private static string ErrorFor(string? by)
@@ -114,7 +123,9 @@ internal sealed class AdvanceRequest
                 return "By: is missing. Use 500ms, 90s or 1h30m.";
             }
 
-            return GoDuration.TryParse(by, out _, out _) ? $"By: '{by}' is negative. Use 0s or more." : $"By: '{by}' is not a valid duration. Use 500ms, 90s or 1h30m.";
+            return GoDuration.TryParse(by, out _, out _)
+                ? $"By: '{by}' is negative. Use 0s or more."
+                : $"By: '{by}' is not a valid duration. Use 500ms, 90s or 1h30m.";
         }
     }
 }
@@ -125,12 +136,18 @@ internal static class ClockDocs
     private const string Changed = """{"Index": 22, "Mode": "manual", "Scale": 1, "Now": "2026-01-01T00:01:30+00:00"}""";
 
     public static readonly EndpointDoc Show = ControlDocs.Call(
-        "Show the cluster's clock", "Mode is real, scaled or manual, or provider if the clock follows the TimeProvider of a .NET test.", null, ControlDocs.Response("The clock.", """{"Mode": "manual", "Scale": 1, "Now": "2026-01-01T00:00:00+00:00"}"""));
+        "Show the cluster's clock",
+        "Mode is real, scaled or manual, or provider if the clock follows the TimeProvider of a .NET test.",
+        null,
+        ControlDocs.Response("The clock.", """{"Mode": "manual", "Scale": 1, "Now": "2026-01-01T00:00:00+00:00"}"""));
 
     public static readonly EndpointDoc Change = ControlDocs.Call(
         "Set the clock",
-        "Members that are left out do not change. The clock advances to a later Now. An earlier Now is rejected with 400. A reset restores the server's settings.",
-        new BodyDoc("How time passes: real, scaled (Scale times faster) or manual.", new Example("""{"Mode": "scaled", "Scale": 60}""", typeof(ClockRequest))),
+        "Members that are left out do not change. The clock advances to a later Now. An earlier Now is rejected with 400. "
+            + "A reset restores the server's settings.",
+        new BodyDoc(
+            "How time passes: real, scaled (Scale times faster) or manual.",
+            new Example("""{"Mode": "scaled", "Scale": 60}""", typeof(ClockRequest))),
         ControlDocs.Response("The clock, and the cluster's index.", Changed),
         "Mode: 'fast' is not one of real, scaled, manual.");
 

@@ -16,7 +16,9 @@ internal static class ClusterControl
     public static void MapClusters(this IEndpointRouteBuilder control, IClusterDirectory clusters, ClusterServices cluster)
     {
         var group = control.MapGroup("/clusters");
-        group.MapGet("/", context => ControlJson.WriteAsync(context, new { Clusters = clusters.Names.Select(name => Describe(name, clusters)) }))
+        group.MapGet(
+                "/",
+                context => ControlJson.WriteAsync(context, new { Clusters = clusters.Names.Select(name => Describe(name, clusters)) }))
             .Describe(() => ClusterDocs.List);
         group.MapPost("/{name}", context => AddAsync(context, clusters, cluster)).Describe(() => ClusterDocs.Add);
         group.MapDelete("/{name}", context => RemoveAsync(context, clusters)).Describe(() => ClusterDocs.Remove);
@@ -35,7 +37,8 @@ internal static class ClusterControl
             return;
         }
 
-        if (await ControlBody.ReadOrRejectAsync(context, ClusterRequest.Rules, (request, errors) => ValidateSeed(request, cluster, errors)) is not { } request)
+        if (await ControlBody.ReadOrRejectAsync(context, ClusterRequest.Rules, (request, errors) => ValidateSeed(request, cluster, errors))
+            is not { } request)
         {
             return;
         }
@@ -77,7 +80,9 @@ internal static class ClusterControl
 
     // A request that names another cluster in its Host reached this machine, too.
     private static string HostOf(HttpRequest request) =>
-        request.Host.Host is { Length: > 0 } host && !host.EndsWith(ClusterHosts.Suffix, StringComparison.OrdinalIgnoreCase) ? host : "localhost";
+        request.Host.Host is { Length: > 0 } host && !host.EndsWith(ClusterHosts.Suffix, StringComparison.OrdinalIgnoreCase)
+            ? host
+            : "localhost";
 
     private static void ValidateSeed(ClusterRequest request, ClusterServices cluster, DocumentErrors errors)
     {
@@ -104,7 +109,9 @@ internal sealed class ClusterRequest : ModeRequest
     {
         public Validator()
         {
-            RuleFor(request => request.Port).Must(port => port is null or (>= 0 and <= 65535)).WithMessage("Port: {PropertyValue} is not between 0 (any free port) and 65535.");
+            RuleFor(request => request.Port)
+                .Must(port => port is null or (>= 0 and <= 65535))
+                .WithMessage("Port: {PropertyValue} is not between 0 (any free port) and 65535.");
             When(request => request.Clock is not null, () =>
             {
                 RuleFor(request => request.Clock!).SetValidator(ClockRequest.Rules).OverridePropertyName("Clock");
@@ -123,19 +130,29 @@ internal static class ClusterErrors
     public static ApiError Exists(string name) => new(409, $"The cluster '{name}' exists already.");
 
     public static ApiError TooMany(int most) =>
-        new(409, $"The server has {most} clusters besides the default one, which is the limit. Delete one with DELETE /_emulator/clusters/:name, or raise Control:MaxClusters.");
+        new(
+            409,
+            $"The server has {most} clusters besides the default one, which is the limit. "
+                + "Delete one with DELETE /_emulator/clusters/:name, or raise Control:MaxClusters.");
 
-    public static ApiError PortInUse(int port, string reason) => new(409, $"Port: the server cannot listen on {port}: {reason}. Use another port, or 0 for any free one.");
+    public static ApiError PortInUse(int port, string reason) =>
+        new(409, $"Port: the server cannot listen on {port}: {reason}. Use another port, or 0 for any free one.");
 
     public static ApiError OtherPort(string name, string other) =>
-        new(400, $"This port belongs to the cluster '{name}', but the header X-Emulator-Cluster names '{other}'. Send the request to the server's own address.");
+        new(
+            400,
+            $"This port belongs to the cluster '{name}', but the header X-Emulator-Cluster names '{other}'. "
+                + "Send the request to the server's own address.");
 
     public static ApiError Missing(string name, IReadOnlyCollection<string> names) =>
         new(404, Suggestion.NotFound("cluster", name, names));
 
     /// <summary>The error for a request that names a cluster that does not exist. Another cluster must not respond in its place.</summary>
     public static ApiError NotFoundAtAddress(string name) =>
-        new(404, $"The cluster '{name}' does not exist. The request names it in its Host header ({name}.localhost) or in X-Emulator-Cluster. Create it with POST /_emulator/clusters/{name}, sent to the server's own address.");
+        new(
+            404,
+            $"The cluster '{name}' does not exist. The request names it in its Host header ({name}.localhost) or in X-Emulator-Cluster. "
+                + $"Create it with POST /_emulator/clusters/{name}, sent to the server's own address.");
 }
 
 /// <summary>Manages the clusters of a server besides the default cluster.</summary>
@@ -185,11 +202,18 @@ internal static class ClusterDocs
 
     public static readonly EndpointDoc Add = Named(
         "Create a cluster",
-        "It is in memory and has its own state, clock and events. Send requests to its Host, or name it in the header X-Emulator-Cluster. With a Port (0 is any free one), it also has an Address that needs neither. Members that are left out have the values of the server's settings.",
+        "It is in memory and has its own state, clock and events. Send requests to its Host, or name it in the header X-Emulator-Cluster. "
+            + "With a Port (0 is any free one), it also has an Address that needs neither. "
+            + "Members that are left out have the values of the server's settings.",
         ControlDocs.Response("The cluster is ready.", One),
         "The cluster 'suite-1' exists already.",
         409,
-        new BodyDoc("The cluster's options.", new Example("""{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false, "Port": 0, "Clock": {"Mode": "manual", "Now": "2026-01-01T00:00:00Z"}}""", typeof(ClusterRequest)), Required: false));
+        new BodyDoc(
+            "The cluster's options.",
+            new Example(
+                """{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false, "Port": 0, "Clock": {"Mode": "manual", "Now": "2026-01-01T00:00:00Z"}}""",
+                typeof(ClusterRequest)),
+            Required: false));
 
     public static readonly EndpointDoc Remove = Named(
         "Remove a cluster",
@@ -201,6 +225,15 @@ internal static class ClusterDocs
     private static EndpointDoc Named(string summary, string description, ResponseDoc done, string error, int status, BodyDoc? body = null)
     {
         var doc = ControlDocs.Named(summary, description, "The cluster's name, as in a host name.", "suite-1", done, error, body);
-        return doc with { Responses = [.. doc.Responses.Select(response => response.Status == 404 ? response with { Status = status, Description = "A cluster with this name exists already, or does not exist" } : response)] };
+        return doc with
+        {
+            Responses =
+            [
+                .. doc.Responses.Select(response =>
+                    response.Status == 404
+                        ? response with { Status = status, Description = "A cluster with this name exists already, or does not exist" }
+                        : response),
+            ],
+        };
     }
 }

@@ -15,7 +15,13 @@ namespace NomadNodes.Emulator;
 /// <param name="clock">The clock, which a reset restores.</param>
 /// <param name="seeds">The available seeds.</param>
 internal sealed class ClusterResets(
-    StateStore store, StepGate gate, NodeAgentStates agents, ServerSettings settings, SeededRandom random, IResettableClock clock, SeedCatalog seeds)
+    StateStore store,
+    StepGate gate,
+    NodeAgentStates agents,
+    ServerSettings settings,
+    SeededRandom random,
+    IResettableClock clock,
+    SeedCatalog seeds)
 {
     public ClusterMode Mode { get; private set; } = ClusterMode.From(settings);
 
@@ -96,7 +102,8 @@ internal sealed record ClusterMode(SimulationMode Simulation, Edition Edition, b
 {
     public static ClusterMode From(ServerSettings settings) => new(settings.Simulation.Mode, settings.Edition, settings.Acl.Enabled);
 
-    public ClusterMode With(ModeOverrides overrides) => new(overrides.Simulation ?? Simulation, overrides.Edition ?? Edition, overrides.Acl ?? Acl);
+    public ClusterMode With(ModeOverrides overrides) =>
+        new(overrides.Simulation ?? Simulation, overrides.Edition ?? Edition, overrides.Acl ?? Acl);
 }
 
 /// <summary>The options of a reset, which apply until the next one. Null stands for the value in the server's settings.</summary>
@@ -108,7 +115,8 @@ internal sealed record ModeOverrides(string? Seed = null, SimulationMode? Simula
 /// <param name="Scale">The speed of a scaled clock as a multiple of real time.</param>
 /// <param name="Start">The time at which a manual clock starts.</param>
 /// <param name="Port">The cluster's separate port. 0 stands for any free port, and null for none.</param>
-internal sealed record NewClusterOptions(ModeOverrides Mode, ClockMode? Clock = null, double? Scale = null, DateTimeOffset? Start = null, int? Port = null)
+internal sealed record NewClusterOptions(
+    ModeOverrides Mode, ClockMode? Clock = null, double? Scale = null, DateTimeOffset? Start = null, int? Port = null)
 {
     /// <summary>Creates the settings of the cluster, which is always in memory.</summary>
     public ServerSettings ApplyTo(ServerSettings server) => server with
@@ -118,7 +126,12 @@ internal sealed record NewClusterOptions(ModeOverrides Mode, ClockMode? Clock = 
         Edition = Mode.Edition ?? server.Edition,
         Acl = server.Acl with { Enabled = Mode.Acl ?? server.Acl.Enabled },
         Simulation = server.Simulation with { Mode = Mode.Simulation ?? server.Simulation.Mode },
-        Clock = server.Clock with { Mode = Clock ?? server.Clock.Mode, Scale = Scale ?? server.Clock.Scale, Start = Start ?? server.Clock.Start },
+        Clock = server.Clock with
+        {
+            Mode = Clock ?? server.Clock.Mode,
+            Scale = Scale ?? server.Clock.Scale,
+            Start = Start ?? server.Clock.Start,
+        },
     };
 }
 

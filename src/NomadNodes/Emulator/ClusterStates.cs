@@ -23,10 +23,14 @@ internal sealed class ClusterStates(StateStore store, StepGate gate, NodeAgentSt
     public async Task<ulong> ImportAsync(StateDocument document)
     {
         // The snapshot is created here and not on the writer's thread, where it would delay other writes.
-        var whole = document.Index is null ? null : ExportedState.ToSnapshot(ExportedStateSecrets.Complete(document, store.Current, random.NewId));
+        var whole = document.Index is null
+            ? null
+            : ExportedState.ToSnapshot(ExportedStateSecrets.Complete(document, store.Current, random.NewId));
         using var pause = await gate.EnterAsync();
         var snapshot = await store.ReplaceAsync(
-            (previous, clock) => whole ?? SeededState.Create(document, previous, clock, random.NewId, settings), ReplacementKind.Restore, Forget);
+            (previous, clock) => whole ?? SeededState.Create(document, previous, clock, random.NewId, settings),
+            ReplacementKind.Restore,
+            Forget);
         return snapshot.Index;
     }
 

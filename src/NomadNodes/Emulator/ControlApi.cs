@@ -12,7 +12,13 @@ internal static class ControlApi
 {
     public const string Prefix = "/_emulator";
 
-    public static void MapControl(this IEndpointRouteBuilder app, ClusterServices cluster, ClockDriver clock, Traffic traffic, IClusterDirectory clusters, RequestCounters counters)
+    public static void MapControl(
+        this IEndpointRouteBuilder app,
+        ClusterServices cluster,
+        ClockDriver clock,
+        Traffic traffic,
+        IClusterDirectory clusters,
+        RequestCounters counters)
     {
         var control = app.MapGroup(Prefix).WithTags("Control").WithMetadata(new ControlEndpoint());
         control.MapStatus(cluster, clock, counters);

@@ -31,7 +31,9 @@ internal static class ControlBody
         catch (BadHttpRequestException error) when (error.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {
             await ControlJson.RejectAsync(
-                context, [$"The body is larger than {LimitOf(context)} bytes. Send a smaller one, or raise the setting Http:Limits:MaxBodyBytes."], StatusCodes.Status413PayloadTooLarge);
+                context,
+                [$"The body is larger than {LimitOf(context)} bytes. Send a smaller one, or raise the setting Http:Limits:MaxBodyBytes."],
+                StatusCodes.Status413PayloadTooLarge);
             return null;
         }
     }
@@ -41,7 +43,8 @@ internal static class ControlBody
     /// </summary>
     /// <param name="rules">The validation rules that do not depend on the state of the cluster.</param>
     /// <param name="validateState">Adds the validation errors that depend on the state.</param>
-    public static async Task<T?> ReadOrRejectAsync<T>(HttpContext context, IValidator<T>? rules = null, Action<T, DocumentErrors>? validateState = null)
+    public static async Task<T?> ReadOrRejectAsync<T>(
+        HttpContext context, IValidator<T>? rules = null, Action<T, DocumentErrors>? validateState = null)
         where T : class, new()
     {
         if (await ReadOrRejectAsync(context) is not { } body)
@@ -167,7 +170,9 @@ internal static partial class ControlName
             return name;
         }
 
-        await ControlJson.RejectAsync(context, [$"'{name}' is not a valid snapshot name. Use up to 128 letters, digits, dots, hyphens and underscores."]);
+        await ControlJson.RejectAsync(
+            context,
+            [$"'{name}' is not a valid snapshot name. Use up to 128 letters, digits, dots, hyphens and underscores."]);
         return null;
     }
 
@@ -180,7 +185,12 @@ internal static partial class ControlName
             return name.ToLowerInvariant();
         }
 
-        await ControlJson.RejectAsync(context, [$"'{name}' is not a valid cluster name. Use up to 63 letters, digits and hyphens, as in a host name, with no hyphen at the start or end."]);
+        await ControlJson.RejectAsync(
+            context,
+            [
+                $"'{name}' is not a valid cluster name. Use up to 63 letters, digits and hyphens, as in a host name, "
+                    + "with no hyphen at the start or end.",
+            ]);
         return null;
     }
 
@@ -197,5 +207,6 @@ internal static class ChoiceRule
 {
     /// <summary>The text must be null or the name of an enum value. Letter case is ignored.</summary>
     public static void MustBeChoice<T>(this IRuleBuilder<T, string?> rule, Type type, string member) =>
-        rule.Must(text => text is null || ChoiceNames.Parse(type, text) is not null).WithMessage((_, text) => ChoiceNames.ErrorFor(type, member, text!));
+        rule.Must(text => text is null || ChoiceNames.Parse(type, text) is not null)
+            .WithMessage((_, text) => ChoiceNames.ErrorFor(type, member, text!));
 }

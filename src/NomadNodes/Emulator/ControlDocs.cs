@@ -5,11 +5,17 @@ namespace NomadNodes.Emulator;
 /// <summary>The parts of the API document that all emulator paths share. docs/control-api.md contains the details.</summary>
 internal static class ControlDocs
 {
-    public static readonly ParameterDoc Secrets = ParameterDoc.Switch("secrets", "Whether to include the secrets of nodes and tokens. The default is false.", "false");
+    public static readonly ParameterDoc Secrets = ParameterDoc.Switch(
+        "secrets", "Whether to include the secrets of nodes and tokens. The default is false.", "false");
 
-    public static ParameterDoc Token => ParameterDoc.Header("X-Emulator-Token", "Required if the setting Control:Token is not empty.", "secret");
+    public static ParameterDoc Token =>
+        ParameterDoc.Header("X-Emulator-Token", "Required if the setting Control:Token is not empty.", "secret");
 
-    public static ResponseDoc Rejected => new(403, "The caller may not use the control API", ResponseDoc.Json, new Example("""{"Errors": ["The control API accepts requests from this machine only."]}""", typeof(ErrorsResponse)));
+    public static ResponseDoc Rejected => new(
+        403,
+        "The caller may not use the control API",
+        ResponseDoc.Json,
+        new Example("""{"Errors": ["The control API accepts requests from this machine only."]}""", typeof(ErrorsResponse)));
 
     public static EndpointDoc Node(string summary, string description, BodyDoc? body, ResponseDoc done) => new(summary)
     {
@@ -20,31 +26,49 @@ internal static class ControlDocs
         [
             done,
             Invalid("'x' is not a full node ID."),
-            new ResponseDoc(404, "The node does not exist", ResponseDoc.Json, new Example("""{"Errors": ["node not found"]}""", typeof(ErrorsResponse))),
+            new ResponseDoc(
+                404,
+                "The node does not exist",
+                ResponseDoc.Json,
+                new Example("""{"Errors": ["node not found"]}""", typeof(ErrorsResponse))),
             Rejected,
         ],
     };
 
-    public static EndpointDoc Call(string summary, string description, BodyDoc? body, ResponseDoc done, string? error = null) => new(summary)
-    {
-        Description = description,
-        Parameters = [Token],
-        Body = body,
-        Responses = error is null ? [done, Rejected] : [done, Invalid(error), Rejected],
-    };
+    public static EndpointDoc Call(string summary, string description, BodyDoc? body, ResponseDoc done, string? error = null) =>
+        new(summary)
+        {
+            Description = description,
+            Parameters = [Token],
+            Body = body,
+            Responses = error is null ? [done, Rejected] : [done, Invalid(error), Rejected],
+        };
 
     /// <summary>Describes an endpoint for an object that the path names and that may not exist.</summary>
-    public static EndpointDoc Named(string summary, string description, string what, string example, ResponseDoc done, string missing, BodyDoc? body = null) => new(summary)
-    {
-        Description = description,
-        Parameters = [ParameterDoc.Path("name", what, example), Token],
-        Body = body,
-        Responses = [done, Invalid("'x y' is not a valid name."), new ResponseDoc(404, "The name does not exist", ResponseDoc.Json, new Example($$"""{"Errors": ["{{missing}}"]}""", typeof(ErrorsResponse))), Rejected],
-    };
+    public static EndpointDoc Named(
+        string summary, string description, string what, string example, ResponseDoc done, string missing, BodyDoc? body = null) =>
+        new(summary)
+        {
+            Description = description,
+            Parameters = [ParameterDoc.Path("name", what, example), Token],
+            Body = body,
+            Responses =
+            [
+                done,
+                Invalid("'x y' is not a valid name."),
+                new ResponseDoc(
+                    404,
+                    "The name does not exist",
+                    ResponseDoc.Json,
+                    new Example($$"""{"Errors": ["{{missing}}"]}""", typeof(ErrorsResponse))),
+                Rejected,
+            ],
+        };
 
     public static ResponseDoc Index(string description) => Response(description, new Example("""{"Index": 22}""", typeof(IndexResponse)));
 
     public static ResponseDoc Response(string description, Example example) => new(200, description, ResponseDoc.Json, example);
 
-    public static ResponseDoc Invalid(string error) => new(400, "All validation errors", ResponseDoc.Json, new Example($$"""{"Errors": ["{{error}}"]}""", typeof(ErrorsResponse)));
+    public static ResponseDoc Invalid(string error) =>
+        new(400, "All validation errors", ResponseDoc.Json, new Example($$"""{"Errors": ["{{error}}"]}""", typeof(ErrorsResponse)));
 }

@@ -16,7 +16,8 @@ namespace NomadNodes.Emulator;
 internal sealed class ControlGuard(ControlSettings settings)
 {
     private const string PlainTarget = "The control API does not accept an absolute URL as the request target. Send the path alone.";
-    private const string NoWebPages = "The control API does not accept requests from web pages of other sites. This request has a foreign Origin or Sec-Fetch-Site header.";
+    private const string NoWebPages = "The control API does not accept requests from web pages of other sites. "
+        + "This request has a foreign Origin or Sec-Fetch-Site header.";
 
     private static readonly FaultForm JsonForm = new(ControlJson.RejectAsync);
 
@@ -50,12 +51,17 @@ internal sealed class ControlGuard(ControlSettings settings)
 
         if (context.Response.StatusCode == StatusCodes.Status404NotFound)
         {
-            await ControlJson.RejectAsync(context, ["The control API does not have this endpoint. GET /_emulator and /swagger list the endpoints."], StatusCodes.Status404NotFound);
+            await ControlJson.RejectAsync(
+                context,
+                ["The control API does not have this endpoint. GET /_emulator and /swagger list the endpoints."],
+                StatusCodes.Status404NotFound);
         }
         else if (context.Response.StatusCode == StatusCodes.Status405MethodNotAllowed)
         {
             await ControlJson.RejectAsync(
-                context, [$"This endpoint of the control API accepts {context.Response.Headers.Allow}, not {context.Request.Method}."], StatusCodes.Status405MethodNotAllowed);
+                context,
+                [$"This endpoint of the control API accepts {context.Response.Headers.Allow}, not {context.Request.Method}."],
+                StatusCodes.Status405MethodNotAllowed);
         }
     }
 
@@ -68,7 +74,9 @@ internal sealed class ControlGuard(ControlSettings settings)
 
         if (settings.Access == ControlAccess.Loopback && !IsLoopback(context.Connection.RemoteIpAddress))
         {
-            return (403, "The control API accepts requests from this machine only. Set Control:Access to any to open it to other machines.");
+            return (
+                403,
+                "The control API accepts requests from this machine only. Set Control:Access to any to open it to other machines.");
         }
 
         // Files without data, which a link on any page may open.
@@ -89,11 +97,18 @@ internal sealed class ControlGuard(ControlSettings settings)
 
         if (_token is not null)
         {
-            return HasToken(context) ? null : (403, "The header X-Emulator-Token is missing or wrong. Send the value of the setting Control:Token.");
+            return HasToken(context)
+                ? null
+                : (403, "The header X-Emulator-Token is missing or wrong. Send the value of the setting Control:Token.");
         }
 
         var host = context.Request.Host.Host;
-        return IsKnownHost(host) ? null : (403, $"The control API does not accept the host name '{host}'. Use localhost or an IP address, or add the name to the setting Control:Hosts.");
+        return IsKnownHost(host)
+            ? null
+            : (
+                403,
+                $"The control API does not accept the host name '{host}'. "
+                    + "Use localhost or an IP address, or add the name to the setting Control:Hosts.");
     }
 
     private static bool IsLoopback(IPAddress? address) =>
@@ -101,12 +116,15 @@ internal sealed class ControlGuard(ControlSettings settings)
 
     // Browsers send no Origin header with a simple GET request to another site, but they always send Sec-Fetch-Site.
     private bool IsFromOtherSite(HttpRequest request) =>
-        request.Headers["Sec-Fetch-Site"].Any(site => site is not ("none" or "same-origin")) || (request.Headers.Origin.Count > 0 && !IsOwnOrigin(request));
+        request.Headers["Sec-Fetch-Site"].Any(site => site is not ("none" or "same-origin"))
+        || (request.Headers.Origin.Count > 0 && !IsOwnOrigin(request));
 
     // The Host header must be checked even if there is a token, because another site can point its name to this server. Its pages would
     // then have that origin.
     private bool IsOwnOrigin(HttpRequest request) =>
-        request.Headers.Origin is [{ } origin] && origin.Equals($"{request.Scheme}://{request.Host.Value}", StringComparison.OrdinalIgnoreCase) && IsKnownHost(request.Host.Host);
+        request.Headers.Origin is [{ } origin]
+        && origin.Equals($"{request.Scheme}://{request.Host.Value}", StringComparison.OrdinalIgnoreCase)
+        && IsKnownHost(request.Host.Host);
 
     /// <summary>
     /// Compares in constant time, so that the duration reveals nothing about the token. Header values are decoded as Latin-1, which keeps

@@ -17,11 +17,18 @@ internal static class DocumentationControl
     private const string Prefix = "NomadNodes.Docs.";
 
     private static readonly EndpointDoc List = ControlDocs.Call(
-        "List the pages of the documentation", "An HTML page with links.", null, new ResponseDoc(200, "The pages.", "text/html", "<ul>…</ul>"));
+        "List the pages of the documentation",
+        "An HTML page with links.",
+        null,
+        new ResponseDoc(200, "The pages.", "text/html", "<ul>…</ul>"));
 
     private static readonly EndpointDoc Show = ControlDocs.Named(
-        "Read a page of the documentation", "Markdown, sent as plain text so that browsers show it.", "The page's name.", "control-api.md",
-        new ResponseDoc(200, "The page.", "text/plain", "# The control API"), "The page 'x' does not exist. The pages are README.md, control-api.md.");
+        "Read a page of the documentation",
+        "Markdown, sent as plain text so that browsers show it.",
+        "The page's name.",
+        "control-api.md",
+        new ResponseDoc(200, "The page.", "text/plain", "# The control API"),
+        "The page 'x' does not exist. The pages are README.md, control-api.md.");
 
     private static Assembly Assembly => typeof(DocumentationControl).Assembly;
 
@@ -32,7 +39,12 @@ internal static class DocumentationControl
     }
 
     private static List<string> Names() =>
-        [.. Assembly.GetManifestResourceNames().Where(name => name.StartsWith(Prefix, StringComparison.Ordinal)).Select(name => name[Prefix.Length..]).Order(StringComparer.OrdinalIgnoreCase)];
+    [
+        .. Assembly.GetManifestResourceNames()
+            .Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
+            .Select(name => name[Prefix.Length..])
+            .Order(StringComparer.OrdinalIgnoreCase),
+    ];
 
     private static async Task ListAsync(HttpContext context)
     {
@@ -44,7 +56,8 @@ internal static class DocumentationControl
 
         context.Response.ContentType = "text/html; charset=utf-8";
         await context.Response.WriteAsync(
-            $"<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>NomadNodes documentation</title></head>\n<body><h1>Documentation</h1>\n<ul>\n{string.Join('\n', links)}\n</ul></body></html>\n",
+            "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>NomadNodes "
+                + $"documentation</title></head>\n<body><h1>Documentation</h1>\n<ul>\n{string.Join('\n', links)}\n</ul></body></html>\n",
             context.RequestAborted);
     }
 

@@ -8,7 +8,8 @@ internal static class DurationText
     public static string Of(TimeSpan time) => GoDuration.Format(time.Ticks * TimeSpan.NanosecondsPerTick);
 
     /// <summary>Returns null if the text is missing, not a valid duration or negative.</summary>
-    public static TimeSpan? Parse(string? text) => ParseNanoseconds(text) is { } nanoseconds ? TimeSpan.FromTicks(nanoseconds / TimeSpan.NanosecondsPerTick) : null;
+    public static TimeSpan? Parse(string? text) =>
+        ParseNanoseconds(text) is { } nanoseconds ? TimeSpan.FromTicks(nanoseconds / TimeSpan.NanosecondsPerTick) : null;
 
     /// <inheritdoc cref="Parse"/>
     public static long? ParseNanoseconds(string? text) =>

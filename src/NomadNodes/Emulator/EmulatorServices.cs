@@ -8,7 +8,14 @@ namespace NomadNodes.Emulator;
 /// <summary>The services of a cluster for the control API: they replace the state as a whole, and change the fleet.</summary>
 internal sealed class EmulatorServices
 {
-    public EmulatorServices(StateStore store, NodeAgentStates agents, NodeEvaluations evaluations, IResettableClock clock, SeededRandom random, ServerSettings settings, SeedCatalog seeds)
+    public EmulatorServices(
+        StateStore store,
+        NodeAgentStates agents,
+        NodeEvaluations evaluations,
+        IResettableClock clock,
+        SeededRandom random,
+        ServerSettings settings,
+        SeedCatalog seeds)
     {
         Steps = new StepGate();
         Resets = new ClusterResets(store, Steps, agents, settings, random, clock, seeds);

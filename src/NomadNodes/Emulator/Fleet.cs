@@ -9,7 +9,8 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>Changes the number of nodes in a generated fleet.</summary>
-internal sealed class Fleet(StateStore store, NodeEvaluations evaluations, SeededRandom random, string release, IntegrationSettings? integrations = null)
+internal sealed class Fleet(
+    StateStore store, NodeEvaluations evaluations, SeededRandom random, string release, IntegrationSettings? integrations = null)
 {
     /// <summary>The maximum number of nodes.</summary>
     public const int MaxNodes = 100_000;
@@ -22,7 +23,10 @@ internal sealed class Fleet(StateStore store, NodeEvaluations evaluations, Seede
     {
         // The nodes are created here and not on the writer's thread, where they would delay other writes.
         var existing = NumbersOf(store.Current);
-        var newNodes = Enumerable.Range(1, plan.Count).Where(number => !existing.Contains(number)).Select(number => CreateNode(plan, number)).ToList();
+        var newNodes = Enumerable.Range(1, plan.Count)
+            .Where(number => !existing.Contains(number))
+            .Select(number => CreateNode(plan, number))
+            .ToList();
         var surplus = existing.Where(number => number > plan.Count).Order().Select(FleetNames.IdOf).ToList();
         return await store.WriteAsync(write => Change(write, plan.Count, newNodes, surplus));
     }
@@ -146,7 +150,9 @@ internal static class FleetNames
     public static int NumberOf(UuidKey id, Node node)
     {
         var digits = node.Name.AsSpan(node.Name.LastIndexOf('-') + 1);
-        return int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number > 0 && IdOf(number) == id ? number : 0;
+        return int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number > 0 && IdOf(number) == id
+            ? number
+            : 0;
     }
 }
 

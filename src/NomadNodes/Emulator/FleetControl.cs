@@ -14,8 +14,11 @@ internal static class FleetControl
 {
     private static readonly EndpointDoc Doc = ControlDocs.Call(
         "Set the size of the fleet",
-        "Adds or removes numbered nodes until the fleet has Count of them. New nodes follow Template; nodes with the highest numbers are removed first. Other nodes do not change.",
-        new BodyDoc("The size, a template for new nodes, and their node pools by weight.", new Example("""{"Count": 5000, "Template": {"Datacenter": "dc2"}, "Pools": {"default": 3, "gpu": 1}}""", typeof(FleetPlan))),
+        "Adds or removes numbered nodes until the fleet has Count of them. New nodes follow Template; "
+            + "nodes with the highest numbers are removed first. Other nodes do not change.",
+        new BodyDoc(
+            "The size, a template for new nodes, and their node pools by weight.",
+            new Example("""{"Count": 5000, "Template": {"Datacenter": "dc2"}, "Pools": {"default": 3, "gpu": 1}}""", typeof(FleetPlan))),
         ControlDocs.Response("Done.", new Example("""{"Index": 5007, "Count": 5000, "Added": 5000, "Removed": 0}""", typeof(FleetChange))),
         "Count: -1 is not a whole number between 0 and 100000.");
 
@@ -72,7 +75,8 @@ internal static class ScaleRequest
         CheckedJson.RejectOthers(fleet, SeedMembers, found);
         ReadCount(fleet, found);
         var template = ReadTemplate(fleet, found);
-        if (CheckedJson.FindMember(fleet, nameof(SeedFleet.NodePool)) is { ValueKind: JsonValueKind.String } element && element.GetString() is { Length: > 0 } pool)
+        if (CheckedJson.FindMember(fleet, nameof(SeedFleet.NodePool)) is { ValueKind: JsonValueKind.String } element
+            && element.GetString() is { Length: > 0 } pool)
         {
             if (!NodePoolName.IsValid(pool) || pool == NodePool.All)
             {

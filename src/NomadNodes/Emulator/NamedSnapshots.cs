@@ -16,7 +16,8 @@ namespace NomadNodes.Emulator;
 /// </param>
 /// <param name="clock">The clock, which is restored if it is manual.</param>
 /// <param name="most">The maximum number of snapshots.</param>
-internal sealed class NamedSnapshots(StateStore store, StepGate gate, NodeAgentStates agents, ClusterResets resets, SeededRandom random, IResettableClock clock, int most)
+internal sealed class NamedSnapshots(
+    StateStore store, StepGate gate, NodeAgentStates agents, ClusterResets resets, SeededRandom random, IResettableClock clock, int most)
 {
     private readonly ConcurrentDictionary<string, NamedSnapshot> _snapshots = new(StringComparer.Ordinal);
 
@@ -48,7 +49,8 @@ internal sealed class NamedSnapshots(StateStore store, StepGate gate, NodeAgentS
     /// Restores a snapshot, including the options of the cluster and the states of the agents. Nomad: blocking queries continue to wait if
     /// the index is not above theirs. Returns the index.
     /// </summary>
-    public async Task<Outcome<ulong>> RestoreAsync(string name) => Find(name).Succeeded(out var snapshot, out var error) ? await RestoreAsync(snapshot) : error;
+    public async Task<Outcome<ulong>> RestoreAsync(string name) =>
+        Find(name).Succeeded(out var snapshot, out var error) ? await RestoreAsync(snapshot) : error;
 
     /// <summary>Restores a state that can come from another cluster.</summary>
     public async Task<ulong> RestoreAsync(NamedSnapshot snapshot)
@@ -82,7 +84,8 @@ internal sealed class NamedSnapshots(StateStore store, StepGate gate, NodeAgentS
 /// <param name="Mode">The options that were in effect.</param>
 /// <param name="Agents">The states of agents that differ from the default.</param>
 /// <param name="ManualTime">The time of a manual clock, or null if the clock was running.</param>
-internal sealed record NamedSnapshot(string Name, Snapshot State, ClusterMode Mode, IReadOnlyDictionary<UuidKey, NodeAgentState> Agents, DateTimeOffset? ManualTime)
+internal sealed record NamedSnapshot(
+    string Name, Snapshot State, ClusterMode Mode, IReadOnlyDictionary<UuidKey, NodeAgentState> Agents, DateTimeOffset? ManualTime)
 {
     /// <summary>Exports the snapshot.</summary>
     /// <param name="withSecrets">Whether to include the secrets of nodes and tokens.</param>
@@ -92,7 +95,9 @@ internal sealed record NamedSnapshot(string Name, Snapshot State, ClusterMode Mo
     /// <param name="isThatTime">Whether the clock has the time of the snapshot again. If not, the silence of agents begins now.</param>
     /// <param name="now">The current time.</param>
     public IEnumerable<KeyValuePair<UuidKey, NodeAgentState>> AgentsAgain(bool isThatTime, DateTimeOffset now) =>
-        isThatTime ? Agents : Agents.Select(agent => KeyValuePair.Create(agent.Key, agent.Value.Silent ? agent.Value with { Since = now } : agent.Value));
+        isThatTime
+            ? Agents
+            : Agents.Select(agent => KeyValuePair.Create(agent.Key, agent.Value.Silent ? agent.Value with { Since = now } : agent.Value));
 }
 
 /// <summary>The errors of named snapshots.</summary>
@@ -102,5 +107,8 @@ internal static class SnapshotErrors
         new(404, Suggestion.NotFound("snapshot", name, names));
 
     public static ApiError TooMany(int most) =>
-        new(409, $"There are {most} snapshots, which is the limit. Delete one with DELETE /_emulator/snapshots/:name, or raise Control:MaxSnapshots.");
+        new(
+            409,
+            $"There are {most} snapshots, which is the limit. Delete one with DELETE /_emulator/snapshots/:name, "
+                + "or raise Control:MaxSnapshots.");
 }

@@ -16,9 +16,17 @@ internal static class PlacementControl
 {
     private static readonly EndpointDoc Doc = ControlDocs.Call(
         "Create allocations without the scheduler",
-        "One allocation or a list; either all are created or none. Each names an existing job, or contains it as Job. Generated if left out: ID, Name (with the lowest free index), TaskGroup (if there is only one), EvalID, statuses, and the resources that the job requires.",
-        new BodyDoc("The allocations.", new Example("""{"JobID": "web", "NodeID": "f7476465-4d6e-c0de-26d0-e383c49be941", "ClientStatus": "running", "Healthy": true}""", typeof(AllocationRequest))),
-        ControlDocs.Response("Created.", """{"Index": 22, "Allocations": [{"ID": "fefe81d0-08b2-4eca-fae6-6560cde46d31", "Name": "web.g[0]"}]}"""),
+        "One allocation or a list; either all are created or none. Each names an existing job, or contains it as Job. "
+            + "Generated if left out: ID, Name (with the lowest free index), TaskGroup (if there is only one), EvalID, statuses, "
+            + "and the resources that the job requires.",
+        new BodyDoc(
+            "The allocations.",
+            new Example(
+                """{"JobID": "web", "NodeID": "f7476465-4d6e-c0de-26d0-e383c49be941", "ClientStatus": "running", "Healthy": true}""",
+                typeof(AllocationRequest))),
+        ControlDocs.Response(
+            "Created.",
+            """{"Index": 22, "Allocations": [{"ID": "fefe81d0-08b2-4eca-fae6-6560cde46d31", "Name": "web.g[0]"}]}"""),
         "JobID: the job 'web' does not exist in the namespace 'default'.");
 
     public static void MapPlacements(this IEndpointRouteBuilder control, ClusterServices cluster) =>
@@ -45,7 +53,9 @@ internal static class PlacementControl
         }
         else
         {
-            await ControlJson.WriteAsync(context, new { placed.Index, Allocations = placed.Allocations.Select(alloc => new { alloc.ID, alloc.Name }) });
+            await ControlJson.WriteAsync(
+                context,
+                new { placed.Index, Allocations = placed.Allocations.Select(alloc => new { alloc.ID, alloc.Name }) });
         }
     }
 }
@@ -117,7 +127,8 @@ internal sealed record AllocationsRequest(IReadOnlyList<RequestedAllocation> All
 {
     private const string List = "Allocations";
 
-    private static readonly JsonTypeInfo<AllocationRequest> Type = (JsonTypeInfo<AllocationRequest>)ControlJson.Options.GetTypeInfo(typeof(AllocationRequest));
+    private static readonly JsonTypeInfo<AllocationRequest> Type =
+        (JsonTypeInfo<AllocationRequest>)ControlJson.Options.GetTypeInfo(typeof(AllocationRequest));
 
     private static readonly string[] Members = [.. Type.Properties.Select(member => member.Name)];
 
@@ -149,7 +160,13 @@ internal sealed record AllocationsRequest(IReadOnlyList<RequestedAllocation> All
         }
         else
         {
-            return new AllocationsRequest([.. root.EnumerateArray().Select((element, i) => Read(element, region, $"{List}[{i}]", errors)).OfType<RequestedAllocation>()], List);
+            return new AllocationsRequest(
+                [
+                    .. root.EnumerateArray()
+                        .Select((element, i) => Read(element, region, $"{List}[{i}]", errors))
+                        .OfType<RequestedAllocation>(),
+                ],
+                List);
         }
 
         return null;
@@ -159,7 +176,8 @@ internal sealed record AllocationsRequest(IReadOnlyList<RequestedAllocation> All
     {
         var at = place.Length == 0 ? "" : place + ".";
         // An allocation that a server has exported always has a ModifyIndex.
-        var isShown = element.ValueKind == JsonValueKind.Object && CheckedJson.FindMember(element, nameof(Allocation.ModifyIndex)) is not null;
+        var isShown = element.ValueKind == JsonValueKind.Object
+            && CheckedJson.FindMember(element, nameof(Allocation.ModifyIndex)) is not null;
         if (element.ValueKind == JsonValueKind.Object && !isShown)
         {
             var wrong = new List<string>();
@@ -167,7 +185,9 @@ internal sealed record AllocationsRequest(IReadOnlyList<RequestedAllocation> All
             errors.AddRange(wrong.Select(error => at + error));
         }
 
-        var alloc = isShown ? CheckedJson.Read(element, ModelJson.Default.Allocation, place, errors) : CheckedJson.Read(element, Type, place, errors)?.ToAllocation();
+        var alloc = isShown
+            ? CheckedJson.Read(element, ModelJson.Default.Allocation, place, errors)
+            : CheckedJson.Read(element, Type, place, errors)?.ToAllocation();
         if (alloc is null)
         {
             return null;
@@ -179,6 +199,9 @@ internal sealed record AllocationsRequest(IReadOnlyList<RequestedAllocation> All
         }
 
         MemberCheck.FindWarnings(sent, ModelJson.Default.Job, at + nameof(Allocation.Job), errors);
-        return new RequestedAllocation(alloc with { Job = null }, DocumentJob.Read(sent, region, at + nameof(Allocation.Job), errors), JobMayExist: isShown);
+        return new RequestedAllocation(
+            alloc with { Job = null },
+            DocumentJob.Read(sent, region, at + nameof(Allocation.Job), errors),
+            JobMayExist: isShown);
     }
 }

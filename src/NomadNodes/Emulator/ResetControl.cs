@@ -20,7 +20,10 @@ internal static class ResetControl
     private static async Task ResetAsync(HttpContext context, ClusterServices cluster)
     {
         StateDocument? seed = null;
-        if (await ControlBody.ReadOrRejectAsync(context, Validator, (request, errors) => seed = cluster.Emulator.Resets.ReadSeed(request.Seed, errors)) is not { } request)
+        if (await ControlBody.ReadOrRejectAsync(
+            context,
+            Validator,
+            (request, errors) => seed = cluster.Emulator.Resets.ReadSeed(request.Seed, errors)) is not { } request)
         {
             return;
         }
@@ -64,9 +67,13 @@ internal static class ResetDocs
 {
     public static readonly EndpointDoc Reset = new("Reset the cluster to its seed")
     {
-        Description = "Blocking queries return the new state at once, and event streams end. Members that are left out have the values of the server's settings.",
+        Description = "Blocking queries return the new state at once, and event streams end. "
+            + "Members that are left out have the values of the server's settings.",
         Parameters = [ControlDocs.Token],
-        Body = new BodyDoc("Options that apply until the next reset.", new Example("""{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false}""", typeof(ModeRequest)), Required: false),
+        Body = new BodyDoc(
+            "Options that apply until the next reset.",
+            new Example("""{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false}""", typeof(ModeRequest)),
+            Required: false),
         Responses = [ControlDocs.Index("Done."), ControlDocs.Invalid("Seed: 'x' is not one of demo, empty."), ControlDocs.Rejected],
     };
 }

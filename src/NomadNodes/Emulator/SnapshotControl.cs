@@ -14,7 +14,8 @@ internal static class SnapshotControl
     {
         var snapshots = cluster.Emulator.Snapshots;
         var group = control.MapGroup("/snapshots");
-        group.MapGet("/", context => ControlJson.WriteAsync(context, new { Snapshots = snapshots.All.Select(Describe) })).Describe(() => SnapshotDocs.List);
+        group.MapGet("/", context => ControlJson.WriteAsync(context, new { Snapshots = snapshots.All.Select(Describe) }))
+            .Describe(() => SnapshotDocs.List);
         group.MapGet("/{name}", context => ShowAsync(context, snapshots)).Describe(() => SnapshotDocs.Show);
         group.MapPut("/{name}", context => SaveAsync(context, snapshots)).Describe(() => SnapshotDocs.Keep);
         group.MapPost("/{name}/restore", context => RestoreAsync(context, snapshots)).Describe(() => SnapshotDocs.Restore);
@@ -106,19 +107,23 @@ internal static class SnapshotDocs
 
     public static readonly EndpointDoc Keep = Named(
         "Save the current state as a snapshot",
-        "Includes how clients behave, and the time of a manual clock. Replaces a snapshot with the same name. Snapshots survive resets, and are lost when the server stops.",
+        "Includes how clients behave, and the time of a manual clock. Replaces a snapshot with the same name. "
+            + "Snapshots survive resets, and are lost when the server stops.",
         ControlDocs.Response("Saved.", """{"Name": "before", "Index": 22}"""));
 
     public static readonly EndpointDoc Restore = Named(
         "Restore a snapshot",
-        "Blocking queries return if the restored index is above theirs, and otherwise wait on, as on a real server. A manual clock returns to the time of the snapshot.",
+        "Blocking queries return if the restored index is above theirs, and otherwise wait on, as on a real server. "
+            + "A manual clock returns to the time of the snapshot.",
         ControlDocs.Index("Done."));
 
-    public static readonly EndpointDoc Remove = Named("Delete a snapshot", "", ControlDocs.Index("Deleted. The cluster's state does not change."));
+    public static readonly EndpointDoc Remove = Named(
+        "Delete a snapshot", "", ControlDocs.Index("Deleted. The cluster's state does not change."));
 
     private static EndpointDoc Named(string summary, string description, ResponseDoc done, params ParameterDoc[] more)
     {
-        var doc = ControlDocs.Named(summary, description, "The snapshot's name.", "before", done, "The snapshot 'x' does not exist. There are no snapshots.");
+        var doc = ControlDocs.Named(
+            summary, description, "The snapshot's name.", "before", done, "The snapshot 'x' does not exist. There are no snapshots.");
         return doc with { Parameters = [.. doc.Parameters, .. more] };
     }
 }

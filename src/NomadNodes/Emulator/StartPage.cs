@@ -38,11 +38,15 @@ internal static class StartPage
     }
 
     private static bool IsBrowserAtRoot(HttpRequest request) =>
-        request.Path.Value == "/" && (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method)) && AcceptsHtml(request.Headers.Accept.ToString());
+        request.Path.Value == "/"
+        && (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
+        && AcceptsHtml(request.Headers.Accept.ToString());
 
     // Clients that accept every type, such as curl, do not request a page.
     private static bool AcceptsHtml(string accept) => accept.Split(',').Any(part =>
-        MediaTypeWithQualityHeaderValue.TryParse(part, out var type) && Html.Equals(type.MediaType, StringComparison.OrdinalIgnoreCase) && type.Quality is not 0);
+        MediaTypeWithQualityHeaderValue.TryParse(part, out var type)
+        && Html.Equals(type.MediaType, StringComparison.OrdinalIgnoreCase)
+        && type.Quality is not 0);
 
     private static async Task WriteAsync(HttpResponse response, byte[] page)
     {

@@ -29,7 +29,8 @@ internal static class StateControl
         }
 
         context.Response.ContentType = "application/json";
-        return JsonSerializer.SerializeAsync(context.Response.Body, export(secrets == "true"), ModelJson.Default.StateDocument, context.RequestAborted);
+        return JsonSerializer.SerializeAsync(
+            context.Response.Body, export(secrets == "true"), ModelJson.Default.StateDocument, context.RequestAborted);
     }
 
     private static async Task ImportAsync(HttpContext context, ClusterStates states)
@@ -57,7 +58,10 @@ internal static class SchemaControl
     private const string Resource = "NomadNodes.Seeds.seed.schema.json";
 
     private static readonly EndpointDoc Doc = ControlDocs.Call(
-        "Get the JSON schema of seeds and exported states", "", null, ControlDocs.Response("The schema.", """{"$schema": "https://json-schema.org/draft/2020-12/schema"}"""));
+        "Get the JSON schema of seeds and exported states",
+        "",
+        null,
+        ControlDocs.Response("The schema.", """{"$schema": "https://json-schema.org/draft/2020-12/schema"}"""));
 
     public static void MapSchema(this IEndpointRouteBuilder control) => control.MapGet("/schema/seed.json", WriteAsync).Describe(() => Doc);
 
@@ -75,7 +79,8 @@ internal static class StateDocs
 {
     public static readonly EndpointDoc Export = new("Export the whole state as one document")
     {
-        Description = "Any server can import it. On import without secrets, existing nodes and tokens keep theirs, and others get new ones.",
+        Description =
+            "Any server can import it. On import without secrets, existing nodes and tokens keep theirs, and others get new ones.",
         Parameters = [ControlDocs.Secrets, ControlDocs.Token],
         Responses =
         [
@@ -89,7 +94,11 @@ internal static class StateDocs
     {
         Description = "An exported document, or a seed with node pools, nodes, namespaces, jobs and allocations.",
         Parameters = [ControlDocs.Token],
-        Body = new BodyDoc("The state.", new Example("""{"NodePools": [{"Name": "gpu"}], "Nodes": [{"ID": "1ac61e33-a465-2ace-f63f-cffa1285e7eb", "Name": "mew", "Datacenter": "dc1", "NodePool": "gpu"}]}""", typeof(StateDocument))),
+        Body = new BodyDoc(
+            "The state.",
+            new Example(
+                """{"NodePools": [{"Name": "gpu"}], "Nodes": [{"ID": "1ac61e33-a465-2ace-f63f-cffa1285e7eb", "Name": "mew", "Datacenter": "dc1", "NodePool": "gpu"}]}""",
+                typeof(StateDocument))),
         Responses = [ControlDocs.Index("Done."), ControlDocs.Invalid("Nodes[0].ID: 'x' is not a valid UUID."), ControlDocs.Rejected],
     };
 }

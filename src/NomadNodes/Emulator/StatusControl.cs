@@ -13,7 +13,11 @@ internal static class StatusControl
     public static void MapStatus(this IEndpointRouteBuilder control, ClusterServices cluster, ClockDriver clock, RequestCounters counters)
     {
         var startedAt = clock.Clock.GetUtcNow();
-        control.MapGet("/", context => ControlJson.WriteAsync(context, Describe(cluster.Store.Current, cluster.Emulator.Resets.Mode, clock, clock.Clock.GetUtcNow() - startedAt, counters)))
+        control.MapGet(
+                "/",
+                context => ControlJson.WriteAsync(
+                    context,
+                    Describe(cluster.Store.Current, cluster.Emulator.Resets.Mode, clock, clock.Clock.GetUtcNow() - startedAt, counters)))
             .Describe(() => StatusControlDocs.Status);
         control.MapGet("/health", context => ControlJson.WriteAsync(context, new { Status = "ok" }))
             .Describe(() => StatusControlDocs.Health);
@@ -30,7 +34,11 @@ internal static class StatusControl
         Clock = ClockControl.Describe(clock),
         Uptime = $"{uptime.TotalSeconds:0.0}s",
         Requests = new { Count = counters.Requests, Unknown = counters.Unknown.ToDictionary(entry => entry.Key, entry => entry.Value) },
-        Links = new[] { "/v1/nodes", "/_emulator/health", "/_emulator/reset", "/_emulator/state", "/_emulator/nodes", "/_emulator/clock", "/_emulator/faults", "/_emulator/requests" },
+        Links = new[]
+        {
+            "/v1/nodes", "/_emulator/health", "/_emulator/reset", "/_emulator/state",
+            "/_emulator/nodes", "/_emulator/clock", "/_emulator/faults", "/_emulator/requests",
+        },
     };
 }
 
@@ -42,7 +50,9 @@ internal static class StatusControlDocs
         Parameters = [ControlDocs.Token],
         Responses =
         [
-            ControlDocs.Response("The server.", """{"Version": "0.1.0", "Edition": "enterprise", "Simulation": "auto", "Acl": false, "Index": 21, "Counts": {"Nodes": 12, "NodePools": 4}, "Clock": {"Mode": "real", "Scale": 1, "Now": "2026-11-22T04:11:28+00:00"}, "Uptime": "4.0s", "Links": ["/v1/nodes"]}"""),
+            ControlDocs.Response(
+                "The server.",
+                """{"Version": "0.1.0", "Edition": "enterprise", "Simulation": "auto", "Acl": false, "Index": 21, "Counts": {"Nodes": 12, "NodePools": 4}, "Clock": {"Mode": "real", "Scale": 1, "Now": "2026-11-22T04:11:28+00:00"}, "Uptime": "4.0s", "Links": ["/v1/nodes"]}"""),
             ControlDocs.Rejected,
         ],
     };

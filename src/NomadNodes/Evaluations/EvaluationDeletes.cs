@@ -70,29 +70,31 @@ internal sealed class EvaluationDeletes(StateStore store)
         return found;
     });
 
-    private Task<Outcome<EvaluationsDeleted>> DeleteAsync(Func<WriteTransaction, Outcome<List<Evaluation>>> choose) => store.WriteAsync<Outcome<EvaluationsDeleted>>(write =>
-    {
-        if (!write.Scheduling.PauseEvalBroker)
+    private Task<Outcome<EvaluationsDeleted>> DeleteAsync(Func<WriteTransaction, Outcome<List<Evaluation>>> choose) =>
+        store.WriteAsync<Outcome<EvaluationsDeleted>>(write =>
         {
-            return EvaluationErrors.BrokerRuns;
-        }
+            if (!write.Scheduling.PauseEvalBroker)
+            {
+                return EvaluationErrors.BrokerRuns;
+            }
 
-        if (!choose(write).Succeeded(out var evals, out var error))
-        {
-            return error;
-        }
+            if (!choose(write).Succeeded(out var evals, out var error))
+            {
+                return error;
+            }
 
-        var index = write.NextIndex();
-        foreach (var eval in evals)
-        {
-            write.Evals.Remove(UuidKey.Of(eval.ID), index);
-        }
+            var index = write.NextIndex();
+            foreach (var eval in evals)
+            {
+                write.Evals.Remove(UuidKey.Of(eval.ID), index);
+            }
 
-        return new EvaluationsDeleted(evals.Count, index);
-    });
+            return new EvaluationsDeleted(evals.Count, index);
+        });
 
     private static bool IsOver(WriteTransaction write, Evaluation eval) =>
-        eval.IsTerminal && write.AllocsOfEval(UuidKey.Of(eval.ID)).All(alloc => alloc.IsTerminal && alloc.ClientStatus != AllocClientStatus.Running);
+        eval.IsTerminal
+        && write.AllocsOfEval(UuidKey.Of(eval.ID)).All(alloc => alloc.IsTerminal && alloc.ClientStatus != AllocClientStatus.Running);
 }
 
 /// <summary>The body of a request to delete evaluations, by ID or by a filter.</summary>

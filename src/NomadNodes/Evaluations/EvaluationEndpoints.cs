@@ -21,7 +21,9 @@ internal sealed class EvaluationEndpoints(EvaluationReads evaluations, Allocatio
     private async ValueTask<Response> ListAsync(ReadRequest request)
     {
         var list = new EvaluationListRequest(request.CreationList, request.Query.Get("status"), request.Query.Get("job"));
-        return request.Authorize(NamespaceCapability.ReadJob, out var error) ? await evaluations.ListAsync(list, request.Options, request.Aborted) : error;
+        return request.Authorize(NamespaceCapability.ReadJob, out var error)
+            ? await evaluations.ListAsync(list, request.Options, request.Aborted)
+            : error;
     }
 
     private Response Count(ReadRequest request)
@@ -43,16 +45,21 @@ internal sealed class EvaluationEndpoints(EvaluationReads evaluations, Allocatio
 
     private async ValueTask<Response> FindAsync(ReadRequest request)
     {
-        if (!request.TryReadBool("related", out var withRelated, out var error) || !request.Authorize(NamespaceCapability.ReadJob, out error))
+        if (!request.TryReadBool("related", out var withRelated, out var error)
+            || !request.Authorize(NamespaceCapability.ReadJob, out error))
         {
             return error;
         }
 
-        return Response.Find(await evaluations.FindAsync(request.Id, withRelated, request.Options, request.Aborted), EvaluationErrors.NotFound);
+        return Response.Find(
+            await evaluations.FindAsync(request.Id, withRelated, request.Options, request.Aborted),
+            EvaluationErrors.NotFound);
     }
 
     private async ValueTask<Response> ListAllocationsAsync(ReadRequest request) =>
-        request.Authorize(NamespaceCapability.ReadJob, out var error) ? await allocations.OfEvaluationAsync(request.Id, request.Options, request.Aborted) : error;
+        request.Authorize(NamespaceCapability.ReadJob, out var error)
+            ? await allocations.OfEvaluationAsync(request.Id, request.Options, request.Aborted)
+            : error;
 
     private async ValueTask<Response> DeleteAsync(WriteRequest request)
     {
@@ -73,7 +80,9 @@ internal sealed class EvaluationEndpoints(EvaluationReads evaluations, Allocatio
             return error;
         }
 
-        return Response.Written(hasFilter ? await deletes.DeleteAsync(body.Filter, request.Namespace) : await deletes.DeleteAsync(body.EvalIDs!), static response => response.Index);
+        return Response.Written(
+            hasFilter ? await deletes.DeleteAsync(body.Filter, request.Namespace) : await deletes.DeleteAsync(body.EvalIDs!),
+            static response => response.Index);
     }
 }
 
@@ -82,10 +91,14 @@ internal static class EvaluationDocs
 {
     public static readonly EndpointDoc List = new("List evaluations")
     {
-        Description = "The whole evaluations in the order of their creation or, with a prefix, ordered by ID. The token of a page has the form CreateIndex.ID or, with a prefix, ID.",
+        Description = "The whole evaluations in the order of their creation or, with a prefix, ordered by ID. "
+            + "The token of a page has the form CreateIndex.ID or, with a prefix, ID.",
         Parameters =
         [
-            ParameterDoc.Text("prefix", "The beginning of the evaluation ID. The number of hexadecimal digits must be even. Hyphens are ignored.", "5456bd7a"),
+            ParameterDoc.Text(
+                "prefix",
+                "The beginning of the evaluation ID. The number of hexadecimal digits must be even. Hyphens are ignored.",
+                "5456bd7a"),
             ParameterDoc.Text("status", "The status of the evaluations. It cannot be combined with a filter.", "blocked"),
             ParameterDoc.Text("job", "The job of the evaluations. It cannot be combined with a filter.", JobExamples.JobId),
             .. CommonDocs.Page, CommonDocs.Namespaces,
@@ -101,9 +114,13 @@ internal static class EvaluationDocs
 
     public static readonly EndpointDoc Delete = new("Delete evaluations")
     {
-        Description = "With IDs, either all evaluations are deleted or none. With a filter, the matching evaluations that have ended are deleted. The broker of the scheduler must be paused (PauseEvalBroker).",
-        Parameters = [ParameterDoc.Text("namespace", "The namespace for the filter. The default is default, and * stands for all namespaces.", "*")],
-        Body = new BodyDoc("Either EvalIDs or Filter.", new Example("""{"EvalIDs": ["5456bd7a-9fc0-c0dd-6131-cbee77f57577"], "Filter": ""}""", typeof(EvalDeleteRequest))),
+        Description = "With IDs, either all evaluations are deleted or none. With a filter, the matching evaluations that have ended are "
+            + "deleted. The broker of the scheduler must be paused (PauseEvalBroker).",
+        Parameters =
+            [ParameterDoc.Text("namespace", "The namespace for the filter. The default is default, and * stands for all namespaces.", "*")],
+        Body = new BodyDoc(
+            "Either EvalIDs or Filter.",
+            new Example("""{"EvalIDs": ["5456bd7a-9fc0-c0dd-6131-cbee77f57577"], "Filter": ""}""", typeof(EvalDeleteRequest))),
         Responses =
         [
             ResponseDoc.Written("The evaluations were deleted.", """{"Count": 1, "Index": 42}"""),
@@ -122,7 +139,9 @@ internal static class EvaluationDocs
         Parameters = [.. CommonDocs.Page.Where(one => one.Name == "filter"), CommonDocs.Namespaces],
         Responses =
         [
-            ResponseDoc.Read("The number of evaluations.", """{"Count": 3, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
+            ResponseDoc.Read(
+                "The number of evaluations.",
+                """{"Count": 3, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
             CommonDocs.Error("The filter cannot be parsed", EvaluationErrors.FilterUnreadable("1:1 (0): no match found, expected: …")),
         ],
     };
@@ -130,7 +149,8 @@ internal static class EvaluationDocs
     public static readonly EndpointDoc Find = new("Read an evaluation")
     {
         Description = "Empty members are left out.",
-        Parameters = [Id, ParameterDoc.Text("related", "If the value is true, the response includes stubs of the related evaluations.", "true")],
+        Parameters =
+            [Id, ParameterDoc.Text("related", "If the value is true, the response includes stubs of the related evaluations.", "true")],
         Responses =
         [
             ResponseDoc.Read("The evaluation.", JobExamples.Evaluation),
@@ -141,7 +161,8 @@ internal static class EvaluationDocs
 
     public static readonly EndpointDoc Allocations = new("List an evaluation's allocations")
     {
-        Description = "The stubs of the allocations that the evaluation placed or was the last to change, ordered by ID. For an evaluation that does not exist, the list is empty.",
+        Description = "The stubs of the allocations that the evaluation placed or was the last to change, ordered by ID. "
+            + "For an evaluation that does not exist, the list is empty.",
         Parameters = [Id],
         Responses =
         [

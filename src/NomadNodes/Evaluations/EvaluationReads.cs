@@ -29,7 +29,14 @@ internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking)
             return new(error);
         }
 
-        var query = new CreationListQuery<Evaluation>(store, CreationLists.Evals, list, prefix, options.Narrow(filter, static eval => eval.Namespace, NamespaceCapability.ReadJob), chooses ? IsWanted(request) : null, null);
+        var query = new CreationListQuery<Evaluation>(
+            store,
+            CreationLists.Evals,
+            list,
+            prefix,
+            options.Narrow(filter, static eval => eval.Namespace, NamespaceCapability.ReadJob),
+            chooses ? IsWanted(request) : null,
+            null);
         return blocking.RunAsync(query, options, aborted);
     }
 
@@ -45,12 +52,17 @@ internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking)
             return EvaluationErrors.LookupFailed(reason);
         }
 
-        if (key is { } known && store.Current.Evals.Find(known) is { } eval && !options.Shows(eval.Record.Namespace, NamespaceCapability.ReadJob))
+        if (key is { } known
+            && store.Current.Evals.Find(known) is { } eval
+            && !options.Shows(eval.Record.Namespace, NamespaceCapability.ReadJob))
         {
             return AclErrors.PermissionDenied;
         }
 
-        var response = await blocking.RunAsync(new RowQuery<UuidKey, Evaluation>(store, Schemas.Evals, static state => state.Evals, key), options, aborted);
+        var response = await blocking.RunAsync(
+            new RowQuery<UuidKey, Evaluation>(store, Schemas.Evals, static state => state.Evals, key),
+            options,
+            aborted);
         return withRelated && key is { } present ? WithRelated(response, present) : response;
     }
 
@@ -85,7 +97,9 @@ internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking)
         for (var at = evals.Rows.First(); at.IsValid; at.MoveNext())
         {
             var eval = at.Row.Record;
-            if (!prefix.Matches(at.Key) || (ns != Permission.AllNamespaces && eval.Namespace != ns) || !options.Shows(eval.Namespace, NamespaceCapability.ReadJob))
+            if (!prefix.Matches(at.Key)
+                || (ns != Permission.AllNamespaces && eval.Namespace != ns)
+                || !options.Shows(eval.Namespace, NamespaceCapability.ReadJob))
             {
                 continue;
             }

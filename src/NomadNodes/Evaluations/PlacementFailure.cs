@@ -22,7 +22,8 @@ internal static class PlacementFailure
         {
             if (reasons is { Count: > 0 })
             {
-                parts.Add($"{word}: {string.Join(", ", reasons.OrderByDescending(reason => reason.Value).ThenBy(reason => reason.Key, StringComparer.Ordinal).Select(reason => $"{reason.Key} ({reason.Value})"))}");
+                parts.Add(
+                    $"{word}: {string.Join(", ", reasons.OrderByDescending(reason => reason.Value).ThenBy(reason => reason.Key, StringComparer.Ordinal).Select(reason => $"{reason.Key} ({reason.Value})"))}");
             }
         }
     }

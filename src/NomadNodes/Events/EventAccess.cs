@@ -54,7 +54,8 @@ internal sealed class EventAccess(Callers callers, EventStreamRequest request, I
     private bool Allows(Permissions permissions, string topic) => topic switch
     {
         EventTopic.Node => permissions.Allow(Permission.NodeRead),
-        EventTopic.Deployment or EventTopic.Evaluation or EventTopic.Allocation or EventTopic.Job or "Service" or "CSIPlugin" => AllowsNamespace(permissions, NamespaceCapability.ReadJob),
+        EventTopic.Deployment or EventTopic.Evaluation or EventTopic.Allocation or EventTopic.Job or "Service" or "CSIPlugin" =>
+            AllowsNamespace(permissions, NamespaceCapability.ReadJob),
         "HostVolume" => AllowsNamespace(permissions, NamespaceCapability.HostVolumeRead),
         "CSIVolume" => AllowsNamespace(permissions, NamespaceCapability.CsiReadVolume),
         "Operator" => permissions.Allow(Permission.OperatorRead),

@@ -12,7 +12,8 @@ internal readonly struct StreamTurns : ICriticalNotifyCompletion
     private const int LinesAtOnce = 16;
 
     // The process has one, like the thread pool.
-    private static readonly TaskScheduler Turns = new ConcurrentExclusiveSchedulerPair(TaskScheduler.Default, Math.Max(1, Environment.ProcessorCount / 2), LinesAtOnce).ConcurrentScheduler;
+    private static readonly TaskScheduler Turns = new ConcurrentExclusiveSchedulerPair(
+        TaskScheduler.Default, Math.Max(1, Environment.ProcessorCount / 2), LinesAtOnce).ConcurrentScheduler;
 
     /// <summary>Waits for the next turn: <c>await StreamTurns.Next;</c>.</summary>
     public static StreamTurns Next => default;
@@ -27,5 +28,6 @@ internal readonly struct StreamTurns : ICriticalNotifyCompletion
 
     public void OnCompleted(Action continuation) => UnsafeOnCompleted(continuation);
 
-    public void UnsafeOnCompleted(Action continuation) => Task.Factory.StartNew(continuation, CancellationToken.None, TaskCreationOptions.DenyChildAttach, Turns);
+    public void UnsafeOnCompleted(Action continuation) =>
+        Task.Factory.StartNew(continuation, CancellationToken.None, TaskCreationOptions.DenyChildAttach, Turns);
 }

@@ -50,7 +50,11 @@ internal static class HclItems
     /// Gets the items with a name. Letter case is ignored. The name is removed from their keys, so that only the labels remain.
     /// </summary>
     public static IReadOnlyList<HclItem> Named(IReadOnlyList<HclItem> items, string name) =>
-        [.. items.Where(item => item.Keys[0].Value.Equals(name, StringComparison.OrdinalIgnoreCase)).Select(item => item with { Keys = [.. item.Keys.Skip(1)] })];
+    [
+        .. items
+            .Where(item => item.Keys[0].Value.Equals(name, StringComparison.OrdinalIgnoreCase))
+            .Select(item => item with { Keys = [.. item.Keys.Skip(1)] }),
+    ];
 }
 
 /// <summary>

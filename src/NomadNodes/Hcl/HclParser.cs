@@ -78,7 +78,8 @@ internal sealed class HclParser
         {
             HclTokenKind.Assign => ReadValue(),
             HclTokenKind.LBrace => ReadObject(),
-            _ => Fail<HclNode>($"key '{string.Join(' ', keys.Select(key => key.Text))}' expected start of object ('{{') or assignment ('=')"),
+            _ => Fail<HclNode>(
+                $"key '{string.Join(' ', keys.Select(key => key.Text))}' expected start of object ('{{') or assignment ('=')"),
         };
         return value is null ? null : new HclItem(keys, value);
     }
@@ -124,7 +125,8 @@ internal sealed class HclParser
 
     private HclNode? ReadValue() => Take().Kind switch
     {
-        HclTokenKind.Number or HclTokenKind.Float or HclTokenKind.Bool or HclTokenKind.String or HclTokenKind.Heredoc => new HclLiteral(_token),
+        HclTokenKind.Number or HclTokenKind.Float or HclTokenKind.Bool or HclTokenKind.String or HclTokenKind.Heredoc =>
+            new HclLiteral(_token),
         HclTokenKind.LBrace => ReadObject(),
         HclTokenKind.LBrack => ReadList(),
         HclTokenKind.Eof => null,
@@ -146,7 +148,9 @@ internal sealed class HclParser
             return null;
         }
 
-        return Take().Kind == HclTokenKind.RBrace ? new HclObject(start, items) : Fail<HclObject>($"object expected closing RBRACE got: {_token.KindName}");
+        return Take().Kind == HclTokenKind.RBrace
+            ? new HclObject(start, items)
+            : Fail<HclObject>($"object expected closing RBRACE got: {_token.KindName}");
     }
 
     private HclList? ReadList()

@@ -184,7 +184,10 @@ internal static class HclCharacters
 
     /// <summary>Gets whether a name can begin with the character.</summary>
     public static bool IsLetter(int value) =>
-        value == '_' || (value is >= 0 and < 128 ? char.IsAsciiLetter((char)value) : System.Text.Rune.IsValid(value) && System.Text.Rune.IsLetter(new(value)));
+        value == '_'
+        || (value is >= 0 and < 128
+            ? char.IsAsciiLetter((char)value)
+            : System.Text.Rune.IsValid(value) && System.Text.Rune.IsLetter(new(value)));
 
     /// <summary>Gets whether a name can contain the character after its first one.</summary>
     public static bool IsOfName(int value) => IsLetter(value) || IsDigit(value) || value is '-' or '.'

@@ -18,7 +18,8 @@ internal sealed class HclSource(string text, Action<string> complain)
     private (int Line, int Column) _before;
 
     /// <summary>Gets the position of the last character. HCL: a line feed has the position of the end of its line.</summary>
-    public HclPosition Position => _column > 0 ? new(_line, _column) : _lengthOfLastLine > 0 ? new(_line - 1, _lengthOfLastLine) : new(1, 1);
+    public HclPosition Position =>
+        _column > 0 ? new(_line, _column) : _lengthOfLastLine > 0 ? new(_line - 1, _lengthOfLastLine) : new(1, 1);
 
     /// <summary>Gets the number of UTF-16 characters that were read.</summary>
     public int Offset => _at;

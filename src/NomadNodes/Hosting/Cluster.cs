@@ -17,14 +17,27 @@ internal sealed class Cluster : IAsyncDisposable
     private readonly ClockFollower? _follower;
     private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private Cluster(ServerSettings settings, StateStore store, SimulatedClock clock, SeededRandom random, TimeProvider time, TimeProvider? followed, ILoggerFactory logs, SeedCatalog seeds)
+    private Cluster(
+        ServerSettings settings,
+        StateStore store,
+        SimulatedClock clock,
+        SeededRandom random,
+        TimeProvider time,
+        TimeProvider? followed,
+        ILoggerFactory logs,
+        SeedCatalog seeds)
     {
         Store = store;
         Blocking = new BlockingQuery(store.Watches, settings.Clock.Waits is ClockWaits.Virtual ? clock : time, random.NewRandom());
         Services = new ClusterServices(store, Blocking, settings, clock, clock, random, logs, seeds);
         _localClient = settings.Client.Enabled ? new LocalClient(settings, logs.CreateLogger("client")) : null;
-        _simulation = new SimulationLoop(SimulationComponents.All(settings.Simulation, _localClient), store, Services, clock, time, logs.CreateLogger<SimulationLoop>());
-        Traffic = new Traffic(new RequestJournal(settings.Journal.Capacity, time), new FaultRules(random.Fraction, time), Services.Callers.AccessorOf, new UrlSecrets(Services.Callers.IsSecret));
+        _simulation = new SimulationLoop(
+            SimulationComponents.All(settings.Simulation, _localClient), store, Services, clock, time, logs.CreateLogger<SimulationLoop>());
+        Traffic = new Traffic(
+            new RequestJournal(settings.Journal.Capacity, time),
+            new FaultRules(random.Fraction, time),
+            Services.Callers.AccessorOf,
+            new UrlSecrets(Services.Callers.IsSecret));
         Services.Emulator.Resets.Done = Traffic.Reset;
         Services.Nodes.AgentStates.Changed = _simulation.OnAgentChanged;
         Clock = new ClockDriver(clock, _simulation);
@@ -54,7 +67,13 @@ internal sealed class Cluster : IAsyncDisposable
     /// <param name="followed">The provider of the cluster's time, or null to use the clock of the settings.</param>
     /// <exception cref="StorageException">The data directory cannot be used.</exception>
     /// <exception cref="SettingsException">The seed is not valid.</exception>
-    public static async Task<Cluster> OpenAsync(ServerSettings settings, TimeProvider time, TimeProvider streamTime, SeedCatalog seeds, ILoggerFactory logs, TimeProvider? followed = null)
+    public static async Task<Cluster> OpenAsync(
+        ServerSettings settings,
+        TimeProvider time,
+        TimeProvider streamTime,
+        SeedCatalog seeds,
+        ILoggerFactory logs,
+        TimeProvider? followed = null)
     {
         var clock = new SimulatedClock(settings.Clock, time, followed);
         var random = new SeededRandom(settings.Simulation.Seed);
@@ -143,13 +162,27 @@ internal sealed class Cluster : IAsyncDisposable
         _simulation.Start();
     }
 
-    private static StateStore OpenStore(ServerSettings settings, TimeProvider clock, TimeProvider streamTime, SeededRandom random, SeedCatalog seeds, ILoggerFactory logs, out bool isNew)
+    private static StateStore OpenStore(
+        ServerSettings settings,
+        TimeProvider clock,
+        TimeProvider streamTime,
+        SeededRandom random,
+        SeedCatalog seeds,
+        ILoggerFactory logs,
+        out bool isNew)
     {
         var storage = OpenStorage(settings.Data, logs);
         try
         {
             var events = new EventLog(settings.Events.BufferSize, streamTime);
-            var store = StateStore.Open(storage, new WatchRegistry(), events, clock, random.NewId, fresh => Seed(fresh, seeds, settings, clock, random, logs), out isNew);
+            var store = StateStore.Open(
+                storage,
+                new WatchRegistry(),
+                events,
+                clock,
+                random.NewId,
+                fresh => Seed(fresh, seeds, settings, clock, random, logs),
+                out isNew);
             if (!isNew)
             {
                 random.BeginAt(store.Current.Index);
@@ -164,7 +197,8 @@ internal sealed class Cluster : IAsyncDisposable
         }
     }
 
-    private static Snapshot Seed(Snapshot fresh, SeedCatalog seeds, ServerSettings settings, TimeProvider clock, SeededRandom random, ILoggerFactory logs)
+    private static Snapshot Seed(
+        Snapshot fresh, SeedCatalog seeds, ServerSettings settings, TimeProvider clock, SeededRandom random, ILoggerFactory logs)
     {
         var errors = new DocumentErrors();
         var seed = seeds.Read(settings.Seed, errors) ?? throw new SettingsException(errors);

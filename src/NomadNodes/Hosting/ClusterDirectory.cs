@@ -21,7 +21,13 @@ namespace NomadNodes.Hosting;
 /// <param name="createListener">Creates a web server for a port.</param>
 /// <param name="followed">The provider of the time for clusters without clock options, or null to use the settings.</param>
 internal sealed class ClusterDirectory(
-    IServiceProvider services, ServerSettings settings, SeedCatalog seeds, TimeProvider time, TimeProvider streamTime, Func<int, WebApplication> createListener, TimeProvider? followed = null,
+    IServiceProvider services,
+    ServerSettings settings,
+    SeedCatalog seeds,
+    TimeProvider time,
+    TimeProvider streamTime,
+    Func<int, WebApplication> createListener,
+    TimeProvider? followed = null,
     RequestDelegate? dashboard = null) : IClusterDirectory, IAsyncDisposable
 {
     private readonly ConcurrentDictionary<string, HostedCluster> _clusters = new(StringComparer.OrdinalIgnoreCase);
@@ -75,7 +81,10 @@ internal sealed class ClusterDirectory(
 
     public Task<Cluster> OpenTemporaryAsync(DateTimeOffset start)
     {
-        var options = new NewClusterOptions(new ModeOverrides(SeedFiles.Empty, SimulationMode.Auto, Acl: false), ClockMode.Manual, Start: start);
+        var options = new NewClusterOptions(
+            new ModeOverrides(SeedFiles.Empty, SimulationMode.Auto, Acl: false),
+            ClockMode.Manual,
+            Start: start);
         var clusterSettings = options.ApplyTo(settings) with { Client = settings.Client with { Enabled = false } };
         return Cluster.OpenAsync(clusterSettings, time, streamTime, seeds, NullLoggerFactory.Instance);
     }
@@ -120,7 +129,13 @@ internal sealed class ClusterDirectory(
     {
         var clusterSettings = options.ApplyTo(settings);
         var address = await _address.Task;
-        var cluster = await Cluster.OpenAsync(clusterSettings, time, streamTime, seeds, services.GetRequiredService<ILoggerFactory>(), options.Clock is null ? followed : null);
+        var cluster = await Cluster.OpenAsync(
+            clusterSettings,
+            time,
+            streamTime,
+            seeds,
+            services.GetRequiredService<ILoggerFactory>(),
+            options.Clock is null ? followed : null);
         var hosted = new HostedCluster(cluster, new ClusterPipeline(services, clusterSettings, cluster, this, dashboard, name));
         if (options.Port is { } port && await ListenAsync(hosted, name, port, host) is { } error)
         {
@@ -159,7 +174,9 @@ internal sealed class ClusterDirectory(
 
         // The port selects the cluster, and the Host header is ignored. X-Emulator-Cluster with another name is probably a mistake.
         Task Respond(HttpContext context) =>
-            context.Request.Headers.TryGetValue(ClusterHosts.Header, out var named) && named.ToString() is { Length: > 0 } other && !other.Equals(name, StringComparison.OrdinalIgnoreCase)
+            context.Request.Headers.TryGetValue(ClusterHosts.Header, out var named)
+                && named.ToString() is { Length: > 0 } other
+                && !other.Equals(name, StringComparison.OrdinalIgnoreCase)
                 ? ControlJson.RejectAsync(context, ClusterErrors.OtherPort(name, other))
                 : cluster.RespondOrNull(context) ?? ControlJson.RejectAsync(context, ClusterErrors.NotFoundAtAddress(name));
     }
@@ -171,7 +188,8 @@ internal sealed class ClusterDirectory(
         // A failed task stays in the list, so that its exception is reported when the server is disposed.
         if (_closing.TryAdd(closing, cluster))
         {
-            closing.ContinueWith(done => _closing.TryRemove(done, out _), default, TaskContinuationOptions.OnlyOnRanToCompletion, TaskScheduler.Default);
+            closing.ContinueWith(
+                done => _closing.TryRemove(done, out _), default, TaskContinuationOptions.OnlyOnRanToCompletion, TaskScheduler.Default);
         }
 
         return closing;

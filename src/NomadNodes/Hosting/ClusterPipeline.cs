@@ -19,7 +19,13 @@ internal sealed class ClusterPipeline
     /// <param name="clusters">The clusters that the control API manages.</param>
     /// <param name="dashboard">Sends the files of the dashboard. Null if the program has none.</param>
     /// <param name="name">The name of the cluster in the log. It is empty for the default cluster.</param>
-    public ClusterPipeline(IServiceProvider services, ServerSettings settings, Cluster cluster, IClusterDirectory clusters, RequestDelegate? dashboard = null, string name = "")
+    public ClusterPipeline(
+        IServiceProvider services,
+        ServerSettings settings,
+        Cluster cluster,
+        IClusterDirectory clusters,
+        RequestDelegate? dashboard = null,
+        string name = "")
     {
         _routes = new EndpointRoutes(services);
         _counters = new RequestCounters(cluster.Traffic.Secrets);

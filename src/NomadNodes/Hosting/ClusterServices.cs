@@ -24,14 +24,23 @@ internal sealed class ClusterServices : IDisposable
 {
     private readonly CancellationTokenSource _ending = new();
 
-    public ClusterServices(StateStore store, BlockingQuery blocking, ServerSettings settings, TimeProvider clock, IResettableClock resets, SeededRandom random, ILoggerFactory logs, SeedCatalog? seeds = null)
+    public ClusterServices(
+        StateStore store,
+        BlockingQuery blocking,
+        ServerSettings settings,
+        TimeProvider clock,
+        IResettableClock resets,
+        SeededRandom random,
+        ILoggerFactory logs,
+        SeedCatalog? seeds = null)
     {
         Store = store;
         Blocking = blocking;
         SeededRandom = random;
         var evaluations = new NodeEvaluations(random.NewId);
         Nodes = new NodeServices(store, blocking, evaluations, clock, random.NewId, settings);
-        Emulator = new EmulatorServices(store, Nodes.AgentStates, evaluations, resets, random, settings, seeds ?? new SeedCatalog(settings));
+        Emulator = new EmulatorServices(
+            store, Nodes.AgentStates, evaluations, resets, random, settings, seeds ?? new SeedCatalog(settings));
         Region = new RegionRule(settings.Agent.Region);
         Callers = new Callers(store, clock, IsAclOn);
         Access = new Access(Region, Callers);
@@ -42,7 +51,13 @@ internal sealed class ClusterServices : IDisposable
         NamespaceWrites = new NamespaceWrites(store, settings.Agent.Region);
         Variables = new VariableReads(store, blocking);
         VariableWrites = new VariableWrites(store);
-        Jobs = new JobServices(store, blocking, clock, random, new ServerCapabilities(settings.AgentFile.Jobs, settings.Integrations.Vault, IsEnterprise), Ending);
+        Jobs = new JobServices(
+            store,
+            blocking,
+            clock,
+            random,
+            new ServerCapabilities(settings.AgentFile.Jobs, settings.Integrations.Vault, IsEnterprise),
+            Ending);
         Services = new ServiceReads(store, blocking);
         Allocations = new AllocationServices(store, blocking, random.NewId);
         Evaluations = new EvaluationReads(store, blocking);

@@ -47,14 +47,21 @@ internal static partial class ConnectionLimit
     /// <summary>Returns null if there is no limit.</summary>
     internal static long? FileLimitIn(IEnumerable<string> limits) =>
         limits.FirstOrDefault(line => line.StartsWith(Line, StringComparison.Ordinal)) is { } line
-        && long.TryParse(line[Line.Length..].Split(' ', StringSplitOptions.RemoveEmptyEntries)[0], NumberStyles.None, CultureInfo.InvariantCulture, out var files)
+        && long.TryParse(
+            line[Line.Length..].Split(' ', StringSplitOptions.RemoveEmptyEntries)[0],
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var files)
             ? files
             : null;
 
     /// <summary>Reserves a quarter for data files and for connections that are accepted only to be closed.</summary>
     internal static long Within(long files, int open) => Math.Max(1, (files * 3 / 4) - open);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The server accepts {Possible} connections at the same time instead of {Setting} (Http:Limits:MaxConnections), because the process can open {Files} files. Raise that limit (ulimit -n) for more.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The server accepts {Possible} connections at the same time instead of {Setting} (Http:Limits:MaxConnections), "
+            + "because the process can open {Files} files. Raise that limit (ulimit -n) for more.")]
     private static partial void LogLimited(ILogger logger, long possible, long setting, long files);
 }
 

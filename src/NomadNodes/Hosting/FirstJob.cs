@@ -10,7 +10,10 @@ internal static class FirstJob
     private static readonly (string Method, string Path, string Body)[] Requests =
     [
         (HttpMethods.Post, "/_emulator/nodes/scale", """{"Count": 1}"""),
-        (HttpMethods.Put, "/v1/jobs", """{"Job": {"ID": "j", "Name": "j", "Datacenters": ["*"], "TaskGroups": [{"Name": "g", "Count": 1, "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "i"}, "Resources": {"CPU": 50, "MemoryMB": 32}}]}]}}"""),
+        (
+            HttpMethods.Put,
+            "/v1/jobs",
+            """{"Job": {"ID": "j", "Name": "j", "Datacenters": ["*"], "TaskGroups": [{"Name": "g", "Count": 1, "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "i"}, "Resources": {"CPU": 50, "MemoryMB": 32}}]}]}}"""),
         (HttpMethods.Get, "/v1/job/j/allocations", ""),
         (HttpMethods.Get, "/v1/nodes", ""),
         (HttpMethods.Get, "/v1/job/j", ""),
@@ -22,7 +25,8 @@ internal static class FirstJob
     /// <param name="clusters">Creates the temporary cluster.</param>
     /// <param name="stopping">Ends the run before its next request.</param>
     /// <returns>The number of allocations that were placed.</returns>
-    internal static async Task<int> RunAsync(IServiceProvider services, ServerSettings settings, ClusterDirectory clusters, CancellationToken stopping)
+    internal static async Task<int> RunAsync(
+        IServiceProvider services, ServerSettings settings, ClusterDirectory clusters, CancellationToken stopping)
     {
         await using var cluster = await clusters.OpenTemporaryAsync(DateTimeOffset.UnixEpoch);
         var pipeline = new ClusterPipeline(services, settings, cluster, clusters);

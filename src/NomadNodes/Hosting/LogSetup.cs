@@ -26,7 +26,8 @@ internal static class LogSetup
         return new ServerLog(LoggerFactory.Create(logging => Configure(logging, settings, createOutput, tap)), tap);
     }
 
-    private static void Configure(ILoggingBuilder logging, LogSettings settings, Func<LogSettings, ILoggerProvider> createOutput, LogTap tap)
+    private static void Configure(
+        ILoggingBuilder logging, LogSettings settings, Func<LogSettings, ILoggerProvider> createOutput, LogTap tap)
     {
         logging.SetMinimumLevel(LogLevel.Trace);
         Add(logging, tap, LogLevel.Trace);
@@ -109,11 +110,15 @@ internal static partial class JsonLogLine
         AddTo(properties, entry.Values);
         if (eventId != default)
         {
-            properties["EventId"] = eventId.Name is null ? new JsonObject { ["Id"] = eventId.Id } : new JsonObject { ["Id"] = eventId.Id, ["Name"] = eventId.Name };
+            properties["EventId"] = eventId.Name is null
+                ? new JsonObject { ["Id"] = eventId.Id }
+                : new JsonObject { ["Id"] = eventId.Id, ["Name"] = eventId.Name };
         }
 
         properties["SourceContext"] = entry.Category;
-        scopes?.ForEachScope(static (scope, properties) => AddTo(properties, scope as IEnumerable<KeyValuePair<string, object?>> ?? []), properties);
+        scopes?.ForEachScope(
+            static (scope, properties) => AddTo(properties, scope as IEnumerable<KeyValuePair<string, object?>> ?? []),
+            properties);
         return properties;
     }
 
@@ -128,18 +133,19 @@ internal static partial class JsonLogLine
         }
     }
 
-    private static string Render(string template, IReadOnlyList<KeyValuePair<string, object?>> values, JsonObject renderings) => Hole.Replace(template, hole =>
-    {
-        var (name, format) = (hole.Groups["name"].Value, hole.Groups["format"].Value);
-        var text = ToText(values.FirstOrDefault(value => value.Key == name).Value, format);
-        if (format.Length > 0)
+    private static string Render(string template, IReadOnlyList<KeyValuePair<string, object?>> values, JsonObject renderings) =>
+        Hole.Replace(template, hole =>
         {
-            var ofThisName = renderings[name] ??= new JsonArray();
-            ofThisName.AsArray().Add(new JsonObject { ["Format"] = format, ["Rendering"] = text });
-        }
+            var (name, format) = (hole.Groups["name"].Value, hole.Groups["format"].Value);
+            var text = ToText(values.FirstOrDefault(value => value.Key == name).Value, format);
+            if (format.Length > 0)
+            {
+                var ofThisName = renderings[name] ??= new JsonArray();
+                ofThisName.AsArray().Add(new JsonObject { ["Format"] = format, ["Rendering"] = text });
+            }
 
-        return text;
-    });
+            return text;
+        });
 
     private static string ToText(object? value, string format) => value switch
     {
@@ -211,7 +217,8 @@ internal sealed class LineLoggerProvider(LogSettings settings, Action<string> wr
 
         public bool IsEnabled(LogLevel logLevel) => logLevel != LogLevel.None;
 
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
         {
             // Kestrel logs every exception that it receives. A CutOffException is not an error, because a fault rule throws it to close the
             // connection.
@@ -221,7 +228,9 @@ internal sealed class LineLoggerProvider(LogSettings settings, Action<string> wr
             }
 
             var values = state as IReadOnlyList<KeyValuePair<string, object?>> ?? [];
-            provider.Write(new LogEntry(TimeProvider.System.GetUtcNow(), logLevel, category, formatter(state, exception), values, exception), eventId);
+            provider.Write(
+                new LogEntry(TimeProvider.System.GetUtcNow(), logLevel, category, formatter(state, exception), values, exception),
+                eventId);
         }
     }
 }
@@ -231,7 +240,9 @@ internal static class PlainLogLine
 {
     public static string Of(LogEntry entry)
     {
-        var line = string.Create(CultureInfo.InvariantCulture, $"{entry.At.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'} [{MarkOf(entry.Level)}] {entry.Message}");
+        var line = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{entry.At.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'} [{MarkOf(entry.Level)}] {entry.Message}");
         return entry.Error is null ? line : $"{line}{Environment.NewLine}{entry.Error}";
     }
 

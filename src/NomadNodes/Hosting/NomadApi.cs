@@ -32,7 +32,8 @@ internal static class NomadApi
         new ServiceEndpoints(cluster.Services).Map(Subject("Services"));
         new AllocationEndpoints(cluster.Allocations.Reads, cluster.Allocations.Stops).Map(Subject("Allocations"));
         new EvaluationEndpoints(cluster.Evaluations, cluster.Allocations.Reads, cluster.EvaluationDeletes).Map(Subject("Evaluations"));
-        new DeploymentEndpoints(cluster.Deployments.Reads, cluster.Deployments.Health, cluster.Deployments.Actions).Map(Subject("Deployments"));
+        new DeploymentEndpoints(cluster.Deployments.Reads, cluster.Deployments.Health, cluster.Deployments.Actions)
+            .Map(Subject("Deployments"));
         new AclTokenEndpoints(cluster.Acls).Map(Subject("ACL tokens"));
         new AclPolicyEndpoints(cluster.Acls.Reads, cluster.Acls.PolicyWrites).Map(Subject("ACL policies"));
         new AclRoleEndpoints(cluster.Acls.Reads, cluster.Acls.RoleWrites).Map(Subject("ACL roles"));

@@ -40,7 +40,8 @@ public sealed class ServerApp : IAsyncDisposable
     private Task _warmUp = Task.CompletedTask;
     private int _isDisposed;
 
-    private ServerApp(WebApplication app, Cluster cluster, ClusterDirectory clusters, ClusterPipeline pipeline, ServerLog log, ServerSettings settings)
+    private ServerApp(
+        WebApplication app, Cluster cluster, ClusterDirectory clusters, ClusterPipeline pipeline, ServerLog log, ServerSettings settings)
     {
         _log = log;
         _app = app;
@@ -117,20 +118,34 @@ public sealed class ServerApp : IAsyncDisposable
     public static Task<ServerApp> StartAsync(ServerAppOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
-        return StartCoreAsync(options.Settings, TimeProvider.System, TimeProvider.System, form => new LineLoggerProvider(form, options.Log ?? Console.WriteLine), options.ClusterTime);
+        return StartCoreAsync(
+            options.Settings,
+            TimeProvider.System,
+            TimeProvider.System,
+            form => new LineLoggerProvider(form, options.Log ?? Console.WriteLine),
+            options.ClusterTime);
     }
 
     /// <summary>Starts a server for a program that writes the log with its own provider and can have a dashboard.</summary>
-    internal static Task<ServerApp> StartAsync(ServerSettings settings, Func<LogSettings, ILoggerProvider> createLogOutput, RequestDelegate? dashboard = null) =>
+    internal static Task<ServerApp> StartAsync(
+        ServerSettings settings, Func<LogSettings, ILoggerProvider> createLogOutput, RequestDelegate? dashboard = null) =>
         StartCoreAsync(settings, TimeProvider.System, TimeProvider.System, createLogOutput, dashboard: dashboard);
 
     /// <summary>Starts a server for tests that also control the time of event streams.</summary>
-    internal static Task<ServerApp> StartAsync(ServerSettings settings, TimeProvider time, TimeProvider streamTime, Action<string>? log = null) =>
+    internal static Task<ServerApp> StartAsync(
+        ServerSettings settings, TimeProvider time, TimeProvider streamTime, Action<string>? log = null) =>
         StartCoreAsync(settings, time, streamTime, form => new LineLoggerProvider(form, log ?? Console.WriteLine));
 
-    private static async Task<ServerApp> StartCoreAsync(ServerSettings settings, TimeProvider time, TimeProvider streamTime, Func<LogSettings, ILoggerProvider> createLogOutput, TimeProvider? followed = null, RequestDelegate? dashboard = null)
+    private static async Task<ServerApp> StartCoreAsync(
+        ServerSettings settings,
+        TimeProvider time,
+        TimeProvider streamTime,
+        Func<LogSettings, ILoggerProvider> createLogOutput,
+        TimeProvider? followed = null,
+        RequestDelegate? dashboard = null)
     {
-        var errors = SettingsCheck.FaultsOf(followed is null ? settings : settings with { Clock = settings.Clock with { Start = followed.GetUtcNow() } });
+        var errors = SettingsCheck.FaultsOf(
+            followed is null ? settings : settings with { Clock = settings.Clock with { Start = followed.GetUtcNow() } });
         if (errors.Count > 0)
         {
             throw new SettingsException(errors);
@@ -149,11 +164,22 @@ public sealed class ServerApp : IAsyncDisposable
             SeedCatalog.LogWarnings(hidden, serverLog.Factory);
             cluster = await Cluster.OpenAsync(settings, time, streamTime, seeds, serverLog.Factory, followed);
             var app = await building;
-            var clusters = new ClusterDirectory(app.Services, settings, seeds, time, streamTime, port => Build(settings with { Http = settings.Http with { Port = port } }, tls, serverLog), followed, dashboard);
+            var clusters = new ClusterDirectory(
+                app.Services,
+                settings,
+                seeds,
+                time,
+                streamTime,
+                port => Build(settings with { Http = settings.Http with { Port = port } }, tls, serverLog),
+                followed,
+                dashboard);
             var pipeline = new ClusterPipeline(app.Services, settings, cluster, clusters, dashboard);
             app.Run(new ClusterHosts(pipeline.Handler, clusters, settings.Control).RespondAsync);
             await Task.WhenAll(ListenAsync(app, settings.Http), Task.Run(pipeline.WarmUpAsync));
-            var server = new ServerApp(app, cluster, clusters, pipeline, serverLog, settings) { HasDashboard = dashboard is not null && settings.Control.Access is not ControlAccess.Off };
+            var server = new ServerApp(app, cluster, clusters, pipeline, serverLog, settings)
+            {
+                HasDashboard = dashboard is not null && settings.Control.Access is not ControlAccess.Off,
+            };
             clusters.SetAddress(server.Address);
             await cluster.OnListeningAsync(server.Address);
             cluster.Services.Agent.Self.ListenForMembers(serverLog.Factory.CreateLogger("serf"));

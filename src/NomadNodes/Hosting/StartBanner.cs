@@ -48,7 +48,8 @@ public static class StartBanner
     {
         var full = Path.GetFullPath(directory);
         var relative = Path.GetRelativePath(Environment.CurrentDirectory, full);
-        return relative == full || relative.StartsWith("..", StringComparison.Ordinal) ? full : relative == "." ? relative : $".{Path.DirectorySeparatorChar}{relative}";
+        return relative == full || relative.StartsWith("..", StringComparison.Ordinal) ? full
+            : relative == "." ? relative : $".{Path.DirectorySeparatorChar}{relative}";
     }
 
     private static string DescribeControl(ServerApp app)

@@ -39,7 +39,8 @@ internal sealed class Access(RegionRule region, Callers callers)
         Authenticate(regionName, token).Succeeded(out var caller, out var error) ? ErrorFor(caller, permission) : error;
 
     /// <summary>Returns null if the caller has the permission.</summary>
-    public static ApiError? ErrorFor(Caller caller, in Permission permission) => caller.Permissions.Allow(permission) ? null : AclErrors.PermissionDenied;
+    public static ApiError? ErrorFor(Caller caller, in Permission permission) =>
+        caller.Permissions.Allow(permission) ? null : AclErrors.PermissionDenied;
 }
 
 /// <summary>Checks the region of a request. The server knows only its own region.</summary>

@@ -20,7 +20,9 @@ internal sealed record CrossOrigin(IReadOnlyList<string> Methods)
         var wanted = headers["Access-Control-Request-Method"].ToString();
         var asks = context.Request.Method == HttpMethods.Options && headers.Origin.Count > 0 && wanted.Length > 0;
         var response = context.Response.Headers;
-        response.Vary = StringValues.Concat(response.Vary, asks ? "Origin, Access-Control-Request-Method, Access-Control-Request-Headers" : "Origin");
+        response.Vary = StringValues.Concat(
+            response.Vary,
+            asks ? "Origin, Access-Control-Request-Method, Access-Control-Request-Headers" : "Origin");
         if (headers.Origin.Count > 0 && (!asks || Methods.Contains(wanted)))
         {
             Allow(headers, response, asks, wanted);

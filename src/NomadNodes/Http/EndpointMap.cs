@@ -26,7 +26,8 @@ internal sealed class EndpointMap(IEndpointRouteBuilder routes, Access access, s
     /// start.
     /// </param>
     /// <param name="anyMethod">Nomad: some reads do not look at the method. The API document shows GET only.</param>
-    public IEndpointConventionBuilder Read(string pattern, Func<ReadRequest, ValueTask<Response>> endpoint, Func<EndpointDoc> doc, bool anyMethod = false) =>
+    public IEndpointConventionBuilder Read(
+        string pattern, Func<ReadRequest, ValueTask<Response>> endpoint, Func<EndpointDoc> doc, bool anyMethod = false) =>
         Read(pattern, context => ReadAsync(context, endpoint), doc, anyMethod);
 
     /// <summary>
@@ -34,15 +35,28 @@ internal sealed class EndpointMap(IEndpointRouteBuilder routes, Access access, s
     /// validation error.
     /// </summary>
     public IEndpointConventionBuilder Read<T>(
-        string pattern, Func<HttpContext, Outcome<T>> first, Func<ReadRequest, T, ValueTask<Response>> endpoint, Func<EndpointDoc> doc, bool anyMethod = false) =>
-        Read(pattern, context => first(context).Succeeded(out var value, out var error) ? ReadAsync(context, request => endpoint(request, value)) : ResponseWriter.WriteErrorAsync(context, error), doc, anyMethod);
+        string pattern,
+        Func<HttpContext, Outcome<T>> first,
+        Func<ReadRequest, T, ValueTask<Response>> endpoint,
+        Func<EndpointDoc> doc,
+        bool anyMethod = false) =>
+        Read(
+            pattern,
+            context => first(context).Succeeded(out var value, out var error)
+                ? ReadAsync(context, request => endpoint(request, value))
+                : ResponseWriter.WriteErrorAsync(context, error),
+            doc,
+            anyMethod);
 
     /// <summary>Maps a write. Nomad: almost all writes accept both PUT and POST.</summary>
-    public IEndpointConventionBuilder Write(string pattern, Func<WriteRequest, ValueTask<Response>> endpoint, Func<EndpointDoc> doc) => Write(pattern, PutAndPost, endpoint, doc);
+    public IEndpointConventionBuilder Write(string pattern, Func<WriteRequest, ValueTask<Response>> endpoint, Func<EndpointDoc> doc) =>
+        Write(pattern, PutAndPost, endpoint, doc);
 
-    public IEndpointConventionBuilder Delete(string pattern, Func<WriteRequest, ValueTask<Response>> endpoint, Func<EndpointDoc> doc) => Write(pattern, [HttpMethods.Delete], endpoint, doc);
+    public IEndpointConventionBuilder Delete(string pattern, Func<WriteRequest, ValueTask<Response>> endpoint, Func<EndpointDoc> doc) =>
+        Write(pattern, [HttpMethods.Delete], endpoint, doc);
 
-    public IEndpointConventionBuilder Write(string pattern, IEnumerable<string> methods, Func<WriteRequest, ValueTask<Response>> endpoint, Func<EndpointDoc> doc) =>
+    public IEndpointConventionBuilder Write(
+        string pattern, IEnumerable<string> methods, Func<WriteRequest, ValueTask<Response>> endpoint, Func<EndpointDoc> doc) =>
         _group.MapMethods(pattern, methods, context => WriteAsync(context, endpoint)).Describe(() => CommonDocs.OfWrite(doc()));
 
     /// <summary>Maps a read that clients can also send as POST, with a body that says what to read.</summary>
@@ -50,18 +64,26 @@ internal sealed class EndpointMap(IEndpointRouteBuilder routes, Access access, s
         _group.MapMethods(pattern, [HttpMethods.Post], context => ReadAsync(context, endpoint)).Describe(() => CommonDocs.OfRead(doc()));
 
     /// <summary>Maps a read that completes synchronously.</summary>
-    public IEndpointConventionBuilder Read(string pattern, Func<ReadRequest, Response> endpoint, Func<EndpointDoc> doc, bool anyMethod = false) =>
+    public IEndpointConventionBuilder Read(
+        string pattern, Func<ReadRequest, Response> endpoint, Func<EndpointDoc> doc, bool anyMethod = false) =>
         Read(pattern, request => ValueTask.FromResult(endpoint(request)), doc, anyMethod);
 
     /// <summary>Maps a read that completes synchronously.</summary>
-    public IEndpointConventionBuilder Read<T>(string pattern, Func<HttpContext, Outcome<T>> first, Func<ReadRequest, T, Response> endpoint, Func<EndpointDoc> doc, bool anyMethod = false) =>
+    public IEndpointConventionBuilder Read<T>(
+        string pattern,
+        Func<HttpContext, Outcome<T>> first,
+        Func<ReadRequest, T, Response> endpoint,
+        Func<EndpointDoc> doc,
+        bool anyMethod = false) =>
         Read(pattern, first, (request, value) => ValueTask.FromResult(endpoint(request, value)), doc, anyMethod);
 
     /// <summary>Maps a write that completes synchronously.</summary>
-    public IEndpointConventionBuilder Write(string pattern, Func<WriteRequest, Response> endpoint, Func<EndpointDoc> doc) => Write(pattern, PutAndPost, endpoint, doc);
+    public IEndpointConventionBuilder Write(string pattern, Func<WriteRequest, Response> endpoint, Func<EndpointDoc> doc) =>
+        Write(pattern, PutAndPost, endpoint, doc);
 
     /// <summary>Maps a write that completes synchronously.</summary>
-    public IEndpointConventionBuilder Write(string pattern, IEnumerable<string> methods, Func<WriteRequest, Response> endpoint, Func<EndpointDoc> doc) =>
+    public IEndpointConventionBuilder Write(
+        string pattern, IEnumerable<string> methods, Func<WriteRequest, Response> endpoint, Func<EndpointDoc> doc) =>
         Write(pattern, methods, request => ValueTask.FromResult(endpoint(request)), doc);
 
     /// <summary>Maps a read without common parameters. Nomad: some reads ignore them, so a malformed one is not an error.</summary>
@@ -69,7 +91,8 @@ internal sealed class EndpointMap(IEndpointRouteBuilder routes, Access access, s
         Write(pattern, [HttpMethods.Get], endpoint, () => doc() with { AcceptsAnyRegion = true });
 
     /// <summary>Sets the response for all other methods of a path, for paths that do not have Nomad's usual response.</summary>
-    public void RejectOtherMethods(string pattern, Response response) => _group.Map(pattern, context => response.WriteAsync(context, pretty: false));
+    public void RejectOtherMethods(string pattern, Response response) =>
+        _group.Map(pattern, context => response.WriteAsync(context, pretty: false));
 
     private IEndpointConventionBuilder Read(string pattern, RequestDelegate handler, Func<EndpointDoc> doc, bool anyMethod)
     {

@@ -57,7 +57,8 @@ internal abstract class EndpointRequest(HttpContext context, Access access)
     }
 
     /// <summary>Authenticates the caller and checks that they have the capability in the request's namespace.</summary>
-    public bool Authorize(NamespaceCapability capability, [NotNullWhen(false)] out ApiError? error) => Authorize(Permission.Namespace(Namespace, capability), out error);
+    public bool Authorize(NamespaceCapability capability, [NotNullWhen(false)] out ApiError? error) =>
+        Authorize(Permission.Namespace(Namespace, capability), out error);
 
     /// <summary>Authenticates the caller and checks that they have both permissions.</summary>
     public bool Authorize(in Permission first, in Permission second, [NotNullWhen(false)] out ApiError? error)
@@ -83,12 +84,15 @@ internal abstract class EndpointRequest(HttpContext context, Access access)
     /// <param name="error">Null if the request is authorized.</param>
     public bool AuthorizeInAnyRegion(in Permission permission, Func<ApiError, ApiError> describe, [NotNullWhen(false)] out ApiError? error)
     {
-        error = access.Identify("", Token).Succeeded(out var caller, out var tokenError) ? Access.ErrorFor(caller, permission) : describe(tokenError);
+        error = access.Identify("", Token).Succeeded(out var caller, out var tokenError)
+            ? Access.ErrorFor(caller, permission)
+            : describe(tokenError);
         return error is null;
     }
 
     /// <summary>Authenticates the caller, for endpoints about the token itself. The error describes what is wrong with the token.</summary>
-    public bool Identify([NotNullWhen(true)] out Caller? caller, [NotNullWhen(false)] out ApiError? error) => access.Identify(Region, Token).Succeeded(out caller, out error);
+    public bool Identify([NotNullWhen(true)] out Caller? caller, [NotNullWhen(false)] out ApiError? error) =>
+        access.Identify(Region, Token).Succeeded(out caller, out error);
 
     /// <summary>Nomad: if ACLs are disabled, endpoints under /v1/acl return an error before they check the token.</summary>
     public bool RequireAcl([NotNullWhen(false)] out ApiError? error)
@@ -138,7 +142,8 @@ internal sealed class ReadRequest(HttpContext context, Access access, ReadParame
     public string Filter => parameters.Filter;
 
     /// <summary>Gets the options of the blocking query and the permissions of the authenticated caller.</summary>
-    public ReadOptions Options => (Caller is { } caller ? parameters.ToReadOptions(caller) : parameters.ToReadOptions()) with { Target = WatchedTarget };
+    public ReadOptions Options =>
+        (Caller is { } caller ? parameters.ToReadOptions(caller) : parameters.ToReadOptions()) with { Target = WatchedTarget };
 
     /// <summary>Gets the page and the order of the list.</summary>
     public ListOptions List => parameters.ToListOptions();
@@ -181,7 +186,8 @@ internal sealed class WriteRequest(HttpContext context, Access access, WritePara
     /// <summary>
     /// Nomad: some writes accept the parameters of reads and validate them after the body. They have no effect on a write.
     /// </summary>
-    public bool ValidateReadParameters([NotNullWhen(false)] out ApiError? error) => ReadParameters.Bind(Context).Succeeded(out _, out error);
+    public bool ValidateReadParameters([NotNullWhen(false)] out ApiError? error) =>
+        ReadParameters.Bind(Context).Succeeded(out _, out error);
 
     /// <summary>Nomad: the body of some writes can contain the region and the token, if the query and the headers do not.</summary>
     public void CompleteFrom(string region, string token)

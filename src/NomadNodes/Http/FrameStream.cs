@@ -96,7 +96,8 @@ internal sealed class LineStream
 
     /// <summary>Sends a line, which includes its newline, immediately. The call takes as long as the client needs to read it.</summary>
     /// <returns>False if the client has closed the connection.</returns>
-    internal async ValueTask<bool> WriteAsync(ReadOnlyMemory<byte> line) => await _writer.WriteAsync(line) is { IsCompleted: false, IsCanceled: false };
+    internal async ValueTask<bool> WriteAsync(ReadOnlyMemory<byte> line) =>
+        await _writer.WriteAsync(line) is { IsCompleted: false, IsCanceled: false };
 
     /// <summary>
     /// Closes the connection and discards unsent data. It can be called from any thread, even after the request has ended.

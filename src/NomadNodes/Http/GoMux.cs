@@ -94,7 +94,8 @@ internal sealed class GoMux(RequestDelegate next, EndpointRoutes routes, Request
     }
 
     /// <summary>
-    /// Letter case and a trailing slash make no difference, and a parameter is one segment. A path without an endpoint can be a page of Swagger.
+    /// Letter case and a trailing slash make no difference, and a parameter is one segment. A path without an endpoint can be a page of
+    /// Swagger.
     /// </summary>
     private Task RunEmulatorAsync(HttpContext context, ReadOnlySpan<char> path)
     {
@@ -186,7 +187,8 @@ internal sealed record MuxPattern(IReadOnlyList<string> Segments, string? Parame
         var rest = segments.Skip(literals.Count + 1);
         if (segments[literals.Count].Parts is not [RoutePatternParameterPart parameter] || !rest.All(IsLiteral))
         {
-            throw new InvalidOperationException($"{endpoint.DisplayName}: a pattern can have at most one parameter, which must be a whole segment.");
+            throw new InvalidOperationException(
+                $"{endpoint.DisplayName}: a pattern can have at most one parameter, which must be a whole segment.");
         }
 
         var suffix = string.Concat(rest.Select(segment => "/" + Text(segment)));
@@ -229,7 +231,10 @@ internal sealed class MuxSubtree(StringComparison comparison)
         {
             if (text.EndsWith(suffix, comparison))
             {
-                return new MuxMatch(methods, parameter, suffix.Length == 0 && decoded is not null ? decoded : text[..^suffix.Length].ToString());
+                return new MuxMatch(
+                    methods,
+                    parameter,
+                    suffix.Length == 0 && decoded is not null ? decoded : text[..^suffix.Length].ToString());
             }
         }
         return default;
@@ -318,7 +323,9 @@ internal sealed class MuxTable
 
     private void Add(MuxPattern pattern, Endpoint endpoint, bool isSubtree = false)
     {
-        var comparison = pattern.Segments is [var first, ..] && IsEmulatorPath("/" + first) ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
+        var comparison = pattern.Segments is [var first, ..] && IsEmulatorPath("/" + first)
+            ? StringComparison.OrdinalIgnoreCase
+            : StringComparison.Ordinal;
         var node = pattern.Segments.Aggregate(_root, (parent, segment) => parent.MakeChild(segment, comparison));
         if (pattern.Parameter is null && !isSubtree)
         {
@@ -340,7 +347,10 @@ internal sealed class MethodTable
     /// <summary>Gets the cross-origin policy, or null if there is none.</summary>
     internal CrossOrigin? Origins { get; private set; }
 
-    /// <summary>Gets an endpoint that returns 405 and the methods of the path. It has the metadata of the other endpoints, so that the same checks apply.</summary>
+    /// <summary>
+    /// Gets an endpoint that returns 405 and the methods of the path. It has the metadata of the other endpoints, so that the same checks
+    /// apply.
+    /// </summary>
     internal Endpoint MethodNotAllowed => new(
         context =>
         {

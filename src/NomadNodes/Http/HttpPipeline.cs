@@ -6,7 +6,8 @@ namespace NomadNodes.Http;
 internal static class HttpPipeline
 {
     /// <summary>Adds the middleware that every request passes first. After it, the endpoint of the request is known.</summary>
-    internal static void UseNomadHttp(this IApplicationBuilder app, EndpointRoutes routes, RequestCounters counters, ResponseHeaders headers, UrlSecrets? secrets = null)
+    internal static void UseNomadHttp(
+        this IApplicationBuilder app, EndpointRoutes routes, RequestCounters counters, ResponseHeaders headers, UrlSecrets? secrets = null)
     {
         app.UseMiddleware<ExceptionHandling>(secrets ?? UrlSecrets.None);
         app.UseMiddleware<GoMux>(routes, counters, headers);

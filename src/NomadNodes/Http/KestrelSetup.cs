@@ -25,7 +25,8 @@ internal static class KestrelSetup
     /// <param name="port">The port, or 0 for any free port.</param>
     /// <param name="maxBodySize">The maximum size of a request body in bytes, or null for no limit, as on a real server.</param>
     /// <param name="tls">The TLS options, or null for plain HTTP.</param>
-    internal static void Configure(KestrelServerOptions options, IPAddress address, int port, long? maxBodySize, HttpsConnectionAdapterOptions? tls = null)
+    internal static void Configure(
+        KestrelServerOptions options, IPAddress address, int port, long? maxBodySize, HttpsConnectionAdapterOptions? tls = null)
     {
         options.AddServerHeader = false;
         // Go: if the target is an absolute URL, the Host header is ignored.

@@ -4,5 +4,6 @@ namespace NomadNodes.Http;
 internal static class MultiError
 {
     public static string Text(IReadOnlyList<string> errors) =>
-        $"{(errors.Count == 1 ? "1 error" : $"{errors.Count} errors")} occurred:\n{string.Concat(errors.Select(error => $"\t* {error}\n"))}\n";
+        $"{(errors.Count == 1 ? "1 error" : $"{errors.Count} errors")} "
+        + $"occurred:\n{string.Concat(errors.Select(error => $"\t* {error}\n"))}\n";
 }

@@ -19,7 +19,8 @@ internal sealed class RequestCounters(UrlSecrets? secrets = null)
     /// <summary>
     /// Gets the method and path of requests under /v1 that were not found, with the number of requests. Only the first paths are counted.
     /// </summary>
-    public IEnumerable<KeyValuePair<string, long>> Unknown => _unknown.OrderByDescending(entry => entry.Value).ThenBy(entry => entry.Key, StringComparer.Ordinal);
+    public IEnumerable<KeyValuePair<string, long>> Unknown =>
+        _unknown.OrderByDescending(entry => entry.Value).ThenBy(entry => entry.Key, StringComparer.Ordinal);
 
     public void Count() => Interlocked.Increment(ref _requests);
 

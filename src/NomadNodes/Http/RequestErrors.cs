@@ -26,22 +26,29 @@ public static class RequestErrors
     public static ApiError NoLeader { get; } = new(500, "No cluster leader");
 
     /// <summary>Nomad: the setting is limits.http_max_conns_per_client. The newline is part of the text.</summary>
-    public static ApiError TooManyConnections { get; } = new(429, "Your IP is issuing too many concurrent connections, please rate limit your calls\n");
+    public static ApiError TooManyConnections { get; } =
+        new(429, "Your IP is issuing too many concurrent connections, please rate limit your calls\n");
 
     /// <param name="text">The text of Go's decoder.</param>
     public static ApiError UnreadableBody(string text) => new(400, text);
 
     /// <summary>The write could not be saved, and nothing has changed. A real server does not have this text.</summary>
-    public static ApiError NotSaved { get; } = new(500, "the write could not be saved, and nothing has changed; see the server's log for the reason");
+    public static ApiError NotSaved { get; } =
+        new(500, "the write could not be saved, and nothing has changed; see the server's log for the reason");
 
     /// <summary>The disk failed while it stored the write. A real server does not have this text.</summary>
-    internal static ApiError PerhapsSaved { get; } = new(500, "the write failed at the disk, and its result is unknown until the server is restarted; see the server's log for the reason");
+    internal static ApiError PerhapsSaved { get; } = new(
+        500,
+        "the write failed at the disk, and its result is unknown until the server is restarted; see the server's log for the reason");
 
     /// <summary>An earlier write failed at the disk. A real server does not have this text.</summary>
-    internal static ApiError WritesStopped { get; } = new(500, "the write was not saved: an earlier write failed at the disk, and the server accepts no more writes until it is restarted");
+    internal static ApiError WritesStopped { get; } = new(
+        500,
+        "the write was not saved: an earlier write failed at the disk, and the server accepts no more writes until it is restarted");
 
     /// <summary>The server's files are gone. A real server does not have this text.</summary>
-    internal static ApiError DataMoved { get; } = new(500, "the write was not saved: the server's data directory was deleted, moved or replaced; put it back, or restart the server");
+    internal static ApiError DataMoved { get; } =
+        new(500, "the write was not saved: the server's data directory was deleted, moved or replaced; put it back, or restart the server");
 
     /// <summary>An unexpected error, with its details in the log. A real server does not have this text.</summary>
     public static ApiError Unexpected { get; } = new(500, "internal server error");

@@ -30,7 +30,8 @@ internal readonly struct Response
 
     public static implicit operator Response(ApiError error) => new() { Error = error };
 
-    public static implicit operator Response(ListResult list) => new() { Meta = new QueryMeta(list.Index, NextToken: list.Page.NextToken), Elements = list.Page.Pieces };
+    public static implicit operator Response(ListResult list) =>
+        new() { Meta = new QueryMeta(list.Index, NextToken: list.Page.NextToken), Elements = list.Page.Pieces };
 
     public static implicit operator Response(Outcome<ListResult> outcome) => outcome.Succeeded(out var list, out var error) ? list : error;
 
@@ -65,14 +66,21 @@ internal readonly struct Response
 
     /// <summary>Returns the object of a write. Nomad: the response to a failed write has no index.</summary>
     public static Response Written<T>(Outcome<T> outcome, Func<T, ulong> indexOf)
-        where T : IWireForm => outcome.Succeeded(out var response, out var error) ? new Response { Index = indexOf(response), Body = WireBytes.Of(response) } : error;
+        where T : IWireForm =>
+        outcome.Succeeded(out var response, out var error)
+            ? new Response { Index = indexOf(response), Body = WireBytes.Of(response) }
+            : error;
 
     /// <summary>Returns the same with the headers of a read. Nomad: a few writes have them, and say that no leader is known.</summary>
     public static Response WrittenWithMeta<T>(Outcome<T> outcome, Func<T, ulong> indexOf)
-        where T : IWireForm => outcome.Succeeded(out var response, out var error) ? new Response { Meta = new QueryMeta(indexOf(response), KnownLeader: false), Body = WireBytes.Of(response) } : error;
+        where T : IWireForm =>
+        outcome.Succeeded(out var response, out var error)
+            ? new Response { Meta = new QueryMeta(indexOf(response), KnownLeader: false), Body = WireBytes.Of(response) }
+            : error;
 
     /// <summary>Returns the response to a write without an object. Nomad: it has status 200, no body and no content type.</summary>
-    public static Response Written(Outcome<ulong> outcome) => outcome.Succeeded(out var index, out var error) ? new Response { Index = index } : error;
+    public static Response Written(Outcome<ulong> outcome) =>
+        outcome.Succeeded(out var index, out var error) ? new Response { Index = index } : error;
 
     /// <summary>Returns an error with an index. Nomad: only a few failed writes have one.</summary>
     public static Response Failed(ApiError error, ulong index) => new() { Index = index, Error = error };

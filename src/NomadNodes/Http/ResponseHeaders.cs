@@ -23,7 +23,10 @@ internal sealed class ResponseHeaders
     public ResponseHeaders(IReadOnlyDictionary<string, string> headers) => _headers =
     [
         .. headers
-            .Where(header => header.Key.Length > 0 && !header.Key.AsSpan().ContainsAnyExcept(NameCharacters) && !OfTheMessage.Contains(header.Key, StringComparer.OrdinalIgnoreCase))
+            .Where(header =>
+                header.Key.Length > 0
+                && !header.Key.AsSpan().ContainsAnyExcept(NameCharacters)
+                && !OfTheMessage.Contains(header.Key, StringComparer.OrdinalIgnoreCase))
             .Select(header => KeyValuePair.Create(header.Key, string.Concat(header.Value.Select(Sendable)).Trim())),
     ];
 
@@ -36,5 +39,6 @@ internal sealed class ResponseHeaders
         }
     }
 
-    private static char Sendable(char character) => character is '\r' or '\n' ? ' ' : character is '\t' or (>= ' ' and <= '~') ? character : '?';
+    private static char Sendable(char character) =>
+        character is '\r' or '\n' ? ' ' : character is '\t' or (>= ' ' and <= '~') ? character : '?';
 }

@@ -63,7 +63,9 @@ internal static class ResponseWriter
     /// <param name="pretty">Whether to indent the array.</param>
     internal static Task WriteJsonListAsync(HttpContext context, IReadOnlyList<ReadOnlyMemory<byte>> slices, bool pretty)
     {
-        if (!pretty && slices is ICompressedPieces blocks && ContentCodings.WantedBy(context.Request) is not ContentCoding.None and var coding)
+        if (!pretty
+            && slices is ICompressedPieces blocks
+            && ContentCodings.WantedBy(context.Request) is not ContentCoding.None and var coding)
         {
             return WriteBlocksAsync(context, new JoinedBlocks(blocks, coding), coding);
         }

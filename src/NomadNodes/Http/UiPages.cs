@@ -11,5 +11,6 @@ internal static class UiPages
     internal static Endpoint RootRedirect { get; } = new(context => Redirect.SendAsync(context, "/ui/"), null, "/");
 
     /// <summary>Nomad: the response to every method if the configuration disables the web interface.</summary>
-    internal static Endpoint Disabled { get; } = new(context => ResponseWriter.WriteAsync(context, Redirect.Html, DisabledPage), null, "/ui/");
+    internal static Endpoint Disabled { get; } =
+        new(context => ResponseWriter.WriteAsync(context, Redirect.Html, DisabledPage), null, "/ui/");
 }

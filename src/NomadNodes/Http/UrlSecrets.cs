@@ -4,7 +4,8 @@ using System.Text.RegularExpressions;
 namespace NomadNodes.Http;
 
 /// <summary>
-/// Replaces the secrets of tokens and nodes in request targets, wherever they are: people ask for <c>/v1/acl/token/SECRET</c> and <c>prefix=SECRET</c>, often with a part of it.
+/// Replaces the secrets of tokens and nodes in request targets, wherever they are: people ask for <c>/v1/acl/token/SECRET</c> and
+/// <c>prefix=SECRET</c>, often with a part of it.
 /// </summary>
 /// <param name="isSecret">Whether a UUID is a secret of the cluster, or a shorter text a part of one.</param>
 internal sealed partial class UrlSecrets(Func<string, bool> isSecret)
@@ -58,14 +59,24 @@ internal sealed partial class UrlSecrets(Func<string, bool> isSecret)
 
     /// <summary>Gets whether digits are a whole UUID or a shorter text, and not several of them.</summary>
     private static bool IsOneText(ReadOnlySpan<char> digits) =>
-        digits.Length < UuidLength ? digits[0] != '-' && digits[^1] != '-' && !digits.Contains("--", StringComparison.Ordinal) : Guid.TryParseExact(digits, "D", out _);
+        digits.Length < UuidLength
+            ? digits[0] != '-' && digits[^1] != '-' && !digits.Contains("--", StringComparison.Ordinal)
+            : Guid.TryParseExact(digits, "D", out _);
 
-    private bool HoldsSecret(string part) => part.Contains('%') && PercentText.IsValid(part) && PercentText.Decode(part, plusIsSpace: false) is var decoded && HideIn(decoded) != decoded;
+    private bool HoldsSecret(string part) =>
+        part.Contains('%')
+        && PercentText.IsValid(part)
+        && PercentText.Decode(part, plusIsSpace: false) is var decoded
+        && HideIn(decoded) != decoded;
 
     private string HideIn(string text) =>
-        Digits().Replace(Uuid().Replace(text, match => isSecret(match.Value) ? Redacted : match.Value), match => !Uuid().IsMatch(match.Value) && isSecret(match.Value) ? Redacted : match.Value);
+        Digits().Replace(
+            Uuid().Replace(text, match => isSecret(match.Value) ? Redacted : match.Value),
+            match => !Uuid().IsMatch(match.Value) && isSecret(match.Value) ? Redacted : match.Value);
 
-    [GeneratedRegex("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        "[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Uuid();
 
     [GeneratedRegex("[0-9a-f](?:-?[0-9a-f]){7,}", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]

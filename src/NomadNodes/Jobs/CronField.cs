@@ -71,13 +71,18 @@ internal sealed class CronField
         var isOpen = range == "*" && slash > 0;
         var first = isOpen ? _min : ValueOf(dash < 0 ? range : range[..dash]);
         var last = isOpen || (dash < 0 && slash > 0) ? _max : dash < 0 ? first : ValueOf(range[(dash + 1)..]);
-        if (first is null || last is null || (slash > 0 && (slash == lower.Length - 1 || lower.AsSpan(slash + 1).ContainsAnyExceptInRange('0', '9'))))
+        if (first is null
+            || last is null
+            || (slash > 0 && (slash == lower.Length - 1 || lower.AsSpan(slash + 1).ContainsAnyExceptInRange('0', '9'))))
         {
             return $"syntax error in {_name} field: '{item}'";
         }
 
         var step = 1;
-        if (slash > 0 && (!int.TryParse(lower.AsSpan(slash + 1), NumberStyles.None, CultureInfo.InvariantCulture, out step) || step < 1 || step > _max))
+        if (slash > 0
+            && (!int.TryParse(lower.AsSpan(slash + 1), NumberStyles.None, CultureInfo.InvariantCulture, out step)
+                || step < 1
+                || step > _max))
         {
             return $"invalid interval {lower}";
         }
@@ -110,7 +115,8 @@ internal sealed class CronField
         }
         else if (IsOfWeek)
         {
-            var end = item.EndsWith('l') ? item.Length - 1 : item.Length > 2 && item[^2] == '#' && item[^1] is >= '1' and <= '5' ? item.Length - 2 : 0;
+            var end = item.EndsWith('l') ? item.Length - 1
+                : item.Length > 2 && item[^2] == '#' && item[^1] is >= '1' and <= '5' ? item.Length - 2 : 0;
             special = ValueOf(item[..end]) is { } day ? string.Create(CultureInfo.InvariantCulture, $"{day % 7}{item[end..]}") : null;
         }
 
@@ -131,7 +137,9 @@ internal sealed class CronField
         }
 
         var names = IsOfWeek ? Weekdays : _max == 12 ? Months : [];
-        var index = text.Length < 3 ? -1 : Array.FindIndex(names, name => name == text || (text.Length == 3 && name.StartsWith(text, StringComparison.Ordinal)));
+        var index = text.Length < 3
+            ? -1
+            : Array.FindIndex(names, name => name == text || (text.Length == 3 && name.StartsWith(text, StringComparison.Ordinal)));
         return index < 0 ? null : index;
     }
 }

@@ -81,7 +81,8 @@ internal sealed class CronSchedule
             6 => ["0", .. fields],
             _ => fields,
         });
-        CronField[] inOrder = [schedule._seconds, schedule._minutes, schedule._hours, schedule._days, schedule._months, schedule._weekdays, schedule._years];
+        CronField[] inOrder =
+            [schedule._seconds, schedule._minutes, schedule._hours, schedule._days, schedule._months, schedule._weekdays, schedule._years];
         error = inOrder.Select(field => field.Error).FirstOrDefault(error => error is not null);
         return error is null;
     }
@@ -138,7 +139,8 @@ internal sealed class CronSchedule
         var length = DateTime.DaysInMonth(local.Year, local.Month);
         return (_days.IsWildcard && _weekdays.IsWildcard)
             || (!_days.IsWildcard && (_days.Has(local.Day) || _days.Special.Any(special => DayOf(special, local, length) == local.Day)))
-            || (!_weekdays.IsWildcard && (_weekdays.Has((int)local.DayOfWeek) || _weekdays.Special.Any(special => IsWeekday(special, local, length))));
+            || (!_weekdays.IsWildcard
+                && (_weekdays.Has((int)local.DayOfWeek) || _weekdays.Special.Any(special => IsWeekday(special, local, length))));
     }
 
     // l is the last day, lw the last working day, and 15w the working day that is nearest to the 15th in the same month.

@@ -18,12 +18,16 @@ internal sealed class JobActionEndpoints(JobActions jobs)
     private async ValueTask<Response> EvaluateAsync(WriteRequest request)
     {
         if (!(await ReadEvaluateAsync(request)).Succeeded(out var body, out var error)
-            || !request.Authorize(Permission.OneInNamespace(request.Namespace, NamespaceCapability.ReadJob | NamespaceCapability.EvaluateJob), out error))
+            || !request.Authorize(
+                Permission.OneInNamespace(request.Namespace, NamespaceCapability.ReadJob | NamespaceCapability.EvaluateJob),
+                out error))
         {
             return error;
         }
 
-        return Response.Written(await jobs.EvaluateAsync(request.Namespace, body.JobID, body.ForceReschedule), static response => response.Index);
+        return Response.Written(
+            await jobs.EvaluateAsync(request.Namespace, body.JobID, body.ForceReschedule),
+            static response => response.Index);
     }
 
     /// <summary>Nomad: the body is optional.</summary>
@@ -54,8 +58,11 @@ internal sealed class JobActionEndpoints(JobActions jobs)
             return body.JobID.Length == 0 ? JobErrors.NoStableId : JobErrors.OtherId;
         }
 
-        if (!request.Authorize(Permission.OneInNamespace(request.Namespace, NamespaceCapability.SubmitJob | NamespaceCapability.StableJob), out error)
-            || !(await jobs.SetStableAsync(request.Namespace, body.JobID, body.JobVersion, body.Stable)).Succeeded(out var index, out error))
+        if (!request.Authorize(
+            Permission.OneInNamespace(request.Namespace, NamespaceCapability.SubmitJob | NamespaceCapability.StableJob),
+            out error)
+            || !(await jobs.SetStableAsync(request.Namespace, body.JobID, body.JobVersion, body.Stable))
+                .Succeeded(out var index, out error))
         {
             return error;
         }
@@ -80,7 +87,10 @@ internal static class JobActionDocs
     public static readonly EndpointDoc Evaluate = new("Evaluate a job")
     {
         Parameters = [Id, Namespace],
-        Body = new("If ForceReschedule is true, failed allocations are replaced at once.", new Example("""{"JobID": "web", "EvalOptions": {"ForceReschedule": true}}""", typeof(JobEvaluateRequest)), Required: false),
+        Body = new(
+            "If ForceReschedule is true, failed allocations are replaced at once.",
+            new Example("""{"JobID": "web", "EvalOptions": {"ForceReschedule": true}}""", typeof(JobEvaluateRequest)),
+            Required: false),
         Responses =
         [
             ResponseDoc.Written("The new evaluation.", Examples.JobRegisterResponse),
@@ -95,7 +105,9 @@ internal static class JobActionDocs
     public static readonly EndpointDoc SetStable = new("Mark a job as stable or not")
     {
         Parameters = [Id, Namespace],
-        Body = new("JobVersion is the version to mark.", new Example("""{"JobID": "web", "JobVersion": 2, "Stable": true}""", typeof(JobStabilityRequest))),
+        Body = new(
+            "JobVersion is the version to mark.",
+            new Example("""{"JobID": "web", "JobVersion": 2, "Stable": true}""", typeof(JobStabilityRequest))),
         Responses =
         [
             ResponseDoc.Written("The index of the write.", """{"Index": 42}"""),

@@ -12,48 +12,56 @@ internal sealed class JobActions(StateStore store, Func<Guid> newId)
     /// <param name="ns">The namespace of the job.</param>
     /// <param name="id">The ID of the job.</param>
     /// <param name="forceReschedule">Whether to replace failed allocations at once.</param>
-    public Task<Outcome<JobRegisterResponse>> EvaluateAsync(string ns, string id, bool forceReschedule) => store.WriteAsync<Outcome<JobRegisterResponse>>(write =>
-    {
-        var key = new JobKey(ns, id);
-        if (write.Jobs.Find(key) is not { } job)
+    public Task<Outcome<JobRegisterResponse>> EvaluateAsync(string ns, string id, bool forceReschedule) =>
+        store.WriteAsync<Outcome<JobRegisterResponse>>(write =>
         {
-            return JobErrors.MissingOnEvaluate;
-        }
+            var key = new JobKey(ns, id);
+            if (write.Jobs.Find(key) is not { } job)
+            {
+                return JobErrors.MissingOnEvaluate;
+            }
 
-        if (job.IsLaunchedLater)
-        {
-            return job.Periodic is not null ? JobErrors.PeriodicEvaluated : JobErrors.ParameterizedEvaluated;
-        }
+            if (job.IsLaunchedLater)
+            {
+                return job.Periodic is not null ? JobErrors.PeriodicEvaluated : JobErrors.ParameterizedEvaluated;
+            }
 
-        var index = write.NextIndex();
-        var eval = NewEvaluation.Of(newId().ToString(), job, EvalTrigger.JobRegister, index, write.Now) with { JobModifyIndex = job.ModifyIndex };
-        if (forceReschedule)
-        {
-            ForceReschedule(write, key, index);
-        }
+            var index = write.NextIndex();
+            var eval = NewEvaluation.Of(newId().ToString(), job, EvalTrigger.JobRegister, index, write.Now) with
+            {
+                JobModifyIndex = job.ModifyIndex,
+            };
+            if (forceReschedule)
+            {
+                ForceReschedule(write, key, index);
+            }
 
-        // Nomad: also if no allocation has changed.
-        write.Allocs.MoveIndex(index);
-        NewEvaluation.Store(write, eval, EventType.EvaluationUpdated);
-        return new JobRegisterResponse(eval.ID, index, job.ModifyIndex, "", index);
-    });
+            // Nomad: also if no allocation has changed.
+            write.Allocs.MoveIndex(index);
+            NewEvaluation.Store(write, eval, EventType.EvaluationUpdated);
+            return new JobRegisterResponse(eval.ID, index, job.ModifyIndex, "", index);
+        });
 
     /// <summary>Nomad: the JobModifyIndex does not change, only the ModifyIndex.</summary>
-    public Task<Outcome<ulong>> SetStableAsync(string ns, string id, ulong version, bool isStable) => store.WriteAsync<Outcome<ulong>>(write =>
-    {
-        if (write.Jobs.Find(new JobKey(ns, id)) is not { } job || JobVersions.Of(write, job).FirstOrDefault(one => one.Version == version) is not { } found)
+    public Task<Outcome<ulong>> SetStableAsync(string ns, string id, ulong version, bool isStable) =>
+        store.WriteAsync<Outcome<ulong>>(write =>
         {
-            return JobErrors.NoVersion(ns, id, version);
-        }
+            if (write.Jobs.Find(new JobKey(ns, id)) is not { } job
+                || JobVersions.Of(write, job).FirstOrDefault(one => one.Version == version) is not { } found)
+            {
+                return JobErrors.NoVersion(ns, id, version);
+            }
 
-        var index = write.NextIndex();
-        JobVersions.Replace(write, found with { Stable = isStable, ModifyIndex = index });
-        return index;
-    });
+            var index = write.NextIndex();
+            JobVersions.Replace(write, found with { Stable = isStable, ModifyIndex = index });
+            return index;
+        });
 
     private static void ForceReschedule(WriteTransaction write, JobKey key, ulong index)
     {
-        foreach (var alloc in write.AllocsOfJob(key).Where(alloc => alloc.ClientStatus == AllocClientStatus.Failed && alloc.NextAllocation.Length == 0).ToList())
+        foreach (var alloc in write.AllocsOfJob(key)
+            .Where(alloc => alloc.ClientStatus == AllocClientStatus.Failed && alloc.NextAllocation.Length == 0)
+            .ToList())
         {
             var marked = alloc with
             {

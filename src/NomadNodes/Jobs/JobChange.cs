@@ -9,23 +9,36 @@ internal static class JobChange
     /// Gets whether a registration changes nothing. Members that the server sets are not compared. Nomad: the token of the registration is
     /// compared.
     /// </summary>
-    public static bool IsNone(Job known, Job sent) => WireBytes.Of(WithServersMembers(sent, known)).AsSpan().SequenceEqual(WireBytes.Of(known));
+    public static bool IsNone(Job known, Job sent) =>
+        WireBytes.Of(WithServersMembers(sent, known)).AsSpan().SequenceEqual(WireBytes.Of(known));
 
     /// <summary>Returns the job with the counts of the existing groups.</summary>
     public static Job WithKnownCounts(Job sent, Job known) => sent with
     {
-        TaskGroups = [.. sent.TaskGroups!.Select(group => known.TaskGroups?.FirstOrDefault(one => one.Name == group.Name) is { } old ? group with { Count = old.Count } : group)],
+        TaskGroups =
+        [
+            .. sent.TaskGroups!.Select(group =>
+                known.TaskGroups?.FirstOrDefault(one => one.Name == group.Name) is { } old ? group with { Count = old.Count } : group),
+        ],
     };
 
     /// <summary>Returns the job with the resources of the existing tasks.</summary>
     public static Job WithKnownResources(Job sent, Job known) => sent with
     {
-        TaskGroups = [.. sent.TaskGroups!.Select(group => known.TaskGroups?.FirstOrDefault(one => one.Name == group.Name) is { } old ? WithKnownResources(group, old) : group)],
+        TaskGroups =
+        [
+            .. sent.TaskGroups!.Select(group =>
+                known.TaskGroups?.FirstOrDefault(one => one.Name == group.Name) is { } old ? WithKnownResources(group, old) : group),
+        ],
     };
 
     private static TaskGroup WithKnownResources(TaskGroup sent, TaskGroup known) => sent with
     {
-        Tasks = [.. sent.Tasks!.Select(task => known.Tasks?.FirstOrDefault(one => one.Name == task.Name) is { } old ? task with { Resources = old.Resources } : task)],
+        Tasks =
+        [
+            .. sent.Tasks!.Select(task =>
+                known.Tasks?.FirstOrDefault(one => one.Name == task.Name) is { } old ? task with { Resources = old.Resources } : task),
+        ],
     };
 
     private static Job WithServersMembers(Job sent, Job known) => sent with

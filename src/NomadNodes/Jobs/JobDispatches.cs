@@ -18,7 +18,8 @@ internal sealed class JobDispatches(StateStore store, Func<Guid> newId, JobLimit
     /// <param name="parent">The parameterized job.</param>
     /// <param name="idempotencyToken">The token, or an empty string.</param>
     /// <param name="isOfManagement">Whether the caller has a management token.</param>
-    public Task<Outcome<JobDispatchResponse>> DispatchAsync(JobKey parent, JobDispatchRequest request, string idempotencyToken, bool isOfManagement) =>
+    public Task<Outcome<JobDispatchResponse>> DispatchAsync(
+        JobKey parent, JobDispatchRequest request, string idempotencyToken, bool isOfManagement) =>
         store.WriteAsync<Outcome<JobDispatchResponse>>(write =>
         {
             if (RegistrationGate.Check(write, isOfManagement) is { } closed)
@@ -78,7 +79,8 @@ internal sealed class JobDispatches(StateStore store, Func<Guid> newId, JobLimit
 
         var sent = request.Meta?.Keys.ToList() ?? [];
         var required = parameters.MetaRequired ?? [];
-        if (sent.Except(required).Except(parameters.MetaOptional ?? []).Order(StringComparer.Ordinal).ToList() is { Count: > 0 } unpermitted)
+        if (sent.Except(required).Except(parameters.MetaOptional ?? []).Order(StringComparer.Ordinal).ToList()
+            is { Count: > 0 } unpermitted)
         {
             return DispatchErrors.UnpermittedMeta(unpermitted);
         }
@@ -95,7 +97,9 @@ internal sealed class JobDispatches(StateStore store, Func<Guid> newId, JobLimit
     private static Job? FindChild(WriteTransaction write, Job parent, string idempotencyToken)
     {
         var rows = write.Jobs.Rows();
-        for (var at = rows.LowerBound(new JobKey(parent.Namespace, parent.ID + "/")); at.IsValid && at.Key.Namespace == parent.Namespace; at.MoveNext())
+        for (var at = rows.LowerBound(new JobKey(parent.Namespace, parent.ID + "/"));
+            at.IsValid && at.Key.Namespace == parent.Namespace;
+            at.MoveNext())
         {
             if (at.Row.Record.ParentID == parent.ID && at.Row.Record.DispatchIdempotencyToken == idempotencyToken)
             {
@@ -112,7 +116,8 @@ internal sealed class JobDispatches(StateStore store, Func<Guid> newId, JobLimit
         return $"{parent.ID}/dispatch-{(prefix.Length == 0 ? "" : prefix + "-")}{seconds}-{newId().ToString()[..8]}";
     }
 
-    private static SortedDictionary<string, string>? Merge(IReadOnlyDictionary<string, string>? own, IReadOnlyDictionary<string, string>? sent)
+    private static SortedDictionary<string, string>? Merge(
+        IReadOnlyDictionary<string, string>? own, IReadOnlyDictionary<string, string>? sent)
     {
         var merged = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var (key, value) in (own ?? new Dictionary<string, string>()).Concat(sent ?? new Dictionary<string, string>()))
@@ -157,7 +162,8 @@ internal sealed class JobDispatchRequest
 /// <param name="EvalCreateIndex">The index of the evaluation, or 0 if there is none.</param>
 /// <param name="JobCreateIndex">The CreateIndex of the child.</param>
 /// <param name="Index">The index of the write.</param>
-internal sealed record JobDispatchResponse(string DispatchedJobID, string EvalID, ulong EvalCreateIndex, ulong JobCreateIndex, ulong Index) : IWireForm
+internal sealed record JobDispatchResponse(string DispatchedJobID, string EvalID, ulong EvalCreateIndex, ulong JobCreateIndex, ulong Index)
+    : IWireForm
 {
     public void WriteTo(GoWriter w)
     {
@@ -184,9 +190,11 @@ internal static class DispatchErrors
 
     public static ApiError Stopped(string id) => new(500, $"Specified job {GoText.Quote(id)} is stopped");
 
-    public static ApiError UnpermittedMeta(IReadOnlyList<string> keys) => new(500, $"Dispatch request included unpermitted metadata keys: [{string.Join(' ', keys)}]");
+    public static ApiError UnpermittedMeta(IReadOnlyList<string> keys) =>
+        new(500, $"Dispatch request included unpermitted metadata keys: [{string.Join(' ', keys)}]");
 
-    public static ApiError MissingMeta(IReadOnlyList<string> keys) => new(500, $"Dispatch did not provide required meta keys: [{string.Join(' ', keys)}]");
+    public static ApiError MissingMeta(IReadOnlyList<string> keys) =>
+        new(500, $"Dispatch did not provide required meta keys: [{string.Join(' ', keys)}]");
 
     public static ApiError PayloadTooLarge(int length, int limit) => new(500, $"Payload exceeds maximum size; {length} > {limit}");
 

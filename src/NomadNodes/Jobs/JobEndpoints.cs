@@ -65,24 +65,31 @@ internal sealed class JobEndpoints(JobReads jobs, JobStatuses statuses)
             return error;
         }
 
-        var selection = new JobStatusesSelection(ns, body?.Jobs!.Select(job => job.Key).ToHashSet(), withChildren || body?.IncludeChildren == true, request.List);
+        var selection = new JobStatusesSelection(
+            ns, body?.Jobs!.Select(job => job.Key).ToHashSet(), withChildren || body?.IncludeChildren == true, request.List);
         return await statuses.ListAsync(selection, request.Filter, request.Options, request.Aborted);
     }
 
-    private static async ValueTask<Response> FindAsync(ReadRequest request, Func<string, string, ReadOptions, CancellationToken, ValueTask<Outcome<RowResult>>> find) =>
+    private static async ValueTask<Response> FindAsync(
+        ReadRequest request, Func<string, string, ReadOptions, CancellationToken, ValueTask<Outcome<RowResult>>> find) =>
         request.Authorize(NamespaceCapability.ReadJob, out var error)
             ? Response.Find(await find(request.Namespace, request.Id, request.Options, request.Aborted), JobErrors.NotFound)
             : error;
 
     /// <summary>Nomad: <c>all</c> is false if it is not a valid boolean.</summary>
-    private static async ValueTask<Response> ListAsync(ReadRequest request, Func<string, string, bool, ReadOptions, CancellationToken, ValueTask<Outcome<ListResult>>> list)
+    private static async ValueTask<Response> ListAsync(
+        ReadRequest request, Func<string, string, bool, ReadOptions, CancellationToken, ValueTask<Outcome<ListResult>>> list)
     {
         var all = GoBool.TryParse(request.Query.Get("all"), out var value, out _) && value;
-        return request.Authorize(NamespaceCapability.ReadJob, out var error) ? await list(request.Namespace, request.Id, all, request.Options, request.Aborted) : error;
+        return request.Authorize(NamespaceCapability.ReadJob, out var error)
+            ? await list(request.Namespace, request.Id, all, request.Options, request.Aborted)
+            : error;
     }
 
     private async ValueTask<Response> ListEvaluationsAsync(ReadRequest request) =>
-        request.Authorize(NamespaceCapability.ReadJob, out var error) ? await jobs.EvaluationsAsync(request.Namespace, request.Id, request.Options, request.Aborted) : error;
+        request.Authorize(NamespaceCapability.ReadJob, out var error)
+            ? await jobs.EvaluationsAsync(request.Namespace, request.Id, request.Options, request.Aborted)
+            : error;
 }
 
 /// <summary>The API document of the endpoints that read jobs.</summary>
@@ -90,7 +97,8 @@ internal static class JobDocs
 {
     public static readonly EndpointDoc List = new("List jobs")
     {
-        Description = "The stubs of jobs with their summaries, ordered by namespace and ID. The token of a page has the form namespace.ID. With index, the request waits for a change of a job in the list or of its summary.",
+        Description = "The stubs of jobs with their summaries, ordered by namespace and ID. The token of a page has the form namespace.ID. "
+            + "With index, the request waits for a change of a job in the list or of its summary.",
         Parameters =
         [
             ParameterDoc.Text("prefix", "The beginning of the job ID.", "web"),
@@ -120,7 +128,8 @@ internal static class JobDocs
 
     public static readonly EndpointDoc Allocations = new("List a job's allocations")
     {
-        Description = "The stubs of the allocations, ordered by ID. For a job that does not exist, the list is empty. With index, the request waits for a change of an allocation of the job.",
+        Description = "The stubs of the allocations, ordered by ID. For a job that does not exist, the list is empty. "
+            + "With index, the request waits for a change of an allocation of the job.",
         Parameters = [Id, All, CommonDocs.Namespace],
         Responses = [ResponseDoc.Read("The allocations.", JobExamples.AllocationList)],
     };
@@ -148,20 +157,39 @@ internal static class JobDocs
 
     public static readonly EndpointDoc Statuses = new("List jobs with their allocations and deployments")
     {
-        Description = "The latest change first. The token of a page is the ModifyIndex of its first job. With index, the request waits for a change of what the page shows.",
-        Parameters = [ParameterDoc.Switch("include_children", "Show the launches of periodic and parameterized jobs, too.", "true"), .. CommonDocs.Page, CommonDocs.Namespaces],
+        Description = "The latest change first. The token of a page is the ModifyIndex of its first job. "
+            + "With index, the request waits for a change of what the page shows.",
+        Parameters =
+        [
+            ParameterDoc.Switch("include_children", "Show the launches of periodic and parameterized jobs, too.", "true"),
+            .. CommonDocs.Page,
+            CommonDocs.Namespaces,
+        ],
         Responses =
         [
-            ResponseDoc.Read("The jobs.", """[{"ID": "web", "Namespace": "default", "Name": "web", "Type": "service", "NodePool": "default", "Datacenters": ["dc1"], "Priority": 50, "Version": 0, "SubmitTime": 1795311890585302414, "ModifyIndex": 14, "Allocs": [{"ID": "554510e5-0b1f-8f3a-9d7c-2f6f1f3f9a01", "Group": "g", "ClientStatus": "running", "NodeID": "f7476465-4d6e-c0de-26d0-e383c49be941", "DeploymentStatus": {"Canary": false, "Healthy": true}, "JobVersion": 0, "FollowupEvalID": "", "HasPausedTask": false}], "GroupCountSum": 1, "ChildStatuses": null, "ParentID": "", "LatestDeployment": null, "Stop": false, "IsPack": false, "Status": "running"}]""", HeaderDoc.NextToken),
-            CommonDocs.Error("include_children is not a bool", JobErrors.BadStatusesParameter("Failed to parse value of \"include_children\" (x) as a bool: …")),
+            ResponseDoc.Read(
+                "The jobs.",
+                """[{"ID": "web", "Namespace": "default", "Name": "web", "Type": "service", "NodePool": "default", "Datacenters": ["dc1"], "Priority": 50, "Version": 0, "SubmitTime": 1795311890585302414, "ModifyIndex": 14, "Allocs": [{"ID": "554510e5-0b1f-8f3a-9d7c-2f6f1f3f9a01", "Group": "g", "ClientStatus": "running", "NodeID": "f7476465-4d6e-c0de-26d0-e383c49be941", "DeploymentStatus": {"Canary": false, "Healthy": true}, "JobVersion": 0, "FollowupEvalID": "", "HasPausedTask": false}], "GroupCountSum": 1, "ChildStatuses": null, "ParentID": "", "LatestDeployment": null, "Stop": false, "IsPack": false, "Status": "running"}]""",
+                HeaderDoc.NextToken),
+            CommonDocs.Error(
+                "include_children is not a bool",
+                JobErrors.BadStatusesParameter("Failed to parse value of \"include_children\" (x) as a bool: …")),
         ],
     };
 
     public static readonly EndpointDoc StatusesOfJobs = Statuses with
     {
         Summary = "List certain jobs with their allocations and deployments",
-        Body = new("The jobs. Without a body, the list has all jobs.", """{"jobs": [{"id": "web", "namespace": "default"}], "IncludeChildren": false}""", Required: false),
-        Responses = [.. Statuses.Responses, CommonDocs.Error("The body names no job", JobErrors.NoJobsInRequest), CommonDocs.Error("The body cannot be read", JobErrors.UnreadableStatusesRequest("unexpected EOF"))],
+        Body = new(
+            "The jobs. Without a body, the list has all jobs.",
+            """{"jobs": [{"id": "web", "namespace": "default"}], "IncludeChildren": false}""",
+            Required: false),
+        Responses =
+        [
+            .. Statuses.Responses,
+            CommonDocs.Error("The body names no job", JobErrors.NoJobsInRequest),
+            CommonDocs.Error("The body cannot be read", JobErrors.UnreadableStatusesRequest("unexpected EOF")),
+        ],
     };
 
     public static ParameterDoc Meta => ParameterDoc.Switch("meta", "Include the Meta of the jobs.", "true");
@@ -170,5 +198,6 @@ internal static class JobDocs
 
     private static ParameterDoc All => ParameterDoc.Switch("all", "Include objects of a purged job that had the same ID.", "true");
 
-    private static ResponseDoc Missing => CommonDocs.Error("The job does not exist", JobErrors.NotFound) with { Headers = HeaderDoc.ReadMeta };
+    private static ResponseDoc Missing =>
+        CommonDocs.Error("The job does not exist", JobErrors.NotFound) with { Headers = HeaderDoc.ReadMeta };
 }

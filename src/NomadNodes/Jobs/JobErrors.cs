@@ -11,7 +11,8 @@ internal static class JobErrors
     public static readonly ApiError NotFound = new(404, "job not found");
 
     /// <summary>The operators have disabled the registration of jobs.</summary>
-    public static readonly ApiError RegistrationDisabled = new(403, "Job registration, dispatch, and scale are disabled by the scheduler configuration");
+    public static readonly ApiError RegistrationDisabled =
+        new(403, "Job registration, dispatch, and scale are disabled by the scheduler configuration");
 
     public static readonly ApiError NoJob = new(400, "Job must be specified");
 
@@ -62,7 +63,8 @@ internal static class JobErrors
 
     public static readonly ApiError SystemScaling = new(400, "Task groups with job type system do not support scaling blocks");
 
-    public static ApiError TypeChanged(string from, string to) => new(500, $"cannot update job from type {GoText.Quote(from)} to {GoText.Quote(to)}");
+    public static ApiError TypeChanged(string from, string to) =>
+        new(500, $"cannot update job from type {GoText.Quote(from)} to {GoText.Quote(to)}");
 
     /// <summary>Returns null if the kind of the job does not change.</summary>
     public static ApiError? KindChanged(string kind, bool was, bool isNow) => (was, isNow) switch

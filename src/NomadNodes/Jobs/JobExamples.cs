@@ -26,7 +26,15 @@ internal static class JobExamples
         Priority = 50,
         Datacenters = ["dc1"],
         NodePool = "default",
-        TaskGroups = [new TaskGroup { Name = GroupName, Count = 1, Tasks = [new JobTask { Name = "redis", Driver = "docker", Resources = new() { CPU = 100, MemoryMB = 64 } }] }],
+        TaskGroups =
+        [
+            new TaskGroup
+            {
+                Name = GroupName,
+                Count = 1,
+                Tasks = [new JobTask { Name = "redis", Driver = "docker", Resources = new() { CPU = 100, MemoryMB = 64 } }],
+            },
+        ],
         Status = JobStatus.Running,
         SubmitTime = Time,
         CreateIndex = 10,
@@ -111,10 +119,14 @@ internal static class JobExamples
 
     public static Example Deployment { get; } = Text(SampleDeployment);
 
-    public static Example JobList { get; } = Text(static w => JobListStub.Write(w, SampleJob, SampleSummary, withMeta: true), typeof(JobListStub), "JobListStub").AsList();
+    public static Example JobList { get; } =
+        Text(static w => JobListStub.Write(w, SampleJob, SampleSummary, withMeta: true), typeof(JobListStub), "JobListStub").AsList();
 
     public static Example AllocationList { get; } =
-        Text(static w => AllocListStub.Write(w, SampleAllocation, AllocListFields.Resources | AllocListFields.TaskStates), typeof(AllocListStub), "AllocationListStub").AsList();
+        Text(
+            static w => AllocListStub.Write(w, SampleAllocation, AllocListFields.Resources | AllocListFields.TaskStates),
+            typeof(AllocListStub),
+            "AllocationListStub").AsList();
 
     private static Example Text(IWireForm record) => Text(record.WriteTo, record.GetType());
 

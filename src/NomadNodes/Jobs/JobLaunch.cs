@@ -15,7 +15,8 @@ internal static class JobLaunch
     /// <param name="trigger">One of <see cref="EvalTrigger"/>.</param>
     /// <param name="change">Changes the copy.</param>
     /// <returns>The index of the write, and the ID of the evaluation.</returns>
-    public static (ulong Index, string EvalId) Run(WriteTransaction write, Job parent, string id, string evalId, string trigger, Func<Job, Job> change)
+    public static (ulong Index, string EvalId) Run(
+        WriteTransaction write, Job parent, string id, string evalId, string trigger, Func<Job, Job> change)
     {
         var index = write.NextIndex();
         var child = change(parent with

@@ -27,12 +27,18 @@ internal sealed class JobLaunchEndpoints(JobDispatches dispatches, PeriodicLaunc
 
         return request.Authorize(Permission.Namespace(request.Namespace, NamespaceCapability.DispatchJob), out error)
             ? Response.Written(
-                await dispatches.DispatchAsync(new JobKey(request.Namespace, request.Id), body, request.IdempotencyToken, request.Allows(Permission.Management)), static response => response.Index)
+                await dispatches.DispatchAsync(
+                    new JobKey(request.Namespace, request.Id),
+                    body,
+                    request.IdempotencyToken,
+                    request.Allows(Permission.Management)), static response => response.Index)
             : error;
     }
 
     private async ValueTask<Response> ForceAsync(WriteRequest request) =>
-        request.Authorize(Permission.OneInNamespace(request.Namespace, NamespaceCapability.SubmitJob | NamespaceCapability.ForcePeriodicJob), out var error)
+        request.Authorize(
+            Permission.OneInNamespace(request.Namespace, NamespaceCapability.SubmitJob | NamespaceCapability.ForcePeriodicJob),
+            out var error)
             ? Response.Written(await launches.ForceAsync(new JobKey(request.Namespace, request.Id)), static response => response.Index)
             : error;
 }
@@ -43,11 +49,20 @@ internal static class JobLaunchDocs
     public static readonly EndpointDoc Dispatch = new("Dispatch a parameterized job")
     {
         Description = "Runs a copy of the job with a payload and metadata.",
-        Parameters = [Id, Namespace, ParameterDoc.Text("idempotency_token", "A second request with the same token returns the child of the first.", "order-17")],
-        Body = new("The payload is base64. Meta can have the keys that the job declares.", new Example("""{"Payload": "aGVsbG8=", "Meta": {"input": "a.mp4"}}""", typeof(JobDispatchRequest))),
+        Parameters =
+        [
+            Id,
+            Namespace,
+            ParameterDoc.Text("idempotency_token", "A second request with the same token returns the child of the first.", "order-17"),
+        ],
+        Body = new(
+            "The payload is base64. Meta can have the keys that the job declares.",
+            new Example("""{"Payload": "aGVsbG8=", "Meta": {"input": "a.mp4"}}""", typeof(JobDispatchRequest))),
         Responses =
         [
-            ResponseDoc.Written("The child.", """{"DispatchedJobID": "enc/dispatch-1797533593-7635c965", "EvalID": "bc27ed83-7f74-8d75-2182-e21f2b9e8d1d", "EvalCreateIndex": 11, "JobCreateIndex": 11, "Index": 11}"""),
+            ResponseDoc.Written(
+                "The child.",
+                """{"DispatchedJobID": "enc/dispatch-1797533593-7635c965", "EvalID": "bc27ed83-7f74-8d75-2182-e21f2b9e8d1d", "EvalCreateIndex": 11, "JobCreateIndex": 11, "Index": 11}"""),
             CommonDocs.Error("The job does not exist", DispatchErrors.NotFound),
             CommonDocs.Error("The job is not parameterized", DispatchErrors.NotParameterized("web")),
             CommonDocs.Error("The job is stopped", DispatchErrors.Stopped("enc")),
@@ -63,7 +78,9 @@ internal static class JobLaunchDocs
         Parameters = [Id, Namespace],
         Responses =
         [
-            ResponseDoc.Written("The evaluation of the child.", """{"EvalID": "861cbe9f-5fba-d0c0-ea57-13cc25e10eca", "EvalCreateIndex": 11, "Index": 11}"""),
+            ResponseDoc.Written(
+                "The evaluation of the child.",
+                """{"EvalID": "861cbe9f-5fba-d0c0-ea57-13cc25e10eca", "EvalCreateIndex": 11, "Index": 11}"""),
             CommonDocs.Error("The job does not exist", JobErrors.MissingOnEvaluate),
             CommonDocs.Error("The job is not periodic", PeriodicErrors.NotPeriodic),
             CommonDocs.Error("The job is stopped or disabled", PeriodicErrors.NotActive("beat", "default")),

@@ -11,7 +11,8 @@ namespace NomadNodes.Jobs;
 /// <param name="random">Generates the IDs of evaluations and decides between equal nodes.</param>
 /// <param name="capabilities">The features of the cluster that jobs can use, or null for Nomad's defaults.</param>
 /// <param name="ending">Cancelled when the cluster is stopping.</param>
-internal sealed class JobPlans(StateStore store, TimeProvider clock, SeededRandom random, ServerCapabilities? capabilities, CancellationToken ending)
+internal sealed class JobPlans(
+    StateStore store, TimeProvider clock, SeededRandom random, ServerCapabilities? capabilities, CancellationToken ending)
 {
     /// <param name="registration">The registration.</param>
     /// <param name="withDiff">Whether to compare the job with the stored one.</param>
@@ -43,7 +44,10 @@ internal sealed class JobPlans(StateStore store, TimeProvider clock, SeededRando
         SchedulingDecision decision;
         try
         {
-            decision = Scheduler.Process(eval, state, null, write.Now, SchedulerInputs.Of(state, UuidKey.Of(eval.ID), random) with { Cancellation = cancellation.Token });
+            decision = Scheduler.Process(eval, state, null, write.Now, SchedulerInputs.Of(state, UuidKey.Of(eval.ID), random) with
+            {
+                Cancellation = cancellation.Token,
+            });
         }
         catch (OperationCanceledException) when (ending.IsCancellationRequested)
         {
@@ -51,15 +55,20 @@ internal sealed class JobPlans(StateStore store, TimeProvider clock, SeededRando
         }
 
         // Nomad: evaluations that are not stored have no SnapshotIndex.
-        var created = decision.CreatedEvals.Select(one => one with { CreateTime = eval.CreateTime, ModifyTime = eval.ModifyTime, SnapshotIndex = 0 }).ToList();
-        return new JobPlanResponse(decision.Completed, created, known?.JobModifyIndex ?? 0, NextLaunch(registration.Job), registered.Warnings)
+        var created = decision.CreatedEvals
+            .Select(one => one with { CreateTime = eval.CreateTime, ModifyTime = eval.ModifyTime, SnapshotIndex = 0 })
+            .ToList();
+        return new JobPlanResponse(
+            decision.Completed, created, known?.JobModifyIndex ?? 0, NextLaunch(registration.Job), registered.Warnings)
         {
             Diff = withDiff ? PlanDiff.Of(known, write.Jobs.Find(key)!, decision.Completed?.PlanAnnotations) : null,
         };
     }
 
     private Timestamp NextLaunch(Job job) =>
-        PeriodicLaunches.IsActive(job) && CronSchedule.Next(job.Periodic!, clock.GetUtcNow()) is { } next ? Timestamp.FromDateTimeOffset(next) : default;
+        PeriodicLaunches.IsActive(job) && CronSchedule.Next(job.Periodic!, clock.GetUtcNow()) is { } next
+            ? Timestamp.FromDateTimeOffset(next)
+            : default;
 }
 
 /// <summary>The body of PUT /v1/job/:id/plan.</summary>
@@ -84,7 +93,9 @@ internal sealed class JobPlanRequest
 /// <param name="JobModifyIndex">The JobModifyIndex of the stored job, or 0 for a new job.</param>
 /// <param name="NextPeriodicLaunch">The time of the next periodic launch, or zero if the job is not periodic.</param>
 /// <param name="Warnings">The warnings, or an empty string.</param>
-internal sealed record JobPlanResponse(Evaluation? Evaluation, IReadOnlyList<Evaluation> CreatedEvals, ulong JobModifyIndex, Timestamp NextPeriodicLaunch, string Warnings) : IWireForm
+internal sealed record JobPlanResponse(
+    Evaluation? Evaluation, IReadOnlyList<Evaluation> CreatedEvals, ulong JobModifyIndex, Timestamp NextPeriodicLaunch, string Warnings)
+    : IWireForm
 {
     /// <summary>Gets the differences to the stored job, or null if the request does not include them.</summary>
     public JobDiff? Diff { get; init; }

@@ -11,7 +11,10 @@ internal sealed class JobReads(StateStore store, BlockingQuery blocking)
     public ValueTask<Outcome<ListResult>> ListAsync(JobListRequest request, ReadOptions options, CancellationToken aborted)
     {
         return RowFilter<Job>.Create(request.Filter, JobFilterType.Instance).Succeeded(out var filter, out var error)
-            ? blocking.RunAsync(new JobListQuery(store, request, options.Narrow(filter, static job => job.Namespace, NamespaceCapability.ListJobs)), options, aborted)
+            ? blocking.RunAsync(
+                new JobListQuery(store, request, options.Narrow(filter, static job => job.Namespace, NamespaceCapability.ListJobs)),
+                options,
+                aborted)
             : new(error);
     }
 
@@ -19,12 +22,17 @@ internal sealed class JobReads(StateStore store, BlockingQuery blocking)
         RunAsync(new RowQuery<JobKey, Job>(store, Schemas.Jobs, static state => state.Jobs, new JobKey(ns, id)), options, aborted);
 
     public ValueTask<Outcome<RowResult>> SummaryAsync(string ns, string id, ReadOptions options, CancellationToken aborted) =>
-        RunAsync(new RowQuery<JobKey, JobSummary>(store, Schemas.JobSummaries, static state => state.JobSummaries, new JobKey(ns, id)), options, aborted);
+        RunAsync(
+            new RowQuery<JobKey, JobSummary>(store, Schemas.JobSummaries, static state => state.JobSummaries, new JobKey(ns, id)),
+            options,
+            aborted);
 
-    public ValueTask<Outcome<RowResult>> VersionsAsync(string ns, string id, VersionDiffs diffs, ReadOptions options, CancellationToken aborted) =>
+    public ValueTask<Outcome<RowResult>> VersionsAsync(
+        string ns, string id, VersionDiffs diffs, ReadOptions options, CancellationToken aborted) =>
         blocking.RunAsync(new JobVersionsQuery(store, new JobKey(ns, id), diffs), options.Index, options.Wait, aborted);
 
-    public ValueTask<Outcome<RowResult>> SubmissionAsync(string ns, string id, ulong version, ReadOptions options, CancellationToken aborted) =>
+    public ValueTask<Outcome<RowResult>> SubmissionAsync(
+        string ns, string id, ulong version, ReadOptions options, CancellationToken aborted) =>
         RunAsync(new JobSubmissionQuery(store, new JobKey(ns, id), version), options, aborted);
 
     /// <summary>
@@ -33,7 +41,8 @@ internal sealed class JobReads(StateStore store, BlockingQuery blocking)
     public ValueTask<Outcome<ListResult>> AllocationsAsync(string ns, string id, bool all, ReadOptions options, CancellationToken aborted)
     {
         var job = new JobKey(ns, id);
-        var query = new GroupListQuery<JobKey, Allocation>(store, static state => state.Allocs, AllocIndexes.ByJob, job, WatchOf(StateTable.Allocs, job))
+        var query = new GroupListQuery<JobKey, Allocation>(
+            store, static state => state.Allocs, AllocIndexes.ByJob, job, WatchOf(StateTable.Allocs, job))
         {
             Choice = all ? null : state => OfIncarnation<Allocation>(state, job, static alloc => alloc.Job?.CreateIndex),
             BranchOf = NameBranch.WatchedPartOfMissing,
@@ -44,7 +53,11 @@ internal sealed class JobReads(StateStore store, BlockingQuery blocking)
     public ValueTask<Outcome<ListResult>> EvaluationsAsync(string ns, string id, ReadOptions options, CancellationToken aborted)
     {
         var job = new JobKey(ns, id);
-        var query = new GroupListQuery<JobKey, Evaluation>(store, static state => state.Evals, EvalIndexes.ByJob, job, WatchOf(StateTable.Evals, job)) { BranchOf = NameBranch.WatchedPartOfMissing };
+        var query = new GroupListQuery<JobKey, Evaluation>(
+            store, static state => state.Evals, EvalIndexes.ByJob, job, WatchOf(StateTable.Evals, job))
+        {
+            BranchOf = NameBranch.WatchedPartOfMissing,
+        };
         return RunAsync(query, options, aborted);
     }
 
@@ -54,7 +67,8 @@ internal sealed class JobReads(StateStore store, BlockingQuery blocking)
     public ValueTask<Outcome<ListResult>> DeploymentsAsync(string ns, string id, bool all, ReadOptions options, CancellationToken aborted)
     {
         var job = new JobKey(ns, id);
-        var query = new GroupListQuery<JobKey, Deployment>(store, static state => state.Deployments, DeploymentIndexes.ByJob, job, WatchOf(StateTable.Deployments, job))
+        var query = new GroupListQuery<JobKey, Deployment>(
+            store, static state => state.Deployments, DeploymentIndexes.ByJob, job, WatchOf(StateTable.Deployments, job))
         {
             Choice = all ? null : state => OfIncarnation<Deployment>(state, job, static deployment => deployment.JobCreateIndex),
             BranchOf = NameBranch.WatchedPartOfMissing,
@@ -70,7 +84,8 @@ internal sealed class JobReads(StateStore store, BlockingQuery blocking)
     private static Func<T, bool> OfIncarnation<T>(Snapshot state, JobKey job, Func<T, ulong?> createIndexOf) =>
         state.Jobs.Find(job) is { } row ? record => createIndexOf(record) == row.Record.CreateIndex : static _ => true;
 
-    private async ValueTask<Outcome<TResult>> RunAsync<TResult>(IBlockingQuery<TResult> query, ReadOptions options, CancellationToken aborted)
+    private async ValueTask<Outcome<TResult>> RunAsync<TResult>(
+        IBlockingQuery<TResult> query, ReadOptions options, CancellationToken aborted)
         where TResult : notnull
     {
         return await blocking.RunAsync(query, options, aborted);
@@ -120,13 +135,16 @@ internal sealed class LatestDeploymentQuery(StateStore store, JobKey job) : IBlo
         Deployment? latest = null;
         foreach (var deployment in state.DeploymentsOfJob(job))
         {
-            if (deployment.JobCreateIndex == (incarnation ?? deployment.JobCreateIndex) && deployment.CreateIndex >= (latest?.CreateIndex ?? 0))
+            if (deployment.JobCreateIndex == (incarnation ?? deployment.JobCreateIndex)
+                && deployment.CreateIndex >= (latest?.CreateIndex ?? 0))
             {
                 latest = deployment;
             }
         }
 
-        return latest is null ? new(state.Deployments.Index, Nothing) : new(latest.ModifyIndex, state.Deployments.Find(UuidKey.Of(latest.ID))!.Full);
+        return latest is null
+            ? new(state.Deployments.Index, Nothing)
+            : new(latest.ModifyIndex, state.Deployments.Find(UuidKey.Of(latest.ID))!.Full);
     }
 
     public ulong IndexOf(RowResult response) => response.Index;

@@ -92,10 +92,13 @@ internal static class JobRegistration
         return job;
     }
 
-    private static JobRegisterResponse Store(WriteTransaction write, Job sent, Job? known, JobRegistrationRequest registration, string evalId, string warnings)
+    private static JobRegisterResponse Store(
+        WriteTransaction write, Job sent, Job? known, JobRegistrationRequest registration, string evalId, string warnings)
     {
         var index = write.NextIndex();
-        var eval = sent.IsLaunchedLater ? null : JobEvaluations.OfRegistered(write, evalId, sent, registration.EvalPriority, isChanged: true);
+        var eval = sent.IsLaunchedLater
+            ? null
+            : JobEvaluations.OfRegistered(write, evalId, sent, registration.EvalPriority, isChanged: true);
         if (eval is not null)
         {
             write.Evals.Put(eval, index);
@@ -113,7 +116,8 @@ internal static class JobRegistration
 /// <param name="JobModifyIndex">Nomad: for an unchanged job, this is the ModifyIndex.</param>
 /// <param name="Warnings">The warnings, or an empty string.</param>
 /// <param name="Index">The index of the write, or 0 if nothing was written.</param>
-internal sealed record JobRegisterResponse(string EvalID, ulong EvalCreateIndex, ulong JobModifyIndex, string Warnings, ulong Index) : IWireForm
+internal sealed record JobRegisterResponse(string EvalID, ulong EvalCreateIndex, ulong JobModifyIndex, string Warnings, ulong Index)
+    : IWireForm
 {
     public void WriteTo(GoWriter w)
     {

@@ -84,7 +84,9 @@ internal sealed class JobRegistrationEndpoints(JobWrites jobs, JobPlans plans, s
         }
 
         return request.Authorize(Permission.OneInNamespace(request.Namespace, purge ? Purging : Stopping), out var error)
-            ? Response.Written<JobDeregisterResponse>(await jobs.DeregisterAsync(request.Namespace, request.Id, purge, evalPriority), static written => written.Index)
+            ? Response.Written<JobDeregisterResponse>(
+                await jobs.DeregisterAsync(request.Namespace, request.Id, purge, evalPriority),
+                static written => written.Index)
             : error;
     }
 
@@ -100,7 +102,9 @@ internal sealed class JobRegistrationEndpoints(JobWrites jobs, JobPlans plans, s
             return JobErrors.NoJob;
         }
 
-        if (!request.Authorize(Permission.Namespace(JobTarget.NamespaceOf(body, request.Query.Get("namespace")), NamespaceCapability.ReadJob), out error))
+        if (!request.Authorize(
+            Permission.Namespace(JobTarget.NamespaceOf(body, request.Query.Get("namespace")), NamespaceCapability.ReadJob),
+            out error))
         {
             return error;
         }
@@ -153,7 +157,8 @@ internal sealed class JobRegistrationEndpoints(JobWrites jobs, JobPlans plans, s
     }
 
     /// <summary>Counts the request as one for an unknown path, so that the operator can see which features clients need.</summary>
-    private void CountUnserved(WriteRequest request) => counters.CountUnknown(request.Context.Request.Method, RawTarget.Path(RawTarget.Of(request.Context)).ToString());
+    private void CountUnserved(WriteRequest request) =>
+        counters.CountUnknown(request.Context.Request.Method, RawTarget.Path(RawTarget.Of(request.Context)).ToString());
 
     /// <summary>Nomad: the response contains the validation errors as a list and as one text.</summary>
     private static void WriteResult(GoWriter w, (IReadOnlyList<string> Errors, string Warnings) result)
@@ -174,7 +179,8 @@ internal static class JobRegistrationDocs
 
     public static readonly EndpointDoc Register = new("Register a job")
     {
-        Description = "Stores a new job, or a new version of an existing job, and an evaluation of it in one write. An unchanged job is evaluated again. "
+        Description = "Stores a new job, or a new version of an existing job, and an evaluation of it in one write. "
+            + "An unchanged job is evaluated again. "
             + "Periodic and parameterized jobs are not evaluated.",
         Parameters = [Namespace],
         Body = Body,
@@ -191,8 +197,15 @@ internal static class JobRegistrationDocs
 
     public static readonly EndpointDoc Deregister = new("Stop or purge a job")
     {
-        Description = "Stopping creates a new version. Purging removes the job with its summary, deployments and allocations. If the job does not exist, the request succeeds and nothing is written.",
-        Parameters = [Id, Namespace, ParameterDoc.Switch("purge", "Remove the job and its data.", "true"), ParameterDoc.Number("eval_priority", "The priority of the evaluation. The default is the priority of the job.", "50")],
+        Description = "Stopping creates a new version. Purging removes the job with its summary, deployments and allocations. "
+            + "If the job does not exist, the request succeeds and nothing is written.",
+        Parameters =
+        [
+            Id,
+            Namespace,
+            ParameterDoc.Switch("purge", "Remove the job and its data.", "true"),
+            ParameterDoc.Number("eval_priority", "The priority of the evaluation. The default is the priority of the job.", "50"),
+        ],
         Responses =
         [
             ResponseDoc.Written("Done.", Examples.JobDeregisterResponse),
@@ -207,7 +220,11 @@ internal static class JobRegistrationDocs
         Body = new BodyDoc("The job.", new Example(Job, typeof(JobRegisterRequest))),
         Responses =
         [
-            new ResponseDoc(200, "The result of the validation.", ResponseDoc.Json, """{"DriverConfigValidated": true, "ValidationErrors": ["Missing job task groups"], "Error": "1 error occurred:\n\t* Missing job task groups\n\n", "Warnings": ""}"""),
+            new ResponseDoc(
+                200,
+                "The result of the validation.",
+                ResponseDoc.Json,
+                """{"DriverConfigValidated": true, "ValidationErrors": ["Missing job task groups"], "Error": "1 error occurred:\n\t* Missing job task groups\n\n", "Warnings": ""}"""),
             CommonDocs.Error("The job is missing", JobErrors.NoJob),
             .. CommonDocs.BodyErrors,
         ],
@@ -224,10 +241,12 @@ internal static class JobRegistrationDocs
 
     public static readonly EndpointDoc Plan = new("Plan the registration of a job")
     {
-        Description = "The scheduler decides as if the job was registered, and nothing is stored. With Diff, the response compares the job with the stored one.",
+        Description = "The scheduler decides as if the job was registered, and nothing is stored. "
+            + "With Diff, the response compares the job with the stored one.",
         Parameters = [Id, Namespace],
         Body = new("The body of a registration.", new Example(
-            """{"Job": {"ID": "web", "Datacenters": ["dc1"], "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}, "Diff": false}""", typeof(JobPlanRequest))),
+            """{"Job": {"ID": "web", "Datacenters": ["dc1"], "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}, "Diff": false}""",
+            typeof(JobPlanRequest))),
         Responses =
         [
             ResponseDoc.Written("The decision.", """
@@ -245,12 +264,16 @@ internal static class JobRegistrationDocs
 
     private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the job. It can contain slashes.", "web");
 
-    private static ParameterDoc Namespace => ParameterDoc.Text("namespace", "The namespace of the job. It takes precedence over the body.", "default");
+    private static ParameterDoc Namespace =>
+        ParameterDoc.Text("namespace", "The namespace of the job. It takes precedence over the body.", "default");
 
     private static BodyDoc Body => new(
-        "Durations are in nanoseconds. Missing members have Nomad's defaults. With EnforceIndex, the stored job must have the index JobModifyIndex. With PreserveCounts, existing groups keep their counts. "
+        "Durations are in nanoseconds. Missing members have Nomad's defaults. With EnforceIndex, the stored job must have the index "
+            + "JobModifyIndex. With PreserveCounts, existing groups keep their counts. "
             + "Members that the server sets are ignored, so that a response can be sent back as a request.",
-        new Example("""{"Job": {"ID": "web", "Datacenters": ["dc1"], "TaskGroups": [{"Name": "g", "Count": 2, "Tasks": [{"Name": "t", "Driver": "mock_driver", "Config": {"run_for": "10h"}, "Resources": {"CPU": 100, "MemoryMB": 64}}]}]}}""", typeof(JobRegisterRequest)));
+        new Example(
+            """{"Job": {"ID": "web", "Datacenters": ["dc1"], "TaskGroups": [{"Name": "g", "Count": 2, "Tasks": [{"Name": "t", "Driver": "mock_driver", "Config": {"run_for": "10h"}, "Resources": {"CPU": 100, "MemoryMB": 64}}]}]}}""",
+            typeof(JobRegisterRequest)));
 
     private static IReadOnlyList<ResponseDoc> Responses =>
     [

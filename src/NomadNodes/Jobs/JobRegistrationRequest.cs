@@ -34,7 +34,10 @@ internal sealed record JobRegistrationRequest(Job Job, ulong? EnforcedIndex = nu
     /// <param name="ns">The namespace of the job.</param>
     /// <param name="defaultPriority">The priority of a job without one. Nomad: 0 counts as missing.</param>
     public static JobRegistrationRequest Of(JobRegisterRequest body, string region, string ns, long defaultPriority) => new(
-        JobAdmission.Admit(JobCanonical.Of(body.Job!, region, ns) is var job && body.Job!.Priority is null or 0 ? job with { Priority = defaultPriority } : job),
+        JobAdmission.Admit(
+            JobCanonical.Of(body.Job!, region, ns) is var job && body.Job!.Priority is null or 0
+                ? job with { Priority = defaultPriority }
+                : job),
         body.EnforceIndex ? body.JobModifyIndex : null,
         body.PreserveCounts,
         body.EvalPriority)

@@ -70,14 +70,18 @@ internal static class JobRegistrationRules
                 : $"used task drivers [{string.Join(' ', drivers)}] are not allowed in namespace {GoText.Quote(ns.Name)}");
         }
 
-        errors.AddIf(write.NodePools.Find(new TextKey(job.NodePool)) is null, $"job {GoText.Quote(job.ID)} is in nonexistent node pool {GoText.Quote(job.NodePool)}");
+        errors.AddIf(
+            write.NodePools.Find(new TextKey(job.NodePool)) is null,
+            $"job {GoText.Quote(job.ID)} is in nonexistent node pool {GoText.Quote(job.NodePool)}");
         return errors;
     }
 
     private static List<string> ForbiddenDrivers(Job job, NamespaceCapabilities? capabilities) =>
     [
         .. (job.TaskGroups ?? []).SelectMany(group => group.Tasks ?? []).Select(task => task.Driver).Distinct()
-            .Where(driver => capabilities?.DisabledTaskDrivers?.Contains(driver) == true || (capabilities?.EnabledTaskDrivers is { Count: > 0 } enabled && !enabled.Contains(driver)))
+            .Where(driver =>
+                capabilities?.DisabledTaskDrivers?.Contains(driver) == true
+                || (capabilities?.EnabledTaskDrivers is { Count: > 0 } enabled && !enabled.Contains(driver)))
             .Select(driver => GoText.Quote(driver)),
     ];
 }

@@ -7,39 +7,40 @@ namespace NomadNodes.Jobs;
 /// <summary>Registers an older version of a job again, as its newest one.</summary>
 internal sealed class JobReverts(StateStore store, Func<Guid> newId)
 {
-    public Task<Outcome<JobRegisterResponse>> RevertAsync(JobKey key, JobRevertRequest request, bool isOfManagement) => store.WriteAsync<Outcome<JobRegisterResponse>>(write =>
-    {
-        if (write.Jobs.Find(key) is not { } job)
+    public Task<Outcome<JobRegisterResponse>> RevertAsync(JobKey key, JobRevertRequest request, bool isOfManagement) =>
+        store.WriteAsync<Outcome<JobRegisterResponse>>(write =>
         {
-            return VersionErrors.NoJob(key.ID);
-        }
+            if (write.Jobs.Find(key) is not { } job)
+            {
+                return VersionErrors.NoJob(key.ID);
+            }
 
-        if (request.EnforcePriorVersion is { } enforced && enforced != job.Version)
-        {
-            return VersionErrors.OtherPriorVersion(job.Version, enforced);
-        }
+            if (request.EnforcePriorVersion is { } enforced && enforced != job.Version)
+            {
+                return VersionErrors.OtherPriorVersion(job.Version, enforced);
+            }
 
-        if (request.JobVersion == job.Version)
-        {
-            return VersionErrors.IsCurrent;
-        }
+            if (request.JobVersion == job.Version)
+            {
+                return VersionErrors.IsCurrent;
+            }
 
-        if (JobVersions.Of(write, job).FirstOrDefault(version => version.Version == request.JobVersion) is not { } older)
-        {
-            return JobErrors.NoVersion(key.Namespace, key.ID, request.JobVersion);
-        }
+            if (JobVersions.Of(write, job).FirstOrDefault(version => version.Version == request.JobVersion) is not { } older)
+            {
+                return JobErrors.NoVersion(key.Namespace, key.ID, request.JobVersion);
+            }
 
-        if (RegistrationGate.Check(write, isOfManagement) is { } closed)
-        {
-            return closed;
-        }
+            if (RegistrationGate.Check(write, isOfManagement) is { } closed)
+            {
+                return closed;
+            }
 
-        var registration = new JobRegistrationRequest(older with { Stable = false, VersionTag = null })
-        {
-            Submission = write.JobSubmissions.Find(key)?.Versions?.FirstOrDefault(one => one.Version == older.Version),
-        };
-        return JobRegistration.Register(write, registration, job, newId().ToString());
-    });
+            var registration = new JobRegistrationRequest(older with { Stable = false, VersionTag = null })
+            {
+                Submission = write.JobSubmissions.Find(key)?.Versions?.FirstOrDefault(one => one.Version == older.Version),
+            };
+            return JobRegistration.Register(write, registration, job, newId().ToString());
+        });
 }
 
 /// <summary>The body of PUT /v1/job/:id/revert.</summary>

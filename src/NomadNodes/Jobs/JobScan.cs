@@ -17,7 +17,8 @@ internal static class JobScan
     /// <param name="filter">The parsed filter of the request.</param>
     /// <param name="down">Whether the order is descending.</param>
     /// <param name="isWanted">Selects the jobs to which the filter is applied, or null for all jobs.</param>
-    public static Outcome<ListResult> Page(Snapshot state, JobListRequest request, RowFilter<Job> filter, bool down, Func<Job, bool>? isWanted)
+    public static Outcome<ListResult> Page(
+        Snapshot state, JobListRequest request, RowFilter<Job> filter, bool down, Func<Job, bool>? isWanted)
     {
         var elements = new JobElements(state.JobSummaries, request.WithMeta);
         var page = new Paginator<JobKey, Job>(request.Options, static job => $"{job.Namespace}.{job.ID}", filter, elements);
@@ -68,7 +69,9 @@ internal sealed class JobElements(Table<JobKey, JobSummary> summaries, bool with
     {
         if (summaries.Find(new(record.Namespace, record.ID)) is { } row)
         {
-            return WireBytes.Of((record, row.Record, withMeta), static (w, one) => JobListStub.Write(w, one.record, one.Record, one.withMeta));
+            return WireBytes.Of(
+                (record, row.Record, withMeta),
+                static (w, one) => JobListStub.Write(w, one.record, one.Record, one.withMeta));
         }
 
         Error ??= JobErrors.NoSummary(record.ID);

@@ -10,7 +10,13 @@ namespace NomadNodes.Jobs;
 /// <param name="random">Generates IDs.</param>
 /// <param name="capabilities">The features of the cluster that jobs can use.</param>
 /// <param name="ending">Cancels plans when the cluster is stopping.</param>
-internal sealed class JobServices(StateStore store, BlockingQuery blocking, TimeProvider clock, SeededRandom random, ServerCapabilities capabilities, CancellationToken ending)
+internal sealed class JobServices(
+    StateStore store,
+    BlockingQuery blocking,
+    TimeProvider clock,
+    SeededRandom random,
+    ServerCapabilities capabilities,
+    CancellationToken ending)
 {
     public JobReads Reads { get; } = new(store, blocking);
 

@@ -11,14 +11,16 @@ namespace NomadNodes.Jobs;
 /// </summary>
 internal sealed class JobStatuses(StateStore store, BlockingQuery blocking)
 {
-    public ValueTask<Outcome<ListResult>> ListAsync(JobStatusesSelection selection, string filterText, ReadOptions options, CancellationToken aborted)
+    public ValueTask<Outcome<ListResult>> ListAsync(
+        JobStatusesSelection selection, string filterText, ReadOptions options, CancellationToken aborted)
     {
         if (!RowFilter<Job>.Create(filterText, JobFilterType.Instance).Succeeded(out var filter, out var error))
         {
             return new(JobStatusesQuery.ToServerError(error));
         }
 
-        var query = new JobStatusesQuery(store, selection, options.Narrow(filter, static job => job.Namespace, NamespaceCapability.ReadJob));
+        var query = new JobStatusesQuery(
+            store, selection, options.Narrow(filter, static job => job.Namespace, NamespaceCapability.ReadJob));
         return blocking.RunAsync(query, options.Index, options.Wait, aborted);
     }
 }
@@ -31,7 +33,8 @@ internal sealed class JobStatuses(StateStore store, BlockingQuery blocking)
 internal sealed record JobStatusesSelection(string Namespace, IReadOnlySet<JobKey>? Jobs, bool WithChildren, ListOptions Page);
 
 /// <summary>Lists the statuses of jobs. Nomad: the index is the highest one on the page, so other changes do not wake the reader.</summary>
-internal sealed class JobStatusesQuery(StateStore store, JobStatusesSelection selection, RowFilter<Job> filter) : IBlockingQuery<Outcome<ListResult>>
+internal sealed class JobStatusesQuery(StateStore store, JobStatusesSelection selection, RowFilter<Job> filter)
+    : IBlockingQuery<Outcome<ListResult>>
 {
     private List<JobKey>? _shown;
     private bool _hasOtherJobs;
@@ -88,7 +91,8 @@ internal sealed class JobStatusesQuery(StateStore store, JobStatusesSelection se
         return new ListResult(index, new ListPage(pieces, next?.ModifyIndex.ToString(CultureInfo.InvariantCulture)));
     }
 
-    public ulong IndexOf(Outcome<ListResult> response) => response.Succeeded(out var list, out _) && !_hasOtherJobs ? list.Index : ulong.MaxValue;
+    public ulong IndexOf(Outcome<ListResult> response) =>
+        response.Succeeded(out var list, out _) && !_hasOtherJobs ? list.Index : ulong.MaxValue;
 
     private IEnumerable<Job> Ordered(Snapshot state)
     {
@@ -116,7 +120,9 @@ internal sealed class JobStatusesQuery(StateStore store, JobStatusesSelection se
     }
 
     private static ILookup<JobKey, Job>? ChildrenOf(Snapshot state, List<Job> page) => page.Exists(static job => job.IsLaunchedLater)
-        ? Tables.RecordsOf(state.Jobs).Where(static job => job.ParentID.Length > 0).ToLookup(static job => new JobKey(job.Namespace, job.ParentID))
+        ? Tables.RecordsOf(state.Jobs)
+            .Where(static job => job.ParentID.Length > 0)
+            .ToLookup(static job => new JobKey(job.Namespace, job.ParentID))
         : null;
 }
 
@@ -215,7 +221,9 @@ internal sealed class JobStatusView : IWireForm
             return;
         }
 
-        var waiting = _latest.IsActive ? (_latest.TaskGroups?.Values ?? []).Where(static state => state is { DesiredCanaries: > 0, Promoted: false }).ToList() : [];
+        var waiting = _latest.IsActive
+            ? (_latest.TaskGroups?.Values ?? []).Where(static state => state is { DesiredCanaries: > 0, Promoted: false }).ToList()
+            : [];
         w.BeginObject();
         w.Member("ID"u8, _latest.ID);
         w.Member("IsActive"u8, _latest.IsActive);
@@ -245,7 +253,8 @@ internal sealed class JobStatusesRequest
     public bool IncludeChildren { get; private set; }
 
     /// <summary>Nomad: a namespace that all jobs have takes precedence over that of the query.</summary>
-    public string NamespaceOr(string query) => Jobs!.Select(job => job.Namespace).Where(ns => ns.Length > 0).Distinct().ToList() is [var only] ? only : query;
+    public string NamespaceOr(string query) =>
+        Jobs!.Select(job => job.Namespace).Where(ns => ns.Length > 0).Distinct().ToList() is [var only] ? only : query;
 
     internal sealed class JobName
     {

@@ -11,7 +11,8 @@ internal static class JobSummaries
     public static void Put(WriteTransaction write, Job job, ulong index)
     {
         var known = write.JobSummaries.Find(new JobKey(job.Namespace, job.ID));
-        var groups = new Dictionary<string, TaskGroupSummary>(known?.Summary ?? new Dictionary<string, TaskGroupSummary>(), StringComparer.Ordinal);
+        var groups = new Dictionary<string, TaskGroupSummary>(
+            known?.Summary ?? new Dictionary<string, TaskGroupSummary>(), StringComparer.Ordinal);
         var before = groups.Count;
         foreach (var group in job.TaskGroups!)
         {
@@ -48,7 +49,10 @@ internal static class JobSummaries
         for (var at = write.JobSummaries.Rows().First(); at.IsValid; at.MoveNext())
         {
             var summary = at.Row.Record;
-            var counted = Count(write, summary) with { Children = children.GetValueOrDefault(new JobKey(summary.Namespace, summary.JobID)) ?? JobChildrenSummary.Empty };
+            var counted = Count(write, summary) with
+            {
+                Children = children.GetValueOrDefault(new JobKey(summary.Namespace, summary.JobID)) ?? JobChildrenSummary.Empty,
+            };
             if (counted.Children != (summary.Children ?? JobChildrenSummary.Empty) || !IsSame(counted.Summary!, summary.Summary))
             {
                 wrong.Add(counted);
@@ -73,7 +77,8 @@ internal static class JobSummaries
     {
         var key = new JobKey(summary.Namespace, summary.JobID);
         // Counted without those that are queued, because each placement takes one of them.
-        var groups = (summary.Summary ?? new Dictionary<string, TaskGroupSummary>()).ToDictionary(group => group.Key, _ => new TaskGroupSummary(), StringComparer.Ordinal);
+        var groups = (summary.Summary ?? new Dictionary<string, TaskGroupSummary>())
+            .ToDictionary(group => group.Key, _ => new TaskGroupSummary(), StringComparer.Ordinal);
         foreach (var group in write.Jobs.Find(key)?.TaskGroups ?? [])
         {
             groups.TryAdd(group.Name, new TaskGroupSummary());
@@ -81,7 +86,8 @@ internal static class JobSummaries
 
         foreach (var alloc in write.AllocsOfJob(key))
         {
-            groups[alloc.TaskGroup] = SummaryRules.Placed(groups.GetValueOrDefault(alloc.TaskGroup) ?? new TaskGroupSummary(), alloc.ClientStatus);
+            groups[alloc.TaskGroup] = SummaryRules.Placed(
+                groups.GetValueOrDefault(alloc.TaskGroup) ?? new TaskGroupSummary(), alloc.ClientStatus);
         }
 
         foreach (var (name, group) in summary.Summary ?? new Dictionary<string, TaskGroupSummary>())
@@ -117,6 +123,8 @@ internal static class JobSummaries
         return children;
     }
 
-    private static bool IsSame(IReadOnlyDictionary<string, TaskGroupSummary> counted, IReadOnlyDictionary<string, TaskGroupSummary>? stored) =>
-        counted.Count == (stored?.Count ?? 0) && counted.All(group => stored!.TryGetValue(group.Key, out var known) && known == group.Value);
+    private static bool IsSame(
+        IReadOnlyDictionary<string, TaskGroupSummary> counted, IReadOnlyDictionary<string, TaskGroupSummary>? stored) =>
+        counted.Count == (stored?.Count ?? 0)
+        && counted.All(group => stored!.TryGetValue(group.Key, out var known) && known == group.Value);
 }

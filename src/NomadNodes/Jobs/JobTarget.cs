@@ -23,7 +23,8 @@ internal static class JobTarget
     /// <summary>
     /// Nomad: the namespace of the query takes precedence over the namespace of the request, and that one over the namespace of the job.
     /// </summary>
-    public static string NamespaceOf(JobRegisterRequest body, string query) => First(query, body.WriteRequest.Namespace, body.Job?.Namespace, DefaultNamespace);
+    public static string NamespaceOf(JobRegisterRequest body, string query) =>
+        First(query, body.WriteRequest.Namespace, body.Job?.Namespace, DefaultNamespace);
 
     private static string First(params ReadOnlySpan<string?> texts)
     {

@@ -39,7 +39,9 @@ internal sealed class JobVersionEndpoints(JobReads jobs, VersionTags tags, JobRe
         }
 
         var diffs = new VersionDiffs(withDiffs, version, request.Query.Get("diff_tag"));
-        return Response.Find(await jobs.VersionsAsync(request.Namespace, request.Id, diffs, request.Options, request.Aborted), JobErrors.VersionsNotFound);
+        return Response.Find(
+            await jobs.VersionsAsync(request.Namespace, request.Id, diffs, request.Options, request.Aborted),
+            JobErrors.VersionsNotFound);
     }
 
     private async ValueTask<Response> FindSubmissionAsync(ReadRequest request)
@@ -50,7 +52,9 @@ internal sealed class JobVersionEndpoints(JobReads jobs, VersionTags tags, JobRe
         }
 
         return request.Authorize(NamespaceCapability.ReadJob, out var error)
-            ? Response.Find(await jobs.SubmissionAsync(request.Namespace, request.Id, version, request.Options, request.Aborted), VersionErrors.NoSubmission)
+            ? Response.Find(
+                await jobs.SubmissionAsync(request.Namespace, request.Id, version, request.Options, request.Aborted),
+                VersionErrors.NoSubmission)
             : error;
     }
 
@@ -66,7 +70,9 @@ internal sealed class JobVersionEndpoints(JobReads jobs, VersionTags tags, JobRe
             return error;
         }
 
-        return TryReadTag(request, out var job, out var tag) ? Written(await tags.SetAsync(job, tag, body.Version, body.Description)) : Response.NoSuchPath;
+        return TryReadTag(request, out var job, out var tag)
+            ? Written(await tags.SetAsync(job, tag, body.Version, body.Description))
+            : Response.NoSuchPath;
     }
 
     private async ValueTask<Response> RemoveTagAsync(WriteRequest request)
@@ -92,11 +98,14 @@ internal sealed class JobVersionEndpoints(JobReads jobs, VersionTags tags, JobRe
         }
 
         return Authorize(request, NamespaceCapability.RevertJob, out error)
-            ? Response.WrittenWithMeta(await reverts.RevertAsync(new JobKey(request.Namespace, request.Id), body, request.Allows(Permission.Management)), static response => response.Index)
+            ? Response.WrittenWithMeta(
+                await reverts.RevertAsync(new JobKey(request.Namespace, request.Id), body, request.Allows(Permission.Management)),
+                static response => response.Index)
             : error;
     }
 
-    private static bool Authorize(WriteRequest request, NamespaceCapability capability, [System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out ApiError? error) =>
+    private static bool Authorize(
+        WriteRequest request, NamespaceCapability capability, [System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out ApiError? error) =>
         request.Authorize(Permission.OneInNamespace(request.Namespace, NamespaceCapability.SubmitJob | capability), out error);
 
     private static bool TryReadTag(WriteRequest request, out JobKey job, out string tag)
@@ -107,7 +116,8 @@ internal sealed class JobVersionEndpoints(JobReads jobs, VersionTags tags, JobRe
     }
 
     /// <summary>Nomad: only the body contains the index, and not a header.</summary>
-    private static Response Written(Outcome<VersionTagResponse> outcome) => outcome.Succeeded(out var response, out var error) ? Response.Json(WireBytes.Of(response)) : error;
+    private static Response Written(Outcome<VersionTagResponse> outcome) =>
+        outcome.Succeeded(out var response, out var error) ? Response.Json(WireBytes.Of(response)) : error;
 }
 
 /// <summary>The API document of the endpoints of a job's versions.</summary>
@@ -126,7 +136,9 @@ internal static class JobVersionDocs
         ],
         Responses =
         [
-            ResponseDoc.Read("The versions.", $$"""{"Versions": [{{JobExamples.Job.Json}}], "Diffs": null, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
+            ResponseDoc.Read(
+                "The versions.",
+                $$"""{"Versions": [{{JobExamples.Job.Json}}], "Diffs": null, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
             CommonDocs.Error("The job does not exist", JobErrors.VersionsNotFound) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("The job does not have this version", VersionErrors.NoVersion(9)),
             CommonDocs.Error("No version has this tag", VersionErrors.NoTag("good")),
@@ -135,11 +147,14 @@ internal static class JobVersionDocs
 
     public static readonly EndpointDoc Submission = new("Read the text of a job's version")
     {
-        Description = "The text that the client sent with the job, such as its HCL. A version that was registered without one has that of the version before.",
+        Description = "The text that the client sent with the job, such as its HCL. "
+            + "A version that was registered without one has that of the version before.",
         Parameters = [Id, ParameterDoc.Number("version", "The version. Required.", "0"), CommonDocs.Namespace],
         Responses =
         [
-            ResponseDoc.Read("The text.", """{"Source": "job \"web\" {}", "Format": "hcl2", "VariableFlags": {"count": "2"}, "Variables": "", "Namespace": "default", "JobID": "web", "Version": 0, "JobModifyIndex": 8}"""),
+            ResponseDoc.Read(
+                "The text.",
+                """{"Source": "job \"web\" {}", "Format": "hcl2", "VariableFlags": {"count": "2"}, "Variables": "", "Namespace": "default", "JobID": "web", "Version": 0, "JobModifyIndex": 8}"""),
             CommonDocs.Error("There is no text", VersionErrors.NoSubmission) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("version is missing or not a number", VersionErrors.BadVersion),
         ],
@@ -148,23 +163,35 @@ internal static class JobVersionDocs
     public static readonly EndpointDoc SetTag = new("Tag a job's version")
     {
         Parameters = [Tag, Namespace],
-        Body = new("Without a Version, the newest one gets the tag.", new Example("""{"Version": 0, "Description": "works"}""", typeof(VersionTagRequest))),
-        Responses = [Tagged("""{"Name": "good", "Description": "works", "TaggedTime": 1797533251700432136, "Index": 15, "LastContact": 0, "KnownLeader": false, "NextToken": ""}"""),
-            CommonDocs.Error("The job does not have this version", VersionErrors.NoVersionOfJob("web", 7)), CommonDocs.Error("Another version has the tag", VersionErrors.TagIsTaken("web", "good")), .. CommonDocs.BodyErrors],
+        Body = new(
+            "Without a Version, the newest one gets the tag.",
+            new Example("""{"Version": 0, "Description": "works"}""", typeof(VersionTagRequest))),
+        Responses =
+        [
+            Tagged("""{"Name": "good", "Description": "works", "TaggedTime": 1797533251700432136, "Index": 15, "LastContact": 0, "KnownLeader": false, "NextToken": ""}"""),
+            CommonDocs.Error("The job does not have this version", VersionErrors.NoVersionOfJob("web", 7)),
+            CommonDocs.Error("Another version has the tag", VersionErrors.TagIsTaken("web", "good")),
+            .. CommonDocs.BodyErrors,
+        ],
     };
 
     public static readonly EndpointDoc RemoveTag = new("Remove the tag of a job's version")
     {
         Parameters = [Tag, Namespace],
-        Responses = [Tagged("""{"Name": "", "Description": "", "TaggedTime": 0, "Index": 20, "LastContact": 0, "KnownLeader": false, "NextToken": ""}"""),
-            CommonDocs.Error("No version has the tag", VersionErrors.NoTagOfJob("web", "good"))],
+        Responses =
+        [
+            Tagged("""{"Name": "", "Description": "", "TaggedTime": 0, "Index": 20, "LastContact": 0, "KnownLeader": false, "NextToken": ""}"""),
+            CommonDocs.Error("No version has the tag", VersionErrors.NoTagOfJob("web", "good")),
+        ],
     };
 
     public static readonly EndpointDoc Revert = new("Return to an older version of a job")
     {
         Description = "Registers the version again, as the newest one.",
         Parameters = [Id, Namespace],
-        Body = new("EnforcePriorVersion: only if the job has that version.", new Example("""{"JobID": "web", "JobVersion": 0, "EnforcePriorVersion": 1}""", typeof(JobRevertRequest))),
+        Body = new(
+            "EnforcePriorVersion: only if the job has that version.",
+            new Example("""{"JobID": "web", "JobVersion": 0, "EnforcePriorVersion": 1}""", typeof(JobRevertRequest))),
         Responses =
         [
             ResponseDoc.Read("Done.", Examples.JobRegisterResponse),

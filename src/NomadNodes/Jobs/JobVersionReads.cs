@@ -38,7 +38,9 @@ internal sealed class JobVersionsQuery(StateStore store, JobKey key, VersionDiff
         }
 
         var index = versions.Max(version => version.ModifyIndex);
-        return new RowResult(index, WireBytes.Of((versions, differences, index), static (w, found) => Write(w, found.versions, found.differences, found.index)));
+        return new RowResult(
+            index,
+            WireBytes.Of((versions, differences, index), static (w, found) => Write(w, found.versions, found.differences, found.index)));
     }
 
     public ulong IndexOf(Outcome<RowResult> response) => response.Succeeded(out var row, out _) ? row.Index : ulong.MaxValue;
@@ -55,7 +57,8 @@ internal sealed class JobVersionsQuery(StateStore store, JobKey key, VersionDiff
             return versions.Take(versions.Count - 1).Select((version, at) => JobComparison.Compare(versions[at + 1], version)).ToList();
         }
 
-        var compared = versions.Find(version => diffs.Tag.Length > 0 ? VersionTags.NameOf(version) == diffs.Tag : version.Version == diffs.Version);
+        var compared =
+            versions.Find(version => diffs.Tag.Length > 0 ? VersionTags.NameOf(version) == diffs.Tag : version.Version == diffs.Version);
         return compared is not null ? versions.ConvertAll(version => JobComparison.Compare(compared, version))
             : diffs.Tag.Length > 0 ? VersionErrors.NoTag(diffs.Tag)
             : VersionErrors.NoVersion(diffs.Version!.Value);
@@ -76,9 +79,10 @@ internal sealed class JobSubmissionQuery(StateStore store, JobKey key, ulong ver
 {
     public void Watch(ref WatchSet keys) => keys.Add(WatchKey.Exact(StateTable.JobSubmissions, key.ToString()));
 
-    public RowResult Run() => store.Current.JobSubmissions.Find(key)?.Record.Versions?.FirstOrDefault(one => one.Version == version) is { } found
-        ? new(found.JobModifyIndex, WireBytes.Of(found))
-        : new(0, null);
+    public RowResult Run() =>
+        store.Current.JobSubmissions.Find(key)?.Record.Versions?.FirstOrDefault(one => one.Version == version) is { } found
+            ? new(found.JobModifyIndex, WireBytes.Of(found))
+            : new(0, null);
 
     public ulong IndexOf(RowResult response) => response.Index;
 }
@@ -102,7 +106,9 @@ internal static class VersionErrors
 
     public static ApiError NoTagOfJob(string id, string tag) => new(500, $"tag {GoText.Quote(tag)} not found on job {GoText.Quote(id)}");
 
-    public static ApiError TagIsTaken(string id, string tag) => new(500, $"tag {GoText.Quote(tag)} already exists on a different version of job {GoText.Quote(id)}");
+    public static ApiError TagIsTaken(string id, string tag) =>
+        new(500, $"tag {GoText.Quote(tag)} already exists on a different version of job {GoText.Quote(id)}");
 
-    public static ApiError OtherPriorVersion(ulong version, ulong enforced) => new(500, $"Current job has version {version}; enforcing version {enforced}");
+    public static ApiError OtherPriorVersion(ulong version, ulong enforced) =>
+        new(500, $"Current job has version {version}; enforcing version {enforced}");
 }

@@ -17,7 +17,8 @@ internal static class JobVersions
         if (replaced is not null && replaced.Version != job.Version)
         {
             var key = new JobKey(job.Namespace, job.ID);
-            var history = write.JobHistories.Find(key) ?? new JobHistory { Namespace = job.Namespace, JobID = job.ID, CreateIndex = write.Index };
+            var history = write.JobHistories.Find(key)
+                ?? new JobHistory { Namespace = job.Namespace, JobID = job.ID, CreateIndex = write.Index };
             write.JobHistories.Put(history.With(replaced, write.Index), write.Index);
         }
 
@@ -35,7 +36,13 @@ internal static class JobVersions
         }
         else if (write.JobHistories.Find(key) is { Versions: { } versions } history)
         {
-            write.JobHistories.Put(history with { Versions = [.. versions.Select(one => one.Version == version.Version ? version : one)], ModifyIndex = write.Index }, write.Index);
+            write.JobHistories.Put(
+                history with
+                {
+                    Versions = [.. versions.Select(one => one.Version == version.Version ? version : one)],
+                    ModifyIndex = write.Index,
+                },
+                write.Index);
         }
     }
 
@@ -48,7 +55,13 @@ internal static class JobVersions
         }
 
         var stored = Of(write, job).Select(version => version.Version).ToHashSet();
-        var added = submission with { Namespace = job.Namespace, JobID = job.ID, Version = job.Version, JobModifyIndex = job.JobModifyIndex };
+        var added = submission with
+        {
+            Namespace = job.Namespace,
+            JobID = job.ID,
+            Version = job.Version,
+            JobModifyIndex = job.JobModifyIndex,
+        };
         write.JobSubmissions.Put(
             new JobSubmissions
             {
@@ -62,5 +75,6 @@ internal static class JobVersions
     }
 
     /// <summary>Gets all versions, the latest one first.</summary>
-    public static IEnumerable<Job> Of(WriteTransaction write, Job job) => [job, .. write.JobHistories.Find(new JobKey(job.Namespace, job.ID))?.Versions ?? []];
+    public static IEnumerable<Job> Of(WriteTransaction write, Job job) =>
+        [job, .. write.JobHistories.Find(new JobKey(job.Namespace, job.ID))?.Versions ?? []];
 }

@@ -12,35 +12,38 @@ internal sealed class JobWrites(StateStore store, Func<Guid> newId, ServerCapabi
     /// <summary>Gets the priority of a job without one.</summary>
     public long DefaultPriority => (capabilities ?? ServerCapabilities.Default).Limits.DefaultPriority;
 
-    public Task<Outcome<JobRegisterResponse>> RegisterAsync(JobRegistrationRequest registration) => store.WriteAsync<Outcome<JobRegisterResponse>>(write =>
-    {
-        if (JobRegistrationRules.Check(write, registration.Job, capabilities) is { } error)
+    public Task<Outcome<JobRegisterResponse>> RegisterAsync(JobRegistrationRequest registration) =>
+        store.WriteAsync<Outcome<JobRegisterResponse>>(write =>
         {
-            return error;
-        }
+            if (JobRegistrationRules.Check(write, registration.Job, capabilities) is { } error)
+            {
+                return error;
+            }
 
-        if (!registration.IsAuthorized)
-        {
-            return AclErrors.PermissionDenied;
-        }
+            if (!registration.IsAuthorized)
+            {
+                return AclErrors.PermissionDenied;
+            }
 
-        if (RegistrationGate.Check(write, registration.IsOfManagement) is { } closed)
-        {
-            return closed;
-        }
+            if (RegistrationGate.Check(write, registration.IsOfManagement) is { } closed)
+            {
+                return closed;
+            }
 
-        var known = write.Jobs.Find(new JobKey(registration.Job.Namespace, registration.Job.ID));
-        return (JobRegistrationRules.CheckIndex(registration.EnforcedIndex, known) ?? JobRegistrationRules.CheckKind(registration.Job, known)) is { } conflict
-            ? conflict
-            : JobRegistration.Register(write, registration, known, NewId());
-    });
+            var known = write.Jobs.Find(new JobKey(registration.Job.Namespace, registration.Job.ID));
+            return (JobRegistrationRules.CheckIndex(registration.EnforcedIndex, known)
+                ?? JobRegistrationRules.CheckKind(registration.Job, known)) is { } conflict
+                ? conflict
+                : JobRegistration.Register(write, registration, known, NewId());
+        });
 
     /// <summary>
     /// Returns the validation errors and the warnings that a registration would have. The validation runs on the writer's state and changes
     /// nothing.
     /// </summary>
     public Task<(IReadOnlyList<string> Errors, string Warnings)> ValidateAsync(JobRegistrationRequest registration) =>
-        store.WriteAsync<(IReadOnlyList<string>, string)>(write => (JobRegistrationRules.Validate(write, registration.Job, capabilities), JobWarnings.Of(write, registration.Job)));
+        store.WriteAsync<(IReadOnlyList<string>, string)>(write =>
+            (JobRegistrationRules.Validate(write, registration.Job, capabilities), JobWarnings.Of(write, registration.Job)));
 
     /// <summary>Stops or purges a job. Nomad: if the job does not exist, the request succeeds and nothing is written.</summary>
     /// <param name="ns">The namespace of the job.</param>
@@ -48,7 +51,9 @@ internal sealed class JobWrites(StateStore store, Func<Guid> newId, ServerCapabi
     /// <param name="purge">Whether to remove the job and its allocations.</param>
     /// <param name="evalPriority">The priority of the evaluation. 0 means the priority of the job.</param>
     public Task<JobDeregisterResponse> DeregisterAsync(string ns, string id, bool purge, long evalPriority = 0) => store.WriteAsync(write =>
-        write.Jobs.Find(new JobKey(ns, id)) is { } job ? JobDeregistration.Deregister(write, job, purge, NewId(), evalPriority) : JobDeregisterResponse.Nothing);
+        write.Jobs.Find(new JobKey(ns, id)) is { } job
+            ? JobDeregistration.Deregister(write, job, purge, NewId(), evalPriority)
+            : JobDeregisterResponse.Nothing);
 
     private string NewId() => newId().ToString();
 }

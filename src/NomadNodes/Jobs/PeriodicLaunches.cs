@@ -93,5 +93,6 @@ internal static class PeriodicErrors
 {
     public static readonly ApiError NotPeriodic = new(500, "can't force launch non-periodic job");
 
-    public static ApiError NotActive(string id, string ns) => new(500, $"force launch for job {GoText.Quote(id)} failed: can't force run non-tracked job {GoText.Quote(id)} ({ns})");
+    public static ApiError NotActive(string id, string ns) =>
+        new(500, $"force launch for job {GoText.Quote(id)} failed: can't force run non-tracked job {GoText.Quote(id)} ({ns})");
 }

@@ -10,31 +10,38 @@ internal sealed class VersionTags(StateStore store)
     private const string Name = "Name";
 
     /// <summary>The version's tag; empty if it has none.</summary>
-    public static string NameOf(Job version) => (version.VersionTag?.Value as IReadOnlyDictionary<string, object?>)?.GetValueOrDefault(Name) as string ?? "";
+    public static string NameOf(Job version) =>
+        (version.VersionTag?.Value as IReadOnlyDictionary<string, object?>)?.GetValueOrDefault(Name) as string ?? "";
 
     /// <param name="key">The job.</param>
     /// <param name="name">The tag.</param>
     /// <param name="version">Null: the newest version.</param>
     /// <param name="description">Can be empty.</param>
-    public Task<Outcome<VersionTagResponse>> SetAsync(JobKey key, string name, ulong? version, string description) => store.WriteAsync<Outcome<VersionTagResponse>>(write =>
-    {
-        var versions = VersionsOf(write, key);
-        if ((version is null ? versions.FirstOrDefault() : versions.Find(one => one.Version == version)) is not { } tagged)
+    public Task<Outcome<VersionTagResponse>> SetAsync(JobKey key, string name, ulong? version, string description) =>
+        store.WriteAsync<Outcome<VersionTagResponse>>(write =>
         {
-            return VersionErrors.NoVersionOfJob(key.ID, version ?? 0);
-        }
+            var versions = VersionsOf(write, key);
+            if ((version is null ? versions.FirstOrDefault() : versions.Find(one => one.Version == version)) is not { } tagged)
+            {
+                return VersionErrors.NoVersionOfJob(key.ID, version ?? 0);
+            }
 
-        if (versions.Exists(one => one.Version != tagged.Version && NameOf(one) == name))
-        {
-            return VersionErrors.TagIsTaken(key.ID, name);
-        }
+            if (versions.Exists(one => one.Version != tagged.Version && NameOf(one) == name))
+            {
+                return VersionErrors.TagIsTaken(key.ID, name);
+            }
 
-        var index = write.NextIndex();
-        var time = write.Now.ToUnixNanoseconds();
-        var tag = new AnyValue(new Dictionary<string, object?>(StringComparer.Ordinal) { [Name] = name, ["Description"] = description, ["TaggedTime"] = time });
-        JobVersions.Replace(write, tagged with { VersionTag = tag, ModifyIndex = index });
-        return new VersionTagResponse(name, description, time, index);
-    });
+            var index = write.NextIndex();
+            var time = write.Now.ToUnixNanoseconds();
+            var tag = new AnyValue(new Dictionary<string, object?>(StringComparer.Ordinal)
+            {
+                [Name] = name,
+                ["Description"] = description,
+                ["TaggedTime"] = time,
+            });
+            JobVersions.Replace(write, tagged with { VersionTag = tag, ModifyIndex = index });
+            return new VersionTagResponse(name, description, time, index);
+        });
 
     public Task<Outcome<VersionTagResponse>> RemoveAsync(JobKey key, string name) => store.WriteAsync<Outcome<VersionTagResponse>>(write =>
     {
@@ -48,7 +55,8 @@ internal sealed class VersionTags(StateStore store)
         return new VersionTagResponse("", "", 0, index);
     });
 
-    private static List<Job> VersionsOf(WriteTransaction write, JobKey key) => write.Jobs.Find(key) is { } job ? [.. JobVersions.Of(write, job)] : [];
+    private static List<Job> VersionsOf(WriteTransaction write, JobKey key) =>
+        write.Jobs.Find(key) is { } job ? [.. JobVersions.Of(write, job)] : [];
 }
 
 /// <summary>The body of PUT /v1/job/:id/versions/:tag/tag.</summary>

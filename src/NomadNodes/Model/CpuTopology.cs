@@ -26,7 +26,12 @@ internal static class CpuTopology
             shares += cores[i].Speed;
         }
 
-        var derived = new NodeCpuResources { CpuShares = unchecked((long)shares), TotalCpuCores = (ushort)usable.Length, ReservableCpuCores = usable };
+        var derived = new NodeCpuResources
+        {
+            CpuShares = unchecked((long)shares),
+            TotalCpuCores = (ushort)usable.Length,
+            ReservableCpuCores = usable,
+        };
         return Same(resources.Cpu, derived) ? resources.Cpu : derived;
     }
 

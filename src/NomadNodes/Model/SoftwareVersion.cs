@@ -10,7 +10,8 @@ internal sealed class SoftwareVersion : IComparable<SoftwareVersion>
 {
     private const int LeastSegments = 3;
 
-    private SoftwareVersion(long[] segments, int given, string prerelease) => (Segments, GivenSegments, Prerelease) = (segments, given, prerelease);
+    private SoftwareVersion(long[] segments, int given, string prerelease) =>
+        (Segments, GivenSegments, Prerelease) = (segments, given, prerelease);
 
     /// <summary>Gets the numbers, at least three. Missing ones are 0.</summary>
     internal IReadOnlyList<long> Segments { get; }

@@ -16,13 +16,18 @@ internal static class Suggestion
 
         // A name with one or two characters would be similar to every other.
         var limit = name.Length < 3 ? 0 : Math.Max(1, (name.Length + 1) / 3);
-        return allowed.Select(one => (Name: one, Distance: Distance(name, one))).Where(pair => pair.Distance <= limit).DefaultIfEmpty().MinBy(pair => pair.Distance).Name;
+        return allowed
+            .Select(one => (Name: one, Distance: Distance(name, one)))
+            .Where(pair => pair.Distance <= limit)
+            .DefaultIfEmpty()
+            .MinBy(pair => pair.Distance).Name;
     }
 
     /// <summary>
     /// Gets a sentence for the end of an error message, which begins with a space. It is empty if no allowed name is similar.
     /// </summary>
-    public static string Sentence(string name, IEnumerable<string> allowed) => Nearest(name, allowed) is { } nearest ? $" Did you mean {nearest}?" : "";
+    public static string Sentence(string name, IEnumerable<string> allowed) =>
+        Nearest(name, allowed) is { } nearest ? $" Did you mean {nearest}?" : "";
 
     /// <summary>Gets the error message for a value that is not allowed, with the allowed values and a suggestion.</summary>
     /// <param name="place">The name of the member or setting.</param>
@@ -31,7 +36,9 @@ internal static class Suggestion
     public static string NotOneOf(string place, string? value, IReadOnlyCollection<string> allowed)
     {
         var list = string.Join(", ", allowed);
-        return value is null ? $"{place}: is missing. Use one of {list}." : $"{place}: '{value}' is not one of {list}.{Sentence(value, allowed)}";
+        return value is null
+            ? $"{place}: is missing. Use one of {list}."
+            : $"{place}: '{value}' is not one of {list}.{Sentence(value, allowed)}";
     }
 
     /// <summary>Gets the error message for an object that does not exist, with the names of the existing ones.</summary>
@@ -40,7 +47,8 @@ internal static class Suggestion
     /// <param name="names">The names of all that exist.</param>
     public static string NotFound(string kind, string name, IReadOnlyCollection<string> names)
     {
-        var advice = names.Count == 0 ? $"There are no {kind}s." : Nearest(name, names) is { } nearest ? $"Did you mean {nearest}?" : $"The {kind}s are {string.Join(", ", names)}.";
+        var advice = names.Count == 0 ? $"There are no {kind}s."
+            : Nearest(name, names) is { } nearest ? $"Did you mean {nearest}?" : $"The {kind}s are {string.Join(", ", names)}.";
         return $"The {kind} '{name}' does not exist. {advice}";
     }
 

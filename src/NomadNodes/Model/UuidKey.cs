@@ -7,7 +7,8 @@ namespace NomadNodes.Model;
 /// <summary>A UUID as its 16 bytes, which define the order. Nodes are stored and listed in this order.</summary>
 /// <param name="High">The first eight bytes.</param>
 /// <param name="Low">
-/// The last eight bytes. There is no <see cref="UInt128"/>, because methods that use it are not compiled ahead, which makes their first call slow.
+/// The last eight bytes. There is no <see cref="UInt128"/>, because methods that use it are not compiled ahead, which makes their first
+/// call slow.
 /// </param>
 internal readonly record struct UuidKey(ulong High, ulong Low) : IComparable<UuidKey>, IRadixKey<UuidKey>
 {
@@ -70,7 +71,8 @@ internal readonly record struct UuidKey(ulong High, ulong Low) : IComparable<Uui
     /// <summary>Returns null for a text that is not a UUID, such as an empty reference.</summary>
     internal static UuidKey? OfOrNull(string id) => id.Length != 0 && TryParse(id, out var key, out _) ? key : null;
 
-    internal static UuidKey FromBytes(ReadOnlySpan<byte> bigEndian) => new(BinaryPrimitives.ReadUInt64BigEndian(bigEndian), BinaryPrimitives.ReadUInt64BigEndian(bigEndian[sizeof(ulong)..]));
+    internal static UuidKey FromBytes(ReadOnlySpan<byte> bigEndian) =>
+        new(BinaryPrimitives.ReadUInt64BigEndian(bigEndian), BinaryPrimitives.ReadUInt64BigEndian(bigEndian[sizeof(ulong)..]));
 
     static UuidKey IRadixKey<UuidKey>.FromPrefix(ReadOnlySpan<byte> prefix, byte padding)
     {
@@ -102,7 +104,8 @@ internal readonly record struct UuidKey(ulong High, ulong Low) : IComparable<Uui
         return new Guid(bytes, bigEndian: true).ToString();
     }
 
-    private static ulong HexOf(ReadOnlySpan<char> digits) => ulong.Parse(digits, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
+    private static ulong HexOf(ReadOnlySpan<char> digits) =>
+        ulong.Parse(digits, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
 }
 
 /// <summary>A key that can be stored as bytes in a radix tree without changing its order.</summary>

@@ -44,5 +44,6 @@ internal readonly record struct UuidPrefix
     internal bool Matches(UuidKey key) => !MatchesNothing && key >= First && key <= Last;
 
     /// <summary>Sets all bits after the first bytes.</summary>
-    private static ulong Filled(ulong value, int bytes) => bytes >= sizeof(ulong) ? value : value | (ulong.MaxValue >> (8 * Math.Max(bytes, 0)));
+    private static ulong Filled(ulong value, int bytes) =>
+        bytes >= sizeof(ulong) ? value : value | (ulong.MaxValue >> (8 * Math.Max(bytes, 0)));
 }

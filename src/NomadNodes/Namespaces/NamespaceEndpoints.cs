@@ -21,11 +21,13 @@ internal sealed class NamespaceEndpoints(NamespaceReads namespaces, NamespaceWri
     private async ValueTask<Response> ListAsync(ReadRequest request) =>
         request.Authenticate(out _, out var error) ? await namespaces.ListAsync(request.Prefix, request.Options, request.Aborted) : error;
 
-    private static Outcome<string> ReadName(HttpContext context) => RouteId.Of(context) is { Length: > 0 } name ? name : NamespaceErrors.MissingName;
+    private static Outcome<string> ReadName(HttpContext context) =>
+        RouteId.Of(context) is { Length: > 0 } name ? name : NamespaceErrors.MissingName;
 
-    private async ValueTask<Response> FindAsync(ReadRequest request, string name) => request.Authorize(Permission.AnyOfNamespace(name), out var error)
-        ? Response.Find(await namespaces.FindAsync(name, request.Options, request.Aborted), NamespaceErrors.NotFound)
-        : error;
+    private async ValueTask<Response> FindAsync(ReadRequest request, string name) =>
+        request.Authorize(Permission.AnyOfNamespace(name), out var error)
+            ? Response.Find(await namespaces.FindAsync(name, request.Options, request.Aborted), NamespaceErrors.NotFound)
+            : error;
 
     /// <summary>Creates or replaces a namespace.</summary>
     /// <param name="name">
@@ -48,7 +50,9 @@ internal sealed class NamespaceEndpoints(NamespaceReads namespaces, NamespaceWri
             return NamespaceErrors.PathMismatch;
         }
 
-        return request.AuthorizeInAuthoritativeRegion(Permission.Management, out error) ? Response.Written(await writes.UpsertAsync(body)) : error;
+        return request.AuthorizeInAuthoritativeRegion(Permission.Management, out error)
+            ? Response.Written(await writes.UpsertAsync(body))
+            : error;
     }
 
     private async ValueTask<Response> DeleteAsync(WriteRequest request)
@@ -58,7 +62,9 @@ internal sealed class NamespaceEndpoints(NamespaceReads namespaces, NamespaceWri
             return NamespaceErrors.MissingName;
         }
 
-        return request.AuthorizeInAuthoritativeRegion(Permission.Management, out var error) ? Response.Written(await writes.DeleteAsync(request.Id)) : error;
+        return request.AuthorizeInAuthoritativeRegion(Permission.Management, out var error)
+            ? Response.Written(await writes.DeleteAsync(request.Id))
+            : error;
     }
 }
 
@@ -95,7 +101,12 @@ internal static class NamespaceDocs
         Description = "Like PUT /v1/namespace. The Name in the body must match the path.",
         Parameters = [Name],
         Body = Body,
-        Responses = [.. UpsertResponses, CommonDocs.Error("The name is empty", NamespaceErrors.MissingName), CommonDocs.Error("The body contains another name", NamespaceErrors.PathMismatch)],
+        Responses =
+        [
+            .. UpsertResponses,
+            CommonDocs.Error("The name is empty", NamespaceErrors.MissingName),
+            CommonDocs.Error("The body contains another name", NamespaceErrors.PathMismatch),
+        ],
     };
 
     public static readonly EndpointDoc Delete = new("Delete a namespace")
@@ -106,7 +117,10 @@ internal static class NamespaceDocs
         [
             ResponseDoc.WrittenEmpty("Done."),
             CommonDocs.Error("The name is empty", NamespaceErrors.MissingName),
-            CommonDocs.Error("The namespace has jobs or allocations", NamespaceErrors.InUse([NamespaceErrors.HasJobs("api-prod", "global"), NamespaceErrors.HasAllocations("api-prod", "global")])),
+            CommonDocs.Error(
+                "The namespace has jobs or allocations",
+                NamespaceErrors.InUse(
+                    [NamespaceErrors.HasJobs("api-prod", "global"), NamespaceErrors.HasAllocations("api-prod", "global")])),
             CommonDocs.Error("The namespace does not exist", NamespaceErrors.MissingOnDelete),
             CommonDocs.Error("The namespace is the default one", NamespaceErrors.DefaultDeleted),
         ],
@@ -123,7 +137,9 @@ internal static class NamespaceDocs
 
     private static BodyDoc Body => new(
         "Members that require the Enterprise edition (Quota and the configurations) are rejected. The server sets Hash and the indexes.",
-        new Example("""{"Name": "api-prod", "Description": "Production API servers", "Meta": {"contact": "platform-eng@example.com"}}""", typeof(NamespaceRequest)));
+        new Example(
+            """{"Name": "api-prod", "Description": "Production API servers", "Meta": {"contact": "platform-eng@example.com"}}""",
+            typeof(NamespaceRequest)));
 
     private static IReadOnlyList<ResponseDoc> UpsertResponses =>
     [

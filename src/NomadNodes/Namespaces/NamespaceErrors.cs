@@ -22,22 +22,27 @@ internal static class NamespaceErrors
 
     public static readonly ApiError DefaultDeleted = new(500, "can not delete default namespace");
 
-    public static ApiError Invalid(string name, IReadOnlyList<string> errors) => new(500, $"Invalid namespace {GoText.Quote(name)}: {MultiError.Text(errors)}");
+    public static ApiError Invalid(string name, IReadOnlyList<string> errors) =>
+        new(500, $"Invalid namespace {GoText.Quote(name)}: {MultiError.Text(errors)}");
 
     public static string InvalidName(string name) => $"invalid name {GoText.Quote(name)}. Must match regex {NamespaceName.Pattern}";
 
     public static string LongDescription(int limit) => $"description longer than {limit}";
 
-    public static ApiError NoQuota(string name, string quota) => new(500, $"namespace {GoText.Quote(name)} using non-existent quota {GoText.Quote(quota)}");
+    public static ApiError NoQuota(string name, string quota) =>
+        new(500, $"namespace {GoText.Quote(name)} using non-existent quota {GoText.Quote(quota)}");
 
     /// <param name="uses">
     /// The results of <see cref="HasJobs"/>, <see cref="HasAllocations"/> and <see cref="HasVariables"/>, in this order.
     /// </param>
     public static ApiError InUse(IReadOnlyList<string> uses) => new(500, MultiError.Text(uses));
 
-    public static string HasJobs(string name, string region) => $"namespace {GoText.Quote(name)} has non-terminal jobs in regions: [{region}]";
+    public static string HasJobs(string name, string region) =>
+        $"namespace {GoText.Quote(name)} has non-terminal jobs in regions: [{region}]";
 
-    public static string HasVariables(string name, string region) => $"namespace {GoText.Quote(name)} has variables associated with it in regions: [{region}]";
+    public static string HasVariables(string name, string region) =>
+        $"namespace {GoText.Quote(name)} has variables associated with it in regions: [{region}]";
 
-    public static string HasAllocations(string name, string region) => $"namespace {GoText.Quote(name)} has non-terminal allocations in regions: [{region}]";
+    public static string HasAllocations(string name, string region) =>
+        $"namespace {GoText.Quote(name)} has non-terminal allocations in regions: [{region}]";
 }

@@ -39,7 +39,9 @@ internal sealed class NamespaceListQuery(StateStore store, string prefix, Permis
     {
         var namespaces = store.Current.Namespaces;
         var found = new List<ReadOnlyMemory<byte>>();
-        for (var at = namespaces.Rows.LowerBound(new TextKey(prefix)); at.IsValid && at.Key.Text.StartsWith(prefix, StringComparison.Ordinal); at.MoveNext())
+        for (var at = namespaces.Rows.LowerBound(new TextKey(prefix));
+            at.IsValid && at.Key.Text.StartsWith(prefix, StringComparison.Ordinal);
+            at.MoveNext())
         {
             if (permissions is null || permissions.Allow(Permission.AnyOfNamespace(at.Key.Text)))
             {

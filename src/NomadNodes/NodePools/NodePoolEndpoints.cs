@@ -61,7 +61,8 @@ internal sealed class NodePoolEndpoints(NodePoolReads pools, NodePoolWrites writ
             return NodePoolErrors.PrefixNotAllowed;
         }
 
-        if (!request.TryReadBool("meta", out var meta, out var error) || !request.Authorize(Permission.NodePool(request.Id, NodePoolCapability.Read), out error))
+        if (!request.TryReadBool("meta", out var meta, out var error)
+            || !request.Authorize(Permission.NodePool(request.Id, NodePoolCapability.Read), out error))
         {
             return error;
         }
@@ -76,7 +77,8 @@ internal sealed class NodePoolEndpoints(NodePoolReads pools, NodePoolWrites writ
     /// </param>
     private async ValueTask<Response> UpsertAsync(WriteRequest request, string? name)
     {
-        if (!(await request.ReadBodyAsync(NodePoolRequest.Form)).Succeeded(out var body, out var error) || !NodePoolRules.Read(body).Succeeded(out var pool, out error))
+        if (!(await request.ReadBodyAsync(NodePoolRequest.Form)).Succeeded(out var body, out var error)
+            || !NodePoolRules.Read(body).Succeeded(out var pool, out error))
         {
             return error;
         }
@@ -86,11 +88,15 @@ internal sealed class NodePoolEndpoints(NodePoolReads pools, NodePoolWrites writ
             return NodePoolErrors.PathMismatch;
         }
 
-        return request.AuthorizeInAuthoritativeRegion(Permission.NodePool(pool.Name, NodePoolCapability.Write), out error) ? Response.Written(await writes.UpsertAsync(pool)) : error;
+        return request.AuthorizeInAuthoritativeRegion(Permission.NodePool(pool.Name, NodePoolCapability.Write), out error)
+            ? Response.Written(await writes.UpsertAsync(pool))
+            : error;
     }
 
     private async ValueTask<Response> DeleteAsync(WriteRequest request) =>
-        request.AuthorizeInAuthoritativeRegion(Permission.NodePool(request.Id, NodePoolCapability.Delete), out var error) ? Response.Written(await writes.DeleteAsync(request.Id)) : error;
+        request.AuthorizeInAuthoritativeRegion(Permission.NodePool(request.Id, NodePoolCapability.Delete), out var error)
+            ? Response.Written(await writes.DeleteAsync(request.Id))
+            : error;
 }
 
 /// <summary>The API document of the endpoints of node pools.</summary>
@@ -98,7 +104,8 @@ internal static class NodePoolDocs
 {
     public static readonly EndpointDoc List = new("List node pools")
     {
-        Description = "All node pools, ordered by name. The index is the index of the table, at least 1. A pool that the registration of a node creates does not change it.",
+        Description = "All node pools, ordered by name. The index is the index of the table, at least 1. "
+            + "A pool that the registration of a node creates does not change it.",
         Parameters = [ParameterDoc.Text("prefix", "The beginning of the pool name.", "prod"), .. CommonDocs.Page],
         Responses = [ResponseDoc.Read("The pools.", Examples.PoolList, HeaderDoc.NextToken), .. CommonDocs.PageErrors],
     };
@@ -115,20 +122,24 @@ internal static class NodePoolDocs
 
     public static readonly EndpointDoc Nodes = new("List a pool's nodes")
     {
-        Description = "The stubs of the pool's nodes, ordered by ID. The pool `all` contains every node. For a pool that does not exist, the list is empty and the index is 0.",
+        Description = "The stubs of the pool's nodes, ordered by ID. The pool `all` contains every node. "
+            + "For a pool that does not exist, the list is empty and the index is 0.",
         Parameters = [Name, .. NodeDocs.Fields, .. CommonDocs.Page],
         Responses =
         [
             ResponseDoc.Read("The nodes.", Examples.NodeList, HeaderDoc.NextToken),
             CommonDocs.Error("The request has a prefix", NodePoolErrors.PrefixNotAllowed),
-            CommonDocs.Error("resources or os is not a boolean", NodeErrors.BadListField("Failed to parse value of \"os\" (x) as a bool: …")),
+            CommonDocs.Error(
+                "resources or os is not a boolean",
+                NodeErrors.BadListField("Failed to parse value of \"os\" (x) as a bool: …")),
             .. CommonDocs.PageErrors,
         ],
     };
 
     public static readonly EndpointDoc Jobs = new("List a pool's jobs")
     {
-        Description = "The stubs of the jobs in the pool, ordered by namespace and ID. For a pool that does not exist, the list is empty and the index is 0.",
+        Description = "The stubs of the jobs in the pool, ordered by namespace and ID. "
+            + "For a pool that does not exist, the list is empty and the index is 0.",
         Parameters = [Name, JobDocs.Meta, .. CommonDocs.Page, CommonDocs.Namespaces],
         Responses =
         [
@@ -162,7 +173,9 @@ internal static class NodePoolDocs
         [
             ResponseDoc.WrittenEmpty("Done."),
             CommonDocs.Error("The name is empty", NodePoolErrors.EmptyName),
-            CommonDocs.Error("The pool has jobs or nodes", NodePoolErrors.InUse([NodePoolErrors.HasJobs("prod-eng", "global"), NodePoolErrors.HasNodes("prod-eng", "global")])),
+            CommonDocs.Error(
+                "The pool has jobs or nodes",
+                NodePoolErrors.InUse([NodePoolErrors.HasJobs("prod-eng", "global"), NodePoolErrors.HasNodes("prod-eng", "global")])),
             CommonDocs.Error("The pool does not exist", NodePoolErrors.MissingOnDelete("nope")),
             CommonDocs.Error("The pool is built-in", NodePoolErrors.BuiltInDeleted("default")),
         ],
@@ -171,8 +184,11 @@ internal static class NodePoolDocs
     private static ParameterDoc Name => ParameterDoc.Path("id", "The name of the pool. It is case-sensitive.", "prod-eng");
 
     private static BodyDoc Body => new(
-        "NodeIdentityTTL is a Go duration or a number of nanoseconds. The default is 24h. The community edition rejects SchedulerConfiguration. The server sets Hash and the indexes.",
-        new Example("""{"Name": "prod-eng", "Description": "Production workloads", "Meta": {"env": "production"}, "SchedulerConfiguration": {"SchedulerAlgorithm": "spread"}, "NodeIdentityTTL": "24h"}""", typeof(NodePoolRequest)));
+        "NodeIdentityTTL is a Go duration or a number of nanoseconds. The default is 24h. "
+            + "The community edition rejects SchedulerConfiguration. The server sets Hash and the indexes.",
+        new Example(
+            """{"Name": "prod-eng", "Description": "Production workloads", "Meta": {"env": "production"}, "SchedulerConfiguration": {"SchedulerAlgorithm": "spread"}, "NodeIdentityTTL": "24h"}""",
+            typeof(NodePoolRequest)));
 
     private static IReadOnlyList<ResponseDoc> UpsertResponses =>
     [

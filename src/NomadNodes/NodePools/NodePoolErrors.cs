@@ -18,7 +18,8 @@ internal static class NodePoolErrors
 
     public static readonly ApiError Unlicensed = new(500, "Feature \"Node Pools Governance\" is unlicensed");
 
-    public static ApiError Invalid(string name, IReadOnlyList<string> errors) => new(400, $"invalid node pool {GoText.Quote(name)}: {MultiError.Text(errors)}");
+    public static ApiError Invalid(string name, IReadOnlyList<string> errors) =>
+        new(400, $"invalid node pool {GoText.Quote(name)}: {MultiError.Text(errors)}");
 
     public static string InvalidName(string name) => $"invalid name {GoText.Quote(name)}, must match regex {NodePoolName.Pattern}";
 
@@ -37,7 +38,8 @@ internal static class NodePoolErrors
     /// <param name="uses">The results of <see cref="HasJobs"/> and <see cref="HasNodes"/>, in this order.</param>
     public static ApiError InUse(IReadOnlyList<string> uses) => new(500, MultiError.Text(uses));
 
-    public static string HasJobs(string name, string region) => $"node pool {GoText.Quote(name)} has non-terminal jobs in regions: [{region}]";
+    public static string HasJobs(string name, string region) =>
+        $"node pool {GoText.Quote(name)} has non-terminal jobs in regions: [{region}]";
 
     public static string HasNodes(string name, string region) => $"node pool {GoText.Quote(name)} has nodes in regions: [{region}]";
 }

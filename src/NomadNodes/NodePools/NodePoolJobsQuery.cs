@@ -11,7 +11,8 @@ namespace NomadNodes.NodePools;
 /// order cannot be reversed. For a pool that does not exist, the list is empty, the index is 0 and the filter is not parsed. With one
 /// namespace, the filter is applied to the jobs of all pools, and a change of any of these jobs wakes the reader.
 /// </summary>
-internal sealed class NodePoolJobsQuery(StateStore store, string pool, JobListRequest request, ReadOptions options = default) : IBlockingQuery<Outcome<ListResult>>
+internal sealed class NodePoolJobsQuery(StateStore store, string pool, JobListRequest request, ReadOptions options = default)
+    : IBlockingQuery<Outcome<ListResult>>
 {
     public void Watch(ref WatchSet keys)
     {

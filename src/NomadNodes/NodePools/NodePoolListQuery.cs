@@ -6,7 +6,8 @@ using NomadNodes.State;
 namespace NomadNodes.NodePools;
 
 /// <summary>Lists node pools by name, in ascending or descending order. Nomad: the index is the index of the table, at least 1.</summary>
-internal sealed class NodePoolListQuery(StateStore store, NodePoolListRequest request, RowFilter<NodePool> filter) : IBlockingQuery<Outcome<ListResult>>
+internal sealed class NodePoolListQuery(StateStore store, NodePoolListRequest request, RowFilter<NodePool> filter)
+    : IBlockingQuery<Outcome<ListResult>>
 {
     public void Watch(ref WatchSet keys)
     {

@@ -17,7 +17,10 @@ internal sealed class NodePoolNodesQuery(StateStore store, string pool, NodeList
     {
         keys.Add(WatchKey.Exact(StateTable.NodePools, pool));
         // Nomad: a pool without nodes has no separate position in the table that a reader could watch.
-        keys.Add(pool == NodePool.All || !HasNodes() ? WatchKey.Whole(StateTable.Nodes) : WatchKey.Exact(StateTable.Nodes, pool, WatchSpace.Pool));
+        keys.Add(
+            pool == NodePool.All || !HasNodes()
+                ? WatchKey.Whole(StateTable.Nodes)
+                : WatchKey.Exact(StateTable.Nodes, pool, WatchSpace.Pool));
     }
 
     public Outcome<ListResult> Run()

@@ -30,12 +30,14 @@ internal sealed class NodePoolReads(StateStore store, BlockingQuery blocking)
         return await blocking.RunAsync(new NodePoolQuery(store, name), options, aborted);
     }
 
-    public async ValueTask<Outcome<ListResult>> NodesAsync(string name, NodeListRequest request, ReadOptions options, CancellationToken aborted)
+    public async ValueTask<Outcome<ListResult>> NodesAsync(
+        string name, NodeListRequest request, ReadOptions options, CancellationToken aborted)
     {
         return await blocking.RunAsync(new NodePoolNodesQuery(store, name, request), options, aborted);
     }
 
-    public async ValueTask<Outcome<ListResult>> JobsAsync(string name, JobListRequest request, ReadOptions options, CancellationToken aborted)
+    public async ValueTask<Outcome<ListResult>> JobsAsync(
+        string name, JobListRequest request, ReadOptions options, CancellationToken aborted)
     {
         return await blocking.RunAsync(new NodePoolJobsQuery(store, name, request, options), options, aborted);
     }

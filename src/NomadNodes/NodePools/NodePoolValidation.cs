@@ -17,7 +17,11 @@ internal static class NodePoolValidation
     public static IReadOnlyList<string> ValidateStored(IReadOnlyList<NodePool> pools)
     {
         var missing = NodePool.BuiltIn.Where(one => pools.All(pool => pool.Name != one.Name));
-        return [.. Validate(pools, Stored), .. missing.Select(one => $"NodePools: '{one.Name}' is missing. Every exported state contains it.")];
+        return
+        [
+            .. Validate(pools, Stored),
+            .. missing.Select(one => $"NodePools: '{one.Name}' is missing. Every exported state contains it."),
+        ];
     }
 
     private static List<string> Validate(IReadOnlyList<NodePool> pools, IValidator<NodePool> rules)

@@ -15,7 +15,11 @@ internal sealed class AllocationStats(NodeLoad load)
         var now = Timestamp.FromDateTimeOffset(load.Now).ToUnixNanoseconds();
         var tasks = alloc.AllocatedResources?.Tasks ?? new Dictionary<string, AllocatedTaskResources>();
         w.BeginObject();
-        WriteUsage(w, tasks.Values.Sum(task => task.Cpu.CpuShares) * share, (long)(tasks.Values.Sum(task => task.Memory.MemoryMB) * MiB * share), share);
+        WriteUsage(
+            w,
+            tasks.Values.Sum(task => task.Cpu.CpuShares) * share,
+            (long)(tasks.Values.Sum(task => task.Memory.MemoryMB) * MiB * share),
+            share);
         w.Name("Tasks"u8);
         w.BeginObject();
         foreach (var (name, task) in tasks)

@@ -25,5 +25,6 @@ internal static class ClientErrors
 
     public static ApiError UnknownAllocation(string id) => new(404, $"Unknown allocation {GoText.Quote(id)}");
 
-    public static ApiError MetaKeyInvalid(string key) => new(400, $"{GoText.Quote(key)} is invalid; metadata keys must be valid dotted hcl identifiers");
+    public static ApiError MetaKeyInvalid(string key) =>
+        new(400, $"{GoText.Quote(key)} is invalid; metadata keys must be valid dotted hcl identifiers");
 }

@@ -10,48 +10,56 @@ namespace NomadNodes.Nodes;
 /// Handles the reports of node agents: registration, status, events and removal. Agents of a real cluster use RPC, so Nomad has no /v1
 /// endpoints for these reports.
 /// </summary>
-internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeEvaluations evaluations, Func<Guid> newId, IntegrationSettings? integrations = null, string release = NomadVersion.Number)
+internal sealed class NodeAgents(
+    StateStore store,
+    NodeAgentStates states,
+    NodeEvaluations evaluations,
+    Func<Guid> newId,
+    IntegrationSettings? integrations = null,
+    string release = NomadVersion.Number)
 {
     /// <summary>
     /// Registers either all nodes or none in one write. Each node has a separate index, in the given order. Required values that are
     /// missing are generated. If <paramref name="fill"/> is true, so are the other properties of a plausible machine.
     /// </summary>
-    public Task<Outcome<RegisteredNodes>> RegisterAsync(IReadOnlyList<Node> nodes, bool fill = false) => store.WriteAsync<Outcome<RegisteredNodes>>(write =>
-    {
-        var registered = new List<Node>(nodes.Count);
-        foreach (var requested in nodes)
+    public Task<Outcome<RegisteredNodes>> RegisterAsync(IReadOnlyList<Node> nodes, bool fill = false) =>
+        store.WriteAsync<Outcome<RegisteredNodes>>(write =>
         {
-            // The nodes are processed one after another, because the list can contain a node twice. The second entry updates the first one.
-            var node = RequestedNode.Complete(write, requested, newId, fill, integrations, release);
-            var key = UuidKey.Of(node.ID);
-            ClientMetadata? metadata = null;
-            if (key == LocalClients.IdOf(write.Identity.ServerId))
+            var registered = new List<Node>(nodes.Count);
+            foreach (var requested in nodes)
             {
-                (node, metadata) = NodeMetadata.Restore(node, write.Nodes.Find(key));
+                // The nodes are processed one after another, because the list can contain a node twice. The second entry updates the first
+                // one.
+                var node = RequestedNode.Complete(write, requested, newId, fill, integrations, release);
+                var key = UuidKey.Of(node.ID);
+                ClientMetadata? metadata = null;
+                if (key == LocalClients.IdOf(write.Identity.ServerId))
+                {
+                    (node, metadata) = NodeMetadata.Restore(node, write.Nodes.Find(key));
+                }
+
+                if (NodeRegistration.Check(write, node) is { } error)
+                {
+                    write.Rollback();
+                    return error;
+                }
+
+                if (NodeRegistration.RegisterDescribed(write, node) is { } toEvaluate)
+                {
+                    evaluations.Create(write, toEvaluate, toEvaluate.ModifyIndex);
+                }
+
+                if (metadata is not null)
+                {
+                    states.SetMetadata(key, metadata);
+                }
+
+                states.RecordContact(key);
+                registered.Add(node);
             }
 
-            if (NodeRegistration.Check(write, node) is { } error)
-            {
-                write.Rollback();
-                return error;
-            }
-
-            if (NodeRegistration.RegisterDescribed(write, node) is { } toEvaluate)
-            {
-                evaluations.Create(write, toEvaluate, toEvaluate.ModifyIndex);
-            }
-
-            if (metadata is not null)
-            {
-                states.SetMetadata(key, metadata);
-            }
-
-            states.RecordContact(key);
-            registered.Add(node);
-        }
-
-        return new RegisteredNodes(write.Index, registered);
-    });
+            return new RegisteredNodes(write.Index, registered);
+        });
 
     /// <summary>Reports a status. Returns the index of the write, or 0 if nothing changed.</summary>
     public Task<Outcome<ulong>> ReportStatusAsync(UuidKey id, string status) => store.WriteAsync<Outcome<ulong>>(write =>
@@ -97,7 +105,9 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
     /// </summary>
     public Task<Outcome<ulong>> ReturnAsync(UuidKey id) => store.WriteAsync<Outcome<ulong>>(write =>
     {
-        if (states.Of(id).Silent || write.Nodes.Find(id) is not { } node || NodeStatusRules.HeartbeatsWithoutEffectSince(node, states.Of(id)) is null)
+        if (states.Of(id).Silent
+            || write.Nodes.Find(id) is not { } node
+            || NodeStatusRules.HeartbeatsWithoutEffectSince(node, states.Of(id)) is null)
         {
             return 0ul;
         }
@@ -110,7 +120,8 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
     public Task<Outcome<NodeAgentView>> SetSilentAsync(UuidKey id, bool silent) => ChangeAgentAsync(id, () => states.SetSilent(id, silent));
 
     /// <summary>Sets whether the server can connect to the agent.</summary>
-    public Task<Outcome<NodeAgentView>> SetReachableAsync(UuidKey id, bool reachable) => ChangeAgentAsync(id, () => states.SetReachable(id, reachable));
+    public Task<Outcome<NodeAgentView>> SetReachableAsync(UuidKey id, bool reachable) =>
+        ChangeAgentAsync(id, () => states.SetReachable(id, reachable));
 
     public Task<Outcome<NodeAgentView>> FindAsync(UuidKey id) => Task.FromResult<Outcome<NodeAgentView>>(
         store.Current.Nodes.Find(id) is { } row ? new NodeAgentView(row.Record, states.Of(id)) : NodeAgentErrors.NodeNotFound);
@@ -126,7 +137,8 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
         }
 
         var index = write.NextIndex();
-        NodeEvent[] stamped = [.. events.Select(one => one with { CreateIndex = index, Timestamp = one.Timestamp.IsZero ? write.Now : one.Timestamp })];
+        NodeEvent[] stamped =
+            [.. events.Select(one => one with { CreateIndex = index, Timestamp = one.Timestamp.IsZero ? write.Now : one.Timestamp })];
         NodeChange.Put(write, node with { Events = NodeEvents.Append(node.Events, stamped) }, EventType.NodeStreamEvent);
         return index;
     });

@@ -16,9 +16,10 @@ internal sealed class NodeAllocationsQuery(StateStore store, string idPrefix, Re
     public void Watch(ref WatchSet keys)
     {
         var rows = AllocIndexes.ByNode.Rows(store.Current.Allocs);
-        var watched = _nodes is { } range && !(rows.LowerBound(new(range.First, default)) is { IsValid: true } at && at.Key.Group <= range.Last)
-            ? NameBranch.WatchedPartOfMissing(rows, idPrefix)
-            : idPrefix;
+        var watched =
+            _nodes is { } range && !(rows.LowerBound(new(range.First, default)) is { IsValid: true } at && at.Key.Group <= range.Last)
+                ? NameBranch.WatchedPartOfMissing(rows, idPrefix)
+                : idPrefix;
         keys.Add(WatchKey.Prefix(StateTable.Allocs, watched, WatchSpace.Node));
     }
 
@@ -38,7 +39,10 @@ internal sealed class NodeAllocationsQuery(StateStore store, string idPrefix, Re
     public ulong IndexOf(ListResult response) => response.Index;
 
     private void Collect(
-        SortedTree<SecondaryKey<UuidKey, UuidKey>, Row<Allocation>> rows, UuidTextRange range, List<ReadOnlyMemory<byte>> pieces, ref ulong index)
+        SortedTree<SecondaryKey<UuidKey, UuidKey>, Row<Allocation>> rows,
+        UuidTextRange range,
+        List<ReadOnlyMemory<byte>> pieces,
+        ref ulong index)
     {
         var finished = new List<ReadOnlyMemory<byte>>();
         UuidKey? node = null;

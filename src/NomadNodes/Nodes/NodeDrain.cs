@@ -77,7 +77,9 @@ internal static class NodeDrainRules
     public static Node Complete(Node node, bool deadlineReached, ulong index, Timestamp now) => node with
     {
         DrainStrategy = null,
-        LastDrain = node is { DrainStrategy: null } or { LastDrain: null } ? node.LastDrain : node.LastDrain with { Status = DrainStatus.Complete, UpdatedAt = now.WholeSecond() },
+        LastDrain = node is { DrainStrategy: null } or { LastDrain: null }
+            ? node.LastDrain
+            : node.LastDrain with { Status = DrainStatus.Complete, UpdatedAt = now.WholeSecond() },
         StatusUpdatedAt = now.UnixSeconds,
         ModifyIndex = index,
         Events = NodeEvents.Append(node.Events, NodeEvents.DrainComplete(now, index, deadlineReached)),
@@ -120,13 +122,14 @@ internal static class NodeDrainRules
         return request.MarkEligible ? NodeEligibility.Eligible : node.SchedulingEligibility;
     }
 
-    private static NodeEvent? EventOf(Node node, DrainChange request, ulong index, Timestamp now) => (node.DrainStrategy, request.Spec) switch
-    {
-        (null, null) => null,
-        (null, _) => NodeEvents.DrainSet(now, index),
-        (_, null) => NodeEvents.DrainDisabled(now, index),
-        _ => NodeEvents.DrainUpdated(now, index),
-    };
+    private static NodeEvent? EventOf(Node node, DrainChange request, ulong index, Timestamp now) =>
+        (node.DrainStrategy, request.Spec) switch
+        {
+            (null, null) => null,
+            (null, _) => NodeEvents.DrainSet(now, index),
+            (_, null) => NodeEvents.DrainDisabled(now, index),
+            _ => NodeEvents.DrainUpdated(now, index),
+        };
 }
 
 /// <summary>The writes of the drainer: it marks allocations that have to move, and it ends drains.</summary>

@@ -61,7 +61,9 @@ internal sealed class NodeEndpoints(NodeReads nodes, NodeWrites writes)
     }
 
     private async ValueTask<Response> ListAllocationsAsync(ReadRequest request) =>
-        request.Authorize(Permission.NodeRead, out var error) ? await nodes.AllocationsAsync(request.Id, request.Options, request.Aborted) : error;
+        request.Authorize(Permission.NodeRead, out var error)
+            ? await nodes.AllocationsAsync(request.Id, request.Options, request.Aborted)
+            : error;
 
     /// <summary>Nomad: a NodeID in the body takes precedence over the path.</summary>
     private async ValueTask<Response> SetEligibilityAsync(WriteRequest request)
@@ -94,7 +96,8 @@ internal sealed class NodeEndpoints(NodeReads nodes, NodeWrites writes)
     /// <summary>Nomad: a node can drain itself.</summary>
     private async ValueTask<Response> DrainAsync(WriteRequest request)
     {
-        if (!(await request.ReadBodyAsync(DrainRequest.Form)).Succeeded(out var body, out var error) || !request.Authenticate(out var caller, out error))
+        if (!(await request.ReadBodyAsync(DrainRequest.Form)).Succeeded(out var body, out var error)
+            || !request.Authenticate(out var caller, out error))
         {
             return error;
         }
@@ -108,12 +111,16 @@ internal sealed class NodeEndpoints(NodeReads nodes, NodeWrites writes)
         // Nomad: a caller without a token is identified by the name in the TLS certificate, which is empty here, and the IP address.
         var identity = caller.Identity.Length > 0 ? caller.Identity : $":{request.Context.Connection.RemoteIpAddress}";
         var spec = body.DrainSpec is { } sent ? new DrainSpec(sent.Deadline, sent.IgnoreSystemJobs) : null;
-        return Response.Written(await writes.DrainAsync(request.Id, new DrainChange(spec, body.MarkEligible, body.Meta, identity)), static response => response.Index);
+        return Response.Written(
+            await writes.DrainAsync(request.Id, new DrainChange(spec, body.MarkEligible, body.Meta, identity)),
+            static response => response.Index);
     }
 
     /// <summary>Nomad: the body of these requests is not read.</summary>
     private static async ValueTask<Response> UpdateAsync(WriteRequest request, Func<string, Task<Outcome<NodeUpdateResponse>>> update) =>
-        request.Authorize(Permission.NodeWrite, out var error) ? Response.Written(await update(request.Id), static response => response.Index) : error;
+        request.Authorize(Permission.NodeWrite, out var error)
+            ? Response.Written(await update(request.Id), static response => response.Index)
+            : error;
 }
 
 /// <summary>The API document of the endpoints of nodes.</summary>
@@ -127,16 +134,22 @@ internal static class NodeDocs
 
     public static readonly EndpointDoc List = new("List nodes")
     {
-        Description = "The stubs of all nodes, ordered by ID. With index, the request waits for the next change of a node, or of a node with the prefix.",
+        Description = "The stubs of all nodes, ordered by ID. With index, the request waits for the next change of a node, "
+            + "or of a node with the prefix.",
         Parameters =
         [
-            ParameterDoc.Text("prefix", "The beginning of the node ID. The number of hexadecimal digits must be even. Hyphens are ignored.", "f7476465"),
+            ParameterDoc.Text(
+                "prefix",
+                "The beginning of the node ID. The number of hexadecimal digits must be even. Hyphens are ignored.",
+                "f7476465"),
             .. Fields, .. CommonDocs.Page,
         ],
         Responses =
         [
             ResponseDoc.Read("The nodes.", Examples.NodeList, HeaderDoc.NextToken),
-            CommonDocs.Error("resources or os is not a boolean", NodeErrors.BadListField("Failed to parse value of \"os\" (x) as a bool: …")),
+            CommonDocs.Error(
+                "resources or os is not a boolean",
+                NodeErrors.BadListField("Failed to parse value of \"os\" (x) as a bool: …")),
             CommonDocs.Error("The prefix is not valid", NodeErrors.LookupFailed("Input (without hyphens) must be even length")),
             .. CommonDocs.PageErrors,
         ],
@@ -156,9 +169,14 @@ internal static class NodeDocs
 
     public static readonly EndpointDoc Allocations = new("List a node's allocations")
     {
-        Description = "The allocations of all nodes whose ID begins with the text in the path, which is not validated. They are ordered by node, then allocations that have not ended come first, then by ID. Empty members are left out.",
+        Description = "The allocations of all nodes whose ID begins with the text in the path, which is not validated. "
+            + "They are ordered by node, then allocations that have not ended come first, then by ID. Empty members are left out.",
         Parameters = [Id],
-        Responses = [ResponseDoc.Read("The allocations.", JobExamples.Allocation.AsList()), CommonDocs.Error("The ID is empty", NodeErrors.MissingId)],
+        Responses =
+        [
+            ResponseDoc.Read("The allocations.", JobExamples.Allocation.AsList()),
+            CommonDocs.Error("The ID is empty", NodeErrors.MissingId),
+        ],
     };
 
     public static ParameterDoc Id => ParameterDoc.Path("id", "The full ID of the node, in any letter case.", Examples.NodeId);
@@ -173,7 +191,9 @@ internal static class NodeDocs
     {
         Description = "If the node already has the value, nothing is written, and the index is 0.",
         Parameters = [Id],
-        Body = new BodyDoc("`eligible` or `ineligible`. A NodeID that is not empty takes precedence over the path.", new Example("""{"Eligibility": "ineligible"}""", typeof(EligibilityRequest))),
+        Body = new BodyDoc(
+            "`eligible` or `ineligible`. A NodeID that is not empty takes precedence over the path.",
+            new Example("""{"Eligibility": "ineligible"}""", typeof(EligibilityRequest))),
         Responses =
         [
             ResponseDoc.Written("The eligibility was set. NodeModifyIndex is always 0.", Examples.EligibilityResponse),
@@ -186,17 +206,23 @@ internal static class NodeDocs
 
     public static readonly EndpointDoc Drain = new("Start, change or cancel the drain of a node")
     {
-        Description = "With a DrainSpec, the drain starts or its settings change. Without one, the drain is cancelled. Every request is a write. The drain of a node without allocations to move completes automatically (Simulation:DrainDelay), and the node stays ineligible.",
+        Description = "With a DrainSpec, the drain starts or its settings change. Without one, the drain is cancelled. "
+            + "Every request is a write. The drain of a node without allocations to move completes automatically (Simulation:DrainDelay), "
+            + "and the node stays ineligible.",
         Parameters = [Id],
         Body = new BodyDoc(
-            "DrainSpec.Deadline is in nanoseconds: 0 means no deadline, and a negative value stops all allocations at once. MarkEligible has an effect only without a DrainSpec. Meta is stored in the node's LastDrain.",
-            new Example("""{"DrainSpec": {"Deadline": 3600000000000, "IgnoreSystemJobs": false}, "MarkEligible": false, "Meta": {"message": "maintenance"}}""", typeof(DrainRequest))),
+            "DrainSpec.Deadline is in nanoseconds: 0 means no deadline, and a negative value stops all allocations at once. "
+                + "MarkEligible has an effect only without a DrainSpec. Meta is stored in the node's LastDrain.",
+            new Example(
+                """{"DrainSpec": {"Deadline": 3600000000000, "IgnoreSystemJobs": false}, "MarkEligible": false, "Meta": {"message": "maintenance"}}""",
+                typeof(DrainRequest))),
         Responses = [ResponseDoc.Written("Done.", Examples.DrainResponse), .. WriteErrors, .. CommonDocs.BodyErrors],
     };
 
     public static readonly EndpointDoc Evaluate = new("Evaluate a node")
     {
-        Description = "Creates evaluations for the jobs that concern the node. Without such jobs, nothing is written, and the index is 0. The body is not read.",
+        Description = "Creates evaluations for the jobs that concern the node. Without such jobs, nothing is written, and the index is 0. "
+            + "The body is not read.",
         Parameters = [Id],
         Responses = [ResponseDoc.Written("Done.", Examples.EvaluateResponse), .. WriteErrors],
     };

@@ -18,7 +18,8 @@ internal static class NodeErrors
 
     public static readonly ApiError EventNotAllowed = new(500, "node event must not be set");
 
-    public static readonly ApiError EligibleWhileDraining = new(500, "can not set node's scheduling eligibility to eligible while it is draining");
+    public static readonly ApiError EligibleWhileDraining =
+        new(500, "can not set node's scheduling eligibility to eligible while it is draining");
 
     public static ApiError InvalidEligibility(string value) => new(500, $"invalid scheduling eligibility {GoText.Quote(value)}");
 
@@ -42,7 +43,8 @@ internal static class NodeAgentErrors
 
     public static readonly ApiError SecretMismatch = new(400, "node secret ID does not match. Not registering node.");
 
-    public static ApiError MayNotUpdateAllocs(string nodeId, string status) => new(400, $"node {nodeId} is not allowed to update allocs while in status {status}");
+    public static ApiError MayNotUpdateAllocs(string nodeId, string status) =>
+        new(400, $"node {nodeId} is not allowed to update allocs while in status {status}");
 
     public static ApiError InvalidNodePool(string name) =>
         new(400, $"invalid node pool: invalid name \"{name}\", must match regex {NodePoolName.Pattern}");

@@ -13,7 +13,8 @@ internal static class NodeFiller
     private const int MHzPerCore = 2500;
 
     // The signals of Linux, as a client reports them.
-    private const string Signals = "SIGABRT,SIGALRM,SIGBUS,SIGCHLD,SIGCONT,SIGFPE,SIGHUP,SIGILL,SIGINT,SIGIO,SIGIOT,SIGKILL,SIGPIPE,SIGPROF,SIGQUIT,SIGSEGV,SIGSTOP,SIGSYS,"
+    private const string Signals =
+        "SIGABRT,SIGALRM,SIGBUS,SIGCHLD,SIGCONT,SIGFPE,SIGHUP,SIGILL,SIGINT,SIGIO,SIGIOT,SIGKILL,SIGPIPE,SIGPROF,SIGQUIT,SIGSEGV,SIGSTOP,SIGSYS,"
         + "SIGTERM,SIGTRAP,SIGTSTP,SIGTTIN,SIGTTOU,SIGURG,SIGUSR1,SIGUSR2,SIGWINCH,SIGXCPU,SIGXFSZ";
 
     private const string Hostname = "unique.hostname";
@@ -36,7 +37,8 @@ internal static class NodeFiller
     /// <param name="integrations">The other HashiCorp products of the cluster, or null for all.</param>
     /// <param name="release">The version of Nomad that the node reports.</param>
     /// <param name="address">The node's IP address, or null for one that follows from its ID.</param>
-    public static Node Fill(Node node, IntegrationSettings? integrations = null, string release = NomadVersion.Number, string? address = null)
+    public static Node Fill(
+        Node node, IntegrationSettings? integrations = null, string release = NomadVersion.Number, string? address = null)
     {
         var id = UuidKey.Of(node.ID);
         var machine = Machines[(uint)id.Low % Machines.Length];

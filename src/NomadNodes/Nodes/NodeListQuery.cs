@@ -17,7 +17,8 @@ internal sealed class NodeListQuery(StateStore store, NodeListRequest request, U
         Span<byte> bytes = stackalloc byte[UuidKey.ByteCount];
         prefix.First.CopyTo(bytes);
         var watched = prefix.Length == 0 ? 0 : RadixBranch.WatchedLength(store.Current.Nodes.Rows, bytes[..prefix.Length]);
-        keys.Add(watched == 0 ? WatchKey.Whole(StateTable.Nodes) : WatchKey.Prefix(StateTable.Nodes, prefix.First.ToHex()[..(2 * watched)]));
+        keys.Add(
+            watched == 0 ? WatchKey.Whole(StateTable.Nodes) : WatchKey.Prefix(StateTable.Nodes, prefix.First.ToHex()[..(2 * watched)]));
     }
 
     public Outcome<ListResult> Run()
@@ -35,13 +36,16 @@ internal sealed class NodeListQuery(StateStore store, NodeListRequest request, U
 
     private bool IsWholeTable => prefix.Length == 0 && filter.IsNone && _elements is null && request.Options.IsWhole;
 
-    private bool IsLargeScan(Table<UuidKey, Node> nodes) => prefix.Length == 0 && request.Options.IsWhole && nodes.Count >= HalvedScan.MinRows;
+    private bool IsLargeScan(Table<UuidKey, Node> nodes) =>
+        prefix.Length == 0 && request.Options.IsWhole && nodes.Count >= HalvedScan.MinRows;
 
     private Outcome<ListResult> Page(Table<UuidKey, Node> nodes)
     {
         if (IsLargeScan(nodes))
         {
-            return HalvedScan.Run(nodes.Rows, () => NewPage(filter.Fork())).Succeeded(out var list, out var failed) ? new ListResult(nodes.Index, list) : failed;
+            return HalvedScan.Run(nodes.Rows, () => NewPage(filter.Fork())).Succeeded(out var list, out var failed)
+                ? new ListResult(nodes.Index, list)
+                : failed;
         }
 
         var page = NewPage(filter);
@@ -92,5 +96,6 @@ internal sealed record NodeListRequest(string Prefix, string Filter, NodeListFie
 /// <summary>Writes the stubs of nodes, with members that are included only on request.</summary>
 internal sealed class NodeElements(NodeListFields fields) : IElementWriter<Node>
 {
-    public ReadOnlyMemory<byte> Write(Node record) => WireBytes.Of((record, fields), static (w, one) => NodeStub.Write(w, one.record, one.fields));
+    public ReadOnlyMemory<byte> Write(Node record) =>
+        WireBytes.Of((record, fields), static (w, one) => NodeStub.Write(w, one.record, one.fields));
 }

@@ -19,13 +19,16 @@ internal sealed class NodeLoad(StateStore store, TimeProvider clock, SeededRando
         var key = UuidKey.Of(node.ID);
         var (cpu, memory) = SumRequested(store.Current, key);
         var wave = WaveOf(key);
-        return (Share(cpu, node.NodeResources?.Cpu?.CpuShares ?? 0, wave), Share(memory, node.NodeResources?.Memory?.MemoryMB ?? 0, wave / 2));
+        return (
+            Share(cpu, node.NodeResources?.Cpu?.CpuShares ?? 0, wave),
+            Share(memory, node.NodeResources?.Memory?.MemoryMB ?? 0, wave / 2));
     }
 
     /// <summary>Gets the share of its requested resources that an allocation uses, from 0 to 1.</summary>
     public double Of(Allocation alloc) => 0.5 + (5 * WaveOf(UuidKey.Of(alloc.ID)));
 
-    private static double Share(long requested, long all, double wave) => Math.Clamp(Idle + wave + (all > 0 ? 0.7 * requested / all : 0), 0.01, 0.99);
+    private static double Share(long requested, long all, double wave) =>
+        Math.Clamp(Idle + wave + (all > 0 ? 0.7 * requested / all : 0), 0.01, 0.99);
 
     private static (long Cpu, long Memory) SumRequested(Snapshot state, UuidKey node)
     {

@@ -11,21 +11,22 @@ internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents)
 {
     public byte[] Of(Node node) => Bytes(LayersOf(node));
 
-    public Task<Outcome<byte[]>> ApplyAsync(Node node, IReadOnlyDictionary<string, string?> changes) => store.WriteAsync<Outcome<byte[]>>(write =>
-    {
-        var key = UuidKey.Of(node.ID);
-        if (write.Nodes.Find(key) is not { } known)
+    public Task<Outcome<byte[]>> ApplyAsync(Node node, IReadOnlyDictionary<string, string?> changes) =>
+        store.WriteAsync<Outcome<byte[]>>(write =>
         {
-            return ClientErrors.UnknownNode(500, node.ID);
-        }
+            var key = UuidKey.Of(node.ID);
+            if (write.Nodes.Find(key) is not { } known)
+            {
+                return ClientErrors.UnknownNode(500, node.ID);
+            }
 
-        var layers = LayersOf(known).With(changes);
-        agents.SetMetadata(key, layers);
-        var index = write.NextIndex();
-        var changed = known with { Meta = layers.Merged, DynamicMeta = new(layers.Dynamic), ModifyIndex = index };
-        NodeChange.Put(write, changed with { ComputedClass = ComputedClass.Of(changed) }, EventType.NodeRegistration);
-        return Bytes(layers);
-    });
+            var layers = LayersOf(known).With(changes);
+            agents.SetMetadata(key, layers);
+            var index = write.NextIndex();
+            var changed = known with { Meta = layers.Merged, DynamicMeta = new(layers.Dynamic), ModifyIndex = index };
+            NodeChange.Put(write, changed with { ComputedClass = ComputedClass.Of(changed) }, EventType.NodeRegistration);
+            return Bytes(layers);
+        });
 
     /// <summary>
     /// Adds the metadata that was set at run time before a restart to the local client, which registers with its configuration.
@@ -101,6 +102,8 @@ internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents)
     private static ClientMetadata FromStored(Node node)
     {
         var dynamic = node.DynamicMeta ?? [];
-        return new ClientMetadata((node.Meta ?? new Dictionary<string, string>()).Where(pair => !dynamic.ContainsKey(pair.Key)).ToDictionary(), dynamic);
+        return new ClientMetadata(
+            (node.Meta ?? new Dictionary<string, string>()).Where(pair => !dynamic.ContainsKey(pair.Key)).ToDictionary(),
+            dynamic);
     }
 }

@@ -30,14 +30,18 @@ internal sealed class NodeReads(StateStore store, BlockingQuery blocking)
             return error;
         }
 
-        return await blocking.RunAsync(new RowQuery<UuidKey, Node>(store, Schemas.Nodes, static state => state.Nodes, key), options, aborted);
+        return await blocking.RunAsync(
+            new RowQuery<UuidKey, Node>(store, Schemas.Nodes, static state => state.Nodes, key),
+            options,
+            aborted);
     }
 
     /// <summary>Checks whether a text is the ID of a node.</summary>
     public static bool TryParseId(string id, out UuidKey? key, [NotNullWhen(false)] out ApiError? error)
     {
         key = null;
-        error = id.Length == 0 ? NodeErrors.MissingId : UuidKey.TryParse(id, out key, out var reason) ? null : NodeErrors.LookupFailed(reason);
+        error = id.Length == 0 ? NodeErrors.MissingId
+            : UuidKey.TryParse(id, out key, out var reason) ? null : NodeErrors.LookupFailed(reason);
         return error is null;
     }
 

@@ -8,7 +8,13 @@ namespace NomadNodes.Nodes;
 /// <summary>The services of a cluster for nodes and their agents.</summary>
 internal sealed class NodeServices
 {
-    public NodeServices(StateStore store, BlockingQuery blocking, NodeEvaluations evaluations, TimeProvider clock, Func<Guid> newId, ServerSettings settings)
+    public NodeServices(
+        StateStore store,
+        BlockingQuery blocking,
+        NodeEvaluations evaluations,
+        TimeProvider clock,
+        Func<Guid> newId,
+        ServerSettings settings)
     {
         Reads = new NodeReads(store, blocking);
         Writes = new NodeWrites(store, evaluations, ServerFacts.From(settings));

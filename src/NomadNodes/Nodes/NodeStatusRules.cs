@@ -25,7 +25,9 @@ internal static class NodeStatusRules
             LastMissedHeartbeatIndex = MissedIndex(node, status, index),
             ModifyIndex = index,
         };
-        return node.Status == NodeStatus.Down ? changed with { Events = NodeEvents.Append(changed.Events, NodeEvents.ReregisteredByHeartbeat(now, index)) } : changed;
+        return node.Status == NodeStatus.Down
+            ? changed with { Events = NodeEvents.Append(changed.Events, NodeEvents.ReregisteredByHeartbeat(now, index)) }
+            : changed;
     }
 
     /// <summary>
@@ -43,7 +45,9 @@ internal static class NodeStatusRules
             return null;
         }
 
-        var status = node.Status != NodeStatus.Initializing && allocs.Any(alloc => CanSurviveDisconnection(alloc, now)) ? NodeStatus.Disconnected : NodeStatus.Down;
+        var status = node.Status != NodeStatus.Initializing && allocs.Any(alloc => CanSurviveDisconnection(alloc, now))
+            ? NodeStatus.Disconnected
+            : NodeStatus.Down;
         var changed = Apply(node, status, index, now) ?? node with { StatusUpdatedAt = now.UnixSeconds, ModifyIndex = index };
         return changed with { Events = NodeEvents.Append(changed.Events, NodeEvents.HeartbeatMissed(now, index)) };
     }
@@ -73,7 +77,8 @@ internal static class NodeStatusRules
     /// Gets whether a status change requires evaluations of jobs. Nomad: it does not if a node begins to initialize, unless the node was
     /// disconnected.
     /// </summary>
-    public static bool RequiresEvaluations(Node before, Node after) => after.Status != NodeStatus.Initializing || before.Status == NodeStatus.Disconnected;
+    public static bool RequiresEvaluations(Node before, Node after) =>
+        after.Status != NodeStatus.Initializing || before.Status == NodeStatus.Disconnected;
 
     private static bool CanSurviveDisconnection(Allocation alloc, Timestamp now)
     {
@@ -103,7 +108,9 @@ internal static class NodeStatusRules
             return missed.ToDateTimeOffset();
         }
 
-        return node.Status == NodeStatus.Initializing && agent.LastHeartbeat?.ToUnixTimeSeconds() >= node.StatusUpdatedAt ? agent.LastHeartbeat : null;
+        return node.Status == NodeStatus.Initializing && agent.LastHeartbeat?.ToUnixTimeSeconds() >= node.StatusUpdatedAt
+            ? agent.LastHeartbeat
+            : null;
     }
 
     /// <summary>

@@ -25,19 +25,21 @@ internal sealed class NodeTokens(StateStore store, SigningKey key, TimeProvider 
 
         var now = clock.GetUtcNow().ToUnixTimeSeconds();
         var seconds = Math.Min(ttl <= 0 ? DefaultTtl : ttl, LongestTtl) / GoDuration.Second;
-        var claims = WireBytes.Of((Now: now, Ttl: seconds, Name: name, Pool: pool, Id: newId().ToString(), Region: region), static (w, token) =>
-        {
-            w.BeginObject();
-            w.Member("aud"u8, "nomadproject.io");
-            w.Member("exp"u8, token.Now + token.Ttl);
-            w.Member("iat"u8, token.Now);
-            w.Member("jti"u8, token.Id);
-            w.Member("nbf"u8, token.Now);
-            w.Member("nomad_node_name"u8, token.Name);
-            w.Member("nomad_node_pool"u8, token.Pool);
-            w.Member("sub"u8, $"node-introduction:{token.Region}:{token.Pool}:{token.Name}:default");
-            w.EndObject();
-        });
+        var claims = WireBytes.Of(
+            (Now: now, Ttl: seconds, Name: name, Pool: pool, Id: newId().ToString(), Region: region),
+            static (w, token) =>
+            {
+                w.BeginObject();
+                w.Member("aud"u8, "nomadproject.io");
+                w.Member("exp"u8, token.Now + token.Ttl);
+                w.Member("iat"u8, token.Now);
+                w.Member("jti"u8, token.Id);
+                w.Member("nbf"u8, token.Now);
+                w.Member("nomad_node_name"u8, token.Name);
+                w.Member("nomad_node_pool"u8, token.Pool);
+                w.Member("sub"u8, $"node-introduction:{token.Region}:{token.Pool}:{token.Name}:default");
+                w.EndObject();
+            });
         return WireBytes.Of(key.Sign(claims), static (w, token) =>
         {
             w.BeginObject();

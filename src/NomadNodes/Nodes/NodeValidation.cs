@@ -45,7 +45,8 @@ internal sealed class NodeValidator : AbstractValidator<Node>
         RuleFor(node => node.Status).Must(status => status.Length == 0 || NodeStatus.IsValid(status))
             .WithMessage((_, status) => Suggestion.NotOneOf("Status", status, NodeStatus.All));
         RuleFor(node => node.SchedulingEligibility).Must(value => value.Length == 0 || NodeEligibility.IsValid(value))
-            .WithMessage((_, value) => Suggestion.NotOneOf("SchedulingEligibility", value, [NodeEligibility.Eligible, NodeEligibility.Ineligible]));
+            .WithMessage((_, value) =>
+                Suggestion.NotOneOf("SchedulingEligibility", value, [NodeEligibility.Eligible, NodeEligibility.Ineligible]));
         RuleFor(node => node.NodePool).Must(name => name.Length == 0 || NodePoolName.IsValid(name))
             .WithMessage("NodePool: '{PropertyValue}' is not a valid node pool name. Use 1 to 128 letters, digits, - and _.");
         RuleFor(node => node.NodePool).NotEqual(NodePool.All)

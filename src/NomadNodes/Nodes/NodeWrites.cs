@@ -10,49 +10,51 @@ namespace NomadNodes.Nodes;
 internal sealed class NodeWrites(StateStore store, NodeEvaluations evaluations, ServerFacts facts)
 {
     /// <summary>Nomad: if the node already has the value, nothing is written, and the index is 0.</summary>
-    public Task<Outcome<NodeChangeResponse>> SetEligibilityAsync(string id, string eligibility) => store.WriteAsync<Outcome<NodeChangeResponse>>(write =>
-    {
-        if (!NodeEligibility.IsValid(eligibility))
+    public Task<Outcome<NodeChangeResponse>> SetEligibilityAsync(string id, string eligibility) =>
+        store.WriteAsync<Outcome<NodeChangeResponse>>(write =>
         {
-            return NodeErrors.InvalidEligibility(eligibility);
-        }
+            if (!NodeEligibility.IsValid(eligibility))
+            {
+                return NodeErrors.InvalidEligibility(eligibility);
+            }
 
-        if (!Find(write, id).Succeeded(out var node, out var error))
-        {
-            return error;
-        }
+            if (!Find(write, id).Succeeded(out var node, out var error))
+            {
+                return error;
+            }
 
-        if (node.DrainStrategy is not null && eligibility == NodeEligibility.Eligible)
-        {
-            return NodeErrors.EligibleWhileDraining;
-        }
+            if (node.DrainStrategy is not null && eligibility == NodeEligibility.Eligible)
+            {
+                return NodeErrors.EligibleWhileDraining;
+            }
 
-        if (node.SchedulingEligibility == eligibility)
-        {
-            return new NodeChangeResponse(0, null, 0, 0);
-        }
+            if (node.SchedulingEligibility == eligibility)
+            {
+                return new NodeChangeResponse(0, null, 0, 0);
+            }
 
-        var index = write.NextIndex();
-        var changed = NodeEligibilityRules.Apply(node, eligibility, index, write.Now);
-        NodeChange.Put(write, changed, EventType.NodeEligibility);
-        var created = eligibility == NodeEligibility.Eligible ? evaluations.Create(write, changed, index) : CreatedEvaluations.None;
-        return new NodeChangeResponse(0, created.Ids, created.Index, index);
-    });
+            var index = write.NextIndex();
+            var changed = NodeEligibilityRules.Apply(node, eligibility, index, write.Now);
+            NodeChange.Put(write, changed, EventType.NodeEligibility);
+            var created = eligibility == NodeEligibility.Eligible ? evaluations.Create(write, changed, index) : CreatedEvaluations.None;
+            return new NodeChangeResponse(0, created.Ids, created.Index, index);
+        });
 
     /// <summary>Nomad: this is always a write, even if it changes nothing.</summary>
-    public Task<Outcome<NodeChangeResponse>> DrainAsync(string id, DrainChange request) => store.WriteAsync<Outcome<NodeChangeResponse>>(write =>
-    {
-        if (!Find(write, id).Succeeded(out var node, out var error))
+    public Task<Outcome<NodeChangeResponse>> DrainAsync(string id, DrainChange request) =>
+        store.WriteAsync<Outcome<NodeChangeResponse>>(write =>
         {
-            return error;
-        }
+            if (!Find(write, id).Succeeded(out var node, out var error))
+            {
+                return error;
+            }
 
-        var index = write.NextIndex();
-        var changed = NodeDrainRules.Apply(node, request, index, write.Now);
-        NodeChange.Put(write, changed, EventType.NodeDrain);
-        var created = IsUsableAgain(node, changed) ? evaluations.Create(write, changed, index) : CreatedEvaluations.None;
-        return new NodeChangeResponse(index, created.Ids, created.Index, index);
-    });
+            var index = write.NextIndex();
+            var changed = NodeDrainRules.Apply(node, request, index, write.Now);
+            NodeChange.Put(write, changed, EventType.NodeDrain);
+            var created = IsUsableAgain(node, changed) ? evaluations.Create(write, changed, index) : CreatedEvaluations.None;
+            return new NodeChangeResponse(index, created.Ids, created.Index, index);
+        });
 
     /// <summary>Nomad: if the node has no allocations and no job concerns it, nothing is written, and the index is 0.</summary>
     public Task<Outcome<NodeUpdateResponse>> EvaluateAsync(string id) => store.WriteAsync<Outcome<NodeUpdateResponse>>(write =>
@@ -90,7 +92,8 @@ internal sealed class NodeWrites(StateStore store, NodeEvaluations evaluations, 
     });
 
     private static bool IsUsableAgain(Node before, Node after) =>
-        before.SchedulingEligibility != NodeEligibility.Eligible && after is { SchedulingEligibility: NodeEligibility.Eligible, DrainStrategy: null };
+        before.SchedulingEligibility != NodeEligibility.Eligible
+        && after is { SchedulingEligibility: NodeEligibility.Eligible, DrainStrategy: null };
 
     private static Outcome<Node> Find(WriteTransaction write, string id)
     {
@@ -122,7 +125,8 @@ internal static class NodeChange
 /// <param name="EvalIDs">The evaluations that the change caused, or null if there are none.</param>
 /// <param name="EvalCreateIndex">The index of the evaluations, or 0 if there are none.</param>
 /// <param name="Index">The index of the write, or 0 if nothing changed.</param>
-internal sealed record NodeChangeResponse(ulong NodeModifyIndex, IReadOnlyList<string>? EvalIDs, ulong EvalCreateIndex, ulong Index) : IWireForm
+internal sealed record NodeChangeResponse(ulong NodeModifyIndex, IReadOnlyList<string>? EvalIDs, ulong EvalCreateIndex, ulong Index)
+    : IWireForm
 {
     public void WriteTo(GoWriter w)
     {

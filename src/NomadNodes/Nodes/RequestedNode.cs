@@ -17,13 +17,21 @@ internal static class RequestedNode
     /// <param name="fill">Whether missing drivers, resources and attributes are generated, too.</param>
     /// <param name="integrations">The other HashiCorp products of the cluster, which the attributes contain, or null for all.</param>
     /// <param name="release">The version of Nomad that a filled node reports.</param>
-    public static Node Complete(WriteTransaction write, Node requested, Func<Guid> newId, bool fill, IntegrationSettings? integrations = null, string release = NomadVersion.Number)
+    public static Node Complete(
+        WriteTransaction write,
+        Node requested,
+        Func<Guid> newId,
+        bool fill,
+        IntegrationSettings? integrations = null,
+        string release = NomadVersion.Number)
     {
         var id = requested.ID.Length == 0 ? newId().ToString("D") : requested.ID;
         var node = requested with
         {
             ID = id,
-            SecretID = requested.SecretID.Length > 0 ? requested.SecretID : write.Nodes.Find(UuidKey.Of(id))?.SecretID ?? newId().ToString("D"),
+            SecretID = requested.SecretID.Length > 0
+                ? requested.SecretID
+                : write.Nodes.Find(UuidKey.Of(id))?.SecretID ?? newId().ToString("D"),
             Name = requested.Name.Length == 0 ? $"node-{id[..8]}" : requested.Name,
             Datacenter = requested.Datacenter.Length == 0 ? DefaultDatacenter : requested.Datacenter,
         };

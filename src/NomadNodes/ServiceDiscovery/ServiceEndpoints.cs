@@ -36,14 +36,19 @@ internal sealed class ServiceEndpoints(ServiceReads services)
         }
 
         var options = request.Options;
-        return await services.ListNamesAsync(one => ns == Permission.AllNamespaces ? options.Shows(one, NamespaceCapability.ReadJob) : one == ns, options, request.Aborted);
+        return await services.ListNamesAsync(
+            one => ns == Permission.AllNamespaces ? options.Shows(one, NamespaceCapability.ReadJob) : one == ns,
+            options,
+            request.Aborted);
     }
 
-    private static Outcome<string> ReadName(HttpContext context) => RouteId.Of(context) is { Length: > 0 } name ? name : ServiceErrors.MissingName;
+    private static Outcome<string> ReadName(HttpContext context) =>
+        RouteId.Of(context) is { Length: > 0 } name ? name : ServiceErrors.MissingName;
 
-    private async ValueTask<Response> FindAsync(ReadRequest request, string name) => request.Authorize(NamespaceCapability.ReadJob, out var error)
-        ? await services.ListAsync(new JobKey(request.Namespace, name), PageOf(request), request.Options, request.Aborted)
-        : error;
+    private async ValueTask<Response> FindAsync(ReadRequest request, string name) =>
+        request.Authorize(NamespaceCapability.ReadJob, out var error)
+            ? await services.ListAsync(new JobKey(request.Namespace, name), PageOf(request), request.Options, request.Aborted)
+            : error;
 
     private async ValueTask<Response> ListOfJobAsync(ReadRequest request)
     {
@@ -53,11 +58,15 @@ internal sealed class ServiceEndpoints(ServiceReads services)
         }
 
         var job = new JobKey(request.Namespace, request.Id);
-        return services.HasJob(job) ? await services.ListOfJobAsync(job, PageOf(request), request.Options, request.Aborted) : Response.Find(0, null, JobErrors.NotFound);
+        return services.HasJob(job)
+            ? await services.ListOfJobAsync(job, PageOf(request), request.Options, request.Aborted)
+            : Response.Find(0, null, JobErrors.NotFound);
     }
 
     private async ValueTask<Response> ListOfAllocationAsync(ReadRequest request) =>
-        request.Authorize(Permission.Namespace(services.NamespaceOfAllocation(request.Id) ?? request.Namespace, NamespaceCapability.ReadJob), out var error)
+        request.Authorize(
+            Permission.Namespace(services.NamespaceOfAllocation(request.Id) ?? request.Namespace, NamespaceCapability.ReadJob),
+            out var error)
             ? await services.ListOfAllocationAsync(request.Id, PageOf(request), request.Options, request.Aborted)
             : error;
 
@@ -79,19 +88,28 @@ internal static class ServiceDocs
 
     public static readonly EndpointDoc List = new("List services")
     {
-        Description = "The names and tags of the services that simulated clients have registered with Nomad: those of running allocations with the provider nomad.",
+        Description = "The names and tags of the services that simulated clients have registered with Nomad: "
+            + "those of running allocations with the provider nomad.",
         Parameters = [CommonDocs.Namespaces],
-        Responses = [ResponseDoc.Read("The services by namespace.", """[{"Namespace": "default", "Services": [{"ServiceName": "web", "Tags": ["blue"]}]}]""")],
+        Responses =
+        [
+            ResponseDoc.Read(
+                "The services by namespace.",
+                """[{"Namespace": "default", "Services": [{"ServiceName": "web", "Tags": ["blue"]}]}]"""),
+        ],
     };
 
-    public static readonly EndpointDoc Find = Of("List the instances of a service", ParameterDoc.Path("id", "The name of the service.", "web"));
+    public static readonly EndpointDoc Find = Of(
+        "List the instances of a service", ParameterDoc.Path("id", "The name of the service.", "web"));
 
     public static readonly EndpointDoc OfJob = Of(
         "List the services of a job",
         ParameterDoc.Path("id", "The job's ID; it can contain slashes.", "web"),
         CommonDocs.Error("The job does not exist", JobErrors.NotFound) with { Headers = HeaderDoc.ReadMeta });
 
-    public static readonly EndpointDoc OfAllocation = Of("List the services of an allocation", ParameterDoc.Path("id", "The allocation's ID.", JobExamples.AllocationId));
+    public static readonly EndpointDoc OfAllocation = Of(
+        "List the services of an allocation",
+        ParameterDoc.Path("id", "The allocation's ID.", JobExamples.AllocationId));
 
     private static EndpointDoc Of(string summary, ParameterDoc id, params ResponseDoc[] errors) => new(summary)
     {

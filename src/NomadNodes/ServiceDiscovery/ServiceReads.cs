@@ -11,21 +11,42 @@ internal sealed class ServiceReads(StateStore store, BlockingQuery blocking)
         blocking.RunAsync(new ServiceNamesQuery(store, isWanted), options.Index, options.Wait, aborted);
 
     public ValueTask<Outcome<ListResult>> ListAsync(JobKey service, InstancePage page, ReadOptions options, CancellationToken aborted) =>
-        ListAsync(WatchKey.Exact(StateTable.Services, service.ToString(), WatchSpace.Service), state => ServiceIndexes.ByName.Group(state.Services, service), page, options, aborted);
+        ListAsync(
+            WatchKey.Exact(StateTable.Services, service.ToString(), WatchSpace.Service),
+            state => ServiceIndexes.ByName.Group(state.Services, service),
+            page,
+            options,
+            aborted);
 
     public ValueTask<Outcome<ListResult>> ListOfJobAsync(JobKey job, InstancePage page, ReadOptions options, CancellationToken aborted) =>
-        ListAsync(WatchKey.Exact(StateTable.Services, job.ToString(), WatchSpace.Job), state => ServiceIndexes.ByJob.Group(state.Services, job), page, options, aborted);
+        ListAsync(
+            WatchKey.Exact(StateTable.Services, job.ToString(), WatchSpace.Job),
+            state => ServiceIndexes.ByJob.Group(state.Services, job),
+            page,
+            options,
+            aborted);
 
-    public ValueTask<Outcome<ListResult>> ListOfAllocationAsync(string id, InstancePage page, ReadOptions options, CancellationToken aborted) =>
-        ListAsync(WatchKey.Whole(StateTable.Services), state => UuidKey.OfOrNull(id) is { } key ? ServiceIndexes.ByAllocation.Group(state.Services, key) : [], page, options, aborted);
+    public ValueTask<Outcome<ListResult>> ListOfAllocationAsync(
+        string id, InstancePage page, ReadOptions options, CancellationToken aborted) =>
+        ListAsync(
+            WatchKey.Whole(StateTable.Services),
+            state => UuidKey.OfOrNull(id) is { } key ? ServiceIndexes.ByAllocation.Group(state.Services, key) : [],
+            page,
+            options,
+            aborted);
 
     public bool HasJob(JobKey job) => store.Current.Jobs.Find(job) is not null;
 
     /// <summary>Gets the namespace of an allocation, or null if it does not exist.</summary>
-    public string? NamespaceOfAllocation(string id) => UuidKey.OfOrNull(id) is { } key ? store.Current.Allocs.Find(key)?.Record.Namespace : null;
+    public string? NamespaceOfAllocation(string id) =>
+        UuidKey.OfOrNull(id) is { } key ? store.Current.Allocs.Find(key)?.Record.Namespace : null;
 
     private ValueTask<Outcome<ListResult>> ListAsync(
-        WatchKey watch, Func<Snapshot, IEnumerable<ServiceRegistration>> select, InstancePage page, ReadOptions options, CancellationToken aborted) =>
+        WatchKey watch,
+        Func<Snapshot, IEnumerable<ServiceRegistration>> select,
+        InstancePage page,
+        ReadOptions options,
+        CancellationToken aborted) =>
         RowFilter<ServiceRegistration>.Create(page.Filter, ServiceRegistrationFilterType.Instance).Succeeded(out var filter, out var error)
             ? blocking.RunAsync(new ServiceInstancesQuery(store, watch, select, filter, page.Options), options.Index, options.Wait, aborted)
             : new(error);
@@ -58,7 +79,9 @@ internal sealed class ServiceNamesQuery(StateStore store, Func<string, bool> isW
         w.Member("Namespace"u8, group.Key);
         w.Name("Services"u8);
         w.BeginArray();
-        foreach (var service in group.GroupBy(static one => one.ServiceName, StringComparer.Ordinal).OrderBy(static one => one.Key, StringComparer.Ordinal))
+        foreach (var service in group
+            .GroupBy(static one => one.ServiceName, StringComparer.Ordinal)
+            .OrderBy(static one => one.Key, StringComparer.Ordinal))
         {
             w.BeginObject();
             w.Member("ServiceName"u8, service.Key);
@@ -74,7 +97,12 @@ internal sealed class ServiceNamesQuery(StateStore store, Func<string, bool> isW
 /// <summary>Lists the instances of one service, one job or one allocation, by ID.</summary>
 /// <param name="watch">The key of the changes that wake the reader.</param>
 /// <param name="select">Selects the instances in a snapshot.</param>
-internal sealed class ServiceInstancesQuery(StateStore store, WatchKey watch, Func<Snapshot, IEnumerable<ServiceRegistration>> select, RowFilter<ServiceRegistration> filter, ListOptions page)
+internal sealed class ServiceInstancesQuery(
+    StateStore store,
+    WatchKey watch,
+    Func<Snapshot, IEnumerable<ServiceRegistration>> select,
+    RowFilter<ServiceRegistration> filter,
+    ListOptions page)
     : IBlockingQuery<Outcome<ListResult>>
 {
     public void Watch(ref WatchSet keys) => keys.Add(watch);

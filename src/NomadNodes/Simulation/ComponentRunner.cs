@@ -1,7 +1,8 @@
 namespace NomadNodes.Simulation;
 
 /// <summary>The state of a component in the simulation loop: the time of its next call, and its last failure.</summary>
-internal sealed class ComponentRunner(ISimulationComponent component, SimulatedClock clock, TimeProvider realTime, Action wake) : IDisposable
+internal sealed class ComponentRunner(ISimulationComponent component, SimulatedClock clock, TimeProvider realTime, Action wake)
+    : IDisposable
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 

@@ -21,7 +21,8 @@ internal sealed class DeploymentWatcher : ISimulationComponent
 
     public string Name => "deployments";
 
-    public void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes) => _changed.UnionWith(changes.IdsIn(StateTable.Deployments));
+    public void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes) =>
+        _changed.UnionWith(changes.IdsIn(StateTable.Deployments));
 
     public void OnReplaced(Snapshot snapshot)
     {
@@ -60,7 +61,8 @@ internal sealed class DeploymentWatcher : ISimulationComponent
             return StepResult.Until(_deadlines.Next);
         }
 
-        if (context.Snapshot.Deployments.Find(id)?.Record is { } deployment && NextOf(context, id, deployment) is var step and not DeploymentStep.None)
+        if (context.Snapshot.Deployments.Find(id)?.Record is { } deployment
+            && NextOf(context, id, deployment) is var step and not DeploymentStep.None)
         {
             await context.Services.Deployments.Writes.WriteAsync(id, step);
             _healthy[id] = DeploymentRules.Healthy(deployment);
@@ -109,7 +111,8 @@ internal sealed class DeploymentWatcher : ISimulationComponent
     private static bool IsBeingScheduled(SimulationContext context, UuidKey id) =>
         !context.Snapshot.Scheduling.PauseEvalBroker
         && context.Snapshot.Deployments.Find(id)?.Record is { } deployment
-        && context.Snapshot.EvalsOfJob(new JobKey(deployment.Namespace, deployment.JobID)).Any(eval => eval is { Status: EvalStatus.Pending, WaitUntil.IsZero: true });
+        && context.Snapshot.EvalsOfJob(new JobKey(deployment.Namespace, deployment.JobID))
+            .Any(eval => eval is { Status: EvalStatus.Pending, WaitUntil.IsZero: true });
 
     private DeploymentStep NextOf(SimulationContext context, UuidKey id, Deployment deployment)
     {

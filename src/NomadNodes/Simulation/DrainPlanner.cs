@@ -65,12 +65,18 @@ internal static class DrainPlanner
     /// <param name="allocs">All allocations of the job, ordered by ID.</param>
     /// <param name="isDraining">Returns whether a node is draining.</param>
     /// <param name="isMoving">Returns whether an allocation is about to be marked.</param>
-    public static IReadOnlyList<DrainMark> Movable(Job job, IReadOnlyCollection<Allocation> allocs, Func<string, bool> isDraining, Func<UuidKey, bool> isMoving)
+    public static IReadOnlyList<DrainMark> Movable(
+        Job job, IReadOnlyCollection<Allocation> allocs, Func<string, bool> isDraining, Func<UuidKey, bool> isMoving)
     {
         List<DrainMark> marks = [];
         foreach (var group in job.TaskGroups ?? [])
         {
-            AddMovable(marks, group, allocs.Where(alloc => alloc.TaskGroup == group.Name && !alloc.IsClientTerminal && !alloc.IsMigrating && !isMoving(UuidKey.Of(alloc.ID))), isDraining);
+            AddMovable(
+                marks,
+                group,
+                allocs.Where(alloc =>
+                    alloc.TaskGroup == group.Name && !alloc.IsClientTerminal && !alloc.IsMigrating && !isMoving(UuidKey.Of(alloc.ID))),
+                isDraining);
         }
 
         return marks;
@@ -97,5 +103,6 @@ internal static class DrainPlanner
         marks.AddRange(candidates.Take((int)Math.Clamp(allowed, 0, candidates.Count)));
     }
 
-    private static bool IsIgnored(Node node, Allocation alloc) => alloc.Job?.Type == JobType.System && node.DrainStrategy?.IgnoreSystemJobs == true;
+    private static bool IsIgnored(Node node, Allocation alloc) =>
+        alloc.Job?.Type == JobType.System && node.DrainStrategy?.IgnoreSystemJobs == true;
 }

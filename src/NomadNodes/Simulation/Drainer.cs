@@ -60,7 +60,9 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
             return await MoveAsync(context);
         }
 
-        return _ends.TryPeek(context.Now, out var id) ? await EndAsync(context, id) : StepResult.Until(Earliest(_moves.Due, Earliest(_ends.Next, _deadlines.Next)));
+        return _ends.TryPeek(context.Now, out var id)
+            ? await EndAsync(context, id)
+            : StepResult.Until(Earliest(_moves.Due, Earliest(_ends.Next, _deadlines.Next)));
     }
 
     private void CheckChanges(SimulationContext context)
@@ -87,7 +89,9 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
             return;
         }
 
-        if (_draining.TryGetValue(id, out var known) && known.DrainSpec == strategy.DrainSpec && known.ForceDeadline == strategy.ForceDeadline)
+        if (_draining.TryGetValue(id, out var known)
+            && known.DrainSpec == strategy.DrainSpec
+            && known.ForceDeadline == strategy.ForceDeadline)
         {
             return;
         }
@@ -129,7 +133,8 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         HashSet<JobKey> jobs = [];
         foreach (var id in _changedAllocs)
         {
-            if (context.Snapshot.Allocs.Find(id)?.Record is not { Job.Type: JobType.Service or JobType.Batch } alloc || !IsWatched(context, new JobKey(alloc.Namespace, alloc.JobID)))
+            if (context.Snapshot.Allocs.Find(id)?.Record is not { Job.Type: JobType.Service or JobType.Batch } alloc
+                || !IsWatched(context, new JobKey(alloc.Namespace, alloc.JobID)))
             {
                 continue;
             }
@@ -170,7 +175,10 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
     {
         if (context.Snapshot.Jobs.Find(key)?.Record is { Type: JobType.Service, Stop: false } job)
         {
-            _moves.Add(DrainPlanner.Movable(job, [.. context.Snapshot.AllocsOfJob(key)], node => _draining.ContainsKey(UuidKey.Of(node)), _moves.Contains), context.Now);
+            _moves.Add(
+                DrainPlanner.Movable(
+                    job, [.. context.Snapshot.AllocsOfJob(key)], node => _draining.ContainsKey(UuidKey.Of(node)), _moves.Contains),
+                context.Now);
         }
     }
 

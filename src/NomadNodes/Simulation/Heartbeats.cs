@@ -61,7 +61,9 @@ internal sealed class Heartbeats(SimulationSettings settings) : ISimulationCompo
 
     private void Check(UuidKey id, SimulationContext context)
     {
-        var plan = context.Snapshot.Nodes.Find(id) is { } row ? HeartbeatPlan.For(row.Record, context.Services.Nodes.AgentStates.Of(id)) : null;
+        var plan = context.Snapshot.Nodes.Find(id) is { } row
+            ? HeartbeatPlan.For(row.Record, context.Services.Nodes.AgentStates.Of(id))
+            : null;
         if (plan is null)
         {
             Forget(id);

@@ -68,7 +68,8 @@ internal readonly record struct StepResult(bool HasActed, DateTimeOffset? Next)
 /// <param name="Mode">The mode of the server's settings or of the last reset.</param>
 /// <param name="Services">The services for writes. Each write validates the decision again.</param>
 /// <param name="SeededRandom">The generator of IDs and jitter.</param>
-internal readonly record struct SimulationContext(Snapshot Snapshot, DateTimeOffset Now, bool TimeStandsStill, SimulationMode Mode, ClusterServices Services, SeededRandom SeededRandom)
+internal readonly record struct SimulationContext(
+    Snapshot Snapshot, DateTimeOffset Now, bool TimeStandsStill, SimulationMode Mode, ClusterServices Services, SeededRandom SeededRandom)
 {
     /// <summary>Gets a token that cancels a long step, which is then repeated.</summary>
     public CancellationToken Cancellation { get; init; }

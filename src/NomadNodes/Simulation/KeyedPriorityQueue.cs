@@ -59,7 +59,8 @@ internal sealed class KeyedPriorityQueue<TKey, TPriority>
     /// <summary>
     /// Gets the first key if its priority is not above the limit. In a queue sorted by time, this is the first entry that is due.
     /// </summary>
-    public bool TryPeek(TPriority limit, [MaybeNullWhen(false)] out TKey key) => TryPeek(out key) && _order.Min!.Priority.CompareTo(limit) <= 0;
+    public bool TryPeek(TPriority limit, [MaybeNullWhen(false)] out TKey key) =>
+        TryPeek(out key) && _order.Min!.Priority.CompareTo(limit) <= 0;
 
     private static int Compare(Entry left, Entry right)
     {

@@ -100,7 +100,9 @@ internal sealed partial class LocalClient(ServerSettings settings, ILogger log) 
             return now + ReturnDelay;
         }
         // If the clock stands still, the registration must not wait for it.
-        return settings.Clock.Mode is ClockMode.Manual ? now : new(now.Ticks - (now.Ticks % TimeSpan.TicksPerSecond) + TimeSpan.TicksPerSecond, now.Offset);
+        return settings.Clock.Mode is ClockMode.Manual
+            ? now
+            : new(now.Ticks - (now.Ticks % TimeSpan.TicksPerSecond) + TimeSpan.TicksPerSecond, now.Offset);
     }
 
     private void Enter(Stage stage)

@@ -15,7 +15,8 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
 {
     private readonly List<ComponentRunner> _runners = [];
     private readonly ConcurrentQueue<Action> _callbacks = new();
-    private readonly Channel<bool> _signals = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true });
+    private readonly Channel<bool> _signals =
+        Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true });
     private readonly CancellationTokenSource _stopping = new();
     private readonly SettleRequests _settling = new();
     private readonly StateStore _store;
@@ -31,7 +32,13 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
     /// <param name="clock">The clock of the cluster.</param>
     /// <param name="realTime">The real time, which is used for the pause after a failure.</param>
     /// <param name="log">The log for failures.</param>
-    public SimulationLoop(IReadOnlyList<ISimulationComponent> components, StateStore store, ClusterServices services, SimulatedClock clock, TimeProvider realTime, ILogger log)
+    public SimulationLoop(
+        IReadOnlyList<ISimulationComponent> components,
+        StateStore store,
+        ClusterServices services,
+        SimulatedClock clock,
+        TimeProvider realTime,
+        ILogger log)
     {
         _store = store;
         _services = services;
@@ -162,7 +169,11 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
             }
 
             RunCallbacks();
-            var context = new SimulationContext(_store.Current, time.Now, time.StandsStill, _services.Emulator.Resets.Mode.Simulation, _services, _services.SeededRandom) { Cancellation = cancellation };
+            var context = new SimulationContext(
+                _store.Current, time.Now, time.StandsStill, _services.Emulator.Resets.Mode.Simulation, _services, _services.SeededRandom)
+            {
+                Cancellation = cancellation,
+            };
             var result = await runner.Component.StepAsync(context);
             if (!result.HasActed)
             {

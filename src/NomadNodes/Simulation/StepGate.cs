@@ -6,7 +6,10 @@ namespace NomadNodes.Simulation;
 /// A lock for steps of the simulation and for replacements of the whole state, so that a step that was decided on the old state is never
 /// applied to the new one. A replacement cancels the current step, so that it does not wait for a large placement.
 /// </summary>
-[SuppressMessage("Design", "CA1001:Types that own disposable fields should be disposable", Justification = "Neither a semaphore without a wait handle nor a source without a timer holds resources.")]
+[SuppressMessage(
+    "Design",
+    "CA1001:Types that own disposable fields should be disposable",
+    Justification = "Neither a semaphore without a wait handle nor a source without a timer holds resources.")]
 internal sealed class StepGate
 {
     private readonly SemaphoreSlim _gate = new(1, 1);

@@ -27,7 +27,9 @@ internal sealed record AclState
     /// <summary>Gets the index of the latest bootstrap, or 0 if there was none.</summary>
     public required ulong BootstrapIndex { get; init; }
 
-    /// <param name="tables">Of the snapshot. Only those that are here are kept: permissions that were compiled from them can outlive the snapshot.</param>
+    /// <param name="tables">
+    /// Of the snapshot. Only those that are here are kept: permissions that were compiled from them can outlive the snapshot.
+    /// </param>
     /// <param name="bootstrapIndex">As it is kept.</param>
     /// <param name="secrets">Null: made from the tokens.</param>
     public static AclState Of(TableSet tables, ulong bootstrapIndex = 0, SecretIndex? secrets = null) => new()

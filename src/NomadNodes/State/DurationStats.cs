@@ -25,7 +25,11 @@ internal sealed class DurationStats
             _summary = _summary.Count == 0
                 ? new DurationSummary(1, value, value * value, value, value)
                 : new DurationSummary(
-                    _summary.Count + 1, _summary.Sum + value, _summary.SumOfSquares + (value * value), Math.Min(_summary.Min, value), Math.Max(_summary.Max, value));
+                    _summary.Count + 1,
+                    _summary.Sum + value,
+                    _summary.SumOfSquares + (value * value),
+                    Math.Min(_summary.Min, value),
+                    Math.Max(_summary.Max, value));
         }
     }
 }

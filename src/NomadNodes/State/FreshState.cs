@@ -15,7 +15,9 @@ internal static class FreshState
         .With(Schemas.NodePools, Few(Schemas.NodePools, NodePool.BuiltIn, BuiltInIndex))
         .With(Schemas.Namespaces, Few(Schemas.Namespaces, [Namespace.BuiltIn], BuiltInIndex))
         .With(Schemas.SchedulerConfig, Few(Schemas.SchedulerConfig, [OperatorSchedulerConfiguration.Initial], SchedulerIndex))
-        .With(Schemas.AutopilotConfig, Few(Schemas.AutopilotConfig, [AutopilotConfiguration.Initial], AutopilotConfiguration.Initial.ModifyIndex));
+        .With(
+            Schemas.AutopilotConfig,
+            Few(Schemas.AutopilotConfig, [AutopilotConfiguration.Initial], AutopilotConfiguration.Initial.ModifyIndex));
 
     /// <summary>Creates the state.</summary>
     /// <param name="identity">The IDs of the cluster.</param>
@@ -26,7 +28,12 @@ internal static class FreshState
         Identity = identity,
         Tables = scheduler is null
             ? Tables
-            : Tables.With(Schemas.SchedulerConfig, Few(Schemas.SchedulerConfig, [scheduler with { CreateIndex = SchedulerIndex, ModifyIndex = SchedulerIndex }], SchedulerIndex)),
+            : Tables.With(
+                Schemas.SchedulerConfig,
+                Few(
+                    Schemas.SchedulerConfig,
+                    [scheduler with { CreateIndex = SchedulerIndex, ModifyIndex = SchedulerIndex }],
+                    SchedulerIndex)),
         Acl = AclState.Of(Tables),
     };
 

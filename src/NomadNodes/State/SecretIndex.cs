@@ -49,7 +49,8 @@ internal sealed class SecretIndex
     }
 
     /// <summary>Gets the accessor ID of the token with a secret. Secrets are UUIDs, so letter case is ignored.</summary>
-    public UuidKey? Find(string secret) => !_accessors.IsEmpty && _accessors.TryGetValue(DigestOf(secret), out var accessor) ? accessor : null;
+    public UuidKey? Find(string secret) =>
+        !_accessors.IsEmpty && _accessors.TryGetValue(DigestOf(secret), out var accessor) ? accessor : null;
 
     private static UuidKey DigestOf(string secret)
     {

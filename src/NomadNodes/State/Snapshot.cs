@@ -55,7 +55,8 @@ internal sealed record Snapshot
     public ulong PluginsIndex { get; init; }
 
     /// <summary>Gets the scheduler configuration.</summary>
-    public OperatorSchedulerConfiguration Scheduling => SchedulerConfig.Find(new TextKey(""))?.Record ?? OperatorSchedulerConfiguration.Initial;
+    public OperatorSchedulerConfiguration Scheduling =>
+        SchedulerConfig.Find(new TextKey(""))?.Record ?? OperatorSchedulerConfiguration.Initial;
 
     /// <summary>
     /// Gets the allocations of a job by ID, including those that have ended. The order is the same in the following methods.

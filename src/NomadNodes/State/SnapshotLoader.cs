@@ -10,7 +10,9 @@ internal static class SnapshotLoader
     // Every state has a row of these, but one that was saved before the table was kept does not.
     private static readonly ITableSchema[] NeverEmpty = [Schemas.Namespaces, Schemas.SchedulerConfig, Schemas.AutopilotConfig];
 
-    /// <summary>Returns a function that parses rows while the storage still reads others. It returns null for those that cannot be read.</summary>
+    /// <summary>
+    /// Returns a function that parses rows while the storage still reads others. It returns null for those that cannot be read.
+    /// </summary>
     public static Func<string, StoredRow, object?> NewParser()
     {
         var shared = new SharedJobs();
@@ -23,7 +25,10 @@ internal static class SnapshotLoader
     public static Snapshot ToSnapshot(StoredState stored)
     {
         var shared = new SharedJobs();
-        var tables = new TableSet(schema => schema.Load(stored, shared) is var table && table.Count == 0 && NeverEmpty.Contains(schema) ? FreshState.Tables[schema] : table);
+        var tables = new TableSet(schema =>
+            schema.Load(stored, shared) is var table && table.Count == 0 && NeverEmpty.Contains(schema)
+                ? FreshState.Tables[schema]
+                : table);
         SharedValues.Clear();
         return new()
         {
@@ -37,9 +42,11 @@ internal static class SnapshotLoader
 
     public static Table<TKey, T> ToTable<TKey, T>(TableSchema<TKey, T> schema, StoredState stored, SharedJobs shared)
         where TKey : struct, IComparable<TKey>
-        where T : class => schema.TableOf(SortedTree<TKey, Row<T>>.FromSorted(ParseAll(schema, stored, shared)), IndexOf(stored, schema.StorageName));
+        where T : class =>
+        schema.TableOf(SortedTree<TKey, Row<T>>.FromSorted(ParseAll(schema, stored, shared)), IndexOf(stored, schema.StorageName));
 
-    private static ulong IndexOf(StoredState stored, string table) => stored.TableIndexes.FirstOrDefault(index => index.Table == table).Index;
+    private static ulong IndexOf(StoredState stored, string table) =>
+        stored.TableIndexes.FirstOrDefault(index => index.Table == table).Index;
 
     private static KeyValuePair<TKey, Row<T>>[] ParseAll<TKey, T>(TableSchema<TKey, T> schema, StoredState stored, SharedJobs shared)
         where TKey : struct, IComparable<TKey>
@@ -77,7 +84,8 @@ internal static class SnapshotLoader
     }
 
     /// <exception cref="StorageException">The row cannot be read.</exception>
-    private static KeyValuePair<TKey, Row<T>> ParseOrThrow<TKey, T>(TableSchema<TKey, T> schema, StoredRow row, string source, SharedJobs shared)
+    private static KeyValuePair<TKey, Row<T>> ParseOrThrow<TKey, T>(
+        TableSchema<TKey, T> schema, StoredRow row, string source, SharedJobs shared)
         where TKey : struct, IComparable<TKey>
         where T : class
     {
@@ -87,7 +95,10 @@ internal static class SnapshotLoader
         }
         catch (Exception error) when (error is JsonException or FormatException)
         {
-            throw StorageFailures.Damaged(source, $"the row {schema.StorageName}/{row.Key} cannot be read ({error.Message.TrimEnd('.')})", error);
+            throw StorageFailures.Damaged(
+                source,
+                $"the row {schema.StorageName}/{row.Key} cannot be read ({error.Message.TrimEnd('.')})",
+                error);
         }
     }
 }

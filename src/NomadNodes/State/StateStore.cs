@@ -45,7 +45,13 @@ internal sealed class StateStore : IDisposable
     /// <summary>Loads the state from storage. A new storage gets the state of a new server.</summary>
     /// <exception cref="StorageException">The storage cannot be read or written.</exception>
     public static StateStore Open(
-        IStateStorage storage, WatchRegistry watches, EventLog events, TimeProvider clock, Func<Guid> newId, Func<Snapshot, Snapshot>? seed, out bool isNew)
+        IStateStorage storage,
+        WatchRegistry watches,
+        EventLog events,
+        TimeProvider clock,
+        Func<Guid> newId,
+        Func<Snapshot, Snapshot>? seed,
+        out bool isNew)
     {
         var stored = storage.Load(SnapshotLoader.NewParser());
         isNew = stored.RaftIndex == 0;
@@ -89,7 +95,8 @@ internal sealed class StateStore : IDisposable
 
     /// <summary>Replaces the whole state. All blocking queries run again, and all event streams end.</summary>
     /// <exception cref="StorageException">The new state could not be saved, and nothing has changed.</exception>
-    public Task<Snapshot> ReplaceAsync(Func<Snapshot, TimeProvider, Snapshot> make, ReplacementKind kind = ReplacementKind.Reset, Action? published = null)
+    public Task<Snapshot> ReplaceAsync(
+        Func<Snapshot, TimeProvider, Snapshot> make, ReplacementKind kind = ReplacementKind.Reset, Action? published = null)
     {
         var pending = new PendingReplacement(make, kind, published);
         _queue.Add(pending);
@@ -235,7 +242,8 @@ internal sealed class StateStore : IDisposable
 }
 
 /// <summary>A pending replacement of the whole state, which is always a separate batch.</summary>
-internal sealed class PendingReplacement(Func<Snapshot, TimeProvider, Snapshot> make, ReplacementKind kind, Action? published) : PendingWrite
+internal sealed class PendingReplacement(Func<Snapshot, TimeProvider, Snapshot> make, ReplacementKind kind, Action? published)
+    : PendingWrite
 {
     private readonly TaskCompletionSource<Snapshot> _answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Snapshot? _made;

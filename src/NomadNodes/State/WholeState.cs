@@ -22,7 +22,8 @@ internal static class WholeState
 
     /// <summary>Gets the IDs of the cluster.</summary>
     /// <exception cref="StorageException">The stored state does not contain them.</exception>
-    public static ClusterIdentity ToIdentity(StoredState stored) => new(Meta(stored, MetaKeys.ServerId), Meta(stored, MetaKeys.SigningKeyId));
+    public static ClusterIdentity ToIdentity(StoredState stored) =>
+        new(Meta(stored, MetaKeys.ServerId), Meta(stored, MetaKeys.SigningKeyId));
 
     private static string Meta(StoredState stored, string key) => stored.Meta.TryGetValue(key, out var value)
         ? value

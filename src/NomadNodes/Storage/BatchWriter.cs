@@ -130,9 +130,10 @@ internal sealed class UpsertStatement : IDisposable
         }
 
         _command.CommandText =
-            $"INSERT INTO \"{table}\" ({string.Join(", ", columns.Select(column => $"\"{column}\""))}) " +
-            $"VALUES ({string.Join(", ", columns.Select((_, i) => $"@p{i}"))}) " +
-            $"ON CONFLICT (\"{columns[0]}\") DO UPDATE SET {string.Join(", ", columns.Skip(1).Select(column => $"\"{column}\" = excluded.\"{column}\""))}";
+            $"INSERT INTO \"{table}\" ({string.Join(", ", columns.Select(column => $"\"{column}\""))}) "
+            + $"VALUES ({string.Join(", ", columns.Select((_, i) => $"@p{i}"))}) "
+            + $"ON CONFLICT (\"{columns[0]}\") DO UPDATE SET "
+            + $"{string.Join(", ", columns.Skip(1).Select(column => $"\"{column}\" = excluded.\"{column}\""))}";
     }
 
     internal void Run(SqliteTransaction transaction, params ReadOnlySpan<object> values)

@@ -5,7 +5,9 @@ using NomadNodes.Settings;
 
 namespace NomadNodes.Storage;
 
-/// <summary>Creates the database of a new directory. It gets its name when it is complete, so an empty file of this name is always damage.</summary>
+/// <summary>
+/// Creates the database of a new directory. It gets its name when it is complete, so an empty file of this name is always damage.
+/// </summary>
 internal static class NewDatabase
 {
     private const string Suffix = ".new";
@@ -58,7 +60,8 @@ internal static class WriteAheadLog
 }
 
 /// <summary>
-/// Marks a database with writes in its log, so that a copy without the log can be recognized. SQLite stores the mark (<c>user_version</c>) in the file's header and does not use it.
+/// Marks a database with writes in its log, so that a copy without the log can be recognized. SQLite stores the mark (<c>user_version</c>)
+/// in the file's header and does not use it.
 /// </summary>
 internal sealed partial class LogMark(SqliteConnection connection)
 {
@@ -104,19 +107,24 @@ internal sealed partial class LogMark(SqliteConnection connection)
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{File} was not closed by the server that used it, and its log {Log} is missing. Without it, the newest writes are lost. Copy all files of the data directory")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{File} was not closed by the server that used it, and its log {Log} is missing. Without it, the newest writes are lost. "
+            + "Copy all files of the data directory")]
     private static partial void LogMissingLog(ILogger logger, string file, string log);
 }
 
 /// <summary>
-/// Notices that files of the data directory were deleted, moved or replaced while they are open. Writes to them would succeed, and be lost. Elsewhere than on Linux, it sees only
-/// that a file is missing; Windows does not allow that for open files.
+/// Notices that files of the data directory were deleted, moved or replaced while they are open. Writes to them would succeed, and be lost.
+/// Elsewhere than on Linux, it sees only that a file is missing; Windows does not allow that for open files.
 /// </summary>
 internal sealed class FileWatch : IDisposable
 {
     private readonly (SafeFileHandle Handle, string Path, string? Place)[] _files;
 
-    /// <param name="files">Existing files. Closing one of them can release SQLite's locks, so the watch must end after all connections.</param>
+    /// <param name="files">
+    /// Existing files. Closing one of them can release SQLite's locks, so the watch must end after all connections.
+    /// </param>
     public FileWatch(params string[] files) => _files = [.. files.Select(Open)];
 
     /// <summary>Gets the first file that is not in its place any more, or null.</summary>

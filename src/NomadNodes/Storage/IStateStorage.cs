@@ -18,8 +18,8 @@ internal interface IStateStorage : IDisposable
     StoredState Load(Func<string, StoredRow, object?>? parse = null);
 
     /// <summary>
-    /// One transaction. Once it returns the batch is as durable as the storage was asked to be; when it throws, nothing of the batch is stored
-    /// and the next batch is welcome, unless the exception says that the result is unknown: then no batch is stored until a restart.
+    /// One transaction. Once it returns the batch is as durable as the storage was asked to be; when it throws, nothing of the batch is
+    /// stored and the next batch is welcome, unless the exception says that the result is unknown: then no batch is stored until a restart.
     /// </summary>
     /// <exception cref="StorageException">The batch could not be saved. The message contains the reason and a solution.</exception>
     void Save(StorageBatch batch);
@@ -83,4 +83,5 @@ internal sealed record StoredState(
 }
 
 /// <summary>A stored row with its document as UTF-8 JSON, or with what the caller has made of the document.</summary>
-internal readonly record struct StoredRow(string Key, ulong CreateIndex, ulong ModifyIndex, ReadOnlyMemory<byte> Document, object? Record = null);
+internal readonly record struct StoredRow(
+    string Key, ulong CreateIndex, ulong ModifyIndex, ReadOnlyMemory<byte> Document, object? Record = null);

@@ -13,7 +13,11 @@ internal static class SchemaSteps
 {
     internal static IReadOnlyList<string> All { get; } =
     [
-        Version1(), Table("autopilot_config"), Table("variables"), Table("acl_auth_methods") + Table("acl_binding_rules") + Table("acl_one_time_tokens"), Table("job_histories"),
+        Version1(),
+        Table("autopilot_config"),
+        Table("variables"),
+        Table("acl_auth_methods") + Table("acl_binding_rules") + Table("acl_one_time_tokens"),
+        Table("job_histories"),
         Table("scaling_policies") + Table("scaling_events") + Table("service_registrations") + Table("job_submissions"),
     ];
 
@@ -41,7 +45,9 @@ internal static class SchemaSteps
         """;
 }
 
-/// <summary>Compares the tables in the file with the rows that the server reads and writes. A test does the same with the model of EF Core.</summary>
+/// <summary>
+/// Compares the tables in the file with the rows that the server reads and writes. A test does the same with the model of EF Core.
+/// </summary>
 internal static class SchemaCheck
 {
     /// <summary>Runs the check.</summary>
@@ -76,7 +82,10 @@ internal static class SchemaCheck
     }
 }
 
-/// <summary>Creates a database or migrates it to the latest version, or rejects it without a change. Only this uses EF Core, because loading it takes longer than opening a small database.</summary>
+/// <summary>
+/// Creates a database or migrates it to the latest version, or rejects it without a change. Only this uses EF Core, because loading it
+/// takes longer than opening a small database.
+/// </summary>
 internal sealed class SchemaUpgrade(SqliteConnection connection, string file, IReadOnlyList<string> steps)
 {
     /// <summary>Gets the version, or 0 for an empty file.</summary>

@@ -133,7 +133,10 @@ internal sealed class SqliteStorage : IStateStorage
         Connection.Run("PRAGMA wal_checkpoint(TRUNCATE);");
     }
 
-    /// <summary>A commit that fails at the disk can be in the log all the same: a restarted server would find it, and the next write would build on what this one does not know.</summary>
+    /// <summary>
+    /// A commit that fails at the disk can be in the log all the same: a restarted server would find it, and the next write would build on
+    /// what this one does not know.
+    /// </summary>
     private void Commit(SqliteTransaction transaction)
     {
         try

@@ -20,14 +20,17 @@ internal sealed class StateLoader(SqliteConnection connection, Func<string, Stor
         return new StoredState(
             meta.Remove(MetaKeys.RaftIndex, out var index) ? ulong.Parse(index, CultureInfo.InvariantCulture) : 0,
             StateTables.All.ToDictionary(table => table, ReadRows),
-            Read($"SELECT \"Key\", \"Index\" FROM \"{TableIndexRow.Table}\"", row => new TableIndex(row.GetString(0), (ulong)row.GetInt64(1))),
+            Read(
+                $"SELECT \"Key\", \"Index\" FROM \"{TableIndexRow.Table}\"",
+                row => new TableIndex(row.GetString(0), (ulong)row.GetInt64(1))),
             meta);
     }
 
     private Dictionary<string, string> ReadMeta()
     {
         var meta = new Dictionary<string, string>();
-        foreach (var (key, value) in Read($"SELECT \"Key\", \"Value\" FROM \"{MetaRow.Table}\"", row => (row.GetString(0), row.GetString(1))))
+        foreach (var (key, value) in Read(
+            $"SELECT \"Key\", \"Value\" FROM \"{MetaRow.Table}\"", row => (row.GetString(0), row.GetString(1))))
         {
             // SQLite does not compare a table with its index when it reads.
             if (!meta.TryAdd(key, value))
@@ -144,7 +147,9 @@ internal sealed class ParsedRows(string table, Func<string, StoredRow, object?>?
         for (var i = 0; i < parsed.Length; i++)
         {
             var row = rows[i];
-            parsed[i] = parse?.Invoke(table, row) is { } record ? row with { Document = default, Record = record } : row with { Document = row.Document.ToArray() };
+            parsed[i] = parse?.Invoke(table, row) is { } record
+                ? row with { Document = default, Record = record }
+                : row with { Document = row.Document.ToArray() };
         }
 
         ArrayPool<byte>.Shared.Return(documents);

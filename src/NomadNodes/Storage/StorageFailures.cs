@@ -8,15 +8,18 @@ namespace NomadNodes.Storage;
 internal static class StorageFailures
 {
     /// <summary>Only the write-ahead log is not in its place. A real server does not have this text.</summary>
-    internal static ApiError LogMoved { get; } = new(500, "the write was not saved: the write-ahead log of the server's database was deleted or moved; restart the server");
+    internal static ApiError LogMoved { get; } =
+        new(500, "the write was not saved: the write-ahead log of the server's database was deleted or moved; restart the server");
 
     internal static StorageException NoDirectory(string directory, Exception cause) => new(
         $"The data directory '{directory}' cannot be created: {cause.Message} Set Data:Directory to a place that the server may write to.",
         cause);
 
     internal static StorageException OtherProvider(string directory, Version core, Version provider) => new(
-        $"The data directory '{directory}' cannot be used: Microsoft.EntityFrameworkCore has version {core.ToString(3)} here, and its SQLite provider {provider.ToString(3)}. " +
-        $"Add the package Microsoft.EntityFrameworkCore.Sqlite, version {core.ToString(3)}, to the project that starts the server, or leave Data:Directory empty to keep the data in memory.");
+        $"The data directory '{directory}' cannot be used: Microsoft.EntityFrameworkCore has version {core.ToString(3)} here, "
+        + $"and its SQLite provider {provider.ToString(3)}. "
+        + $"Add the package Microsoft.EntityFrameworkCore.Sqlite, version {core.ToString(3)}, to the project that starts the server, "
+        + "or leave Data:Directory empty to keep the data in memory.");
 
     internal static StorageException CannotWrite(string directory, Exception cause) => new(
         $"The data directory '{directory}' cannot be written: {cause.Message} " +
@@ -42,8 +45,10 @@ internal static class StorageFailures
         cause);
 
     internal static StorageException LogWithoutDatabase(string file) => new(
-        $"The database '{file}' is missing, but its write-ahead log '{WriteAheadLog.Of(file)}' is still there. It has the newest writes of that database, and would damage a new one. " +
-        $"Put the database back; or, to start with an empty state, move the log and '{Path.GetFileName(WriteAheadLog.IndexOf(file))}' to the place where the database is now. Nothing was changed.");
+        $"The database '{file}' is missing, but its write-ahead log '{WriteAheadLog.Of(file)}' is still there. "
+        + "It has the newest writes of that database, and would damage a new one. "
+        + $"Put the database back; or, to start with an empty state, move the log and '{Path.GetFileName(WriteAheadLog.IndexOf(file))}' to "
+        + "the place where the database is now. Nothing was changed.");
 
     internal static StorageException ReadOnly(string file, string why, Exception? cause = null) => new(
         $"The database '{file}' cannot be written: {why}. " +
@@ -55,22 +60,26 @@ internal static class StorageFailures
         "Set Data:Directory to a directory on a local disk.");
 
     internal static StorageException Gone(string file, bool isUnknown = false) => new(
-        $"The database '{file}' was deleted, moved or replaced while the server uses it. The server accepts no writes, as they would be lost. " +
-        "Put the data directory back, or restart the server; " + (isUnknown ? "whether this write was stored is unknown." : "nothing of this write was stored."))
+        $"The database '{file}' was deleted, moved or replaced while the server uses it. "
+        + "The server accepts no writes, as they would be lost. "
+        + "Put the data directory back, or restart the server; "
+        + (isUnknown ? "whether this write was stored is unknown." : "nothing of this write was stored."))
     {
         Response = isUnknown ? RequestErrors.PerhapsSaved : RequestErrors.DataMoved,
     };
 
     internal static StorageException LogGone(string file) => new(
-        $"The write-ahead log '{WriteAheadLog.Of(file)}' was deleted or moved while the server uses it. The server accepts no writes, as they would be lost. " +
-        "Restart the server; earlier writes are in the database, and nothing of this write was stored.")
+        $"The write-ahead log '{WriteAheadLog.Of(file)}' was deleted or moved while the server uses it. "
+        + "The server accepts no writes, as they would be lost. "
+        + "Restart the server; earlier writes are in the database, and nothing of this write was stored.")
     {
         Response = LogMoved,
     };
 
     internal static StorageException Unknown(string file, SqliteException cause) => new(
-        $"The disk that holds '{file}' failed while it stored a write ({cause.Message.TrimEnd('.')}). Whether the write is stored is unknown until the server is restarted. " +
-        "Until then, it accepts no writes. Check the disk and the system's log.",
+        $"The disk that holds '{file}' failed while it stored a write ({cause.Message.TrimEnd('.')}). "
+        + "Whether the write is stored is unknown until the server is restarted. "
+        + "Until then, it accepts no writes. Check the disk and the system's log.",
         cause)
     {
         Response = RequestErrors.PerhapsSaved,
@@ -100,12 +109,14 @@ internal static class StorageFailures
             raw.SQLITE_BUSY or raw.SQLITE_LOCKED => new(
                 $"The database '{file}' is locked by another program. Close that program; nothing of this write was stored.", cause),
             raw.SQLITE_IOERR => new(
-                $"The disk that holds '{file}' failed ({why}). Check the disk and the system's log; nothing of this write was stored.", cause),
+                $"The disk that holds '{file}' failed ({why}). Check the disk and the system's log; nothing of this write was stored.",
+                cause),
             _ => new($"SQLite failed on '{file}': {why}. Nothing of this was stored.", cause),
         };
     }
 
     /// <summary>SQLite would write the log into any database that gets this name.</summary>
     private static string LogBelongsTo(string file) =>
-        $"If '{Path.GetFileName(WriteAheadLog.Of(file))}' and '{Path.GetFileName(WriteAheadLog.IndexOf(file))}' exist, they belong to this file: move them away with it, also before you put a copy back.";
+        $"If '{Path.GetFileName(WriteAheadLog.Of(file))}' and '{Path.GetFileName(WriteAheadLog.IndexOf(file))}' exist, "
+        + "they belong to this file: move them away with it, also before you put a copy back.";
 }

@@ -24,15 +24,18 @@ internal sealed class VariableEndpoints(VariableReads variables, VariableWrites 
         ? await variables.ListAsync(request.Namespace, request.Prefix, request.Filter, request.List, request.Options, request.Aborted)
         : error;
 
-    private static Outcome<string> ReadPath(HttpContext context) => RouteId.Of(context) is { Length: > 0 } path ? path : VariableErrors.MissingPath;
+    private static Outcome<string> ReadPath(HttpContext context) =>
+        RouteId.Of(context) is { Length: > 0 } path ? path : VariableErrors.MissingPath;
 
-    private async ValueTask<Response> FindAsync(ReadRequest request, string path) => request.Authorize(Permission.Variable(request.Namespace, path, VariableCapability.Read), out var error)
-        ? Response.Find(await variables.FindAsync(request.Namespace, path, request.Options, request.Aborted), VariableErrors.NotFound)
-        : error;
+    private async ValueTask<Response> FindAsync(ReadRequest request, string path) =>
+        request.Authorize(Permission.Variable(request.Namespace, path, VariableCapability.Read), out var error)
+            ? Response.Find(await variables.FindAsync(request.Namespace, path, request.Options, request.Aborted), VariableErrors.NotFound)
+            : error;
 
     private async ValueTask<Response> PutAsync(WriteRequest request)
     {
-        if (!(await ReadVariableAsync(request)).Succeeded(out var variable, out var error) || !TryReadCheckIndex(request, out var checkIndex, out error))
+        if (!(await ReadVariableAsync(request)).Succeeded(out var variable, out var error)
+            || !TryReadCheckIndex(request, out var checkIndex, out error))
         {
             return error;
         }
@@ -76,7 +79,9 @@ internal sealed class VariableEndpoints(VariableReads variables, VariableWrites 
         }
 
         var ns = request.Query.Get("namespace").Length > 0 || body.Namespace.Length == 0 ? request.Namespace : body.Namespace;
-        return body.Items is { Count: > 0 } items ? new Variable { Namespace = ns, Path = request.Id, Items = items } : VariableErrors.MissingItems;
+        return body.Items is { Count: > 0 } items
+            ? new Variable { Namespace = ns, Path = request.Id, Items = items }
+            : VariableErrors.MissingItems;
     }
 
     private static bool TryReadCheckIndex(WriteRequest request, out ulong? checkIndex, [NotNullWhen(false)] out ApiError? error)
@@ -105,7 +110,9 @@ internal sealed class VariableEndpoints(VariableReads variables, VariableWrites 
             return Response.Failed(VariableErrors.Conflict(isReadable ? conflict : conflict with { Items = null }), change.Index);
         }
 
-        return change.Stored is { } stored ? Response.Written<Variable>(stored, static variable => variable.ModifyIndex) : Response.NoContent(change.Index);
+        return change.Stored is { } stored
+            ? Response.Written<Variable>(stored, static variable => variable.ModifyIndex)
+            : Response.NoContent(change.Index);
     }
 }
 
@@ -134,7 +141,9 @@ internal static class VariableDocs
     {
         Description = "All items are replaced.",
         Parameters = [Path, CheckIndex, Namespace],
-        Body = new("The path of the URL replaces the Path, and a namespace in the query replaces the Namespace.", new Example("""{"Items": {"user": "db", "password": "example"}}""", typeof(VariableRequest))),
+        Body = new(
+            "The path of the URL replaces the Path, and a namespace in the query replaces the Namespace.",
+            new Example("""{"Items": {"user": "db", "password": "example"}}""", typeof(VariableRequest))),
         Responses =
         [
             ResponseDoc.Written("The variable.", Sample),
@@ -171,11 +180,23 @@ internal static class VariableDocs
 
     private static ParameterDoc Namespace => ParameterDoc.Text("namespace", "The namespace of the variable.", "default");
 
-    private static ParameterDoc CheckIndex => ParameterDoc.Number("cas", "Write only if the variable has this ModifyIndex. With 0, write only if the variable does not exist.", "42");
+    private static ParameterDoc CheckIndex =>
+        ParameterDoc.Number(
+            "cas",
+            "Write only if the variable has this ModifyIndex. With 0, write only if the variable does not exist.",
+            "42");
 
     private static ResponseDoc Conflict => CommonDocs.Error(
         "The variable has another ModifyIndex. The body is its JSON, with the items if the caller may read them.",
-        VariableErrors.Conflict(new() { Namespace = "default", Path = "app/db", CreateIndex = 31, CreateTime = 1767225600000000000, ModifyIndex = 42, ModifyTime = 1767225660000000000 }))
+        VariableErrors.Conflict(new()
+        {
+            Namespace = "default",
+            Path = "app/db",
+            CreateIndex = 31,
+            CreateTime = 1767225600000000000,
+            ModifyIndex = 42,
+            ModifyTime = 1767225660000000000,
+        }))
         with
     { Headers = [HeaderDoc.Index] };
 }

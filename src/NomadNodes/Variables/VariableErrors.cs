@@ -18,7 +18,8 @@ internal static class VariableErrors
     public static readonly ApiError NotFound = new(404, "variable not found");
 
     public static readonly ApiError ReservedPath =
-        Rejected("only paths at \"nomad/jobs\" or \"nomad/job-templates\" and below are valid paths under the top-level \"nomad\" directory");
+        Rejected(
+            "only paths at \"nomad/jobs\" or \"nomad/job-templates\" and below are valid paths under the top-level \"nomad\" directory");
 
     /// <summary>Nomad: the text is the JSON of the variable.</summary>
     public static ApiError Conflict(Variable stored) => new(409, Encoding.UTF8.GetString(WireBytes.Of(stored)));

@@ -9,7 +9,8 @@ namespace NomadNodes.Variables;
 internal sealed class VariableReads(StateStore store, BlockingQuery blocking)
 {
     /// <summary>Lists the variables that the caller may list.</summary>
-    public ValueTask<Outcome<ListResult>> ListAsync(string ns, string prefix, string filterText, ListOptions page, ReadOptions options, CancellationToken aborted)
+    public ValueTask<Outcome<ListResult>> ListAsync(
+        string ns, string prefix, string filterText, ListOptions page, ReadOptions options, CancellationToken aborted)
     {
         if (!RowFilter<Variable>.Create(filterText, VariableFilterType.Instance).Succeeded(out var filter, out var error))
         {
@@ -18,7 +19,8 @@ internal sealed class VariableReads(StateStore store, BlockingQuery blocking)
 
         if (options.Permissions is { } permissions)
         {
-            filter = filter.And(variable => permissions.Allow(Permission.Variable(variable.Namespace, variable.Path, VariableCapability.List)));
+            filter =
+                filter.And(variable => permissions.Allow(Permission.Variable(variable.Namespace, variable.Path, VariableCapability.List)));
         }
 
         return blocking.RunAsync(new VariableListQuery(store, ns, prefix, filter, page), options, aborted);
@@ -26,7 +28,8 @@ internal sealed class VariableReads(StateStore store, BlockingQuery blocking)
 
     public async ValueTask<Outcome<RowResult>> FindAsync(string ns, string path, ReadOptions options, CancellationToken aborted)
     {
-        var query = new RowQuery<VariableKey, Variable>(store, Schemas.Variables, static state => state.Variables, new VariableKey(ns, path));
+        var query = new RowQuery<VariableKey, Variable>(
+            store, Schemas.Variables, static state => state.Variables, new VariableKey(ns, path));
         var response = await blocking.RunAsync(query, options, aborted);
         return response with { Index = Math.Max(1, response.Index) };
     }
@@ -35,20 +38,26 @@ internal sealed class VariableReads(StateStore store, BlockingQuery blocking)
 /// <summary>
 /// Lists the variables of one or all namespaces by namespace and path. Nomad: <c>reverse</c> has no effect, and the index is at least 1.
 /// </summary>
-internal sealed class VariableListQuery(StateStore store, string ns, string prefix, RowFilter<Variable> filter, ListOptions options) : IBlockingQuery<Outcome<ListResult>>
+internal sealed class VariableListQuery(StateStore store, string ns, string prefix, RowFilter<Variable> filter, ListOptions options)
+    : IBlockingQuery<Outcome<ListResult>>
 {
     private const string AllNamespaces = "*";
 
     private readonly ListOptions _options = options with { Reverse = false };
 
     public void Watch(ref WatchSet keys) =>
-        keys.Add(ns == AllNamespaces ? WatchKey.Whole(StateTable.Variables) : WatchKey.Prefix(StateTable.Variables, new VariableKey(ns, prefix).ToString()));
+        keys.Add(
+            ns == AllNamespaces
+                ? WatchKey.Whole(StateTable.Variables)
+                : WatchKey.Prefix(StateTable.Variables, new VariableKey(ns, prefix).ToString()));
 
     public Outcome<ListResult> Run()
     {
         var table = store.Current.Variables;
         var page = new Paginator<VariableKey, Variable>(_options, static variable => $"{variable.Namespace}.{variable.Path}", filter, null);
-        for (var at = ns == AllNamespaces ? table.Rows.First() : table.Rows.LowerBound(new VariableKey(ns, prefix)); at.IsValid; at.MoveNext())
+        for (var at = ns == AllNamespaces ? table.Rows.First() : table.Rows.LowerBound(new VariableKey(ns, prefix));
+            at.IsValid;
+            at.MoveNext())
         {
             if (ns != AllNamespaces && at.Key.Namespace != ns)
             {

@@ -24,7 +24,8 @@ internal static partial class VariableRules
             return VariableErrors.ReservedPath;
         }
 
-        var size = (variable.Items ?? new Dictionary<string, string>()).Sum(item => Encoding.UTF8.GetByteCount(item.Key) + Encoding.UTF8.GetByteCount(item.Value));
+        var size = (variable.Items ?? new Dictionary<string, string>())
+            .Sum(item => Encoding.UTF8.GetByteCount(item.Key) + Encoding.UTF8.GetByteCount(item.Value));
         return size > LargestItems ? VariableErrors.TooLarge(LargestItems) : null;
     }
 

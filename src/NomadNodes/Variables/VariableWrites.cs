@@ -55,7 +55,13 @@ internal sealed class VariableWrites(StateStore store)
     public static Variable Stored(WriteTransaction write, Variable sent, Variable? known, ulong index)
     {
         var now = write.Now.ToUnixNanoseconds();
-        return sent with { CreateIndex = known?.CreateIndex ?? index, CreateTime = known?.CreateTime ?? now, ModifyIndex = index, ModifyTime = now };
+        return sent with
+        {
+            CreateIndex = known?.CreateIndex ?? index,
+            CreateTime = known?.CreateTime ?? now,
+            ModifyIndex = index,
+            ModifyTime = now,
+        };
     }
 
     /// <summary>

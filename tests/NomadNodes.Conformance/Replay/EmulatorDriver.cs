@@ -28,7 +28,10 @@ internal sealed class EmulatorDriver(RawClient client, CancellationToken stop)
     public Task ClientAsync(string node, string action) => TellAsync("PUT", $"/node/{node}/client", action);
 
     public Task AdvanceAsync(TimeSpan time) =>
-        TellAsync("POST", "/clock/advance", JsonSerializer.Serialize(new { By = string.Create(CultureInfo.InvariantCulture, $"{time.TotalMilliseconds}ms") }));
+        TellAsync(
+            "POST",
+            "/clock/advance",
+            JsonSerializer.Serialize(new { By = string.Create(CultureInfo.InvariantCulture, $"{time.TotalMilliseconds}ms") }));
 
     private async Task TellAsync(string method, string path, string document)
     {

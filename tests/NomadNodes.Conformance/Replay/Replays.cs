@@ -23,7 +23,9 @@ public sealed class Replays : IAsyncDisposable
 
     internal Replays(IReadOnlyList<Recording> recordings, Func<Recording, Task<ServerUnderTest>> start, bool together)
     {
-        _runs = recordings.ToDictionary(one => one.Id, one => new Lazy<Task<IReadOnlyList<string>>>(() => Task.Run(() => RunAsync(one, start))));
+        _runs = recordings.ToDictionary(
+            one => one.Id,
+            one => new Lazy<Task<IReadOnlyList<string>>>(() => Task.Run(() => RunAsync(one, start))));
         var longestFirst = recordings.OrderByDescending(one => one.Waits).Select(one => one.Id).ToList();
         _all = new Lazy<Task>(() => together ? Task.Run(() => RunAllAsync(longestFirst)) : Task.CompletedTask);
     }

@@ -43,7 +43,8 @@ internal sealed class Scenario
         {
             await scenario.RunAsync();
         }
-        catch (Exception error) when (error is ScenarioStoppedException or IOException or SocketException or TimeoutException or InvalidDataException)
+        catch (Exception error)
+            when (error is ScenarioStoppedException or IOException or SocketException or TimeoutException or InvalidDataException)
         {
             scenario._comparer.Problems.Stopped(error);
         }
@@ -113,7 +114,8 @@ internal sealed class Scenario
 
             if (Stopwatch.GetElapsedTime(since) > step.Seconds("within", 10))
             {
-                throw new ScenarioStoppedException($"{step} {step.Json("pointer")} never became {step.Json("equals")}: {Problems.Clip(response.Body)}");
+                throw new ScenarioStoppedException(
+                    $"{step} {step.Json("pointer")} never became {step.Json("equals")}: {Problems.Clip(response.Body)}");
             }
 
             await Task.Delay(Poll, _stop);
@@ -157,7 +159,8 @@ internal sealed class Scenario
         var (response, took) = await _watches[step.Subject].RespondAsync(step.Seconds("within", 5), _stop);
         if (took < step.Seconds("not_before", 0))
         {
-            throw new ScenarioStoppedException($"{step} was answered after {took.TotalSeconds:f2} s, expected at least {step.Json("not_before")} s");
+            throw new ScenarioStoppedException(
+                $"{step} was answered after {took.TotalSeconds:f2} s, expected at least {step.Json("not_before")} s");
         }
 
         _answers.Keep(step.Subject, response);

@@ -34,7 +34,8 @@ internal sealed class Step(int number, JsonElement source)
     public Answer? Answer { get; } = source.TryGetProperty("answer", out var response) ? AnswerOf(response) : null;
 
     /// <summary>Everything but the recorded answer, as JSON text.</summary>
-    public string Input => string.Join('\n', source.EnumerateObject().Where(one => one.Name != "answer").Select(one => one.Value.GetRawText()));
+    public string Input =>
+        string.Join('\n', source.EnumerateObject().Where(one => one.Name != "answer").Select(one => one.Value.GetRawText()));
 
     public JsonElement Json(string name) =>
         source.TryGetProperty(name, out var value) ? value : throw new InvalidDataException($"step {number} ({Do}) has no {name}");
@@ -49,7 +50,10 @@ internal sealed class Step(int number, JsonElement source)
         headers.EnumerateObject().ToDictionary(one => one.Name, one => one.Value.GetString()!, StringComparer.OrdinalIgnoreCase);
 
     private static Answer AnswerOf(JsonElement response) =>
-        new(response.GetProperty("status").GetInt32(), HeadersOf(response.GetProperty("headers")), response.GetProperty("body").GetString()!);
+        new(
+            response.GetProperty("status").GetInt32(),
+            HeadersOf(response.GetProperty("headers")),
+            response.GetProperty("body").GetString()!);
 
     private string? TextOrNull(string name) => source.TryGetProperty(name, out var value) ? value.GetString() : null;
 

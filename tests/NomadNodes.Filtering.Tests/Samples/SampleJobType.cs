@@ -40,8 +40,11 @@ internal static class SampleJobType
         .Struct("Periodic", j => j.Periodic, Struct<Periodic>("structs.PeriodicConfig", periodic => periodic
             .Bool("Enabled", p => p.Enabled)
             .String("Spec", p => p.Spec)))
-        .Struct("ParameterizedJob", j => j.ParameterizedJob, Struct<Parameterized>("structs.ParameterizedJobConfig", parameterized => parameterized
-            .String("Payload", p => p.Payload)))
+        .Struct(
+            "ParameterizedJob",
+            j => j.ParameterizedJob,
+            Struct<Parameterized>("structs.ParameterizedJobConfig", parameterized => parameterized
+                .String("Payload", p => p.Payload)))
         .Bytes("Payload", j => j.Payload)
         .Map("Meta", j => j.Meta, FilterTypes.String)
         .UInt64("Version", j => j.Version)

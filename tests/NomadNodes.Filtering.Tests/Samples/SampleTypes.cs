@@ -20,8 +20,12 @@ internal static class SampleTypes
         .Add("ID", c => c.ID, FilterTypes.UInt16)
         .Add("Grade", c => c.Grade, FilterTypes.UInt8));
 
-    private static readonly FilterType<Processors> ProcessorsType = Struct<Processors>("structs.NodeProcessorResources", processors => processors
-        .Struct("Topology", p => p.Topology, Struct<Topology>("numalib.Topology", topology => topology.List("Cores", t => t.Cores, Core))));
+    private static readonly FilterType<Processors> ProcessorsType =
+        Struct<Processors>("structs.NodeProcessorResources", processors => processors
+            .Struct(
+                "Topology",
+                p => p.Topology,
+                Struct<Topology>("numalib.Topology", topology => topology.List("Cores", t => t.Cores, Core))));
 
     private static readonly FilterType<NetworkResource> Network = Struct<NetworkResource>("structs.NetworkResource", network => network
         .String("Mode", n => n.Mode)
@@ -46,12 +50,13 @@ internal static class SampleTypes
         .Int("MinDynamicPort", r => r.MinDynamicPort)
         .Int("MaxDynamicPort", r => r.MaxDynamicPort));
 
-    private static readonly FilterType<ReservedResources> Reserved = Struct<ReservedResources>("structs.NodeReservedResources", reserved => reserved
-        .Struct("Cpu", r => r.Cpu, Cpu)
-        .Struct("Memory", r => r.Memory, Memory)
-        .Struct("Disk", r => r.Disk, Disk)
-        .Struct("Networks", r => r.Networks, Struct<ReservedNetworks>("structs.NodeReservedNetworkResources", networks => networks
-            .String("ReservedHostPorts", n => n.ReservedHostPorts))));
+    private static readonly FilterType<ReservedResources> Reserved =
+        Struct<ReservedResources>("structs.NodeReservedResources", reserved => reserved
+            .Struct("Cpu", r => r.Cpu, Cpu)
+            .Struct("Memory", r => r.Memory, Memory)
+            .Struct("Disk", r => r.Disk, Disk)
+            .Struct("Networks", r => r.Networks, Struct<ReservedNetworks>("structs.NodeReservedNetworkResources", networks => networks
+                .String("ReservedHostPorts", n => n.ReservedHostPorts))));
 
     private static readonly FilterType<DrainStrategy> Drain = Struct<DrainStrategy>("structs.DrainStrategy", drain => drain
         .Struct("DrainSpec", d => d.DrainSpec, Struct<DrainSpec>("structs.DrainSpec", spec => spec
@@ -90,9 +95,10 @@ internal static class SampleTypes
         .String("Path", v => v.Path)
         .Bool("ReadOnly", v => v.ReadOnly));
 
-    private static readonly FilterType<HostNetwork> HostNetworkType = Struct<HostNetwork>("structs.ClientHostNetworkConfig", network => network
-        .String("Name", n => n.Name)
-        .String("CIDR", n => n.CIDR));
+    private static readonly FilterType<HostNetwork> HostNetworkType =
+        Struct<HostNetwork>("structs.ClientHostNetworkConfig", network => network
+            .String("Name", n => n.Name)
+            .String("CIDR", n => n.CIDR));
 
     private static readonly FilterType<LastDrain> LastDrainType = Struct<LastDrain>("structs.DrainMetadata", drain => drain
         .Time("StartedAt")

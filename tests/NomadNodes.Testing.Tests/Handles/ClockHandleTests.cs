@@ -46,7 +46,8 @@ public sealed class ClockHandleTests
         await nomad.Nodes.SilenceAsync(node.ID);
 
         var clock = await nomad.Clock.AdvanceUntilAsync(async () => (await nomad.Nodes.GetAsync(node.ID)).Status == "down");
-        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Clock.AdvanceUntilAsync(() => Task.FromResult(false), TimeSpan.FromHours(1)));
+        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() =>
+            nomad.Clock.AdvanceUntilAsync(() => Task.FromResult(false), TimeSpan.FromHours(1)));
 
         Assert.InRange(clock.Now, Start.AddSeconds(10), Start.AddMinutes(1));
         Assert.Equal(clock.Now.AddHours(1), (await nomad.Clock.GetAsync()).Now);

@@ -23,7 +23,9 @@ public sealed class ClustersHandleTests
         using var answerOfOne = await ofOne.GetAsync(Nodes);
         using var answerOfTwo = await ofTwo.GetAsync(Nodes);
 
-        Assert.Equal((2, 0, 0), ((await one.Nodes.ListAsync()).Count, (await two.Nodes.ListAsync()).Count, (await reached.Nomad.Nodes.ListAsync()).Count));
+        Assert.Equal(
+            (2, 0, 0),
+            ((await one.Nodes.ListAsync()).Count, (await two.Nodes.ListAsync()).Count, (await reached.Nomad.Nodes.ListAsync()).Count));
         Assert.Equal((HttpStatusCode.OK, HttpStatusCode.InternalServerError), (answerOfOne.StatusCode, answerOfTwo.StatusCode));
         Assert.Single(await one.Requests.ListAsync());
         Assert.Empty(await reached.Nomad.Requests.ListAsync());
@@ -39,7 +41,10 @@ public sealed class ClustersHandleTests
         using var client = new HttpClient();
 
         // As a client asks that has resolved the name: not every machine knows *.localhost.
-        using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(nomad.Address, "/v1/nodes")) { Headers = { Host = cluster.Address.Authority } };
+        using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(nomad.Address, "/v1/nodes"))
+        {
+            Headers = { Host = cluster.Address.Authority },
+        };
         using var response = await client.SendAsync(request);
 
         Assert.Equal($"by-host.localhost:{nomad.Address.Port}", cluster.Address.Authority);

@@ -16,7 +16,17 @@ public sealed class FaultsHandleTests
         var nomad = reached.Nomad;
         using var client = nomad.CreateClient();
 
-        await nomad.Faults.AddAsync(new FaultRule { Name = "busy", Method = "GET", Path = "/v1/node*", Skip = 1, Count = 2, Status = 429, Text = "later", Headers = new Dictionary<string, string> { ["Retry-After"] = "1" } });
+        await nomad.Faults.AddAsync(new FaultRule
+        {
+            Name = "busy",
+            Method = "GET",
+            Path = "/v1/node*",
+            Skip = 1,
+            Count = 2,
+            Status = 429,
+            Text = "later",
+            Headers = new Dictionary<string, string> { ["Retry-After"] = "1" },
+        });
         var statuses = new List<HttpStatusCode>();
         for (var i = 0; i < 4; i++)
         {
@@ -24,7 +34,9 @@ public sealed class FaultsHandleTests
             statuses.Add(response.StatusCode);
             if (response.StatusCode is HttpStatusCode.TooManyRequests)
             {
-                Assert.Equal(("later", "1"), (await response.Content.ReadAsStringAsync(), response.Headers.GetValues("Retry-After").Single()));
+                Assert.Equal(
+                    ("later", "1"),
+                    (await response.Content.ReadAsStringAsync(), response.Headers.GetValues("Retry-After").Single()));
             }
         }
 
@@ -109,7 +121,8 @@ public sealed class FaultsHandleTests
     {
         await using var nomad = await NomadServer.StartAsync();
 
-        var error = await Assert.ThrowsAsync<NomadControlException>(() => nomad.Faults.AddAsync(new FaultRule { Probability = 2, Count = 0 }));
+        var error =
+            await Assert.ThrowsAsync<NomadControlException>(() => nomad.Faults.AddAsync(new FaultRule { Probability = 2, Count = 0 }));
 
         Assert.Equal(3, error.Errors.Count);
     }

@@ -56,7 +56,9 @@ public sealed class JobsHandleTests
         var batch = await nomad.Jobs.RunAsync("nightly", build: j => j.OfType("batch").Ending(TimeSpan.FromHours(2)));
 
         Assert.Equal((3, 1), (running.Count, batch.Count));
-        Assert.All(await nomad.Jobs.AllocationsAsync("web"), one => Assert.Equal(("running", true), (one.ClientStatus, one.DeploymentStatus?.Healthy)));
+        Assert.All(
+            await nomad.Jobs.AllocationsAsync("web"),
+            one => Assert.Equal(("running", true), (one.ClientStatus, one.DeploymentStatus?.Healthy)));
     }
 
     [Theory]
@@ -67,14 +69,23 @@ public sealed class JobsHandleTests
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = clock);
         await nomad.Nodes.AddAsync(n => n.Named("small").WithResources(cpu: 500, memory: 8000));
 
-        var large = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Jobs.RunAsync("web", 3, j => j.WithResources(cpu: 1000, memory: 64), Patience.Short));
-        var other = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Jobs.RunAsync("train", 1, j => j.WithConstraint("${node.class}", "=", "a100"), Patience.Short));
-        var nowhere = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Jobs.RunAsync("batch", 1, j => j.InPool("default").InDatacenters("dc9"), Patience.Short));
+        var large = await Assert.ThrowsAsync<NomadTimeoutException>(() =>
+            nomad.Jobs.RunAsync("web", 3, j => j.WithResources(cpu: 1000, memory: 64), Patience.Short));
+        var other = await Assert.ThrowsAsync<NomadTimeoutException>(() =>
+            nomad.Jobs.RunAsync("train", 1, j => j.WithConstraint("${node.class}", "=", "a100"), Patience.Short));
+        var nowhere = await Assert.ThrowsAsync<NomadTimeoutException>(() =>
+            nomad.Jobs.RunAsync("batch", 1, j => j.InPool("default").InDatacenters("dc9"), Patience.Short));
 
         Assert.Contains("Last state: none.", large.Message, StringComparison.Ordinal);
         Assert.EndsWith("web: 0 of 3 placed; 1 node evaluated, exhausted: cpu", large.Message, StringComparison.Ordinal);
-        Assert.EndsWith("train: 0 of 1 placed; 1 node evaluated, filtered by: ${node.class} = a100", other.Message, StringComparison.Ordinal);
-        Assert.EndsWith("batch: 0 of 1 placed; no node is ready and eligible in the node pool default", nowhere.Message, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "train: 0 of 1 placed; 1 node evaluated, filtered by: ${node.class} = a100",
+            other.Message,
+            StringComparison.Ordinal);
+        Assert.EndsWith(
+            "batch: 0 of 1 placed; no node is ready and eligible in the node pool default",
+            nowhere.Message,
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -108,7 +119,13 @@ public sealed class JobsHandleTests
         await nomad.Pools.AddAsync("gpu");
 
         var job = await nomad.Jobs.RegisterAsync("train", j => j
-            .OfType("batch").InPool("gpu").InDatacenters("dc1", "eu-*").WithPriority(70).WithCount(2).WithMeta("team", "ml").WithMeta("cost", "high")
+            .OfType("batch")
+            .InPool("gpu")
+            .InDatacenters("dc1", "eu-*")
+            .WithPriority(70)
+            .WithCount(2)
+            .WithMeta("team", "ml")
+            .WithMeta("cost", "high")
             .WithConstraint("${node.class}", "=", "a100").WithResources(500, 256).Ending(TimeSpan.FromSeconds(90), exitCode: 1)
             .With("Name", "training").WithInGroup("MaxRunDuration", 3_600_000_000_000));
 
@@ -127,7 +144,9 @@ public sealed class JobsHandleTests
     public async Task RegisterAsync_TakesAJobAsItIs()
     {
         await using var nomad = await NomadServer.StartAsync();
-        var json = JsonNode.Parse("""{"ID": "raw", "Type": "batch", "TaskGroups": [{"Name": "a", "Tasks": [{"Name": "t", "Driver": "exec"}]}, {"Name": "b", "Count": 3, "Tasks": [{"Name": "t", "Driver": "exec"}]}]}""")!.AsObject();
+        var json = JsonNode.Parse(
+            """{"ID": "raw", "Type": "batch", "TaskGroups": [{"Name": "a", "Tasks": [{"Name": "t", "Driver": "exec"}]}, {"Name": "b", "Count": 3, "Tasks": [{"Name": "t", "Driver": "exec"}]}]}""")!
+            .AsObject();
 
         var job = await nomad.Jobs.RegisterAsync(json);
 

@@ -31,7 +31,8 @@ public sealed class NodeWaitTests
         await using var nomad = await NomadServer.StartAsync();
         var node = await nomad.Nodes.AddAsync(n => n.Named("stubborn"));
 
-        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Nodes.WaitForAsync(node.ID, n => n.Status == "down", Patience.Short));
+        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() =>
+            nomad.Nodes.WaitForAsync(node.ID, n => n.Status == "down", Patience.Short));
 
         Assert.Contains(node.ID, error.Message, StringComparison.Ordinal);
         Assert.Contains("stubborn", error.Message, StringComparison.Ordinal);
@@ -44,7 +45,8 @@ public sealed class NodeWaitTests
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         var node = await nomad.Nodes.AddAsync();
 
-        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Nodes.WaitForAsync(node.ID, n => n.Status == "down", Patience.Short));
+        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() =>
+            nomad.Nodes.WaitForAsync(node.ID, n => n.Status == "down", Patience.Short));
 
         Assert.Contains("Clock.AdvanceAsync", error.Message, StringComparison.Ordinal);
     }

@@ -57,7 +57,8 @@ public sealed class NodesHandleTests
     {
         await using var nomad = await NomadServer.StartAsync();
 
-        var error = await Assert.ThrowsAsync<NomadControlException>(() => nomad.Nodes.AddAsync(n => n.WithId("x").WithStatus("well").InPool("all")));
+        var error = await Assert.ThrowsAsync<NomadControlException>(() =>
+            nomad.Nodes.AddAsync(n => n.WithId("x").WithStatus("well").InPool("all")));
 
         Assert.Equal(HttpStatusCode.BadRequest, error.StatusCode);
         Assert.Equal(3, error.Errors.Count);
@@ -81,7 +82,8 @@ public sealed class NodesHandleTests
         await using var nomad = await NomadServer.StartAsync();
         await nomad.Nodes.AddAsync();
 
-        var grown = await nomad.Nodes.ScaleAsync(50, n => n.InDatacenter("dc9"), new Dictionary<string, double> { ["blue"] = 1, ["green"] = 1 });
+        var grown = await nomad.Nodes.ScaleAsync(
+            50, n => n.InDatacenter("dc9"), new Dictionary<string, double> { ["blue"] = 1, ["green"] = 1 });
         var shrunk = await nomad.Nodes.ScaleAsync(10);
 
         Assert.Equal((50, 50, 0), (grown.Count, grown.Added, grown.Removed));
@@ -205,7 +207,9 @@ public sealed class NodesHandleTests
         await nomad.Nodes.CancelDrainAsync(node.ID);
 
         Assert.True(draining.Drain);
-        Assert.Equal((TimeSpan.FromMinutes(5).Ticks * 100, true), (draining.DrainStrategy!.Deadline, draining.DrainStrategy.IgnoreSystemJobs));
+        Assert.Equal(
+            (TimeSpan.FromMinutes(5).Ticks * 100, true),
+            (draining.DrainStrategy!.Deadline, draining.DrainStrategy.IgnoreSystemJobs));
         Assert.Equal("canceled", (await nomad.Nodes.GetAsync(node.ID)).LastDrain!.Status);
     }
 }

@@ -13,10 +13,14 @@ public sealed class PoolsHandleTests
         await using var reached = await Reached.StartAsync(reach);
         var pools = reached.Nomad.Pools;
 
-        var pool = await pools.AddAsync("gpu", p => p.WithDescription("Graphics").WithMeta("team", "ml").WithMeta("cost", "high").WithScheduler("spread", true));
+        var pool = await pools.AddAsync(
+            "gpu",
+            p => p.WithDescription("Graphics").WithMeta("team", "ml").WithMeta("cost", "high").WithScheduler("spread", true));
 
         Assert.Equal(("gpu", "Graphics", "ml"), (pool.Name, pool.Description, pool.Meta!["team"]));
-        Assert.Equal(("spread", true), (pool.SchedulerConfiguration!.SchedulerAlgorithm, pool.SchedulerConfiguration.MemoryOversubscriptionEnabled));
+        Assert.Equal(
+            ("spread", true),
+            (pool.SchedulerConfiguration!.SchedulerAlgorithm, pool.SchedulerConfiguration.MemoryOversubscriptionEnabled));
         Assert.Equal(["all", "default", "gpu"], (await pools.ListAsync()).Select(one => one.Name).Order());
     }
 
@@ -65,7 +69,9 @@ public sealed class PoolsHandleTests
 
         Assert.Null(await nomad.Pools.FindOrNullAsync("empty"));
         await Assert.ThrowsAsync<NomadControlException>(() => nomad.Pools.RemoveAsync("full"));
-        Assert.Equal(HttpStatusCode.NotFound, (await Assert.ThrowsAsync<NomadControlException>(() => nomad.Pools.GetAsync("empty"))).StatusCode);
+        Assert.Equal(
+            HttpStatusCode.NotFound,
+            (await Assert.ThrowsAsync<NomadControlException>(() => nomad.Pools.GetAsync("empty"))).StatusCode);
     }
 
     [Fact]
@@ -75,7 +81,8 @@ public sealed class PoolsHandleTests
         await nomad.Nodes.AddAsync(2, (n, i) => n.InPool("gpu").WithResources(cpu: 1000 * (i + 1), memory: 8000));
 
         var load = await nomad.Pools.UseAsync("gpu", cpu: 0.9);
-        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Jobs.RunAsync("train", 1, j => j.InPool("gpu").WithResources(cpu: 500, memory: 64)));
+        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() =>
+            nomad.Jobs.RunAsync("train", 1, j => j.InPool("gpu").WithResources(cpu: 500, memory: 64)));
         await nomad.Pools.UseAsync("gpu", cpu: 0.1);
         await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
 

@@ -55,11 +55,13 @@ public sealed class RequestsHandleTests
         await client.GetAsync(Nodes);
 
         var found = await nomad.Requests.ShouldHaveAsync("GET", "/v1/nodes");
-        var error = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Requests.ShouldHaveAsync("PUT", "/v1/node/*/drain", count: 2));
+        var error =
+            await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Requests.ShouldHaveAsync("PUT", "/v1/node/*/drain", count: 2));
 
         Assert.Single(found);
         Assert.Equal(
-            $"Expected 2 request(s) PUT /v1/node/*/drain, but found 0. The journal contains:{Environment.NewLine}  1: GET /v1/nodes: 200", error.Message);
+            $"Expected 2 request(s) PUT /v1/node/*/drain, but found 0. The journal contains:{Environment.NewLine}  1: GET /v1/nodes: 200",
+            error.Message);
     }
 
     [Fact]
@@ -120,7 +122,9 @@ public sealed class RequestsHandleTests
         using var response = await blocked;
 
         Assert.Null(request.Status);
-        Assert.Equal(200, Assert.Single(await nomad.Requests.WaitForAsync(new RequestFilter { Path = "/v1/nodes", Pending = false })).Status);
+        Assert.Equal(
+            200,
+            Assert.Single(await nomad.Requests.WaitForAsync(new RequestFilter { Path = "/v1/nodes", Pending = false })).Status);
     }
 
     [Fact]
@@ -145,7 +149,8 @@ public sealed class RequestsHandleTests
         using var client = nomad.CreateClient();
         await client.GetAsync(new Uri("/v1/regions", UriKind.Relative));
 
-        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Requests.WaitForAsync("GET", "/v1/nodes", timeout: Patience.Short));
+        var error =
+            await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Requests.WaitForAsync("GET", "/v1/nodes", timeout: Patience.Short));
 
         Assert.Contains("1 request(s) GET /v1/nodes", error.Message, StringComparison.Ordinal);
         Assert.Contains("/v1/regions", error.Message, StringComparison.Ordinal);
@@ -173,6 +178,8 @@ public sealed class RequestsHandleTests
 
         await client.GetAsync(Nodes);
 
-        Assert.Equal(("broken", 503), (await nomad.Requests.ListAsync()).Select(request => (request.Fault, request.Status!.Value)).Single());
+        Assert.Equal(
+            ("broken", 503),
+            (await nomad.Requests.ListAsync()).Select(request => (request.Fault, request.Status!.Value)).Single());
     }
 }

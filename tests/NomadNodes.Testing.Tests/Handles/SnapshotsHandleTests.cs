@@ -57,7 +57,12 @@ public sealed class SnapshotsHandleTests
     {
         await using var nomad = await NomadServer.StartAsync();
 
-        foreach (var call in new Func<Task>[] { () => nomad.Snapshots.RestoreAsync("none"), () => nomad.Snapshots.ExportAsync("none"), () => nomad.Snapshots.RemoveAsync("none") })
+        foreach (var call in new Func<Task>[]
+        {
+            () => nomad.Snapshots.RestoreAsync("none"),
+            () => nomad.Snapshots.ExportAsync("none"),
+            () => nomad.Snapshots.RemoveAsync("none"),
+        })
         {
             var error = await Assert.ThrowsAsync<NomadControlException>(call);
             Assert.Equal(HttpStatusCode.NotFound, error.StatusCode);

@@ -17,7 +17,9 @@ public sealed class StateHandleTests
         await to.Nomad.State.ImportAsync(document);
 
         Assert.Equal(document, await to.Nomad.State.ExportAsync(withSecrets: true));
-        Assert.Equal((await from.Nomad.Nodes.ListAsync()).Select(node => node.ID), (await to.Nomad.Nodes.ListAsync()).Select(node => node.ID));
+        Assert.Equal(
+            (await from.Nomad.Nodes.ListAsync()).Select(node => node.ID),
+            (await to.Nomad.Nodes.ListAsync()).Select(node => node.ID));
     }
 
     [Fact]
@@ -34,7 +36,8 @@ public sealed class StateHandleTests
     {
         await using var nomad = await NomadServer.StartAsync();
 
-        var error = await Assert.ThrowsAsync<NomadControlException>(() => nomad.State.ImportAsync("""{"Nodes": [{"Status": "well"}, {"NodePool": "all"}]}"""));
+        var error = await Assert.ThrowsAsync<NomadControlException>(() =>
+            nomad.State.ImportAsync("""{"Nodes": [{"Status": "well"}, {"NodePool": "all"}]}"""));
 
         Assert.Equal(2, error.Errors.Count);
         await Assert.ThrowsAsync<ArgumentException>(() => nomad.State.ImportAsync(" "));

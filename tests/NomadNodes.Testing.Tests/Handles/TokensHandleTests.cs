@@ -40,7 +40,9 @@ public sealed class TokensHandleTests
 
     [Fact]
     public void Token_IsShownInOneLine_WithoutItsSecret() =>
-        Assert.Equal("reader (a): client", $"{new Records.NomadToken { Name = "reader", AccessorID = "a", SecretID = "s", Type = "client" }}");
+        Assert.Equal(
+            "reader (a): client",
+            $"{new Records.NomadToken { Name = "reader", AccessorID = "a", SecretID = "s", Type = "client" }}");
 
     [Fact]
     public async Task RemoveAsync_TakesTheTokenOutOfUse()

@@ -8,7 +8,8 @@ namespace NomadNodes.Testing.Tests.Handles;
 public sealed class WatchersTests
 {
     // WATCHER_ROUNDS=500 repeats the test as often as it takes to trust it.
-    private static readonly int Rounds = int.TryParse(Environment.GetEnvironmentVariable("WATCHER_ROUNDS"), CultureInfo.InvariantCulture, out var rounds) ? rounds : 20;
+    private static readonly int Rounds =
+        int.TryParse(Environment.GetEnvironmentVariable("WATCHER_ROUNDS"), CultureInfo.InvariantCulture, out var rounds) ? rounds : 20;
 
     [Fact]
     public async Task WaitForWatchersAsync_ReturnsWhenTheWatcherKnowsEveryChange()
@@ -34,12 +35,17 @@ public sealed class WatchersTests
         await using var first = new NodeWatcher(nomad.CreateClient());
         _ = nomad.Nodes.WaitForAllAsync(nodes => nodes.Count == 2);
 
-        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Requests.WaitForWatchersAsync("/v1/nodes", 2, Patience.Short));
-        await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Requests.WaitForWatchersAsync("/v1/jobs", 1, TimeSpan.FromMilliseconds(1)));
+        var error =
+            await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Requests.WaitForWatchersAsync("/v1/nodes", 2, Patience.Short));
+        await Assert.ThrowsAsync<NomadTimeoutException>(() =>
+            nomad.Requests.WaitForWatchersAsync("/v1/jobs", 1, TimeSpan.FromMilliseconds(1)));
         await using var second = new NodeWatcher(nomad.CreateClient());
         await nomad.Requests.WaitForWatchersAsync("/v1/nodes", 2);
 
-        Assert.Contains("1 of 2 clients had seen the present state and waited for changes within 1s.", error.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "1 of 2 clients had seen the present state and waited for changes within 1s.",
+            error.Message,
+            StringComparison.Ordinal);
         Assert.Equal((1, 1), (first.Count, second.Count));
     }
 

@@ -9,7 +9,8 @@ public sealed class FleetTourTests
     public async Task FleetTour_TellsWhatBecameOfTheFleet()
     {
         var output = await RunAsync();
-        var lines = output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(word => word.Trim())));
+        var lines = output.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .Select(line => string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(word => word.Trim())));
 
         Assert.Contains("all 100 nodes", lines);
         Assert.Contains("web 10 allocations elsewhere", lines);
@@ -29,7 +30,9 @@ public sealed class FleetTourTests
 
     private static async Task<string> RunAsync()
     {
-        var start = new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", ["exec", Path.Combine(AppContext.BaseDirectory, "FleetTour.dll")])
+        var start = new ProcessStartInfo(
+            Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet",
+            ["exec", Path.Combine(AppContext.BaseDirectory, "FleetTour.dll")])
         {
             RedirectStandardOutput = true,
         };

@@ -19,10 +19,25 @@ internal sealed class ServerProcess : IDisposable
 
     public static async Task<ServerProcess> StartAsync(params string[] settings)
     {
-        string[] args = ["exec", Path.Combine(AppContext.BaseDirectory, "nomadnodes.dll"), "--Http:Port", "0", "--Data:Directory", "", "--Seed", "empty", .. settings];
-        var process = Process.Start(new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", args) { RedirectStandardOutput = true })!;
+        string[] args =
+        [
+            "exec",
+            Path.Combine(AppContext.BaseDirectory, "nomadnodes.dll"),
+            "--Http:Port",
+            "0",
+            "--Data:Directory",
+            "",
+            "--Seed",
+            "empty",
+            .. settings,
+        ];
+        var process = Process.Start(new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", args)
+        {
+            RedirectStandardOutput = true,
+        })!;
         using var patience = new CancellationTokenSource(Patience.TooLong);
-        var banner = await process.StandardOutput.ReadLineAsync(patience.Token) ?? throw new InvalidOperationException("The server said nothing.");
+        var banner = await process.StandardOutput.ReadLineAsync(patience.Token)
+            ?? throw new InvalidOperationException("The server said nothing.");
         return new ServerProcess(process, new Uri(banner[(banner.IndexOf(Before, StringComparison.Ordinal) + Before.Length)..]));
     }
 

@@ -27,7 +27,8 @@ internal sealed class Reached : IAsyncDisposable
 
     public NomadServer Nomad { get; }
 
-    public static async Task<Reached> StartAsync(Reach reach, Action<NomadServerOptions>? configure = null) => new(await NomadServer.StartAsync(configure), reach);
+    public static async Task<Reached> StartAsync(Reach reach, Action<NomadServerOptions>? configure = null) =>
+        new(await NomadServer.StartAsync(configure), reach);
 
     public async ValueTask DisposeAsync()
     {

@@ -7,7 +7,9 @@ public sealed class AclGateTests(AclServer server) : IClassFixture<AclServer>
 {
     /// <summary>The endpoints that ignore the token, as in a real server.</summary>
     private static readonly string[] Open =
-        ["POST /v1/acl/bootstrap", "PUT /v1/acl/bootstrap", "GET /v1/event/stream", "GET /v1/agent/health", "GET /v1/metrics", "GET /v1/regions", "GET /v1/status/leader", "GET /v1/status/peers",
+        [
+            "POST /v1/acl/bootstrap", "PUT /v1/acl/bootstrap", "GET /v1/event/stream", "GET /v1/agent/health",
+            "GET /v1/metrics", "GET /v1/regions", "GET /v1/status/leader", "GET /v1/status/peers",
         "POST /v1/agent/join", "PUT /v1/agent/join", "POST /v1/agent/force-leave", "PUT /v1/agent/force-leave",
         // Rejected for every caller, because the path does not begin with an action.
         "POST /v1/jobs/parse", "PUT /v1/jobs/parse", "GET /v1/client/fs/{id}",
@@ -15,7 +17,9 @@ public sealed class AclGateTests(AclServer server) : IClassFixture<AclServer>
         "GET /v1/acl/auth-methods", "PUT /v1/acl/token/onetime/exchange", "POST /v1/acl/token/onetime/exchange",
         // Without a type, these lists are empty for every caller.
         "GET /v1/volumes", "GET /v1/plugins",
-        "GET /v1/agent/servers", "POST /v1/agent/servers", "PUT /v1/agent/servers", "GET /v1/operator/license", "PUT /v1/operator/license", "GET /v1/volumes/snapshot"];
+        "GET /v1/agent/servers", "POST /v1/agent/servers", "PUT /v1/agent/servers",
+            "GET /v1/operator/license", "PUT /v1/operator/license", "GET /v1/volumes/snapshot",
+        ];
 
     // What each write needs before it looks at the token.
     private const string Body = $$$"""
@@ -28,7 +32,8 @@ public sealed class AclGateTests(AclServer server) : IClassFixture<AclServer>
         var open = new List<string>();
         foreach (var (method, path) in Endpoints().Where(one => !Open.Contains($"{one.Method} {one.Path}")))
         {
-            var target = $"{path.Replace("{id}", AclServer.Unknown, StringComparison.Ordinal)}?node_id={AclServer.Unknown}&id={AclServer.Unknown}&version=0";
+            var target =
+                $"{path.Replace("{id}", AclServer.Unknown, StringComparison.Ordinal)}?node_id={AclServer.Unknown}&id={AclServer.Unknown}&version=0";
             var (status, text) = await server.SendAsync(method, target, method == "GET" ? null : Body, AclServer.Unknown);
             if ((int)status != 403 || text != "Permission denied")
             {
@@ -40,7 +45,10 @@ public sealed class AclGateTests(AclServer server) : IClassFixture<AclServer>
     }
 
     private IEnumerable<(string Method, string Path)> Endpoints() => server.App.Endpoints.OfType<RouteEndpoint>()
-        .Select(endpoint => (Path: "/" + endpoint.RoutePattern.RawText!.Trim('/'), Methods: endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? []))
+        .Select(endpoint =>
+            (
+                Path: "/" + endpoint.RoutePattern.RawText!.Trim('/'),
+                Methods: endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? []))
         .Where(endpoint => endpoint.Path.StartsWith("/v1/", StringComparison.Ordinal))
         .SelectMany(endpoint => endpoint.Methods.Select(method => (method, endpoint.Path)));
 }

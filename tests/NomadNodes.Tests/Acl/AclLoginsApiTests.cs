@@ -18,15 +18,23 @@ public sealed class AclLoginsApiTests : IAsyncLifetime
     {
         var method = await _server.TellAsync("PUT", "/v1/acl/auth-method", Method);
 
-        Assert.Equal(("1h0m0s", "1m30s"), (method.GetProperty("MaxTokenTTL").GetString(), method.GetProperty("Config").GetProperty("ClockSkewLeeway").GetString()));
+        Assert.Equal(
+            ("1h0m0s", "1m30s"),
+            (method.GetProperty("MaxTokenTTL").GetString(), method.GetProperty("Config").GetProperty("ClockSkewLeeway").GetString()));
     }
 
     [Theory]
     [InlineData("GET", "/v1/acl/auth-method/none", null, 404, "ACL auth method not found")]
     [InlineData("PUT", "/v1/acl/auth-method/", "{}", 400, "missing ACL auth-method name")]
     [InlineData("DELETE", "/v1/acl/auth-method/", null, 400, "missing ACL auth-method name")]
-    [InlineData("PUT", "/v1/acl/binding-rule", """{"ID": "x", "AuthMethod": "ci", "BindType": "management"}""", 400, "cannot find binding rule x")]
-    [InlineData("PUT", "/v1/acl/token/onetime/exchange", """{"OneTimeSecretID": 5}""", 400, "json: cannot unmarshal number into Go struct field OneTimeTokenExchangeRequest.OneTimeSecretID of type string")]
+    [InlineData(
+        "PUT", "/v1/acl/binding-rule", """{"ID": "x", "AuthMethod": "ci", "BindType": "management"}""", 400, "cannot find binding rule x")]
+    [InlineData(
+        "PUT",
+        "/v1/acl/token/onetime/exchange",
+        """{"OneTimeSecretID": 5}""",
+        400,
+        "json: cannot unmarshal number into Go struct field OneTimeTokenExchangeRequest.OneTimeSecretID of type string")]
     public async Task Request_IsRefused(string method, string path, string? body, int status, string text)
     {
         var (actual, message) = await _server.SendAsync(method, path, body);
@@ -41,7 +49,10 @@ public sealed class AclLoginsApiTests : IAsyncLifetime
         var first = await _server.TellAsync("PUT", "/v1/acl/binding-rule", """{"AuthMethod": "ci", "BindType": "management"}""");
         var id = first.GetProperty("ID").GetString();
 
-        var second = await _server.TellAsync("PUT", "/v1/acl/binding-rule/" + id, $$"""{"ID": "{{id}}", "AuthMethod": "ci", "BindType": "role", "BindName": "ops"}""");
+        var second = await _server.TellAsync(
+            "PUT",
+            "/v1/acl/binding-rule/" + id,
+            $$"""{"ID": "{{id}}", "AuthMethod": "ci", "BindType": "role", "BindName": "ops"}""");
 
         Assert.Equal(first.GetProperty("CreateIndex").GetUInt64(), second.GetProperty("CreateIndex").GetUInt64());
         Assert.Equal(1, (await _server.TellAsync("GET", "/v1/acl/binding-rules")).GetArrayLength());
@@ -58,8 +69,12 @@ public sealed class AclLoginsApiTests : IAsyncLifetime
         var state = await _server.TellAsync("GET", "/_emulator/state" + query);
         await _server.SendAsync("PUT", "/_emulator/state", state.GetRawText());
 
-        Assert.Equal(secret, state.GetProperty("ACL").GetProperty("AuthMethods")[0].GetProperty("Config").GetProperty("OIDCClientSecret").GetString());
-        Assert.Equal("s3cret", (await _server.TellAsync("GET", "/v1/acl/auth-method/ci")).GetProperty("Config").GetProperty("OIDCClientSecret").GetString());
+        Assert.Equal(
+            secret,
+            state.GetProperty("ACL").GetProperty("AuthMethods")[0].GetProperty("Config").GetProperty("OIDCClientSecret").GetString());
+        Assert.Equal(
+            "s3cret",
+            (await _server.TellAsync("GET", "/v1/acl/auth-method/ci")).GetProperty("Config").GetProperty("OIDCClientSecret").GetString());
         Assert.Equal(1, (await _server.TellAsync("GET", "/v1/acl/binding-rules")).GetArrayLength());
     }
 

@@ -54,6 +54,9 @@ public sealed class AclNodeSecretTests : IAsyncLifetime
     {
         await _server.TellAsync("PUT", $"/v1/node/{AclServer.NodeId}/drain", """{"DrainSpec": null}""");
         await _server.TellAsync("PUT", $"/v1/node/{AclServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 60000000000}}""", token);
-        return (await _server.TellAsync("GET", $"/v1/node/{AclServer.NodeId}")).GetProperty("LastDrain").GetProperty("AccessorID").GetString();
+        return (await _server.TellAsync("GET", $"/v1/node/{AclServer.NodeId}"))
+            .GetProperty("LastDrain")
+            .GetProperty("AccessorID")
+            .GetString();
     }
 }

@@ -51,7 +51,8 @@ public sealed class AclServer : IAsyncLifetime
         await StartAsync();
     }
 
-    internal async Task<(HttpStatusCode Status, string Text)> SendAsync(string method, string path, string? body = null, string? token = Boss)
+    internal async Task<(HttpStatusCode Status, string Text)> SendAsync(
+        string method, string path, string? body = null, string? token = Boss)
     {
         using var request = new HttpRequestMessage(new HttpMethod(method), path);
         if (body is not null)

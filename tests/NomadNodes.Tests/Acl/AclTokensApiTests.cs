@@ -15,14 +15,38 @@ public sealed class AclTokensApiTests : IAsyncLifetime
     public Task DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
-    [InlineData("\"Type\": \"client\", \"Policies\": [\"q\"]", 400, "token 0 invalid: 1 error occurred:\n\t* cannot update expiration TTL\n\n")]
-    [InlineData("\"Type\": \"client\", \"Policies\": [\"q\"], \"ExpirationTTL\": \"2h\"", 400, "token 0 invalid: 2 errors occurred:\n\t* cannot update expiration TTL\n\t* cannot update expiration time\n\n")]
-    [InlineData("\"Type\": \"client\", \"Policies\": [\"q\"], \"ExpirationTTL\": \"1h\"", 400, "token 0 invalid: 1 error occurred:\n\t* cannot update expiration time\n\n")]
-    [InlineData("\"Type\": \"client\", \"Policies\": [\"q\"], \"ExpirationTTL\": 3600000000000, \"ExpirationTime\": \"2026-01-01T01:00:00Z\"", 200, null)]
-    [InlineData("\"Type\": \"client\", \"Policies\": [\"q\"], \"ExpirationTTL\": \"1h\", \"ExpirationTime\": \"2026-01-01T02:00:00+01:00\"", 200, null)]
-    [InlineData("\"Type\": \"client\", \"Policies\": [\"q\"], \"ExpirationTime\": 5", 400, "Time.UnmarshalJSON: input is not a JSON string")]
-    [InlineData("\"Type\": \"client\", \"Policies\": [\"q\"], \"ExpirationTime\": \"soon\"", 400, "parsing time \"soon\" as \"2006-01-02T15:04:05Z07:00\": cannot parse \"soon\" as \"2006\"")]
-    [InlineData("\"Type\": \"client\", \"Policies\": [5]", 400, "json: cannot unmarshal number into Go struct field .Alias.Policies of type string")]
+    [InlineData(
+        "\"Type\": \"client\", \"Policies\": [\"q\"]",
+        400,
+        "token 0 invalid: 1 error occurred:\n\t* cannot update expiration TTL\n\n")]
+    [InlineData(
+        "\"Type\": \"client\", \"Policies\": [\"q\"], \"ExpirationTTL\": \"2h\"",
+        400,
+        "token 0 invalid: 2 errors occurred:\n\t* cannot update expiration TTL\n\t* cannot update expiration time\n\n")]
+    [InlineData(
+        "\"Type\": \"client\", \"Policies\": [\"q\"], \"ExpirationTTL\": \"1h\"",
+        400,
+        "token 0 invalid: 1 error occurred:\n\t* cannot update expiration time\n\n")]
+    [InlineData(
+        "\"Type\": \"client\", \"Policies\": [\"q\"], \"ExpirationTTL\": 3600000000000, \"ExpirationTime\": \"2026-01-01T01:00:00Z\"",
+        200,
+        null)]
+    [InlineData(
+        "\"Type\": \"client\", \"Policies\": [\"q\"], \"ExpirationTTL\": \"1h\", \"ExpirationTime\": \"2026-01-01T02:00:00+01:00\"",
+        200,
+        null)]
+    [InlineData(
+        "\"Type\": \"client\", \"Policies\": [\"q\"], \"ExpirationTime\": 5",
+        400,
+        "Time.UnmarshalJSON: input is not a JSON string")]
+    [InlineData(
+        "\"Type\": \"client\", \"Policies\": [\"q\"], \"ExpirationTime\": \"soon\"",
+        400,
+        "parsing time \"soon\" as \"2006-01-02T15:04:05Z07:00\": cannot parse \"soon\" as \"2006\"")]
+    [InlineData(
+        "\"Type\": \"client\", \"Policies\": [5]",
+        400,
+        "json: cannot unmarshal number into Go struct field .Alias.Policies of type string")]
     public async Task Update_LeavesTheTimesAsTheyAre(string members, int status, string? text)
     {
         var token = await _server.TellAsync("PUT", "/v1/acl/token", """{"Type": "client", "Policies": ["p"], "ExpirationTTL": "1h"}""");
@@ -37,20 +61,26 @@ public sealed class AclTokensApiTests : IAsyncLifetime
         }
         else
         {
-            Assert.Equal(token.GetProperty("SecretID").GetString(), JsonDocument.Parse(response.Text).RootElement.GetProperty("SecretID").GetString());
+            Assert.Equal(
+                token.GetProperty("SecretID").GetString(),
+                JsonDocument.Parse(response.Text).RootElement.GetProperty("SecretID").GetString());
         }
     }
 
     [Fact]
     public async Task Token_ExpiresWhenItsTimeIsOver()
     {
-        var secret = (await _server.TellAsync("PUT", "/v1/acl/token", """{"Type": "management", "ExpirationTTL": "1m"}""")).GetProperty("SecretID").GetString();
+        var secret = (await _server.TellAsync("PUT", "/v1/acl/token", """{"Type": "management", "ExpirationTTL": "1m"}"""))
+            .GetProperty("SecretID")
+            .GetString();
         await _server.TellAsync("GET", "/v1/nodes", token: secret);
 
         _server.Clock.Advance(TimeSpan.FromSeconds(61));
 
         Assert.Equal((HttpStatusCode.Forbidden, "Permission denied"), await _server.SendAsync("GET", "/v1/nodes", token: secret));
-        Assert.Equal((HttpStatusCode.InternalServerError, "ACL token expired"), await _server.SendAsync("GET", "/v1/acl/token/self", token: secret));
+        Assert.Equal(
+            (HttpStatusCode.InternalServerError, "ACL token expired"),
+            await _server.SendAsync("GET", "/v1/acl/token/self", token: secret));
     }
 
     [Theory]
@@ -68,8 +98,13 @@ public sealed class AclTokensApiTests : IAsyncLifetime
     public async Task Roles_AreNamedAsTheyAreNow_AndGoneWhenDeleted()
     {
         await _server.TellAsync("PUT", "/v1/acl/policy/p", """{"Name": "p"}""");
-        var id = (await _server.TellAsync("PUT", "/v1/acl/role", """{"Name": "old", "Policies": [{"Name": "p"}]}""")).GetProperty("ID").GetString();
-        var accessor = (await _server.TellAsync("PUT", "/v1/acl/token", $$"""{"Type": "client", "Roles": [{"ID": "{{id}}"}, {"Name": "old"}]}""")).GetProperty("AccessorID").GetString();
+        var id = (await _server.TellAsync("PUT", "/v1/acl/role", """{"Name": "old", "Policies": [{"Name": "p"}]}"""))
+            .GetProperty("ID")
+            .GetString();
+        var accessor = (await _server.TellAsync(
+            "PUT",
+            "/v1/acl/token",
+            $$"""{"Type": "client", "Roles": [{"ID": "{{id}}"}, {"Name": "old"}]}""")).GetProperty("AccessorID").GetString();
         await _server.TellAsync("PUT", "/v1/acl/role/" + id, $$"""{"ID": "{{id}}", "Name": "new", "Policies": [{"Name": "p"}]}""");
 
         var token = await _server.TellAsync("GET", "/v1/acl/token/" + accessor);
@@ -96,9 +131,17 @@ public sealed class AclTokensApiTests : IAsyncLifetime
     [InlineData("?prefix=aaaa&next_token=aaaaaaaa-0000-1111-2222-333333333334", "b")]
     public async Task List_IsInTheOrderOfCreation(string query, string names)
     {
-        foreach (var (name, accessor) in new[] { ("a", "aaaaaaaa-0000-1111-2222-333333333333"), ("b", "aaaaaaaa-0000-1111-2222-333333333334"), ("c", "0aaaaaaa-0000-1111-2222-333333333333") })
+        foreach (var (name, accessor) in new[]
         {
-            await _server.TellAsync("PUT", "/v1/acl/token", $$"""{"AccessorID": "{{accessor}}", "SecretID": "{{Guid.NewGuid()}}", "Name": "{{name}}", "Type": "client", "Policies": ["p"]}""");
+            ("a", "aaaaaaaa-0000-1111-2222-333333333333"),
+            ("b", "aaaaaaaa-0000-1111-2222-333333333334"),
+            ("c", "0aaaaaaa-0000-1111-2222-333333333333"),
+        })
+        {
+            await _server.TellAsync(
+                "PUT",
+                "/v1/acl/token",
+                $$"""{"AccessorID": "{{accessor}}", "SecretID": "{{Guid.NewGuid()}}", "Name": "{{name}}", "Type": "client", "Policies": ["p"]}""");
         }
 
         var tokens = await _server.TellAsync("GET", "/v1/acl/tokens" + query);
@@ -110,9 +153,12 @@ public sealed class AclTokensApiTests : IAsyncLifetime
     [Fact]
     public async Task Upload_IsForClientTokensWithBothUuids()
     {
-        const string Both = "\"AccessorID\": \"aaaaaaaa-0000-1111-2222-333333333333\", \"SecretID\": \"bbbbbbbb-0000-1111-2222-333333333333\"";
+        const string Both =
+            "\"AccessorID\": \"aaaaaaaa-0000-1111-2222-333333333333\", \"SecretID\": \"bbbbbbbb-0000-1111-2222-333333333333\"";
 
-        Assert.Equal(HttpStatusCode.BadRequest, (await _server.SendAsync("PUT", "/v1/acl/token", $$"""{{{Both}}, "Type": "management"}""")).Status);
+        Assert.Equal(
+            HttpStatusCode.BadRequest,
+            (await _server.SendAsync("PUT", "/v1/acl/token", $$"""{{{Both}}, "Type": "management"}""")).Status);
         await _server.TellAsync("PUT", "/v1/acl/token", $$"""{{{Both}}, "Type": "client", "Policies": ["p"]}""");
     }
 
@@ -150,7 +196,9 @@ public sealed class AclTokensApiTests : IAsyncLifetime
         // The file was good for one index.
         else
         {
-            Assert.Equal("Invalid bootstrap reset index (specified 8, reset index: 9)", (await server.SendAsync("PUT", "/v1/acl/bootstrap")).Text);
+            Assert.Equal(
+                "Invalid bootstrap reset index (specified 8, reset index: 9)",
+                (await server.SendAsync("PUT", "/v1/acl/bootstrap")).Text);
         }
 
         await server.DisposeAsync();

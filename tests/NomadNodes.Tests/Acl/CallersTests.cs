@@ -91,10 +91,13 @@ public sealed class CallersTests : IDisposable
         await PutPolicyAsync("q", "node { policy = \"read\" }");
         await _store.WriteAsync(write =>
         {
-            write.Acl.Roles.Put(new ACLRole { ID = "r", Name = "role", Policies = [new() { Name = "q" }, new() { Name = "gone" }] }, write.NextIndex());
+            write.Acl.Roles.Put(
+                new ACLRole { ID = "r", Name = "role", Policies = [new() { Name = "q" }, new() { Name = "gone" }] },
+                write.NextIndex());
             return 0;
         });
-        await PutTokenAsync(change: token => token with { Policies = ["p", "nowhere"], Roles = [new() { ID = "r" }, new() { ID = "none" }] });
+        await PutTokenAsync(change: token =>
+            token with { Policies = ["p", "nowhere"], Roles = [new() { ID = "r" }, new() { ID = "none" }] });
 
         var permissions = Value(_callers.Resolve(Secret)).Permissions;
 
@@ -182,7 +185,8 @@ public sealed class CallersTests : IDisposable
     private static void PutNode(WriteTransaction write, string id, string secret) =>
         write.Nodes.Put(new Node { ID = id, SecretID = secret, Name = "n", Datacenter = "dc1" }, write.NextIndex());
 
-    private static Caller Value(Outcome<Caller> outcome) => outcome.Succeeded(out var caller, out var error) ? caller : throw new InvalidOperationException(error.Text);
+    private static Caller Value(Outcome<Caller> outcome) =>
+        outcome.Succeeded(out var caller, out var error) ? caller : throw new InvalidOperationException(error.Text);
 
     private Task<int> PutPolicyAsync(string name, string rules) => _store.WriteAsync(write =>
     {
@@ -190,10 +194,11 @@ public sealed class CallersTests : IDisposable
         return 0;
     });
 
-    private Task<int> PutTokenAsync(string accessor = Accessor, string secret = Secret, Func<ACLToken, ACLToken>? change = null) => _store.WriteAsync(write =>
-    {
-        var token = new ACLToken { AccessorID = accessor, SecretID = secret, Type = ACLToken.Client, Policies = ["p"] };
-        write.Acl.Tokens.Put(change?.Invoke(token) ?? token, write.NextIndex());
-        return 0;
-    });
+    private Task<int> PutTokenAsync(string accessor = Accessor, string secret = Secret, Func<ACLToken, ACLToken>? change = null) =>
+        _store.WriteAsync(write =>
+        {
+            var token = new ACLToken { AccessorID = accessor, SecretID = secret, Type = ACLToken.Client, Policies = ["p"] };
+            write.Acl.Tokens.Put(change?.Invoke(token) ?? token, write.NextIndex());
+            return 0;
+        });
 }

@@ -34,7 +34,10 @@ public sealed class RightsTests
 
         Assert.Equal(
             expected,
-            string.Join(' ', new[] { NodePoolCapability.Read, NodePoolCapability.Write, NodePoolCapability.Delete }.Where(one => permissions.Allow(Permission.NodePool(pool, one)))));
+            string.Join(
+                ' ',
+                new[] { NodePoolCapability.Read, NodePoolCapability.Write, NodePoolCapability.Delete }
+                    .Where(one => permissions.Allow(Permission.NodePool(pool, one)))));
     }
 
     public static TheoryData<string, string[]> Levels => new()
@@ -114,7 +117,9 @@ public sealed class RightsTests
     [InlineData("b", "Read", false)]
     public void Variables_AreGrantedByPath(string path, string capability, bool allowed)
     {
-        var permissions = Build("namespace \"n\" { variables { path \"a/*\" { capabilities = [\"read\"] } } }|namespace \"n\" { variables { path \"a/secret\" { capabilities = [\"deny\"] } } }");
+        var permissions = Build(
+            "namespace \"n\" { variables { path \"a/*\" { capabilities = [\"read\"] } } }|namespace \"n\" { variables { path \"a/secret\" "
+                + "{ capabilities = [\"deny\"] } } }");
 
         Assert.Equal(allowed, permissions.Allow(Permission.Variable("n", path, Enum.Parse<VariableCapability>(capability))));
         Assert.True(permissions.Allow(Permission.AnyVariable("n")));
@@ -131,7 +136,9 @@ public sealed class RightsTests
     {
         var permissions = Build($"namespace \"a\" {{ capabilities = [\"{capability}\"] }}");
 
-        Assert.Equal(allowed, permissions.Allow(Permission.OneInNamespace(name, NamespaceCapability.SubmitJob | NamespaceCapability.PurgeJob)));
+        Assert.Equal(
+            allowed,
+            permissions.Allow(Permission.OneInNamespace(name, NamespaceCapability.SubmitJob | NamespaceCapability.PurgeJob)));
     }
 
     [Theory]
@@ -150,7 +157,8 @@ public sealed class RightsTests
     [Fact]
     public void Variables_AreGone_IfTheNamespaceIsDenied()
     {
-        var permissions = Build("namespace \"n\" { variables { path \"*\" { capabilities = [\"read\"] } } }|namespace \"n\" { policy = \"deny\" }");
+        var permissions =
+            Build("namespace \"n\" { variables { path \"*\" { capabilities = [\"read\"] } } }|namespace \"n\" { policy = \"deny\" }");
 
         Assert.False(permissions.Allow(Permission.Variable("n", "a", VariableCapability.Read)));
     }
@@ -181,21 +189,26 @@ public sealed class RightsTests
     [InlineData("abc", "abcd", false)]
     [InlineData("*a", "b", false)]
     [InlineData("a*", "", false)]
-    public void Glob_StandsForAnyRunOfCharacters(string label, string name, bool matches) => Assert.Equal(matches, StarGlob.Matches(label, name));
+    public void Glob_StandsForAnyRunOfCharacters(string label, string name, bool matches) =>
+        Assert.Equal(matches, StarGlob.Matches(label, name));
 
     [Fact]
     public void Names_AreThoseOfNomad()
     {
         string[] known =
         [
-            "alloc-node-exec", "sentinel-override", "csi-register-plugin", "register-job", "revert-job", "deregister-job", "purge-job", "evaluate-job",
+            "alloc-node-exec", "sentinel-override", "csi-register-plugin", "register-job",
+            "revert-job", "deregister-job", "purge-job", "evaluate-job",
             "plan-job", "tag-job-version", "stable-job", "fail-deployment", "pause-deployment", "promote-deployment", "unblock-deployment",
-            "cancel-deployment", "set-alloc-health-deployment", "gc-allocation", "pause-allocation", "force-periodic-job", "delete-service-registration",
+            "cancel-deployment", "set-alloc-health-deployment", "gc-allocation",
+            "pause-allocation", "force-periodic-job", "delete-service-registration",
             "host-volume-register", "host-volume-write", "host-volume-delete", "read-fs", "deny",
         ];
 
         Assert.All(known, name => Assert.True(CapabilityNames<NamespaceCapability>.IsKnown(name), name));
-        Assert.All(PolicyWords.CapabilitiesOf(BlockKind.Namespace, "write"), name => Assert.True(CapabilityNames<NamespaceCapability>.IsKnown(name), name));
+        Assert.All(
+            PolicyWords.CapabilitiesOf(BlockKind.Namespace, "write"),
+            name => Assert.True(CapabilityNames<NamespaceCapability>.IsKnown(name), name));
         Assert.False(CapabilityNames<NamespaceCapability>.IsKnown("none"));
         Assert.True(CapabilityNames<HostVolumeCapability>.IsKnown("mount-readwrite"));
         Assert.True(CapabilityNames<VariableCapability>.IsKnown("destroy"));

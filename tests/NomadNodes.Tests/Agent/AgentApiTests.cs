@@ -20,7 +20,9 @@ public sealed class AgentApiTests
         Assert.Equal("server-1.global", response.GetProperty("server_id").GetString());
         var worker = Assert.Single(response.GetProperty("schedulers").EnumerateArray());
         Assert.Equal(["enabled_schedulers", "id", "started", "status", "workload_status"], Names(worker));
-        Assert.Equal(["batch", "system", "sysbatch", "service", "_core"], worker.GetProperty("enabled_schedulers").EnumerateArray().Select(one => one.GetString()));
+        Assert.Equal(
+            ["batch", "system", "sysbatch", "service", "_core"],
+            worker.GetProperty("enabled_schedulers").EnumerateArray().Select(one => one.GetString()));
         Assert.True(Guid.TryParse(worker.GetProperty("id").GetString(), out _));
         Assert.Equal(response.GetRawText(), (await own.Server.SendAsync("GET", "/v1/agent/schedulers")).Text);
         Assert.Equal(1, (await own.Server.TellAsync("GET", "/v1/agent/schedulers/config")).GetProperty("num_schedulers").GetInt32());
@@ -29,7 +31,11 @@ public sealed class AgentApiTests
     [Theory]
     [InlineData("PUT", "join", 400, "missing address to join")]
     [InlineData("PUT", "join?address=127.0.0.1:4648", 200, """{"error":"","num_joined":1,"warning":""}""")]
-    [InlineData("POST", "join?address=a:1&address=127.0.0.1", 200, """{"error":"1 error occurred:\n\t* Failed to join a:1: no agent responds at this address\n\n","num_joined":1,"warning":""}""")]
+    [InlineData(
+        "POST",
+        "join?address=a:1&address=127.0.0.1",
+        200,
+        """{"error":"1 error occurred:\n\t* Failed to join a:1: no agent responds at this address\n\n","num_joined":1,"warning":""}""")]
     [InlineData("PUT", "force-leave", 400, "missing node to force leave")]
     [InlineData("PUT", "force-leave?node=x", 200, "")]
     [InlineData("PUT", "reload", 200, "")]
@@ -52,7 +58,8 @@ public sealed class AgentApiTests
     [Fact]
     public async Task Servers_AreThisOne_IfTheAgentIsAClient()
     {
-        await using var own = await DedicatedServer.StartAsync(settings => settings with { Client = new ClientSettings { Enabled = true } });
+        await using var own =
+            await DedicatedServer.StartAsync(settings => settings with { Client = new ClientSettings { Enabled = true } });
 
         Assert.Equal((HttpStatusCode.OK, "[\"127.0.0.1:4647\"]"), await own.Server.SendAsync("GET", "/v1/agent/servers"));
         Assert.Equal((HttpStatusCode.BadRequest, "missing server address"), await own.Server.SendAsync("PUT", "/v1/agent/servers"));
@@ -93,7 +100,10 @@ public sealed class AgentApiTests
         Assert.Equal(server.App.ServerId, response.GetProperty("AgentID").GetString());
         Assert.Equal("{}", response.GetProperty("HostData").GetProperty("Environment").GetRawText());
         Assert.NotEmpty(response.GetProperty("HostData").GetProperty("OS").GetString()!);
-        Assert.Equal("ACL token not found or invalid workload identity: failed to parse signed token: go-jose/go-jose: compact JWS format must have three parts", (await server.SendAsync("GET", "/v1/agent/host", token: "x")).Text);
+        Assert.Equal(
+            "ACL token not found or invalid workload identity: failed to parse signed token: go-jose/go-jose: "
+                + "compact JWS format must have three parts",
+            (await server.SendAsync("GET", "/v1/agent/host", token: "x")).Text);
         await server.DisposeAsync();
     }
 

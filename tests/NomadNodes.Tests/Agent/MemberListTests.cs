@@ -65,7 +65,8 @@ public sealed class MemberListTests : IDisposable
     }
 
     [Fact]
-    public void Listen_GoesOnWithoutAPort_IfItIsInUse() => Assert.Equal(0, _second.Listen(_port, () => Member("second"), NullLogger.Instance));
+    public void Listen_GoesOnWithoutAPort_IfItIsInUse() =>
+        Assert.Equal(0, _second.Listen(_port, () => Member("second"), NullLogger.Instance));
 
     private static JsonObject Member(string name) => new() { ["Name"] = name, ["Status"] = "alive" };
 

@@ -75,10 +75,12 @@ public sealed class MetricsApiTests
     [Fact]
     public async Task Figures_OfNodesAndTasks_AreThere_IfTheyAreWanted()
     {
-        await using var own = await StartAsync(new TelemetrySettings { PrometheusMetrics = true, PublishNodeMetrics = true, PublishAllocationMetrics = true });
+        await using var own = await StartAsync(
+            new TelemetrySettings { PrometheusMetrics = true, PublishNodeMetrics = true, PublishAllocationMetrics = true });
         await PlaceAsync(own.Server);
         var name = (await own.Server.TellAsync("GET", "/v1/node/" + Node)).GetProperty("Name").GetString();
-        var labels = $"host=\"{name}\",datacenter=\"dc1\",node_class=\"none\",node_id=\"{Node}\",node_pool=\"default\",node_scheduling_eligibility=\"eligible\",node_status=\"ready\"";
+        var labels =
+            $"host=\"{name}\",datacenter=\"dc1\",node_class=\"none\",node_id=\"{Node}\",node_pool=\"default\",node_scheduling_eligibility=\"eligible\",node_status=\"ready\"";
         var alloc = (await own.Server.TellAsync("GET", "/v1/allocations"))[0].GetProperty("ID").GetString();
 
         var figures = await ReadAsync(own.Server);
@@ -88,7 +90,9 @@ public sealed class MetricsApiTests
         Assert.Equal(2, figures[$"nomad_client_allocations_running{{{labels}}}"]);
         var stats = await own.Server.TellAsync("GET", "/v1/client/stats?node_id=" + Node);
         Assert.Equal(stats.GetProperty("Memory").GetProperty("Total").GetDouble(), figures[$"nomad_client_host_memory_total{{{labels}}}"]);
-        Assert.Equal(100, figures[$"nomad_client_allocs_cpu_allocated{{host=\"{name}\",alloc_id=\"{alloc}\",job=\"web\",namespace=\"default\",task=\"t\",task_group=\"g\"}}"]);
+        Assert.Equal(
+            100,
+            figures[$"nomad_client_allocs_cpu_allocated{{host=\"{name}\",alloc_id=\"{alloc}\",job=\"web\",namespace=\"default\",task=\"t\",task_group=\"g\"}}"]);
     }
 
     [Fact]
@@ -108,7 +112,9 @@ public sealed class MetricsApiTests
 
         var answer = await own.Server.TellAsync("GET", "/v1/metrics?format=json");
 
-        Assert.Equal(["Counters", "Gauges", "Points", "PrecisionGauges", "Samples", "Timestamp"], answer.EnumerateObject().Select(member => member.Name));
+        Assert.Equal(
+            ["Counters", "Gauges", "Points", "PrecisionGauges", "Samples", "Timestamp"],
+            answer.EnumerateObject().Select(member => member.Name));
         var gauges = answer.GetProperty("Gauges").EnumerateArray().ToList();
         Assert.Equal(gauges.Select(Name).Order(StringComparer.Ordinal), gauges.Select(Name));
         Assert.Equal(1, gauges.Single(one => Name(one) == "nomad.nomad.job_status.running").GetProperty("Value").GetDouble());
@@ -130,15 +136,19 @@ public sealed class MetricsApiTests
         Assert.Equal(0, (await ReadAsync(own.Server))["nomad_nomad_blocked_evals_total_blocked"]);
     }
 
-    private static Task<DedicatedServer> StartAsync(TelemetrySettings? telemetry = null) => DedicatedServer.StartAsync(settings => settings with
-    {
-        Telemetry = telemetry ?? new TelemetrySettings { PrometheusMetrics = true },
-        Clock = new ClockSettings { Mode = ClockMode.Manual },
-    });
+    private static Task<DedicatedServer> StartAsync(TelemetrySettings? telemetry = null) =>
+        DedicatedServer.StartAsync(settings => settings with
+        {
+            Telemetry = telemetry ?? new TelemetrySettings { PrometheusMetrics = true },
+            Clock = new ClockSettings { Mode = ClockMode.Manual },
+        });
 
     private static async Task PlaceAsync(ControlServer server)
     {
-        await server.TellAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
+        await server.TellAsync(
+            "PUT",
+            "/_emulator/nodes",
+            $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
         await server.TellAsync("PUT", "/v1/jobs", WebJob);
         await server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
     }
@@ -147,8 +157,13 @@ public sealed class MetricsApiTests
     private static async Task<Dictionary<string, double>> ReadAsync(ControlServer server)
     {
         var host = $"host=\"{Environment.MachineName}\"";
-        return (await server.SendAsync("GET", Prometheus)).Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(line => line[0] != '#').ToDictionary(
-            line => line[..line.LastIndexOf(' ')].Replace("{" + host + "}", "", StringComparison.Ordinal).Replace(host + ",", "", StringComparison.Ordinal),
-            line => double.Parse(line[line.LastIndexOf(' ')..], CultureInfo.InvariantCulture));
+        return (await server.SendAsync("GET", Prometheus))
+            .Text.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .Where(line => line[0] != '#')
+            .ToDictionary(
+                line => line[..line.LastIndexOf(' ')]
+                    .Replace("{" + host + "}", "", StringComparison.Ordinal)
+                    .Replace(host + ",", "", StringComparison.Ordinal),
+                line => double.Parse(line[line.LastIndexOf(' ')..], CultureInfo.InvariantCulture));
     }
 }

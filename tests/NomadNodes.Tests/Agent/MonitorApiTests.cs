@@ -146,7 +146,8 @@ public sealed class MonitorApiTests : IAsyncLifetime
             var frames = await ReadAsync(response, "}");
             foreach (var frame in frames.Split('}', StringSplitOptions.RemoveEmptyEntries))
             {
-                var line = Encoding.UTF8.GetString(JsonSerializer.Deserialize<JsonElement>(frame + "}").GetProperty("Data").GetBytesFromBase64());
+                var line =
+                    Encoding.UTF8.GetString(JsonSerializer.Deserialize<JsonElement>(frame + "}").GetProperty("Data").GetBytesFromBase64());
                 if (line.Contains(wanted, StringComparison.Ordinal))
                 {
                     return line;

@@ -32,11 +32,14 @@ public sealed class OperatorConfigurationsTests : IDisposable
     [InlineData(4ul, false)]
     public async Task SetAsync_ReplacesTheScheduler_IfItIsTheVersionThatIsExpected(ulong? expected, bool updated)
     {
-        var response = await _configurations.SetAsync(new OperatorSchedulerConfiguration { SchedulerAlgorithm = "spread", CreateIndex = 99 }, expected);
+        var response = await _configurations.SetAsync(
+            new OperatorSchedulerConfiguration { SchedulerAlgorithm = "spread", CreateIndex = 99 }, expected);
 
         Assert.Equal(new ConfigurationChange(updated, First), response);
         Assert.Equal(First, _store.Current.Index);
-        Assert.Equal(updated ? ("spread", 5ul, First) : ("binpack", 5ul, 5ul), (_configurations.Scheduler.SchedulerAlgorithm, _configurations.Scheduler.CreateIndex, _configurations.Scheduler.ModifyIndex));
+        Assert.Equal(
+            updated ? ("spread", 5ul, First) : ("binpack", 5ul, 5ul),
+            (_configurations.Scheduler.SchedulerAlgorithm, _configurations.Scheduler.CreateIndex, _configurations.Scheduler.ModifyIndex));
     }
 
     [Theory]
@@ -48,7 +51,9 @@ public sealed class OperatorConfigurationsTests : IDisposable
         var response = await _configurations.SetAsync(new AutopilotConfiguration { MinQuorum = 3 }, expected);
 
         Assert.Equal(new ConfigurationChange(updated, First), response);
-        Assert.Equal(updated ? (3ul, 4ul, First) : (0ul, 4ul, 4ul), (_configurations.Autopilot.MinQuorum, _configurations.Autopilot.CreateIndex, _configurations.Autopilot.ModifyIndex));
+        Assert.Equal(
+            updated ? (3ul, 4ul, First) : (0ul, 4ul, 4ul),
+            (_configurations.Autopilot.MinQuorum, _configurations.Autopilot.CreateIndex, _configurations.Autopilot.ModifyIndex));
     }
 
     [Fact]

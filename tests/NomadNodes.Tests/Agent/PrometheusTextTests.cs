@@ -27,7 +27,10 @@ public sealed class PrometheusTextTests
     {
         var text = Text(new Metric("nomad.a.b", 1, [new("x", "1")]), new Metric("nomad.a.b", 2, [new("x", "2")]));
 
-        Assert.StartsWith($"# HELP nomad_a_b nomad_a_b\n# TYPE nomad_a_b gauge\nnomad_a_b{{host=\"{Environment.MachineName}\",x=\"1\"}} 1\nnomad_a_b{{", text, StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"# HELP nomad_a_b nomad_a_b\n# TYPE nomad_a_b gauge\nnomad_a_b{{host=\"{Environment.MachineName}\",x=\"1\"}} 1\nnomad_a_b{{",
+            text,
+            StringComparison.Ordinal);
         Assert.Equal(4, text.Count(c => c == '\n'));
     }
 

@@ -56,7 +56,14 @@ public sealed class PublicClientsTests : IAsyncLifetime
         await Server.TellAsync("PUT", "/v1/agent/schedulers/config", """{"num_schedulers": 2, "enabled_schedulers": ["_core", "batch"]}""");
 
         Assert.Equal(2, (await Server.TellAsync("GET", "/v1/agent/schedulers/config")).GetProperty("num_schedulers").GetInt32());
-        Assert.Equal(2, (await Server.TellAsync("GET", "/v1/agent/schedulers")).GetProperty("schedulers").EnumerateArray().Select(worker => worker.GetProperty("id").GetString()).Distinct().Count());
+        Assert.Equal(
+            2,
+            (await Server.TellAsync("GET", "/v1/agent/schedulers"))
+                .GetProperty("schedulers")
+                .EnumerateArray()
+                .Select(worker => worker.GetProperty("id").GetString())
+                .Distinct()
+                .Count());
     }
 
     [Fact]
@@ -96,8 +103,15 @@ public sealed class PublicClientsTests : IAsyncLifetime
     }
 
     private async Task RegisterAsync(int cpu, string more = "") => await Server.TellAsync(
-        "PUT", "/v1/jobs", $$$"""{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Resources": {"CPU": {{{cpu}}}}}]}]}{{{more}}}}""");
+        "PUT",
+        "/v1/jobs",
+        $$$"""{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Resources": {"CPU": {{{cpu}}}}}]}]}{{{more}}}}""");
 
     private async Task<int> CpuAsync() =>
-        (await Server.TellAsync("GET", "/v1/job/web")).GetProperty("TaskGroups")[0].GetProperty("Tasks")[0].GetProperty("Resources").GetProperty("CPU").GetInt32();
+        (await Server.TellAsync("GET", "/v1/job/web"))
+            .GetProperty("TaskGroups")[0]
+            .GetProperty("Tasks")[0]
+            .GetProperty("Resources")
+            .GetProperty("CPU")
+            .GetInt32();
 }

@@ -29,7 +29,12 @@ public sealed class SigningKeyTests : IDisposable
 
         var key = JsonDocument.Parse(_key.ToKeySet()).RootElement.GetProperty("keys")[0];
         using var rsa = RSA.Create(new RSAParameters { Modulus = Decode(key, "n"), Exponent = Decode(key, "e") });
-        Assert.True(rsa.VerifyData(Encoding.ASCII.GetBytes($"{parts[0]}.{parts[1]}"), Base64Url.DecodeFromChars(parts[2]), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1));
+        Assert.True(
+            rsa.VerifyData(
+                Encoding.ASCII.GetBytes($"{parts[0]}.{parts[1]}"),
+                Base64Url.DecodeFromChars(parts[2]),
+                HashAlgorithmName.SHA256,
+                RSASignaturePadding.Pkcs1));
         Assert.Equal("""{"sub":"x"}""", Encoding.UTF8.GetString(Base64Url.DecodeFromChars(parts[1])));
     }
 

@@ -24,7 +24,9 @@ public sealed class ClientUpdateRuleTests
     public void Apply_MovesTheClientsSideAlone()
     {
         var changed = Apply(Placed, AllocClientStatus.Running, healthy: true);
-        Assert.Equal((AllocClientStatus.Running, 20ul, 11ul, Now.ToUnixNanoseconds()), (changed.ClientStatus, changed.ModifyIndex, changed.AllocModifyIndex, changed.ModifyTime));
+        Assert.Equal(
+            (AllocClientStatus.Running, 20ul, 11ul, Now.ToUnixNanoseconds()),
+            (changed.ClientStatus, changed.ModifyIndex, changed.AllocModifyIndex, changed.ModifyTime));
         Assert.Equal(AllocDesiredStatus.Run, changed.DesiredStatus);
     }
 
@@ -51,7 +53,9 @@ public sealed class ClientUpdateRuleTests
     public void Apply_TakesTheTasks_IfTheReportTellsThem()
     {
         var told = new Dictionary<string, TaskState> { ["t"] = new() { State = "running", Restarts = 2 } };
-        Assert.Same(told, ClientUpdateRule.Apply(Placed, new ClientUpdate("a", AllocClientStatus.Running, TaskStates: told), 20, Now).TaskStates);
+        Assert.Same(
+            told,
+            ClientUpdateRule.Apply(Placed, new ClientUpdate("a", AllocClientStatus.Running, TaskStates: told), 20, Now).TaskStates);
     }
 
     [Fact]
@@ -69,7 +73,9 @@ public sealed class ClientUpdateRuleTests
     public void Apply_KeepsTheVerdict_IfItIsTheSameOrNone(bool? verdict)
     {
         var healthy = Apply(Placed, AllocClientStatus.Running, healthy: true);
-        Assert.Same(healthy.DeploymentStatus, ClientUpdateRule.Apply(healthy, new ClientUpdate("a", AllocClientStatus.Complete, verdict), 30, Now).DeploymentStatus);
+        Assert.Same(
+            healthy.DeploymentStatus,
+            ClientUpdateRule.Apply(healthy, new ClientUpdate("a", AllocClientStatus.Complete, verdict), 30, Now).DeploymentStatus);
     }
 
     [Fact]

@@ -30,12 +30,15 @@ public sealed class ArchitectureTests
     }
 
     [Fact]
-    public void OnlyStorage_KnowsEntityFramework() => Assert.All(FilesWith("EntityFrameworkCore"), file => Assert.Equal("Storage", file.Room));
+    public void OnlyStorage_KnowsEntityFramework() =>
+        Assert.All(FilesWith("EntityFrameworkCore"), file => Assert.Equal("Storage", file.Room));
 
     /// <summary>Rules know nothing of HTTP, so that the simulation and the control API can apply them, too.</summary>
     [Fact]
     public void OnlyEndpoints_KnowAspNet() =>
-        Assert.All(FilesWith("Microsoft.AspNetCore"), file => Assert.True(file.IsEndpoint || RoomsWithAspNet.Contains(file.Room), file.Path));
+        Assert.All(
+            FilesWith("Microsoft.AspNetCore"),
+            file => Assert.True(file.IsEndpoint || RoomsWithAspNet.Contains(file.Room), file.Path));
 
     /// <summary>An endpoint is the top of its room: nothing in another room calls it, except for the list of all endpoints.</summary>
     [Fact]
@@ -43,10 +46,12 @@ public sealed class ArchitectureTests
     {
         var endpoints = SourceFile.All.Where(file => file.IsEndpoint).Select(file => file.Name).ToHashSet();
 
-        var callers = SourceFile.All.Where(file => file.Room is not ("Hosting" or "Emulator") && !file.IsEndpoint && file.Words.Overlaps(endpoints));
+        var callers =
+            SourceFile.All.Where(file => file.Room is not ("Hosting" or "Emulator") && !file.IsEndpoint && file.Words.Overlaps(endpoints));
 
         Assert.Empty(callers);
     }
 
-    private static IEnumerable<SourceFile> FilesWith(string text) => SourceFile.All.Where(file => file.Text.Contains(text, StringComparison.Ordinal));
+    private static IEnumerable<SourceFile> FilesWith(string text) =>
+        SourceFile.All.Where(file => file.Text.Contains(text, StringComparison.Ordinal));
 }

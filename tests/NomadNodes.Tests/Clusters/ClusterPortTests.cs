@@ -8,8 +8,10 @@ namespace NomadNodes.Tests.Clusters;
 /// <summary>Clusters with a port, which clients reach that know only NOMAD_ADDR.</summary>
 public sealed class ClusterPortTests : ClusterServer
 {
-    private const string Python = "import json, os, urllib.request; print(len(json.load(urllib.request.urlopen(os.environ['NOMAD_ADDR'] + '/v1/nodes'))))";
-    private const string Node = "fetch(process.env.NOMAD_ADDR + '/v1/nodes').then(response => response.json()).then(nodes => console.log(nodes.length))";
+    private const string Python =
+        "import json, os, urllib.request; print(len(json.load(urllib.request.urlopen(os.environ['NOMAD_ADDR'] + '/v1/nodes'))))";
+    private const string Node =
+        "fetch(process.env.NOMAD_ADDR + '/v1/nodes').then(response => response.json()).then(nodes => console.log(nodes.length))";
 
     [ToolsFact("python3", "node")]
     public async Task Clients_ReachParallelClusters_ByNomadAddrAlone()
@@ -18,7 +20,10 @@ public sealed class ClusterPortTests : ClusterServer
         var two = await StartAsync("two", nodes: 2);
 
         var counts = await Task.WhenAll(
-            RunAsync(one, "python3", "-c", Python), RunAsync(two, "python3", "-c", Python), RunAsync(one, "node", "-e", Node), RunAsync(two, "node", "-e", Node));
+            RunAsync(one, "python3", "-c", Python),
+            RunAsync(two, "python3", "-c", Python),
+            RunAsync(one, "node", "-e", Node),
+            RunAsync(two, "node", "-e", Node));
 
         Assert.Equal(["1", "2", "1", "2"], counts);
     }
@@ -79,7 +84,8 @@ public sealed class ClusterPortTests : ClusterServer
 
     private static async Task<string> RunAsync(string address, string program, params string[] arguments)
     {
-        using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, Environment = { ["NOMAD_ADDR"] = address } })!;
+        using var process = Process.Start(
+            new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, Environment = { ["NOMAD_ADDR"] = address } })!;
         var output = await process.StandardOutput.ReadToEndAsync();
         await process.WaitForExitAsync();
         return output.Trim();

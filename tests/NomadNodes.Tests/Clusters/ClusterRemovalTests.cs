@@ -42,7 +42,8 @@ public sealed class ClusterRemovalTests : ClusterServer
         await Server.TellAsync("DELETE", "/_emulator/clusters/a");
 
         // However each of them is answered, or cut off: none goes on.
-        await Task.WhenAll(((Task[])[delayed, counting, listening]).Select(task => task.ContinueWith(_ => { }, TaskScheduler.Default))).WaitAsync(Soon.TooLong);
+        await Task.WhenAll(((Task[])[delayed, counting, listening]).Select(task => task.ContinueWith(_ => { }, TaskScheduler.Default)))
+            .WaitAsync(Soon.TooLong);
     }
 
     [Fact]

@@ -18,7 +18,8 @@ public abstract class ClusterServer : IAsyncLifetime
 
     /// <param name="host">The Host header with or without a port, or null for the server's address.</param>
     /// <param name="header">The value of X-Emulator-Cluster, or null.</param>
-    internal async Task<(HttpStatusCode Status, string Text)> AskAsync(string? host, string method, string path, string? body = null, string? header = null)
+    internal async Task<(HttpStatusCode Status, string Text)> AskAsync(
+        string? host, string method, string path, string? body = null, string? header = null)
     {
         using var request = new HttpRequestMessage(new HttpMethod(method), path);
         request.Headers.Host = host;

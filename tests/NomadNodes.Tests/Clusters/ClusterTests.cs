@@ -40,7 +40,9 @@ public sealed class ClusterTests : ClusterServer
         await AskAsync(A, "GET", "/v1/nodes");
         await AskAsync(A, "GET", "/v1/nope");
 
-        Assert.Equal("""{"Count":2,"Unknown":{"GET /v1/nope":1}}""", (await TellAsync(A, "GET", "/_emulator")).GetProperty("Requests").GetRawText());
+        Assert.Equal(
+            """{"Count":2,"Unknown":{"GET /v1/nope":1}}""",
+            (await TellAsync(A, "GET", "/_emulator")).GetProperty("Requests").GetRawText());
         Assert.Equal("""{"Count":0,"Unknown":{}}""", (await Server.TellAsync("GET", "/_emulator")).GetProperty("Requests").GetRawText());
     }
 
@@ -52,9 +54,17 @@ public sealed class ClusterTests : ClusterServer
 
         Assert.Equal((HttpStatusCode.ServiceUnavailable, "only in a"), await AskAsync(A, "GET", "/v1/nodes"));
         Assert.Equal((HttpStatusCode.OK, "[]"), await AskAsync(null, "GET", "/v1/nodes"));
-        Assert.Equal("/v1/nodes", Assert.Single((await TellAsync(A, "GET", "/_emulator/requests")).GetProperty("Requests").EnumerateArray()).GetProperty("Path").GetString());
+        Assert.Equal(
+            "/v1/nodes",
+            Assert.Single((await TellAsync(A, "GET", "/_emulator/requests")).GetProperty("Requests").EnumerateArray())
+                .GetProperty("Path")
+                .GetString());
         Assert.Equal("""{"Faults":[]}""", (await AskAsync(null, "GET", "/_emulator/faults")).Text);
-        Assert.Equal(200, Assert.Single((await Server.TellAsync("GET", "/_emulator/requests")).GetProperty("Requests").EnumerateArray()).GetProperty("Status").GetInt32());
+        Assert.Equal(
+            200,
+            Assert.Single((await Server.TellAsync("GET", "/_emulator/requests")).GetProperty("Requests").EnumerateArray())
+                .GetProperty("Status")
+                .GetInt32());
     }
 
     [Theory]
@@ -120,12 +130,20 @@ public sealed class ClusterTests : ClusterServer
     [Fact]
     public async Task Make_HeedsWhatTheBodySays()
     {
-        await MakeAsync("a", """{"Seed": "demo", "Simulation": "manual", "Edition": "community", "Acl": true, "Clock": {"Mode": "manual", "Scale": 2, "Now": "2030-05-01T00:00:00Z"}}""");
+        await MakeAsync(
+            "a",
+            """{"Seed": "demo", "Simulation": "manual", "Edition": "community", "Acl": true, "Clock": {"Mode": "manual", "Scale": 2, "Now": "2030-05-01T00:00:00Z"}}""");
 
         var status = await TellAsync(A, "GET", "/_emulator");
 
-        Assert.Equal(("manual", "community", true), (status.GetProperty("Simulation").GetString(), status.GetProperty("Edition").GetString(), status.GetProperty("Acl").GetBoolean()));
-        Assert.StartsWith("""{"Mode":"manual","Scale":2,"Now":"2030-05-01T00:00:00+00:00",""", status.GetProperty("Clock").GetRawText(), StringComparison.Ordinal);
+        Assert.Equal(
+            ("manual", "community", true),
+            (status.GetProperty("Simulation").GetString(),
+                status.GetProperty("Edition").GetString(), status.GetProperty("Acl").GetBoolean()));
+        Assert.StartsWith(
+            """{"Mode":"manual","Scale":2,"Now":"2030-05-01T00:00:00+00:00",""",
+            status.GetProperty("Clock").GetRawText(),
+            StringComparison.Ordinal);
         Assert.True(status.GetProperty("Counts").GetProperty("Nodes").GetInt32() > 5);
         Assert.Equal(HttpStatusCode.Forbidden, (await AskAsync(A, "GET", "/v1/nodes")).Status);
     }
@@ -161,7 +179,9 @@ public sealed class ClusterTests : ClusterServer
     {
         await MakeAsync("a");
 
-        Assert.Equal(["The cluster 'a' exists already."], await Server.FaultsAsync(HttpStatusCode.Conflict, "POST", "/_emulator/clusters/A"));
+        Assert.Equal(
+            ["The cluster 'a' exists already."],
+            await Server.FaultsAsync(HttpStatusCode.Conflict, "POST", "/_emulator/clusters/A"));
     }
 
     [Fact]
@@ -174,17 +194,33 @@ public sealed class ClusterTests : ClusterServer
 
         await server.TellAsync("POST", "/_emulator/clusters/b");
 
-        Assert.Equal(["The server has 1 clusters besides the default one, which is the limit. Delete one with DELETE /_emulator/clusters/:name, or raise Control:MaxClusters."], errors);
+        Assert.Equal(
+            [
+                "The server has 1 clusters besides the default one, which is the limit. Delete one with DELETE /_emulator/clusters/:name, "
+                    + "or raise Control:MaxClusters.",
+            ],
+            errors);
         await server.DisposeAsync();
     }
 
     [Theory]
-    [InlineData("a.b", null, "'a.b' is not a valid cluster name. Use up to 63 letters, digits and hyphens, as in a host name, with no hyphen at the start or end.")]
-    [InlineData("-a", null, "'-a' is not a valid cluster name. Use up to 63 letters, digits and hyphens, as in a host name, with no hyphen at the start or end.")]
+    [InlineData(
+        "a.b",
+        null,
+        "'a.b' is not a valid cluster name. Use up to 63 letters, digits and hyphens, as in a host name, "
+            + "with no hyphen at the start or end.")]
+    [InlineData(
+        "-a",
+        null,
+        "'-a' is not a valid cluster name. Use up to 63 letters, digits and hyphens, as in a host name, "
+            + "with no hyphen at the start or end.")]
     [InlineData("a", """{"Seed": "nope"}""", "Seed: 'nope' is not one of demo, empty.")]
     [InlineData("a", """{"Edition": "pro"}""", "Edition: 'pro' is not one of enterprise, community.")]
     [InlineData("a", """{"Clock": {"Mode": "fast"}}""", "Mode: 'fast' is not one of real, scaled, manual.")]
-    [InlineData("a", """{"Clock": {"Now": "2030-01-01T00:00:00Z"}}""", "Now: is only valid with the Mode manual. Other clocks start at the real time.")]
+    [InlineData(
+        "a",
+        """{"Clock": {"Now": "2030-01-01T00:00:00Z"}}""",
+        "Now: is only valid with the Mode manual. Other clocks start at the real time.")]
     [InlineData("a", """{"Sead": "demo"}""", "Sead: is not a known member. Did you mean Seed?")]
     public async Task Make_IsRefused_IfItDoesNotFit(string name, string? body, string error)
     {
@@ -221,12 +257,14 @@ public sealed class ClusterTests : ClusterServer
     [Fact]
     public async Task NoCluster_IsToBeFound_IfTheControlApiIsOff()
     {
-        var server = await ControlServer.StartAsync(settings => settings with { Control = new() { Access = NomadNodes.Settings.ControlAccess.Off } });
+        var server = await ControlServer.StartAsync(settings =>
+            settings with { Control = new() { Access = NomadNodes.Settings.ControlAccess.Off } });
         server.Client.DefaultRequestHeaders.Host = "a.localhost";
 
         Assert.Equal("[]", (await server.SendAsync("GET", "/v1/nodes")).Text);
         await server.DisposeAsync();
     }
 
-    private async Task<string> IdentityAsync(string host) => (await TellAsync(host, "GET", "/_emulator/state")).GetProperty("Identity").GetRawText();
+    private async Task<string> IdentityAsync(string host) =>
+        (await TellAsync(host, "GET", "/_emulator/state")).GetProperty("Identity").GetRawText();
 }

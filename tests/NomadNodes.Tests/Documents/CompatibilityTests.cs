@@ -36,7 +36,10 @@ public sealed class CompatibilityTests
     public void Table_HasAnEndpoint_ForEveryPart()
     {
         var endpoints = CompatibilityTable.Rows.Where(row => row.IsEndpoint).SelectMany(row => row.Endpoints).ToHashSet();
-        var parts = CompatibilityTable.Rows.Where(row => !row.IsEndpoint && row.Path != EveryPath).SelectMany(row => row.Endpoints).ToHashSet();
+        var parts = CompatibilityTable.Rows
+            .Where(row => !row.IsEndpoint && row.Path != EveryPath)
+            .SelectMany(row => row.Endpoints)
+            .ToHashSet();
 
         Assert.NotEmpty(parts);
         Assert.Subset(endpoints, parts);
@@ -48,7 +51,11 @@ public sealed class CompatibilityTests
 
     private static IEnumerable<string> Describe(Endpoint endpoint)
     {
-        var path = "/" + ((RouteEndpoint)endpoint).RoutePattern.RawText!.Trim('/').Replace("{", ":", StringComparison.Ordinal).Replace("}", "", StringComparison.Ordinal);
+        var path = "/"
+            + ((RouteEndpoint)endpoint)
+                .RoutePattern.RawText!.Trim('/')
+                .Replace("{", ":", StringComparison.Ordinal)
+                .Replace("}", "", StringComparison.Ordinal);
         return (endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? []).Select(method => $"{method} {path}");
     }
 }

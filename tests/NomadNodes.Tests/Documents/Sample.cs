@@ -5,7 +5,8 @@ namespace NomadNodes.Tests.Documents;
 /// <summary>A request in Nomad's documentation, and the members that its response must have.</summary>
 internal sealed record Sample(int Status, string Method, string Target, string? Body, IReadOnlyList<SampleMember> Members)
 {
-    internal static IReadOnlyList<Sample> All { get; } = [.. Read(File.ReadAllText(Repository.PathOf("tests", "NomadNodes.Tests", "Documents", "samples.txt")))];
+    internal static IReadOnlyList<Sample> All { get; } =
+        [.. Read(File.ReadAllText(Repository.PathOf("tests", "NomadNodes.Tests", "Documents", "samples.txt")))];
 
     /// <summary>Without the query, and with <c>:id</c> where the ID is.</summary>
     internal string Path

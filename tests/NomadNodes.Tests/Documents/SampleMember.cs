@@ -16,7 +16,8 @@ internal sealed record SampleMember(string Path, string Kind, bool IsFilled)
     }
 
     /// <summary>Whether any of the values that the path leads to is what the documentation promises.</summary>
-    internal bool IsIn(JsonElement response) => ValuesOf(response, Path.Split('/')).Any(value => IsOfKind(value) && (!IsFilled || HasContent(value)));
+    internal bool IsIn(JsonElement response) =>
+        ValuesOf(response, Path.Split('/')).Any(value => IsOfKind(value) && (!IsFilled || HasContent(value)));
 
     private bool IsOfKind(JsonElement value) => Kind switch
     {
@@ -49,7 +50,8 @@ internal sealed record SampleMember(string Path, string Kind, bool IsFilled)
         var next = (name, value.ValueKind) switch
         {
             ("*", JsonValueKind.Array) => value.EnumerateArray().AsEnumerable(),
-            (_, JsonValueKind.Object) => value.EnumerateObject().Where(member => name == "*" || member.Name == name).Select(member => member.Value),
+            (_, JsonValueKind.Object) =>
+                value.EnumerateObject().Where(member => name == "*" || member.Name == name).Select(member => member.Value),
             _ => [],
         };
         return next.SelectMany(one => ValuesOf(one, path[1..]));

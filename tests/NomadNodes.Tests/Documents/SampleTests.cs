@@ -25,7 +25,10 @@ public sealed class SampleTests
         }
 
         var response = JsonSerializer.Deserialize<JsonElement>(text);
-        Assert.Empty(sample.Members.Where(member => !member.IsIn(response) && !IsChanged(sample, member)).Select(member => $"{sample.Target}: {member}"));
+        Assert.Empty(
+            sample.Members
+                .Where(member => !member.IsIn(response) && !IsChanged(sample, member))
+                .Select(member => $"{sample.Target}: {member}"));
     }
 
     [Fact]
@@ -49,7 +52,8 @@ public sealed class SampleTests
         ChangedMember.All,
         changed => Assert.Contains(Sample.All, sample => sample.Members.Any(member => changed.Covers(sample.Path, member.Path))));
 
-    private static bool IsChanged(Sample sample, SampleMember member) => ChangedMember.All.Any(changed => changed.Covers(sample.Path, member.Path));
+    private static bool IsChanged(Sample sample, SampleMember member) =>
+        ChangedMember.All.Any(changed => changed.Covers(sample.Path, member.Path));
 
     private static Task<DedicatedServer> StartDemoAsync() => DedicatedServer.StartAsync(settings => settings with { Seed = "demo" });
 }

@@ -25,7 +25,8 @@ public sealed class BodyLimitTests : IAsyncLifetime
     public void ChunkedBody_Is413_WhenItGetsTooLarge()
     {
         using var connection = new RawHttp(_server.Port);
-        connection.SendText($"PUT /_emulator/nodes HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n3e9\r\n{new string(' ', 1001)}\r\n");
+        connection.SendText(
+            $"PUT /_emulator/nodes HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n3e9\r\n{new string(' ', 1001)}\r\n");
 
         Assert.Equal(413, connection.Receive("PUT").Status);
     }

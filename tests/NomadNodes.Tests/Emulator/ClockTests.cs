@@ -22,12 +22,17 @@ public sealed class ClockTests : IAsyncLifetime
         const string start = """{"Mode":"manual","Scale":1,"Now":"2026-01-01T00:00:00+00:00",""";
 
         Assert.StartsWith(start, (await _server.TellAsync("GET", "/_emulator/clock")).GetRawText(), StringComparison.Ordinal);
-        Assert.StartsWith(start, (await _server.TellAsync("GET", "/_emulator")).GetProperty("Clock").GetRawText(), StringComparison.Ordinal);
+        Assert.StartsWith(
+            start,
+            (await _server.TellAsync("GET", "/_emulator")).GetProperty("Clock").GetRawText(),
+            StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task UnknownMember_IsRefused_WithThoseThatCanBeSent() =>
-        Assert.Equal(["Until: is not a known member. The members are By, To."], await _server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/clock/advance", """{"Until": "1s"}"""));
+        Assert.Equal(
+            ["Until: is not a known member. The members are By, To."],
+            await _server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/clock/advance", """{"Until": "1s"}"""));
 
     [Fact]
     public async Task Advance_ToNext_ReachesTheNextDueTime()
@@ -69,19 +74,36 @@ public sealed class ClockTests : IAsyncLifetime
         var scaled = await _server.TellAsync("PUT", "/_emulator/clock", """{"Mode": "scaled", "Scale": 1000}""");
         await _server.TellAsync("POST", "/_emulator/reset");
 
-        Assert.Equal(("manual", "2026-02-01T00:00:00+00:00"), (moved.GetProperty("Mode").GetString(), moved.GetProperty("Now").GetString()));
+        Assert.Equal(
+            ("manual", "2026-02-01T00:00:00+00:00"),
+            (moved.GetProperty("Mode").GetString(), moved.GetProperty("Now").GetString()));
         Assert.Equal(("scaled", 1000), (scaled.GetProperty("Mode").GetString(), scaled.GetProperty("Scale").GetInt32()));
         var reset = await _server.TellAsync("GET", "/_emulator/clock");
-        Assert.Equal(("manual", 1, "2026-01-01T00:00:00+00:00"), (reset.GetProperty("Mode").GetString(), reset.GetProperty("Scale").GetInt32(), reset.GetProperty("Now").GetString()));
+        Assert.Equal(
+            ("manual", 1, "2026-01-01T00:00:00+00:00"),
+            (reset.GetProperty("Mode").GetString(), reset.GetProperty("Scale").GetInt32(), reset.GetProperty("Now").GetString()));
     }
 
     [Theory]
     [InlineData("PUT", "", """{"Mode": "fast"}""", "Mode: 'fast' is not one of real, scaled, manual.")]
     [InlineData("PUT", "", """{"Scale": 0}""", "Scale: 0 is not between 0.001 and 1000000.")]
     [InlineData("PUT", "", """{"Now": "soon"}""", "Now: 'soon' is not a valid time. Write it as 2026-01-01T00:00:00Z.")]
-    [InlineData("PUT", "", """{"Now": "2025-12-31T23:59:59Z"}""", "Now: 2025-12-31T23:59:59Z is before the clock's current time, 2026-01-01T00:00:00Z. Use a later time; only a reset turns the clock back.")]
-    [InlineData("PUT", "", """{"Now": "2999-01-01T00:00:00Z"}""", "The clock cannot be advanced that far: 87840h at once, and not beyond 2250-01-01T00:00:00Z.")]
-    [InlineData("POST", "/advance", """{"By": "2000000h"}""", "The clock cannot be advanced that far: 87840h at once, and not beyond 2250-01-01T00:00:00Z.")]
+    [InlineData(
+        "PUT",
+        "",
+        """{"Now": "2025-12-31T23:59:59Z"}""",
+        "Now: 2025-12-31T23:59:59Z is before the clock's current time, 2026-01-01T00:00:00Z. "
+            + "Use a later time; only a reset turns the clock back.")]
+    [InlineData(
+        "PUT",
+        "",
+        """{"Now": "2999-01-01T00:00:00Z"}""",
+        "The clock cannot be advanced that far: 87840h at once, and not beyond 2250-01-01T00:00:00Z.")]
+    [InlineData(
+        "POST",
+        "/advance",
+        """{"By": "2000000h"}""",
+        "The clock cannot be advanced that far: 87840h at once, and not beyond 2250-01-01T00:00:00Z.")]
     [InlineData("POST", "/advance", """{"By": "-1s"}""", "By: '-1s' is negative. Use 0s or more.")]
     [InlineData("POST", "/advance", """{"By": "1d"}""", "By: '1d' is not a valid duration. Use 500ms, 90s or 1h30m.")]
     [InlineData("POST", "/advance", "", "By: is missing. Use 500ms, 90s or 1h30m.")]
@@ -99,7 +121,10 @@ public sealed class ClockTests : IAsyncLifetime
         {
             await _server.TellAsync("POST", "/_emulator/reset");
             await _server.TellAsync("PUT", "/_emulator/nodes", """[{"Name": "a", "Status": "ready"}, {"Name": "b", "Status": "ready"}]""");
-            var nodes = (await _server.TellAsync("GET", "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("ID").GetString()).ToList();
+            var nodes = (await _server.TellAsync("GET", "/v1/nodes"))
+                .EnumerateArray()
+                .Select(node => node.GetProperty("ID").GetString())
+                .ToList();
             foreach (var id in nodes)
             {
                 await _server.TellAsync("PUT", $"/_emulator/node/{id}/silence", """{"Silent": true}""");
@@ -110,6 +135,11 @@ public sealed class ClockTests : IAsyncLifetime
         }
 
         Assert.Equal(histories[0], histories[1]);
-        Assert.Equal(2, JsonDocument.Parse(histories[0]).RootElement.GetProperty("Nodes").EnumerateArray().Count(node => node.GetProperty("Status").GetString() == "down"));
+        Assert.Equal(
+            2,
+            JsonDocument.Parse(histories[0])
+                .RootElement.GetProperty("Nodes")
+                .EnumerateArray()
+                .Count(node => node.GetProperty("Status").GetString() == "down"));
     }
 }

@@ -85,15 +85,25 @@ public sealed class DeterminismTests : IAsyncLifetime
     private static async Task<string> LiveAsync(ControlServer server)
     {
         await server.TellAsync("POST", "/_emulator/nodes/scale", """{"Count": 3}""");
-        var node = (await server.TellAsync("PUT", "/_emulator/nodes", """{"Nodes": [{"Name": "late", "Status": "ready"}], "Fill": true}""")).GetProperty("Nodes")[0].GetProperty("ID").GetString();
-        await server.TellAsync("PUT", "/v1/jobs", """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 4, "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}""");
+        var node = (await server.TellAsync("PUT", "/_emulator/nodes", """{"Nodes": [{"Name": "late", "Status": "ready"}], "Fill": true}"""))
+            .GetProperty("Nodes")[0]
+            .GetProperty("ID")
+            .GetString();
+        await server.TellAsync(
+            "PUT",
+            "/v1/jobs",
+            """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 4, "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}""");
         await server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
         await server.TellAsync("PUT", $"/v1/node/{node}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
         await server.TellAsync("PUT", $"/_emulator/node/{node}/silence", """{"Silent": true}""");
         await server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "2h"}""");
         var state = (await server.SendAsync("GET", "/_emulator/state?secrets=true")).Text;
-        return state.Replace((await server.TellAsync("GET", "/_emulator/state?secrets=true")).GetProperty("Identity").GetRawText(), "", StringComparison.Ordinal);
+        return state.Replace(
+            (await server.TellAsync("GET", "/_emulator/state?secrets=true")).GetProperty("Identity").GetRawText(),
+            "",
+            StringComparison.Ordinal);
     }
 
-    private static async Task<string?> NowAsync(ControlServer server) => (await server.TellAsync("GET", "/_emulator/clock")).GetProperty("Now").GetString();
+    private static async Task<string?> NowAsync(ControlServer server) =>
+        (await server.TellAsync("GET", "/_emulator/clock")).GetProperty("Now").GetString();
 }

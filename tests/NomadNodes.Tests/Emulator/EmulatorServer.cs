@@ -15,13 +15,16 @@ internal sealed class EmulatorServer : IAsyncDisposable
 
     public int Port => _server.Port;
 
-    public static async Task<EmulatorServer> StartAsync(Func<ServerSettings, ServerSettings> change) => new(await ControlServer.StartAsync(change));
+    public static async Task<EmulatorServer> StartAsync(Func<ServerSettings, ServerSettings> change) =>
+        new(await ControlServer.StartAsync(change));
 
-    public Task<(HttpStatusCode Status, string Text)> SendAsync(string method, string path, string? body = null) => _server.SendAsync(method, path, body);
+    public Task<(HttpStatusCode Status, string Text)> SendAsync(string method, string path, string? body = null) =>
+        _server.SendAsync(method, path, body);
 
     public Task<JsonElement> TellAsync(string method, string path, string? body = null) => _server.TellAsync(method, path, body);
 
-    public Task<string[]> FaultsAsync(HttpStatusCode expected, string method, string path, string? body = null) => _server.FaultsAsync(expected, method, path, body);
+    public Task<string[]> FaultsAsync(HttpStatusCode expected, string method, string path, string? body = null) =>
+        _server.FaultsAsync(expected, method, path, body);
 
     public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 }

@@ -7,7 +7,8 @@ public sealed class ExpireTests : IAsyncLifetime
 {
     private const int Nodes = 10;
 
-    private readonly ControlServer _server = new(settings => settings with { Simulation = settings.Simulation with { SchedulingDelay = TimeSpan.Zero } });
+    private readonly ControlServer _server =
+        new(settings => settings with { Simulation = settings.Simulation with { SchedulingDelay = TimeSpan.Zero } });
 
     public Task InitializeAsync() => _server.InitializeAsync();
 
@@ -17,7 +18,10 @@ public sealed class ExpireTests : IAsyncLifetime
     public async Task Response_ComesAfterTheAllocationsAreLost()
     {
         await _server.TellAsync("POST", "/_emulator/nodes/scale", $$"""{"Count": {{Nodes}}}""");
-        await _server.TellAsync("PUT", "/v1/jobs", """{"Job": {"ID": "web", "Type": "system", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "i"}}]}]}}""");
+        await _server.TellAsync(
+            "PUT",
+            "/v1/jobs",
+            """{"Job": {"ID": "web", "Type": "system", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "i"}}]}]}}""");
         await _server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
         var placed = (await _server.TellAsync("GET", "/v1/job/web/allocations")).EnumerateArray().ToList();
         Assert.Equal(Nodes, placed.Count);

@@ -19,7 +19,8 @@ public sealed class ExtremeValueTests : IAsyncLifetime
 
     private static readonly string[] Reads =
     [
-        "/v1/nodes?resources=true", "/v1/jobs", "/v1/allocations?resources=true", "/v1/evaluations", "/v1/deployments", "/v1/metrics", "/v1/jobs/statuses", "/_emulator/clock", "/_emulator/state",
+        "/v1/nodes?resources=true", "/v1/jobs", "/v1/allocations?resources=true", "/v1/evaluations",
+        "/v1/deployments", "/v1/metrics", "/v1/jobs/statuses", "/_emulator/clock", "/_emulator/state",
     ];
 
     private readonly ConcurrentQueue<string> _log = new();
@@ -57,10 +58,22 @@ public sealed class ExtremeValueTests : IAsyncLifetime
 
     private async Task<string> CreateStateAsync()
     {
-        await _server.SendAsync("POST", "/_emulator/nodes/scale", """{"Count":5,"Template":{"Drivers":{"mock_driver":{"Detected":true,"Healthy":true}}}}""");
-        await RegisterAsync("failing", "service", """ "Disconnect":{"LostAfter":600000000000},"ReschedulePolicy":{"Delay":5000000000,"DelayFunction":"exponential","MaxDelay":60000000000,"Unlimited":true}""", """{"run_for":"20s","exit_code":1}""");
+        await _server.SendAsync(
+            "POST",
+            "/_emulator/nodes/scale",
+            """{"Count":5,"Template":{"Drivers":{"mock_driver":{"Detected":true,"Healthy":true}}}}""");
+        await RegisterAsync(
+            "failing",
+            "service",
+            """ "Disconnect":{"LostAfter":600000000000},"ReschedulePolicy":{"Delay":5000000000,"DelayFunction":"exponential","MaxDelay":60000000000,"Unlimited":true}""",
+            """{"run_for":"20s","exit_code":1}""");
         await RegisterAsync("rolling", "service", """ "Update":{"MaxParallel":1,"Canary":1,"AutoPromote":true}""", """{"run_for":"9h"}""");
-        await RegisterAsync("periodic", "batch", "\"Count\":1", """{"run_for":"20s"}""", ",\"Periodic\":{\"Enabled\":true,\"Spec\":\"* * * * *\",\"SpecType\":\"cron\"}");
+        await RegisterAsync(
+            "periodic",
+            "batch",
+            "\"Count\":1",
+            """{"run_for":"20s"}""",
+            ",\"Periodic\":{\"Enabled\":true,\"Spec\":\"* * * * *\",\"SpecType\":\"cron\"}");
         await RegisterAsync("everywhere", "system", "\"Count\":1", "{}");
         await _server.SendAsync("POST", "/_emulator/clock/advance", """{"By":"70s"}""");
         await RegisterAsync("rolling", "service", """ "Update":{"MaxParallel":1,"Canary":1,"AutoPromote":true}""", """{"run_for":"10h"}""");

@@ -23,7 +23,10 @@ public sealed class FailedCallTests : IDisposable
         Assert.Equal(
             ["the write could not be saved, and nothing has changed; see the server's log for the reason"],
             await server.FaultsAsync(HttpStatusCode.InternalServerError, method, path, body));
-        Assert.Equal((HttpStatusCode.InternalServerError, "the write could not be saved, and nothing has changed; see the server's log for the reason"),
+        Assert.Equal(
+            (
+                HttpStatusCode.InternalServerError,
+                "the write could not be saved, and nothing has changed; see the server's log for the reason"),
             await server.SendAsync("PUT", "/v1/node/pool/x", """{"Name": "x"}"""));
 
         await server.DisposeAsync();

@@ -54,7 +54,9 @@ public sealed class GuardHeaderTests(ControlServer server) : IClassFixture<Contr
     public void PageOfThisServer_IsAnswered_AndNoOther(string host, string origin, int status)
     {
         using var connection = new RawHttp(server.Port);
-        connection.SendText($"POST /_emulator/clock/advance HTTP/1.1\r\nHost: {host}\r\nOrigin: {origin}\r\nSec-Fetch-Site: same-origin\r\nContent-Length: 0\r\n\r\n");
+        connection.SendText(
+            $"POST /_emulator/clock/advance HTTP/1.1\r\nHost: {host}\r\nOrigin: {origin}\r\nSec-Fetch-Site: "
+                + "same-origin\r\nContent-Length: 0\r\n\r\n");
 
         // An empty body is a validation error of the call itself: the guard let it pass.
         Assert.Equal(status == 200 ? 400 : status, connection.Receive("POST").Status);
@@ -64,7 +66,11 @@ public sealed class GuardHeaderTests(ControlServer server) : IClassFixture<Contr
     public void Preflight_IsRefused_WithoutAnyPermission()
     {
         var response = RawHttp.Exchange(
-            server.Port, "OPTIONS /_emulator/reset", "Origin: http://evil.example", "Access-Control-Request-Method: POST", "Access-Control-Request-Private-Network: true");
+            server.Port,
+            "OPTIONS /_emulator/reset",
+            "Origin: http://evil.example",
+            "Access-Control-Request-Method: POST",
+            "Access-Control-Request-Private-Network: true");
 
         Assert.Equal(403, response.Status);
         Assert.DoesNotContain(response.Headers, header => header.StartsWith("Access-Control", StringComparison.OrdinalIgnoreCase));
@@ -77,7 +83,8 @@ public sealed class GuardHeaderTests(ControlServer server) : IClassFixture<Contr
     [InlineData("Forwarded: for=8.8.8.8;host=evil.example")]
     [InlineData("X-Forwarded-Host: evil.example")]
     [InlineData("Referer: http://evil.example/")]
-    public void OtherHeader_MakesNoDifference(string header) => Assert.Equal(200, RawHttp.Exchange(server.Port, "GET /_emulator", header).Status);
+    public void OtherHeader_MakesNoDifference(string header) =>
+        Assert.Equal(200, RawHttp.Exchange(server.Port, "GET /_emulator", header).Status);
 
     [Theory]
     [MemberData(nameof(KnownHosts))]
@@ -114,7 +121,8 @@ public sealed class GuardHeaderTests(ControlServer server) : IClassFixture<Contr
     [InlineData("http://localhost/_emulator", "evil.example")]
     [InlineData("http://evil.example/_emulator", "localhost")]
     [InlineData("http://localhost/_emulator", "localhost")]
-    public void AbsoluteTarget_IsRefused_BecauseItOverridesTheHost(string target, string host) => Assert.Equal(403, SendTo(host, $"GET {target}").Status);
+    public void AbsoluteTarget_IsRefused_BecauseItOverridesTheHost(string target, string host) =>
+        Assert.Equal(403, SendTo(host, $"GET {target}").Status);
 
     [Theory]
     [InlineData("X-HTTP-Method-Override: PUT")]

@@ -74,7 +74,9 @@ public sealed class GuardPathTests(GuardPathTests.GuardedServer guarded) : IClas
         var response = RawHttp.Exchange(_server.Port, $"GET {target}");
 
         Assert.Equal(403, response.Status);
-        Assert.Equal("""{"Errors":["The header X-Emulator-Token is missing or wrong. Send the value of the setting Control:Token."]}""", response.Text);
+        Assert.Equal(
+            """{"Errors":["The header X-Emulator-Token is missing or wrong. Send the value of the setting Control:Token."]}""",
+            response.Text);
     }
 
     [Theory]
@@ -92,7 +94,8 @@ public sealed class GuardPathTests(GuardPathTests.GuardedServer guarded) : IClas
         Assert.InRange(RawHttp.Exchange(_server.Port, "CONNECT localhost:4646", "X-Emulator-Token: s3cret").Status, 300, 499);
 
     [Fact]
-    public void EmulatedSurface_NeedsNoToken() => Assert.Equal(200, RawHttp.Exchange(_server.Port, "GET /v1/nodes", "Origin: http://evil.example").Status);
+    public void EmulatedSurface_NeedsNoToken() =>
+        Assert.Equal(200, RawHttp.Exchange(_server.Port, "GET /v1/nodes", "Origin: http://evil.example").Status);
 
     /// <summary>Shared, because nothing changes it.</summary>
     public sealed class GuardedServer : IAsyncLifetime

@@ -28,7 +28,9 @@ public sealed class GuardSettingsTests
     public async Task Loopback_AnswersThisMachineOnly(string? address, int status)
     {
         Assert.Equal(status, await StatusAsync(new ControlSettings(), address));
-        Assert.Equal(status, await StatusAsync(new ControlSettings(), address, headers: [("X-Forwarded-For", "127.0.0.1"), ("X-Real-IP", "127.0.0.1")]));
+        Assert.Equal(
+            status,
+            await StatusAsync(new ControlSettings(), address, headers: [("X-Forwarded-For", "127.0.0.1"), ("X-Real-IP", "127.0.0.1")]));
     }
 
     [Theory]
@@ -54,7 +56,10 @@ public sealed class GuardSettingsTests
         (string, string)[] headers = [("Origin", "http://site.example"), ("X-Emulator-Token", "secret")];
 
         Assert.Equal(403, await StatusAsync(new ControlSettings { Token = "secret" }, "127.0.0.1", host: "site.example", headers: headers));
-        Assert.Equal(200, await StatusAsync(new ControlSettings { Token = "secret", Hosts = ["site.example"] }, "127.0.0.1", host: "site.example", headers: headers));
+        Assert.Equal(
+            200,
+            await StatusAsync(
+                new ControlSettings { Token = "secret", Hosts = ["site.example"] }, "127.0.0.1", host: "site.example", headers: headers));
     }
 
     [Theory]
@@ -70,7 +75,12 @@ public sealed class GuardSettingsTests
 
     [Fact]
     public async Task Off_IsNotThere_EvenWithTheToken() =>
-        Assert.Equal(404, await StatusAsync(new ControlSettings { Access = ControlAccess.Off, Token = "t" }, "127.0.0.1", headers: [("X-Emulator-Token", "t")]));
+        Assert.Equal(
+            404,
+            await StatusAsync(
+                new ControlSettings { Access = ControlAccess.Off, Token = "t" },
+                "127.0.0.1",
+                headers: [("X-Emulator-Token", "t")]));
 
     [Theory]
     [InlineData("gehéi", 403)]
@@ -85,7 +95,9 @@ public sealed class GuardSettingsTests
     public async Task Token_IsWantedOnce()
     {
         Assert.Equal(403, await StatusAsync(WithToken, "127.0.0.1"));
-        Assert.Equal(403, await StatusAsync(WithToken, "127.0.0.1", headers: [("X-Emulator-Token", Wire("gehéim")), ("X-Emulator-Token", "x")]));
+        Assert.Equal(
+            403,
+            await StatusAsync(WithToken, "127.0.0.1", headers: [("X-Emulator-Token", Wire("gehéim")), ("X-Emulator-Token", "x")]));
         Assert.Equal(403, await StatusAsync(WithToken, "127.0.0.1", headers: [("X-Nomad-Token", Wire("gehéim"))]));
     }
 
@@ -102,7 +114,8 @@ public sealed class GuardSettingsTests
     /// <summary>UTF-8 bytes as the server's Latin-1 reading of headers shows them.</summary>
     private static string Wire(string token) => System.Text.Encoding.Latin1.GetString(System.Text.Encoding.UTF8.GetBytes(token));
 
-    private static async Task<int> StatusAsync(ControlSettings settings, string? address, string host = "localhost", (string Name, string Value)[]? headers = null)
+    private static async Task<int> StatusAsync(
+        ControlSettings settings, string? address, string host = "localhost", (string Name, string Value)[]? headers = null)
     {
         using var services = new ServiceCollection().BuildServiceProvider();
         var app = new ApplicationBuilder(services);

@@ -42,7 +42,10 @@ public sealed class NodeCallTests : IAsyncLifetime
     {
         _clock.Advance(TimeSpan.FromSeconds(5));
 
-        await _server.TellAsync("PUT", $"{Node}/events", """[{"Message": "a", "Subsystem": "Driver"}, {"Message": "b", "Timestamp": "2020-02-02T02:02:02Z"}]""");
+        await _server.TellAsync(
+            "PUT",
+            $"{Node}/events",
+            """[{"Message": "a", "Subsystem": "Driver"}, {"Message": "b", "Timestamp": "2020-02-02T02:02:02Z"}]""");
 
         var events = (await _server.ReadNodeAsync()).GetProperty("Events").EnumerateArray().Skip(1).ToList();
         Assert.Equal(["2026-01-01T00:00:05Z", "2020-02-02T02:02:02Z"], events.Select(one => one.GetProperty("Timestamp").GetString()));
@@ -112,7 +115,9 @@ public sealed class NodeCallTests : IAsyncLifetime
         Assert.Equal("down", node.GetProperty("Status").GetString());
         Assert.Equal(9, node.GetProperty("LastMissedHeartbeatIndex").GetInt32());
         Assert.Equal(9, node.GetProperty("ModifyIndex").GetInt32());
-        Assert.Equal(new DateTimeOffset(2026, 1, 1, 0, 0, 3, TimeSpan.Zero).ToUnixTimeSeconds(), node.GetProperty("StatusUpdatedAt").GetInt64());
+        Assert.Equal(
+            new DateTimeOffset(2026, 1, 1, 0, 0, 3, TimeSpan.Zero).ToUnixTimeSeconds(),
+            node.GetProperty("StatusUpdatedAt").GetInt64());
         Assert.Equal(
             """{"Message":"Node heartbeat missed","Subsystem":"Cluster","Details":null,"Timestamp":"2026-01-01T00:00:03Z","CreateIndex":9}""",
             node.GetProperty("Events")[1].GetRawText());
@@ -167,5 +172,7 @@ public sealed class NodeCallTests : IAsyncLifetime
 
     [Fact]
     public async Task Node_MayBeNamedInAnyCase() =>
-        Assert.Equal(JsonValueKind.Object, (await _server.TellAsync("GET", "/_emulator/node/" + ControlServer.NodeId.ToUpperInvariant())).ValueKind);
+        Assert.Equal(
+            JsonValueKind.Object,
+            (await _server.TellAsync("GET", "/_emulator/node/" + ControlServer.NodeId.ToUpperInvariant())).ValueKind);
 }

@@ -51,12 +51,16 @@ public sealed class NodeCallValidationTests(ControlServer server) : IClassFixtur
     [Theory]
     [MemberData(nameof(Bodies))]
     public async Task Call_SaysAllThatIsWrong(string call, string? body, string[] errors) =>
-        Assert.Equal(errors, await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", $"/_emulator/node/{ControlServer.NodeId}/{call}", body));
+        Assert.Equal(
+            errors,
+            await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", $"/_emulator/node/{ControlServer.NodeId}/{call}", body));
 
     [Theory]
     [MemberData(nameof(Calls))]
     public async Task Call_Is404_IfThereIsNoSuchNode(string method, string call, string? body) =>
-        Assert.Equal(["node not found"], await server.FaultsAsync(HttpStatusCode.NotFound, method, $"/_emulator/node/{ControlServer.NodeId}{call}", body));
+        Assert.Equal(
+            ["node not found"],
+            await server.FaultsAsync(HttpStatusCode.NotFound, method, $"/_emulator/node/{ControlServer.NodeId}{call}", body));
 
     [Theory]
     [MemberData(nameof(Calls))]
@@ -91,5 +95,6 @@ public sealed class NodeCallValidationTests(ControlServer server) : IClassFixtur
     [InlineData("/_emulator/reset/now")]
     public async Task UnknownPath_Is404_AndSaysSo(string path) =>
         Assert.Equal(
-            ["The control API does not have this endpoint. GET /_emulator and /swagger list the endpoints."], await server.FaultsAsync(HttpStatusCode.NotFound, "GET", path));
+            ["The control API does not have this endpoint. GET /_emulator and /swagger list the endpoints."],
+            await server.FaultsAsync(HttpStatusCode.NotFound, "GET", path));
 }

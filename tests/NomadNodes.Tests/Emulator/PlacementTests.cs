@@ -27,7 +27,8 @@ public sealed class PlacementTests : ControlTest
         var alloc = await ReadAsync(placed);
         Assert.Equal(
             ("web", "g", ControlServer.NodeId, "web", "running", "run", "default"),
-            (Text(alloc, "JobID"), Text(alloc, "TaskGroup"), Text(alloc, "NodeID"), Text(alloc, "NodeName"), Text(alloc, "ClientStatus"), Text(alloc, "DesiredStatus"), Text(alloc, "Namespace")));
+            (Text(alloc, "JobID"), Text(alloc, "TaskGroup"), Text(alloc, "NodeID"), Text(alloc, "NodeName"),
+                Text(alloc, "ClientStatus"), Text(alloc, "DesiredStatus"), Text(alloc, "Namespace")));
         Assert.True(alloc.GetProperty("DeploymentStatus").GetProperty("Healthy").GetBoolean());
         Assert.Equal("running", Text(alloc.GetProperty("TaskStates").GetProperty("side"), "State"));
         Assert.Equal("complete", Text(await Server.TellAsync("GET", $"/v1/evaluation/{Text(alloc, "EvalID")}"), "Status"));
@@ -48,14 +49,21 @@ public sealed class PlacementTests : ControlTest
 
         Assert.Equal(["web.g[0]", "web.g[1]"], allocs.Select(alloc => Text(alloc, "Name")));
         Assert.Equal([300, 300], allocs.Select(alloc => alloc.GetProperty("Resources").GetProperty("CPU").GetInt32()));
-        Assert.Equal([20000, 20001], allocs.Select(alloc => alloc.GetProperty("AllocatedResources").GetProperty("Shared").GetProperty("Ports")[0].GetProperty("Value").GetInt32()));
+        Assert.Equal(
+            [20000, 20001],
+            allocs.Select(alloc =>
+                alloc.GetProperty("AllocatedResources").GetProperty("Shared").GetProperty("Ports")[0].GetProperty("Value").GetInt32()));
         Assert.Equal(Text(allocs[0], "EvalID"), Text(allocs[1], "EvalID"));
     }
 
     /// <summary>Statuses of the allocations, and what the job is then.</summary>
     public static TheoryData<string[], string, string> Statuses => new()
     {
-        { ["running", "running", "failed"], "running", """{"Queued":0,"Complete":0,"Failed":1,"Running":2,"Starting":0,"Lost":0,"Unknown":0}""" },
+        {
+            ["running", "running", "failed"],
+            "running",
+            """{"Queued":0,"Complete":0,"Failed":1,"Running":2,"Starting":0,"Lost":0,"Unknown":0}"""
+        },
         { ["complete", "lost"], "dead", """{"Queued":0,"Complete":1,"Failed":0,"Running":0,"Starting":0,"Lost":1,"Unknown":0}""" },
         { ["", "unknown"], "running", """{"Queued":0,"Complete":0,"Failed":0,"Running":0,"Starting":1,"Lost":0,"Unknown":1}""" },
     };
@@ -68,7 +76,10 @@ public sealed class PlacementTests : ControlTest
         await Server.TellAsync("POST", "/_emulator/reset", """{"Simulation": "manual"}""");
         await Server.RegisterAsync();
 
-        await Server.TellAsync("PUT", Path, $"[{string.Join(',', statuses.Select((status, i) => One($""" {(i == 0 ? $"\"Job\": {Web}" : "\"JobID\": \"web\"")}, "ClientStatus": "{status}" """)))}]");
+        await Server.TellAsync(
+            "PUT",
+            Path,
+            $"[{string.Join(',', statuses.Select((status, i) => One($""" {(i == 0 ? $"\"Job\": {Web}" : "\"JobID\": \"web\"")}, "ClientStatus": "{status}" """)))}]");
 
         Assert.Equal(job, Text(await Server.TellAsync("GET", "/v1/job/web"), "Status"));
         Assert.Equal(summary, (await Server.TellAsync("GET", "/v1/job/web/summary")).GetProperty("Summary").GetProperty("g").GetRawText());
@@ -81,7 +92,8 @@ public sealed class PlacementTests : ControlTest
         await Server.RegisterAsync();
         await Server.TellAsync("PUT", Path, $"[{One($""" "Job": {Web}, "ClientStatus": "failed" """)}, {One(""" "JobID": "web" """)}]");
 
-        var response = await Server.TellAsync("PUT", Path, $"[{One(""" "JobID": "web" """)}, {One(""" "JobID": "web", "Name": "web.g[9]" """)}]");
+        var response = await Server.TellAsync(
+            "PUT", Path, $"[{One(""" "JobID": "web" """)}, {One(""" "JobID": "web", "Name": "web.g[9]" """)}]");
 
         Assert.Equal(["web.g[0]", "web.g[9]"], response.GetProperty("Allocations").EnumerateArray().Select(alloc => Text(alloc, "Name")));
     }
@@ -92,10 +104,16 @@ public sealed class PlacementTests : ControlTest
         const string Given = "5eed00aa-0000-4000-8000-000000000001";
         await Server.RegisterAsync();
 
-        var response = await Server.TellAsync("PUT", Path, One($$""" "ID": "{{Given}}", "Job": {{Web}}, "EvalID": "{{Given}}", "DesiredStatus": "stop", "ClientStatus": "complete", "CreateTime": 17 """));
+        var response = await Server.TellAsync(
+            "PUT",
+            Path,
+            One($$""" "ID": "{{Given}}", "Job": {{Web}}, "EvalID": "{{Given}}", "DesiredStatus": "stop", "ClientStatus": "complete", "CreateTime": 17 """));
 
         var alloc = await ReadAsync(response.GetProperty("Allocations")[0]);
-        Assert.Equal((Given, Given, "stop", "complete", 17), (Text(alloc, "ID"), Text(alloc, "EvalID"), Text(alloc, "DesiredStatus"), Text(alloc, "ClientStatus"), alloc.GetProperty("CreateTime").GetInt64()));
+        Assert.Equal(
+            (Given, Given, "stop", "complete", 17),
+            (Text(alloc, "ID"), Text(alloc, "EvalID"), Text(alloc, "DesiredStatus"),
+                Text(alloc, "ClientStatus"), alloc.GetProperty("CreateTime").GetInt64()));
         Assert.Equal("dead", Text(alloc.GetProperty("TaskStates").GetProperty("t"), "State"));
     }
 
@@ -111,7 +129,11 @@ public sealed class PlacementTests : ControlTest
         var response = await server.Server.TellAsync("PUT", Path, One($""" "Job": {Web} """));
         await server.Server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
 
-        Assert.Equal("running", Text(await server.Server.TellAsync("GET", $"/v1/allocation/{Text(response.GetProperty("Allocations")[0], "ID")}"), "ClientStatus"));
+        Assert.Equal(
+            "running",
+            Text(
+                await server.Server.TellAsync("GET", $"/v1/allocation/{Text(response.GetProperty("Allocations")[0], "ID")}"),
+                "ClientStatus"));
     }
 
     private static string One(string members) => $$"""{"NodeID": "{{ControlServer.NodeId}}", {{members}}}""";

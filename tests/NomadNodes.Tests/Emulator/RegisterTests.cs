@@ -52,11 +52,15 @@ public sealed class RegisterTests : ControlTest
     [Fact]
     public async Task RegisterList_GivesEachNodeAnIndex_InItsOrder()
     {
-        var response = await Server.TellAsync("PUT", "/_emulator/nodes", $$"""[{"ID": "{{ControlServer.OtherId}}"}, {"ID": "{{ControlServer.NodeId}}"}]""");
+        var response = await Server.TellAsync(
+            "PUT",
+            "/_emulator/nodes",
+            $$"""[{"ID": "{{ControlServer.OtherId}}"}, {"ID": "{{ControlServer.NodeId}}"}]""");
 
         Assert.Equal(9, response.GetProperty("Index").GetInt32());
         Assert.Equal(
-            [ControlServer.OtherId, ControlServer.NodeId], response.GetProperty("Nodes").EnumerateArray().Select(node => node.GetProperty("ID").GetString()));
+            [ControlServer.OtherId, ControlServer.NodeId],
+            response.GetProperty("Nodes").EnumerateArray().Select(node => node.GetProperty("ID").GetString()));
         Assert.Equal(8, (await Server.ReadNodeAsync(ControlServer.OtherId)).GetProperty("CreateIndex").GetInt32());
         Assert.Equal(9, (await Server.ReadNodeAsync()).GetProperty("CreateIndex").GetInt32());
     }
@@ -73,7 +77,10 @@ public sealed class RegisterTests : ControlTest
         await Server.RegisterAsync();
 
         var errors = await Server.FaultsAsync(
-            HttpStatusCode.BadRequest, "PUT", "/_emulator/nodes", $$"""[{"ID": "{{ControlServer.OtherId}}"}, {"ID": "{{ControlServer.NodeId}}", "SecretID": "wrong"}]""");
+            HttpStatusCode.BadRequest,
+            "PUT",
+            "/_emulator/nodes",
+            $$"""[{"ID": "{{ControlServer.OtherId}}"}, {"ID": "{{ControlServer.NodeId}}", "SecretID": "wrong"}]""");
 
         Assert.Equal(["node secret ID does not match. Not registering node."], errors);
         Assert.Equal(1, Server.App.NodeCount);

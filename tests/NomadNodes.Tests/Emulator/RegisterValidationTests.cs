@@ -14,22 +14,49 @@ public sealed class RegisterValidationTests(ControlServer server) : IClassFixtur
         { "7", ["The body is not a JSON object or list."] },
         { "null", ["The body is not a JSON object or list."] },
         { "{\"ID\"}", ["The body is not valid JSON: '}' is invalid after a property name. Expected a ':'. (line 1, byte 6)"] },
-        { new string('[', 70), ["The body is not valid JSON: The maximum configured depth of 64 has been exceeded. Cannot read next JSON array. (line 1, byte 65)"] },
+        {
+            new string('[', 70),
+            [
+                "The body is not valid JSON: The maximum configured depth of 64 has been exceeded. "
+                    + "Cannot read next JSON array. (line 1, byte 65)",
+            ]
+        },
         { "{\"\\ud800\": {}}", ["The body is not valid JSON: a member's name is half a surrogate pair."] },
         { "{\"Name\": \"\\ud800\"}", [$"Name: {Wrong}"] },
         { "{\"Attributes\": {\"\\ud800\": \"\"}}", [$"Attributes: {Wrong}"] },
 
         { """{"ID": "short"}""", ["ID: 'short' is not a valid UUID. Use 36 characters, as in f7476465-4d6e-c0de-26d0-e383c49be941."] },
-        { """{"ID": "5eed00010000-4000-8000-0000000000-01"}""", ["ID: '5eed00010000-4000-8000-0000000000-01' is not a valid UUID. Use 36 characters, as in f7476465-4d6e-c0de-26d0-e383c49be941."] },
+        {
+            """{"ID": "5eed00010000-4000-8000-0000000000-01"}""",
+            [
+                "ID: '5eed00010000-4000-8000-0000000000-01' is not a valid UUID. "
+                    + "Use 36 characters, as in f7476465-4d6e-c0de-26d0-e383c49be941.",
+            ]
+        },
         { """{"Status": "raedy"}""", ["Status: 'raedy' is not one of initializing, ready, down, disconnected. Did you mean ready?"] },
         { """{"SchedulingEligibility": "maybe"}""", ["SchedulingEligibility: 'maybe' is not one of eligible, ineligible."] },
         { """{"NodePool": "a b"}""", ["NodePool: 'a b' is not a valid node pool name. Use 1 to 128 letters, digits, - and _."] },
         { """{"NodePool": "all"}""", ["NodePool: 'all' contains every node already. Use another node pool or leave it out."] },
-        { """{"ID": "x", "Status": "y"}""", ["ID: 'x' is not a valid UUID. Use 36 characters, as in f7476465-4d6e-c0de-26d0-e383c49be941.", "Status: 'y' is not one of initializing, ready, down, disconnected."] },
+        {
+            """{"ID": "x", "Status": "y"}""",
+            [
+                "ID: 'x' is not a valid UUID. Use 36 characters, as in f7476465-4d6e-c0de-26d0-e383c49be941.",
+                "Status: 'y' is not one of initializing, ready, down, disconnected.",
+            ]
+        },
         { """[{"Status": "y"}]""", ["Nodes[0].Status: 'y' is not one of initializing, ready, down, disconnected."] },
         { """{"Nodes": [{"Status": "y"}]}""", ["Nodes[0].Status: 'y' is not one of initializing, ready, down, disconnected."] },
-        { """[{}, {"Status": "y"}, {"NodePool": "all"}]""", ["Nodes[1].Status: 'y' is not one of initializing, ready, down, disconnected.", "Nodes[2].NodePool: 'all' contains every node already. Use another node pool or leave it out."] },
-        { $$"""[{"ID": "{{Id}}"}, {"ID": "{{Id.ToUpperInvariant()}}"}]""", [$"Nodes[1].ID: '{Id.ToUpperInvariant()}' is also the ID of Nodes[0]."] },
+        {
+            """[{}, {"Status": "y"}, {"NodePool": "all"}]""",
+            [
+                "Nodes[1].Status: 'y' is not one of initializing, ready, down, disconnected.",
+                "Nodes[2].NodePool: 'all' contains every node already. Use another node pool or leave it out.",
+            ]
+        },
+        {
+            $$"""[{"ID": "{{Id}}"}, {"ID": "{{Id.ToUpperInvariant()}}"}]""",
+            [$"Nodes[1].ID: '{Id.ToUpperInvariant()}' is also the ID of Nodes[0]."]
+        },
 
         { """{"Name": 7}""", [$"Name: {Wrong}"] },
         { """{"Attributes": []}""", [$"Attributes: {Wrong}"] },
@@ -46,23 +73,56 @@ public sealed class RegisterValidationTests(ControlServer server) : IClassFixtur
         { "[null]", ["Nodes[0]: is null. Give it a value or leave it out."] },
         { """{"Nodes": [{}, null]}""", ["Nodes[1]: is null. Give it a value or leave it out."] },
         { """{"NodeResources": {"Devices": [null]}}""", ["NodeResources.Devices[0]: is null. Give it a value or leave it out."] },
-        { """{"NodeResources": {"Devices": [{"Instances": [{}, null], "Attributes": {"memory": null}}]}}""", ["NodeResources.Devices[0].Instances[1]: is null. Give it a value or leave it out.", "NodeResources.Devices[0].Attributes.memory: is null. Give it a value or leave it out."] },
+        {
+            """{"NodeResources": {"Devices": [{"Instances": [{}, null], "Attributes": {"memory": null}}]}}""",
+            [
+                "NodeResources.Devices[0].Instances[1]: is null. Give it a value or leave it out.",
+                "NodeResources.Devices[0].Attributes.memory: is null. Give it a value or leave it out.",
+            ]
+        },
         { """{"NodeResources": {"NodeNetworks": [null]}}""", ["NodeResources.NodeNetworks[0]: is null. Give it a value or leave it out."] },
-        { """{"NodeResources": {"NodeNetworks": [{"Addresses": [null]}]}}""", ["NodeResources.NodeNetworks[0].Addresses[0]: is null. Give it a value or leave it out."] },
-        { """{"NodeResources": {"Networks": [null, null]}}""", ["NodeResources.Networks[0]: is null. Give it a value or leave it out.", "NodeResources.Networks[1]: is null. Give it a value or leave it out."] },
-        { """{"NodeResources": {"Networks": [{"ReservedPorts": [null]}]}}""", ["NodeResources.Networks[0].ReservedPorts[0]: is null. Give it a value or leave it out."] },
+        {
+            """{"NodeResources": {"NodeNetworks": [{"Addresses": [null]}]}}""",
+            ["NodeResources.NodeNetworks[0].Addresses[0]: is null. Give it a value or leave it out."]
+        },
+        {
+            """{"NodeResources": {"Networks": [null, null]}}""",
+            [
+                "NodeResources.Networks[0]: is null. Give it a value or leave it out.",
+                "NodeResources.Networks[1]: is null. Give it a value or leave it out.",
+            ]
+        },
+        {
+            """{"NodeResources": {"Networks": [{"ReservedPorts": [null]}]}}""",
+            ["NodeResources.Networks[0].ReservedPorts[0]: is null. Give it a value or leave it out."]
+        },
         { """{"noderesources": {"devices": [null]}}""", ["noderesources.devices[0]: is null. Give it a value or leave it out."] },
-        { """{"NodeResources": {"Processors": {"Topology": {"Cores": [null]}}}}""", ["NodeResources.Processors.Topology.Cores[0]: is null. Give it a value or leave it out."] },
+        {
+            """{"NodeResources": {"Processors": {"Topology": {"Cores": [null]}}}}""",
+            ["NodeResources.Processors.Topology.Cores[0]: is null. Give it a value or leave it out."]
+        },
         { """{"Drivers": {"docker": null}}""", ["Drivers.docker: is null. Give it a value or leave it out."] },
-        { """{"CSINodePlugins": {"a": null}, "CSIControllerPlugins": {"b": null}}""", ["CSINodePlugins.a: is null. Give it a value or leave it out.", "CSIControllerPlugins.b: is null. Give it a value or leave it out."] },
-        { """{"HostVolumes": {"a": null}, "HostNetworks": {"b": null}}""", ["HostVolumes.a: is null. Give it a value or leave it out.", "HostNetworks.b: is null. Give it a value or leave it out."] },
+        {
+            """{"CSINodePlugins": {"a": null}, "CSIControllerPlugins": {"b": null}}""",
+            [
+                "CSINodePlugins.a: is null. Give it a value or leave it out.",
+                "CSIControllerPlugins.b: is null. Give it a value or leave it out.",
+            ]
+        },
+        {
+            """{"HostVolumes": {"a": null}, "HostNetworks": {"b": null}}""",
+            ["HostVolumes.a: is null. Give it a value or leave it out.", "HostNetworks.b: is null. Give it a value or leave it out."]
+        },
         { """{"Events": [null]}""", ["Events[0]: is null. Give it a value or leave it out."] },
         { """[{}, {"Drivers": {"docker": null}}]""", ["Nodes[1].Drivers.docker: is null. Give it a value or leave it out."] },
 
         { """{"Nodes": {}}""", ["Nodes: is not a list."] },
         { """{"Nodes": [], "Fill": 1}""", ["Fill: is not true or false."] },
         { """{"Nodes": [], "Fil": true}""", ["Fil: is not a known member. Did you mean Fill?"] },
-        { """{"Nodes": null, "Fill": "yes", "Count": 3}""", ["Count: is not a known member. The members are Nodes, Fill.", "Fill: is not true or false.", "Nodes: is not a list."] },
+        {
+            """{"Nodes": null, "Fill": "yes", "Count": 3}""",
+            ["Count: is not a known member. The members are Nodes, Fill.", "Fill: is not true or false.", "Nodes: is not a list."]
+        },
     };
 
     [Theory]
@@ -80,6 +140,8 @@ public sealed class RegisterValidationTests(ControlServer server) : IClassFixtur
         using var response = await server.Client.PutAsync("/_emulator/nodes", content);
 
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
-        Assert.Equal("""{"Errors":["The body is not UTF-8: line 1, byte 2 is 0xFF. Save it as UTF-8."]}""", await response.Content.ReadAsStringAsync());
+        Assert.Equal(
+            """{"Errors":["The body is not UTF-8: line 1, byte 2 is 0xFF. Save it as UTF-8."]}""",
+            await response.Content.ReadAsStringAsync());
     }
 }

@@ -77,7 +77,9 @@ public sealed class ResetTests : ControlTest
     [InlineData("""["empty"]""", "The body is not a JSON object.")]
     [InlineData("null", "The body is not a JSON object.")]
     [InlineData("{\"Seed\": }", "The body is not valid JSON: '}' is an invalid start of a value. (line 1, byte 10)")]
-    [InlineData("{\"Seed\": \"empty\"} {}", "The body is not valid JSON: '{' is invalid after a single JSON value. Expected end of data. (line 1, byte 19)")]
+    [InlineData(
+        "{\"Seed\": \"empty\"} {}",
+        "The body is not valid JSON: '{' is invalid after a single JSON value. Expected end of data. (line 1, byte 19)")]
     public async Task Reset_IsRefused_IfTheBodyDoesNotFit(string body, string error)
     {
         await Server.RegisterAsync();
@@ -90,7 +92,8 @@ public sealed class ResetTests : ControlTest
     [Fact]
     public async Task Reset_ListsEveryFault()
     {
-        var errors = await Server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", """{"Seed": "nope", "Edition": "pro", "Simulation": "fast"}""");
+        var errors = await Server.FaultsAsync(
+            HttpStatusCode.BadRequest, "POST", "/_emulator/reset", """{"Seed": "nope", "Edition": "pro", "Simulation": "fast"}""");
 
         Assert.Equal(3, errors.Length);
     }

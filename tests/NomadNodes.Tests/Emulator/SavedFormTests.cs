@@ -40,7 +40,9 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
         Assert.True(status is HttpStatusCode.OK, answer);
         Assert.DoesNotContain("Warnings", answer, StringComparison.Ordinal);
         var node = Assert.Single((await server.TellAsync("GET", "/v1/nodes")).EnumerateArray());
-        Assert.Equal(("Zoë", "gpu", "ready"), (node.GetProperty("Name").GetString(), node.GetProperty("NodePool").GetString(), node.GetProperty("Status").GetString()));
+        Assert.Equal(
+            ("Zoë", "gpu", "ready"),
+            (node.GetProperty("Name").GetString(), node.GetProperty("NodePool").GetString(), node.GetProperty("Status").GetString()));
     }
 
     [Theory]
@@ -48,7 +50,9 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
     [InlineData("/_emulator/nodes/scale", """{"Count": 1, // one""" + "\n}")]
     [InlineData("/_emulator/faults", """{"Faults": [{"Name": "a", "Status": 500,},],}""")]
     [InlineData("/_emulator/clock", """{"Mode": "Real",}""")]
-    [InlineData("/_emulator/allocations", """{"NodeID": "5eed0009-0000-4000-8000-000000000001", "Job": {"ID": "w", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "d",},],},], /**/},}""")]
+    [InlineData(
+        "/_emulator/allocations",
+        """{"NodeID": "5eed0009-0000-4000-8000-000000000001", "Job": {"ID": "w", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "d",},],},], /**/},}""")]
     public async Task EveryBody_MayHaveCommentsAndTrailingCommas(string path, string body)
     {
         await server.RegisterAsync("5eed0009-0000-4000-8000-000000000001");
@@ -59,14 +63,20 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
     }
 
     [Theory]
-    [InlineData(new byte[] { 0xFF, 0xFE, (byte)'{' }, "The body is UTF-16 and incomplete. Save it as UTF-8, or send it with curl's --data-binary instead of -d.")]
-    [InlineData(new byte[] { (byte)'{', (byte)'\n', (byte)'"', 0xEB, (byte)'"' }, "The body is not UTF-8: line 2, byte 2 is 0xEB. Save it as UTF-8.")]
+    [InlineData(
+        new byte[] { 0xFF, 0xFE, (byte)'{' },
+        "The body is UTF-16 and incomplete. Save it as UTF-8, or send it with curl's --data-binary instead of -d.")]
+    [InlineData(
+        new byte[] { (byte)'{', (byte)'\n', (byte)'"', 0xEB, (byte)'"' },
+        "The body is not UTF-8: line 2, byte 2 is 0xEB. Save it as UTF-8.")]
     public async Task Encoding_ThatIsNotKnown_IsNamed(byte[] body, string error)
     {
         var (status, answer) = await PutAsync("/_emulator/state", body);
 
         Assert.Equal(HttpStatusCode.BadRequest, status);
-        Assert.Equal(error, Assert.Single(JsonSerializer.Deserialize<JsonElement>(answer).GetProperty("Errors").EnumerateArray()).GetString());
+        Assert.Equal(
+            error,
+            Assert.Single(JsonSerializer.Deserialize<JsonElement>(answer).GetProperty("Errors").EnumerateArray()).GetString());
     }
 
     [Theory]
@@ -82,12 +92,33 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
     }
 
     [Theory]
-    [InlineData("PUT", "/_emulator/state", """{"Nodes": [{"Staus": "ready"}, {"Staus": "ready"}]}""", "Nodes[0].Staus: is not a known member and was ignored. Did you mean Status?")]
-    [InlineData("PUT", "/_emulator/state", """{"Nodes": [{"Name": "a"}], "nodes": [{"Name": "b"}]}""", "nodes: is a duplicate member. Only one of them was used.")]
-    [InlineData("PUT", "/_emulator/state", """{"Nodes": [{"Meta": {"a": "1", "a": "2"}}]}""", "Nodes[0].Meta.a: is a duplicate member. Only one of them was used.")]
-    [InlineData("PUT", "/_emulator/nodes", """{"Name": "a", "node_pool": "gpu"}""", "node_pool: is not a known member and was ignored. Did you mean NodePool?")]
-    [InlineData("POST", "/_emulator/nodes/scale", """{"Count": 1, "Template": {"Nam": "x"}}""", "Template.Nam: is not a known member and was ignored. Did you mean Name?")]
-    [InlineData("PUT", "/_emulator/clock", """{"Mode": "real", "Mode": "real"}""", "Mode: is a duplicate member. Only one of them was used.")]
+    [InlineData(
+        "PUT",
+        "/_emulator/state",
+        """{"Nodes": [{"Staus": "ready"}, {"Staus": "ready"}]}""",
+        "Nodes[0].Staus: is not a known member and was ignored. Did you mean Status?")]
+    [InlineData(
+        "PUT",
+        "/_emulator/state",
+        """{"Nodes": [{"Name": "a"}], "nodes": [{"Name": "b"}]}""",
+        "nodes: is a duplicate member. Only one of them was used.")]
+    [InlineData(
+        "PUT",
+        "/_emulator/state",
+        """{"Nodes": [{"Meta": {"a": "1", "a": "2"}}]}""",
+        "Nodes[0].Meta.a: is a duplicate member. Only one of them was used.")]
+    [InlineData(
+        "PUT",
+        "/_emulator/nodes",
+        """{"Name": "a", "node_pool": "gpu"}""",
+        "node_pool: is not a known member and was ignored. Did you mean NodePool?")]
+    [InlineData(
+        "POST",
+        "/_emulator/nodes/scale",
+        """{"Count": 1, "Template": {"Nam": "x"}}""",
+        "Template.Nam: is not a known member and was ignored. Did you mean Name?")]
+    [InlineData(
+        "PUT", "/_emulator/clock", """{"Mode": "real", "Mode": "real"}""", "Mode: is a duplicate member. Only one of them was used.")]
     public async Task MisspelledAndDuplicateMembers_AreWarnings(string method, string path, string body, string warning)
     {
         var answer = await server.TellAsync(method, path, body);
@@ -100,7 +131,10 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
     {
         using var folder = new StorageDirectory();
         Directory.CreateDirectory(folder.Path);
-        await File.WriteAllTextAsync(Path.Combine(folder.Path, "Fleet.JSON"), """{"Nodes": [{"Name": "a", "Staus": "ready",}]} // mine""", Encoding.Unicode);
+        await File.WriteAllTextAsync(
+            Path.Combine(folder.Path, "Fleet.JSON"),
+            """{"Nodes": [{"Name": "a", "Staus": "ready",}]} // mine""",
+            Encoding.Unicode);
         var hidden = Path.Combine(folder.Path, "demo.json");
         await File.WriteAllTextAsync(hidden, Plain);
         var log = new List<string>();
@@ -126,9 +160,11 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
         Assert.Equal(2, log.Count(line => line.Contains($"{hidden}: was not used", StringComparison.Ordinal)));
     }
 
-    private static string[] WarningsOf(JsonElement answer) => [.. answer.GetProperty("Warnings").EnumerateArray().Select(warning => warning.GetString()!)];
+    private static string[] WarningsOf(JsonElement answer) =>
+        [.. answer.GetProperty("Warnings").EnumerateArray().Select(warning => warning.GetString()!)];
 
-    private static async Task<JsonElement> ReadAsync(HttpResponseMessage response) => JsonSerializer.Deserialize<JsonElement>(await response.Content.ReadAsStringAsync());
+    private static async Task<JsonElement> ReadAsync(HttpResponseMessage response) =>
+        JsonSerializer.Deserialize<JsonElement>(await response.Content.ReadAsStringAsync());
 
     private async Task<(HttpStatusCode Status, string Text)> PutAsync(string path, byte[] body)
     {

@@ -35,7 +35,10 @@ public sealed class ScaleTests : ControlTest
     {
         await Server.TellAsync("PUT", "/_emulator/nodes", """{"Name": "fleet-00002"}""");
         await ScaleAsync("""{"Count": 3}""");
-        var first = (await NodesAsync()).Single(node => node.GetProperty("Name").GetString() == "fleet-00001").GetProperty("ID").GetString();
+        var first = (await NodesAsync())
+            .Single(node => node.GetProperty("Name").GetString() == "fleet-00001")
+            .GetProperty("ID")
+            .GetString();
         await Server.TellAsync("DELETE", $"/_emulator/node/{first}");
 
         var filled = await ScaleAsync("""{"Count": 3}""");
@@ -79,9 +82,15 @@ public sealed class ScaleTests : ControlTest
     [InlineData("""{"Count": 1, "Size": 2}""", "Size: is not a known member. The members are Count, Template, Pools.")]
     [InlineData("""{"Count": 1, "Template": {"ID": "x"}}""", "Template.ID: is different for each node. Leave it out.")]
     [InlineData("""{"Count": 1, "Template": {"SecretID": "x"}}""", "Template.SecretID: is different for each node. Leave it out.")]
-    [InlineData("""{"Count": 1, "Template": {"Status": "up"}}""", "Template.Status: 'up' is not one of initializing, ready, down, disconnected.")]
-    [InlineData("""{"Count": 1, "Template": {"NodePool": "a"}, "Pools": {"b": 1}}""", "Pools: the template has a NodePool too. Leave one of them out.")]
-    [InlineData("""{"Count": 1, "Pools": []}""", "Pools: is not an object of node pool names and weights. Use {\"gpu\": 1, \"default\": 3}.")]
+    [InlineData(
+        """{"Count": 1, "Template": {"Status": "up"}}""",
+        "Template.Status: 'up' is not one of initializing, ready, down, disconnected.")]
+    [InlineData(
+        """{"Count": 1, "Template": {"NodePool": "a"}, "Pools": {"b": 1}}""",
+        "Pools: the template has a NodePool too. Leave one of them out.")]
+    [InlineData(
+        """{"Count": 1, "Pools": []}""",
+        "Pools: is not an object of node pool names and weights. Use {\"gpu\": 1, \"default\": 3}.")]
     [InlineData("""{"Count": 1, "Pools": {}}""", "Pools: every weight is 0. Give at least one node pool a weight above 0.")]
     [InlineData("""{"Count": 1, "Pools": {"all": 1}}""", "Pools: 'all' is not a node pool that can hold nodes.")]
     [InlineData("""{"Count": 1, "Pools": {"a": -1}}""", "Pools.a: is not a valid weight. Use a number between 0 and 1000000000.")]
@@ -95,5 +104,6 @@ public sealed class ScaleTests : ControlTest
 
     private async Task<List<JsonElement>> NodesAsync() => [.. (await Server.TellAsync("GET", "/v1/nodes")).EnumerateArray()];
 
-    private async Task<IEnumerable<string?>> NamesAsync() => (await NodesAsync()).Select(node => node.GetProperty("Name").GetString()).Order();
+    private async Task<IEnumerable<string?>> NamesAsync() =>
+        (await NodesAsync()).Select(node => node.GetProperty("Name").GetString()).Order();
 }

@@ -15,8 +15,14 @@ public sealed class SeedJobsTests : ControlTest
 
         var job = await Server.TellAsync("GET", "/v1/job/web");
         Assert.Equal(("running", 50), (job.GetProperty("Status").GetString(), job.GetProperty("Priority").GetInt32()));
-        Assert.Equal("web.g[0]", Assert.Single((await Server.TellAsync("GET", $"/v1/node/{ControlServer.NodeId}/allocations")).EnumerateArray()).GetProperty("Name").GetString());
-        Assert.Equal("complete", Assert.Single((await Server.TellAsync("GET", "/v1/job/web/evaluations")).EnumerateArray()).GetProperty("Status").GetString());
+        Assert.Equal(
+            "web.g[0]",
+            Assert.Single((await Server.TellAsync("GET", $"/v1/node/{ControlServer.NodeId}/allocations")).EnumerateArray())
+                .GetProperty("Name")
+                .GetString());
+        Assert.Equal(
+            "complete",
+            Assert.Single((await Server.TellAsync("GET", "/v1/job/web/evaluations")).EnumerateArray()).GetProperty("Status").GetString());
     }
 
     [Fact]
@@ -43,6 +49,11 @@ public sealed class SeedJobsTests : ControlTest
     private async Task<string[]> IdsAsync()
     {
         var allocs = await Server.TellAsync("GET", "/v1/allocations?namespace=*");
-        return [.. allocs.EnumerateArray().Select(alloc => $"{alloc.GetProperty("ID")} {alloc.GetProperty("EvalID")} {alloc.GetProperty("Name")} {alloc.GetProperty("NodeID")} {alloc.GetProperty("ClientStatus")}")];
+        return
+        [
+            .. allocs.EnumerateArray().Select(alloc =>
+                $"{alloc.GetProperty("ID")} {alloc.GetProperty("EvalID")} {alloc.GetProperty("Name")} {alloc.GetProperty("NodeID")} "
+                + $"{alloc.GetProperty("ClientStatus")}"),
+        ];
     }
 }

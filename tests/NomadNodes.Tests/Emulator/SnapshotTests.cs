@@ -41,7 +41,9 @@ public sealed class SnapshotTests : ControlTest
 
         await Server.TellAsync("PUT", Snapshot);
 
-        Assert.Equal("""{"Snapshots":[{"Name":"before","Index":8}]}""", (await Server.TellAsync("GET", "/_emulator/snapshots")).GetRawText());
+        Assert.Equal(
+            """{"Snapshots":[{"Name":"before","Index":8}]}""",
+            (await Server.TellAsync("GET", "/_emulator/snapshots")).GetRawText());
     }
 
     [Fact]
@@ -84,7 +86,9 @@ public sealed class SnapshotTests : ControlTest
 
         Assert.Equal("""{"Snapshots":[{"Name":"a.1_x-y","Index":7},{"Name":"b","Index":7}]}""", kept.GetRawText());
         Assert.Equal("""{"Index":7}""", response.GetRawText());
-        Assert.Equal("""{"Snapshots":[{"Name":"a.1_x-y","Index":7}]}""", (await Server.TellAsync("GET", "/_emulator/snapshots")).GetRawText());
+        Assert.Equal(
+            """{"Snapshots":[{"Name":"a.1_x-y","Index":7}]}""",
+            (await Server.TellAsync("GET", "/_emulator/snapshots")).GetRawText());
     }
 
     [Fact]
@@ -180,7 +184,12 @@ public sealed class SnapshotTests : ControlTest
         var errors = await server.FaultsAsync(HttpStatusCode.Conflict, "PUT", "/_emulator/snapshots/another");
         await server.TellAsync("PUT", Snapshot);
 
-        Assert.Equal(["There are 1 snapshots, which is the limit. Delete one with DELETE /_emulator/snapshots/:name, or raise Control:MaxSnapshots."], errors);
+        Assert.Equal(
+            [
+                "There are 1 snapshots, which is the limit. Delete one with DELETE /_emulator/snapshots/:name, "
+                    + "or raise Control:MaxSnapshots.",
+            ],
+            errors);
         await server.DisposeAsync();
     }
 
@@ -194,7 +203,9 @@ public sealed class SnapshotTests : ControlTest
         await Server.TellAsync("PUT", Snapshot);
 
         Assert.Equal(["The snapshot 'x' does not exist. There are no snapshots."], none);
-        Assert.Equal(["The snapshot 'x' does not exist. The snapshots are before."], await Server.FaultsAsync(HttpStatusCode.NotFound, method, path));
+        Assert.Equal(
+            ["The snapshot 'x' does not exist. The snapshots are before."],
+            await Server.FaultsAsync(HttpStatusCode.NotFound, method, path));
     }
 
     [Theory]
@@ -208,7 +219,9 @@ public sealed class SnapshotTests : ControlTest
     [InlineData("PUT", Snapshot)]
     [InlineData("POST", $"{Snapshot}/restore")]
     public async Task Call_IsRefused_IfItsBodySaysAnything(string method, string path) =>
-        Assert.Equal(["Index: is not a known member. Send an empty object or no body."], await Server.FaultsAsync(HttpStatusCode.BadRequest, method, path, """{"Index": 8}"""));
+        Assert.Equal(
+            ["Index: is not a known member. Send an empty object or no body."],
+            await Server.FaultsAsync(HttpStatusCode.BadRequest, method, path, """{"Index": 8}"""));
 
     private async Task<string> ReadStateAsync() => (await Server.SendAsync("GET", "/_emulator/state")).Text;
 }

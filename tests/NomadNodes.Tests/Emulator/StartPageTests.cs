@@ -40,8 +40,12 @@ public sealed partial class StartPageTests : IAsyncLifetime
         var links = Links().Matches(await client.GetStringAsync("/_emulator/docs")).Select(match => match.Groups[1].Value).ToList();
 
         var files = Directory.GetFiles(Repository.PathOf("docs"), "*.md").Append(Repository.PathOf("README.md")).ToList();
-        Assert.Equal(files.Select(file => "/_emulator/docs/" + Path.GetFileName(file)).Order(StringComparer.Ordinal), links.Order(StringComparer.Ordinal));
-        Assert.Equal(await File.ReadAllTextAsync(Repository.PathOf("docs", "control-api.md")), await client.GetStringAsync("/_emulator/docs/control-api.md"));
+        Assert.Equal(
+            files.Select(file => "/_emulator/docs/" + Path.GetFileName(file)).Order(StringComparer.Ordinal),
+            links.Order(StringComparer.Ordinal));
+        Assert.Equal(
+            await File.ReadAllTextAsync(Repository.PathOf("docs", "control-api.md")),
+            await client.GetStringAsync("/_emulator/docs/control-api.md"));
         using var missing = await client.GetAsync("/_emulator/docs/control-ap.md");
         Assert.Equal(HttpStatusCode.NotFound, missing.StatusCode);
         Assert.Contains("Did you mean control-api.md?", await missing.Content.ReadAsStringAsync());
@@ -71,7 +75,8 @@ public sealed partial class StartPageTests : IAsyncLifetime
     [Fact]
     public async Task Page_DoesNotLinkToWhatIsOff()
     {
-        await using var app = await TestServer.StartAsync(TestServer.Settings with { Control = new ControlSettings { Access = ControlAccess.Off } });
+        await using var app =
+            await TestServer.StartAsync(TestServer.Settings with { Control = new ControlSettings { Access = ControlAccess.Off } });
 
         Assert.DoesNotContain("/_emulator", RawHttp.Exchange(app.Address.Port, "GET /", Browser).Text);
     }

@@ -25,21 +25,35 @@ public sealed class StateTests : IAsyncLifetime
 
         var state = await _server.TellAsync("GET", State + "?secrets=true");
 
-        Assert.Equal(["Index", "Identity", "TableIndexes", "NodePools", "Nodes", "Jobs", "JobSummaries", "Allocs", "Evals", "Deployments", "Namespaces", "SchedulerConfiguration", "AutopilotConfiguration"], state.EnumerateObject().Select(member => member.Name));
+        Assert.Equal(
+            [
+                "Index", "Identity", "TableIndexes", "NodePools", "Nodes", "Jobs", "JobSummaries", "Allocs", "Evals",
+                "Deployments", "Namespaces", "SchedulerConfiguration", "AutopilotConfiguration",
+            ],
+            state.EnumerateObject().Select(member => member.Name));
         Assert.Equal(8, state.GetProperty("Index").GetInt32());
-        Assert.Equal("""{"Nodes":8,"NodePools":1,"Allocs":0,"Jobs":0,"JobSummaries":0,"Evals":0,"Deployments":0,"Namespaces":1,"Plugins":8}""", state.GetProperty("TableIndexes").GetRawText());
-        Assert.Equal(["all", "default", "gpu"], state.GetProperty("NodePools").EnumerateArray().Select(pool => pool.GetProperty("Name").GetString()));
+        Assert.Equal(
+            """{"Nodes":8,"NodePools":1,"Allocs":0,"Jobs":0,"JobSummaries":0,"Evals":0,"Deployments":0,"Namespaces":1,"Plugins":8}""",
+            state.GetProperty("TableIndexes").GetRawText());
+        Assert.Equal(
+            ["all", "default", "gpu"],
+            state.GetProperty("NodePools").EnumerateArray().Select(pool => pool.GetProperty("Name").GetString()));
         Assert.Equal(ControlServer.NodeId, state.GetProperty("Nodes")[0].GetProperty("SecretID").GetString());
     }
 
     [Fact]
     public async Task Export_HasNoSecrets_UnlessTheyAreAskedFor()
     {
-        await _server.TellAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{ControlServer.NodeId}}", "SecretID": "{{ControlServer.OtherId}}"}""");
+        await _server.TellAsync(
+            "PUT",
+            "/_emulator/nodes",
+            $$"""{"ID": "{{ControlServer.NodeId}}", "SecretID": "{{ControlServer.OtherId}}"}""");
 
         Assert.DoesNotContain(ControlServer.OtherId, (await _server.SendAsync("GET", State)).Text, StringComparison.Ordinal);
         Assert.Contains(ControlServer.OtherId, (await _server.SendAsync("GET", State + "?secrets=true")).Text, StringComparison.Ordinal);
-        Assert.Equal(["secrets: is not true or false."], await _server.FaultsAsync(HttpStatusCode.BadRequest, "GET", State + "?secrets=yes"));
+        Assert.Equal(
+            ["secrets: is not true or false."],
+            await _server.FaultsAsync(HttpStatusCode.BadRequest, "GET", State + "?secrets=yes"));
     }
 
     [Theory]
@@ -194,8 +208,14 @@ public sealed class StateTests : IAsyncLifetime
     private async Task<string> MakeRichStateAsync()
     {
         await _server.TellAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
-        await _server.TellAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}", "Meta": {"ü<&>": "\ud83d\ude00\u0000\u2028"} }], "Fill": true}""");
-        await _server.TellAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/events", """[{"Message": "m", "Details": {"z": "1", "a": "2"}}]""");
+        await _server.TellAsync(
+            "PUT",
+            "/_emulator/nodes",
+            $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}", "Meta": {"ü<&>": "\ud83d\ude00\u0000\u2028"} }], "Fill": true}""");
+        await _server.TellAsync(
+            "PUT",
+            $"/_emulator/node/{ControlServer.NodeId}/events",
+            """[{"Message": "m", "Details": {"z": "1", "a": "2"}}]""");
         await _server.TellAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/expire");
         await _server.App.Cluster.Store.WriteAsync(write => write.PutWeb());
         return (await _server.SendAsync("GET", State)).Text;

@@ -43,7 +43,24 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
     /// <summary>The position of a change in the exported state, the new value (null removes it), and the expected error.</summary>
     public static TheoryData<string, string?, string[]> Changes() => new()
     {
-        { "Index", "0", ["Index: 0 is not between 1 and 9007199254740991.", "TableIndexes.Nodes: is missing, or above the Index.", "TableIndexes.NodePools: is missing, or above the Index.", "TableIndexes.Allocs: is missing, or above the Index.", "TableIndexes.Jobs: is missing, or above the Index.", "TableIndexes.JobSummaries: is above the Index.", "TableIndexes.Evals: is above the Index.", "TableIndexes.Deployments: is above the Index.", "TableIndexes.Namespaces: is above the Index.", "NodePools[0].ModifyIndex: is above the Index.", "NodePools[1].ModifyIndex: is above the Index.", "NodePools[2].ModifyIndex: is above the Index."] },
+        {
+            "Index",
+            "0",
+            [
+                "Index: 0 is not between 1 and 9007199254740991.",
+                "TableIndexes.Nodes: is missing, or above the Index.",
+                "TableIndexes.NodePools: is missing, or above the Index.",
+                "TableIndexes.Allocs: is missing, or above the Index.",
+                "TableIndexes.Jobs: is missing, or above the Index.",
+                "TableIndexes.JobSummaries: is above the Index.",
+                "TableIndexes.Evals: is above the Index.",
+                "TableIndexes.Deployments: is above the Index.",
+                "TableIndexes.Namespaces: is above the Index.",
+                "NodePools[0].ModifyIndex: is above the Index.",
+                "NodePools[1].ModifyIndex: is above the Index.",
+                "NodePools[2].ModifyIndex: is above the Index.",
+            ]
+        },
         { "Index", "9007199254740992", ["Index: 9007199254740992 is not between 1 and 9007199254740991."] },
         { "Index", "-1", [$"Index: {Wrong}"] },
         { "Index", "1e30", [$"Index: {Wrong}"] },
@@ -52,19 +69,52 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
         { "Identity", null, [$"Identity.ServerID: {NoUuid}", $"Identity.SigningKeyID: {NoUuid}"] },
         { "Identity/ServerID", "\"me\"", [$"Identity.ServerID: {NoUuid}"] },
         { "Identity/SigningKeyID", "null", [$"Identity.SigningKeyID: {NoUuid}"] },
-        { "TableIndexes", null, ["TableIndexes.Nodes: is missing, or above the Index.", "TableIndexes.NodePools: is missing, or above the Index.", "TableIndexes.Allocs: is missing, or above the Index.", "TableIndexes.Jobs: is missing, or above the Index."] },
+        {
+            "TableIndexes",
+            null,
+            [
+                "TableIndexes.Nodes: is missing, or above the Index.",
+                "TableIndexes.NodePools: is missing, or above the Index.",
+                "TableIndexes.Allocs: is missing, or above the Index.",
+                "TableIndexes.Jobs: is missing, or above the Index.",
+            ]
+        },
         { "TableIndexes/Evals", "21", ["TableIndexes.Evals: is above the Index."] },
         { "TableIndexes/Allocs", "21", ["TableIndexes.Allocs: is missing, or above the Index."] },
         { "TableIndexes/Nodes", "11", ["Nodes[0].ModifyIndex: is above TableIndexes.Nodes."] },
-        { "NodePools", null, ["NodePools: 'all' is missing. Every exported state contains it.", "NodePools: 'default' is missing. Every exported state contains it.", "Nodes[0].NodePool: 'gpu' is not among the NodePools."] },
+        {
+            "NodePools",
+            null,
+            [
+                "NodePools: 'all' is missing. Every exported state contains it.",
+                "NodePools: 'default' is missing. Every exported state contains it.",
+                "Nodes[0].NodePool: 'gpu' is not among the NodePools.",
+            ]
+        },
         { "NodePools", "{}", [$"NodePools: {Wrong}"] },
         { "NodePools/2", "null", ["NodePools[2]: is null. Give it a value or leave it out."] },
-        { "NodePools/2/Name", "\"default\"", ["NodePools[2].Name: 'default' is a duplicate.", "Nodes[0].NodePool: 'gpu' is not among the NodePools."] },
+        {
+            "NodePools/2/Name",
+            "\"default\"",
+            ["NodePools[2].Name: 'default' is a duplicate.", "Nodes[0].NodePool: 'gpu' is not among the NodePools."]
+        },
         { "NodePools/2/CreateIndex", "10", ["NodePools[2].CreateIndex: 10 is not between 1 and the ModifyIndex."] },
         { "NodePools/2/ModifyIndex", "21", ["NodePools[2].ModifyIndex: is above the Index."] },
         { "NodePools/2/Hash", "\"%\"", [$"NodePools[2].Hash: {Wrong}"] },
         { "Nodes/0", "null", ["Nodes[0]: is null. Give it a value or leave it out."] },
-        { "Nodes/1", "{}", [$"Nodes[1].ID: {Missing}", $"Nodes[1].Name: {Missing}", $"Nodes[1].Datacenter: {Missing}", $"Nodes[1].NodePool: {Missing}", $"Nodes[1].Status: {Missing}", $"Nodes[1].SchedulingEligibility: {Missing}", "Nodes[1].CreateIndex: 0 is not between 1 and the ModifyIndex."] },
+        {
+            "Nodes/1",
+            "{}",
+            [
+                $"Nodes[1].ID: {Missing}",
+                $"Nodes[1].Name: {Missing}",
+                $"Nodes[1].Datacenter: {Missing}",
+                $"Nodes[1].NodePool: {Missing}",
+                $"Nodes[1].Status: {Missing}",
+                $"Nodes[1].SchedulingEligibility: {Missing}",
+                "Nodes[1].CreateIndex: 0 is not between 1 and the ModifyIndex.",
+            ]
+        },
         { "Nodes/0/ID", "\"x\"", ["Nodes[0].ID: 'x' is not a valid UUID. Use 36 characters, as in f7476465-4d6e-c0de-26d0-e383c49be941."] },
         { "Nodes/0/Status", "\"fine\"", ["Nodes[0].Status: 'fine' is not one of initializing, ready, down, disconnected."] },
         { "Nodes/0/NodePool", "\"nope\"", ["Nodes[0].NodePool: 'nope' is not among the NodePools."] },
@@ -72,22 +122,60 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
         { "Nodes/0/ModifyIndex", "16", ["Nodes[0].ModifyIndex: is above TableIndexes.Nodes."] },
         { "Nodes/0/Events", "[{},{},{},{},{},{},{},{},{},{},{}]", ["Nodes[0].Events: a node can have at most 10 events."] },
         { "Nodes/0/Drivers", """{"docker": null}""", ["Nodes[0].Drivers.docker: is null. Give it a value or leave it out."] },
-        { "Jobs/0/Namespace", "\"a_b\"", ["Jobs[0].Namespace: is missing or not a valid namespace name.", "JobSummaries[0].JobID: 'web' of the namespace 'default' is not among the Jobs."] },
-        { "Jobs/0/ID", "\"a b\"", ["Jobs[0].JobID: is missing, or contains a space or a null character.", "JobSummaries[0].JobID: 'web' of the namespace 'default' is not among the Jobs."] },
-        { "Jobs/1", """{"Namespace": "default", "ID": "web", "CreateIndex": 1, "ModifyIndex": 1}""", ["Jobs[1]: has the same ID as Jobs[0]."] },
+        {
+            "Jobs/0/Namespace",
+            "\"a_b\"",
+            [
+                "Jobs[0].Namespace: is missing or not a valid namespace name.",
+                "JobSummaries[0].JobID: 'web' of the namespace 'default' is not among the Jobs.",
+            ]
+        },
+        {
+            "Jobs/0/ID",
+            "\"a b\"",
+            [
+                "Jobs[0].JobID: is missing, or contains a space or a null character.",
+                "JobSummaries[0].JobID: 'web' of the namespace 'default' is not among the Jobs.",
+            ]
+        },
+        {
+            "Jobs/1",
+            """{"Namespace": "default", "ID": "web", "CreateIndex": 1, "ModifyIndex": 1}""",
+            ["Jobs[1]: has the same ID as Jobs[0]."]
+        },
         { "Jobs/0/TaskGroups", "[null]", ["Jobs[0].TaskGroups[0]: is null. Give it a value or leave it out."] },
         { "JobSummaries/0/ModifyIndex", "14", ["JobSummaries[0].ModifyIndex: is above TableIndexes.JobSummaries."] },
         { "Allocs/0/ID", "\"x\"", ["Allocs[0].ID: is missing or not a valid UUID."] },
         { "Allocs/0/NodeID", "\"\"", ["Allocs[0].NodeID: is missing or not a valid UUID."] },
-        { "Allocs/0/Job", "null", ["Allocs[0].Job: is missing. In an exported state, every allocation contains the job version that was scheduled."] },
+        {
+            "Allocs/0/Job",
+            "null",
+            ["Allocs[0].Job: is missing. In an exported state, every allocation contains the job version that was scheduled."]
+        },
         { "Allocs/0/CreateIndex", "15", ["Allocs[0].CreateIndex: 15 is not between 1 and the ModifyIndex."] },
         { "Evals/0/JobID", "\"\"", ["Evals[0].JobID: is missing, or contains a space or a null character."] },
         { "Evals/0/ModifyIndex", "16", ["Evals[0].ModifyIndex: is above TableIndexes.Evals."] },
-        { "SchedulerConfiguration", """{"SchedulerAlgorithm": "foo", "CreateIndex": 5, "ModifyIndex": 5}""", ["SchedulerConfiguration.SchedulerAlgorithm: is not one of binpack, spread."] },
-        { "SchedulerConfiguration", """{"SchedulerAlgorithm": "spread", "CreateIndex": 5, "ModifyIndex": 21}""", ["SchedulerConfiguration: its indexes are not between 1 and the Index, the CreateIndex first."] },
-        { "AutopilotConfiguration", """{"CreateIndex": 0, "ModifyIndex": 4}""", ["AutopilotConfiguration: its indexes are not between 1 and the Index, the CreateIndex first."] },
+        {
+            "SchedulerConfiguration",
+            """{"SchedulerAlgorithm": "foo", "CreateIndex": 5, "ModifyIndex": 5}""",
+            ["SchedulerConfiguration.SchedulerAlgorithm: is not one of binpack, spread."]
+        },
+        {
+            "SchedulerConfiguration",
+            """{"SchedulerAlgorithm": "spread", "CreateIndex": 5, "ModifyIndex": 21}""",
+            ["SchedulerConfiguration: its indexes are not between 1 and the Index, the CreateIndex first."]
+        },
+        {
+            "AutopilotConfiguration",
+            """{"CreateIndex": 0, "ModifyIndex": 4}""",
+            ["AutopilotConfiguration: its indexes are not between 1 and the Index, the CreateIndex first."]
+        },
         { "Namespaces", "[]", ["Namespaces: 'default' is missing. Every exported state contains it."] },
-        { "Namespaces/1/Name", "\"a_b\"", ["Namespaces[1].Name: 'a_b' is not a valid namespace name. Use 1 to 128 letters, digits and -."] },
+        {
+            "Namespaces/1/Name",
+            "\"a_b\"",
+            ["Namespaces[1].Name: 'a_b' is not a valid namespace name. Use 1 to 128 letters, digits and -."]
+        },
         { "Namespaces/1/Name", "\"default\"", ["Namespaces[1]: has the same ID as Namespaces[0]."] },
         { "TableIndexes/Namespaces", "8", ["Namespaces[1].ModifyIndex: is above TableIndexes.Namespaces."] },
         { "TableIndexes/Namespaces", "21", ["TableIndexes.Namespaces: is above the Index."] },
@@ -99,16 +187,64 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
     {
         { "[]", [$"The body: {Wrong}"] },
         { "null", ["The body: is null. Give it a value or leave it out."] },
-        { "{\"Nodes\": [", ["The body is not valid JSON: Expected depth to be zero at the end of the JSON payload. There is an open JSON object or array that should be closed. (line 1, byte 12)"] },
-        { """{"Identity": {}, "TableIndexes": {}}""", ["Identity: is only valid in an exported state, which has an Index. Leave it out of a seed.", "TableIndexes: is only valid in an exported state, which has an Index. Leave it out of a seed."] },
-        { """{"JobSummaries": [], "Evals": [], "Deployments": []}""", ["JobSummaries: is only valid in an exported state, which has an Index. Leave it out of a seed.", "Evals: is only valid in an exported state, which has an Index. Leave it out of a seed.", "Deployments: is only valid in an exported state, which has an Index. Leave it out of a seed."] },
-        { """{"Namespaces": [{"Name": "a b"}, {"Name": "prod"}]}""", ["Namespaces[0].Name: 'a b' is not a valid namespace name. Use 1 to 128 letters, digits and -."] },
+        {
+            "{\"Nodes\": [",
+            [
+                "The body is not valid JSON: Expected depth to be zero at the end of the JSON payload. "
+                    + "There is an open JSON object or array that should be closed. (line 1, byte 12)",
+            ]
+        },
+        {
+            """{"Identity": {}, "TableIndexes": {}}""",
+            [
+                "Identity: is only valid in an exported state, which has an Index. Leave it out of a seed.",
+                "TableIndexes: is only valid in an exported state, which has an Index. Leave it out of a seed.",
+            ]
+        },
+        {
+            """{"JobSummaries": [], "Evals": [], "Deployments": []}""",
+            [
+                "JobSummaries: is only valid in an exported state, which has an Index. Leave it out of a seed.",
+                "Evals: is only valid in an exported state, which has an Index. Leave it out of a seed.",
+                "Deployments: is only valid in an exported state, which has an Index. Leave it out of a seed.",
+            ]
+        },
+        {
+            """{"Namespaces": [{"Name": "a b"}, {"Name": "prod"}]}""",
+            ["Namespaces[0].Name: 'a b' is not a valid namespace name. Use 1 to 128 letters, digits and -."]
+        },
         { """{"Jobs": [5]}""", ["Jobs[0]: has the wrong type or is out of range."] },
         { """{"Jobs": [{"Name": "x"}]}""", ["Jobs[0].ID: is missing."] },
-        { """{"Jobs": [{"ID": "a", "NodePool": "p", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "d"}]}]}, {"ID": "a", "Namespace": "a b"}]}""", ["Jobs[0].NodePool: 'p' is not among the NodePools.", "Jobs[1].Namespace: is missing or not a valid namespace name.", "Jobs[1].Namespace: 'a b' is not among the Namespaces.", "Jobs[1]: Missing job task groups"] },
-        { """{"Allocs": [{"NodeID": "5eed0001-0000-4000-8000-000000000001", "JobID": "web"}, {}]}""", ["Allocs[0].JobID: the job 'web' does not exist in the namespace 'default'.", "Allocs[0].NodeID: the node '5eed0001-0000-4000-8000-000000000001' does not exist.", "Allocs[1].NodeID: is missing or not a valid UUID.", "Allocs[1].JobID: is missing. Send the ID of a job."] },
-        { """{"NodePools": [{"Name": "all"}, {"Name": "a b"}, {}]}""", ["NodePools[0].Name: 'all' is built in and cannot be changed.", "NodePools[1].Name: 'a b' is not a valid node pool name. Use 1 to 128 letters, digits, - and _.", "NodePools[2].Name: '' is not a valid node pool name. Use 1 to 128 letters, digits, - and _."] },
-        { """{"Nodes": [{"NodePool": "all"}]}""", ["Nodes[0].NodePool: 'all' contains every node already. Use another node pool or leave it out."] },
+        {
+            """{"Jobs": [{"ID": "a", "NodePool": "p", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "d"}]}]}, {"ID": "a", "Namespace": "a b"}]}""",
+            [
+                "Jobs[0].NodePool: 'p' is not among the NodePools.",
+                "Jobs[1].Namespace: is missing or not a valid namespace name.",
+                "Jobs[1].Namespace: 'a b' is not among the Namespaces.",
+                "Jobs[1]: Missing job task groups",
+            ]
+        },
+        {
+            """{"Allocs": [{"NodeID": "5eed0001-0000-4000-8000-000000000001", "JobID": "web"}, {}]}""",
+            [
+                "Allocs[0].JobID: the job 'web' does not exist in the namespace 'default'.",
+                "Allocs[0].NodeID: the node '5eed0001-0000-4000-8000-000000000001' does not exist.",
+                "Allocs[1].NodeID: is missing or not a valid UUID.",
+                "Allocs[1].JobID: is missing. Send the ID of a job.",
+            ]
+        },
+        {
+            """{"NodePools": [{"Name": "all"}, {"Name": "a b"}, {}]}""",
+            [
+                "NodePools[0].Name: 'all' is built in and cannot be changed.",
+                "NodePools[1].Name: 'a b' is not a valid node pool name. Use 1 to 128 letters, digits, - and _.",
+                "NodePools[2].Name: '' is not a valid node pool name. Use 1 to 128 letters, digits, - and _.",
+            ]
+        },
+        {
+            """{"Nodes": [{"NodePool": "all"}]}""",
+            ["Nodes[0].NodePool: 'all' contains every node already. Use another node pool or leave it out."]
+        },
         { """{"Nodes": [{}, null]}""", ["Nodes[1]: is null. Give it a value or leave it out."] },
     };
 
@@ -140,7 +276,8 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
         var document = $$"""{"NodePools": [{"Name": "a", "Description": "{{new string('ü', 128)}}"}, {"Name": "b", "Description": "{{new string('ü', 129)}}"}]}""";
 
         Assert.Equal(
-            ["NodePools[1].Description: is longer than 256 bytes."], await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", document));
+            ["NodePools[1].Description: is longer than 256 bytes."],
+            await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", document));
     }
 
     [Fact]

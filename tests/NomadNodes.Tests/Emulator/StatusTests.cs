@@ -34,7 +34,12 @@ public sealed class StatusTests : ControlTest
     {
         var lines = new List<string>();
         await using var server = await ServerApp.StartAsync(
-            new ServerSettings { Http = new HttpSettings { Port = 0 }, Data = new DataSettings { Directory = "" }, Log = new LogSettings { Level = LogDetail.Debug } },
+            new ServerSettings
+            {
+                Http = new HttpSettings { Port = 0 },
+                Data = new DataSettings { Directory = "" },
+                Log = new LogSettings { Level = LogDetail.Debug },
+            },
             log: line =>
             {
                 lock (lines)
@@ -58,7 +63,11 @@ public sealed class StatusTests : ControlTest
     [Fact]
     public async Task Status_LinksToWhatAnswers()
     {
-        var links = (await Server.TellAsync("GET", "/_emulator")).GetProperty("Links").EnumerateArray().Select(link => link.GetString()!).ToList();
+        var links = (await Server.TellAsync("GET", "/_emulator"))
+            .GetProperty("Links")
+            .EnumerateArray()
+            .Select(link => link.GetString()!)
+            .ToList();
 
         Assert.NotEmpty(links);
         foreach (var link in links)
@@ -68,7 +77,8 @@ public sealed class StatusTests : ControlTest
     }
 
     [Fact]
-    public async Task Health_IsOk() => Assert.Equal("""{"Status":"ok"}""", (await Server.TellAsync("GET", "/_emulator/health")).GetRawText());
+    public async Task Health_IsOk() =>
+        Assert.Equal("""{"Status":"ok"}""", (await Server.TellAsync("GET", "/_emulator/health")).GetRawText());
 
     [Fact]
     public async Task Answers_AreJson()

@@ -26,7 +26,9 @@ public sealed class RelatedEvaluationsTests : IAsyncLifetime
 
         var stub = Assert.Single(eval.GetProperty("RelatedEvals").EnumerateArray());
         Assert.Equal(eval.GetProperty("BlockedEval").GetString(), stub.GetProperty("ID").GetString());
-        Assert.Equal(("blocked", _id, ""), (stub.GetProperty("Status").GetString(), stub.GetProperty("PreviousEval").GetString(), stub.GetProperty("NodeID").GetString()));
+        Assert.Equal(
+            ("blocked", _id, ""),
+            (stub.GetProperty("Status").GetString(), stub.GetProperty("PreviousEval").GetString(), stub.GetProperty("NodeID").GetString()));
         Assert.Equal("null", stub.GetProperty("WaitUntil").GetRawText());
         Assert.Equal(18, stub.EnumerateObject().Count());
     }

@@ -28,7 +28,10 @@ public sealed class EventStreamApiTests : IAsyncLifetime
 
         Assert.Equal("HTTP/1.1 200 OK", stream.Head[0]);
         Assert.Equal(
-            ["Cache-Control: no-cache", "Connection: close", "Content-Type: application/json", "Transfer-Encoding: chunked", "Vary: Accept-Encoding"],
+            [
+                "Cache-Control: no-cache", "Connection: close",
+                "Content-Type: application/json", "Transfer-Encoding: chunked", "Vary: Accept-Encoding",
+            ],
             stream.Head.Skip(1).Where(line => !line.StartsWith("Date: ", StringComparison.Ordinal)).Order(StringComparer.Ordinal));
         Assert.Equal("{}", await NextAsync(stream));
     }
@@ -36,12 +39,18 @@ public sealed class EventStreamApiTests : IAsyncLifetime
     [Theory]
     [InlineData("index=abc", 400, "Unable to parse index: strconv.Atoi: parsing \"abc\": invalid syntax")]
     [InlineData("index=1.5", 400, "Unable to parse index: strconv.Atoi: parsing \"1.5\": invalid syntax")]
-    [InlineData("index=9223372036854775808", 400, "Unable to parse index: strconv.Atoi: parsing \"9223372036854775808\": value out of range")]
+    [InlineData(
+        "index=9223372036854775808",
+        400,
+        "Unable to parse index: strconv.Atoi: parsing \"9223372036854775808\": value out of range")]
     [InlineData("index=%20", 400, "Unable to parse index: strconv.Atoi: parsing \" \": invalid syntax")]
     [InlineData("topic=Node:*:*", 400, "Invalid topic query: error parsing topics: Invalid key value pair for topic, topic: Node:*:*")]
     [InlineData("topic=Node%3Aa%3Ab", 400, "Invalid topic query: error parsing topics: Invalid key value pair for topic, topic: Node:a:b")]
     [InlineData("topic=a:b:c&index=abc", 400, "Unable to parse index: strconv.Atoi: parsing \"abc\": invalid syntax")]
-    [InlineData("topic=a:b:c&stale=maybe", 400, "Invalid topic query: error parsing topics: Invalid key value pair for topic, topic: a:b:c")]
+    [InlineData(
+        "topic=a:b:c&stale=maybe",
+        400,
+        "Invalid topic query: error parsing topics: Invalid key value pair for topic, topic: a:b:c")]
     [InlineData("stale=maybe", 400, "Expect `true` or `false` for `stale` query string parameter")]
     [InlineData("per_page=x", 400, "Expect a number for `per_page` query string parameter")]
     [InlineData("wait=x", 400, "Invalid wait time")]
@@ -191,7 +200,8 @@ public sealed class EventStreamApiTests : IAsyncLifetime
 
     private static async Task<string?> NextAsync(RawStream stream) => await stream.NextLineAsync().WaitAsync(Watch.TooLong);
 
-    private static string? IndexOf(string? line) => line is null || line == "{}" ? line : line["{\"Index\":".Length..line.IndexOf(',', StringComparison.Ordinal)];
+    private static string? IndexOf(string? line) =>
+        line is null || line == "{}" ? line : line["{\"Index\":".Length..line.IndexOf(',', StringComparison.Ordinal)];
 
     private static async Task<string> DescribeNextAsync(RawStream stream)
     {

@@ -39,7 +39,10 @@ public sealed class StreamTurnsTests
             seen = TaskScheduler.Current;
             return false;
         });
-        using var stream = new EventStream(log.Follow(0, static () => { }), new EventFilter(topics, "default"), new EventAccess(callers, new EventStreamRequest(true, 0, topics, "default"), []));
+        using var stream = new EventStream(
+            log.Follow(0, static () => { }),
+            new EventFilter(topics, "default"),
+            new EventAccess(callers, new EventStreamRequest(true, 0, topics, "default"), []));
 
         var line = await Task.Run(async () => await stream.NextLineAsync());
 

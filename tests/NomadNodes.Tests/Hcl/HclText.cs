@@ -5,7 +5,8 @@ namespace NomadNodes.Tests.Hcl;
 /// <summary>Shows what HCL was read as: <c>key "label"={…}</c>, lists in brackets, values by kind.</summary>
 internal static class HclText
 {
-    public static string Of(string text) => HclParser.TryParse(text, out var root, out var error) ? string.Join(' ', root.Items.Select(Of)) : "error: " + error;
+    public static string Of(string text) =>
+        HclParser.TryParse(text, out var root, out var error) ? string.Join(' ', root.Items.Select(Of)) : "error: " + error;
 
     private static string Of(HclItem item) => string.Join('.', item.Keys.Select(key => key.Value)) + "=" + Of(item.Value);
 

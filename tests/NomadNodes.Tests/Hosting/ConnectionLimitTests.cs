@@ -11,12 +11,15 @@ public sealed class ConnectionLimitTests
     [InlineData("Max open files            unlimited            unlimited            files     ", null)]
     [InlineData("Max processes             95876                95876                processes ", null)]
     public void FileLimit_IsReadFromTheProcess(string line, long? expected) =>
-        Assert.Equal(expected, ConnectionLimit.FileLimitIn(["Limit                     Soft Limit           Hard Limit           Units     ", line]));
+        Assert.Equal(
+            expected,
+            ConnectionLimit.FileLimitIn(["Limit                     Soft Limit           Hard Limit           Units     ", line]));
 
     [Theory]
     [InlineData(1024, 150, 618)]
     [InlineData(100, 150, 1)]
-    public void Connections_LeaveRoomForOtherFiles(long files, int open, long expected) => Assert.Equal(expected, ConnectionLimit.Within(files, open));
+    public void Connections_LeaveRoomForOtherFiles(long files, int open, long expected) =>
+        Assert.Equal(expected, ConnectionLimit.Within(files, open));
 
     [LinuxFact]
     public void LowerLimitOfTheProcess_IsUsed_AndLogged()
@@ -26,6 +29,9 @@ public sealed class ConnectionLimitTests
         var possible = ConnectionLimit.Of(long.MaxValue, log);
 
         Assert.InRange(possible, 1, int.MaxValue);
-        Assert.Contains($"accepts {possible} connections at the same time instead of {long.MaxValue} (Http:Limits:MaxConnections)", Assert.Single(log.Entries).Text, StringComparison.Ordinal);
+        Assert.Contains(
+            $"accepts {possible} connections at the same time instead of {long.MaxValue} (Http:Limits:MaxConnections)",
+            Assert.Single(log.Entries).Text,
+            StringComparison.Ordinal);
     }
 }

@@ -13,7 +13,10 @@ public sealed class CrowdTests : IAsyncLifetime, IDisposable
 
     private readonly int _readers = Histories.Count(100);
     private readonly ControlServer _server = new();
-    private readonly HttpClient _client = new(new SocketsHttpHandler { MaxConnectionsPerServer = int.MaxValue }) { Timeout = Timeout.InfiniteTimeSpan };
+    private readonly HttpClient _client = new(new SocketsHttpHandler { MaxConnectionsPerServer = int.MaxValue })
+    {
+        Timeout = Timeout.InfiniteTimeSpan,
+    };
 
     public async Task InitializeAsync()
     {

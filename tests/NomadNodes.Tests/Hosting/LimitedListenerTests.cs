@@ -14,7 +14,10 @@ public sealed class LimitedListenerTests
     [Fact]
     public async Task SurplusConnections_AreClosed_BeforeTheNextIsAccepted()
     {
-        var factory = new LimitedListenerFactory(Options.Create(new SocketTransportOptions()), NullLoggerFactory.Instance) { Count = _count };
+        var factory = new LimitedListenerFactory(Options.Create(new SocketTransportOptions()), NullLoggerFactory.Instance)
+        {
+            Count = _count,
+        };
         await using var listener = await factory.BindAsync(new IPEndPoint(IPAddress.Loopback, 0));
         var port = ((IPEndPoint)listener.EndPoint).Port;
         using var first = await ConnectAsync(port);

@@ -16,7 +16,8 @@ namespace NomadNodes.Tests.Hosting;
 /// <summary>The library's log lines, against those that Serilog writes for the same entries.</summary>
 public sealed partial class LineLoggerProviderTests
 {
-    public static TheoryData<bool, LogForm> Forms() => new() { { false, LogForm.Plain }, { false, LogForm.Nomad }, { true, LogForm.Plain } };
+    public static TheoryData<bool, LogForm> Forms() =>
+        new() { { false, LogForm.Plain }, { false, LogForm.Nomad }, { true, LogForm.Plain } };
 
     [Theory]
     [MemberData(nameof(Forms))]
@@ -25,7 +26,9 @@ public sealed partial class LineLoggerProviderTests
         var sink = new FormattedLines(json ? new JsonFormatter(renderMessage: true) : form is LogForm.Nomad
             ? new NomadLogFormatter()
             : new MessageTemplateTextFormatter("{UtcTimestamp:yyyy-MM-ddTHH:mm:ss.fffZ} [{Level:u4}] {Message:lj}{NewLine}{Exception}"));
-        using var serilog = new SerilogLoggerProvider(new Serilog.LoggerConfiguration().MinimumLevel.Verbose().WriteTo.Sink(sink).CreateLogger(), dispose: true);
+        using var serilog = new SerilogLoggerProvider(
+            new Serilog.LoggerConfiguration().MinimumLevel.Verbose().WriteTo.Sink(sink).CreateLogger(),
+            dispose: true);
         var expected = sink.Lines;
         LogSomeOfEverything(serilog);
 

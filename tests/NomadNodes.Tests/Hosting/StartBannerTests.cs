@@ -40,7 +40,8 @@ public sealed class StartBannerTests
     [InlineData(ControlAccess.Off, "secret", "  control  off")]
     public async Task Banner_SaysWhoMayControl_AndNeverTheToken(ControlAccess access, string token, string end)
     {
-        await using var app = await ServerApp.StartAsync(InMemory with { Control = new ControlSettings { Access = access, Token = token } });
+        await using var app =
+            await ServerApp.StartAsync(InMemory with { Control = new ControlSettings { Access = access, Token = token } });
 
         var banner = StartBanner.Of(app);
 
@@ -63,10 +64,13 @@ public sealed class StartBannerTests
 
         await using (var second = await ServerApp.StartAsync(settings))
         {
-            Assert.Contains($"  data     0 nodes from {directory.Path} (stored earlier; POST /_emulator/reset restores the demo fleet)", Lines(second));
+            Assert.Contains(
+                $"  data     0 nodes from {directory.Path} (stored earlier; POST /_emulator/reset restores the demo fleet)",
+                Lines(second));
         }
 
-        await using var third = await ServerApp.StartAsync(settings with { Seed = "empty", Control = new ControlSettings { Access = ControlAccess.Off } });
+        await using var third =
+            await ServerApp.StartAsync(settings with { Seed = "empty", Control = new ControlSettings { Access = ControlAccess.Off } });
         Assert.Contains($"  data     0 nodes from {directory.Path} (stored earlier)", Lines(third));
     }
 

@@ -34,14 +34,34 @@ public sealed class AclAccessTests : IAsyncLifetime
     [InlineData("PUT", "/v1/acl/role/name/nobody", "{}", "Invalid method")]
     [InlineData("PUT", "/v1/acl/role/x", """{"Name": "y"}""", "ACL role ID does not match request path")]
     // Parameters of an endpoint's own come before rights, filters behind them.
-    [InlineData("GET", "/v1/jobs?meta=x", null, "Failed to parse value of \"meta\" (x) as a bool: strconv.ParseBool: parsing \"x\": invalid syntax")]
-    [InlineData("GET", "/v1/jobs?meta=x&region=mars", null, "Failed to parse value of \"meta\" (x) as a bool: strconv.ParseBool: parsing \"x\": invalid syntax")]
+    [InlineData(
+        "GET",
+        "/v1/jobs?meta=x",
+        null,
+        "Failed to parse value of \"meta\" (x) as a bool: strconv.ParseBool: parsing \"x\": invalid syntax")]
+    [InlineData(
+        "GET",
+        "/v1/jobs?meta=x&region=mars",
+        null,
+        "Failed to parse value of \"meta\" (x) as a bool: strconv.ParseBool: parsing \"x\": invalid syntax")]
     [InlineData("GET", "/v1/jobs?filter=bogus%3D", null, "Permission denied")]
-    [InlineData("GET", "/v1/allocations?task_states=x", null, "Failed to parse value of \"task_states\" (x) as a bool: strconv.ParseBool: parsing \"x\": invalid syntax")]
-    [InlineData("GET", "/v1/allocations?task_states=x&resources=y", null, "Failed to parse value of \"resources\" (y) as a bool: strconv.ParseBool: parsing \"y\": invalid syntax")]
+    [InlineData(
+        "GET",
+        "/v1/allocations?task_states=x",
+        null,
+        "Failed to parse value of \"task_states\" (x) as a bool: strconv.ParseBool: parsing \"x\": invalid syntax")]
+    [InlineData(
+        "GET",
+        "/v1/allocations?task_states=x&resources=y",
+        null,
+        "Failed to parse value of \"resources\" (y) as a bool: strconv.ParseBool: parsing \"y\": invalid syntax")]
     [InlineData("GET", "/v1/allocations?prefix=zz", null, "Permission denied")]
     [InlineData("GET", "/v1/evaluations?status=a&filter=b", null, "Permission denied")]
-    [InlineData("GET", "/v1/evaluation/short?related=x", null, "Failed to parse value of \"related\" (x) as a bool: strconv.ParseBool: parsing \"x\": invalid syntax")]
+    [InlineData(
+        "GET",
+        "/v1/evaluation/short?related=x",
+        null,
+        "Failed to parse value of \"related\" (x) as a bool: strconv.ParseBool: parsing \"x\": invalid syntax")]
     [InlineData("DELETE", "/v1/evaluations", "{}", "evals must be deleted by either ID or filter")]
     [InlineData("DELETE", "/v1/evaluations", """{"Filter": "bogus"}""", "Permission denied")]
     [InlineData("PUT", "/v1/validate/job", "{}", "Job must be specified")]
@@ -103,7 +123,10 @@ public sealed class AclAccessTests : IAsyncLifetime
 
         // One write for the region's tokens, one for all regions'.
         Assert.Equal(13ul, index);
-        var left = (await _server.TellAsync("GET", "/v1/acl/tokens")).EnumerateArray().Select(token => token.GetProperty("AccessorID").GetString()).ToList();
+        var left = (await _server.TellAsync("GET", "/v1/acl/tokens"))
+            .EnumerateArray()
+            .Select(token => token.GetProperty("AccessorID").GetString())
+            .ToList();
         Assert.Equal(2, left.Count);
         Assert.Contains(lasting, left);
     }
@@ -117,7 +140,10 @@ public sealed class AclAccessTests : IAsyncLifetime
 
         var refused = (HttpStatusCode.Forbidden, "Job registration, dispatch, and scale are disabled by the scheduler configuration");
         Assert.Equal(refused, await _server.SendAsync("PUT", "/v1/jobs", Job, token));
-        Assert.Contains("Missing job task groups", (await _server.SendAsync("PUT", "/v1/jobs", """{"Job": {"ID": "web"}}""", token)).Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "Missing job task groups",
+            (await _server.SendAsync("PUT", "/v1/jobs", """{"Job": {"ID": "web"}}""", token)).Text,
+            StringComparison.Ordinal);
         Assert.Equal("Permission denied", (await _server.SendAsync("PUT", "/v1/jobs", Job, token: null)).Text);
         await _server.TellAsync("PUT", "/v1/jobs", Job);
         await _server.TellAsync("DELETE", "/v1/job/web", token: token);
@@ -132,7 +158,10 @@ public sealed class AclAccessTests : IAsyncLifetime
         await _server.RegisterNodeAsync();
 
         var (status, _) = await _server.SendAsync(
-            "PUT", $"/v1/node/{AclServer.NodeId}/eligibility", $$"""{"Eligibility": "ineligible", "AuthToken": "{{AclServer.Boss}}"}""", token: null);
+            "PUT",
+            $"/v1/node/{AclServer.NodeId}/eligibility",
+            $$"""{"Eligibility": "ineligible", "AuthToken": "{{AclServer.Boss}}"}""",
+            token: null);
 
         Assert.Equal(HttpStatusCode.OK, status);
     }
@@ -240,7 +269,9 @@ public sealed class AclAccessTests : IAsyncLifetime
         var token = await _server.AllowAsync("node { policy = \"read\" }");
         await _server.RegisterNodeAsync();
         var exported = (await _server.SendAsync("GET", "/_emulator/state")).Text;
-        Assert.All([token, AclServer.Boss, AclServer.NodeSecret], secret => Assert.DoesNotContain(secret, exported, StringComparison.Ordinal));
+        Assert.All(
+            [token, AclServer.Boss, AclServer.NodeSecret],
+            secret => Assert.DoesNotContain(secret, exported, StringComparison.Ordinal));
         await _server.TellAsync("DELETE", "/v1/acl/policy/p");
 
         await _server.TellAsync("PUT", "/_emulator/state", exported);
@@ -262,7 +293,11 @@ public sealed class AclAccessTests : IAsyncLifetime
         await _server.TellAsync("PUT", "/_emulator/state", exported);
 
         Assert.Equal("Permission denied", (await _server.SendAsync("GET", "/v1/nodes", token: token)).Text);
-        var tokens = (await _server.TellAsync("GET", "/_emulator/state?secrets=true")).GetProperty("ACL").GetProperty("Tokens").EnumerateArray().ToList();
+        var tokens = (await _server.TellAsync("GET", "/_emulator/state?secrets=true"))
+            .GetProperty("ACL")
+            .GetProperty("Tokens")
+            .EnumerateArray()
+            .ToList();
         Assert.Equal(2, tokens.Select(one => Guid.Parse(one.GetProperty("SecretID").GetString()!)).Distinct().Count());
     }
 

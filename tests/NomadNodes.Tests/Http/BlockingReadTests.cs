@@ -161,8 +161,11 @@ public sealed class BlockingReadTests : IAsyncLifetime
         var index = await _server.RegisterAsync(1);
         var readers = new[]
         {
-            await _server.BlockAsync(Node(1, index)), await _server.BlockAsync(Node(2, index)), await _server.BlockAsync($"/v1/nodes?index={index + 500}"),
-            await _server.BlockAsync($"/v1/nodes?prefix=00&index={index}"), await _server.BlockAsync($"/v1/node/{BlockingServer.Id(1)}/allocations?index=9"),
+            await _server.BlockAsync(Node(1, index)),
+            await _server.BlockAsync(Node(2, index)),
+            await _server.BlockAsync($"/v1/nodes?index={index + 500}"),
+            await _server.BlockAsync($"/v1/nodes?prefix=00&index={index}"),
+            await _server.BlockAsync($"/v1/node/{BlockingServer.Id(1)}/allocations?index=9"),
         };
         await _server.ResetAsync();
 
@@ -177,7 +180,12 @@ public sealed class BlockingReadTests : IAsyncLifetime
     public async Task Shutdown_AnswersEveryReader_WithWhatIsThere()
     {
         var index = await _server.RegisterAsync(1);
-        var readers = new[] { await _server.BlockAsync(Node(1, index)), await _server.BlockAsync($"/v1/nodes?index={index}"), await _server.BlockAsync(Node(2, index)) };
+        var readers = new[]
+        {
+            await _server.BlockAsync(Node(1, index)),
+            await _server.BlockAsync($"/v1/nodes?index={index}"),
+            await _server.BlockAsync(Node(2, index)),
+        };
         var stopped = _server.StopAsync();
 
         Assert.Equal([200, 200, 404], (await Task.WhenAll(readers)).Select(response => response.Status));

@@ -116,7 +116,9 @@ public sealed class CompressionTests(EchoFixture server) : IClassFixture<EchoFix
         using var http = new HttpClient { BaseAddress = app.Address };
         foreach (var count in (int[])[1, 300, 301, 7])
         {
-            using var scaled = await http.PostAsync(new Uri("/_emulator/nodes/scale", UriKind.Relative), new StringContent($$"""{"Count": {{count}}}"""));
+            using var scaled = await http.PostAsync(
+                new Uri("/_emulator/nodes/scale", UriKind.Relative),
+                new StringContent($$"""{"Count": {{count}}}"""));
             Assert.True(scaled.IsSuccessStatusCode);
 
             var plain = RawHttp.Exchange(app.Address.Port, "GET /v1/nodes").Text;

@@ -49,7 +49,8 @@ internal sealed class EchoApp : IAsyncDisposable
     /// <summary>Answers <c>name</c>, or <c>name[id]</c>.</summary>
     internal static void MapEcho(IEndpointRouteBuilder app, string pattern, string name, params string[] methods)
     {
-        RequestDelegate handler = context => ResponseWriter.WriteAsync(context, "text/plain", Encoding.UTF8.GetBytes(Describe(context, name)));
+        RequestDelegate handler =
+            context => ResponseWriter.WriteAsync(context, "text/plain", Encoding.UTF8.GetBytes(Describe(context, name)));
         if (methods.Length == 0)
         {
             app.Map(pattern, handler);

@@ -8,8 +8,16 @@ namespace NomadNodes.Tests.Http;
 public sealed class EmulatorPathsTests
 {
     private static readonly EndpointRoutes Routes = Map(
-        ("GET", "/_emulator/"), ("GET", "/_emulator/nodes"), ("PUT", "/_emulator/nodes"), ("POST", "/_emulator/nodes/scale"), ("GET", "/_emulator/node/{id}/"),
-        ("PUT", "/_emulator/node/{id}/status"), ("POST", "/_emulator/x/{name}/restore"), ("GET", "/_emulator/x/all"), ("GET", "/openapi/v1.json"), ("GET", "/v1/nodes"));
+        ("GET", "/_emulator/"),
+        ("GET", "/_emulator/nodes"),
+        ("PUT", "/_emulator/nodes"),
+        ("POST", "/_emulator/nodes/scale"),
+        ("GET", "/_emulator/node/{id}/"),
+        ("PUT", "/_emulator/node/{id}/status"),
+        ("POST", "/_emulator/x/{name}/restore"),
+        ("GET", "/_emulator/x/all"),
+        ("GET", "/openapi/v1.json"),
+        ("GET", "/v1/nodes"));
 
     [Theory]
     [InlineData("GET", "/_emulator", "GET /_emulator/")]
@@ -37,7 +45,9 @@ public sealed class EmulatorPathsTests
 
         var found = context.GetEndpoint()?.DisplayName;
 
-        Assert.Equal(expected, found is null ? null : string.Join(' ', [found, .. context.Request.RouteValues.Select(value => $"{value.Key}={value.Value}")]));
+        Assert.Equal(
+            expected,
+            found is null ? null : string.Join(' ', [found, .. context.Request.RouteValues.Select(value => $"{value.Key}={value.Value}")]));
         Assert.Equal(200, context.Response.StatusCode);
     }
 

@@ -88,6 +88,8 @@ public sealed class ExceptionHandlingTests
         await ended.Task;
 
         Assert.DoesNotContain(app.Log.Entries, entry => entry.Level >= LogLevel.Warning);
-        Assert.Contains(app.Log.Entries, entry => entry.Text.Contains("GET /v1/nodes: the client closed the connection", StringComparison.Ordinal));
+        Assert.Contains(
+            app.Log.Entries,
+            entry => entry.Text.Contains("GET /v1/nodes: the client closed the connection", StringComparison.Ordinal));
     }
 }

@@ -79,7 +79,10 @@ public sealed class GoQueryTests
     [InlineData("/?os=F", false, null)]
     [InlineData("/?os=yes", false, """Failed to parse value of "os" (yes) as a bool: strconv.ParseBool: parsing "yes": invalid syntax""")]
     [InlineData("/?os=%22", false, """Failed to parse value of "os" (") as a bool: strconv.ParseBool: parsing "\"": invalid syntax""")]
-    [InlineData("/?os=a%0Ab", false, "Failed to parse value of \"os\" (a\nb) as a bool: strconv.ParseBool: parsing \"a\\nb\": invalid syntax")]
+    [InlineData(
+        "/?os=a%0Ab",
+        false,
+        "Failed to parse value of \"os\" (a\nb) as a bool: strconv.ParseBool: parsing \"a\\nb\": invalid syntax")]
     public void ReadBool_SaysWhatGoSays(string target, bool expected, string? error)
     {
         Assert.Equal(error, GoQuery.Parse(target).ReadBool("os", out var value));

@@ -134,7 +134,8 @@ public sealed class AnswerTests
         var single = await Answered(context => ResponseWriter.WriteJsonAsync(context, item, pretty: true));
         var list = await Answered(context => ResponseWriter.WriteJsonListAsync(context, [item, item], pretty: true));
         var empty = await Answered(context => ResponseWriter.WriteJsonListAsync(context, [], pretty: true));
-        var callback = await Answered(context => ResponseWriter.WriteJsonAsync(context, item, static (output, bytes) => output.Write(bytes), true));
+        var callback =
+            await Answered(context => ResponseWriter.WriteJsonAsync(context, item, static (output, bytes) => output.Write(bytes), true));
 
         Assert.Equal([object4, list4, "[]\n", object4], [single.Text, list.Text, empty.Text, callback.Text]);
     }

@@ -15,7 +15,12 @@ public sealed class SchedulingReadsTests : IAsyncLifetime
     /// <summary>Path, status, index ("" for none), how the body begins.</summary>
     public static TheoryData<string, int, string, string> Reads => new()
     {
-        { "/v1/jobs", 200, "8", "[{\"ID\":\"web\",\"ParentID\":\"\",\"Name\":\"web\",\"Namespace\":\"default\",\"Datacenters\":[\"*\"],\"NodePool\":\"default\",\"Multiregion\":null," },
+        {
+            "/v1/jobs",
+            200,
+            "8",
+            "[{\"ID\":\"web\",\"ParentID\":\"\",\"Name\":\"web\",\"Namespace\":\"default\",\"Datacenters\":[\"*\"],\"NodePool\":\"default\",\"Multiregion\":null,"
+        },
         { "/v1/jobs?namespace=other", 200, "8", "[]" },
         { "/v1/jobs?meta=x", 500, "", "Failed to parse value of \"meta\" (x) as a bool: strconv.ParseBool: parsing \"x\": invalid syntax" },
         { "/v1/jobs?filter=ID%20%3D", 400, "", "failed to create result paginator: failed to read filter expression: " },
@@ -25,7 +30,12 @@ public sealed class SchedulingReadsTests : IAsyncLifetime
         { "/v1/job/a/b", 404, "8", "job not found" },
         { "/v1/job/web/summary", 200, "9", "{\"JobID\":\"web\",\"Namespace\":\"default\",\"Summary\":{\"g\":{\"Queued\":0," },
         { "/v1/job/nope/summary", 404, "8", "job not found" },
-        { "/v1/job/web/allocations", 200, "8", $"[{{\"ID\":\"{StateWrites.Id(3)}\",\"EvalID\":\"{StateWrites.Id(1)}\",\"Name\":\"web.g[3]\"," },
+        {
+            "/v1/job/web/allocations",
+            200,
+            "8",
+            $"[{{\"ID\":\"{StateWrites.Id(3)}\",\"EvalID\":\"{StateWrites.Id(1)}\",\"Name\":\"web.g[3]\","
+        },
         { "/v1/job/nope/allocations", 200, "8", "[]" },
         { "/v1/job/web/allocations?all=x", 200, "8", "[{" },
         { "/v1/job/web/evaluations", 200, "8", $"[{{\"ID\":\"{StateWrites.Id(1)}\",\"Namespace\":\"default\"," },
@@ -38,7 +48,12 @@ public sealed class SchedulingReadsTests : IAsyncLifetime
         { "/v1/allocations?resources=maybe&task_states=x", 500, "", "Failed to parse value of \"resources\" (maybe) as a bool: " },
         { "/v1/allocations?task_states=x", 500, "", "Failed to parse value of \"task_states\" (x) as a bool: " },
         { "/v1/allocations?filter=TaskGroup%20%21%3D%20g", 200, "8", "[]" },
-        { $"/v1/allocation/{StateWrites.Id(3)}", 200, "10", $"{{\"ID\":\"{StateWrites.Id(3)}\",\"Namespace\":\"default\",\"EvalID\":\"{StateWrites.Id(1)}\",\"Name\":\"web.g[3]\"," },
+        {
+            $"/v1/allocation/{StateWrites.Id(3)}",
+            200,
+            "10",
+            $"{{\"ID\":\"{StateWrites.Id(3)}\",\"Namespace\":\"default\",\"EvalID\":\"{StateWrites.Id(1)}\",\"Name\":\"web.g[3]\","
+        },
         { $"/v1/allocation/{Unknown}", 404, "8", "alloc not found" },
         { "/v1/allocation/short", 500, "", "alloc lookup failed: index error: UUID must be 36 characters" },
         { "/v1/allocation/a/b", 404, "", "resource not found" },

@@ -44,7 +44,9 @@ internal sealed class TestCertificates : IDisposable
 
     internal string PathOf(string name) => Path.Combine(Folder, name);
 
-    /// <summary>Writes a certificate with the key of <see cref="Leaf"/> and the intermediate one that signed it, and returns the file.</summary>
+    /// <summary>
+    /// Writes a certificate with the key of <see cref="Leaf"/> and the intermediate one that signed it, and returns the file.
+    /// </summary>
     internal string WriteChain()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);

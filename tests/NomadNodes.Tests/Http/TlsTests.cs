@@ -51,7 +51,10 @@ public sealed class TlsTests : IDisposable
     {
         var error = await Assert.ThrowsAsync<SettingsException>(() => StartAsync(Tls with { CertFile = _certificates.PathOf(file) }));
 
-        Assert.StartsWith(fault, Assert.Single(error.Faults).Replace(_certificates.Folder + Path.DirectorySeparatorChar, "", StringComparison.Ordinal), StringComparison.Ordinal);
+        Assert.StartsWith(
+            fault,
+            Assert.Single(error.Faults).Replace(_certificates.Folder + Path.DirectorySeparatorChar, "", StringComparison.Ordinal),
+            StringComparison.Ordinal);
     }
 
     [Fact]

@@ -39,7 +39,8 @@ public sealed class CronScheduleTests
     [InlineData("@yearly", "2027-01-01T00:00:00Z")]
     [InlineData("0 0 30 2 *", null)]
     [InlineData("* * * * * 2025", null)]
-    public void Next_IsTheFirstTimeAfterTheGivenOne(string spec, string? next) => Assert.Equal(Read(next), CronSchedule.Next(new PeriodicConfig { Spec = spec }, Read(Start)!.Value));
+    public void Next_IsTheFirstTimeAfterTheGivenOne(string spec, string? next) =>
+        Assert.Equal(Read(next), CronSchedule.Next(new PeriodicConfig { Spec = spec }, Read(Start)!.Value));
 
     [Theory]
     [InlineData("Europe/Berlin", "30 9 * * *", "2026-07-01T08:00:00Z", "2026-07-02T07:30:00Z")]
@@ -54,7 +55,9 @@ public sealed class CronScheduleTests
 
     [Fact]
     public void Next_IsTheEarliestOfSeveralExpressions() =>
-        Assert.Equal(Read("2026-01-01T04:00:00Z"), CronSchedule.Next(new PeriodicConfig { Specs = ["0 5 * * *", "nonsense", "0 4 * * *"] }, Read(Start)!.Value));
+        Assert.Equal(
+            Read("2026-01-01T04:00:00Z"),
+            CronSchedule.Next(new PeriodicConfig { Specs = ["0 5 * * *", "nonsense", "0 4 * * *"] }, Read(Start)!.Value));
 
     [Theory]
     [InlineData("", "missing field(s)")]

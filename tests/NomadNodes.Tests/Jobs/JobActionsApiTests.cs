@@ -15,7 +15,8 @@ public sealed class JobActionsApiTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        _dedicated = await DedicatedServer.StartAsync(settings => settings with { Simulation = new SimulationSettings { SchedulingDelay = TimeSpan.FromSeconds(60) } });
+        _dedicated = await DedicatedServer.StartAsync(settings =>
+            settings with { Simulation = new SimulationSettings { SchedulingDelay = TimeSpan.FromSeconds(60) } });
         await RegisterAsync("web", "");
     }
 
@@ -68,11 +69,15 @@ public sealed class JobActionsApiTests : IAsyncLifetime
     {
         var before = await Server.TellAsync("GET", "/v1/job/web");
 
-        var index = (await Server.TellAsync("PUT", "/v1/job/web/stable", """{"JobID": "web", "Stable": true}""")).GetProperty("Index").GetUInt64();
+        var index = (await Server.TellAsync("PUT", "/v1/job/web/stable", """{"JobID": "web", "Stable": true}"""))
+            .GetProperty("Index")
+            .GetUInt64();
 
         var after = await Server.TellAsync("GET", "/v1/job/web");
         Assert.True(after.GetProperty("Stable").GetBoolean());
-        Assert.Equal((index, before.GetProperty("JobModifyIndex").GetUInt64()), (after.GetProperty("ModifyIndex").GetUInt64(), after.GetProperty("JobModifyIndex").GetUInt64()));
+        Assert.Equal(
+            (index, before.GetProperty("JobModifyIndex").GetUInt64()),
+            (after.GetProperty("ModifyIndex").GetUInt64(), after.GetProperty("JobModifyIndex").GetUInt64()));
     }
 
     [Fact]
@@ -94,7 +99,8 @@ public sealed class JobActionsApiTests : IAsyncLifetime
     {
         var order = new JobRegistrationRequest(JobCanonical.Of(SentJobs.Read(SentJobs.OfGroup("\"Count\":1")), "global", "default"));
 
-        Assert.Throws<OperationCanceledException>(() => Server.App.Cluster.Services.Jobs.Plans.Plan(order, aborted: new CancellationToken(canceled: true)));
+        Assert.Throws<OperationCanceledException>(() =>
+            Server.App.Cluster.Services.Jobs.Plans.Plan(order, aborted: new CancellationToken(canceled: true)));
     }
 
     [Fact]
@@ -102,7 +108,9 @@ public sealed class JobActionsApiTests : IAsyncLifetime
     {
         Server.App.Cluster.EndWaits();
 
-        Assert.Equal((HttpStatusCode.ServiceUnavailable, "The server is stopping."), await Server.SendAsync("PUT", "/v1/job/web/plan", Job("web", "")));
+        Assert.Equal(
+            (HttpStatusCode.ServiceUnavailable, "The server is stopping."),
+            await Server.SendAsync("PUT", "/v1/job/web/plan", Job("web", "")));
     }
 
     private async Task RegisterAsync(string id, string members) => await Server.SendAsync("PUT", "/v1/jobs", Job(id, members));

@@ -7,19 +7,32 @@ namespace NomadNodes.Tests.Jobs;
 public sealed class JobAdmissionTests
 {
     private const string Bridge = "\"Networks\":[{\"Mode\":\"bridge\"}]";
-    private const string Sidecar = Bridge + ",\"Services\":[{\"Name\":\"api\",\"PortLabel\":\"9001\",\"Connect\":{\"SidecarService\":{},\"SidecarTask\":{\"Resources\":{\"MemoryMB\":64}}}}]";
+    private const string Sidecar = Bridge
+        + ",\"Services\":[{\"Name\":\"api\",\"PortLabel\":\"9001\",\"Connect\":{\"SidecarService\":{},\"SidecarTask\":{\"Resources\":{\"MemoryMB\":64}}}}]";
 
     /// <summary>Members of the group, members of its task, and the constraints that they imply.</summary>
     public static TheoryData<string, string, string> Implied => new()
     {
         { "", "", "" },
         { "", "\"Vault\":{}", "${attr.vault.version} is_set " },
-        { "", "\"Vault\":{\"ChangeMode\":\"signal\",\"ChangeSignal\":\"SIGUSR1\"}", "${attr.vault.version} is_set |${attr.os.signals} set_contains SIGUSR1" },
+        {
+            "",
+            "\"Vault\":{\"ChangeMode\":\"signal\",\"ChangeSignal\":\"SIGUSR1\"}",
+            "${attr.vault.version} is_set |${attr.os.signals} set_contains SIGUSR1"
+        },
         { "", "\"Services\":[{\"Name\":\"db\"}]", "${attr.consul.version} semver >= 1.8.0" },
         { "", "\"Services\":[{\"Name\":\"db\",\"Provider\":\"nomad\"}]", "${attr.nomad.service_discovery} = true" },
-        { "", "\"KillSignal\":\"SIGUSR1\",\"Templates\":[{\"ChangeMode\":\"signal\",\"ChangeSignal\":\"sighup\"}]", "${attr.os.signals} set_contains SIGHUP,SIGUSR1" },
+        {
+            "",
+            "\"KillSignal\":\"SIGUSR1\",\"Templates\":[{\"ChangeMode\":\"signal\",\"ChangeSignal\":\"sighup\"}]",
+            "${attr.os.signals} set_contains SIGHUP,SIGUSR1"
+        },
         { "", "\"Identities\":[{\"Name\":\"aws\"}]", "${attr.nomad.version} semver >= 1.7.0-a" },
-        { "\"Constraints\":[{\"LTarget\":\"${attr.os.signals}\",\"Operand\":\"set_contains\",\"RTarget\":\"SIGINT\"}]", "\"KillSignal\":\"SIGINT\"", "${attr.os.signals} set_contains SIGINT" },
+        {
+            "\"Constraints\":[{\"LTarget\":\"${attr.os.signals}\",\"Operand\":\"set_contains\",\"RTarget\":\"SIGINT\"}]",
+            "\"KillSignal\":\"SIGINT\"",
+            "${attr.os.signals} set_contains SIGINT"
+        },
     };
 
     [Theory]
@@ -28,7 +41,9 @@ public sealed class JobAdmissionTests
     {
         var admitted = Admitted(group, task);
 
-        Assert.Equal(constraints, string.Join('|', (admitted.TaskGroups![0].Constraints ?? []).Select(one => $"{one.LTarget} {one.Operand} {one.RTarget}")));
+        Assert.Equal(
+            constraints,
+            string.Join('|', (admitted.TaskGroups![0].Constraints ?? []).Select(one => $"{one.LTarget} {one.Operand} {one.RTarget}")));
     }
 
     [Fact]
@@ -40,14 +55,18 @@ public sealed class JobAdmissionTests
         Assert.Equal(("connect-proxy-api", "docker", "connect-proxy:api"), (proxy.Name, proxy.Driver, proxy.Kind));
         Assert.Equal((250L, 64L), (proxy.Resources!.CPU, proxy.Resources.MemoryMB));
         Assert.Equal(new TaskLifecycleConfig { Hook = "prestart", Sidecar = true }, proxy.Lifecycle);
-        Assert.Equal(new Port { Label = "connect-proxy-api", To = -1, HostNetwork = "default" }, Assert.Single(group.Networks![0].DynamicPorts!));
+        Assert.Equal(
+            new Port { Label = "connect-proxy-api", To = -1, HostNetwork = "default" },
+            Assert.Single(group.Networks![0].DynamicPorts!));
         Assert.Empty(JobValidation.Validate(Admitted(Sidecar)));
     }
 
     [Fact]
     public void Admit_GivesTheProxyLittleMemory_AndLogsThatFitASmallDisk()
     {
-        var job = Admitted(Bridge + ""","EphemeralDisk":{"SizeMB":50},"Services":[{"Name":"api","Connect":{"SidecarService":{}}}]""", "\"LogConfig\":{\"MaxFiles\":1}");
+        var job = Admitted(
+            Bridge + ""","EphemeralDisk":{"SizeMB":50},"Services":[{"Name":"api","Connect":{"SidecarService":{}}}]""",
+            "\"LogConfig\":{\"MaxFiles\":1}");
 
         Assert.Equal(128, job.TaskGroups![0].Tasks![1].Resources!.MemoryMB);
         Assert.Empty(JobValidation.Validate(job));
@@ -56,7 +75,9 @@ public sealed class JobAdmissionTests
     [Fact]
     public void Admit_GivesAGatewayItsTask_SoThatItsGroupNeedsNoOther()
     {
-        var job = JobAdmission.Admit(SentJobs.Canonical("""{"ID":"web","TaskGroups":[{"Name":"g","Services":[{"Name":"in","Connect":{"Gateway":{"Mesh":{}}}}]}]}"""));
+        var job = JobAdmission.Admit(
+            SentJobs.Canonical(
+                """{"ID":"web","TaskGroups":[{"Name":"g","Services":[{"Name":"in","Connect":{"Gateway":{"Mesh":{}}}}]}]}"""));
 
         Assert.Equal("connect-mesh:in", Assert.Single(job.TaskGroups![0].Tasks!).Kind);
         Assert.Empty(JobValidation.Validate(job));
@@ -67,22 +88,32 @@ public sealed class JobAdmissionTests
     [Fact]
     public void Admit_ChangesNothing_InAJobThatWasRead()
     {
-        var first = Written.Of(Admitted(Sidecar, "\"KillSignal\":\"SIGINT\",\"Vault\":{},\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"a\"}],\"Artifacts\":[{\"GetterSource\":\"x\"}]"));
+        var first = Written.Of(
+            Admitted(
+                Sidecar,
+                "\"KillSignal\":\"SIGINT\",\"Vault\":{},\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"a\"}],\"Artifacts\":[{\"GetterSource\":\"x\"}]"));
 
         Assert.Equal(first, Written.Of(JobAdmission.Admit(SentJobs.Canonical(first))));
     }
 
     [Fact]
     public void Admit_MarksTheTask_ThatIsNativeToConnect() =>
-        Assert.Equal("connect-native:api", Admitted("\"Services\":[{\"Name\":\"api\",\"Connect\":{\"Native\":true}}]").TaskGroups![0].Tasks![0].Kind);
+        Assert.Equal(
+            "connect-native:api",
+            Admitted("\"Services\":[{\"Name\":\"api\",\"Connect\":{\"Native\":true}}]").TaskGroups![0].Tasks![0].Kind);
 
     [Fact]
     public void Admit_DropsMembers_ThatAreNoLongerUsed()
     {
-        var group = Admitted("\"MaxClientDisconnect\":1,\"StopAfterClientDisconnect\":1,\"PreventRescheduleOnLost\":true", "\"Resources\":{\"DiskMB\":7}").TaskGroups![0];
+        var group = Admitted(
+            "\"MaxClientDisconnect\":1,\"StopAfterClientDisconnect\":1,\"PreventRescheduleOnLost\":true",
+            "\"Resources\":{\"DiskMB\":7}").TaskGroups![0];
 
-        Assert.Equal((null, null, false, 0L), (group.MaxClientDisconnect, group.StopAfterClientDisconnect, group.PreventRescheduleOnLost, group.Tasks![0].Resources!.DiskMB));
+        Assert.Equal(
+            (null, null, false, 0L),
+            (group.MaxClientDisconnect, group.StopAfterClientDisconnect, group.PreventRescheduleOnLost, group.Tasks![0].Resources!.DiskMB));
     }
 
-    private static Job Admitted(string group, string task = "") => JobAdmission.Admit(SentJobs.Canonical(SentJobs.OfGroup(group, task: task)));
+    private static Job Admitted(string group, string task = "") =>
+        JobAdmission.Admit(SentJobs.Canonical(SentJobs.OfGroup(group, task: task)));
 }

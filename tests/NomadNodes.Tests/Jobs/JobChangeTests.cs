@@ -11,8 +11,12 @@ public sealed class JobChangeTests
 
     [Theory]
     [InlineData("\"Count\":2,\"Services\":[{\"PortLabel\":\"http\",\"Name\":\"web\"}]", "\"Meta\":{\"b\":\"2\",\"a\":\"1\"}")]
-    [InlineData("\"Count\":2,\"Meta\":{},\"Constraints\":[],\"Services\":[{\"Name\":\"web\",\"PortLabel\":\"http\"}]", "\"Meta\":{\"a\":\"1\",\"b\":\"2\"},\"Version\":9,\"Status\":\"dead\"")]
-    [InlineData("\"Count\":2,\"Services\":[{\"Name\":\"web\",\"PortLabel\":\"http\"}],\"EphemeralDisk\":{\"SizeMB\":300}", "\"Meta\":{\"a\":\"1\",\"b\":\"2\"},\"Datacenters\":[\"*\"],\"Update\":{}")]
+    [InlineData(
+        "\"Count\":2,\"Meta\":{},\"Constraints\":[],\"Services\":[{\"Name\":\"web\",\"PortLabel\":\"http\"}]",
+        "\"Meta\":{\"a\":\"1\",\"b\":\"2\"},\"Version\":9,\"Status\":\"dead\"")]
+    [InlineData(
+        "\"Count\":2,\"Services\":[{\"Name\":\"web\",\"PortLabel\":\"http\"}],\"EphemeralDisk\":{\"SizeMB\":300}",
+        "\"Meta\":{\"a\":\"1\",\"b\":\"2\"},\"Datacenters\":[\"*\"],\"Update\":{}")]
     public void IsNone_IfTheSameIsSaidInOtherWords(string group, string members) =>
         Assert.True(JobChange.IsNone(Stored(Rich), SentJobs.Canonical(SentJobs.OfGroup(group, members))));
 
@@ -21,7 +25,9 @@ public sealed class JobChangeTests
     [InlineData("\"Count\":2,\"Services\":[{\"Name\":\"web\",\"PortLabel\":\"api\"}]", "\"Meta\":{\"a\":\"1\",\"b\":\"2\"}")]
     [InlineData("\"Count\":2,\"Services\":[{\"Name\":\"web\",\"PortLabel\":\"http\"}]", "\"Meta\":{\"a\":\"1\"}")]
     [InlineData("\"Count\":2,\"Services\":[{\"Name\":\"web\",\"PortLabel\":\"http\"}]", "\"Meta\":{\"a\":\"1\",\"b\":\"2\"},\"Stop\":true")]
-    [InlineData("\"Count\":2,\"Services\":[{\"Name\":\"web\",\"PortLabel\":\"http\"}]", "\"Meta\":{\"a\":\"1\",\"b\":\"2\"},\"Update\":{\"Canary\":1}")]
+    [InlineData(
+        "\"Count\":2,\"Services\":[{\"Name\":\"web\",\"PortLabel\":\"http\"}]",
+        "\"Meta\":{\"a\":\"1\",\"b\":\"2\"},\"Update\":{\"Canary\":1}")]
     public void IsNone_IsFalse_IfAnythingOfTheSpecificationDiffers(string group, string members) =>
         Assert.False(JobChange.IsNone(Stored(Rich), SentJobs.Canonical(SentJobs.OfGroup(group, members))));
 
@@ -29,7 +35,8 @@ public sealed class JobChangeTests
     public void WithKnownCounts_KeepsThoseOfKnownGroups()
     {
         var known = SentJobs.Canonical(SentJobs.OfGroup("\"Count\":5"));
-        var sent = SentJobs.Canonical($$"""{"ID":"web","TaskGroups":[{{SentJobs.Group}},{"Name":"new","Count":3,"Tasks":[{"Name":"t","Driver":"d"}]}]}""");
+        var sent = SentJobs.Canonical(
+            $$"""{"ID":"web","TaskGroups":[{{SentJobs.Group}},{"Name":"new","Count":3,"Tasks":[{"Name":"t","Driver":"d"}]}]}""");
 
         Assert.Equal([5, 3], JobChange.WithKnownCounts(sent, known).TaskGroups!.Select(group => group.Count));
     }

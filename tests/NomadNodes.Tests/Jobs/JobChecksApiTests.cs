@@ -12,21 +12,29 @@ public sealed class JobChecksApiTests
 {
     private const string Node = ControlServer.NodeId;
     private const string Unknown = AclServer.Unknown;
-    private const string Web = """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 2, "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}""";
+    private const string Web =
+        """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 2, "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}""";
 
     [Theory]
     [InlineData(Web, null, "")]
     [InlineData("""{"Job": {"ID": "x"}}""", "Missing job task groups", "")]
-    [InlineData("""{"Job": {"ID": "x", "NodePool": "nope"}}""", "job \"x\" is in nonexistent node pool \"nope\"|Missing job task groups", "")]
+    [InlineData(
+        """{"Job": {"ID": "x", "NodePool": "nope"}}""",
+        "job \"x\" is in nonexistent node pool \"nope\"|Missing job task groups",
+        "")]
     public async Task Validate_TellsWhatARegistrationWouldRefuse(string body, string? errors, string warnings)
     {
         await using var own = await DedicatedServer.StartAsync();
 
         var verdict = await own.Server.TellAsync("PUT", "/v1/validate/job", body);
 
-        Assert.Equal(["DriverConfigValidated", "ValidationErrors", "Error", "Warnings"], verdict.EnumerateObject().Select(member => member.Name));
+        Assert.Equal(
+            ["DriverConfigValidated", "ValidationErrors", "Error", "Warnings"],
+            verdict.EnumerateObject().Select(member => member.Name));
         var told = verdict.GetProperty("ValidationErrors");
-        Assert.Equal(errors, told.ValueKind == JsonValueKind.Null ? null : string.Join('|', told.EnumerateArray().Select(error => error.GetString())));
+        Assert.Equal(
+            errors,
+            told.ValueKind == JsonValueKind.Null ? null : string.Join('|', told.EnumerateArray().Select(error => error.GetString())));
         Assert.Equal(errors is null, verdict.GetProperty("Error").GetString() == "");
         Assert.Equal(warnings, verdict.GetProperty("Warnings").GetString());
         Assert.Equal(7ul, own.Server.Index);
@@ -41,7 +49,8 @@ public sealed class JobChecksApiTests
     [InlineData("DELETE", "/v1/evaluations", null, 400, "Request body is empty")]
     [InlineData("DELETE", "/v1/evaluations", "{}", 400, "evals must be deleted by either ID or filter")]
     [InlineData("DELETE", "/v1/evaluations", """{"EvalIDs": ["a"], "Filter": "b"}""", 400, "evals cannot be deleted by both ID and filter")]
-    [InlineData("DELETE", "/v1/evaluations", """{"EvalIDs": ["a"]}""", 500, "eval broker is enabled; eval broker must be paused to delete evals")]
+    [InlineData(
+        "DELETE", "/v1/evaluations", """{"EvalIDs": ["a"]}""", 500, "eval broker is enabled; eval broker must be paused to delete evals")]
     [InlineData("GET", "/v1/client/fs/ls/", null, 400, "must provide a valid alloc id")]
     [InlineData("GET", "/v1/client/fs/ls", null, 400, "must provide a valid alloc id")]
     [InlineData("GET", "/v1/client/fs/ls/" + Unknown, null, 404, "Unknown allocation \"" + Unknown + "\"")]
@@ -69,8 +78,14 @@ public sealed class JobChecksApiTests
 
         Assert.Equal(["later", "web"], jobs.Select(job => job.GetProperty("ID").GetString()));
         Assert.Equal(2, jobs[1].GetProperty("GroupCountSum").GetInt32());
-        Assert.Equal("running running", string.Join(' ', jobs[1].GetProperty("Allocs").EnumerateArray().Select(alloc => alloc.GetProperty("ClientStatus").GetString())));
-        Assert.Equal((await own.Server.TellAsync("GET", "/v1/job/web/deployment")).GetProperty("ID").GetString(), jobs[1].GetProperty("LatestDeployment").GetProperty("ID").GetString());
+        Assert.Equal(
+            "running running",
+            string.Join(
+                ' ',
+                jobs[1].GetProperty("Allocs").EnumerateArray().Select(alloc => alloc.GetProperty("ClientStatus").GetString())));
+        Assert.Equal(
+            (await own.Server.TellAsync("GET", "/v1/job/web/deployment")).GetProperty("ID").GetString(),
+            jobs[1].GetProperty("LatestDeployment").GetProperty("ID").GetString());
         Assert.Equal("web", (await own.Server.TellAsync("GET", "/v1/jobs/statuses?reverse=true"))[0].GetProperty("ID").GetString());
         Assert.Equal("[]", (await own.Server.SendAsync("GET", "/v1/jobs/statuses?namespace=x")).Text);
     }
@@ -81,9 +96,15 @@ public sealed class JobChecksApiTests
         await using var own = await StartAsync();
         await PlaceAsync(own.Server);
         await own.Server.TellAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
-        var id = (await own.Server.TellAsync("GET", "/v1/evaluations?filter=TriggeredBy+%3D%3D+%22job-register%22"))[0].GetProperty("ID").GetString();
-        Assert.Equal((HttpStatusCode.InternalServerError, $"eval {id} is not safe to delete"), await own.Server.SendAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{id}}"]}"""));
-        Assert.Equal((HttpStatusCode.NotFound, "eval not found"), await own.Server.SendAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{Unknown}}"]}"""));
+        var id = (await own.Server.TellAsync("GET", "/v1/evaluations?filter=TriggeredBy+%3D%3D+%22job-register%22"))[0]
+            .GetProperty("ID")
+            .GetString();
+        Assert.Equal(
+            (HttpStatusCode.InternalServerError, $"eval {id} is not safe to delete"),
+            await own.Server.SendAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{id}}"]}"""));
+        Assert.Equal(
+            (HttpStatusCode.NotFound, "eval not found"),
+            await own.Server.SendAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{Unknown}}"]}"""));
         await own.Server.TellAsync("DELETE", "/v1/job/web");
         await own.Server.TellAsync("PUT", "/v1/operator/scheduler/configuration", "{}");
         await own.Server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "60s"}""");
@@ -97,7 +118,9 @@ public sealed class JobChecksApiTests
 
         Assert.Equal(before - 1, byFilter.GetProperty("Count").GetInt32());
         Assert.Equal("[]", (await own.Server.SendAsync("GET", "/v1/evaluations")).Text);
-        Assert.Equal(HttpStatusCode.BadRequest, (await own.Server.SendAsync("DELETE", "/v1/evaluations", """{"Filter": "JobID = 1"}""")).Status);
+        Assert.Equal(
+            HttpStatusCode.BadRequest,
+            (await own.Server.SendAsync("DELETE", "/v1/evaluations", """{"Filter": "JobID = 1"}""")).Status);
     }
 
     [Fact]
@@ -110,17 +133,23 @@ public sealed class JobChecksApiTests
         var folders = await own.Server.TellAsync("GET", $"/v1/client/fs/ls/{id}?path=/");
 
         Assert.Equal(["alloc", "t"], folders.EnumerateArray().Select(folder => folder.GetProperty("Name").GetString()));
-        Assert.Equal((HttpStatusCode.NotFound, "stat /alloc/x: no such file or directory"), await own.Server.SendAsync("GET", $"/v1/client/fs/stat/{id}?path=/alloc/x"));
+        Assert.Equal(
+            (HttpStatusCode.NotFound, "stat /alloc/x: no such file or directory"),
+            await own.Server.SendAsync("GET", $"/v1/client/fs/stat/{id}?path=/alloc/x"));
         Assert.Equal((HttpStatusCode.OK, ""), await own.Server.SendAsync("GET", $"/v1/client/fs/logs/{id}?task=t&type=stderr"));
         await own.Server.TellAsync("PUT", $"/_emulator/node/{Node}/reachable", """{"Reachable": false}""");
         Assert.Equal((HttpStatusCode.NotFound, "No path to node"), await own.Server.SendAsync("GET", $"/v1/client/fs/ls/{id}"));
     }
 
-    private static Task<DedicatedServer> StartAsync() => DedicatedServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
+    private static Task<DedicatedServer> StartAsync() =>
+        DedicatedServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
 
     private static async Task PlaceAsync(ControlServer server)
     {
-        await server.TellAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
+        await server.TellAsync(
+            "PUT",
+            "/_emulator/nodes",
+            $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
         await server.TellAsync("PUT", "/v1/jobs", Web);
         await server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
     }

@@ -33,7 +33,9 @@ public sealed class JobDeregistrationTests : IDisposable
         Assert.Equal((true, 1ul, status), (job.Stop, job.Version, job.Status));
         Assert.Equal((First, First + 1, First + 1), (job.CreateIndex, job.ModifyIndex, job.JobModifyIndex));
         var eval = Now.Evals.Find(UuidKey.Of(response.EvalID))!.Record;
-        Assert.Equal(("service", "job-deregister", 70L, First + 1, First + 1), (eval.Type, eval.TriggeredBy, eval.Priority, eval.JobModifyIndex, eval.CreateIndex));
+        Assert.Equal(
+            ("service", "job-deregister", 70L, First + 1, First + 1),
+            (eval.Type, eval.TriggeredBy, eval.Priority, eval.JobModifyIndex, eval.CreateIndex));
         Assert.Equal((First + 1, First), (Now.Jobs.Index, Now.JobSummaries.Index));
     }
 
@@ -107,15 +109,29 @@ public sealed class JobDeregistrationTests : IDisposable
 
     private async Task<JobRegisterResponse> RegisterAsync(string members = "")
     {
-        Assert.True((await _jobs.RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple(members))))).Succeeded(out var response, out _));
+        Assert.True(
+            (await _jobs.RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple(members)))))
+                .Succeeded(out var response, out _));
         return response;
     }
 
     private Task<ulong> PutAllocAsync(string client) => _store.WriteAsync(write =>
     {
         var index = write.NextIndex();
-        write.Allocs.Put(new Allocation { ID = StateWrites.Id(1), Namespace = "default", JobID = "web", Job = Stored(), DesiredStatus = AllocDesiredStatus.Run, ClientStatus = client }, index);
-        write.Deployments.Put(new Deployment { ID = StateWrites.Id(2), Namespace = "default", JobID = "web", Status = "successful" }, index);
+        write.Allocs.Put(
+            new Allocation
+            {
+                ID = StateWrites.Id(1),
+                Namespace = "default",
+                JobID = "web",
+                Job = Stored(),
+                DesiredStatus = AllocDesiredStatus.Run,
+                ClientStatus = client,
+            },
+            index);
+        write.Deployments.Put(
+            new Deployment { ID = StateWrites.Id(2), Namespace = "default", JobID = "web", Status = "successful" },
+            index);
         return index;
     });
 

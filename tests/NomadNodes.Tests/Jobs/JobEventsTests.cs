@@ -67,7 +67,8 @@ public sealed class JobEventsTests
     private Job Stored() => Write.Jobs.Find(new JobKey("default", "web"))!;
 
     /// <summary>Each batch: its index, then topic, type, key, namespace and filter keys of its only event.</summary>
-    private IEnumerable<string> Told() => Write.Events.ToBatches().Select(batch => $"{batch.Index} {Describe(Assert.Single(batch.Events))}");
+    private IEnumerable<string> Told() =>
+        Write.Events.ToBatches().Select(batch => $"{batch.Index} {Describe(Assert.Single(batch.Events))}");
 
     private static string Describe(ClusterEvent one) =>
         $"{one.Topic} {one.Type} {one.Key} {one.Namespace} {(one.FilterKeys is null ? "-" : string.Join(',', one.FilterKeys))}";

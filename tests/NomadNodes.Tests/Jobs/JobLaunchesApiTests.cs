@@ -15,7 +15,10 @@ public sealed class JobLaunchesApiTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         _dedicated = await DedicatedServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
-        await Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
+        await Server.TellAsync(
+            "PUT",
+            "/_emulator/nodes",
+            $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
     }
 
     public async Task DisposeAsync() => await _dedicated.DisposeAsync();
@@ -33,7 +36,9 @@ public sealed class JobLaunchesApiTests : IAsyncLifetime
         await Server.SendAsync("PUT", "/v1/system/gc");
         await AdvanceAsync("1s");
 
-        Assert.Equal(["enc"], (await Server.TellAsync("GET", "/v1/jobs")).EnumerateArray().Select(job => job.GetProperty("ID").GetString()));
+        Assert.Equal(
+            ["enc"],
+            (await Server.TellAsync("GET", "/v1/jobs")).EnumerateArray().Select(job => job.GetProperty("ID").GetString()));
     }
 
     [Theory]
@@ -56,11 +61,19 @@ public sealed class JobLaunchesApiTests : IAsyncLifetime
         await Server.TellAsync("PUT", "/v1/job/beat/periodic/force");
         await Server.TellAsync("PUT", "/v1/job/beat/periodic/force");
 
-        Assert.Equal(3, (await Server.TellAsync("GET", "/v1/jobs")).EnumerateArray().Select(job => job.GetProperty("ID").GetString()).Distinct().Count());
+        Assert.Equal(
+            3,
+            (await Server.TellAsync("GET", "/v1/jobs"))
+                .EnumerateArray()
+                .Select(job => job.GetProperty("ID").GetString())
+                .Distinct()
+                .Count());
     }
 
     private Task<JsonElement> RegisterAsync(string id, string members) => Server.TellAsync(
-        "PUT", "/v1/jobs", $$$"""{"Job": {"ID": "{{{id}}}", "Type": "batch", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x", "run_for": "1m"}}]}], {{{members}}}}}""");
+        "PUT",
+        "/v1/jobs",
+        $$$"""{"Job": {"ID": "{{{id}}}", "Type": "batch", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x", "run_for": "1m"}}]}], {{{members}}}}}""");
 
     private Task<JsonElement> AdvanceAsync(string by) => Server.TellAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
 }

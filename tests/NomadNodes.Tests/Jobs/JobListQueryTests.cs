@@ -68,23 +68,31 @@ public sealed class JobListQueryTests : IAsyncLifetime
     [Fact]
     public void ListOfAPool_ReadsTheFilter_IfThePoolIsThere()
     {
-        Assert.Equal("failed to create", Error(new NodePoolJobsQuery(_store, "gpu", new("default", "", "ID =", false, Whole)).Run()).Text[..16]);
+        Assert.Equal(
+            "failed to create",
+            Error(new NodePoolJobsQuery(_store, "gpu", new("default", "", "ID =", false, Whole)).Run()).Text[..16]);
         Assert.Empty(Value(new NodePoolJobsQuery(_store, "missing", new("default", "", "ID =", false, Whole)).Run()).Page.Pieces);
     }
 
     [Fact]
     public void Filter_SeesTheStoredJob()
     {
-        var filter = Value(RowFilter<Job>.Create("any TaskGroups as g { any g.Tasks as t { t.Config.run_for == \"1s\" } }", JobFilterType.Instance));
+        var filter =
+            Value(RowFilter<Job>.Create("any TaskGroups as g { any g.Tasks as t { t.Config.run_for == \"1s\" } }", JobFilterType.Instance));
 
-        Assert.Equal(["api", "apx", "web/1"], Value(new JobListQuery(_store, new("default", "", "", false, Whole), filter).Run()).Page.Ids());
+        Assert.Equal(
+            ["api", "apx", "web/1"],
+            Value(new JobListQuery(_store, new("default", "", "", false, Whole), filter).Run()).Page.Ids());
     }
 
     [Theory]
     [InlineData(false, "null}")]
     [InlineData(true, "{\"owner\":\"\\\"me\\\"\"}}")]
     public void Meta_IsShown_IfAskedFor(bool asked, string meta) =>
-        Assert.EndsWith($"\"Meta\":{meta}]", Value(new JobListQuery(_store, new("a", "", "", asked, Whole), default).Run()).Page.Text(), StringComparison.Ordinal);
+        Assert.EndsWith(
+            $"\"Meta\":{meta}]",
+            Value(new JobListQuery(_store, new("a", "", "", asked, Whole), default).Run()).Page.Text(),
+            StringComparison.Ordinal);
 
     [Fact]
     public async Task List_IsAnError_IfAJobHasNoSummary()
@@ -105,7 +113,9 @@ public sealed class JobListQueryTests : IAsyncLifetime
 
     [Fact]
     public void WatchesOfAPool_AreOnThePoolAndItsJobs() =>
-        Assert.Equal(["Exact NodePools gpu", "Exact Jobs gpu", "Exact JobSummaries gpu"], Watched(new NodePoolJobsQuery(_store, "gpu", new("*", "", "", false, Whole))));
+        Assert.Equal(
+            ["Exact NodePools gpu", "Exact Jobs gpu", "Exact JobSummaries gpu"],
+            Watched(new NodePoolJobsQuery(_store, "gpu", new("*", "", "", false, Whole))));
 
     public Task DisposeAsync()
     {
@@ -141,7 +151,9 @@ public sealed class JobListQueryTests : IAsyncLifetime
         return texts;
     }
 
-    private static T Value<T>(Outcome<T> outcome) => outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
+    private static T Value<T>(Outcome<T> outcome) =>
+        outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
 
-    private static ApiError Error(Outcome<ListResult> outcome) => outcome.Succeeded(out _, out var error) ? throw new InvalidOperationException("It succeeded.") : error;
+    private static ApiError Error(Outcome<ListResult> outcome) =>
+        outcome.Succeeded(out _, out var error) ? throw new InvalidOperationException("It succeeded.") : error;
 }

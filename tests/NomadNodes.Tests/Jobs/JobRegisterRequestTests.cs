@@ -20,28 +20,55 @@ public sealed class JobRegisterRequestTests
         { """{"Job":{"TaskGroups":{}}}""", "object into Go struct field Job.Job.TaskGroups of type []*api.TaskGroup" },
         { """{"Job":{"TaskGroups":[1]}}""", "number into Go struct field Job.Job.TaskGroups of type api.TaskGroup" },
         { """{"Job":{"TaskGroups":[{"Count":"2"}]}}""", "string into Go struct field TaskGroup.Job.TaskGroups.Count of type int" },
-        { """{"Job":{"TaskGroups":[{"Tasks":[{"KillTimeout":"5s"}]}]}}""", "string into Go struct field Task.Job.TaskGroups.Tasks.KillTimeout of type time.Duration" },
-        { """{"Job":{"TaskGroups":[{"Tasks":[{"Config":"x"}]}]}}""", "string into Go struct field Task.Job.TaskGroups.Tasks.Config of type map[string]interface {}" },
-        { """{"Job":{"TaskGroups":[{"Tasks":[{"Resources":{"CPU":true}}]}]}}""", "bool into Go struct field Resources.Job.TaskGroups.Tasks.Resources.CPU of type int" },
-        { """{"Job":{"TaskGroups":[{"Services":{}}]}}""", "object into Go struct field TaskGroup.Job.TaskGroups.Services of type []*api.Service" },
-        { """{"Job":{"TaskGroups":[{"Services":[{"Checks":[{"Interval":"10s"}]}]}]}}""", "string into Go struct field ServiceCheck.Job.TaskGroups.Services.Checks.Interval of type time.Duration" },
-        { """{"Job":{"TaskGroups":[{"Volumes":{"a":{"PerAlloc":1}}}]}}""", "number into Go struct field VolumeRequest.Job.TaskGroups.Volumes.PerAlloc of type bool" },
+        {
+            """{"Job":{"TaskGroups":[{"Tasks":[{"KillTimeout":"5s"}]}]}}""",
+            "string into Go struct field Task.Job.TaskGroups.Tasks.KillTimeout of type time.Duration"
+        },
+        {
+            """{"Job":{"TaskGroups":[{"Tasks":[{"Config":"x"}]}]}}""",
+            "string into Go struct field Task.Job.TaskGroups.Tasks.Config of type map[string]interface {}"
+        },
+        {
+            """{"Job":{"TaskGroups":[{"Tasks":[{"Resources":{"CPU":true}}]}]}}""",
+            "bool into Go struct field Resources.Job.TaskGroups.Tasks.Resources.CPU of type int"
+        },
+        {
+            """{"Job":{"TaskGroups":[{"Services":{}}]}}""",
+            "object into Go struct field TaskGroup.Job.TaskGroups.Services of type []*api.Service"
+        },
+        {
+            """{"Job":{"TaskGroups":[{"Services":[{"Checks":[{"Interval":"10s"}]}]}]}}""",
+            "string into Go struct field ServiceCheck.Job.TaskGroups.Services.Checks.Interval of type time.Duration"
+        },
+        {
+            """{"Job":{"TaskGroups":[{"Volumes":{"a":{"PerAlloc":1}}}]}}""",
+            "number into Go struct field VolumeRequest.Job.TaskGroups.Volumes.PerAlloc of type bool"
+        },
         { """{"Job":{"Affinities":[{"Weight":200}]}}""", "number 200 into Go struct field Affinity.Job.Affinities.Weight of type int8" },
-        { """{"Job":{"Spreads":[{"SpreadTarget":[{"Percent":300}]}]}}""", "number 300 into Go struct field SpreadTarget.Job.Spreads.SpreadTarget.Percent of type uint8" },
+        {
+            """{"Job":{"Spreads":[{"SpreadTarget":[{"Percent":300}]}]}}""",
+            "number 300 into Go struct field SpreadTarget.Job.Spreads.SpreadTarget.Percent of type uint8"
+        },
         { """{"Job":{"Update":{"MaxParallel":{}}}}""", "object into Go struct field UpdateStrategy.Job.Update.MaxParallel of type int" },
-        { """{"Job":{"TaskGroups":[{"Disconnect":{"LostAfter":"6h"}}]}}""", "string into Go struct field DisconnectStrategy.Job.TaskGroups.Disconnect.LostAfter of type time.Duration" },
+        {
+            """{"Job":{"TaskGroups":[{"Disconnect":{"LostAfter":"6h"}}]}}""",
+            "string into Go struct field DisconnectStrategy.Job.TaskGroups.Disconnect.LostAfter of type time.Duration"
+        },
         { """{"EnforceIndex":1}""", "number into Go struct field JobRegisterRequest.EnforceIndex of type bool" },
         { """{"Region":1}""", "number into Go struct field JobRegisterRequest.WriteRequest.Region of type string" },
     };
 
     [Theory]
     [MemberData(nameof(Errors))]
-    public void Decode_SaysWhatIsWrong(string body, string text) => Assert.Equal("json: cannot unmarshal " + text, Bodies.Error(JobRegisterRequest.Form, body));
+    public void Decode_SaysWhatIsWrong(string body, string text) =>
+        Assert.Equal("json: cannot unmarshal " + text, Bodies.Error(JobRegisterRequest.Form, body));
 
     [Fact]
     public void Decode_TellsMissingFromZero()
     {
-        var job = Bodies.Read(JobRegisterRequest.Form, """{"Job":{"id":"web","Priority":0,"Name":"","TaskGroups":[{"Count":0,"ShutdownDelay":null},{}]}}""").Job!;
+        var job = Bodies.Read(
+            JobRegisterRequest.Form,
+            """{"Job":{"id":"web","Priority":0,"Name":"","TaskGroups":[{"Count":0,"ShutdownDelay":null},{}]}}""").Job!;
 
         Assert.Equal(("web", 0L, "", null), (job.ID, job.Priority, job.Name, job.Type));
         Assert.Equal([0, null], job.TaskGroups!.ConvertAll(group => group!.Count));

@@ -77,7 +77,9 @@ public sealed class JobRegistrationTests : IDisposable
         var response = await RegisterAsync("\"Type\":\"batch\"");
 
         Assert.Equal((First + 2, First + 1), (response.Index, response.JobModifyIndex));
-        Assert.Equal((JobStatus.Pending, 0ul, First, First + 2), (Stored().Status, Stored().Version, Stored().JobModifyIndex, Stored().ModifyIndex));
+        Assert.Equal(
+            (JobStatus.Pending, 0ul, First, First + 2),
+            (Stored().Status, Stored().Version, Stored().JobModifyIndex, Stored().ModifyIndex));
     }
 
     [Fact]
@@ -100,7 +102,9 @@ public sealed class JobRegistrationTests : IDisposable
         await _store.WriteAsync(write =>
         {
             var index = write.NextIndex();
-            write.JobSummaries.Put(Summary with { Summary = new Dictionary<string, TaskGroupSummary> { ["g"] = new() { Running = 2 } }, ModifyIndex = index }, index);
+            write.JobSummaries.Put(
+                Summary with { Summary = new Dictionary<string, TaskGroupSummary> { ["g"] = new() { Running = 2 } }, ModifyIndex = index },
+                index);
             return index;
         });
 
@@ -113,7 +117,9 @@ public sealed class JobRegistrationTests : IDisposable
     [Theory]
     [InlineData("\"Type\":\"batch\",\"ParameterizedJob\":{}", "")]
     [InlineData("\"Type\":\"batch\",\"Periodic\":{\"Specs\":[\"@daily\"]}", "")]
-    [InlineData("\"Type\":\"batch\",\"Periodic\":{\"Spec\":\"@daily\"}", "1 warning:\n\n* cron is deprecated and may be removed in a future release. Use crons instead")]
+    [InlineData(
+        "\"Type\":\"batch\",\"Periodic\":{\"Spec\":\"@daily\"}",
+        "1 warning:\n\n* cron is deprecated and may be removed in a future release. Use crons instead")]
     public async Task RegisterAsync_DoesNotEvaluate_IfTheJobIsLaunchedLater(string members, string warnings)
     {
         Assert.Equal(new JobRegisterResponse("", 0, First, warnings, First), await RegisterAsync(members));
@@ -134,7 +140,8 @@ public sealed class JobRegistrationTests : IDisposable
 
         var index = Now.Index;
 
-        var outcome = await _jobs.RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple("\"Priority\":9")), EnforcedIndex: enforced));
+        var outcome = await _jobs.RegisterAsync(
+            new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple("\"Priority\":9")), EnforcedIndex: enforced));
 
         Assert.Equal(error.Length == 0 ? null : new ApiError(500, error), outcome.Error);
         Assert.Equal(error.Length == 0 ? index + 1 : index, Now.Index);
@@ -145,7 +152,11 @@ public sealed class JobRegistrationTests : IDisposable
     {
         await RegisterJobAsync(SentJobs.OfGroup("\"Count\":4"));
 
-        var outcome = await _jobs.RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple("\"Meta\":{\"a\":\"b\"}")), PreserveCounts: true, EvalPriority: 90));
+        var outcome = await _jobs.RegisterAsync(
+            new JobRegistrationRequest(
+                SentJobs.Canonical(SentJobs.Simple("\"Meta\":{\"a\":\"b\"}")),
+                PreserveCounts: true,
+                EvalPriority: 90));
 
         Assert.True(outcome.Succeeded(out var response, out _));
         Assert.Equal((4L, 1ul), (Stored().TaskGroups![0].Count, Stored().Version));
@@ -159,7 +170,8 @@ public sealed class JobRegistrationTests : IDisposable
     [InlineData("\"Priority\":101", "default", "job priority must be between [1, 100]")]
     public async Task RegisterAsync_RefusesWithoutAnIndex(string members, string ns, string fault)
     {
-        var outcome = await _jobs.RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple(members)) with { Namespace = ns }));
+        var outcome =
+            await _jobs.RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple(members)) with { Namespace = ns }));
 
         Assert.Equal(new ApiError(500, MultiError.Text([fault])), outcome.Error);
         Assert.Equal((StateWrites.Fresh, 0), (Now.Index, Now.Jobs.Count));
@@ -168,9 +180,15 @@ public sealed class JobRegistrationTests : IDisposable
     [Fact]
     public async Task RegisterAsync_TellsAllFaultsAtOnce()
     {
-        var outcome = await _jobs.RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple("\"NodePool\":\"nope\",\"Type\":\"x\"")) with { Namespace = "no" }));
+        var outcome = await _jobs.RegisterAsync(
+            new JobRegistrationRequest(
+                SentJobs.Canonical(SentJobs.Simple("\"NodePool\":\"nope\",\"Type\":\"x\"")) with { Namespace = "no" }));
 
-        Assert.StartsWith("3 errors occurred:\n\t* job \"web\" is in nonexistent namespace \"no\"\n\t* job \"web\" is in nonexistent node pool \"nope\"\n\t* Invalid job type", outcome.Error!.Text, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "3 errors occurred:\n\t* job \"web\" is in nonexistent namespace \"no\"\n\t* job \"web\" is in nonexistent node pool "
+                + "\"nope\"\n\t* Invalid job type",
+            outcome.Error!.Text,
+            StringComparison.Ordinal);
     }
 
     public void Dispose()

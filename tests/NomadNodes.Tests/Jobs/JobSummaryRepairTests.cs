@@ -8,7 +8,8 @@ namespace NomadNodes.Tests.Jobs;
 /// <summary>Imported states whose jobs do not add up, or could not be read again.</summary>
 public sealed class JobSummaryRepairTests : IAsyncLifetime
 {
-    private readonly ControlServer _server = new(settings => settings with { Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
+    private readonly ControlServer _server =
+        new(settings => settings with { Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
 
     public async Task InitializeAsync()
     {

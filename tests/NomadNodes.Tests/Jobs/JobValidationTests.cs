@@ -23,21 +23,42 @@ public sealed class JobValidationTests
         { Job("x", "\"Priority\":101"), "job priority must be between [1, 100]" },
         { Job("x", "\"Priority\":-1"), "job priority must be between [1, 100]" },
         { Job("x", "\"Periodic\":{}"), "Periodic can only be used with \"batch\" or \"sysbatch\" scheduler" },
-        { Job("x", "\"Type\":\"system\",\"ParameterizedJob\":{}"), "Parameterized job can only be used with \"batch\" or \"sysbatch\" scheduler" },
+        {
+            Job("x", "\"Type\":\"system\",\"ParameterizedJob\":{}"),
+            "Parameterized job can only be used with \"batch\" or \"sysbatch\" scheduler"
+        },
         { Groups($"{SentJobs.Group},{SentJobs.Group}"), "Job task group 2 redefines 'g' from group 1" },
-        { SentJobs.OfGroup("\"Count\":2", "\"Type\":\"system\""), "Job task group g has count 2. Count cannot exceed 1 with system scheduler" },
+        {
+            SentJobs.OfGroup("\"Count\":2", "\"Type\":\"system\""),
+            "Job task group g has count 2. Count cannot exceed 1 with system scheduler"
+        },
         { SentJobs.OfGroup("\"Count\":-1"), InGroup("Task group count can't be negative") },
         { Groups("{\"Name\":\"g\"}"), InGroup("Missing tasks for task group") },
         { SentJobs.OfGroup("\"Disconnect\":{\"LostAfter\":-1}"), InGroup("lost_after cannot be a negative duration") },
-        { SentJobs.OfGroup("\"EphemeralDisk\":{\"SizeMB\":9}", task: "\"LogConfig\":{\"MaxFiles\":1,\"MaxFileSizeMB\":1}"), InGroup("minimum DiskMB value is 10; got 9") },
+        {
+            SentJobs.OfGroup("\"EphemeralDisk\":{\"SizeMB\":9}", task: "\"LogConfig\":{\"MaxFiles\":1,\"MaxFileSizeMB\":1}"),
+            InGroup("minimum DiskMB value is 10; got 9")
+        },
         { SentJobs.OfGroup("\"ReschedulePolicy\":{\"Delay\":1000000000}"), InGroup("Delay cannot be less than 5s (got 1s)") },
-        { SentJobs.OfGroup("\"ReschedulePolicy\":{}", "\"Type\":\"system\""), InGroup("System or sysbatch jobs should not have a reschedule policy") },
+        {
+            SentJobs.OfGroup("\"ReschedulePolicy\":{}", "\"Type\":\"system\""),
+            InGroup("System or sysbatch jobs should not have a reschedule policy")
+        },
         { SentJobs.OfGroup("\"Migrate\":{}", "\"Type\":\"batch\""), InGroup("Job type \"batch\" does not allow migrate block") },
         { Groups($$"""{"Name":"g","Tasks":[{{Two}},{{Two}}]}"""), InGroup("Task 2 redefines 't' from task 1") },
         { SentJobs.OfTask("\"Driver\":\"\""), InTask("Missing task driver") },
-        { SentJobs.OfTask("\"Resources\":{\"CPU\":0,\"MemoryMB\":1}"), InResources(MultiError.Text(["minimum CPU value is 1; got 0", "minimum MemoryMB value is 10; got 1"])) },
-        { SentJobs.OfTask("\"Resources\":{\"CPU\":10,\"Cores\":1}"), InResources("Task can only ask for 'cpu' or 'cores' resource, not both.") },
-        { SentJobs.OfTask("\"Resources\":{\"MemoryMB\":100,\"MemoryMaxMB\":99}"), InResources("MemoryMaxMB value (99) should be larger than MemoryMB value (100)") },
+        {
+            SentJobs.OfTask("\"Resources\":{\"CPU\":0,\"MemoryMB\":1}"),
+            InResources(MultiError.Text(["minimum CPU value is 1; got 0", "minimum MemoryMB value is 10; got 1"]))
+        },
+        {
+            SentJobs.OfTask("\"Resources\":{\"CPU\":10,\"Cores\":1}"),
+            InResources("Task can only ask for 'cpu' or 'cores' resource, not both.")
+        },
+        {
+            SentJobs.OfTask("\"Resources\":{\"MemoryMB\":100,\"MemoryMaxMB\":99}"),
+            InResources("MemoryMaxMB value (99) should be larger than MemoryMB value (100)")
+        },
     };
 
     /// <summary>
@@ -45,16 +66,51 @@ public sealed class JobValidationTests
     /// </summary>
     public static TheoryData<string, string, string> Blocks => new()
     {
-        { "", Constraint("semver", ">= 1, ~> 2"), "Constraint 1 validation failed: 1 error occurred:\n\t* Semver constraint is invalid: Malformed constraint:  ~> 2\n\n" },
-        { Constraint("distinct_property", "99999999999999999999"), "", "Constraint 1 validation failed: 1 error occurred:\n\t* Failed to convert RTarget \"99999999999999999999\" to uint64: strconv.ParseUint: parsing \"99999999999999999999\": value out of range\n\n" },
-        { "\"ReschedulePolicy\":{\"Attempts\":9,\"Unlimited\":false,\"Interval\":600000000000,\"MaxDelay\":120000000000}", "", "Nomad can only make 6 attempts in 10m0s with initial delay 30s, delay function \"exponential\", and delay ceiling 2m0s|Set the interval to at least 15m0s to accommodate 9 attempts" },
-        { "", "\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"../shared/a/../../..\"}]", "Template 1 validation failed: 1 error occurred:\n\t* destination escapes allocation directory\n\n" },
-        { "\"Networks\":[{\"ReservedPorts\":[{\"Label\":\"a\",\"Value\":1,\"IgnoreCollision\":true},{\"Label\":\"b\",\"Value\":1}]}]", "", "" },
-        { "\"Networks\":[{\"DynamicPorts\":[{\"Label\":\"http\"}]}]", "\"Services\":[{\"PortLabel\":\"http\"},{\"Name\":\"x-${NOMAD_ALLOC_INDEX}\",\"PortLabel\":\"8080\"}]", "" },
+        {
+            "",
+            Constraint("semver", ">= 1, ~> 2"),
+            "Constraint 1 validation failed: 1 error occurred:\n\t* Semver constraint is invalid: Malformed constraint:  ~> 2\n\n"
+        },
+        {
+            Constraint("distinct_property", "99999999999999999999"),
+            "",
+            "Constraint 1 validation failed: 1 error occurred:\n\t* Failed to convert RTarget \"99999999999999999999\" to uint64: "
+                + "strconv.ParseUint: parsing \"99999999999999999999\": value out of range\n\n"
+        },
+        {
+            "\"ReschedulePolicy\":{\"Attempts\":9,\"Unlimited\":false,\"Interval\":600000000000,\"MaxDelay\":120000000000}",
+            "",
+            "Nomad can only make 6 attempts in 10m0s with initial delay 30s, delay function \"exponential\", and delay ceiling 2m0s|Set "
+                + "the interval to at least 15m0s to accommodate 9 attempts"
+        },
+        {
+            "",
+            "\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"../shared/a/../../..\"}]",
+            "Template 1 validation failed: 1 error occurred:\n\t* destination escapes allocation directory\n\n"
+        },
+        {
+            "\"Networks\":[{\"ReservedPorts\":[{\"Label\":\"a\",\"Value\":1,\"IgnoreCollision\":true},{\"Label\":\"b\",\"Value\":1}]}]",
+            "",
+            ""
+        },
+        {
+            "\"Networks\":[{\"DynamicPorts\":[{\"Label\":\"http\"}]}]",
+            "\"Services\":[{\"PortLabel\":\"http\"},{\"Name\":\"x-${NOMAD_ALLOC_INDEX}\",\"PortLabel\":\"8080\"}]",
+            ""
+        },
         { "", "\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"../alloc/data/a\"}]", "" },
-        { "", "\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"a\",\"ChangeMode\":\"reload\"}]", "Template 1 validation failed: 1 error occurred:\n\t* Invalid change mode. Must be one of the following: noop, signal, script, restart\n\n" },
+        {
+            "",
+            "\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"a\",\"ChangeMode\":\"reload\"}]",
+            "Template 1 validation failed: 1 error occurred:\n\t* Invalid change mode. Must be one of the following: "
+                + "noop, signal, script, restart\n\n"
+        },
         { "", "\"DispatchPayload\":{\"File\":\"../../x\"}", "" },
-        { "", "\"DispatchPayload\":{\"File\":\"../../../../x\"}", "Dispatch Payload validation failed: destination escapes allocation directory" },
+        {
+            "",
+            "\"DispatchPayload\":{\"File\":\"../../../../x\"}",
+            "Dispatch Payload validation failed: destination escapes allocation directory"
+        },
         { "\"Services\":[{\"AddressMode\":\"alloc_ipv6\"}]", "", "" },
     };
 
@@ -70,22 +126,30 @@ public sealed class JobValidationTests
     [Fact]
     public void Validate_DependsOnTheServers()
     {
-        var job = SentJobs.Canonical(SentJobs.OfTask("\"Vault\":{},\"Schedule\":{\"Cron\":{}},\"Resources\":{\"NUMA\":{\"Affinity\":\"require\"},\"MemoryMaxMB\":-1}"));
+        var job = SentJobs.Canonical(
+            SentJobs.OfTask(
+                "\"Vault\":{},\"Schedule\":{\"Cron\":{}},\"Resources\":{\"NUMA\":{\"Affinity\":\"require\"},\"MemoryMaxMB\":-1}"));
 
         Assert.Empty(JobValidation.Validate(job, oversubscribes: true));
         Assert.Equal(
-            ["Vault \"default\" not enabled but used in the job", "task schedules requires Nomad Enterprise", "numa scheduling requires Nomad Enterprise"],
+            [
+                "Vault \"default\" not enabled but used in the job",
+                "task schedules requires Nomad Enterprise",
+                "numa scheduling requires Nomad Enterprise",
+            ],
             JobValidation.Validate(job, new ServerCapabilities(JobLimits.Default, HasVault: false, () => false), oversubscribes: true));
     }
 
     [Theory]
     [MemberData(nameof(Faults))]
-    public void Validate_SaysWhatIsWrong(string job, string fault) => Assert.Equal([fault], JobValidation.Validate(SentJobs.Canonical(job)));
+    public void Validate_SaysWhatIsWrong(string job, string fault) =>
+        Assert.Equal([fault], JobValidation.Validate(SentJobs.Canonical(job)));
 
     [Fact]
     public void Validate_TellsAllAtOnce_InOrder()
     {
-        var job = SentJobs.Canonical("""{"ID":"a b","Type":"x","Priority":101,"TaskGroups":[{"Tasks":[{"Name":"t","Driver":"d"}]},{"Name":"h","Count":-1,"Tasks":[{"Name":"t"}]}]}""");
+        var job = SentJobs.Canonical(
+            """{"ID":"a b","Type":"x","Priority":101,"TaskGroups":[{"Tasks":[{"Name":"t","Driver":"d"}]},{"Name":"h","Count":-1,"Tasks":[{"Name":"t"}]}]}""");
 
         Assert.Equal(
             [
@@ -93,7 +157,8 @@ public sealed class JobValidationTests
                 "Invalid job type: \"x\"",
                 "Job task group 1 missing name",
                 "Task group  validation failed: 1 error occurred:\n\t* Missing task group name\n\n",
-                "Task group h validation failed: 2 errors occurred:\n\t* Task group count can't be negative\n\t* Task t validation failed: 1 error occurred:\n\t* Missing task driver\n\n\n\n",
+                "Task group h validation failed: 2 errors occurred:\n\t* Task group count can't be negative\n\t* Task t validation failed: "
+                    + "1 error occurred:\n\t* Missing task driver\n\n\n\n",
                 "job priority must be between [1, 100]",
             ],
             JobValidation.Validate(job));
@@ -105,7 +170,8 @@ public sealed class JobValidationTests
     [InlineData("\"Count\":0", "\"Type\":\"batch\",\"ParameterizedJob\":{}")]
     [InlineData("\"ReschedulePolicy\":{\"Attempts\":0,\"Unlimited\":false,\"Delay\":0}", "")]
     [InlineData("\"Count\":1", "\"Type\":\"sysbatch\",\"Periodic\":{\"Spec\":\"@daily\"},\"Priority\":100")]
-    public void Validate_IsEmpty_IfTheJobIsInOrder(string group, string members) => Assert.Empty(JobValidation.Validate(SentJobs.Canonical(SentJobs.OfGroup(group, members))));
+    public void Validate_IsEmpty_IfTheJobIsInOrder(string group, string members) =>
+        Assert.Empty(JobValidation.Validate(SentJobs.Canonical(SentJobs.OfGroup(group, members))));
 
     [Fact]
     public void Validate_SaysThatATaskHasNoName_InBothPlaces()
@@ -117,7 +183,8 @@ public sealed class JobValidationTests
             JobValidation.Validate(job));
     }
 
-    private static string Job(string id, string members) => $$"""{"ID":"{{id}}","TaskGroups":[{{SentJobs.Group}}]{{(members.Length == 0 ? "" : "," + members)}}}""";
+    private static string Job(string id, string members) =>
+        $$"""{"ID":"{{id}}","TaskGroups":[{{SentJobs.Group}}]{{(members.Length == 0 ? "" : "," + members)}}}""";
 
     private static string Groups(string groups) => $$"""{"ID":"x","TaskGroups":[{{groups}}]}""";
 

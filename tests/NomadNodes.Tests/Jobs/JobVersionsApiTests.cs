@@ -12,12 +12,17 @@ public sealed class JobVersionsApiTests
         await using var own = await DedicatedServer.StartAsync();
         for (var i = 0; i < 8; i++)
         {
-            await own.Server.TellAsync("PUT", "/v1/jobs", $$$"""{"Job": {"ID": "web", "Meta": {"i": "{{{i}}}"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]}}""");
+            await own.Server.TellAsync(
+                "PUT",
+                "/v1/jobs",
+                $$$"""{"Job": {"ID": "web", "Meta": {"i": "{{{i}}}"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]}}""");
         }
 
         var response = await own.Server.TellAsync("GET", "/v1/job/web/versions?diffs=false");
 
-        Assert.Equal([7UL, 6, 5, 4, 3, 2], response.GetProperty("Versions").EnumerateArray().Select(job => job.GetProperty("Version").GetUInt64()));
+        Assert.Equal(
+            [7UL, 6, 5, 4, 3, 2],
+            response.GetProperty("Versions").EnumerateArray().Select(job => job.GetProperty("Version").GetUInt64()));
         Assert.Equal(["7", "6", "5", "4", "3", "2"], Marks(response));
         Assert.Equal(JsonValueKind.Null, response.GetProperty("Diffs").ValueKind);
         var document = await own.Server.TellAsync("GET", "/_emulator/state");
@@ -40,7 +45,11 @@ public sealed class JobVersionsApiTests
     {
         await using var own = await DedicatedServer.StartAsync();
         await RegisterAsync(own, 0);
-        Assert.Equal("good/one", (await own.Server.TellAsync("POST", "/v1/job/web/versions/good%2Fone/tag", """{"Version": 0}""")).GetProperty("Name").GetString());
+        Assert.Equal(
+            "good/one",
+            (await own.Server.TellAsync("POST", "/v1/job/web/versions/good%2Fone/tag", """{"Version": 0}"""))
+                .GetProperty("Name")
+                .GetString());
         for (var i = 1; i < 9; i++)
         {
             await RegisterAsync(own, i);
@@ -49,7 +58,9 @@ public sealed class JobVersionsApiTests
         var response = await own.Server.TellAsync("GET", "/v1/job/web/versions?diffs=true&diff_tag=good/one");
 
         Assert.Equal(["8", "7", "6", "5", "4", "3", "0"], Marks(response));
-        Assert.Equal("Edited Edited Edited Edited Edited Edited None", string.Join(' ', response.GetProperty("Diffs").EnumerateArray().Select(diff => diff.GetProperty("Type").GetString())));
+        Assert.Equal(
+            "Edited Edited Edited Edited Edited Edited None",
+            string.Join(' ', response.GetProperty("Diffs").EnumerateArray().Select(diff => diff.GetProperty("Type").GetString())));
         Assert.Equal((HttpStatusCode.NotFound, ""), await own.Server.SendAsync("POST", "/v1/job/web/tag", "{}"));
     }
 
@@ -69,17 +80,28 @@ public sealed class JobVersionsApiTests
     [Theory]
     [InlineData("{}", HttpStatusCode.BadRequest, "DeploymentID must be specified")]
     [InlineData("""{"DeploymentID": "other"}""", HttpStatusCode.BadRequest, "Deployment ID does not match")]
-    [InlineData("""{"DeploymentID": "11111111-2222-3333-4444-555555555555"}""", HttpStatusCode.InternalServerError, "must specify at least one healthy/unhealthy allocation ID")]
-    [InlineData("""{"DeploymentID": "11111111-2222-3333-4444-555555555555", "HealthyAllocationIDs": ["x"]}""", HttpStatusCode.InternalServerError, "deployment not found")]
+    [InlineData(
+        """{"DeploymentID": "11111111-2222-3333-4444-555555555555"}""",
+        HttpStatusCode.InternalServerError,
+        "must specify at least one healthy/unhealthy allocation ID")]
+    [InlineData(
+        """{"DeploymentID": "11111111-2222-3333-4444-555555555555", "HealthyAllocationIDs": ["x"]}""",
+        HttpStatusCode.InternalServerError,
+        "deployment not found")]
     public async Task AllocationHealth_IsRefused(string body, HttpStatusCode status, string text)
     {
         await using var own = await DedicatedServer.StartAsync();
 
-        Assert.Equal((status, text), await own.Server.SendAsync("PUT", "/v1/deployment/allocation-health/11111111-2222-3333-4444-555555555555", body));
+        Assert.Equal(
+            (status, text),
+            await own.Server.SendAsync("PUT", "/v1/deployment/allocation-health/11111111-2222-3333-4444-555555555555", body));
     }
 
     private static Task<JsonElement> RegisterAsync(DedicatedServer own, int number) => own.Server.TellAsync(
-        "PUT", "/v1/jobs", $$$"""{"Job": {"ID": "web", "Meta": {"i": "{{{number}}}"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]}, "Submission": {"Source": "source {{{number}}}"}}""");
+        "PUT",
+        "/v1/jobs",
+        $$$"""{"Job": {"ID": "web", "Meta": {"i": "{{{number}}}"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]}, "Submission": {"Source": "source {{{number}}}"}}""");
 
-    private static IEnumerable<string?> Marks(JsonElement response) => response.GetProperty("Versions").EnumerateArray().Select(job => job.GetProperty("Meta").GetProperty("i").GetString());
+    private static IEnumerable<string?> Marks(JsonElement response) =>
+        response.GetProperty("Versions").EnumerateArray().Select(job => job.GetProperty("Meta").GetProperty("i").GetString());
 }

@@ -18,10 +18,22 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
         { "PUT", "/v1/jobs", "null", 400, "Job must be specified" },
         { "PUT", "/v1/jobs", "{bad", 400, "invalid character 'b' looking for beginning of object key string" },
         { "POST", "/v1/jobs", """{"Job":{}}""", 400, "Job ID hasn't been provided" },
-        { "PUT", "/v1/jobs", """{"Job":{"ID":""}}""", 500, MultiError.Text(["Missing job ID", "Missing job name", "Missing job task groups"]) },
+        {
+            "PUT",
+            "/v1/jobs",
+            """{"Job":{"ID":""}}""",
+            500,
+            MultiError.Text(["Missing job ID", "Missing job name", "Missing job task groups"])
+        },
         { "PUT", "/v1/job/other", """{"Job":{"ID":"web"}}""", 400, "Job ID does not match name" },
         { "PUT", "/v1/job/a%2Fc", """{"Job":{"ID":"a/b"}}""", 400, "Job ID does not match name" },
-        { "PUT", "/v1/job/other", """{"Job":{"ID":5}}""", 400, "json: cannot unmarshal number into Go struct field Job.Job.ID of type string" },
+        {
+            "PUT",
+            "/v1/job/other",
+            """{"Job":{"ID":5}}""",
+            400,
+            "json: cannot unmarshal number into Go struct field Job.Job.ID of type string"
+        },
         { "PUT", "/v1/jobs", """{"Job":{"ID":"x","Region":"mars"}}""", 500, NoPath },
         { "PUT", "/v1/jobs?region=mars", """{"Job":{"ID":"x"}}""", 500, NoPath },
         { "PUT", "/v1/jobs", """{"Job":{"ID":"x"},"Region":"mars"}""", 500, NoPath },
@@ -30,7 +42,13 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
         { "PUT", "/v1/jobs?namespace=nope", Body(""), 500, MultiError.Text(["job \"web\" is in nonexistent namespace \"nope\""]) },
         { "DELETE", "/v1/jobs", null, 405, "Invalid method" },
         { "DELETE", "/v1/job/web?region=mars", null, 500, NoPath },
-        { "DELETE", "/v1/job/web?purge=maybe", null, 500, "Failed to parse value of \"purge\" (maybe) as a bool: strconv.ParseBool: parsing \"maybe\": invalid syntax" },
+        {
+            "DELETE",
+            "/v1/job/web?purge=maybe",
+            null,
+            500,
+            "Failed to parse value of \"purge\" (maybe) as a bool: strconv.ParseBool: parsing \"maybe\": invalid syntax"
+        },
     };
 
     [Theory]
@@ -48,7 +66,10 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
     {
         var config = new string('[', 9_900) + new string(']', 9_900);
 
-        var (status, text) = await server.SendAsync("PUT", "/v1/jobs", $$$"""{"Job":{"ID":"x","TaskGroups":[{"Tasks":[{"Config":{"a":{{{config}}} }}]}]}}""");
+        var (status, text) = await server.SendAsync(
+            "PUT",
+            "/v1/jobs",
+            $$$"""{"Job":{"ID":"x","TaskGroups":[{"Tasks":[{"Config":{"a":{{{config}}} }}]}]}}""");
 
         Assert.Equal((HttpStatusCode.BadRequest, "a value nests deeper than 32 levels"), (status, text));
     }
@@ -89,10 +110,13 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
 
         Assert.Equal([index], response.Headers.GetValues("X-Nomad-Index"));
         Assert.Equal("application/json", response.Content.Headers.ContentType?.ToString());
-        Assert.Equal(index, JsonSerializer.Deserialize<JsonElement>(await response.Content.ReadAsStringAsync()).GetProperty("Index").GetRawText());
+        Assert.Equal(
+            index,
+            JsonSerializer.Deserialize<JsonElement>(await response.Content.ReadAsStringAsync()).GetProperty("Index").GetRawText());
     }
 
-    private static string Body(string members, string id = "web") => $$"""{"Job":{{SentJobs.Simple(members).Replace("\"web\"", $"\"{id}\"", StringComparison.Ordinal)}}}""";
+    private static string Body(string members, string id = "web") =>
+        $$"""{"Job":{{SentJobs.Simple(members).Replace("\"web\"", $"\"{id}\"", StringComparison.Ordinal)}}}""";
 
     private static string Id(JsonElement answer) => answer.GetProperty("EvalID").GetString()!;
 }

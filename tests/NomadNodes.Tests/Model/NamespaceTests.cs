@@ -32,7 +32,15 @@ public sealed class NamespaceTests
     [Fact]
     public void WriteTo_ShowsEveryMember_InNomadsOrder()
     {
-        var ns = new Namespace { Name = "a", Hash = [1], Capabilities = new() { EnabledNetworkModes = [] }, RequiredExtraClaims = ["c"], CreateIndex = 2, ModifyIndex = 3 };
+        var ns = new Namespace
+        {
+            Name = "a",
+            Hash = [1],
+            Capabilities = new() { EnabledNetworkModes = [] },
+            RequiredExtraClaims = ["c"],
+            CreateIndex = 2,
+            ModifyIndex = 3,
+        };
 
         Assert.Equal(
             """{"Name":"a","Description":"","Quota":"","Capabilities":{"EnabledTaskDrivers":null,"DisabledTaskDrivers":null,"EnabledNetworkModes":[],"DisabledNetworkModes":null},"""

@@ -15,14 +15,34 @@ public sealed class RecordedFormsTests
     public void Jobs_AreWrittenAsShown() => AssertSame("/v1/job/", "{\"Stop\":", ModelJson.Default.Job, job => WireBytes.Of(job), 5);
 
     [Fact]
-    public void Summaries_AreWrittenAsShown() => AssertSame("/v1/job/", "{\"JobID\":", ModelJson.Default.JobSummary, summary => WireBytes.Of(summary), 20, at => at.TryGetProperty("Summary", out _));
+    public void Summaries_AreWrittenAsShown() =>
+        AssertSame(
+            "/v1/job/",
+            "{\"JobID\":",
+            ModelJson.Default.JobSummary,
+            summary => WireBytes.Of(summary),
+            20,
+            at => at.TryGetProperty("Summary", out _));
 
     [Fact]
-    public void Evaluations_AreWrittenAsShown() => AssertSame("/v1/evaluation", "{\"ID\":", ModelJson.Default.Evaluation, eval => WireBytes.Of(eval), 100, at => !at.TryGetProperty("EvalID", out _));
+    public void Evaluations_AreWrittenAsShown() =>
+        AssertSame(
+            "/v1/evaluation",
+            "{\"ID\":",
+            ModelJson.Default.Evaluation,
+            eval => WireBytes.Of(eval),
+            100,
+            at => !at.TryGetProperty("EvalID", out _));
 
     [Fact]
     public void Allocations_AreWrittenAsShown() =>
-        AssertSame("/v1/", "{\"ID\":", ModelJson.Default.Allocation, alloc => WireBytes.Of(alloc), 20, at => at.TryGetProperty("AllocModifyIndex", out _));
+        AssertSame(
+            "/v1/",
+            "{\"ID\":",
+            ModelJson.Default.Allocation,
+            alloc => WireBytes.Of(alloc),
+            20,
+            at => at.TryGetProperty("AllocModifyIndex", out _));
 
     [Fact]
     public void Stubs_AreWrittenAsShown()
@@ -34,7 +54,12 @@ public sealed class RecordedFormsTests
                 Job = new() { Type = shown.GetProperty("JobType").GetString()!, Version = shown.GetProperty("JobVersion").GetUInt64() },
             };
 
-            Assert.Equal(shown.GetRawText(), Text(WireBytes.Of(alloc, static (w, one) => AllocListStub.Write(w, one, AllocListFields.Resources | AllocListFields.TaskStates))));
+            Assert.Equal(
+                shown.GetRawText(),
+                Text(
+                    WireBytes.Of(
+                        alloc,
+                        static (w, one) => AllocListStub.Write(w, one, AllocListFields.Resources | AllocListFields.TaskStates))));
         }
     }
 
@@ -47,14 +72,21 @@ public sealed class RecordedFormsTests
         {
             var summary = shown.GetProperty("JobSummary").Deserialize(ModelJson.Default.JobSummary)!;
 
-            Assert.Equal(shown.GetRawText(), Text(WireBytes.Of((JobOf(shown), summary), static (w, one) => JobListStub.Write(w, one.Item1, one.summary, withMeta: true))));
+            Assert.Equal(
+                shown.GetRawText(),
+                Text(
+                    WireBytes.Of(
+                        (JobOf(shown), summary),
+                        static (w, one) => JobListStub.Write(w, one.Item1, one.summary, withMeta: true))));
         }
     }
 
     /// <summary>Converts a stub to a job. The stub contains only whether the job is periodic or parameterized.</summary>
     private static Job JobOf(JsonElement stub)
     {
-        var members = stub.EnumerateObject().Where(one => one.Name is not ("Periodic" or "ParameterizedJob" or "JobSummary")).ToDictionary(one => one.Name, one => one.Value);
+        var members = stub.EnumerateObject()
+            .Where(one => one.Name is not ("Periodic" or "ParameterizedJob" or "JobSummary"))
+            .ToDictionary(one => one.Name, one => one.Value);
         return JsonSerializer.SerializeToElement(members).Deserialize(ModelJson.Default.Job)! with
         {
             Periodic = stub.GetProperty("Periodic").GetBoolean() ? new() : null,
@@ -62,7 +94,8 @@ public sealed class RecordedFormsTests
         };
     }
 
-    private static void AssertSame<T>(string path, string start, JsonTypeInfo<T> type, Func<T, byte[]> write, int least, Func<JsonElement, bool>? isWanted = null)
+    private static void AssertSame<T>(
+        string path, string start, JsonTypeInfo<T> type, Func<T, byte[]> write, int least, Func<JsonElement, bool>? isWanted = null)
         where T : class
     {
         var objects = Objects(path, start).Where(one => isWanted?.Invoke(one) is not false).ToList();
@@ -97,7 +130,8 @@ public sealed class RecordedFormsTests
         }
     }
 
-    private static IEnumerable<string> Files() => Directory.EnumerateFiles(Repository.PathOf("tests/NomadNodes.Conformance/recordings"), "*.json", SearchOption.AllDirectories);
+    private static IEnumerable<string> Files() =>
+        Directory.EnumerateFiles(Repository.PathOf("tests/NomadNodes.Conformance/recordings"), "*.json", SearchOption.AllDirectories);
 
     private static IEnumerable<(string Path, string Body)> ReadAnswers(string file)
     {

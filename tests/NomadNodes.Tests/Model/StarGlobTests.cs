@@ -16,7 +16,8 @@ public sealed class StarGlobTests
     [InlineData("**", "dc1")]
     [InlineData("e*-w*t", "eu-west")]
     [InlineData("dc?", "dc?")]
-    public void Matches_True_IfStarsStandForTheRest(string pattern, string datacenter) => Assert.True(StarGlob.Matches(pattern, datacenter));
+    public void Matches_True_IfStarsStandForTheRest(string pattern, string datacenter) =>
+        Assert.True(StarGlob.Matches(pattern, datacenter));
 
     [Theory]
     [InlineData("", "dc1")]
@@ -28,7 +29,8 @@ public sealed class StarGlobTests
     [InlineData("e*-w*t", "eu-wes")]
     [InlineData("a*a", "a")]
     [InlineData("a*b", "ac")]
-    public void Matches_False_IfAnyOtherCharacterDiffers(string pattern, string datacenter) => Assert.False(StarGlob.Matches(pattern, datacenter));
+    public void Matches_False_IfAnyOtherCharacterDiffers(string pattern, string datacenter) =>
+        Assert.False(StarGlob.Matches(pattern, datacenter));
 
     [Fact]
     public void Matches_EndsSoon_IfThePatternIsHostile() =>

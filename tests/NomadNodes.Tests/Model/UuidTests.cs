@@ -29,7 +29,9 @@ public sealed class UuidTests
     [InlineData("05a1b2c3-1111-4aaa-8bbb0000000000001", "Input (without hyphens) must be even length")]
     [InlineData("zzzzzzzz-1111-4aaa-8bbb-000000000001", "Invalid UUID: encoding/hex: invalid byte: U+007A 'z'")]
     [InlineData("05a1b2c3-1111-4aaa-8bbb-00000000000g", "Invalid UUID: encoding/hex: invalid byte: U+0067 'g'")]
-    [InlineData("\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9", "Invalid UUID: encoding/hex: invalid byte: U+00C3 '\u00c3'")]
+    [InlineData(
+        "\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9",
+        "Invalid UUID: encoding/hex: invalid byte: U+00C3 '\u00c3'")]
     public void TryParse_Error_IfNoUuid(string text, string expected)
     {
         Assert.False(UuidKey.TryParse(text, out var key, out var error));

@@ -24,7 +24,16 @@ public sealed class NamespaceWritesTests : IDisposable
         { "a_b", 256, "", ["invalid name \"a_b\". Must match regex ^[a-zA-Z0-9-]{1,128}$"] },
         { "a\n", 257, "", ["invalid name \"a\\n\". Must match regex ^[a-zA-Z0-9-]{1,128}$", "description longer than 256"] },
         { "a", 0, "p", ["invalid node pool configuration: Node Pools Governance is unlicensed."] },
-        { "a", 0, "pvc", ["invalid node pool configuration: Node Pools Governance is unlicensed.", "invalid vault configuration: Multi-Cluster Vault is unlicensed.", "invalid consul configuration: Multi-Cluster Consul is unlicensed."] },
+        {
+            "a",
+            0,
+            "pvc",
+            [
+                "invalid node pool configuration: Node Pools Governance is unlicensed.",
+                "invalid vault configuration: Multi-Cluster Vault is unlicensed.",
+                "invalid consul configuration: Multi-Cluster Consul is unlicensed.",
+            ]
+        },
     };
 
     public void Dispose() => _store.Dispose();
@@ -32,7 +41,9 @@ public sealed class NamespaceWritesTests : IDisposable
     [Fact]
     public void Default_IsThere_FromTheStart()
     {
-        Assert.Equal(("Default shared namespace", 1ul, 1ul), (Stored("default")!.Description, Stored("default")!.CreateIndex, Stored("default")!.ModifyIndex));
+        Assert.Equal(
+            ("Default shared namespace", 1ul, 1ul),
+            (Stored("default")!.Description, Stored("default")!.CreateIndex, Stored("default")!.ModifyIndex));
         Assert.Equal(1ul, _store.Current.Namespaces.Index);
     }
 
@@ -54,7 +65,9 @@ public sealed class NamespaceWritesTests : IDisposable
     public async Task UpsertAsync_ChangesTheDefaultNamespace()
     {
         Value(await _namespaces.UpsertAsync(new NamespaceRequest { Name = "default", Description = "mine" }));
-        Assert.Equal(("mine", 1ul, First), (Stored("default")!.Description, Stored("default")!.CreateIndex, Stored("default")!.ModifyIndex));
+        Assert.Equal(
+            ("mine", 1ul, First),
+            (Stored("default")!.Description, Stored("default")!.CreateIndex, Stored("default")!.ModifyIndex));
     }
 
     [Theory]

@@ -70,8 +70,12 @@ public sealed class NodePoolListQueryTests : IAsyncLifetime
     {
         var error = Query("", "SchedulerConfiguration.SchedulerAlgorithm == spread", new ListOptions(0, "", reverse)).Run().Error;
 
-        Assert.Equal((
-            400, "failed to read result page: error finding value in datum: /SchedulerConfiguration/SchedulerAlgorithm: at part 1, invalid value kind: invalid"), (error?.Status, error?.Text));
+        Assert.Equal(
+            (
+                400,
+                "failed to read result page: error finding value in datum: /SchedulerConfiguration/SchedulerAlgorithm: "
+                    + "at part 1, invalid value kind: invalid"),
+            (error?.Status, error?.Text));
     }
 
     public Task DisposeAsync()
@@ -86,7 +90,8 @@ public sealed class NodePoolListQueryTests : IAsyncLifetime
         return [.. list.RootElement.EnumerateArray().Select(pool => pool.GetProperty("Name").GetString())];
     }
 
-    private static T Value<T>(Outcome<T> outcome) => outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
+    private static T Value<T>(Outcome<T> outcome) =>
+        outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
 
     private ListResult Run(string prefix, string filter, ListOptions options) => Value(Query(prefix, filter, options).Run());
 

@@ -34,10 +34,18 @@ public sealed class NodePoolRulesTests
         { "", "", null, false, 400, $"invalid node pool \"\": 1 error occurred:\n\t* invalid name \"\", {Pattern}\n\n" },
         { "a", new string('x', 257), null, true, 400, "invalid node pool \"a\": 1 error occurred:\n\t* description longer than 256\n\n" },
         { "a", new string('ä', 129), null, true, 400, "invalid node pool \"a\": 1 error occurred:\n\t* description longer than 256\n\n" },
-        { "all", new string('x', 257), null, true, 400, "invalid node pool \"all\": 1 error occurred:\n\t* description longer than 256\n\n" },
+        {
+            "all",
+            new string('x', 257),
+            null,
+            true,
+            400,
+            "invalid node pool \"all\": 1 error occurred:\n\t* description longer than 256\n\n"
+        },
         {
             "ä", new string('x', 257), "Spread", true, 400,
-            $"invalid node pool \"ä\": 3 errors occurred:\n\t* invalid name \"ä\", {Pattern}\n\t* description longer than 256\n\t* invalid scheduler algorithm \"Spread\"\n\n"
+            $"invalid node pool \"ä\": 3 errors occurred:\n\t* invalid name \"ä\", {Pattern}\n\t* description longer than 256\n\t* invalid "
+                + "scheduler algorithm \"Spread\"\n\n"
         },
         { "all", "", "spread", true, 400, "modifying node pool \"all\" is not allowed" },
         { "default", "", null, false, 400, "modifying node pool \"default\" is not allowed" },
@@ -76,13 +84,16 @@ public sealed class NodePoolRulesTests
         Assert.Equal("any name", pool.Name);
         Assert.Equal("text", pool.Description);
         Assert.Same(meta, pool.Meta);
-        Assert.Equal(new NodePoolSchedulerConfiguration { SchedulerAlgorithm = "spread", MemoryOversubscriptionEnabled = false }, pool.SchedulerConfiguration);
+        Assert.Equal(
+            new NodePoolSchedulerConfiguration { SchedulerAlgorithm = "spread", MemoryOversubscriptionEnabled = false },
+            pool.SchedulerConfiguration);
         Assert.Null(pool.Hash);
     }
 
     [Theory]
     [MemberData(nameof(InvalidRequests))]
-    public void Check_SaysWhatIsWrong_InNomadsOrder(string name, string description, string? algorithm, bool acceptsConfiguration, int status, string text) =>
+    public void Check_SaysWhatIsWrong_InNomadsOrder(
+        string name, string description, string? algorithm, bool acceptsConfiguration, int status, string text) =>
         Assert.Equal(new ApiError(status, text), NodePoolRules.Check(Pool(name, description, algorithm), acceptsConfiguration));
 
     [Theory]

@@ -45,7 +45,9 @@ public sealed class NodePoolWritesTests : IDisposable
     [Fact]
     public async Task UpsertAsync_ReplacesTheWholePool_AndKeepsCreateIndex()
     {
-        Value(await _pools.UpsertAsync(new NodePool { Name = "blue", Description = "old", Meta = new Dictionary<string, string> { ["a"] = "b" } }));
+        Value(
+            await _pools.UpsertAsync(
+                new NodePool { Name = "blue", Description = "old", Meta = new Dictionary<string, string> { ["a"] = "b" } }));
         var hash = Stored("blue")?.Hash;
 
         Assert.Equal(First + 1, Value(await _pools.UpsertAsync(new NodePool { Name = "blue" })));
@@ -79,7 +81,8 @@ public sealed class NodePoolWritesTests : IDisposable
 
     [Theory]
     [MemberData(nameof(InvalidRequests))]
-    public async Task DeleteAsync_SaysWhatIsWrong_AndUsesUpAnIndexOrNot(string name, string poolOfNode, int status, string text, bool usesIndex)
+    public async Task DeleteAsync_SaysWhatIsWrong_AndUsesUpAnIndexOrNot(
+        string name, string poolOfNode, int status, string text, bool usesIndex)
     {
         Value(await _pools.UpsertAsync(new NodePool { Name = "blue" }));
         await PutNodeAsync(poolOfNode);
@@ -94,9 +97,17 @@ public sealed class NodePoolWritesTests : IDisposable
 
     [Theory]
     [InlineData("blue", "default", "1 error occurred:\n\t* node pool \"blue\" has non-terminal jobs in regions: [eu-1]\n\n")]
-    [InlineData("blue", "blue", "2 errors occurred:\n\t* node pool \"blue\" has non-terminal jobs in regions: [eu-1]\n\t* node pool \"blue\" has nodes in regions: [eu-1]\n\n")]
+    [InlineData(
+        "blue",
+        "blue",
+        "2 errors occurred:\n\t* node pool \"blue\" has non-terminal jobs in regions: "
+            + "[eu-1]\n\t* node pool \"blue\" has nodes in regions: [eu-1]\n\n")]
     [InlineData("all", "default", "1 error occurred:\n\t* node pool \"all\" has non-terminal jobs in regions: [eu-1]\n\n")]
-    [InlineData("default", "default", "2 errors occurred:\n\t* node pool \"default\" has non-terminal jobs in regions: [eu-1]\n\t* node pool \"default\" has nodes in regions: [eu-1]\n\n")]
+    [InlineData(
+        "default",
+        "default",
+        "2 errors occurred:\n\t* node pool \"default\" has non-terminal jobs in regions: "
+            + "[eu-1]\n\t* node pool \"default\" has nodes in regions: [eu-1]\n\n")]
     public async Task DeleteAsync_IsRefused_IfAJobIsInThePool(string name, string poolOfNode, string text)
     {
         Value(await _pools.UpsertAsync(new NodePool { Name = "blue" }));
@@ -132,14 +143,17 @@ public sealed class NodePoolWritesTests : IDisposable
 
     public void Dispose() => _store.Dispose();
 
-    private static T Value<T>(Outcome<T> outcome) => outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
+    private static T Value<T>(Outcome<T> outcome) =>
+        outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
 
     private NodePool? Stored(string name) => _store.Current.NodePools.Find(new TextKey(name))?.Record;
 
     private Task<ulong> PutJobAsync(string pool, string status, string ns) => _store.WriteAsync(write =>
     {
         var index = write.NextIndex();
-        write.Jobs.Put(new Job { ID = "web", Namespace = ns, NodePool = pool, Status = status, CreateIndex = index, ModifyIndex = index }, index);
+        write.Jobs.Put(
+            new Job { ID = "web", Namespace = ns, NodePool = pool, Status = status, CreateIndex = index, ModifyIndex = index },
+            index);
         return index;
     });
 

@@ -45,7 +45,11 @@ public sealed class DrainMonitorTests
         var node = await server.ReadNodeAsync(Drained);
         Assert.Equal("complete", node.GetProperty("LastDrain").GetProperty("Status").GetString());
         Assert.Equal(left, await LiveJobsAsync(server));
-        Assert.Equal(2, (await ReadAsync(server, "/v1/job/web/allocations", 0)).Body.EnumerateArray().Count(alloc => alloc.GetProperty("DesiredStatus").GetString() == "run"));
+        Assert.Equal(
+            2,
+            (await ReadAsync(server, "/v1/job/web/allocations", 0))
+                .Body.EnumerateArray()
+                .Count(alloc => alloc.GetProperty("DesiredStatus").GetString() == "run"));
     }
 
     private static SimulationSettings Quick(SimulationSettings settings) => settings with
@@ -61,7 +65,12 @@ public sealed class DrainMonitorTests
     {
         await server.RegisterAsync(Drained, ", " + Machine);
         const string Slowly = """ "Migrate": {"MaxParallel": 1, "MinHealthyTime": 1, "HealthyDeadline": 60000000000},""";
-        foreach (var (id, type, count, migrate) in new[] { ("web", "service", 2, Slowly), ("nightly", "batch", 1, ""), ("every", "system", 1, "") })
+        foreach (var (id, type, count, migrate) in new[]
+        {
+            ("web", "service", 2, Slowly),
+            ("nightly", "batch", 1, ""),
+            ("every", "system", 1, ""),
+        })
         {
             await server.TellAsync("PUT", "/v1/jobs", $$"""
                 {"Job": {"ID": "{{id}}", "Type": "{{type}}", "TaskGroups": [{"Name": "g", "Count": {{count}},{{migrate}}
@@ -69,7 +78,12 @@ public sealed class DrainMonitorTests
                 """);
         }
 
-        await UntilAsync(server, $"/v1/node/{Drained}/allocations", allocs => allocs.GetArrayLength() == 4 && allocs.EnumerateArray().All(alloc => alloc.GetProperty("ClientStatus").GetString() == "running"));
+        await UntilAsync(
+            server,
+            $"/v1/node/{Drained}/allocations",
+            allocs =>
+                allocs.GetArrayLength() == 4
+                && allocs.EnumerateArray().All(alloc => alloc.GetProperty("ClientStatus").GetString() == "running"));
         await server.RegisterAsync(ControlServer.OtherId, ", " + Machine);
     }
 
@@ -101,7 +115,9 @@ public sealed class DrainMonitorTests
         for (var round = 0; round < MostRounds; round++)
         {
             (index, var allocs) = await ReadAsync(server, $"/v1/node/{Drained}/allocations?stale=", index);
-            if (allocs.EnumerateArray().All(alloc => left.Contains(alloc.GetProperty("JobID").GetString()) || alloc.GetProperty("ClientStatus").GetString() is "complete" or "failed" or "lost"))
+            if (allocs.EnumerateArray().All(alloc =>
+                left.Contains(alloc.GetProperty("JobID").GetString())
+                || alloc.GetProperty("ClientStatus").GetString() is "complete" or "failed" or "lost"))
             {
                 return;
             }
@@ -128,12 +144,19 @@ public sealed class DrainMonitorTests
     private static async Task<string[]> LiveJobsAsync(ControlServer server)
     {
         var (_, allocs) = await ReadAsync(server, $"/v1/node/{Drained}/allocations", 0);
-        return [.. allocs.EnumerateArray().Where(alloc => alloc.GetProperty("ClientStatus").GetString() == "running").Select(alloc => alloc.GetProperty("JobID").GetString()!).Distinct()];
+        return
+        [
+            .. allocs.EnumerateArray()
+                .Where(alloc => alloc.GetProperty("ClientStatus").GetString() == "running")
+                .Select(alloc => alloc.GetProperty("JobID").GetString()!)
+                .Distinct(),
+        ];
     }
 
     private static async Task<(ulong Index, JsonElement Body)> ReadAsync(ControlServer server, string path, ulong index)
     {
-        using var response = await server.Client.GetAsync(new Uri($"{path}{(path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}index={index}", UriKind.Relative));
+        using var response = await server.Client.GetAsync(
+            new Uri($"{path}{(path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}index={index}", UriKind.Relative));
         response.EnsureSuccessStatusCode();
         var body = JsonSerializer.Deserialize<JsonElement>(await response.Content.ReadAsStringAsync());
         return (ulong.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture), body);

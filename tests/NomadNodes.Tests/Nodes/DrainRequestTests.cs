@@ -9,17 +9,37 @@ public sealed class DrainRequestTests
     [InlineData("{", "unexpected EOF")]
     [InlineData("hello", "invalid character 'h' looking for beginning of value")]
     [InlineData("[]", "json: cannot unmarshal array into Go value of type api.NodeUpdateDrainRequest")]
-    [InlineData("""{"DrainSpec":"x"}""", "json: cannot unmarshal string into Go struct field NodeUpdateDrainRequest.DrainSpec of type api.DrainSpec")]
-    [InlineData("""{"DrainSpec":[]}""", "json: cannot unmarshal array into Go struct field NodeUpdateDrainRequest.DrainSpec of type api.DrainSpec")]
-    [InlineData("""{"DrainSpec":{"Deadline":"1h"}}""", "json: cannot unmarshal string into Go struct field DrainSpec.DrainSpec.Deadline of type time.Duration")]
-    [InlineData("""{"DrainSpec":{"Deadline":1.5}}""", "json: cannot unmarshal number 1.5 into Go struct field DrainSpec.DrainSpec.Deadline of type time.Duration")]
-    [InlineData("""{"DrainSpec":{"Deadline":1e10}}""", "json: cannot unmarshal number 1e10 into Go struct field DrainSpec.DrainSpec.Deadline of type time.Duration")]
-    [InlineData("""{"DrainSpec":{"Deadline":9223372036854775808}}""", "json: cannot unmarshal number 9223372036854775808 into Go struct field DrainSpec.DrainSpec.Deadline of type time.Duration")]
-    [InlineData("""{"DrainSpec":{"Deadline":true}}""", "json: cannot unmarshal bool into Go struct field DrainSpec.DrainSpec.Deadline of type time.Duration")]
-    [InlineData("""{"DrainSpec":{"IgnoreSystemJobs":"yes"}}""", "json: cannot unmarshal string into Go struct field DrainSpec.DrainSpec.IgnoreSystemJobs of type bool")]
-    [InlineData("""{"MarkEligible":1}""", "json: cannot unmarshal number into Go struct field NodeUpdateDrainRequest.MarkEligible of type bool")]
+    [InlineData(
+        """{"DrainSpec":"x"}""",
+        "json: cannot unmarshal string into Go struct field NodeUpdateDrainRequest.DrainSpec of type api.DrainSpec")]
+    [InlineData(
+        """{"DrainSpec":[]}""",
+        "json: cannot unmarshal array into Go struct field NodeUpdateDrainRequest.DrainSpec of type api.DrainSpec")]
+    [InlineData(
+        """{"DrainSpec":{"Deadline":"1h"}}""",
+        "json: cannot unmarshal string into Go struct field DrainSpec.DrainSpec.Deadline of type time.Duration")]
+    [InlineData(
+        """{"DrainSpec":{"Deadline":1.5}}""",
+        "json: cannot unmarshal number 1.5 into Go struct field DrainSpec.DrainSpec.Deadline of type time.Duration")]
+    [InlineData(
+        """{"DrainSpec":{"Deadline":1e10}}""",
+        "json: cannot unmarshal number 1e10 into Go struct field DrainSpec.DrainSpec.Deadline of type time.Duration")]
+    [InlineData(
+        """{"DrainSpec":{"Deadline":9223372036854775808}}""",
+        "json: cannot unmarshal number 9223372036854775808 into Go struct field DrainSpec.DrainSpec.Deadline of type time.Duration")]
+    [InlineData(
+        """{"DrainSpec":{"Deadline":true}}""",
+        "json: cannot unmarshal bool into Go struct field DrainSpec.DrainSpec.Deadline of type time.Duration")]
+    [InlineData(
+        """{"DrainSpec":{"IgnoreSystemJobs":"yes"}}""",
+        "json: cannot unmarshal string into Go struct field DrainSpec.DrainSpec.IgnoreSystemJobs of type bool")]
+    [InlineData(
+        """{"MarkEligible":1}""",
+        "json: cannot unmarshal number into Go struct field NodeUpdateDrainRequest.MarkEligible of type bool")]
     [InlineData("""{"Meta":{"a":1}}""", "json: cannot unmarshal number into Go struct field NodeUpdateDrainRequest.Meta of type string")]
-    [InlineData("""{"Meta":"x"}""", "json: cannot unmarshal string into Go struct field NodeUpdateDrainRequest.Meta of type map[string]string")]
+    [InlineData(
+        """{"Meta":"x"}""",
+        "json: cannot unmarshal string into Go struct field NodeUpdateDrainRequest.Meta of type map[string]string")]
     [InlineData("""{"NodeID":5}""", "json: cannot unmarshal number into Go struct field NodeUpdateDrainRequest.NodeID of type string")]
     public void Decode_SaysWhatIsWrong(string body, string text) => Assert.Equal(text, Bodies.Error(DrainRequest.Form, body));
 
@@ -33,7 +53,9 @@ public sealed class DrainRequestTests
     [Fact]
     public void Decode_TakesAnyCase_AndStopsAfterFirstValue()
     {
-        var read = Bodies.Read(DrainRequest.Form, """{"drainspec":{"deadline":-1,"ignoresystemjobs":true},"meta":{"message":"why"},"markeligible":true} junk""");
+        var read = Bodies.Read(
+            DrainRequest.Form,
+            """{"drainspec":{"deadline":-1,"ignoresystemjobs":true},"meta":{"message":"why"},"markeligible":true} junk""");
         Assert.True(read is { DrainSpec: { Deadline: -1, IgnoreSystemJobs: true }, MarkEligible: true });
         Assert.Equal(new() { ["message"] = "why" }, read.Meta!);
     }

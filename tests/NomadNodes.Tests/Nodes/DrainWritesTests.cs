@@ -58,17 +58,27 @@ public sealed class DrainWritesTests : IDisposable
         await _drains.WriteAsync([Mark(11), Mark(12), new DrainMark(StateWrites.Key(13), DisablePlacement: true)], []);
 
         Assert.Equal(before + 1, _store.Current.Index);
-        Assert.All([11, 12, 13], number => Assert.Equal((true, before + 1, before + 1), (Find(number).IsMigrating, Find(number).ModifyIndex, Find(number).AllocModifyIndex)));
+        Assert.All(
+            [11, 12, 13],
+            number => Assert.Equal(
+                (true, before + 1, before + 1),
+                (Find(number).IsMigrating, Find(number).ModifyIndex, Find(number).AllocModifyIndex)));
         Assert.Equal([null, null, true], new[] { 11, 12, 13 }.Select(number => Find(number).DesiredTransition.MigrateDisablePlacement));
         var evals = Tables.RecordsOf(_store.Current.Evals);
         Assert.Equal(["db", "web"], evals.Select(eval => eval.JobID).Order());
-        Assert.All(evals, eval => Assert.Equal((EvalTrigger.NodeDrain, EvalStatus.Pending, 70L, 0UL, ""), (eval.TriggeredBy, eval.Status, eval.Priority, eval.JobModifyIndex, eval.NodeID)));
+        Assert.All(
+            evals,
+            eval => Assert.Equal(
+                (EvalTrigger.NodeDrain, EvalStatus.Pending, 70L, 0UL, ""),
+                (eval.TriggeredBy, eval.Status, eval.Priority, eval.JobModifyIndex, eval.NodeID)));
     }
 
     [Fact]
     public async Task WriteAsync_MarksAlso_WhatHasEndedMeanwhile_ButNotWhatIsGone()
     {
-        await PutAllocsAsync(Alloc(11, Web) with { ClientStatus = AllocClientStatus.Complete }, Alloc(12, Web) with { DesiredStatus = AllocDesiredStatus.Stop });
+        await PutAllocsAsync(
+            Alloc(11, Web) with { ClientStatus = AllocClientStatus.Complete },
+            Alloc(12, Web) with { DesiredStatus = AllocDesiredStatus.Stop });
         var before = _store.Current.Index;
 
         Assert.Equal(before + 1, await _drains.WriteAsync([Mark(11), Mark(12), Mark(99)], []));

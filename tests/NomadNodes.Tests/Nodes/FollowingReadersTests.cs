@@ -58,9 +58,11 @@ public sealed class FollowingReadersTests : IDisposable
     /// </summary>
     private static bool IsRemoved(int node) => node % 4 == 3;
 
-    private static T Value<T>(Outcome<T> outcome) => outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
+    private static T Value<T>(Outcome<T> outcome) =>
+        outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
 
-    private static int Count(ListPage page, string text) => page.Pieces.Sum(piece => Encoding.UTF8.GetString(piece.Span).Split(text).Length - 1);
+    private static int Count(ListPage page, string text) =>
+        page.Pieces.Sum(piece => Encoding.UTF8.GetString(piece.Span).Split(text).Length - 1);
 
     private async Task WriteAsync(int node, Random random, int writes)
     {
@@ -94,7 +96,9 @@ public sealed class FollowingReadersTests : IDisposable
         for (var index = 1UL; ;)
         {
             var response = Value(await _reads.FindAsync(StateWrites.Id(node), new ReadOptions(index, default), default));
-            var isLast = response.Body is { } body ? Encoding.UTF8.GetString(body.Span).Contains(Last, StringComparison.Ordinal) && !IsRemoved(node) : IsRemoved(node);
+            var isLast = response.Body is { } body
+                ? Encoding.UTF8.GetString(body.Span).Contains(Last, StringComparison.Ordinal) && !IsRemoved(node)
+                : IsRemoved(node);
             if (isLast)
             {
                 return;

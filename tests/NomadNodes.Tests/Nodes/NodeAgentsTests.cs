@@ -14,14 +14,17 @@ public sealed class NodeAgentsTests : IDisposable
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
     private readonly NodeAgents _agents;
 
-    public NodeAgentsTests() => _agents = new NodeAgents(_store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid);
+    public NodeAgentsTests() =>
+        _agents = new NodeAgents(_store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid);
 
     private Node Stored => Find(0)!;
 
     [Fact]
     public async Task RegisterAsync_GivesEachNodeAnIndex_AndAnswersIdsAndSecrets()
     {
-        var registered = Value(await _agents.RegisterAsync([StateWrites.Node(0), new Node { Name = "nobody yet" }, StateWrites.Node(1) with { SecretID = "mine" }]));
+        var registered = Value(
+            await _agents.RegisterAsync(
+                [StateWrites.Node(0), new Node { Name = "nobody yet" }, StateWrites.Node(1) with { SecretID = "mine" }]));
 
         Assert.Equal(10UL, registered.Index);
         Assert.Equal(10UL, _store.Current.Index);
@@ -37,7 +40,8 @@ public sealed class NodeAgentsTests : IDisposable
         Value(await _agents.RegisterAsync([StateWrites.Node(5) with { SecretID = "right" }]));
         var state = _store.Current;
 
-        var refused = await _agents.RegisterAsync([StateWrites.Node(0) with { NodePool = "new" }, StateWrites.Node(5) with { SecretID = "wrong" }]);
+        var refused =
+            await _agents.RegisterAsync([StateWrites.Node(0) with { NodePool = "new" }, StateWrites.Node(5) with { SecretID = "wrong" }]);
 
         Assert.Equal(NodeAgentErrors.SecretMismatch, refused.Error);
         Assert.Same(state, _store.Current);
@@ -98,7 +102,8 @@ public sealed class NodeAgentsTests : IDisposable
         Value(await _agents.RegisterAsync([StateWrites.Node(0)]));
         var told = Timestamp.FromUnixSeconds(1_700_000_000, 5);
         var details = new Dictionary<string, string> { ["driver"] = "docker" };
-        NodeEvent[] events = [new() { Message = "a", Subsystem = "Driver", Details = details, Timestamp = told, CreateIndex = 77 }, new() { Message = "b" }];
+        NodeEvent[] events =
+            [new() { Message = "a", Subsystem = "Driver", Details = details, Timestamp = told, CreateIndex = 77 }, new() { Message = "b" }];
 
         Assert.Equal(9UL, Value(await _agents.AddEventsAsync(StateWrites.Key(0), events)));
 
@@ -131,7 +136,8 @@ public sealed class NodeAgentsTests : IDisposable
 
     public void Dispose() => _store.Dispose();
 
-    private static T Value<T>(Outcome<T> outcome) => outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
+    private static T Value<T>(Outcome<T> outcome) =>
+        outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
 
     private Node? Find(int number) => _store.Current.Nodes.Find(StateWrites.Key(number))?.Record;
 }

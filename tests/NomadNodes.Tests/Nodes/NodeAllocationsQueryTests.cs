@@ -48,7 +48,8 @@ public sealed class NodeAllocationsQueryTests : IAsyncLifetime
     }
 
     [Fact]
-    public void Run_ShowsTheJob() => Assert.Contains("\"Job\":{\"Stop\":false,", new NodeAllocationsQuery(_store, Third).Run().Page.Text(), StringComparison.Ordinal);
+    public void Run_ShowsTheJob() =>
+        Assert.Contains("\"Job\":{\"Stop\":false,", new NodeAllocationsQuery(_store, Third).Run().Page.Text(), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("05a1", "05a1")]
@@ -71,6 +72,9 @@ public sealed class NodeAllocationsQueryTests : IAsyncLifetime
         return Task.CompletedTask;
     }
 
-    private static void Put(WriteTransaction write, int number, string node, string status, ulong modified, string desired = AllocDesiredStatus.Run) =>
-        write.Allocs.Put(SchedulingRecords.Alloc(number) with { NodeID = node, ClientStatus = status, DesiredStatus = desired, ModifyIndex = modified }, 41);
+    private static void Put(
+        WriteTransaction write, int number, string node, string status, ulong modified, string desired = AllocDesiredStatus.Run) =>
+        write.Allocs.Put(
+            SchedulingRecords.Alloc(number) with { NodeID = node, ClientStatus = status, DesiredStatus = desired, ModifyIndex = modified },
+            41);
 }

@@ -15,11 +15,17 @@ public sealed class NodeClientsApiTests
     {
         await using var own = await DedicatedServer.StartAsync();
         await own.Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready"}], "Fill": true}""");
-        var megabytes = (await own.Server.TellAsync("GET", $"/v1/node/{Node}")).GetProperty("NodeResources").GetProperty("Memory").GetProperty("MemoryMB").GetInt64();
+        var megabytes = (await own.Server.TellAsync("GET", $"/v1/node/{Node}"))
+            .GetProperty("NodeResources")
+            .GetProperty("Memory")
+            .GetProperty("MemoryMB")
+            .GetInt64();
 
         var stats = await own.Server.TellAsync("GET", $"/v1/client/stats?node_id={Node}");
 
-        Assert.Equal(["Memory", "CPU", "DiskStats", "AllocDirStats", "DeviceStats", "Uptime", "Timestamp", "CPUTicksConsumed"], stats.EnumerateObject().Select(member => member.Name));
+        Assert.Equal(
+            ["Memory", "CPU", "DiskStats", "AllocDirStats", "DeviceStats", "Uptime", "Timestamp", "CPUTicksConsumed"],
+            stats.EnumerateObject().Select(member => member.Name));
         Assert.Equal(megabytes << 20, stats.GetProperty("Memory").GetProperty("Total").GetInt64());
         Assert.InRange(stats.GetProperty("Memory").GetProperty("Used").GetInt64(), 1, megabytes << 20);
         Assert.InRange(stats.GetProperty("CPU")[0].GetProperty("TotalPercent").GetDouble(), 0.1, 99);
@@ -45,11 +51,19 @@ public sealed class NodeClientsApiTests
     public async Task Metadata_IsChanged_AndShownByTheNode()
     {
         await using var own = await DedicatedServer.StartAsync();
-        await own.Server.TellAsync("PUT", "/_emulator/nodes", $$$"""{"ID": "{{{Node}}}", "Status": "ready", "Meta": {"rack": "r1", "row": "1"}}""");
+        await own.Server.TellAsync(
+            "PUT",
+            "/_emulator/nodes",
+            $$$"""{"ID": "{{{Node}}}", "Status": "ready", "Meta": {"rack": "r1", "row": "1"}}""");
 
-        var changed = await own.Server.TellAsync("POST", $"/v1/client/metadata?node_id={Node}", """{"Meta": {"rack": null, "a.b": "c", "none": null}}""");
+        var changed = await own.Server.TellAsync(
+            "POST",
+            $"/v1/client/metadata?node_id={Node}",
+            """{"Meta": {"rack": null, "a.b": "c", "none": null}}""");
 
-        Assert.Equal("""{"Meta":{"a.b":"c","row":"1"},"Dynamic":{"rack":null,"a.b":"c"},"Static":{"rack":"r1","row":"1"}}""", changed.GetRawText());
+        Assert.Equal(
+            """{"Meta":{"a.b":"c","row":"1"},"Dynamic":{"rack":null,"a.b":"c"},"Static":{"rack":"r1","row":"1"}}""",
+            changed.GetRawText());
         Assert.Equal("""{"a.b":"c","row":"1"}""", (await own.Server.TellAsync("GET", $"/v1/node/{Node}")).GetProperty("Meta").GetRawText());
         Assert.Equal(changed.GetRawText(), (await own.Server.SendAsync("GET", $"/v1/client/metadata?node_id={Node}")).Text);
     }
@@ -80,7 +94,9 @@ public sealed class NodeClientsApiTests
 
         foreach (var what in new[] { "stats", "metadata", "identity", "gc" })
         {
-            Assert.Equal(await own.Server.SendAsync("GET", $"/v1/client/{what}?node_id={id}"), await own.Server.SendAsync("GET", $"/v1/client/{what}"));
+            Assert.Equal(
+                await own.Server.SendAsync("GET", $"/v1/client/{what}?node_id={id}"),
+                await own.Server.SendAsync("GET", $"/v1/client/{what}"));
         }
 
         var changed = await own.Server.TellAsync("POST", "/v1/client/metadata", """{"Meta": {"rack": "r2"}}""");

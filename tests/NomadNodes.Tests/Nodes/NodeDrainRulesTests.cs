@@ -56,7 +56,9 @@ public sealed class NodeDrainRulesTests
         Assert.Equal(Now.UnixSeconds, changed.StatusUpdatedAt);
         Assert.Equal(Index, changed.ModifyIndex);
         Assert.Equal(node.CreateIndex, changed.CreateIndex);
-        NodeEvent[] expected = message is null ? [] : [new() { Message = message, Subsystem = "Drain", Timestamp = Now, CreateIndex = Index }];
+        NodeEvent[] expected = message is null
+            ? []
+            : [new() { Message = message, Subsystem = "Drain", Timestamp = Now, CreateIndex = Index }];
         Assert.Equal([.. node.Events!, .. expected], changed.Events);
     }
 
@@ -79,7 +81,13 @@ public sealed class NodeDrainRulesTests
     {
         var changed = Apply(Node(drains: false), new DrainSpec(0, false));
 
-        var expected = new DrainMetadata { StartedAt = Now.WholeSecond(), UpdatedAt = Now.WholeSecond(), Status = DrainStatus.Draining, AccessorID = "token:new" };
+        var expected = new DrainMetadata
+        {
+            StartedAt = Now.WholeSecond(),
+            UpdatedAt = Now.WholeSecond(),
+            Status = DrainStatus.Draining,
+            AccessorID = "token:new",
+        };
         Assert.Equal(expected, changed.LastDrain);
     }
 
@@ -134,7 +142,9 @@ public sealed class NodeDrainRulesTests
         Assert.Equal("as it was", changed.SchedulingEligibility);
         Assert.Equal(Now.UnixSeconds, changed.StatusUpdatedAt);
         Assert.Equal(Index, changed.ModifyIndex);
-        Assert.Equal(new NodeEvent { Message = "Node drain complete", Subsystem = "Drain", Timestamp = Now, CreateIndex = Index }, changed.Events![^1]);
+        Assert.Equal(
+            new NodeEvent { Message = "Node drain complete", Subsystem = "Drain", Timestamp = Now, CreateIndex = Index },
+            changed.Events![^1]);
     }
 
     [Fact]

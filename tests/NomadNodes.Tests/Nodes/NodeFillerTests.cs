@@ -15,7 +15,8 @@ public sealed class NodeFillerTests
     [
         "Attributes.nomad.version", "Attributes.os.name", "Attributes.cpu.arch", "Attributes.unique.hostname", "Attributes.driver.docker",
         "Drivers.docker", "Drivers.exec", "NodeResources.Cpu", "NodeResources.Memory", "NodeResources.Disk", "NodeResources.Networks",
-        "NodeResources.NodeNetworks", "ReservedResources.Cpu", "ReservedResources.Memory", "ReservedResources.Disk", "ReservedResources.Networks",
+        "NodeResources.NodeNetworks", "ReservedResources.Cpu",
+        "ReservedResources.Memory", "ReservedResources.Disk", "ReservedResources.Networks",
         "Events", "Links", "Meta", "HostVolumes", "CSIControllerPlugins", "CSINodePlugins", "HTTPAddr", "CgroupParent",
     ];
 
@@ -66,9 +67,15 @@ public sealed class NodeFillerTests
 
         Assert.InRange(cores, 4, 16);
         Assert.Equal($"{cores}", attributes.GetProperty("cpu.numcores").GetString());
-        Assert.Equal(attributes.GetProperty("cpu.totalcompute").GetString(), $"{resources.GetProperty("Cpu").GetProperty("CpuShares").GetInt64()}");
-        Assert.Equal(attributes.GetProperty("memory.totalbytes").GetString(), $"{resources.GetProperty("Memory").GetProperty("MemoryMB").GetInt64() << 20}");
-        Assert.Equal(Enumerable.Range(0, cores), resources.GetProperty("Cpu").GetProperty("ReservableCpuCores").EnumerateArray().Select(core => core.GetInt32()));
+        Assert.Equal(
+            attributes.GetProperty("cpu.totalcompute").GetString(),
+            $"{resources.GetProperty("Cpu").GetProperty("CpuShares").GetInt64()}");
+        Assert.Equal(
+            attributes.GetProperty("memory.totalbytes").GetString(),
+            $"{resources.GetProperty("Memory").GetProperty("MemoryMB").GetInt64() << 20}");
+        Assert.Equal(
+            Enumerable.Range(0, cores),
+            resources.GetProperty("Cpu").GetProperty("ReservableCpuCores").EnumerateArray().Select(core => core.GetInt32()));
     }
 
     [Fact]
@@ -78,7 +85,9 @@ public sealed class NodeFillerTests
     [Fact]
     public void Fill_MakesDifferentMachines_OfDifferentNodes()
     {
-        var nodes = Enumerable.Range(0, 1_000).Select(i => NodeFiller.Fill(Bare with { ID = $"05a1b2c3-1111-4aaa-8bbb-0000{(uint)i * 2_654_435_761U % uint.MaxValue:x8}" })).ToList();
+        var nodes = Enumerable.Range(0, 1_000)
+            .Select(i => NodeFiller.Fill(Bare with { ID = $"05a1b2c3-1111-4aaa-8bbb-0000{(uint)i * 2_654_435_761U % uint.MaxValue:x8}" }))
+            .ToList();
 
         Assert.InRange(nodes.Select(node => node.HTTPAddr).Distinct().Count(), 990, 1_000);
         Assert.All(nodes, node => Assert.True(System.Net.IPEndPoint.TryParse(node.HTTPAddr, out _)));

@@ -11,12 +11,16 @@ public sealed class NodeRegistrationTests
 {
     private static readonly string[] Kept =
     [
-        nameof(Node.SecretID), nameof(Node.CreateIndex), nameof(Node.Status), nameof(Node.SchedulingEligibility), nameof(Node.DrainStrategy),
+        nameof(Node.SecretID), nameof(Node.CreateIndex), nameof(Node.Status),
+        nameof(Node.SchedulingEligibility), nameof(Node.DrainStrategy),
         nameof(Node.LastDrain), nameof(Node.LastMissedHeartbeatIndex), nameof(Node.LastAllocUpdateIndex), nameof(Node.Events),
     ];
 
     private static readonly string[] MadeByTheServer =
-        [nameof(Node.ID), nameof(Node.ComputedClass), nameof(Node.StatusUpdatedAt), nameof(Node.ModifyIndex), nameof(Node.IdentitySigningKeyID)];
+    [
+        nameof(Node.ID), nameof(Node.ComputedClass), nameof(Node.StatusUpdatedAt),
+        nameof(Node.ModifyIndex), nameof(Node.IdentitySigningKeyID),
+    ];
 
     private readonly OneWrite _write = new();
 
@@ -67,10 +71,14 @@ public sealed class NodeRegistrationTests
 
         Assert.Equal((8UL, 8UL), (node.CreateIndex, node.ModifyIndex));
         Assert.Equal((NodeStatus.Ready, NodeEligibility.Ineligible), (node.Status, node.SchedulingEligibility));
-        Assert.Equal((null, null, 0UL, 0UL), (node.DrainStrategy, node.LastDrain, node.LastMissedHeartbeatIndex, node.LastAllocUpdateIndex));
+        Assert.Equal(
+            (null, null, 0UL, 0UL),
+            (node.DrainStrategy, node.LastDrain, node.LastMissedHeartbeatIndex, node.LastAllocUpdateIndex));
         Assert.Equal("secret", node.SecretID);
         var registered = Assert.Single(node.Events!);
-        Assert.Equal(("Node registered", "Cluster", null, 0UL), (registered.Message, registered.Subsystem, registered.Details, registered.CreateIndex));
+        Assert.Equal(
+            ("Node registered", "Cluster", null, 0UL),
+            (registered.Message, registered.Subsystem, registered.Details, registered.CreateIndex));
         Assert.Equal(_write.Transaction.Now.WholeSecond(), registered.Timestamp);
         Assert.Equal(_write.Transaction.Now.UnixSeconds, node.StatusUpdatedAt);
         Assert.Equal(8UL, _write.Transaction.ToSnapshot().Nodes.Index);
@@ -82,7 +90,9 @@ public sealed class NodeRegistrationTests
         NodeRegistration.Register(_write.Transaction, new Node { ID = OneWrite.Id });
         var node = _write.Stored;
 
-        Assert.Equal((NodeStatus.Initializing, NodeEligibility.Eligible, NodePool.Default), (node.Status, node.SchedulingEligibility, node.NodePool));
+        Assert.Equal(
+            (NodeStatus.Initializing, NodeEligibility.Eligible, NodePool.Default),
+            (node.Status, node.SchedulingEligibility, node.NodePool));
         Assert.Equal(ComputedClass.Of(node), node.ComputedClass);
     }
 
@@ -124,7 +134,9 @@ public sealed class NodeRegistrationTests
         var made = pools.Find(new TextKey("gpu"))!.Record;
 
         Assert.Equal((1UL, 8UL), (pools.Index, _write.Transaction.Index));
-        Assert.Equal("""{"Name":"gpu","Description":"","Meta":null,"SchedulerConfiguration":null,"NodeIdentityTTL":86400000000000,"Hash":null,"CreateIndex":8,"ModifyIndex":8}""", Written.Of(made));
+        Assert.Equal(
+            """{"Name":"gpu","Description":"","Meta":null,"SchedulerConfiguration":null,"NodeIdentityTTL":86400000000000,"Hash":null,"CreateIndex":8,"ModifyIndex":8}""",
+            Written.Of(made));
     }
 
     [Fact]

@@ -69,7 +69,14 @@ public sealed class NodeStatusRulesTests
             ? [new NodeEvent { Message = "Node reregistered by heartbeat", Subsystem = "Cluster", Timestamp = Now, CreateIndex = Index }]
             : [];
         Assert.Equal([.. node.Events, .. added], changed!.Events);
-        var expected = node with { Status = written, StatusUpdatedAt = Now.UnixSeconds, LastMissedHeartbeatIndex = missed, ModifyIndex = Index, Events = changed.Events };
+        var expected = node with
+        {
+            Status = written,
+            StatusUpdatedAt = Now.UnixSeconds,
+            LastMissedHeartbeatIndex = missed,
+            ModifyIndex = Index,
+            Events = changed.Events,
+        };
         Assert.Equal(expected, changed);
     }
 

@@ -153,14 +153,17 @@ public sealed class NodeWritesTests : IDisposable
         _events.Dispose();
     }
 
-    private static T Value<T>(Outcome<T> outcome) => outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
+    private static T Value<T>(Outcome<T> outcome) =>
+        outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
 
     private Node? Stored => _store.Current.Nodes.Find(StateWrites.Key(1))?.Record;
 
     private Task<ulong> PutAsync(DrainStrategy? strategy, string eligibility) => _store.WriteAsync(write =>
     {
         var index = write.NextIndex();
-        write.Nodes.Put(StateWrites.Node(1) with { DrainStrategy = strategy, SchedulingEligibility = eligibility, ModifyIndex = index }, index);
+        write.Nodes.Put(
+            StateWrites.Node(1) with { DrainStrategy = strategy, SchedulingEligibility = eligibility, ModifyIndex = index },
+            index);
         return index;
     });
 

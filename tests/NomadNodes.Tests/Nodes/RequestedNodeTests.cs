@@ -35,7 +35,10 @@ public sealed class NodeDraftTests
     {
         _write.Store(new Node { ID = OneWrite.Id, SecretID = "known" });
 
-        Assert.Equal(expected, RequestedNode.Complete(_write.Transaction, new Node { ID = OneWrite.Id.ToUpperInvariant(), SecretID = sent }, NewId, fill: false).SecretID);
+        Assert.Equal(
+            expected,
+            RequestedNode.Complete(
+                _write.Transaction, new Node { ID = OneWrite.Id.ToUpperInvariant(), SecretID = sent }, NewId, fill: false).SecretID);
     }
 
     [Fact]

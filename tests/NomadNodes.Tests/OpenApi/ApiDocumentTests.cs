@@ -22,7 +22,10 @@ public sealed class ApiDocumentTests
         var copy = Path.Combine(AppContext.BaseDirectory, "openapi-v1.json");
         await File.WriteAllTextAsync(copy, made);
 
-        Assert.True(made == await File.ReadAllTextAsync(CheckedIn), $"The endpoints' descriptions have changed, and the API document has not. Look at the difference and copy {copy} to {CheckedIn}.");
+        Assert.True(
+            made == await File.ReadAllTextAsync(CheckedIn),
+            "The endpoints' descriptions have changed, and the API document has not. "
+                + $"Look at the difference and copy {copy} to {CheckedIn}.");
     }
 
     [Fact]
@@ -42,7 +45,9 @@ public sealed class ApiDocumentTests
     {
         await using var app = await TestServer.StartAsync();
 
-        Assert.All(app.Endpoints.OfType<RouteEndpoint>().Where(IsOurs), endpoint => Assert.NotNull(endpoint.Metadata.GetMetadata<EndpointDocSource>()?.Doc));
+        Assert.All(
+            app.Endpoints.OfType<RouteEndpoint>().Where(IsOurs),
+            endpoint => Assert.NotNull(endpoint.Metadata.GetMetadata<EndpointDocSource>()?.Doc));
     }
 
     [Fact]
@@ -55,14 +60,17 @@ public sealed class ApiDocumentTests
         {
             var (path, operation) = one;
             Assert.NotEmpty(operation.Summary!);
-            Assert.Equal(path.Contains('{', StringComparison.Ordinal), operation.Parameters!.Any(parameter => parameter.In == ParameterLocation.Path));
+            Assert.Equal(
+                path.Contains('{', StringComparison.Ordinal),
+                operation.Parameters!.Any(parameter => parameter.In == ParameterLocation.Path));
             // Some requests are always rejected, so they have only errors.
             Assert.NotEmpty(operation.Responses!);
             Assert.Contains(operation.Responses!.Keys, status => status[0] is '4' or '5' || status == "204");
             // The reader ignores an example that is an empty object.
             Assert.All(
                 operation.Responses.Values.SelectMany(response => response.Content?.Values ?? []),
-                content => Assert.True(content.Example is not null || content.Schema is { Type: JsonSchemaType.Object, Properties: null or { Count: 0 } }));
+                content => Assert.True(
+                    content.Example is not null || content.Schema is { Type: JsonSchemaType.Object, Properties: null or { Count: 0 } }));
         });
     }
 
@@ -95,7 +103,9 @@ public sealed class ApiDocumentTests
             .SelectMany(body => body.TryGetProperty("content", out var content) ? content.EnumerateObject().Select(one => one.Value) : []);
 
         // An example that is null is left out.
-        Assert.Empty(bodies.SelectMany(body => body.TryGetProperty("example", out var example) ? schema.Validate(example, body.GetProperty("schema")) : []));
+        Assert.Empty(
+            bodies.SelectMany(body =>
+                body.TryGetProperty("example", out var example) ? schema.Validate(example, body.GetProperty("schema")) : []));
     }
 
     [Theory]
@@ -103,11 +113,16 @@ public sealed class ApiDocumentTests
     [InlineData("Node", "CreateIndex", """{"type":"integer","format":"int64"}""")]
     [InlineData("Node", "Drain", """{"type":"boolean"}""")]
     [InlineData("Node", "DrainStrategy", """{"oneOf":[{"$ref":"#/components/schemas/DrainStrategy"},{"type":"null"}]}""")]
-    [InlineData("NodeListStub", "Drivers", """{"type":["null","object"],"additionalProperties":{"$ref":"#/components/schemas/DriverInfo"}}""")]
+    [InlineData(
+        "NodeListStub",
+        "Drivers",
+        """{"type":["null","object"],"additionalProperties":{"$ref":"#/components/schemas/DriverInfo"}}""")]
     [InlineData("DrainRequest", "DrainSpec", """{"oneOf":[{"$ref":"#/components/schemas/DrainSpecRequest"},{"type":"null"}]}""")]
     [InlineData("FleetPlan", "Pools", """{"type":"object","additionalProperties":{"type":"number","format":"double"}}""")]
     public void Schema_FollowsFromTheDeclaration(string name, string member, string schema) => Assert.Equal(
-        schema, JsonSerializer.Serialize(Document.GetProperty("components").GetProperty("schemas").GetProperty(name).GetProperty("properties").GetProperty(member)));
+        schema,
+        JsonSerializer.Serialize(
+            Document.GetProperty("components").GetProperty("schemas").GetProperty(name).GetProperty("properties").GetProperty(member)));
 
     [Fact]
     public async Task ExportedState_FitsItsSchema()
@@ -129,7 +144,11 @@ public sealed class ApiDocumentTests
         Assert.Contains("NomadNodes", await client.GetStringAsync("/swagger/index.html"));
     }
 
-    private static IEnumerable<JsonElement> Operations() => Document.GetProperty("paths").EnumerateObject().SelectMany(path => path.Value.EnumerateObject()).Select(operation => operation.Value);
+    private static IEnumerable<JsonElement> Operations() =>
+        Document.GetProperty("paths")
+            .EnumerateObject()
+            .SelectMany(path => path.Value.EnumerateObject())
+            .Select(operation => operation.Value);
 
     private static async Task<OpenApiDocument> ReadAsync(ServerApp app)
     {
@@ -143,8 +162,11 @@ public sealed class ApiDocumentTests
         document.Paths.SelectMany(path => path.Value.Operations!.Values.Select(operation => (path.Key, operation)));
 
     // Routes that reject the remaining methods are not endpoints.
-    private static bool IsOurs(RouteEndpoint endpoint) => endpoint.Metadata.GetMetadata<HttpMethodMetadata>() is not null && !endpoint.RoutePattern.RawText!.Contains("openapi", StringComparison.Ordinal);
+    private static bool IsOurs(RouteEndpoint endpoint) =>
+        endpoint.Metadata.GetMetadata<HttpMethodMetadata>() is not null
+        && !endpoint.RoutePattern.RawText!.Contains("openapi", StringComparison.Ordinal);
 
     private static IEnumerable<string> EndpointNames(RouteEndpoint endpoint) =>
-        (endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? []).Select(method => $"{method} /{endpoint.RoutePattern.RawText!.Trim('/')}");
+        (endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? [])
+            .Select(method => $"{method} /{endpoint.RoutePattern.RawText!.Trim('/')}");
 }

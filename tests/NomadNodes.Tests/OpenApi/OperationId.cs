@@ -13,9 +13,11 @@ internal static class OperationId
     {
         var segments = path.Split('/', StringSplitOptions.RemoveEmptyEntries).Where(segment => segment != "v1").ToArray();
         var names = segments.Where(segment => !segment.StartsWith('{')).Select(Pascal);
-        return method.ToLowerInvariant() + string.Concat(names) + (segments[^1].StartsWith('{') ? "By" + Pascal(segments[^1].Trim('{', '}', '*')) : "");
+        return method.ToLowerInvariant() + string.Concat(names)
+            + (segments[^1].StartsWith('{') ? "By" + Pascal(segments[^1].Trim('{', '}', '*')) : "");
     }
 
     private static string Pascal(string segment) =>
-        string.Concat(segment.Split('-', '_', '.').Where(word => word.Length > 0).Select(word => char.ToUpperInvariant(word[0]) + word[1..]));
+        string.Concat(
+            segment.Split('-', '_', '.').Where(word => word.Length > 0).Select(word => char.ToUpperInvariant(word[0]) + word[1..]));
 }

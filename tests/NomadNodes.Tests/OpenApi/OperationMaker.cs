@@ -27,7 +27,11 @@ internal sealed class OperationMaker(OpenApiDocument document)
         In = Enum.Parse<ParameterLocation>(parameter.In, ignoreCase: true),
         Required = parameter.In == "path",
         Description = parameter.Description,
-        Schema = new OpenApiSchema { Type = Enum.Parse<JsonSchemaType>(parameter.Type, ignoreCase: true), Format = parameter.Type == "integer" ? "int64" : null },
+        Schema = new OpenApiSchema
+        {
+            Type = Enum.Parse<JsonSchemaType>(parameter.Type, ignoreCase: true),
+            Format = parameter.Type == "integer" ? "int64" : null,
+        },
         Example = Value(parameter),
     };
 
@@ -38,7 +42,10 @@ internal sealed class OperationMaker(OpenApiDocument document)
     {
         Description = body.Description,
         Required = body.Required,
-        Content = new Dictionary<string, OpenApiMediaType> { [ResponseDoc.Json] = Json(body.Example, _schemas.OfRequest(body.Example, id)) },
+        Content = new Dictionary<string, OpenApiMediaType>
+        {
+            [ResponseDoc.Json] = Json(body.Example, _schemas.OfRequest(body.Example, id)),
+        },
     };
 
     /// <summary>
@@ -61,12 +68,16 @@ internal sealed class OperationMaker(OpenApiDocument document)
         Headers = answers[0].Headers.ToDictionary(header => header.Name, IOpenApiHeader (header) => Header(header)),
         Content = answers[0].ContentType.Length == 0 ? null : new Dictionary<string, OpenApiMediaType>
         {
-            [answers[0].ContentType] = answers[0].ContentType == ResponseDoc.Json ? Json(answers[0].Example, _schemas.OfResponse(answers[0].Example, id)) : Text(answers[0].Example.Json),
+            [answers[0].ContentType] = answers[0].ContentType == ResponseDoc.Json
+                ? Json(answers[0].Example, _schemas.OfResponse(answers[0].Example, id))
+                : Text(answers[0].Example.Json),
         },
     };
 
     private static string Describe(ResponseDoc response) =>
-        response.ContentType == ResponseDoc.PlainText ? $"{response.Description}: `{response.Example.Json.Replace("\n", "⏎", StringComparison.Ordinal)}`" : response.Description;
+        response.ContentType == ResponseDoc.PlainText
+            ? $"{response.Description}: `{response.Example.Json.Replace("\n", "⏎", StringComparison.Ordinal)}`"
+            : response.Description;
 
     private static OpenApiHeader Header(HeaderDoc header) => new()
     {
@@ -75,7 +86,8 @@ internal sealed class OperationMaker(OpenApiDocument document)
         Example = JsonValue.Create(header.Example),
     };
 
-    private static OpenApiMediaType Json(Example example, IOpenApiSchema schema) => new() { Schema = schema, Example = JsonNode.Parse(example.Json) };
+    private static OpenApiMediaType Json(Example example, IOpenApiSchema schema) =>
+        new() { Schema = schema, Example = JsonNode.Parse(example.Json) };
 
     private static OpenApiMediaType Text(string example) =>
         new() { Schema = new OpenApiSchema { Type = JsonSchemaType.String }, Example = JsonValue.Create(example) };

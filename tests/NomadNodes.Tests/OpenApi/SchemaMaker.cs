@@ -22,7 +22,9 @@ internal sealed class SchemaMaker(OpenApiDocument document)
     /// <param name="example">The body.</param>
     /// <param name="operation">Names the schema if no type does.</param>
     public IOpenApiSchema OfRequest(Example example, string operation) =>
-        example.Type is { } type ? ListIf(Parse(example) is JsonArray, (IOpenApiSchema?)Scalar(type) ?? Sent(type)) : Shown(Parse(example), operation + "Request");
+        example.Type is { } type
+            ? ListIf(Parse(example) is JsonArray, (IOpenApiSchema?)Scalar(type) ?? Sent(type))
+            : Shown(Parse(example), operation + "Request");
 
     /// <summary>The schema of a response's body.</summary>
     /// <param name="example">The body.</param>
@@ -58,7 +60,8 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         return ListIf(body is JsonArray, Component(_namesOfShown[element.ToJsonString()], () => (OpenApiSchema)ExampleSchema.Of(element)));
     }
 
-    private static IOpenApiSchema ListIf(bool isList, IOpenApiSchema schema) => isList ? new OpenApiSchema { Type = JsonSchemaType.Array, Items = schema } : schema;
+    private static IOpenApiSchema ListIf(bool isList, IOpenApiSchema schema) =>
+        isList ? new OpenApiSchema { Type = JsonSchemaType.Array, Items = schema } : schema;
 
     private static JsonNode? Parse(Example example) => JsonNode.Parse(example.Json);
 
@@ -95,22 +98,30 @@ internal sealed class SchemaMaker(OpenApiDocument document)
     private OpenApiSchema Written(Type type, JsonObject all, JsonObject always) => new()
     {
         Type = JsonSchemaType.Object,
-        Properties = all.ToDictionary(member => member.Key, member => type.GetProperty(member.Key) is { } property ? Value(property, member.Value, Record) : ExampleSchema.Of(member.Value)),
+        Properties = all.ToDictionary(
+            member => member.Key,
+            member =>
+                type.GetProperty(member.Key) is { } property ? Value(property, member.Value, Record) : ExampleSchema.Of(member.Value)),
         Required = always.Select(member => member.Key).ToHashSet(),
     };
 
     /// <summary>Creates the schema of a type in requests. No member is required, because all have defaults.</summary>
-    private OpenApiSchemaReference Sent(Type type) => Component(typeof(IWireForm).IsAssignableFrom(type) ? type.Name + "Input" : type.Name, () => new OpenApiSchema
-    {
-        Type = JsonSchemaType.Object,
-        Properties = SentMembers(type).ToDictionary(member => member.Name, member => member.Property is { } property ? Value(property, null, (child, _) => Sent(child)) : new OpenApiSchema()),
-    });
+    private OpenApiSchemaReference Sent(Type type) =>
+        Component(typeof(IWireForm).IsAssignableFrom(type) ? type.Name + "Input" : type.Name, () => new OpenApiSchema
+        {
+            Type = JsonSchemaType.Object,
+            Properties = SentMembers(type).ToDictionary(
+                member => member.Name,
+                member => member.Property is { } property ? Value(property, null, (child, _) => Sent(child)) : new OpenApiSchema()),
+        });
 
     private static IEnumerable<(string Name, PropertyInfo? Property)> SentMembers(Type type)
     {
         if (type.GetField("Form", BindingFlags.Public | BindingFlags.Static)?.GetValue(null) is not { } form)
         {
-            return type.GetProperties().Where(property => property.SetMethod is not null).Select(property => (property.Name, (PropertyInfo?)property));
+            return type.GetProperties()
+                .Where(property => property.SetMethod is not null)
+                .Select(property => (property.Name, (PropertyInfo?)property));
         }
 
         var members = (IEnumerable)form.GetType().GetField("_members", BindingFlags.NonPublic | BindingFlags.Instance)!.GetValue(form)!;
@@ -118,7 +129,8 @@ internal sealed class SchemaMaker(OpenApiDocument document)
             .Select(path => (path[^1], type.GetProperty(path[^1]) ?? type.GetProperty(path[0])?.PropertyType.GetProperty(path[^1])));
     }
 
-    private static IOpenApiSchema Value(PropertyInfo property, JsonNode? sample, Func<Type, JsonNode?, IOpenApiSchema> nested) => Value(Nullability.Create(property), sample, nested);
+    private static IOpenApiSchema Value(PropertyInfo property, JsonNode? sample, Func<Type, JsonNode?, IOpenApiSchema> nested) =>
+        Value(Nullability.Create(property), sample, nested);
 
     /// <param name="declared">The type, and whether it can be null.</param>
     /// <param name="sample">The JSON of a record, or null for a request.</param>
@@ -132,12 +144,14 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         }
 
         // A string that is null is written as an empty one.
-        var isNull = type == typeof(Timestamp) || (declared.ReadState == NullabilityState.Nullable && (type != typeof(string) || sample is null));
+        var isNull = type == typeof(Timestamp)
+            || (declared.ReadState == NullabilityState.Nullable && (type != typeof(string) || sample is null));
         var schema = Scalar(type) ?? Collection(type, declared, sample, nested) ?? nested(type, sample);
         return isNull ? OrNull(schema) : schema;
     }
 
-    private static OpenApiSchema? Collection(Type type, NullabilityInfo declared, JsonNode? sample, Func<Type, JsonNode?, IOpenApiSchema> nested)
+    private static OpenApiSchema? Collection(
+        Type type, NullabilityInfo declared, JsonNode? sample, Func<Type, JsonNode?, IOpenApiSchema> nested)
     {
         if (!type.IsAssignableTo(typeof(IEnumerable)))
         {
@@ -147,11 +161,19 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         if (MapValue(type) is null)
         {
             var element = declared.ElementType ?? declared.GenericTypeArguments[0];
-            return new OpenApiSchema { Type = JsonSchemaType.Array, Items = Value(element, (sample as JsonArray)?.FirstOrDefault(), nested) };
+            return new OpenApiSchema
+            {
+                Type = JsonSchemaType.Array,
+                Items = Value(element, (sample as JsonArray)?.FirstOrDefault(), nested),
+            };
         }
 
         var value = declared.GenericTypeArguments is [var pair] ? pair.GenericTypeArguments[1] : declared.GenericTypeArguments[1];
-        return new OpenApiSchema { Type = JsonSchemaType.Object, AdditionalProperties = Value(value, (sample as JsonObject)?.FirstOrDefault().Value, nested) };
+        return new OpenApiSchema
+        {
+            Type = JsonSchemaType.Object,
+            AdditionalProperties = Value(value, (sample as JsonObject)?.FirstOrDefault().Value, nested),
+        };
     }
 
     /// <summary>
@@ -161,7 +183,8 @@ internal sealed class SchemaMaker(OpenApiDocument document)
     {
         if (Scalar(type) is { } scalar)
         {
-            return scalar.Type is not { } expected || ExampleSchema.Of(sample) is OpenApiSchema { Type: { } written } && written == expected;
+            return scalar.Type is not { } expected
+                || ExampleSchema.Of(sample) is OpenApiSchema { Type: { } written } && written == expected;
         }
 
         return type.IsAssignableTo(typeof(IEnumerable)) && MapValue(type) is null ? sample is JsonArray : sample is JsonObject;
@@ -169,7 +192,10 @@ internal sealed class SchemaMaker(OpenApiDocument document)
 
     // Weights of pools and the like keep their order in a list of pairs.
     private static Type? MapValue(Type type) => type.GetInterfaces().Append(type).FirstOrDefault(one =>
-        one.IsGenericType && one.GetGenericTypeDefinition() == typeof(IEnumerable<>) && one.GetGenericArguments()[0] is { IsGenericType: true } pair && pair.GetGenericTypeDefinition() == typeof(KeyValuePair<,>))
+        one.IsGenericType
+        && one.GetGenericTypeDefinition() == typeof(IEnumerable<>)
+        && one.GetGenericArguments()[0] is { IsGenericType: true } pair
+        && pair.GetGenericTypeDefinition() == typeof(KeyValuePair<,>))
         ?.GetGenericArguments()[0].GetGenericArguments()[1];
 
     private static OpenApiSchema? Scalar(Type type) => Type.GetTypeCode(type) switch
@@ -177,7 +203,8 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         _ when type.IsEnum => new() { Type = JsonSchemaType.String },
         TypeCode.String => new() { Type = JsonSchemaType.String },
         TypeCode.Boolean => new() { Type = JsonSchemaType.Boolean },
-        TypeCode.Byte or TypeCode.SByte or TypeCode.Int16 or TypeCode.UInt16 or TypeCode.Int32 => new() { Type = JsonSchemaType.Integer, Format = "int32" },
+        TypeCode.Byte or TypeCode.SByte or TypeCode.Int16 or TypeCode.UInt16 or TypeCode.Int32 =>
+            new() { Type = JsonSchemaType.Integer, Format = "int32" },
         TypeCode.UInt32 or TypeCode.Int64 or TypeCode.UInt64 => new() { Type = JsonSchemaType.Integer, Format = "int64" },
         TypeCode.Single or TypeCode.Double => new() { Type = JsonSchemaType.Number, Format = "double" },
         _ when type == typeof(Timestamp) || type == typeof(DateTimeOffset) => new() { Type = JsonSchemaType.String, Format = "date-time" },
@@ -197,15 +224,19 @@ internal sealed class SchemaMaker(OpenApiDocument document)
             return own;
         }
 
-        return schema is OpenApiSchemaReference ? new OpenApiSchema { OneOf = [schema, new OpenApiSchema { Type = JsonSchemaType.Null }] } : schema;
+        return schema is OpenApiSchemaReference
+            ? new OpenApiSchema { OneOf = [schema, new OpenApiSchema { Type = JsonSchemaType.Null }] }
+            : schema;
     }
 
-    private static JsonObject ObjectOf(Action<GoWriter> write) => JsonNode.Parse(Encoding.UTF8.GetString(WireBytes.Of(write, static (w, write) => write(w))))!.AsObject();
+    private static JsonObject ObjectOf(Action<GoWriter> write) =>
+        JsonNode.Parse(Encoding.UTF8.GetString(WireBytes.Of(write, static (w, write) => write(w))))!.AsObject();
 
     /// <summary>Records made to see what is written of them.</summary>
     private static class Specimen
     {
-        public static object Empty(Type type) => type.GetConstructor(Type.EmptyTypes) is { } make ? make.Invoke(null) : RuntimeHelpers.GetUninitializedObject(type);
+        public static object Empty(Type type) =>
+            type.GetConstructor(Type.EmptyTypes) is { } make ? make.Invoke(null) : RuntimeHelpers.GetUninitializedObject(type);
 
         /// <summary>A record in which everything is there: lists and maps have one element.</summary>
         public static object Of(Type type)

@@ -10,7 +10,11 @@ internal sealed class AgentDirectory : IDisposable
 
     /// <summary>Gets the command that starts the program. By default, it is the build of the tests.</summary>
     internal IReadOnlyList<string> Program { get; set; } =
-        [System.Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", "exec", System.IO.Path.Combine(AppContext.BaseDirectory, "nomadnodes.dll")];
+    [
+        System.Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet",
+        "exec",
+        System.IO.Path.Combine(AppContext.BaseDirectory, "nomadnodes.dll"),
+    ];
 
     internal Dictionary<string, string> Environment { get; } = new()
     {

@@ -17,7 +17,8 @@ public sealed class FileLimitTests : IDisposable
         _directory.Environment["NOMADNODES_Log__Level"] = "error";
         using var agent = await AgentProcess.StartAsync(_directory);
         using var http = agent.CreateClient();
-        using var created = await http.PostAsync(new Uri("/_emulator/clusters/other", UriKind.Relative), new StringContent("""{"Port": 0}"""));
+        using var created = await http.PostAsync(
+            new Uri("/_emulator/clusters/other", UriKind.Relative), new StringContent("""{"Port": 0}"""));
         var other = (await created.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("Address").GetString()!;
         // All ports of a process share its limit.
         int[] ports = [agent.Address.Port, new Uri(other).Port];

@@ -35,14 +35,22 @@ public sealed class NomadAgentTests : IDisposable
         agent.Signal("INT");
         var (code, output, errors) = await agent.EndAsync();
 
-        Assert.Equal(("node-41407", address.Authority), (node.GetProperty("Name").GetString(), details.RootElement.GetProperty("HTTPAddr").GetString()));
+        Assert.Equal(
+            ("node-41407", address.Authority),
+            (node.GetProperty("Name").GetString(), details.RootElement.GetProperty("HTTPAddr").GetString()));
         Assert.True(details.RootElement.GetProperty("StatusUpdatedAt").GetInt64() > before);
         Assert.True(details.RootElement.GetProperty("Meta").EnumerateObject().Count() > 1);
         Assert.Equal(HttpStatusCode.OK, drain.StatusCode);
         Assert.Equal((1, ""), (code, errors));
-        Assert.StartsWith($"==> Loaded configuration from {config}\n==> Starting Nomad agent...\n==> Nomad agent configuration:\n\n", output, StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"==> Loaded configuration from {config}\n==> Starting Nomad agent...\n==> Nomad agent configuration:\n\n",
+            output,
+            StringComparison.Ordinal);
         Assert.Contains($"\n            Bind Addrs: HTTP: [{address.Authority}]; RPC: ", output, StringComparison.Ordinal);
-        Assert.Contains("\n                Client: true\n             Log Level: ERROR\n               Node Id: ", output, StringComparison.Ordinal);
+        Assert.Contains(
+            "\n                Client: true\n             Log Level: ERROR\n               Node Id: ",
+            output,
+            StringComparison.Ordinal);
         Assert.Contains("==> Reloading configuration...\n", output, StringComparison.Ordinal);
         Assert.EndsWith("==> Caught signal: interrupt\n", output, StringComparison.Ordinal);
         Assert.Empty(Directory.EnumerateFileSystemEntries(Path.Combine(_directory.Path, "nomad-data")));
@@ -100,7 +108,11 @@ public sealed class NomadAgentTests : IDisposable
     {
         var folder = Directory.CreateDirectory(Path.Combine(_directory.Path, "bin")).FullName;
         File.CreateSymbolicLink(Path.Combine(folder, "nomad"), Path.Combine(AppContext.BaseDirectory, "nomadnodes"));
-        var start = new ProcessStartInfo("sh", ["-c", "nomad -version && nomad agent"]) { RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo("sh", ["-c", "nomad -version && nomad agent"])
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         start.Environment["PATH"] = $"{folder}:{start.Environment["PATH"]}";
         if (Path.GetDirectoryName(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH")) is { Length: > 0 } root)
         {
@@ -126,14 +138,19 @@ public sealed class NomadAgentTests : IDisposable
         var (code, _, errors) = await AgentProcess.RunAsync(_directory, "agent", "-dev", $"--Http:Port={port}");
 
         Assert.Equal(
-            (1, $"==> Error starting http server: 1 error occurred:\n\t* failed to start HTTP listener: listen tcp 127.0.0.1:{port}: bind: address already in use\n"),
+            (
+                1,
+                $"==> Error starting http server: 1 error occurred:\n\t* failed to start HTTP listener: listen tcp 127.0.0.1:{port}: bind: "
+                    + "address already in use\n"),
             (code, errors));
     }
 
     [Theory]
     [InlineData("agent", "==> Must specify either server, client or dev mode for the agent.\n")]
     [InlineData("agent -nope", "flag provided but not defined: -nope\nUsage: nomadnodes agent ")]
-    [InlineData("agent -dev -config /no/such/file", "==> Error loading configuration from /no/such/file: stat /no/such/file: no such file or directory\n")]
+    [InlineData(
+        "agent -dev -config /no/such/file",
+        "==> Error loading configuration from /no/such/file: stat /no/such/file: no such file or directory\n")]
     [InlineData("agent -dev -log-level loud", "==> Invalid log level: LOUD. Valid log levels are: [TRACE DEBUG INFO WARN ERROR OFF]\n")]
     public async Task WrongStart_IsTold_AndExitsWithOne(string line, string fault)
     {

@@ -26,7 +26,8 @@ public sealed class PublishedAgent : IAsyncLifetime
     {
         // Servers of the build that outlive it would keep its output open, and the wait for it with them.
         var start = new ProcessStartInfo(Dotnet, [
-            "publish", Project, "-c", Configuration, "-o", Folder, "--no-restore", "--disable-build-servers", "-v", "quiet", "-p:BuildProjectReferences=false",
+            "publish", Project, "-c", Configuration, "-o", Folder, "--no-restore",
+            "--disable-build-servers", "-v", "quiet", "-p:BuildProjectReferences=false",
         ])
         {
             RedirectStandardOutput = true,
@@ -60,7 +61,8 @@ public sealed class PublishedAgent : IAsyncLifetime
 
     private static string Dotnet => Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
 
-    private static string Configuration => typeof(PublishedAgent).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
+    private static string Configuration =>
+        typeof(PublishedAgent).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
 
     private static string Project => Repository.PathOf("src", "NomadNodes.Agent");
 }

@@ -15,7 +15,10 @@ public sealed class RefusedStartTests : IDisposable
     {
         using var first = await AgentProcess.StartAsync(_directory);
 
-        await AssertRefusedAsync([], $"The data directory 'data' is in use by another server (process ", "Stop that one, or set Data:Directory to another place.");
+        await AssertRefusedAsync(
+            [],
+            $"The data directory 'data' is in use by another server (process ",
+            "Stop that one, or set Data:Directory to another place.");
 
         using var client = first.CreateClient();
         Assert.Equal(12, (await client.GetNodesAsync()).Count);
@@ -28,12 +31,18 @@ public sealed class RefusedStartTests : IDisposable
         other.Start();
         var port = ((IPEndPoint)other.LocalEndpoint).Port;
 
-        await AssertRefusedAsync(["--Http:Port", $"{port}"], $"The server cannot listen on 127.0.0.1, port {port}: Address already in use.", "set Http:Address and Http:Port");
+        await AssertRefusedAsync(
+            ["--Http:Port", $"{port}"],
+            $"The server cannot listen on 127.0.0.1, port {port}: Address already in use.",
+            "set Http:Address and Http:Port");
     }
 
     [Fact]
     public async Task Address_IsToldOf_IfItIsNotThisMachines() =>
-        await AssertRefusedAsync(["--Http:Address", "192.0.2.1"], "The server cannot listen on 192.0.2.1, port 0: ", "set Http:Address and Http:Port");
+        await AssertRefusedAsync(
+            ["--Http:Address", "192.0.2.1"],
+            "The server cannot listen on 192.0.2.1, port 0: ",
+            "set Http:Address and Http:Port");
 
     [Fact]
     public async Task WrongSettings_AreAllListed()
@@ -69,7 +78,9 @@ public sealed class RefusedStartTests : IDisposable
             File.Copy(storage.Database, DatabaseFile);
         }
 
-        await AssertRefusedUntouchedAsync($"has schema version 1000, and this server knows versions up to {SchemaSteps.All.Count}", "Start the newer server that wrote it");
+        await AssertRefusedUntouchedAsync(
+            $"has schema version 1000, and this server knows versions up to {SchemaSteps.All.Count}",
+            "Start the newer server that wrote it");
     }
 
     public void Dispose() => _directory.Dispose();

@@ -25,7 +25,9 @@ public sealed class StopTests : IDisposable
         var (code, _, errors) = await agent.EndAsync();
         readers.ForEach(reader => reader.Dispose());
 
-        Assert.All(answers, response => Assert.Equal((200, body, index), (response.Status, response.Text, response.Header("X-Nomad-Index"))));
+        Assert.All(
+            answers,
+            response => Assert.Equal((200, body, index), (response.Status, response.Text, response.Header("X-Nomad-Index"))));
         Assert.Equal((0, ""), (code, errors));
     }
 

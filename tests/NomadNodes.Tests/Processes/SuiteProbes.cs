@@ -28,7 +28,8 @@ internal static class SuiteProbes
         }
     }
 
-    private static async Task<bool> IsAsync(this HttpClient client, string path, Func<JsonElement, bool> isWanted, CancellationToken cancellation)
+    private static async Task<bool> IsAsync(
+        this HttpClient client, string path, Func<JsonElement, bool> isWanted, CancellationToken cancellation)
     {
         try
         {

@@ -45,9 +45,15 @@ public sealed class IdleMemoryTests : IDisposable
     [Fact]
     public void Program_UsesTheCollectorThatWasMeasured()
     {
-        using var configuration = JsonDocument.Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "nomadnodes.runtimeconfig.json")));
+        using var configuration =
+            JsonDocument.Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "nomadnodes.runtimeconfig.json")));
 
-        Assert.False(configuration.RootElement.GetProperty("runtimeOptions").GetProperty("configProperties").GetProperty("System.GC.Server").GetBoolean());
+        Assert.False(
+            configuration.RootElement
+                .GetProperty("runtimeOptions")
+                .GetProperty("configProperties")
+                .GetProperty("System.GC.Server")
+                .GetBoolean());
     }
 
     public void Dispose() => _memory.Dispose();

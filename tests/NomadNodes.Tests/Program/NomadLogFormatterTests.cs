@@ -29,7 +29,10 @@ public sealed class NomadLogFormatterTests
 
     [Fact]
     public void Exception_FollowsTheLine() =>
-        Assert.EndsWith("took GET\nSystem.IO.IOException: full", Format(LogEventLevel.Error, "nomad", new IOException("full")).TrimEnd(), StringComparison.Ordinal);
+        Assert.EndsWith(
+            "took GET\nSystem.IO.IOException: full",
+            Format(LogEventLevel.Error, "nomad", new IOException("full")).TrimEnd(),
+            StringComparison.Ordinal);
 
     private static string Format(LogEventLevel level, string? source, Exception? error)
     {
@@ -40,7 +43,9 @@ public sealed class NomadLogFormatterTests
         }
 
         using var writer = new StringWriter { NewLine = "\n" };
-        new NomadLogFormatter().Format(new LogEvent(Time, level, error, new MessageTemplateParser().Parse("took {Method}"), properties), writer);
+        new NomadLogFormatter().Format(
+            new LogEvent(Time, level, error, new MessageTemplateParser().Parse("took {Method}"), properties),
+            writer);
         return writer.ToString().ReplaceLineEndings("\n");
     }
 }

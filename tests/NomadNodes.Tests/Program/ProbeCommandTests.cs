@@ -18,10 +18,12 @@ public sealed class ProbeCommandTests : IAsyncLifetime
     public Task DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
-    public async Task Probe_Succeeds_WithTheServersToken() => Assert.Equal((0, ""), await ProbeAsync("t", $"{_server.App.Address}_emulator/health"));
+    public async Task Probe_Succeeds_WithTheServersToken() =>
+        Assert.Equal((0, ""), await ProbeAsync("t", $"{_server.App.Address}_emulator/health"));
 
     [Fact]
-    public async Task Probe_NeedsNoToken_WhereTheServerWantsNone() => Assert.Equal((0, ""), await ProbeAsync(null, $"{_server.App.Address}v1/nodes"));
+    public async Task Probe_NeedsNoToken_WhereTheServerWantsNone() =>
+        Assert.Equal((0, ""), await ProbeAsync(null, $"{_server.App.Address}v1/nodes"));
 
     [Fact]
     public async Task Container_ProbesItsOwnServer_FromTheFirstSecond()
@@ -36,11 +38,18 @@ public sealed class ProbeCommandTests : IAsyncLifetime
     [InlineData(ControlAccess.Off, "", false, false)]
     [InlineData(ControlAccess.Loopback, "t", true, false)]
     [InlineData(ControlAccess.Any, "", true, true)]
-    public async Task Probe_WithoutAUrl_FindsTheServerOfTheSameSettings(ControlAccess access, string token, bool hasTls, bool verifiesClients)
+    public async Task Probe_WithoutAUrl_FindsTheServerOfTheSameSettings(
+        ControlAccess access, string token, bool hasTls, bool verifiesClients)
     {
         using var certificates = new TestCertificates();
         var tls = hasTls
-            ? new TlsSettings { CertFile = certificates.LeafFile, KeyFile = certificates.LeafKeyFile, CaFile = certificates.RootFile, VerifyClient = verifiesClients }
+            ? new TlsSettings
+            {
+                CertFile = certificates.LeafFile,
+                KeyFile = certificates.LeafKeyFile,
+                CaFile = certificates.RootFile,
+                VerifyClient = verifiesClients,
+            }
             : new TlsSettings();
         var settings = new ServerSettings();
         var server = await ControlServer.StartAsync(given => settings = given with
@@ -60,7 +69,13 @@ public sealed class ProbeCommandTests : IAsyncLifetime
     public async Task Probe_PresentsIntermediateCertificates()
     {
         using var certificates = new TestCertificates();
-        var tls = new TlsSettings { CertFile = certificates.WriteChain(), KeyFile = certificates.LeafKeyFile, CaFile = certificates.RootFile, VerifyClient = true };
+        var tls = new TlsSettings
+        {
+            CertFile = certificates.WriteChain(),
+            KeyFile = certificates.LeafKeyFile,
+            CaFile = certificates.RootFile,
+            VerifyClient = true,
+        };
         var server = await ControlServer.StartAsync(settings => settings with { Http = settings.Http with { Tls = tls } });
 
         var result = await RunAsync(new ServerSettings { Http = new HttpSettings { Port = server.Port, Tls = tls } });
@@ -73,7 +88,13 @@ public sealed class ProbeCommandTests : IAsyncLifetime
     public async Task Probe_Fails_IfItsKeyCannotBeUsed()
     {
         using var certificates = new TestCertificates();
-        var tls = new TlsSettings { CertFile = certificates.LeafFile, KeyFile = certificates.PathOf("root.key"), CaFile = certificates.RootFile, VerifyClient = true };
+        var tls = new TlsSettings
+        {
+            CertFile = certificates.LeafFile,
+            KeyFile = certificates.PathOf("root.key"),
+            CaFile = certificates.RootFile,
+            VerifyClient = true,
+        };
 
         var (code, errors) = await RunAsync(new ServerSettings { Http = new HttpSettings { Port = _server.Port, Tls = tls } });
 
@@ -85,7 +106,10 @@ public sealed class ProbeCommandTests : IAsyncLifetime
     public async Task Probe_IsNotTrafficOfATest()
     {
         _server.App.Cluster.Traffic.Faults.Clear();
-        using (var request = new HttpRequestMessage(HttpMethod.Put, "/_emulator/faults") { Content = new StringContent("""{"Name": "f", "Status": 500, "Count": 1}""") })
+        using (var request = new HttpRequestMessage(HttpMethod.Put, "/_emulator/faults")
+        {
+            Content = new StringContent("""{"Name": "f", "Status": 500, "Count": 1}"""),
+        })
         {
             request.Headers.Add("X-Emulator-Token", "t");
             Assert.True((await _server.Client.SendAsync(request)).IsSuccessStatusCode);
@@ -155,7 +179,9 @@ public sealed class ProbeCommandTests : IAsyncLifetime
         var (code, errors) = await ProbeAsync(null, args);
 
         Assert.Equal(1, code);
-        Assert.Equal("Usage: nomadnodes probe [URL | --Key value...], as in nomadnodes probe http://127.0.0.1:4646/_emulator/health", errors);
+        Assert.Equal(
+            "Usage: nomadnodes probe [URL | --Key value...], as in nomadnodes probe http://127.0.0.1:4646/_emulator/health",
+            errors);
     }
 
     private static Task<(int Code, string Errors)> ProbeAsync(string? token, params string[] args) =>

@@ -62,7 +62,9 @@ public sealed class SettingsSourcesTests : IDisposable
 
         var (_, errors) = Read("--Log:Level", "loud");
 
-        Assert.Equal(["Http:Prot", "Log:Level", "Seed"], errors.Select(error => error[..error.IndexOf(": ", StringComparison.Ordinal)]).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["Http:Prot", "Log:Level", "Seed"],
+            errors.Select(error => error[..error.IndexOf(": ", StringComparison.Ordinal)]).Order(StringComparer.Ordinal));
     }
 
     [Theory]
@@ -111,7 +113,8 @@ public sealed class SettingsSourcesTests : IDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private (ServerSettings Settings, IReadOnlyList<string> Errors) Read(params string[] args) => SettingsSources.Read(args, _folder, _prefix);
+    private (ServerSettings Settings, IReadOnlyList<string> Errors) Read(params string[] args) =>
+        SettingsSources.Read(args, _folder, _prefix);
 
     private void WriteFile(string text) => File.WriteAllText(Path.Combine(_folder, "appsettings.json"), text);
 

@@ -61,7 +61,10 @@ public sealed class RecordGeneratorTests
 
         var error = Assert.Single(result.Diagnostics);
         Assert.Equal(DiagnosticSeverity.Error, error.Severity);
-        Assert.StartsWith("The record generator does not support the type of 'Pet.Chip'.", error.GetMessage(null), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "The record generator does not support the type of 'Pet.Chip'.",
+            error.GetMessage(null),
+            StringComparison.Ordinal);
         Assert.Empty(result.GeneratedTrees);
     }
 
@@ -91,11 +94,18 @@ public sealed class RecordGeneratorTests
     private static string Generated(string record) => Assert.Single(Run(record).GeneratedTrees).ToString();
 
     private static IEnumerable<string> Written(string text) =>
-        text.Split('\n').Select(line => line.Trim()).Where(line => line.StartsWith("w.", StringComparison.Ordinal) && line.Contains("(\"", StringComparison.Ordinal) && !line.StartsWith("w.WritePropertyName", StringComparison.Ordinal)).Select(line => line[2..^1]);
+        text.Split('\n')
+            .Select(line => line.Trim())
+            .Where(line =>
+                line.StartsWith("w.", StringComparison.Ordinal)
+                && line.Contains("(\"", StringComparison.Ordinal)
+                && !line.StartsWith("w.WritePropertyName", StringComparison.Ordinal))
+            .Select(line => line[2..^1]);
 
     private static GeneratorDriverRunResult Run(string record)
     {
-        var trees = new[] { Attributes, "using NomadNodes.Model;\nnamespace Zoo {\n" + record + "}" }.Select(text => CSharpSyntaxTree.ParseText(text));
+        var trees = new[] { Attributes, "using NomadNodes.Model;\nnamespace Zoo {\n" + record + "}" }
+            .Select(text => CSharpSyntaxTree.ParseText(text));
         var compilation = CSharpCompilation.Create("Zoo", trees, [MetadataReference.CreateFromFile(typeof(object).Assembly.Location)]);
         return CSharpGeneratorDriver.Create(new RecordGenerator()).RunGenerators(compilation).GetRunResult();
     }

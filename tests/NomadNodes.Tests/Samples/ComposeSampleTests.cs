@@ -11,7 +11,8 @@ public sealed class ComposeSampleTests
     private const string Seeds = "./seeds:/seeds:ro";
 
     private static readonly string Folder = Repository.PathOf("samples", "compose");
-    private static readonly IReadOnlyList<string> Lines = [.. File.ReadLines(Path.Combine(Folder, "docker-compose.yml")).Select(line => line.Trim())];
+    private static readonly IReadOnlyList<string> Lines =
+        [.. File.ReadLines(Path.Combine(Folder, "docker-compose.yml")).Select(line => line.Trim())];
 
     [ToolsFact("sh", "curl")]
     public async Task Check_FindsTheFleetOfTheSeed()
@@ -20,14 +21,18 @@ public sealed class ComposeSampleTests
         Assert.Empty(faults);
         await using var app = await TestServer.StartAsync(settings with { Http = TestServer.Settings.Http, Log = TestServer.Settings.Log });
 
-        var (code, output) = await SampleRun.RunAsync(Folder, new Dictionary<string, string> { ["NOMAD_ADDR"] = app.Address.ToString().TrimEnd('/') }, "./check.sh");
+        var (code, output) = await SampleRun.RunAsync(
+            Folder,
+            new Dictionary<string, string> { ["NOMAD_ADDR"] = app.Address.ToString().TrimEnd('/') },
+            "./check.sh");
 
         Assert.True(code == 0, output);
         Assert.Contains("ok: nodes of a rack", output, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Mounts_AreWhatTheSettingsAndTheCommandName() => Assert.All([$"- {Seeds}", "- ./check.sh:/check.sh:ro"], mount => Assert.Contains(mount, Lines));
+    public void Mounts_AreWhatTheSettingsAndTheCommandName() =>
+        Assert.All([$"- {Seeds}", "- ./check.sh:/check.sh:ro"], mount => Assert.Contains(mount, Lines));
 
     /// <summary>With the mounted folder where it is outside the container.</summary>
     private static Dictionary<string, string?> SettingsOfTheFile() => Lines

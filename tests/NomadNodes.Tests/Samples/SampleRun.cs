@@ -9,10 +9,15 @@ internal static class SampleRun
     /// <param name="folder">Where it runs.</param>
     /// <param name="environment">What its user sets; a proxy is never asked for this machine.</param>
     /// <param name="command">The program, looked for on PATH, and its arguments.</param>
-    internal static async Task<(int Code, string Output)> RunAsync(string folder, IEnumerable<KeyValuePair<string, string>> environment, params string[] command)
+    internal static async Task<(int Code, string Output)> RunAsync(
+        string folder, IEnumerable<KeyValuePair<string, string>> environment, params string[] command)
     {
         // One stream, in the order in which things were said.
-        var start = new ProcessStartInfo("sh", ["-c", "exec \"$@\" 2>&1", "sh", .. command]) { WorkingDirectory = folder, RedirectStandardOutput = true };
+        var start = new ProcessStartInfo("sh", ["-c", "exec \"$@\" 2>&1", "sh", .. command])
+        {
+            WorkingDirectory = folder,
+            RedirectStandardOutput = true,
+        };
         foreach (var (name, value) in environment)
         {
             start.Environment[name] = value;

@@ -24,7 +24,10 @@ public sealed class ScriptSampleTests
     {
         await using var app = await TestServer.StartAsync(Settings);
 
-        var (code, output) = await SampleRun.RunAsync(Repository.PathOf("samples", folder), new Dictionary<string, string> { ["NOMAD_ADDR"] = app.Address.ToString().TrimEnd('/') }, command);
+        var (code, output) = await SampleRun.RunAsync(
+            Repository.PathOf("samples", folder),
+            new Dictionary<string, string> { ["NOMAD_ADDR"] = app.Address.ToString().TrimEnd('/') },
+            command);
 
         Assert.True(code == 0, output);
         Assert.Contains(sign, output, StringComparison.Ordinal);

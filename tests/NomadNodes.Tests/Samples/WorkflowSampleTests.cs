@@ -13,7 +13,8 @@ public sealed class WorkflowSampleTests : IDisposable
     private const string Build = "Build the server";
     private const string Stop = "Stop the server";
 
-    private static readonly IReadOnlyDictionary<string, string> Steps = WorkflowSteps.Read(Repository.PathOf("samples", "github-actions", "integration-tests.yml"));
+    private static readonly IReadOnlyDictionary<string, string> Steps =
+        WorkflowSteps.Read(Repository.PathOf("samples", "github-actions", "integration-tests.yml"));
 
     private readonly DirectoryInfo _workspace = Directory.CreateTempSubdirectory("nomadnodes-workflow-");
     private readonly int _port = FreePorts.Take(1)[0];
@@ -42,20 +43,29 @@ public sealed class WorkflowSampleTests : IDisposable
 
         Assert.All(outcomes, outcome => Assert.True(outcome.Code == 0, $"{outcome.Step}: {outcome.Output}"));
         Assert.Contains(outcomes, outcome => outcome.Output.Contains("ok: a node that is not there is an error", StringComparison.Ordinal));
-        Assert.Contains(outcomes, outcome => outcome.Output.Contains(string.Create(CultureInfo.InvariantCulture, $"answers at http://127.0.0.1:{_port}\n"), StringComparison.Ordinal));
+        Assert.Contains(
+            outcomes,
+            outcome => outcome.Output.Contains(
+                string.Create(CultureInfo.InvariantCulture, $"answers at http://127.0.0.1:{_port}\n"),
+                StringComparison.Ordinal));
     }
 
     /// <summary>The fixture has already executed this step.</summary>
     [Fact]
-    public void Server_IsBuiltAsEverywhere() => Assert.Equal("dotnet publish nomadnodes/src/NomadNodes.Agent -c Release -o server", Steps[Build]);
+    public void Server_IsBuiltAsEverywhere() =>
+        Assert.Equal("dotnet publish nomadnodes/src/NomadNodes.Agent -c Release -o server", Steps[Build]);
 
     public void Dispose() => _workspace.Delete(recursive: true);
 
     /// <summary>Uses a free port, because other tests run on the same machine.</summary>
     private async Task<(string Step, int Code, string Output)> RunAsync(string step)
     {
-        var environment = new Dictionary<string, string>(PublishedAgent.RuntimeEnvironment) { ["NOMAD_ADDR"] = OnTestPort("http://127.0.0.1:4646") };
-        var (code, output) = await SampleRun.RunAsync(_workspace.FullName, environment, "bash", "-e", "-o", "pipefail", "-c", OnTestPort(Steps[step]));
+        var environment = new Dictionary<string, string>(PublishedAgent.RuntimeEnvironment)
+        {
+            ["NOMAD_ADDR"] = OnTestPort("http://127.0.0.1:4646"),
+        };
+        var (code, output) = await SampleRun.RunAsync(
+            _workspace.FullName, environment, "bash", "-e", "-o", "pipefail", "-c", OnTestPort(Steps[step]));
         return (step, code, output);
     }
 

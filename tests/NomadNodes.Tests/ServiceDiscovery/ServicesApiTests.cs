@@ -17,7 +17,10 @@ public sealed class ServicesApiTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         _dedicated = await DedicatedServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
-        await Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
+        await Server.TellAsync(
+            "PUT",
+            "/_emulator/nodes",
+            $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
         await Server.TellAsync("PUT", "/v1/jobs", """
             {"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Networks": [{"DynamicPorts": [{"Label": "http"}]}],
               "Services": [{"Name": "web", "Provider": "nomad", "PortLabel": "http", "Tags": ["a"]}],
@@ -36,11 +39,18 @@ public sealed class ServicesApiTests : IAsyncLifetime
     {
         var alloc = (await Server.TellAsync("GET", "/v1/job/web/allocations"))[0].GetProperty("ID").GetString();
 
-        Assert.Equal(["admin", "web"], (await Server.TellAsync("GET", "/v1/services"))[0].GetProperty("Services").EnumerateArray().Select(service => service.GetProperty("ServiceName").GetString()));
+        Assert.Equal(
+            ["admin", "web"],
+            (await Server.TellAsync("GET", "/v1/services"))[0]
+                .GetProperty("Services")
+                .EnumerateArray()
+                .Select(service => service.GetProperty("ServiceName").GetString()));
         var web = (await Server.TellAsync("GET", "/v1/service/web"))[0];
         Assert.Equal($"_nomad-task-{alloc}-group-g-web-http", web.GetProperty("ID").GetString());
         Assert.InRange(web.GetProperty("Port").GetInt32(), 20_000, 32_000);
-        Assert.Equal($"_nomad-task-{alloc}-t-admin-http", (await Server.TellAsync("GET", "/v1/service/admin"))[0].GetProperty("ID").GetString());
+        Assert.Equal(
+            $"_nomad-task-{alloc}-t-admin-http",
+            (await Server.TellAsync("GET", "/v1/service/admin"))[0].GetProperty("ID").GetString());
         Assert.Equal(2, (await Server.TellAsync("GET", $"/v1/allocation/{alloc}/services")).GetArrayLength());
 
         await Server.TellAsync("DELETE", "/v1/job/web");

@@ -117,16 +117,19 @@ internal sealed class Auditor : ISimulationComponent
         {
             Errors.Add($"{alloc.ID}: in datacenter {node.Datacenter}");
         }
-        else if (alloc.Job.Constraints is [{ LTarget: "${meta.rack}" } constraint, ..] && !IsKept(constraint, snapshot, alloc, node.Meta!["rack"]))
+        else if (alloc.Job.Constraints is [{ LTarget: "${meta.rack}" } constraint, ..]
+            && !IsKept(constraint, snapshot, alloc, node.Meta!["rack"]))
         {
             Errors.Add($"{alloc.ID}: in rack {node.Meta["rack"]}, against {constraint.Operand} {constraint.RTarget}");
         }
     }
 
-    private static bool IsKept(Constraint constraint, Snapshot snapshot, Allocation placed, string rack) => constraint.Operand == Operators.DistinctProperty
-        ? snapshot.AllocsOfJob(new JobKey(placed.Namespace, placed.JobID))
-            .Count(alloc => !alloc.IsTerminal && snapshot.Nodes.Find(UuidKey.Of(alloc.NodeID))?.Record.Meta!["rack"] == rack) <= int.Parse(constraint.RTarget, CultureInfo.InvariantCulture)
-        : rack == constraint.RTarget;
+    private static bool IsKept(Constraint constraint, Snapshot snapshot, Allocation placed, string rack) =>
+        constraint.Operand == Operators.DistinctProperty
+            ? snapshot.AllocsOfJob(new JobKey(placed.Namespace, placed.JobID))
+                .Count(alloc => !alloc.IsTerminal && snapshot.Nodes.Find(UuidKey.Of(alloc.NodeID))?.Record.Meta!["rack"] == rack)
+                <= int.Parse(constraint.RTarget, CultureInfo.InvariantCulture)
+            : rack == constraint.RTarget;
 
     private void CheckCapacity(Snapshot snapshot, UuidKey id)
     {

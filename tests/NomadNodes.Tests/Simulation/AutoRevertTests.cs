@@ -5,7 +5,8 @@ namespace NomadNodes.Tests.Simulation;
 /// <summary>Deployments that fail while the last version of their job was stable.</summary>
 public sealed class AutoRevertTests
 {
-    private const string Group = "\"Count\":1,\"Update\":{\"MaxParallel\":1,\"AutoRevert\":true,\"ProgressDeadline\":10000000000,\"MinHealthyTime\":1,\"HealthyDeadline\":5000000000}";
+    private const string Group =
+        "\"Count\":1,\"Update\":{\"MaxParallel\":1,\"AutoRevert\":true,\"ProgressDeadline\":10000000000,\"MinHealthyTime\":1,\"HealthyDeadline\":5000000000}";
 
     [Fact]
     public async Task LastStableVersion_ComesBack_AsTheNewestOne()
@@ -19,7 +20,11 @@ public sealed class AutoRevertTests
         var job = cluster.FindJob()!;
         Assert.Equal((2UL, true, 100L), (job.Version, job.Stable, job.TaskGroups![0].Tasks![0].Resources!.CPU));
         Assert.Equal(
-            [("successful", "Deployment completed successfully"), ("failed", "Failed due to unhealthy allocations - rolling back to job version 0"), ("successful", "Deployment completed successfully")],
+            [
+                ("successful", "Deployment completed successfully"),
+                ("failed", "Failed due to unhealthy allocations - rolling back to job version 0"),
+                ("successful", "Deployment completed successfully"),
+            ],
             cluster.Deployments.Select(one => (one.Status, one.StatusDescription)));
         Assert.Equal([2UL], cluster.Live.Select(alloc => alloc.Job!.Version));
     }
@@ -58,7 +63,8 @@ public sealed class AutoRevertTests
     {
         var deployment = cluster.Deployments[0];
         var alloc = Assert.Single(cluster.Live, alloc => alloc.DeploymentID == deployment.ID);
-        var outcome = await cluster.Bench.Services.Deployments.Health.SetAsync(new DeploymentAllocHealthRequest { DeploymentID = deployment.ID, UnhealthyAllocationIDs = [alloc.ID] });
+        var outcome = await cluster.Bench.Services.Deployments.Health
+            .SetAsync(new DeploymentAllocHealthRequest { DeploymentID = deployment.ID, UnhealthyAllocationIDs = [alloc.ID] });
         Assert.Null(outcome.Error);
     }
 }

@@ -18,8 +18,12 @@ public sealed class DeploymentWatcherTests
 
         await cluster.AdvanceAsync(1);
 
-        Assert.Equal(("successful", "Deployment completed successfully"), (cluster.Deployments[0].Status, cluster.Deployments[0].StatusDescription));
-        Assert.Equal((true, specification, cluster.Deployments[0].ModifyIndex), (cluster.FindJob()!.Stable, cluster.FindJob()!.JobModifyIndex, cluster.FindJob()!.ModifyIndex));
+        Assert.Equal(
+            ("successful", "Deployment completed successfully"),
+            (cluster.Deployments[0].Status, cluster.Deployments[0].StatusDescription));
+        Assert.Equal(
+            (true, specification, cluster.Deployments[0].ModifyIndex),
+            (cluster.FindJob()!.Stable, cluster.FindJob()!.JobModifyIndex, cluster.FindJob()!.ModifyIndex));
         Assert.Single(cluster.Evals, eval => eval.TriggeredBy == EvalTrigger.DeploymentWatcher);
     }
 
@@ -43,7 +47,9 @@ public sealed class DeploymentWatcherTests
         Assert.Equal([("successful", 1UL), ("successful", 0UL)], cluster.Deployments.Select(one => (one.Status, one.JobVersion)));
         Assert.Equal([1UL, 1, 1], cluster.Live.Select(alloc => alloc.Job!.Version));
         Assert.All(cluster.Live, alloc => Assert.Equal((true, false), (alloc.DeploymentStatus!.Healthy, alloc.DeploymentStatus.Canary)));
-        Assert.Contains(cluster.Evals, eval => eval.TriggeredBy == EvalTrigger.DeploymentWatcher && eval.DeploymentID == cluster.Deployments[0].ID);
+        Assert.Contains(
+            cluster.Evals,
+            eval => eval.TriggeredBy == EvalTrigger.DeploymentWatcher && eval.DeploymentID == cluster.Deployments[0].ID);
     }
 
     [Fact]
@@ -83,13 +89,16 @@ public sealed class DeploymentWatcherTests
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
         await cluster.SilenceAsync(1, silent: true);
-        await cluster.RegisterAsync("\"Count\":1,\"Update\":{\"MaxParallel\":1,\"ProgressDeadline\":10000000000,\"MinHealthyTime\":1,\"HealthyDeadline\":5000000000}");
+        await cluster.RegisterAsync(
+            "\"Count\":1,\"Update\":{\"MaxParallel\":1,\"ProgressDeadline\":10000000000,\"MinHealthyTime\":1,\"HealthyDeadline\":5000000000}");
 
         await cluster.AdvanceAsync(9.9);
         Assert.Equal("running", cluster.Deployments[0].Status);
         await cluster.AdvanceAsync(0.1);
 
-        Assert.Equal(("failed", "Failed due to progress deadline"), (cluster.Deployments[0].Status, cluster.Deployments[0].StatusDescription));
+        Assert.Equal(
+            ("failed", "Failed due to progress deadline"),
+            (cluster.Deployments[0].Status, cluster.Deployments[0].StatusDescription));
         Assert.Equal(("deployment-watcher", "complete"), (cluster.Evals[^1].TriggeredBy, cluster.Evals[^1].Status));
     }
 
@@ -116,7 +125,9 @@ public sealed class DeploymentWatcherTests
         await cluster.Bench.Services.Jobs.Writes.DeregisterAsync("default", "web", purge: false);
         await cluster.AdvanceAsync(60);
 
-        Assert.Equal(("cancelled", "Cancelled because job is stopped"), (cluster.Deployments[0].Status, cluster.Deployments[0].StatusDescription));
+        Assert.Equal(
+            ("cancelled", "Cancelled because job is stopped"),
+            (cluster.Deployments[0].Status, cluster.Deployments[0].StatusDescription));
         Assert.Equal("dead", cluster.FindJob()!.Status);
     }
 }

@@ -158,7 +158,8 @@ public sealed class DrainerTests : IAsyncLifetime
         return index;
     }
 
-    private Task<ulong> PutAsync(int number, DrainStrategy? strategy, string name = "") => Store.WriteAsync(write => Put(write, number, strategy, name));
+    private Task<ulong> PutAsync(int number, DrainStrategy? strategy, string name = "") =>
+        Store.WriteAsync(write => Put(write, number, strategy, name));
 
     private bool IsDraining(int number) => Store.Current.Nodes.Find(StateWrites.Key(number))?.Record.DrainStrategy is not null;
 }

@@ -60,10 +60,18 @@ internal sealed class History(StateStore store, ClusterServices services, ClockD
         < 10 => OnNodeAsync(id => services.Nodes.Agents.SetSilentAsync(UuidKey.Of(id), silent: false)),
         10 => OnNodeAsync(DrainAsync),
         11 => OnNodeAsync(id => services.Nodes.Writes.DrainAsync(id, new DrainChange(null, MarkEligible: true, null, ""))),
-        < 14 => OnNodeAsync(id => services.Nodes.Writes.SetEligibilityAsync(id, _random.Next(3) == 0 ? NodeEligibility.Ineligible : NodeEligibility.Eligible)),
+        < 14 => OnNodeAsync(id =>
+            services.Nodes.Writes.SetEligibilityAsync(id, _random.Next(3) == 0 ? NodeEligibility.Ineligible : NodeEligibility.Eligible)),
         14 when _random.Next(3) == 0 => OnNodeAsync(services.Nodes.Writes.PurgeAsync),
         15 when _random.Next(6) == 0 => services.Garbage.CollectAsync(GarbageThresholds.Forced),
-        _ => AdvanceAsync(RandomJob.Pick(_random, TimeSpan.FromMilliseconds(300), TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(20), TimeSpan.FromMinutes(2), TimeSpan.FromMinutes(12))),
+        _ => AdvanceAsync(
+            RandomJob.Pick(
+                _random,
+                TimeSpan.FromMilliseconds(300),
+                TimeSpan.FromSeconds(1),
+                TimeSpan.FromSeconds(20),
+                TimeSpan.FromMinutes(2),
+                TimeSpan.FromMinutes(12))),
     };
 
     private async Task RegisterJobAsync()
@@ -93,7 +101,9 @@ internal sealed class History(StateStore store, ClusterServices services, ClockD
     private Task DrainAsync(string id)
     {
         var deadline = RandomJob.Pick(_random, -1L, 0L, 30 * Make.Second, 1800 * Make.Second);
-        return services.Nodes.Writes.DrainAsync(id, new DrainChange(new DrainSpec(deadline, IgnoreSystemJobs: _random.Next(2) == 0), MarkEligible: false, null, ""));
+        return services.Nodes.Writes.DrainAsync(
+            id,
+            new DrainChange(new DrainSpec(deadline, IgnoreSystemJobs: _random.Next(2) == 0), MarkEligible: false, null, ""));
     }
 
     private async Task OnNodeAsync(Func<string, Task> call)

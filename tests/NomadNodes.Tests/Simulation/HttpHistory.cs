@@ -26,7 +26,10 @@ internal sealed class HttpHistory(HttpClient client, int seed, Action? settled =
 
     public async Task PlayAsync(int requests)
     {
-        await SendAsync("POST", "/_emulator/nodes/scale", $$$"""{"Count":{{{_random.Next(3, 9)}}},"Pools":{"default":3,"gpu":1},"Template":{"Meta":{"rack":"r1"},{{{Drivers}}} } }""");
+        await SendAsync(
+            "POST",
+            "/_emulator/nodes/scale",
+            $$$"""{"Count":{{{_random.Next(3, 9)}}},"Pools":{"default":3,"gpu":1},"Template":{"Meta":{"rack":"r1"},{{{Drivers}}} } }""");
         for (var i = 0; i < requests; i++)
         {
             await SendOneAsync();
@@ -46,16 +49,28 @@ internal sealed class HttpHistory(HttpClient client, int seed, Action? settled =
         12 => SendAsync("GET", "/v1/allocations?resources=true"),
         13 => SendAsync("GET", "/v1/evaluations"),
         14 => SendAsync("GET", "/v1/deployments"),
-        15 => SendAsync("PUT", "/_emulator/allocations", $$"""{"JobID":"{{JobId()}}","NodeID":"{{Make.Node(_random.Next(MostNodes)).ID}}"}"""),
+        15 => SendAsync(
+            "PUT",
+            "/_emulator/allocations",
+            $$"""{"JobID":"{{JobId()}}","NodeID":"{{Make.Node(_random.Next(MostNodes)).ID}}"}"""),
         16 => SendAsync("POST", "/_emulator/nodes/scale", $$"""{"Count":{{_random.Next(2, 10)}}}"""),
         17 => SnapshotAsync(),
-        18 => SendAsync("PUT", "/v1/operator/scheduler/configuration", $$"""{"SchedulerAlgorithm":"{{Pick("binpack", "spread")}}","PauseEvalBroker":{{Pick("false", "false", "true")}}}"""),
+        18 => SendAsync(
+            "PUT",
+            "/v1/operator/scheduler/configuration",
+            $$"""{"SchedulerAlgorithm":"{{Pick("binpack", "spread")}}","PauseEvalBroker":{{Pick("false", "false", "true")}}}"""),
         < 21 => RegisterNodeAsync(),
         < 23 => OnNodeAsync("/_emulator/node", "silence", """{"Silent":true}"""),
         < 26 => OnNodeAsync("/_emulator/node", "silence", """{"Silent":false}"""),
         26 => OnNodeAsync("/_emulator/node", "expire", "{}"),
-        27 => OnNodeAsync("/_emulator/node", "client", $$"""{"Step":"set","Job":"{{JobId()}}","ClientStatus":"{{Pick("failed", "complete")}}"}"""),
-        28 => OnNodeAsync("/v1/node", "drain", $$$"""{"DrainSpec":{"Deadline":{{{Pick("-1", "0", "30000000000", "1800000000000")}}},"IgnoreSystemJobs":{{{Pick("true", "false")}}}}}"""),
+        27 => OnNodeAsync(
+            "/_emulator/node",
+            "client",
+            $$"""{"Step":"set","Job":"{{JobId()}}","ClientStatus":"{{Pick("failed", "complete")}}"}"""),
+        28 => OnNodeAsync(
+            "/v1/node",
+            "drain",
+            $$$"""{"DrainSpec":{"Deadline":{{{Pick("-1", "0", "30000000000", "1800000000000")}}},"IgnoreSystemJobs":{{{Pick("true", "false")}}}}}"""),
         29 => OnNodeAsync("/v1/node", "drain", """{"DrainSpec":null,"MarkEligible":true}"""),
         30 => OnNodeAsync("/v1/node", "eligibility", $$"""{"Eligibility":"{{Pick("eligible", "eligible", "ineligible")}}"}"""),
         31 when _random.Next(2) == 0 => OnNodeAsync("/v1/node", "purge", "{}"),
@@ -71,7 +86,8 @@ internal sealed class HttpHistory(HttpClient client, int seed, Action? settled =
         return SendAsync("POST", $"/v1/job/job-{number}/plan", $$"""{"Job":{{RandomJob.TextOf(_random, number)}},"Diff":true}""");
     }
 
-    private Task EvaluateAsync(string job) => SendAsync("PUT", $"/v1/job/{job}/evaluate", $$"""{"JobID":"{{job}}","EvalOptions":{"ForceReschedule":true} }""");
+    private Task EvaluateAsync(string job) =>
+        SendAsync("PUT", $"/v1/job/{job}/evaluate", $$"""{"JobID":"{{job}}","EvalOptions":{"ForceReschedule":true} }""");
 
     private Task SnapshotAsync()
     {
@@ -100,7 +116,10 @@ internal sealed class HttpHistory(HttpClient client, int seed, Action? settled =
 
     private async Task SendAsync(string method, string path, string? body = null)
     {
-        using var request = new HttpRequestMessage(new HttpMethod(method), path) { Content = body is null ? null : new StringContent(body, Encoding.UTF8, Json) };
+        using var request = new HttpRequestMessage(new HttpMethod(method), path)
+        {
+            Content = body is null ? null : new StringContent(body, Encoding.UTF8, Json),
+        };
         using var response = await client.SendAsync(request);
         Transcript.Add($"{method} {path} {body}\n{response.StatusCode} {await response.Content.ReadAsStringAsync()}");
         settled?.Invoke();

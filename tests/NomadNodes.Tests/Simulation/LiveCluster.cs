@@ -13,7 +13,8 @@ internal sealed class LiveCluster : IAsyncDisposable
 {
     private static readonly SimulationSettings Simulation = new() { Seed = 1 };
 
-    private readonly SimulationBench _bench = new(new ServerSettings { Simulation = Simulation }, [.. SimulationComponents.All(Simulation, localClient: null)]);
+    private readonly SimulationBench _bench =
+        new(new ServerSettings { Simulation = Simulation }, [.. SimulationComponents.All(Simulation, localClient: null)]);
 
     public SimulationBench Bench => _bench;
 
@@ -22,7 +23,8 @@ internal sealed class LiveCluster : IAsyncDisposable
     public IReadOnlyList<Allocation> Live => [.. Tables.RecordsOf(State.Allocs).Where(alloc => !alloc.IsTerminal)];
 
     /// <summary>Gets the deployments, the latest one first.</summary>
-    public IReadOnlyList<Deployment> Deployments => [.. Tables.RecordsOf(State.Deployments).OrderByDescending(deployment => deployment.CreateIndex)];
+    public IReadOnlyList<Deployment> Deployments =>
+        [.. Tables.RecordsOf(State.Deployments).OrderByDescending(deployment => deployment.CreateIndex)];
 
     public IReadOnlyList<Evaluation> Evals => [.. Tables.RecordsOf(State.Evals).OrderBy(eval => eval.CreateIndex)];
 
@@ -38,7 +40,8 @@ internal sealed class LiveCluster : IAsyncDisposable
         return cluster;
     }
 
-    public Task RegisterNodeAsync(int number) => _bench.Services.Nodes.Agents.RegisterAsync([Make.Node(number) with { SecretID = Guid.Empty.ToString() }]);
+    public Task RegisterNodeAsync(int number) =>
+        _bench.Services.Nodes.Agents.RegisterAsync([Make.Node(number) with { SecretID = Guid.Empty.ToString() }]);
 
     /// <summary>
     /// Registers a job <c>web</c> of one group <c>g</c> with further members of the group, the job and the task, and lets the scheduler
@@ -59,7 +62,8 @@ internal sealed class LiveCluster : IAsyncDisposable
         await _bench.SettleAsync();
     }
 
-    public Task DrainAsync(int number, DrainSpec spec) => _bench.Services.Nodes.Writes.DrainAsync(Make.Node(number).ID, new DrainChange(spec, MarkEligible: false, null, ""));
+    public Task DrainAsync(int number, DrainSpec spec) =>
+        _bench.Services.Nodes.Writes.DrainAsync(Make.Node(number).ID, new DrainChange(spec, MarkEligible: false, null, ""));
 
     public Node? FindNode(int number) => State.Nodes.Find(UuidKey.Of(Make.Node(number).ID))?.Record;
 

@@ -13,7 +13,13 @@ public sealed class OwnNodeTests : IAsyncLifetime
     private static readonly ServerSettings Settings = new()
     {
         Agent = new AgentSettings { Name = "web-1", Datacenter = "dc9" },
-        Client = new ClientSettings { Enabled = true, NodePool = "gpu", NodeClass = "a100", Meta = ["rack=r1", "connect.log_level=debug", "empty="] },
+        Client = new ClientSettings
+        {
+            Enabled = true,
+            NodePool = "gpu",
+            NodeClass = "a100",
+            Meta = ["rack=r1", "connect.log_level=debug", "empty="],
+        },
     };
 
     private SimulationBench? _bench;
@@ -72,8 +78,12 @@ public sealed class OwnNodeTests : IAsyncLifetime
 
         var node = Assert.Single(Nodes());
 
-        Assert.Equal(("web-1", "dc9", "gpu", "a100", "127.0.0.1:4700", false), (node.Name, node.Datacenter, node.NodePool, node.NodeClass, node.HTTPAddr, node.TLSEnabled));
-        Assert.Equal(("r1", "debug", "", "1"), (node.Meta!["rack"], node.Meta["connect.log_level"], node.Meta["empty"], node.Meta["connect.proxy_concurrency"]));
+        Assert.Equal(
+            ("web-1", "dc9", "gpu", "a100", "127.0.0.1:4700", false),
+            (node.Name, node.Datacenter, node.NodePool, node.NodeClass, node.HTTPAddr, node.TLSEnabled));
+        Assert.Equal(
+            ("r1", "debug", "", "1"),
+            (node.Meta!["rack"], node.Meta["connect.log_level"], node.Meta["empty"], node.Meta["connect.proxy_concurrency"]));
         Assert.Equal((20_000, 32_000), (node.NodeResources!.MinDynamicPort, node.NodeResources.MaxDynamicPort));
         Assert.NotNull(node.ReservedResources);
     }

@@ -66,8 +66,13 @@ public sealed class LostNodeTests
     }
 
     private static string Group(string type, string disconnect) =>
-        (type is "service" or "batch" ? "\"Count\":1" : "\"Meta\":{}") + (type == "service" ? ",\"Update\":{\"MaxParallel\":0}" : "") + disconnect;
+        (type is "service" or "batch" ? "\"Count\":1" : "\"Meta\":{}") + (type == "service" ? ",\"Update\":{\"MaxParallel\":0}" : "")
+        + disconnect;
 
     private static string StatesOf(LiveCluster cluster) =>
-        string.Join(", ", Tables.RecordsOf(cluster.State.Allocs).OrderBy(alloc => alloc.CreateIndex).Select(alloc => $"{alloc.DesiredStatus} {alloc.ClientStatus}"));
+        string.Join(
+            ", ",
+            Tables.RecordsOf(cluster.State.Allocs)
+                .OrderBy(alloc => alloc.CreateIndex)
+                .Select(alloc => $"{alloc.DesiredStatus} {alloc.ClientStatus}"));
 }

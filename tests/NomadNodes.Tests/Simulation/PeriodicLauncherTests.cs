@@ -17,8 +17,12 @@ public sealed class PeriodicLauncherTests
         var parent = cluster.FindJob()!;
         var children = Children(cluster);
         Assert.Equal(["web/periodic-1767226200", "web/periodic-1767226800"], children.Select(child => child.ID));
-        Assert.All(children, child => Assert.Equal(("web", null, child.ID, parent.Version), (child.ParentID, child.Periodic, child.Name, child.Version)));
-        Assert.Equal(("running", 2L), (parent.Status, cluster.State.JobSummaries.Find(new JobKey("default", "web"))!.Record.Children!.Dead));
+        Assert.All(
+            children,
+            child => Assert.Equal(("web", null, child.ID, parent.Version), (child.ParentID, child.Periodic, child.Name, child.Version)));
+        Assert.Equal(
+            ("running", 2L),
+            (parent.Status, cluster.State.JobSummaries.Find(new JobKey("default", "web"))!.Record.Children!.Dead));
         Assert.Equal(2, Tables.RecordsOf(cluster.State.Allocs).Count(alloc => alloc.ClientStatus == "complete"));
     }
 
@@ -62,10 +66,14 @@ public sealed class PeriodicLauncherTests
     private static async Task<LiveCluster> StartAsync(string periodic, string runFor = "1s")
     {
         var cluster = await LiveCluster.StartAsync(nodes: 1);
-        await cluster.RegisterAsync("\"Count\":1", $"\"Type\":\"batch\",\"Periodic\":{{{periodic}}}", $"\"Config\":{{\"run_for\":\"{runFor}\"}}");
+        await cluster.RegisterAsync(
+            "\"Count\":1",
+            $"\"Type\":\"batch\",\"Periodic\":{{{periodic}}}",
+            $"\"Config\":{{\"run_for\":\"{runFor}\"}}");
         Assert.Empty(cluster.Evals);
         return cluster;
     }
 
-    private static List<Job> Children(LiveCluster cluster) => [.. Tables.RecordsOf(cluster.State.Jobs).Where(job => job.ParentID.Length > 0)];
+    private static List<Job> Children(LiveCluster cluster) =>
+        [.. Tables.RecordsOf(cluster.State.Jobs).Where(job => job.ParentID.Length > 0)];
 }

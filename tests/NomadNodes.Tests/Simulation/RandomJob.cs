@@ -8,16 +8,31 @@ namespace NomadNodes.Tests.Simulation;
 /// <summary>Jobs of all kinds, as clients would send them.</summary>
 internal static class RandomJob
 {
-    private static readonly string[] Types = [JobType.Service, JobType.Service, JobType.Service, JobType.Batch, JobType.System, JobType.Sysbatch];
+    private static readonly string[] Types =
+        [JobType.Service, JobType.Service, JobType.Service, JobType.Batch, JobType.System, JobType.Sysbatch];
 
     private static readonly string[] Updates =
     [
-        "{\"MaxParallel\":0}", "{\"MaxParallel\":0}", "{\"MaxParallel\":1}", "{\"MaxParallel\":2}", "{\"MaxParallel\":1,\"Canary\":1,\"AutoPromote\":true}", "{\"MaxParallel\":1,\"Canary\":1}",
+        "{\"MaxParallel\":0}",
+        "{\"MaxParallel\":0}",
+        "{\"MaxParallel\":1}",
+        "{\"MaxParallel\":2}",
+        "{\"MaxParallel\":1,\"Canary\":1,\"AutoPromote\":true}",
+        "{\"MaxParallel\":1,\"Canary\":1}",
     ];
 
-    private static readonly string[] Disconnects = ["", "", "", "{\"LostAfter\":600000000000}", "{\"LostAfter\":600000000000,\"Replace\":false}"];
+    private static readonly string[] Disconnects =
+        ["", "", "", "{\"LostAfter\":600000000000}", "{\"LostAfter\":600000000000,\"Replace\":false}"];
 
-    private static readonly string[] Constraints = ["[]", "[]", "[]", "[{\"LTarget\":\"${meta.rack}\",\"RTarget\":\"r1\",\"Operand\":\"=\"}]", "[{\"Operand\":\"distinct_hosts\"}]", "[{\"LTarget\":\"${meta.rack}\",\"RTarget\":\"2\",\"Operand\":\"distinct_property\"}]"];
+    private static readonly string[] Constraints =
+    [
+        "[]",
+        "[]",
+        "[]",
+        "[{\"LTarget\":\"${meta.rack}\",\"RTarget\":\"r1\",\"Operand\":\"=\"}]",
+        "[{\"Operand\":\"distinct_hosts\"}]",
+        "[{\"LTarget\":\"${meta.rack}\",\"RTarget\":\"2\",\"Operand\":\"distinct_property\"}]",
+    ];
 
     private static readonly string[] Spreads = ["[]", "[]", "[]", "[{\"Attribute\":\"${meta.rack}\",\"Weight\":100}]"];
 
@@ -41,14 +56,16 @@ internal static class RandomJob
 
     private static bool IsForAllNodes(string type) => type is JobType.System or JobType.Sysbatch;
 
-    private static string Update(Random random, string type) => type is JobType.Service or JobType.System ? $"\"Update\":{Pick(random, type == JobType.System ? Updates[..4] : Updates)}," : "";
+    private static string Update(Random random, string type) =>
+        type is JobType.Service or JobType.System ? $"\"Update\":{Pick(random, type == JobType.System ? Updates[..4] : Updates)}," : "";
 
     private static string Disconnect(Random random, string type) =>
         type is JobType.Service && Pick(random, Disconnects) is { Length: > 0 } text ? $"\"Disconnect\":{text}," : "";
 
     private static string Config(Random random, string type) => random.Next(4) switch
     {
-        0 when type is JobType.Batch or JobType.Sysbatch => string.Create(CultureInfo.InvariantCulture, $"{{\"run_for\":\"{random.Next(1, 4000)}s\"}}"),
+        0 when type is JobType.Batch or JobType.Sysbatch =>
+            string.Create(CultureInfo.InvariantCulture, $"{{\"run_for\":\"{random.Next(1, 4000)}s\"}}"),
         1 => string.Create(CultureInfo.InvariantCulture, $"{{\"run_for\":\"{random.Next(1, 200)}s\",\"exit_code\":1}}"),
         _ => "{}",
     };

@@ -38,7 +38,14 @@ internal sealed class RecordedCluster : IAsyncDisposable
             Clock = new ClockSettings { Mode = ClockMode.Manual },
             Simulation = new SimulationSettings { Seed = seed, Jitter = 0.5 },
         };
-        return new RecordedCluster(await Cluster.OpenAsync(settings, new FakeTimeProvider(TestTime.Start), new FakeTimeProvider(TestTime.Start), new SeedCatalog(settings), NullLoggerFactory.Instance), calls);
+        return new RecordedCluster(
+            await Cluster.OpenAsync(
+                settings,
+                new FakeTimeProvider(TestTime.Start),
+                new FakeTimeProvider(TestTime.Start),
+                new SeedCatalog(settings),
+                NullLoggerFactory.Instance),
+            calls);
     }
 
     /// <summary>The lines of the event stream: index, types, keys and payloads.</summary>

@@ -4,7 +4,8 @@ using NomadNodes.State;
 namespace NomadNodes.Tests.Simulation;
 
 /// <summary>A component whose steps the test provides.</summary>
-internal sealed class ScriptedComponent(Func<SimulationContext, ValueTask<StepResult>> step, string name = "scripted") : ISimulationComponent
+internal sealed class ScriptedComponent(Func<SimulationContext, ValueTask<StepResult>> step, string name = "scripted")
+    : ISimulationComponent
 {
     public string Name => name;
 

@@ -19,7 +19,9 @@ public sealed class ChanceTests
     [Fact]
     public void Ids_Differ_IfTheSeedDoes_OrThereIsNone()
     {
-        var ids = new[] { new SeededRandom(1), new SeededRandom(2), new SeededRandom(null), new SeededRandom(null) }.SelectMany(random => Ids(random, 100)).ToList();
+        var ids = new[] { new SeededRandom(1), new SeededRandom(2), new SeededRandom(null), new SeededRandom(null) }
+            .SelectMany(random => Ids(random, 100))
+            .ToList();
 
         Assert.Equal(400, ids.Distinct().Count());
     }

@@ -40,12 +40,20 @@ internal static class SettledState
         }
 
         var evals = Tables.RecordsOf(state.Evals).ToList();
-        Assert.DoesNotContain(evals, eval => eval.Status == EvalStatus.Pending && (eval.WaitUntil.IsZero || eval.WaitUntil.ToDateTimeOffset() <= now));
+        Assert.DoesNotContain(
+            evals,
+            eval => eval.Status == EvalStatus.Pending && (eval.WaitUntil.IsZero || eval.WaitUntil.ToDateTimeOffset() <= now));
         var blocked = evals.Where(eval => eval.Status == EvalStatus.Blocked).ToList();
         Assert.Distinct(blocked.Select(eval => (eval.Namespace, eval.JobID, eval.NodeID)));
         Assert.DoesNotContain(blocked, eval => state.Jobs.Find(new JobKey(eval.Namespace, eval.JobID)) is null or { Record.Stop: true });
-        Assert.Empty(Tables.RecordsOf(state.Allocs).Where(alloc => IsForgotten(state, alloc)).Select(alloc => $"{alloc.Name} is {alloc.ClientStatus} on a node that is down"));
-        Assert.Empty(Tables.RecordsOf(state.Allocs).Where(alloc => IsAwaitedForTooLong(alloc, Timestamp.FromDateTimeOffset(now))).Select(alloc => $"{alloc.Name} has been unknown since {alloc.UnknownSince}"));
+        Assert.Empty(
+            Tables.RecordsOf(state.Allocs)
+                .Where(alloc => IsForgotten(state, alloc))
+                .Select(alloc => $"{alloc.Name} is {alloc.ClientStatus} on a node that is down"));
+        Assert.Empty(
+            Tables.RecordsOf(state.Allocs)
+                .Where(alloc => IsAwaitedForTooLong(alloc, Timestamp.FromDateTimeOffset(now)))
+                .Select(alloc => $"{alloc.Name} has been unknown since {alloc.UnknownSince}"));
     }
 
     /// <summary>Null if the node has room for the allocations.</summary>
@@ -59,10 +67,16 @@ internal static class SettledState
     /// <summary>Checks the additional rules for a state without requests for some time.</summary>
     public static void CheckEnd(Snapshot state)
     {
-        Assert.Empty(Tables.RecordsOf(state.Allocs).Where(alloc => IsUnsettled(state, alloc)).Select(alloc => $"{alloc.Name} on {state.Nodes.Find(UuidKey.Of(alloc.NodeID))?.Record.Status}: {alloc.DesiredStatus} {alloc.ClientStatus} {alloc.DesiredDescription}"));
+        Assert.Empty(
+            Tables.RecordsOf(state.Allocs)
+                .Where(alloc => IsUnsettled(state, alloc))
+                .Select(alloc =>
+                    $"{alloc.Name} on {state.Nodes.Find(UuidKey.Of(alloc.NodeID))?.Record.Status}: "
+                    + $"{alloc.DesiredStatus} {alloc.ClientStatus} {alloc.DesiredDescription}"));
         Assert.DoesNotContain(Tables.RecordsOf(state.Nodes), node => node.DrainStrategy is { Deadline: not 0 });
         Assert.All(Tables.RecordsOf(state.Nodes), node => Assert.Equal(NodeStatus.Ready, node.Status));
-        foreach (var deployment in Tables.RecordsOf(state.Deployments).Where(deployment => deployment.IsActive && !WaitsForAllocation(state, deployment)))
+        foreach (var deployment in Tables.RecordsOf(state.Deployments)
+            .Where(deployment => deployment.IsActive && !WaitsForAllocation(state, deployment)))
         {
             Assert.True(WaitsForPromotion(deployment), $"{deployment.JobID}: {deployment.Status}, {deployment.TaskGroups!["g"]}");
         }
@@ -78,7 +92,14 @@ internal static class SettledState
         && (node is null || (node.Record.Status == NodeStatus.Down && alloc.Metrics?.ScoreMetaData is not null));
 
     private static bool IsAwaitedForTooLong(Allocation alloc, Timestamp now) =>
-        alloc is { IsServerTerminal: false, ClientStatus: AllocClientStatus.Unknown, Job.Type: JobType.Service or JobType.Batch, Group: { LostAfter: > 0 } group } && alloc.IsUnknownForTooLong(group, now);
+        alloc is
+        {
+            IsServerTerminal: false,
+            ClientStatus: AllocClientStatus.Unknown,
+            Job.Type: JobType.Service or JobType.Batch,
+            Group: { LostAfter: > 0 } group,
+        }
+        && alloc.IsUnknownForTooLong(group, now);
 
     // Nomad: allocations that have ended still count when they are forgotten.
     private static void CheckSummary(Snapshot state, Job job)
@@ -92,14 +113,18 @@ internal static class SettledState
                 (job.ID, Of(AllocClientStatus.Pending), Of(AllocClientStatus.Running), Of(AllocClientStatus.Unknown)),
                 (job.ID, summary.Starting, summary.Running, summary.Unknown));
             Assert.True(
-                Of(AllocClientStatus.Complete) <= summary.Complete && Of(AllocClientStatus.Failed) <= summary.Failed && Of(AllocClientStatus.Lost) <= summary.Lost,
+                Of(AllocClientStatus.Complete) <= summary.Complete
+                    && Of(AllocClientStatus.Failed) <= summary.Failed
+                    && Of(AllocClientStatus.Lost) <= summary.Lost,
                 $"{job.ID}: {summary} counts less than there is");
         }
     }
 
     // The client of a purged node reports nothing more.
     private static bool IsUnsettled(Snapshot state, Allocation alloc) =>
-        alloc.IsServerTerminal ? !alloc.IsClientTerminal && state.Nodes.Find(UuidKey.Of(alloc.NodeID)) is not null : alloc.ClientStatus is AllocClientStatus.Unknown or AllocClientStatus.Pending;
+        alloc.IsServerTerminal
+            ? !alloc.IsClientTerminal && state.Nodes.Find(UuidKey.Of(alloc.NodeID)) is not null
+            : alloc.ClientStatus is AllocClientStatus.Unknown or AllocClientStatus.Pending;
 
     private static void Check(Snapshot state, Job job, Auditor auditor)
     {
@@ -116,7 +141,8 @@ internal static class SettledState
             return job.Stop ? "dead" : "running";
         }
 
-        if (state.AllocsOfJob(key).Any(alloc => alloc.DesiredStatus == "run" && alloc.ClientStatus is "pending" or "running" or "unknown" && alloc.DesiredStatus == "run"))
+        if (state.AllocsOfJob(key).Any(alloc =>
+            alloc.DesiredStatus == "run" && alloc.ClientStatus is "pending" or "running" or "unknown" && alloc.DesiredStatus == "run"))
         {
             return "running";
         }
@@ -132,7 +158,9 @@ internal static class SettledState
     // Nomad: a deployment is not over while an allocation has no place, or has failed and waits for its next attempt, even if enough others
     // were healthy before.
     private static bool WaitsForAllocation(Snapshot state, Deployment deployment) =>
-        state.EvalsOfJob(new JobKey(deployment.Namespace, deployment.JobID)).Any(eval => eval.Status is EvalStatus.Blocked or EvalStatus.Pending) || deployment.TaskGroups!.Values.Any(group => group.PlacedAllocs == 0);
+        state.EvalsOfJob(new JobKey(deployment.Namespace, deployment.JobID))
+            .Any(eval => eval.Status is EvalStatus.Blocked or EvalStatus.Pending)
+        || deployment.TaskGroups!.Values.Any(group => group.PlacedAllocs == 0);
 
     private static bool WaitsForPromotion(Deployment deployment) => deployment.TaskGroups!.Values.Any(
         group => group is { DesiredCanaries: > 0, Promoted: false, AutoPromote: false } && group.HealthyAllocs >= group.DesiredCanaries);

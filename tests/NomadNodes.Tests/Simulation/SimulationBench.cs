@@ -23,7 +23,14 @@ internal sealed class SimulationBench : IAsyncLifetime
         Clock = new SimulatedClock(settings.Clock with { Mode = ClockMode.Manual }, RealTime);
         var random = new SeededRandom(settings.Simulation.Seed ?? 1);
         Store = StateStore.Open(Storage, new WatchRegistry(), new EventLog(100, RealTime), Clock, random.NewId, seed: null, out _);
-        Services = new ClusterServices(Store, new BlockingQuery(Store.Watches, RealTime, new Random(1)), settings with { Seed = "empty" }, Clock, Clock, random, NullLoggerFactory.Instance);
+        Services = new ClusterServices(
+            Store,
+            new BlockingQuery(Store.Watches, RealTime, new Random(1)),
+            settings with { Seed = "empty" },
+            Clock,
+            Clock,
+            random,
+            NullLoggerFactory.Instance);
         Loop = new SimulationLoop(components, Store, Services, Clock, RealTime, NullLogger.Instance);
         Services.Nodes.AgentStates.Changed = Loop.OnAgentChanged;
         Driver = new ClockDriver(Clock, Loop);

@@ -98,7 +98,8 @@ public sealed class GroupCommitTests : IDisposable
     {
         var held = _storage.HoldAsync();
         var writer = _store.WriteAsync(write => (write.Put(1), Environment.CurrentManagedThreadId).Item2);
-        var caller = writer.ContinueWith(_ => Environment.CurrentManagedThreadId, default, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+        var caller = writer.ContinueWith(
+            _ => Environment.CurrentManagedThreadId, default, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
         await held;
         _storage.Release();
 

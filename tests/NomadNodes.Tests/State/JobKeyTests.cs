@@ -8,7 +8,17 @@ public sealed class JobKeyTests
     /// <summary>In order.</summary>
     private static readonly JobKey[] Sorted =
     [
-        new("-", "z"), new("a", "B"), new("a", "b"), new("a", "b/c"), new("a", "bb"), new("a", "\uFFFD"), new("a", "\U0001F600"), new("a-b", "a"), new("a0", "a"), new("ab", "a"), new("b", "a"),
+        new("-", "z"),
+        new("a", "B"),
+        new("a", "b"),
+        new("a", "b/c"),
+        new("a", "bb"),
+        new("a", "\uFFFD"),
+        new("a", "\U0001F600"),
+        new("a-b", "a"),
+        new("a0", "a"),
+        new("ab", "a"),
+        new("b", "a"),
     ];
 
     [Fact]
@@ -17,7 +27,9 @@ public sealed class JobKeyTests
     [Fact]
     public void Texts_HaveTheKeysOrder_AsBytes() => Assert.Equal(
         Sorted.Select(key => key.ToString()),
-        Sorted.Reverse().Select(key => key.ToString()).OrderBy(Encoding.UTF8.GetBytes, Comparer<byte[]>.Create((x, y) => x.AsSpan().SequenceCompareTo(y))));
+        Sorted.Reverse()
+            .Select(key => key.ToString())
+            .OrderBy(Encoding.UTF8.GetBytes, Comparer<byte[]>.Create((x, y) => x.AsSpan().SequenceCompareTo(y))));
 
     [Fact]
     public void Texts_Differ_IfKeysDo() => Assert.NotEqual(new JobKey("a", "b-c").ToString(), new JobKey("a-b", "c").ToString());

@@ -6,7 +6,8 @@ namespace NomadNodes.Tests.State;
 /// <summary>Nodes with any part there or not, and with texts that are hard to write.</summary>
 internal sealed class RandomNodes(int seed)
 {
-    private static readonly string[] Texts = ["", "plain", "\"quoted\\\"", "é😀\u2028", "\u0000\u001f\u007f", "<b>&</b>", "a/b c", "-", "ﬀ\uE000"];
+    private static readonly string[] Texts =
+        ["", "plain", "\"quoted\\\"", "é😀\u2028", "\u0000\u001f\u007f", "<b>&</b>", "a/b c", "-", "ﬀ\uE000"];
 
     private readonly Random _random = new(seed);
     private readonly Node _rich = Written.Node(RichNode.Sent);
@@ -33,7 +34,8 @@ internal sealed class RandomNodes(int seed)
         NodeResources = Maybe(_rich.NodeResources),
         ReservedResources = Maybe(_rich.ReservedResources),
         Events = Maybe<IReadOnlyList<NodeEvent>>([.. Enumerable.Range(0, _random.Next(10)).Select(_ => Event())]),
-        DrainStrategy = Maybe(new DrainStrategy { Deadline = _random.NextInt64(), IgnoreSystemJobs = true, ForceDeadline = Time(), StartedAt = Time() }),
+        DrainStrategy = Maybe(
+            new DrainStrategy { Deadline = _random.NextInt64(), IgnoreSystemJobs = true, ForceDeadline = Time(), StartedAt = Time() }),
         LastDrain = Maybe(new DrainMetadata { StartedAt = Time(), UpdatedAt = Time(), Status = Text(), AccessorID = Text(), Meta = Map() }),
         StatusUpdatedAt = _random.NextInt64(),
         LastAllocUpdateIndex = (ulong)_random.NextInt64(),
@@ -41,11 +43,15 @@ internal sealed class RandomNodes(int seed)
         IdentitySigningKeyID = Text(),
     };
 
-    private NodeEvent Event() => new() { Message = Text(), Subsystem = Text(), Details = Map(), Timestamp = Time(), CreateIndex = (ulong)_random.Next() };
+    private NodeEvent Event() =>
+        new() { Message = Text(), Subsystem = Text(), Details = Map(), Timestamp = Time(), CreateIndex = (ulong)_random.Next() };
 
     private Timestamp Time() => _random.Next(4) == 0
         ? default
-        : Timestamp.FromUnixSeconds(_random.NextInt64(-2_000_000_000, 4_000_000_000), _random.Next(1_000_000_000), (short)_random.Next(-600, 600));
+        : Timestamp.FromUnixSeconds(
+            _random.NextInt64(-2_000_000_000, 4_000_000_000),
+            _random.Next(1_000_000_000),
+            (short)_random.Next(-600, 600));
 
     private Dictionary<string, string>? Map() => _random.Next(4) == 0
         ? null

@@ -15,7 +15,8 @@ public sealed class RefusedWriteTests : IDisposable
     public RefusedWriteTests() => _store = StateWrites.Open(_storage);
 
     /// <summary>The changes of a write before it fails.</summary>
-    public static TheoryData<string> Deeds => ["add", "replace", "remove", "add, replace", "add, remove", "remove, add", "pool", "quiet pool", "index"];
+    public static TheoryData<string> Deeds =>
+        ["add", "replace", "remove", "add, replace", "add, remove", "remove, add", "pool", "quiet pool", "index"];
 
     [Theory]
     [MemberData(nameof(Deeds))]

@@ -170,7 +170,13 @@ public sealed class ReopenedStoreTests : IDisposable
         var storage = new SavingStorage();
 
         using var store = StateStore.Open(
-            storage, new WatchRegistry(), new EventLog(100, TimeProvider.System), new FakeTimeProvider(), Guid.NewGuid, fresh => fresh with { Index = 12 }, out _);
+            storage,
+            new WatchRegistry(),
+            new EventLog(100, TimeProvider.System),
+            new FakeTimeProvider(),
+            Guid.NewGuid,
+            fresh => fresh with { Index = 12 },
+            out _);
 
         Assert.Equal(12UL, Assert.Single(storage.Saved).RaftIndex);
     }
@@ -181,7 +187,15 @@ public sealed class ReopenedStoreTests : IDisposable
         return store.Current;
     }
 
-    private StateStore Open(out bool isNew) => StateStore.Open(_directory.Open(), new WatchRegistry(), new EventLog(100, TimeProvider.System), new FakeTimeProvider(), Guid.NewGuid, null, out isNew);
+    private StateStore Open(out bool isNew) =>
+        StateStore.Open(
+            _directory.Open(),
+            new WatchRegistry(),
+            new EventLog(100, TimeProvider.System),
+            new FakeTimeProvider(),
+            Guid.NewGuid,
+            null,
+            out isNew);
 
     private sealed class SavingStorage : IStateStorage
     {

@@ -45,10 +45,26 @@ public sealed class ReplacementTests : IDisposable
         });
 
         var batch = _storage.Saved[^1];
-        var expected = new[] { "-" + StateWrites.RowName(2), "autopilot_config/", "namespaces/default", "node_pools/all", "node_pools/default", StateWrites.RowName(1), StateWrites.RowName(3), "scheduler_config/" };
+        var expected = new[]
+        {
+            "-" + StateWrites.RowName(2),
+            "autopilot_config/",
+            "namespaces/default",
+            "node_pools/all",
+            "node_pools/default",
+            StateWrites.RowName(1),
+            StateWrites.RowName(3),
+            "scheduler_config/",
+        };
         Assert.Equal(expected, batch.Describe().Order(StringComparer.Ordinal));
         Assert.Equal(
-            [("acl_auth_methods", 0UL), ("acl_binding_rules", 0UL), ("acl_bootstrap", 0UL), ("acl_one_time_tokens", 0UL), ("acl_policies", 0UL), ("acl_roles", 0UL), ("acl_tokens", 0UL), ("allocs", 0UL), ("autopilot_config", 4UL), ("csi_plugins", 0UL), ("deployments", 0UL), ("evals", 0UL), ("job_histories", 0UL), ("job_submissions", 0UL), ("job_summaries", 0UL), ("jobs", 0UL), ("namespaces", 1UL), ("node_pools", 1UL), ("nodes", 9UL), ("scaling_events", 0UL), ("scaling_policies", 0UL), ("scheduler_config", 5UL), ("service_registrations", 0UL), ("variables", 0UL)],
+            [
+                ("acl_auth_methods", 0UL), ("acl_binding_rules", 0UL), ("acl_bootstrap", 0UL), ("acl_one_time_tokens", 0UL),
+                ("acl_policies", 0UL), ("acl_roles", 0UL), ("acl_tokens", 0UL), ("allocs", 0UL), ("autopilot_config", 4UL),
+                ("csi_plugins", 0UL), ("deployments", 0UL), ("evals", 0UL), ("job_histories", 0UL), ("job_submissions", 0UL),
+                ("job_summaries", 0UL), ("jobs", 0UL), ("namespaces", 1UL), ("node_pools", 1UL), ("nodes", 9UL), ("scaling_events", 0UL),
+                ("scaling_policies", 0UL), ("scheduler_config", 5UL), ("service_registrations", 0UL), ("variables", 0UL),
+            ],
             batch.TableIndexes.Select(index => (index.Table, index.Index)).Order());
         Assert.Equal(_store.Current.Identity, WholeState.ToIdentity(StoredState.Empty with { Meta = batch.Meta }));
     }
@@ -59,7 +75,9 @@ public sealed class ReplacementTests : IDisposable
         WatchKey[] keys =
         [
             WatchKey.Whole(StateTable.Nodes), WatchKey.Exact(StateTable.Nodes, "a"), WatchKey.Prefix(StateTable.Nodes, "b"),
-            WatchKey.Whole(StateTable.NodePools), WatchKey.Exact(StateTable.Allocs, "c", WatchSpace.Node), WatchKey.Prefix(StateTable.Jobs, ""),
+            WatchKey.Whole(StateTable.NodePools),
+            WatchKey.Exact(StateTable.Allocs, "c", WatchSpace.Node),
+            WatchKey.Prefix(StateTable.Jobs, ""),
         ];
         var readers = keys.SelectMany(key => Enumerable.Repeat(key, 100)).Select(Wait).ToList();
 
@@ -88,7 +106,8 @@ public sealed class ReplacementTests : IDisposable
     {
         var state = _store.Current;
 
-        await Assert.ThrowsAsync<InvalidOperationException>(() => _store.ReplaceAsync((_, _) => throw new InvalidOperationException("No.")));
+        await Assert.ThrowsAsync<InvalidOperationException>(() =>
+            _store.ReplaceAsync((_, _) => throw new InvalidOperationException("No.")));
         Assert.Same(state, _store.Current);
         Assert.Empty(_storage.Saved);
     }

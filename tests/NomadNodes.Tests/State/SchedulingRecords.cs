@@ -18,7 +18,24 @@ internal static class SchedulingRecords
         Priority = 50,
         Datacenters = ["*"],
         Meta = new Dictionary<string, string> { ["owner"] = "\"me\"" },
-        TaskGroups = [new TaskGroup { Name = "g", Count = 2, Tasks = [new JobTask { Name = "t", Driver = "mock_driver", Config = new(new Dictionary<string, object?> { ["run_for"] = "1s", ["list"] = new List<object?> { 1.5, true, null } }) }] }],
+        TaskGroups =
+        [
+            new TaskGroup
+            {
+                Name = "g",
+                Count = 2,
+                Tasks =
+                [
+                    new JobTask
+                    {
+                        Name = "t",
+                        Driver = "mock_driver",
+                        Config =
+                            new(new Dictionary<string, object?> { ["run_for"] = "1s", ["list"] = new List<object?> { 1.5, true, null } }),
+                    },
+                ],
+            },
+        ],
         CreateIndex = 8,
         ModifyIndex = 9,
         JobModifyIndex = 8,
@@ -53,7 +70,10 @@ internal static class SchedulingRecords
         DesiredStatus = "run",
         DesiredTransition = new() { Migrate = false },
         ClientStatus = "running",
-        TaskStates = new Dictionary<string, TaskState> { ["t"] = new() { State = "running", StartedAt = Timestamp.FromUnixSeconds(1_767_323_045, 5, 0) } },
+        TaskStates = new Dictionary<string, TaskState>
+        {
+            ["t"] = new() { State = "running", StartedAt = Timestamp.FromUnixSeconds(1_767_323_045, 5, 0) },
+        },
         CreateIndex = 9,
         ModifyIndex = 10,
         CreateTime = 3,
@@ -69,7 +89,10 @@ internal static class SchedulingRecords
         TriggeredBy = "job-register",
         QueuedAllocations = new Dictionary<string, long> { ["g"] = 0 },
         ClassEligibility = new Dictionary<string, bool> { ["v1:1"] = true },
-        FailedTGAllocs = new Dictionary<string, AllocMetric> { ["g"] = new() { NodesEvaluated = 1, Scores = new Dictionary<string, double> { ["x"] = 0.5 } } },
+        FailedTGAllocs = new Dictionary<string, AllocMetric>
+        {
+            ["g"] = new() { NodesEvaluated = 1, Scores = new Dictionary<string, double> { ["x"] = 0.5 } },
+        },
         CreateIndex = 8,
         ModifyIndex = 10,
     };

@@ -43,7 +43,9 @@ public sealed class SchedulingTablesTests : IDisposable
         var after = reopened.Current;
 
         Assert.Equal(Texts(before), Texts(after));
-        Assert.Equal(6, Texts(after).Count(text => !FromTheStart.Any(table => text.StartsWith(table, StringComparison.Ordinal)) && text[0] != '#'));
+        Assert.Equal(
+            6,
+            Texts(after).Count(text => !FromTheStart.Any(table => text.StartsWith(table, StringComparison.Ordinal)) && text[0] != '#'));
         Assert.Equal(TableIndexes(before), TableIndexes(after));
         Assert.Equal(2, after.AllocsOfJob(new("default", "web")).Count());
     }
@@ -55,12 +57,15 @@ public sealed class SchedulingTablesTests : IDisposable
         using (var store = StateWrites.Open(_directory.Open()))
         {
             await store.WriteAsync(write => write.PutWeb());
-            await store.WriteAsync(write => PutAllocs(write, [.. Enumerable.Range(10, 300).Select(i => SchedulingRecords.Alloc(i, older))]));
+            await store.WriteAsync(write =>
+                PutAllocs(write, [.. Enumerable.Range(10, 300).Select(i => SchedulingRecords.Alloc(i, older))]));
         }
 
         using var reopened = StateWrites.Open(_directory.Open());
         var job = reopened.Current.Jobs.Find(new("default", "web"))!.Record;
-        var embedded = reopened.Current.AllocsOfJob(new("default", "web")).Select(alloc => alloc.Job).ToHashSet(ReferenceEqualityComparer.Instance);
+        var embedded = reopened.Current.AllocsOfJob(new("default", "web"))
+            .Select(alloc => alloc.Job)
+            .ToHashSet(ReferenceEqualityComparer.Instance);
 
         Assert.Equal(2, embedded.Count);
         Assert.Contains(job, embedded);
@@ -125,7 +130,9 @@ public sealed class SchedulingTablesTests : IDisposable
         write.Jobs.Remove(new("default", "web"), index);
         write.JobSummaries.Remove(new("default", "web"), index);
 
-        Assert.Equal(["JobSummaries Key default web", "JobSummaries Pool default", "Jobs Key default web", "Jobs Pool default"], Watched(write));
+        Assert.Equal(
+            ["JobSummaries Key default web", "JobSummaries Pool default", "Jobs Key default web", "Jobs Pool default"],
+            Watched(write));
     }
 
     [Fact]
@@ -168,10 +175,18 @@ public sealed class SchedulingTablesTests : IDisposable
     }
 
     private static List<string> Watched(WriteTransaction write) =>
-        [.. write.CollectChanges(forStorage: true).Watched.Select(change => $"{change.Table} {change.Space} {change.Key}").Order(StringComparer.Ordinal)];
+    [
+        .. write.CollectChanges(forStorage: true)
+            .Watched.Select(change => $"{change.Table} {change.Space} {change.Key}")
+            .Order(StringComparer.Ordinal),
+    ];
 
     private static List<string> Texts(Snapshot state) =>
-        [.. WholeState.ToBatch(null, state).Rows.Select(row => $"{row.Table}/{row.Key}@{row.CreateIndex}-{row.ModifyIndex} {Encoding.UTF8.GetString(row.Document.Span)}"), $"# {state.Index}"];
+    [
+        .. WholeState.ToBatch(null, state)
+            .Rows.Select(row => $"{row.Table}/{row.Key}@{row.CreateIndex}-{row.ModifyIndex} {Encoding.UTF8.GetString(row.Document.Span)}"),
+        $"# {state.Index}",
+    ];
 
     private static IReadOnlyList<TableIndex> TableIndexes(Snapshot state) => WholeState.ToBatch(null, state).TableIndexes;
 }

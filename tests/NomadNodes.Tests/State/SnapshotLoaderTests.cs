@@ -22,7 +22,12 @@ public sealed class SnapshotLoaderTests : IDisposable
         { "nodes", "00000000000040008000000000000000", "{}", "'' is not a valid UUID" },
         { "nodes", "00000000000040008000000000000000", "{\"ID\":\"zz\"}", "'zz' is not a valid UUID" },
         { "nodes", "00000000000040008000000000000000", "{\"ID\":\"00000001-0000-4000-8000-000000000000\"}", "It belongs to another key" },
-        { "nodes", "00000000000040008000000000000000", "{\"ID\":\"00000000-0000-4000-8000-000000000000\",\"ModifyIndex\":-1}", "$.ModifyIndex" },
+        {
+            "nodes",
+            "00000000000040008000000000000000",
+            "{\"ID\":\"00000000-0000-4000-8000-000000000000\",\"ModifyIndex\":-1}",
+            "$.ModifyIndex"
+        },
         { "nodes", "00000000000040008000000000000000", "{\"ID\":\"00000000-0000-4000-8000-000000000000\",\"Name\":\"\\ud800\"}", "$.Name" },
         { "node_pools", "a", "", "does not contain any JSON tokens" },
         { "node_pools", "a", "{\"Name\":\"A\"}", "It belongs to another key" },
@@ -55,7 +60,8 @@ public sealed class SnapshotLoaderTests : IDisposable
     [Fact]
     public void ToSnapshot_FindsTheOneDamagedRow_AmongThousands()
     {
-        var rows = Enumerable.Range(0, 3_000).Select(i => ("nodes", StateWrites.Key(i).ToHex(), i == 2_345 ? "{" : $"{{\"ID\":\"{StateWrites.Id(i)}\"}}"));
+        var rows = Enumerable.Range(0, 3_000)
+            .Select(i => ("nodes", StateWrites.Key(i).ToHex(), i == 2_345 ? "{" : $"{{\"ID\":\"{StateWrites.Id(i)}\"}}"));
 
         var failure = Assert.Throws<StorageException>(() => SnapshotLoader.ToSnapshot(Stored([.. rows])));
 
@@ -65,7 +71,9 @@ public sealed class SnapshotLoaderTests : IDisposable
     [Fact]
     public void ToSnapshot_TakesRowsInOrder_AndIndexesFromTheirTables()
     {
-        var stored = Stored(("nodes", StateWrites.Key(1).ToHex(), $"{{\"ID\":\"{StateWrites.Id(1)}\"}}"), ("nodes", StateWrites.Key(2).ToHex(), $"{{\"ID\":\"{StateWrites.Id(2)}\"}}"));
+        var stored = Stored(
+            ("nodes", StateWrites.Key(1).ToHex(), $"{{\"ID\":\"{StateWrites.Id(1)}\"}}"),
+            ("nodes", StateWrites.Key(2).ToHex(), $"{{\"ID\":\"{StateWrites.Id(2)}\"}}"));
 
         var snapshot = SnapshotLoader.ToSnapshot(stored with { TableIndexes = [new TableIndex("nodes", 41)] });
 
@@ -77,7 +85,9 @@ public sealed class SnapshotLoaderTests : IDisposable
     [Fact]
     public void ToSnapshot_SortsVariables_OfNamespacesWithBlanks()
     {
-        var stored = Stored(("variables", "a b x", """{"Namespace":"a b","Path":"x"}"""), ("variables", "a c", """{"Namespace":"a","Path":"c"}"""));
+        var stored = Stored(
+            ("variables", "a b x", """{"Namespace":"a b","Path":"x"}"""),
+            ("variables", "a c", """{"Namespace":"a","Path":"c"}"""));
 
         var variables = SnapshotLoader.ToSnapshot(stored).Variables;
 
@@ -103,8 +113,11 @@ public sealed class SnapshotLoaderTests : IDisposable
         RaftIndex = 42,
         Source = File,
         Meta = new Dictionary<string, string> { [MetaKeys.ServerId] = "me", [MetaKeys.SigningKeyId] = "mine" },
-        Tables = StateTables.All.ToDictionary(table => table, IReadOnlyList<StoredRow> (table) => [.. rows.Where(row => row.Table == table).Select(ToRow)]),
+        Tables = StateTables.All.ToDictionary(
+            table => table,
+            IReadOnlyList<StoredRow> (table) => [.. rows.Where(row => row.Table == table).Select(ToRow)]),
     };
 
-    private static StoredRow ToRow((string Table, string Key, string Document) row) => new(row.Key, 1, 1, Encoding.UTF8.GetBytes(row.Document));
+    private static StoredRow ToRow((string Table, string Key, string Document) row) =>
+        new(row.Key, 1, 1, Encoding.UTF8.GetBytes(row.Document));
 }

@@ -11,7 +11,9 @@ internal static class StateWrites
     /// <summary>The index of a fresh server: the first write takes the next.</summary>
     public const ulong Fresh = 7;
 
-    public static StateStore Open(IStateStorage storage) => StateStore.Open(storage, new WatchRegistry(), new EventLog(100, TimeProvider.System), new FakeTimeProvider(), Guid.NewGuid, null, out _);
+    public static StateStore Open(IStateStorage storage) =>
+        StateStore.Open(
+            storage, new WatchRegistry(), new EventLog(100, TimeProvider.System), new FakeTimeProvider(), Guid.NewGuid, null, out _);
 
     public static string Id(int number) => $"{number:x8}-0000-4000-8000-000000000000";
 
@@ -26,7 +28,8 @@ internal static class StateWrites
         return index;
     }
 
-    public static Task<ulong> PutAsync(this StateStore store, int number, string name = "") => store.WriteAsync(write => write.Put(number, name));
+    public static Task<ulong> PutAsync(this StateStore store, int number, string name = "") =>
+        store.WriteAsync(write => write.Put(number, name));
 
     public static List<string> Names(this Snapshot snapshot)
     {

@@ -5,7 +5,8 @@ namespace NomadNodes.Tests.State;
 
 public sealed class TextKeyTests
 {
-    private static readonly string[] Texts = ["", "a", "A", "aa", "ab", "a-b", "a.b", "é", "z", "\uD7FF", "\uE000", "\uFFFD", "😀", "😁", "😀a", "a😀", "a\uFFFD"];
+    private static readonly string[] Texts =
+        ["", "a", "A", "aa", "ab", "a-b", "a.b", "é", "z", "\uD7FF", "\uE000", "\uFFFD", "😀", "😁", "😀a", "a😀", "a\uFFFD"];
 
     [Fact]
     public void CompareTo_OrdersAsTheBytesOfUtf8Do()

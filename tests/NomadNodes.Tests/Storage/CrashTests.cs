@@ -39,7 +39,10 @@ public sealed class CrashTests : IDisposable
 
     private ulong WriteUntilKilled(int lines)
     {
-        var start = new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet") { RedirectStandardOutput = true };
+        var start = new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet")
+        {
+            RedirectStandardOutput = true,
+        };
         start.ArgumentList.Add("exec");
         start.ArgumentList.Add(Path.Combine(AppContext.BaseDirectory, "NomadNodes.CrashWriter.dll"));
         start.ArgumentList.Add(_directory.Path);

@@ -91,7 +91,10 @@ public sealed class LostFilesTests : IDisposable
     [Fact]
     public void Writes_Stop_IfTheResultOfOneIsUnknown()
     {
-        using (var storage = _directory.Open(options => options with { Commit = transaction => { transaction.Commit(); throw new SqliteException("disk I/O error", IoError, FailedSync); } }))
+        using (var storage = _directory.Open(options => options with
+        {
+            Commit = transaction => { transaction.Commit(); throw new SqliteException("disk I/O error", IoError, FailedSync); },
+        }))
         {
             AssertRefused(storage, "Whether the write is stored is unknown until the server is restarted", RequestErrors.PerhapsSaved);
             AssertRefused(storage, "until it is restarted, because an earlier write failed", RequestErrors.WritesStopped);
@@ -105,7 +108,10 @@ public sealed class LostFilesTests : IDisposable
     {
         File.WriteAllText(_directory.Database, "");
 
-        Assert.Contains("is damaged: it is empty", Assert.Throws<StorageException>(() => _directory.Open()).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "is damaged: it is empty",
+            Assert.Throws<StorageException>(() => _directory.Open()).Message,
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -115,7 +121,9 @@ public sealed class LostFilesTests : IDisposable
         File.WriteAllText(_directory.Database + ".new", "half");
 
         Assert.Equal(0UL, _directory.Reload().RaftIndex);
-        Assert.Equal([SqliteStorage.DatabaseFile, DirectoryLock.LockFile], Directory.GetFiles(_directory.Path).Select(Path.GetFileName).Order(StringComparer.Ordinal).Reverse());
+        Assert.Equal(
+            [SqliteStorage.DatabaseFile, DirectoryLock.LockFile],
+            Directory.GetFiles(_directory.Path).Select(Path.GetFileName).Order(StringComparer.Ordinal).Reverse());
     }
 
     [Fact]
@@ -159,7 +167,10 @@ public sealed class LostFilesTests : IDisposable
 
     [Fact]
     public void CutOffFile_IsNotAFailingDisk() =>
-        Assert.Contains("is damaged: it is shorter", StorageFailures.Sqlite("/data/x.db", new SqliteException("disk I/O error", IoError, 522)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "is damaged: it is shorter",
+            StorageFailures.Sqlite("/data/x.db", new SqliteException("disk I/O error", IoError, 522)).Message,
+            StringComparison.Ordinal);
 
     [Fact]
     public void Copy_WithoutItsLog_OpensWithAWarning()
@@ -205,6 +216,8 @@ public sealed class LostFilesTests : IDisposable
 
         public bool IsEnabled(LogLevel logLevel) => true;
 
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) => Written.Add(formatter(state, exception));
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
+            Written.Add(formatter(state, exception));
     }
 }

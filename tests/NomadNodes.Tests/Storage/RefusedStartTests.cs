@@ -75,7 +75,10 @@ public sealed class RefusedStartTests : IDisposable
     [InlineData("UPDATE meta SET \"Value\" = '0' WHERE \"Key\" = 'schema_version'", "its schema version is '0'")]
     [InlineData("DROP TABLE meta", "it has tables, but no table 'meta'")]
     [InlineData("DROP TABLE evals", "the column evals.")]
-    [InlineData("CREATE TABLE twice AS SELECT * FROM meta UNION ALL SELECT * FROM meta WHERE \"Key\" = 'raft_index'; DROP TABLE meta; ALTER TABLE twice RENAME TO meta", "is damaged: the table meta has two rows with the key 'raft_index'")]
+    [InlineData(
+        "CREATE TABLE twice AS SELECT * FROM meta UNION ALL SELECT * FROM meta WHERE \"Key\" = 'raft_index'; DROP TABLE meta; "
+            + "ALTER TABLE twice RENAME TO meta",
+        "is damaged: the table meta has two rows with the key 'raft_index'")]
     public void OtherPeoplesDatabase_IsRefused(string change, string why)
     {
         _directory.Store(Batch.Large(1));

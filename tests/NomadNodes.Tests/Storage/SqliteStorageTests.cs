@@ -40,7 +40,8 @@ public sealed class SqliteStorageTests : IDisposable
     public void Save_ReplacesAndDeletes_IfKeysAreKnown()
     {
         _directory.Store(
-            Batch.Of(1, Batch.Node("a", 1, "1"), Batch.Node("b", 1, "1"), Batch.Node("c", 1, "1"), Batch.Row(StateTables.Jobs, "a", 1, "1")),
+            Batch.Of(
+                1, Batch.Node("a", 1, "1"), Batch.Node("b", 1, "1"), Batch.Node("c", 1, "1"), Batch.Row(StateTables.Jobs, "a", 1, "1")),
             Batch.Of(2, Batch.Deleted(StateTables.Nodes, "a"), Batch.Node("b", 2, "2")),
             Batch.Of(3, Batch.Deleted(StateTables.Nodes, "unknown")));
 
@@ -163,14 +164,19 @@ public sealed class SqliteStorageTests : IDisposable
     [Fact]
     public void Load_ParsesTheRows_AndKeepsTheirOrder()
     {
-        var rows = Enumerable.Range(0, 900).Select(i => Batch.Node($"{i:D4}", 1, new string((char)('a' + (i % 26)), i % 100 == 7 ? 400_000 : 1 + (i * 7)))).ToList();
+        var rows = Enumerable.Range(0, 900)
+            .Select(i => Batch.Node($"{i:D4}", 1, new string((char)('a' + (i % 26)), i % 100 == 7 ? 400_000 : 1 + (i * 7))))
+            .ToList();
         _directory.Store(Batch.Of(1, [.. rows]));
         using var storage = _directory.Open();
 
-        var loaded = storage.Load((_, row) => row.Key == "0500" ? null : Encoding.UTF8.GetString(row.Document.Span)).Tables[StateTables.Nodes];
+        var loaded =
+            storage.Load((_, row) => row.Key == "0500" ? null : Encoding.UTF8.GetString(row.Document.Span)).Tables[StateTables.Nodes];
 
         Assert.Equal(rows.Select(row => row.Key), loaded.Select(row => row.Key));
-        Assert.Equal(rows.Select(row => Encoding.UTF8.GetString(row.Document.Span)), loaded.Select(row => row.Record as string ?? Encoding.UTF8.GetString(row.Document.Span)));
+        Assert.Equal(
+            rows.Select(row => Encoding.UTF8.GetString(row.Document.Span)),
+            loaded.Select(row => row.Record as string ?? Encoding.UTF8.GetString(row.Document.Span)));
         Assert.Equal("0500", Assert.Single(loaded, row => row.Record is null).Key);
     }
 

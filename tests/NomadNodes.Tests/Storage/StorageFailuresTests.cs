@@ -19,5 +19,6 @@ public sealed class StorageFailuresTests
     [InlineData(10, "The disk that holds '/data/x.db' failed (why). Check the disk")]
     [InlineData(7, "SQLite failed on '/data/x.db': why.")]
     public void Sqlite_SaysWhatToDo_OfEachKindOfFailure(int code, string text)
-        => Assert.StartsWith(text, StorageFailures.Sqlite("/data/x.db", new SqliteException("why", code)).Message, StringComparison.Ordinal);
+        =>
+        Assert.StartsWith(text, StorageFailures.Sqlite("/data/x.db", new SqliteException("why", code)).Message, StringComparison.Ordinal);
 }

@@ -21,7 +21,11 @@ internal static class FilledRecord
             return Make(value, ref number);
         }
 
-        if (type == typeof(string) || type == typeof(bool) || type == typeof(byte[]) || type == typeof(Timestamp) || type == typeof(AnyValue))
+        if (type == typeof(string)
+            || type == typeof(bool)
+            || type == typeof(byte[])
+            || type == typeof(Timestamp)
+            || type == typeof(AnyValue))
         {
             return type == typeof(string) ? $"text {number}"
                 : type == typeof(bool) ? true

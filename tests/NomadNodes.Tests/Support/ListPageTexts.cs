@@ -7,7 +7,8 @@ namespace NomadNodes.Tests.Support;
 /// <summary>Gets the texts of a page.</summary>
 internal static class ListPageTexts
 {
-    public static string Text(this ListPage page) => $"[{string.Join(',', page.Pieces.Select(piece => Encoding.UTF8.GetString(piece.Span)))}]";
+    public static string Text(this ListPage page) =>
+        $"[{string.Join(',', page.Pieces.Select(piece => Encoding.UTF8.GetString(piece.Span)))}]";
 
     public static List<string> Ids(this ListPage page)
     {

@@ -29,7 +29,8 @@ internal sealed class RawStream : IDisposable
         // A small buffer: a client that does not read is noticed soon.
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { ReceiveBufferSize = 16 * 1024 };
         await socket.ConnectAsync(IPAddress.Loopback, port);
-        var request = string.Concat([$"GET /v1/event/stream{query} HTTP/1.1\r\nHost: localhost\r\n", .. headers.Select(one => one + "\r\n"), "\r\n"]);
+        var request =
+            string.Concat([$"GET /v1/event/stream{query} HTTP/1.1\r\nHost: localhost\r\n", .. headers.Select(one => one + "\r\n"), "\r\n"]);
         await socket.SendAsync(Encoding.Latin1.GetBytes(request));
         var stream = new RawStream(socket);
         stream.Head = await stream.ReadHeadAsync();

@@ -27,13 +27,17 @@ public sealed class VariablesApiTests : IAsyncLifetime
     [InlineData("a.b", 400)]
     [InlineData("a~_-/B9", 200)]
     public async Task Put_ValidatesThePath(string path, int status) =>
-        Assert.Equal((HttpStatusCode)status, (await _dedicated.Server.SendAsync("PUT", "/v1/var/" + path, """{"Items": {"k": "v"}}""")).Status);
+        Assert.Equal(
+            (HttpStatusCode)status,
+            (await _dedicated.Server.SendAsync("PUT", "/v1/var/" + path, """{"Items": {"k": "v"}}""")).Status);
 
     [Theory]
     [InlineData(64 * 1024 - 1, 200)]
     [InlineData(64 * 1024, 400)]
     public async Task Put_LimitsTheSizeOfTheItems(int length, int status) =>
-        Assert.Equal((HttpStatusCode)status, (await _dedicated.Server.SendAsync("PUT", "/v1/var/a", $$$"""{"Items": {"k": "{{{new string('v', length)}}}"}}""")).Status);
+        Assert.Equal(
+            (HttpStatusCode)status,
+            (await _dedicated.Server.SendAsync("PUT", "/v1/var/a", $$$"""{"Items": {"k": "{{{new string('v', length)}}}"}}""")).Status);
 
     [Theory]
     [InlineData("VariableMetadata.Path contains \"two\"", "b/two")]
@@ -54,8 +58,10 @@ public sealed class VariablesApiTests : IAsyncLifetime
     {
         await PutAsync("app/db");
 
-        var found = (await _dedicated.Server.TellAsync("PUT", "/v1/search", """{"Prefix": "app", "Context": "vars"}""")).GetProperty("Matches");
-        var fuzzy = (await _dedicated.Server.TellAsync("PUT", "/v1/search/fuzzy", """{"Text": "db", "Context": "vars"}""")).GetProperty("Matches");
+        var found =
+            (await _dedicated.Server.TellAsync("PUT", "/v1/search", """{"Prefix": "app", "Context": "vars"}""")).GetProperty("Matches");
+        var fuzzy =
+            (await _dedicated.Server.TellAsync("PUT", "/v1/search/fuzzy", """{"Text": "db", "Context": "vars"}""")).GetProperty("Matches");
 
         Assert.Equal("""{"vars":["app/db"]}""", found.GetRawText());
         Assert.Equal("""{"vars":[{"ID":"app/db","Scope":["default","app/db"]}]}""", fuzzy.GetRawText());
@@ -69,7 +75,11 @@ public sealed class VariablesApiTests : IAsyncLifetime
 
         var (status, text) = await _dedicated.Server.SendAsync("DELETE", "/v1/namespace/dev");
 
-        Assert.Equal((HttpStatusCode.InternalServerError, "1 error occurred:\n\t* namespace \"dev\" has variables associated with it in regions: [global]\n\n"), (status, text));
+        Assert.Equal(
+            (
+                HttpStatusCode.InternalServerError,
+                "1 error occurred:\n\t* namespace \"dev\" has variables associated with it in regions: [global]\n\n"),
+            (status, text));
     }
 
     [Theory]
@@ -90,7 +100,10 @@ public sealed class VariablesApiTests : IAsyncLifetime
     [Fact]
     public async Task Seed_CanContainVariables()
     {
-        await _dedicated.Server.TellAsync("PUT", "/_emulator/state", """{"Variables": [{"Path": "a", "Items": {"k": "v"}}, {"Namespace": "dev", "Path": "a", "Items": {"k": "w"}}]}""");
+        await _dedicated.Server.TellAsync(
+            "PUT",
+            "/_emulator/state",
+            """{"Variables": [{"Path": "a", "Items": {"k": "v"}}, {"Namespace": "dev", "Path": "a", "Items": {"k": "w"}}]}""");
 
         Assert.Equal("""{"k":"v"}""", (await _dedicated.Server.TellAsync("GET", "/v1/var/a")).GetProperty("Items").GetRawText());
         Assert.Equal(2, (await _dedicated.Server.TellAsync("GET", "/v1/vars?namespace=*")).GetArrayLength());
@@ -99,8 +112,12 @@ public sealed class VariablesApiTests : IAsyncLifetime
     [Theory]
     [InlineData("{\"Path\": \"a b\", \"Items\": {\"k\": \"v\"}}", "Variables[0].Path: 'a b' is not valid")]
     [InlineData("{\"Path\": \"a\"}", "Variables[0].Items: is missing or empty.")]
-    [InlineData("{\"Path\": \"a\", \"Items\": {\"k\": \"v\"}}, {\"Namespace\": \"default\", \"Path\": \"a\", \"Items\": {\"k\": \"v\"}}", "Variables[1].Path: 'a' is a duplicate.")]
-    [InlineData("{\"Path\": \"a\", \"Items\": {\"k\": \"v\"}, \"ModifyIndex\": 5}", "Variables[0]: its indexes are only valid in an exported state")]
+    [InlineData(
+        "{\"Path\": \"a\", \"Items\": {\"k\": \"v\"}}, {\"Namespace\": \"default\", \"Path\": \"a\", \"Items\": {\"k\": \"v\"}}",
+        "Variables[1].Path: 'a' is a duplicate.")]
+    [InlineData(
+        "{\"Path\": \"a\", \"Items\": {\"k\": \"v\"}, \"ModifyIndex\": 5}",
+        "Variables[0]: its indexes are only valid in an exported state")]
     public async Task Seed_IsValidated(string variables, string error)
     {
         var (status, text) = await _dedicated.Server.SendAsync("PUT", "/_emulator/state", $$"""{"Variables": [{{variables}}]}""");
@@ -109,5 +126,6 @@ public sealed class VariablesApiTests : IAsyncLifetime
         Assert.Contains(error, text, StringComparison.Ordinal);
     }
 
-    private async Task PutAsync(string path, string value = "v") => await _dedicated.Server.TellAsync("PUT", "/v1/var/" + path, $$$"""{"Items": {"k": "{{{value}}}"}}""");
+    private async Task PutAsync(string path, string value = "v") =>
+        await _dedicated.Server.TellAsync("PUT", "/v1/var/" + path, $$$"""{"Items": {"k": "{{{value}}}"}}""");
 }

@@ -7,7 +7,11 @@ var nodes = await nomad.GetNodesAsync(filter: "Status == \"ready\"", per_page: 5
 var first = nodes.First();
 Console.WriteLine($"{first.Name}: {string.Join(", ", first.Drivers?.Keys ?? [])}");
 
-var drained = await nomad.PutNodeDrainAsync(first.ID, new DrainRequest { DrainSpec = new() { Deadline = 3_600_000_000_000 }, Meta = new Dictionary<string, string> { ["message"] = "maintenance" } });
+var drained = await nomad.PutNodeDrainAsync(first.ID, new DrainRequest
+{
+    DrainSpec = new() { Deadline = 3_600_000_000_000 },
+    Meta = new Dictionary<string, string> { ["message"] = "maintenance" },
+});
 Console.WriteLine($"drained with index {drained.Index}");
 
 var fleet = await nomad.PostEmulatorNodesScaleAsync(new FleetPlan { Count = 30 });

@@ -18,7 +18,9 @@ internal static class ServiceTest
         var answer = await client.GetStringAsync("/works");
         var data = await StartWithDataDirectoryAsync();
         if (data != args[1]) throw new InvalidOperationException($"{args[0]}: with a data directory the server says: {data}");
-        Console.WriteLine($"{args[0]}: the service starts and answers '{answer}'; with a data directory the server {(data.Length == 0 ? "starts" : "names the missing package")}.");
+        Console.WriteLine(
+            $"{args[0]}: the service starts and answers '{answer}'; "
+                + $"with a data directory the server {(data.Length == 0 ? "starts" : "names the missing package")}.");
     }
 
     /// <summary>Validation needs FluentValidation in whatever version the service brings.</summary>
@@ -42,7 +44,8 @@ internal static class ServiceTest
         var directory = Directory.CreateTempSubdirectory();
         try
         {
-            await using var nomad = await NomadServer.StartAsync(o => o.Adjust = s => s with { Data = s.Data with { Directory = directory.FullName } });
+            await using var nomad =
+                await NomadServer.StartAsync(o => o.Adjust = s => s with { Data = s.Data with { Directory = directory.FullName } });
             await nomad.Nodes.AddAsync(n => n.Named("stored"));
             return "";
         }

@@ -29,7 +29,8 @@ internal static class Capabilities
         _ => 0,
     };
 
-    public static ulong BitsOfVariables(IReadOnlyList<string>? names) => names is null ? 0 : CapabilityNames<VariableCapability>.BitsOf(names);
+    public static ulong BitsOfVariables(IReadOnlyList<string>? names) =>
+        names is null ? 0 : CapabilityNames<VariableCapability>.BitsOf(names);
 }
 
 /// <summary>Converts the names of capabilities in policies. For example, <c>read-job</c> is <c>ReadJob</c>.</summary>

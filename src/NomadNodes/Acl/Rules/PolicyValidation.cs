@@ -10,10 +10,14 @@ internal static partial class PolicyValidation
     /// blocks.
     /// </summary>
     public static string? Validate(PolicyDocument document) =>
-        Validate(document, BlockKind.All.Where(kind => kind.IsLabelled)) ?? ErrorOfKeys(document) ?? Validate(document, BlockKind.All.Where(kind => !kind.IsLabelled));
+        Validate(document, BlockKind.All.Where(kind => kind.IsLabelled))
+        ?? ErrorOfKeys(document)
+        ?? Validate(document, BlockKind.All.Where(kind => !kind.IsLabelled));
 
     private static string? Validate(PolicyDocument document, IEnumerable<BlockKind> kinds) =>
-        kinds.SelectMany(kind => (document.Of(kind) ?? []).Select(block => Validate(kind, block))).FirstOrDefault(error => error is not null);
+        kinds
+            .SelectMany(kind => (document.Of(kind) ?? []).Select(block => Validate(kind, block)))
+            .FirstOrDefault(error => error is not null);
 
     private static string? ErrorOfKeys(PolicyDocument document) =>
         document.ExtraKeys.Count == 0 ? null : "Invalid or duplicate policy keys: " + string.Join(", ", document.ExtraKeys);
@@ -37,7 +41,9 @@ internal static partial class PolicyValidation
 
     private static string? ErrorOfVariables(RuleBlock block)
     {
-        var unknown = (block.Variables ?? []).SelectMany(path => path.Capabilities ?? []).FirstOrDefault(one => !Capabilities.IsVariables(one));
+        var unknown = (block.Variables ?? [])
+            .SelectMany(path => path.Capabilities ?? [])
+            .FirstOrDefault(one => !Capabilities.IsVariables(one));
         return unknown is null ? null : $"Invalid variable capability '{unknown}' in namespace {block.Name}";
     }
 

@@ -11,13 +11,22 @@ internal static class PolicyWords
 
     private static readonly string[] NamespaceRead =
     [
-        "list-jobs", "parse-job", "read-job", "csi-list-volume", "csi-read-volume", "read-job-scaling", "list-scaling-policies", "read-scaling-policy",
+        "list-jobs", "parse-job", "read-job", "csi-list-volume", "csi-read-volume",
+        "read-job-scaling", "list-scaling-policies", "read-scaling-policy",
         "host-volume-read",
     ];
 
     private static readonly string[] NamespaceWrite =
     [
-        .. NamespaceRead, "scale-job", "submit-job", "dispatch-job", "read-logs", "read-fs", "alloc-exec", "alloc-lifecycle", "csi-mount-volume",
+        .. NamespaceRead,
+        "scale-job",
+        "submit-job",
+        "dispatch-job",
+        "read-logs",
+        "read-fs",
+        "alloc-exec",
+        "alloc-lifecycle",
+        "csi-mount-volume",
         "csi-write-volume", "submit-recommendation", "host-volume-create",
     ];
 

@@ -11,7 +11,12 @@ namespace NomadNodes.Agent;
 /// <param name="Values">The values of the message by name.</param>
 /// <param name="Error">The exception, or null.</param>
 internal sealed record LogEntry(
-    DateTimeOffset At, LogLevel Level, string Category, string Message, IReadOnlyList<KeyValuePair<string, object?>> Values, Exception? Error)
+    DateTimeOffset At,
+    LogLevel Level,
+    string Category,
+    string Message,
+    IReadOnlyList<KeyValuePair<string, object?>> Values,
+    Exception? Error)
 {
     // .NET adds the message template to the values under this name.
     private const string Template = "{OriginalFormat}";

@@ -59,7 +59,12 @@ internal sealed class LogListener : IDisposable
     }
 
     private LogEntry MissedEntry(int count) => new(
-        _time.GetUtcNow(), LogLevel.Warning, "agent", string.Create(CultureInfo.InvariantCulture, $"Monitor dropped {count} logs during monitor request"), [], null);
+        _time.GetUtcNow(),
+        LogLevel.Warning,
+        "agent",
+        string.Create(CultureInfo.InvariantCulture, $"Monitor dropped {count} logs during monitor request"),
+        [],
+        null);
 
     private byte[] BytesOf(LogEntry entry) => _asJson ? entry.ToJson() : Encoding.UTF8.GetBytes(entry.ToText());
 }

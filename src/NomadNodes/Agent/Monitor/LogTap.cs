@@ -70,7 +70,8 @@ internal sealed class LogTap(TimeProvider time) : ILoggerProvider
 
         public bool IsEnabled(LogLevel logLevel) => tap.HasListener(logLevel);
 
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
         {
             if (exception is CutOffException || !tap.HasListener(logLevel))
             {

@@ -37,7 +37,8 @@ internal static class JobParts
 
     private static SearchPart Part(string kind, string name, params string[] scope) => new(kind, new SearchItem(name, name, scope));
 
-    private static IEnumerable<string> ServicesIn(IReadOnlyList<Service>? services) => (services ?? []).Select(service => service.Name).Where(name => name.Length > 0);
+    private static IEnumerable<string> ServicesIn(IReadOnlyList<Service>? services) =>
+        (services ?? []).Select(service => service.Name).Where(name => name.Length > 0);
 
     private static (string Kind, string Name)? ProgramOf(JobTask task)
     {
@@ -53,5 +54,7 @@ internal static class JobParts
     }
 
     private static string? TextOf(object? map, string member) =>
-        map is IReadOnlyDictionary<string, object?> members && members.GetValueOrDefault(member) is string { Length: > 0 } text ? text : null;
+        map is IReadOnlyDictionary<string, object?> members && members.GetValueOrDefault(member) is string { Length: > 0 } text
+            ? text
+            : null;
 }

@@ -22,17 +22,49 @@ internal static class SearchContexts
     public static readonly IReadOnlyList<SearchContext> All =
     [
         new("allocs") { Need = ReadJob, IsByUuid = true, IndexOf = state => state.Allocs.Index, Items = SearchTables.Allocations },
-        new("jobs") { Need = ReadJob, TakesOddPrefixes = true, IndexOf = state => state.Jobs.Index, Items = SearchTables.Jobs, Parts = SearchTables.JobParts },
+        new("jobs")
+        {
+            Need = ReadJob,
+            TakesOddPrefixes = true,
+            IndexOf = state => state.Jobs.Index,
+            Items = SearchTables.Jobs,
+            Parts = SearchTables.JobParts,
+        },
         new("nodes") { Need = _ => Permission.NodeRead, IsByUuid = true, IndexOf = state => state.Nodes.Index, Items = SearchTables.Nodes },
         new("node_pools") { Need = _ => Permission.SomeNodePool, IndexOf = state => state.NodePools.Index, Items = SearchTables.NodePools },
-        new("evals") { Need = ReadJob, IsByUuid = true, IsNameless = true, IndexOf = state => state.Evals.Index, Items = SearchTables.Evaluations },
-        new("deployment") { Need = ReadJob, IsByUuid = true, IsNameless = true, IndexOf = state => state.Deployments.Index, Items = SearchTables.Deployments },
+        new("evals")
+        {
+            Need = ReadJob,
+            IsByUuid = true,
+            IsNameless = true,
+            IndexOf = state => state.Evals.Index,
+            Items = SearchTables.Evaluations,
+        },
+        new("deployment")
+        {
+            Need = ReadJob,
+            IsByUuid = true,
+            IsNameless = true,
+            IndexOf = state => state.Deployments.Index,
+            Items = SearchTables.Deployments,
+        },
         new("plugins") { Need = _ => Permission.PluginList, IndexOf = state => state.PluginsIndex },
         new("volumes") { Need = ns => Permission.OneInNamespace(ns, Volumes), IsNameless = true },
-        new("scaling_policy") { Need = ReadJob, NeedAmongAll = ns => Permission.OneInNamespace(ns, ScalingPolicies), IsByUuid = true, IsNameless = true },
+        new("scaling_policy")
+        {
+            Need = ReadJob,
+            NeedAmongAll = ns => Permission.OneInNamespace(ns, ScalingPolicies),
+            IsByUuid = true,
+            IsNameless = true,
+        },
         new("vars") { Need = Permission.AnyVariable, IndexOf = state => state.Variables.Index, Items = SearchTables.Variables },
         new("namespaces") { Need = Permission.AnyOfNamespace, IndexOf = state => state.Namespaces.Index, Items = SearchTables.Namespaces },
-        new("host_volumes") { Need = ns => Permission.Namespace(ns, NamespaceCapability.HostVolumeRead), IsByUuid = true, IsNameless = true },
+        new("host_volumes")
+        {
+            Need = ns => Permission.Namespace(ns, NamespaceCapability.HostVolumeRead),
+            IsByUuid = true,
+            IsNameless = true,
+        },
     ];
 
     public static SearchContext? Find(string name) => All.FirstOrDefault(context => context.Name == name);

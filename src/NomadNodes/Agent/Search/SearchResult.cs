@@ -13,7 +13,8 @@ internal sealed record SearchResult(ulong Index, IReadOnlyList<SearchMatches> Fo
 /// <param name="IsPart">
 /// Nomad: parts of jobs are not a separate context, and the response does not state whether there are more.
 /// </param>
-internal sealed record SearchMatches(string Context, IReadOnlyList<SearchItem>? Items, bool IsTruncated, bool IsShown = true, bool IsPart = false);
+internal sealed record SearchMatches(
+    string Context, IReadOnlyList<SearchItem>? Items, bool IsTruncated, bool IsShown = true, bool IsPart = false);
 
 /// <summary>An object that a search can find.</summary>
 /// <param name="Id">The text that a search by prefix compares and returns.</param>

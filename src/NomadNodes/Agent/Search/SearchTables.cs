@@ -8,7 +8,8 @@ namespace NomadNodes.Agent;
 internal static class SearchTables
 {
     public static IEnumerable<SearchItem> Nodes(SearchScope scope, string prefix) =>
-        (scope.Permissions.Allow(Permission.NodeRead) ? Under(scope.State.Nodes, prefix) : []).Select(node => new SearchItem(node.ID, node.Name, [node.ID]));
+        (scope.Permissions.Allow(Permission.NodeRead) ? Under(scope.State.Nodes, prefix) : [])
+            .Select(node => new SearchItem(node.ID, node.Name, [node.ID]));
 
     public static IEnumerable<SearchItem> Allocations(SearchScope scope, string prefix) => Under(scope.State.Allocs, prefix)
         .Where(alloc => scope.Has(alloc.Namespace, NamespaceCapability.ReadJob))
@@ -34,14 +35,17 @@ internal static class SearchTables
     {
         var variables = scope.State.Variables.Rows;
         var isOfAll = scope.Namespace == Permission.AllNamespaces;
-        for (var at = isOfAll ? variables.First() : variables.LowerBound(new VariableKey(scope.Namespace, prefix)); at.IsValid; at.MoveNext())
+        for (var at = isOfAll ? variables.First() : variables.LowerBound(new VariableKey(scope.Namespace, prefix));
+            at.IsValid;
+            at.MoveNext())
         {
             if (!isOfAll && (at.Key.Namespace != scope.Namespace || !at.Key.Path.StartsWith(prefix, StringComparison.Ordinal)))
             {
                 yield break;
             }
 
-            if (at.Key.Path.StartsWith(prefix, StringComparison.Ordinal) && scope.Permissions.Allow(Permission.Variable(at.Key.Namespace, at.Key.Path, VariableCapability.List)))
+            if (at.Key.Path.StartsWith(prefix, StringComparison.Ordinal)
+                && scope.Permissions.Allow(Permission.Variable(at.Key.Namespace, at.Key.Path, VariableCapability.List)))
             {
                 yield return new SearchItem(at.Key.Path, at.Key.Path, [at.Key.Namespace, at.Key.Path]);
             }
@@ -52,7 +56,8 @@ internal static class SearchTables
         JobRecords(scope, prefix).Select(job => new SearchItem(job.ID, job.Name, [job.Namespace, job.ID]));
 
     /// <summary>Gets the parts of the first jobs, up to the given number.</summary>
-    public static IEnumerable<SearchPart> JobParts(SearchScope scope, int jobs) => JobRecords(scope, "").Take(jobs).SelectMany(Agent.JobParts.Of);
+    public static IEnumerable<SearchPart> JobParts(SearchScope scope, int jobs) =>
+        JobRecords(scope, "").Take(jobs).SelectMany(Agent.JobParts.Of);
 
     private static IEnumerable<Job> JobRecords(SearchScope scope, string prefix)
     {
@@ -91,7 +96,9 @@ internal static class SearchTables
     private static IEnumerable<T> Named<T>(Table<TextKey, T> table, string prefix)
         where T : class
     {
-        for (var at = table.Rows.LowerBound(new TextKey(prefix)); at.IsValid && at.Key.Text.StartsWith(prefix, StringComparison.Ordinal); at.MoveNext())
+        for (var at = table.Rows.LowerBound(new TextKey(prefix));
+            at.IsValid && at.Key.Text.StartsWith(prefix, StringComparison.Ordinal);
+            at.MoveNext())
         {
             yield return at.Row.Record;
         }

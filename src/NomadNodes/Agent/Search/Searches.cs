@@ -17,7 +17,9 @@ internal sealed class Searches(StateStore store)
 
     /// <summary>Searches IDs by prefix, in one context or in <c>all</c>.</summary>
     public Outcome<SearchResult> ByPrefix(string prefix, string context, string ns, Permissions permissions) =>
-        ErrorFor(context, ns, permissions) is { } error ? error : Run(context, ns, permissions, (scope, one) => MatchPrefix(scope, one, prefix) is { } found ? [found] : []);
+        ErrorFor(context, ns, permissions) is { } error
+            ? error
+            : Run(context, ns, permissions, (scope, one) => MatchPrefix(scope, one, prefix) is { } found ? [found] : []);
 
     /// <summary>
     /// Searches for parts of names, in one context or in <c>all</c>. Letter case is ignored. Nomad: every caller may search all namespaces,
@@ -36,7 +38,8 @@ internal sealed class Searches(StateStore store)
             : Run(context, ns, permissions, (scope, one) => MatchText(scope, one, text));
     }
 
-    private Outcome<SearchResult> Run(string context, string ns, Permissions permissions, Func<SearchScope, SearchContext, IEnumerable<SearchMatches>> find)
+    private Outcome<SearchResult> Run(
+        string context, string ns, Permissions permissions, Func<SearchScope, SearchContext, IEnumerable<SearchMatches>> find)
     {
         IReadOnlyList<SearchContext> contexts;
         if (context == SearchContexts.Everything)

@@ -60,7 +60,9 @@ internal static class FaultControl
     private static Task RemoveAsync(HttpContext context, FaultRules rules)
     {
         var name = (string)context.Request.RouteValues["id"]!;
-        return rules.Remove(name) ? ListAsync(context, rules) : ControlJson.RejectAsync(context, FaultErrors.NotFound(name, [.. rules.List().Select(count => count.Rule.Name)]));
+        return rules.Remove(name)
+            ? ListAsync(context, rules)
+            : ControlJson.RejectAsync(context, FaultErrors.NotFound(name, [.. rules.List().Select(count => count.Rule.Name)]));
     }
 }
 
@@ -155,7 +157,8 @@ internal static class FaultsRequest
     private const string List = "Faults";
 
     private static readonly FaultValidator Validator = new();
-    private static readonly JsonTypeInfo<FaultRequest> Type = (JsonTypeInfo<FaultRequest>)ControlJson.Options.GetTypeInfo(typeof(FaultRequest));
+    private static readonly JsonTypeInfo<FaultRequest> Type =
+        (JsonTypeInfo<FaultRequest>)ControlJson.Options.GetTypeInfo(typeof(FaultRequest));
     private static readonly string[] Members = [.. Type.Properties.Select(member => member.Name)];
 
     /// <returns>The rules, or null if there are errors.</returns>
@@ -281,12 +284,16 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
         RuleFor(rule => rule.Method).Must(method => method is null || (method.Length > 0 && method.All(char.IsAsciiLetter)))
             .WithMessage("Method: '{PropertyValue}' is not a valid HTTP method. Use GET, PUT, POST or DELETE.");
         RuleFor(rule => rule.Path).Must(path => path is null || (path.Length > 0 && path[0] is '/' or '*' && !path.Contains('?')))
-            .WithMessage("Path: '{PropertyValue}' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.");
+            .WithMessage(
+                "Path: '{PropertyValue}' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.");
         RuleFor(rule => rule.Path).Must(path => path is null || !MuxTable.IsEmulatorPath(path))
-            .WithMessage("Path: '{PropertyValue}' is not a path of Nomad's API. Faults affect only requests to Nomad's API, such as /v1/nodes.");
+            .WithMessage(
+                "Path: '{PropertyValue}' is not a path of Nomad's API. Faults affect only requests to Nomad's API, such as /v1/nodes.");
         RuleFor(rule => rule.Token).Must(token => token is null || UuidKey.IsCanonical(token))
             .WithMessage("Token: is not the accessor ID of an ACL token. Use a UUID, not the token's secret.");
-        RuleFor(rule => rule.Probability).Must(share => share is null or (>= 0 and <= 1)).WithMessage("Probability: {PropertyValue} is not between 0 and 1.");
+        RuleFor(rule => rule.Probability)
+            .Must(share => share is null or (>= 0 and <= 1))
+            .WithMessage("Probability: {PropertyValue} is not between 0 and 1.");
         RuleFor(rule => rule.Skip).Must(skip => skip is null or >= 0).WithMessage("Skip: {PropertyValue} is negative. Use 0 or more.");
         RuleFor(rule => rule.Count).Must(count => count is null or > 0).WithMessage("Count: {PropertyValue} is too small. Use 1 or more.");
     }
@@ -295,9 +302,15 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
     {
         RuleFor(rule => rule.Delay).Must(IsDelay).WithMessage("Delay: '{PropertyValue}' " + NoDuration);
         RuleFor(rule => rule.Jitter).Must(IsDelay).WithMessage("Jitter: '{PropertyValue}' " + NoDuration);
-        RuleFor(rule => rule.Status).Must(status => status is null or (>= 200 and <= 599)).WithMessage("Status: {PropertyValue} is not between 200 and 599.");
-        RuleFor(rule => rule.Text).Must(text => text is null || text.Length <= LongestText).WithMessage($"Text: is longer than {LongestText} characters.");
-        RuleFor(rule => rule.Truncate).Must(length => length is null or >= 0).WithMessage("Truncate: {PropertyValue} is negative. Use 0 or more.");
+        RuleFor(rule => rule.Status)
+            .Must(status => status is null or (>= 200 and <= 599))
+            .WithMessage("Status: {PropertyValue} is not between 200 and 599.");
+        RuleFor(rule => rule.Text)
+            .Must(text => text is null || text.Length <= LongestText)
+            .WithMessage($"Text: is longer than {LongestText} characters.");
+        RuleFor(rule => rule.Truncate)
+            .Must(length => length is null or >= 0)
+            .WithMessage("Truncate: {PropertyValue} is negative. Use 0 or more.");
         RuleFor(rule => rule.LastContact).Must(time => time is null || DurationText.Parse(time) is not null)
             .WithMessage("LastContact: '{PropertyValue}' is not a valid duration. Use 0s or more, such as 5s.");
     }
@@ -306,16 +319,33 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
     {
         RuleFor(rule => rule.Text).Must((rule, text) => text is null || (rule.Status is { } status && FaultText.MayHaveBody(status)))
             .WithMessage("Text: needs a Status whose responses have a body, such as 503.");
-        RuleFor(rule => rule.IndexOffset).Must((rule, offset) => offset is null || rule.Index is null).WithMessage("IndexOffset: cannot be combined with Index. Leave one of them out.");
-        RuleFor(rule => rule.NoLeader).Must((rule, none) => none is not true || rule.Status is null).WithMessage("NoLeader: cannot be combined with Status. Leave one of them out.");
+        RuleFor(rule => rule.IndexOffset)
+            .Must((rule, offset) => offset is null || rule.Index is null)
+            .WithMessage("IndexOffset: cannot be combined with Index. Leave one of them out.");
+        RuleFor(rule => rule.NoLeader)
+            .Must((rule, none) => none is not true || rule.Status is null)
+            .WithMessage("NoLeader: cannot be combined with Status. Leave one of them out.");
         RuleFor(rule => rule.Drop).Must((rule, drop) => drop is not true || !ChangesResponse(rule))
             .WithMessage("Drop: sends no response, so it can be combined only with Delay and Jitter.");
         RuleFor(rule => rule).Must(rule => rule.Drop is true || rule.Delay is not null || rule.Jitter is not null || ChangesResponse(rule))
-            .WithMessage("The rule has no effect. Set at least one of Delay, Jitter, Status, Headers, Drop, Truncate, Index, IndexOffset, KnownLeader, LastContact, NoLeader.");
+            .WithMessage(
+                "The rule has no effect. Set at least one of Delay, Jitter, Status, Headers, Drop, Truncate, Index, IndexOffset, "
+                    + "KnownLeader, LastContact, NoLeader.");
     }
 
     private static bool ChangesResponse(FaultRequest rule) =>
-        rule is not { Status: null, Text: null, Headers: null or { Count: 0 }, Truncate: null, Index: null, IndexOffset: null, KnownLeader: null, LastContact: null, NoLeader: null or false };
+        rule is not
+        {
+            Status: null,
+            Text: null,
+            Headers: null or { Count: 0 },
+            Truncate: null,
+            Index: null,
+            IndexOffset: null,
+            KnownLeader: null,
+            LastContact: null,
+            NoLeader: null or false,
+        };
 
     private static bool IsDelay(string? text) => text is null || DurationText.Parse(text) <= LongestDelay;
 
@@ -335,12 +365,19 @@ internal sealed class FaultHeadersValidator : AbstractValidator<FaultRequest>
 
     public FaultHeadersValidator()
     {
-        RuleFor(rule => rule.Headers).Must(headers => headers is null || headers.Count <= MaxHeaders).WithMessage($"Headers: has more than {MaxHeaders} entries.");
-        RuleForEach(rule => rule.Headers).Must(header => IsName(header.Key)).WithMessage((_, header) => $"Headers: '{header.Key}' is not a valid header name.");
+        RuleFor(rule => rule.Headers)
+            .Must(headers => headers is null || headers.Count <= MaxHeaders)
+            .WithMessage($"Headers: has more than {MaxHeaders} entries.");
+        RuleForEach(rule => rule.Headers)
+            .Must(header => IsName(header.Key))
+            .WithMessage((_, header) => $"Headers: '{header.Key}' is not a valid header name.");
         RuleForEach(rule => rule.Headers).Must(header => !Framing.Contains(header.Key, StringComparer.OrdinalIgnoreCase))
-            .WithMessage((_, header) => $"Headers.{header.Key}: cannot be set, because the server frames the body. Use Truncate to cut the body off.");
-        RuleForEach(rule => rule.Headers).Must(header => header.Value.Length <= LongestValue && header.Value.All(one => one is '\t' or (>= ' ' and <= '~')))
-            .WithMessage((_, header) => $"Headers.{header.Key}: is not a valid header value. Use one line of up to {LongestValue} printable ASCII characters.");
+            .WithMessage((_, header) =>
+                $"Headers.{header.Key}: cannot be set, because the server frames the body. Use Truncate to cut the body off.");
+        RuleForEach(rule => rule.Headers)
+            .Must(header => header.Value.Length <= LongestValue && header.Value.All(one => one is '\t' or (>= ' ' and <= '~')))
+            .WithMessage((_, header) =>
+                $"Headers.{header.Key}: is not a valid header value. Use one line of up to {LongestValue} printable ASCII characters.");
     }
 
     private static bool IsName(string name) => name.Length > 0 && name.All(one => char.IsAsciiLetterOrDigit(one) || Signs.Contains(one));
@@ -417,28 +454,48 @@ internal static class FaultErrors
 internal static class FaultDocs
 {
     private const string Members =
-        "Requests to match: Method, Path (* matches any text; the default is every path of Nomad's API), Token (an accessor ID), Probability, Skip, Count. "
+        "Requests to match: Method, Path (* matches any text; the default is every path of Nomad's API), Token (an accessor ID), "
+        + "Probability, Skip, Count. "
         + "Effects: Delay, Jitter, Status with Text, NoLeader, Drop, Truncate, Index or IndexOffset, KnownLeader, LastContact, Headers.";
 
     private static readonly BodyDoc Rules = new(
         "One rule, a list of rules, or an object with Faults. Name is generated if it is left out.",
-        new Example("""{"Name": "busy", "Method": "GET", "Path": "/v1/node/*", "Count": 3, "Status": 503, "Text": "busy", "Headers": {"Retry-After": "1"}}""", typeof(FaultRequest)));
+        new Example(
+            """{"Name": "busy", "Method": "GET", "Path": "/v1/node/*", "Count": 3, "Status": 503, "Text": "busy", "Headers": {"Retry-After": "1"}}""",
+            typeof(FaultRequest)));
 
     private static readonly ResponseDoc All = ControlDocs.Response(
         "All current rules.", """{"Faults": [{"Name": "slow", "Path": "/v1/nodes", "Delay": "250ms", "Matched": 4, "Applied": 4}]}""");
 
-    public static readonly EndpointDoc List = ControlDocs.Call("List the fault rules", "With the number of requests that matched each rule (Matched) and that it affected (Applied).", null, All);
+    public static readonly EndpointDoc List = ControlDocs.Call(
+        "List the fault rules", "With the number of requests that matched each rule (Matched) and that it affected (Applied).", null, All);
 
-    public static readonly EndpointDoc Replace = ControlDocs.Call("Replace the fault rules", "These rules replace all others. " + Members, Rules, All, Fault);
+    public static readonly EndpointDoc Replace = ControlDocs.Call(
+        "Replace the fault rules", "These rules replace all others. " + Members, Rules, All, Fault);
 
-    public static readonly EndpointDoc Add = ControlDocs.Call("Add fault rules", "They come after the existing ones. Only the first rule that applies to a request has an effect. " + Members, Rules, All, Fault);
+    public static readonly EndpointDoc Add = ControlDocs.Call(
+        "Add fault rules",
+        "They come after the existing ones. Only the first rule that applies to a request has an effect. " + Members,
+        Rules,
+        All,
+        Fault);
 
-    public static readonly EndpointDoc Clear = ControlDocs.Call("Remove all fault rules", "Requests that a rule delays continue at once.", null, All);
+    public static readonly EndpointDoc Clear = ControlDocs.Call(
+        "Remove all fault rules", "Requests that a rule delays continue at once.", null, All);
 
     public static readonly EndpointDoc Remove = new("Remove one fault rule")
     {
         Parameters = [ParameterDoc.Path("id", "The rule's name.", "slow"), ControlDocs.Token],
-        Responses = [All, new ResponseDoc(404, "The rule does not exist", ResponseDoc.Json, new Example("""{"Errors": ["The rule 'slow' does not exist. There are no rules."]}""", typeof(ErrorsResponse))), ControlDocs.Rejected],
+        Responses =
+        [
+            All,
+            new ResponseDoc(
+                404,
+                "The rule does not exist",
+                ResponseDoc.Json,
+                new Example("""{"Errors": ["The rule 'slow' does not exist. There are no rules."]}""", typeof(ErrorsResponse))),
+            ControlDocs.Rejected,
+        ],
     };
 
     private static string Fault => "Delay: 'soon' is not a valid duration. Use 0s to 24h, such as 250ms or 1m30s.";

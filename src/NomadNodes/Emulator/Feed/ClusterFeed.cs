@@ -10,7 +10,8 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>Finds what has changed in a cluster since the last call. Each open feed has its own instance.</summary>
-internal sealed class ClusterFeed(ClusterServices cluster, ClockDriver clock, Traffic traffic, IClusterDirectory clusters, RequestCounters counters)
+internal sealed class ClusterFeed(
+    ClusterServices cluster, ClockDriver clock, Traffic traffic, IClusterDirectory clusters, RequestCounters counters)
 {
     // A browser paints the first nodes while the next ones are on their way.
     private const int RowsInLine = 5000;
@@ -50,7 +51,9 @@ internal sealed class ClusterFeed(ClusterServices cluster, ClockDriver clock, Tr
             FirstRequest = firstRequest,
             UnknownRequests = IfChanged("unknown", counters.Unknown.ToDictionary()),
             Faults = IfChanged("faults", traffic.Faults.List().Select(FaultView.Of).ToList()),
-            Snapshots = IfChanged("snapshots", cluster.Emulator.Snapshots.All.Select(saved => new FeedSnapshot(saved.Name, saved.State.Index)).ToList()),
+            Snapshots = IfChanged(
+                "snapshots",
+                cluster.Emulator.Snapshots.All.Select(saved => new FeedSnapshot(saved.Name, saved.State.Index)).ToList()),
             Clusters = IfChanged("clusters", clusters.Names.ToList()),
         };
         if (line == new FeedLine())
@@ -99,7 +102,14 @@ internal sealed class ClusterFeed(ClusterServices cluster, ClockDriver clock, Tr
         var silent = cluster.Nodes.AgentStates.ToDictionary().Where(agent => agent.Value.Silent).Select(agent => agent.Key).ToHashSet();
         keys.UnionWith(_silent.Except(silent).Concat(silent.Except(_silent)));
         (_nodes, _allocs, _silent) = (state.Nodes.Rows, state.Allocs.Rows, silent);
-        return ([.. keys.Select(key => (Key: key, Row: state.Nodes.Find(key))).Where(node => node.Row is not null).Select(node => Describe(state, node.Key, node.Row!.Record))], removed);
+        return (
+            [
+                .. keys
+                    .Select(key => (Key: key, Row: state.Nodes.Find(key)))
+                    .Where(node => node.Row is not null)
+                    .Select(node => Describe(state, node.Key, node.Row!.Record)),
+            ],
+            removed);
     }
 
     private FeedNode Describe(Snapshot state, UuidKey key, Node node)
@@ -116,7 +126,8 @@ internal sealed class ClusterFeed(ClusterServices cluster, ClockDriver clock, Tr
 
         var room = NodeCapacity.RoomOf(node);
         var load = Math.Max(Share(used.Cpu, room.Cpu), Share(used.Memory, room.Memory));
-        return new FeedNode(node.ID, node.Name, node.NodePool, node.Datacenter, node.NodeClass, StateOf(node), _silent.Contains(key), count, load);
+        return new FeedNode(
+            node.ID, node.Name, node.NodePool, node.Datacenter, node.NodeClass, StateOf(node), _silent.Contains(key), count, load);
     }
 
     private static double Share(long used, long room) => room <= 0 ? 0 : Math.Round(Math.Clamp((double)used / room, 0, 1), 2);
@@ -128,7 +139,8 @@ internal sealed class ClusterFeed(ClusterServices cluster, ClockDriver clock, Tr
             return node.Status;
         }
 
-        return node.DrainStrategy is not null ? "draining" : node.SchedulingEligibility == NodeEligibility.Eligible ? "ready" : "ineligible";
+        return node.DrainStrategy is not null ? "draining"
+            : node.SchedulingEligibility == NodeEligibility.Eligible ? "ready" : "ineligible";
     }
 
     private IEnumerable<FeedDrain> DrainsOf(Snapshot state)
@@ -149,7 +161,12 @@ internal sealed class ClusterFeed(ClusterServices cluster, ClockDriver clock, Tr
             }
 
             yield return new FeedDrain(
-                node.ID, node.Name, moved, remaining, drain.StartedAt.ToDateTimeOffset(), drain.ForceDeadline.IsZero ? null : drain.ForceDeadline.ToDateTimeOffset());
+                node.ID,
+                node.Name,
+                moved,
+                remaining,
+                drain.StartedAt.ToDateTimeOffset(),
+                drain.ForceDeadline.IsZero ? null : drain.ForceDeadline.ToDateTimeOffset());
         }
     }
 
@@ -193,7 +210,8 @@ internal sealed class ClusterFeed(ClusterServices cluster, ClockDriver clock, Tr
 
     private (List<FeedRequest> Changed, long? First) ReadRequests()
     {
-        var page = traffic.Journal.Read(new JournalQuery { After = Math.Min(_lastRequest, _pendingRequests.DefaultIfEmpty(long.MaxValue).Min() - 1) });
+        var page = traffic.Journal.Read(
+            new JournalQuery { After = Math.Min(_lastRequest, _pendingRequests.DefaultIfEmpty(long.MaxValue).Min() - 1) });
         var changed = new List<FeedRequest>();
         foreach (var entry in page.Entries)
         {
@@ -221,14 +239,22 @@ internal sealed class ClusterFeed(ClusterServices cluster, ClockDriver clock, Tr
     private FeedRequest Describe(JournalEntry entry)
     {
         var request = entry.Request;
-        return new FeedRequest(entry.Sequence, traffic.Journal.TimeOf(request), request.Method, request.Target, entry.Status, entry.Duration?.TotalSeconds, request.Fault ?? "");
+        return new FeedRequest(
+            entry.Sequence,
+            traffic.Journal.TimeOf(request),
+            request.Method,
+            request.Target,
+            entry.Status,
+            entry.Duration?.TotalSeconds,
+            request.Fault ?? "");
     }
 
     // The time of a running clock is sent when it jumps or something else about the clock changes; the reader can count on by itself.
     private FeedClock? ReadClock()
     {
         var source = clock.Clock;
-        var clockNow = new FeedClock(NameOf(source.Mode), source.Scale, source.GetUtcNow(), source.Mode is ClockMode.Manual ? source.NextDue : null);
+        var clockNow = new FeedClock(
+            NameOf(source.Mode), source.Scale, source.GetUtcNow(), source.Mode is ClockMode.Manual ? source.NextDue : null);
         var isManual = source.Mode is ClockMode.Manual;
         if (IfChanged("clock", isManual ? clockNow : clockNow with { Now = default }) is null
             && (isManual || !HasJumped(clockNow.Now, source.Mode is ClockMode.Scaled ? source.Scale : 1)))
@@ -240,7 +266,8 @@ internal sealed class ClusterFeed(ClusterServices cluster, ClockDriver clock, Tr
         return clockNow;
     }
 
-    private bool HasJumped(DateTimeOffset now, double speed) => (now - _sentTime.Now - (Stopwatch.GetElapsedTime(_sentTime.Timestamp) * speed)).Duration() > LeastJump;
+    private bool HasJumped(DateTimeOffset now, double speed) =>
+        (now - _sentTime.Now - (Stopwatch.GetElapsedTime(_sentTime.Timestamp) * speed)).Duration() > LeastJump;
 
     private static string NameOf(Enum value) => value.ToString().ToLowerInvariant();
 

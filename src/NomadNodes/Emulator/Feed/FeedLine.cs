@@ -64,7 +64,8 @@ internal sealed record FeedClock(string Mode, double Scale, DateTimeOffset Now, 
 /// <param name="Silent">Whether its client has stopped sending heartbeats.</param>
 /// <param name="Allocs">The number of allocations that have not ended.</param>
 /// <param name="Load">The larger part of its CPU and memory that these allocations reserve, 0 to 1.</param>
-internal sealed record FeedNode(string ID, string Name, string NodePool, string Datacenter, string NodeClass, string State, bool Silent, int Allocs, double Load);
+internal sealed record FeedNode(
+    string ID, string Name, string NodePool, string Datacenter, string NodeClass, string State, bool Silent, int Allocs, double Load);
 
 /// <summary>A drain.</summary>
 /// <param name="ID">The node's ID.</param>
@@ -89,7 +90,17 @@ internal sealed record FeedJobName(string Namespace, string ID);
 /// <param name="Starting">Allocations that have been placed and do not run yet.</param>
 /// <param name="Queued">Allocations that have not been placed.</param>
 /// <param name="Failed">Allocations that failed or were lost.</param>
-internal sealed record FeedJob(string Namespace, string ID, string Type, string Status, bool Stop, long? Desired, long Running, long Starting, long Queued, long Failed);
+internal sealed record FeedJob(
+    string Namespace,
+    string ID,
+    string Type,
+    string Status,
+    bool Stop,
+    long? Desired,
+    long Running,
+    long Starting,
+    long Queued,
+    long Failed);
 
 /// <summary>A request of the journal, without headers and body: GET /_emulator/requests has them.</summary>
 /// <param name="Sequence">The number of the request.</param>
@@ -99,7 +110,8 @@ internal sealed record FeedJob(string Namespace, string ID, string Type, string 
 /// <param name="Status">Null until the response begins; 0 if there was none.</param>
 /// <param name="Duration">In seconds; null until the response ends.</param>
 /// <param name="Fault">The name of the fault rule that was applied; empty if none was.</param>
-internal sealed record FeedRequest(long Sequence, DateTimeOffset Time, string Method, string Target, int? Status, double? Duration, string Fault);
+internal sealed record FeedRequest(
+    long Sequence, DateTimeOffset Time, string Method, string Target, int? Status, double? Duration, string Fault);
 
 /// <summary>A named snapshot.</summary>
 internal sealed record FeedSnapshot(string Name, ulong Index);

@@ -51,7 +51,9 @@ internal sealed class JsonPointer
     };
 
     private static int? IndexOf(string step) =>
-        int.TryParse(step, NumberStyles.None, CultureInfo.InvariantCulture, out var index) && (step == "0" || step[0] != '0') ? index : null;
+        int.TryParse(step, NumberStyles.None, CultureInfo.InvariantCulture, out var index) && (step == "0" || step[0] != '0')
+            ? index
+            : null;
 
     private static bool HasGoodEscapes(string text)
     {
@@ -66,5 +68,6 @@ internal sealed class JsonPointer
         return true;
     }
 
-    private static string Unescape(string step) => step.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal);
+    private static string Unescape(string step) =>
+        step.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal);
 }

@@ -63,7 +63,10 @@ internal static class RequestControl
         }
         else
         {
-            await ControlJson.RejectAsync(context, MissedRequests.Describe(journal, page.Entries.Count, count, timeout), StatusCodes.Status408RequestTimeout);
+            await ControlJson.RejectAsync(
+                context,
+                MissedRequests.Describe(journal, page.Entries.Count, count, timeout),
+                StatusCodes.Status408RequestTimeout);
         }
     }
 
@@ -143,7 +146,11 @@ internal sealed class RequestsQuery
             Token = Text("token"),
             After = Number("after", 0, long.MaxValue) ?? 0,
             IsPending = ReadPending(),
-            Pointer = pointer is null ? null : JsonPointer.Parse(pointer) ?? Reject<JsonPointer>($"pointer: '{pointer}' is not a valid JSON pointer. Use a form such as /Node/ID or /Nodes/0/Name."),
+            Pointer = pointer is null
+                ? null
+                : JsonPointer.Parse(pointer)
+                    ?? Reject<JsonPointer>(
+                        $"pointer: '{pointer}' is not a valid JSON pointer. Use a form such as /Node/ID or /Nodes/0/Name."),
             Value = Text("equals"),
         };
     }
@@ -157,7 +164,8 @@ internal sealed class RequestsQuery
 
         return path.Length > 0 && path[0] is '/' or '*' && !path.Contains('?')
             ? new PathPattern(path)
-            : Reject<PathPattern>($"path: '{path}' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.");
+            : Reject<PathPattern>(
+                $"path: '{path}' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.");
     }
 
     private bool? ReadPending()
@@ -211,7 +219,8 @@ internal sealed class RequestsQuery
     }
 
     // The validation reports all other empty parameters.
-    private string? Text(string name) => _query.TryGetValue(name, out var values) && (values[0] is { Length: > 0 } || Emptiable.Contains(name)) ? values[0] ?? "" : null;
+    private string? Text(string name) =>
+        _query.TryGetValue(name, out var values) && (values[0] is { Length: > 0 } || Emptiable.Contains(name)) ? values[0] ?? "" : null;
 
     private T? Reject<T>(string error)
         where T : class
@@ -226,7 +235,9 @@ internal sealed class RequestsQuery
         {
             if (!known.Contains(name, StringComparer.OrdinalIgnoreCase))
             {
-                _errors.Add($"{name}: is not a known parameter. {(Suggestion.Nearest(name, known) is { } nearest ? $"Did you mean {nearest}?" : $"The parameters are {string.Join(", ", known)}.")}");
+                _errors.Add(
+                    $"{name}: is not a known parameter. "
+                        + $"{(Suggestion.Nearest(name, known) is { } nearest ? $"Did you mean {nearest}?" : $"The parameters are {string.Join(", ", known)}.")}");
             }
             else if (StringValues.IsNullOrEmpty(values) && !Emptiable.Contains(name, StringComparer.OrdinalIgnoreCase))
             {
@@ -300,7 +311,8 @@ internal static class MissedRequests
     public static IReadOnlyList<string> Describe(RequestJournal journal, string result)
     {
         var all = journal.Read(new JournalQuery()).Entries;
-        var first = $"{result} The journal contains {all.Count} {(all.Count == 1 ? "request" : "requests")}{(all.Count > Shown ? $"; the newest {Shown}" : "")}{(all.Count > 0 ? ":" : ".")}";
+        var first = $"{result} The journal contains {all.Count} "
+            + $"{(all.Count == 1 ? "request" : "requests")}{(all.Count > Shown ? $"; the newest {Shown}" : "")}{(all.Count > 0 ? ":" : ".")}";
         return [first, .. all.Skip(all.Count - Shown).Select(Describe)];
     }
 
@@ -334,20 +346,32 @@ internal static class RequestDocs
         ParameterDoc.Switch("pending", "Requests that wait for their response (true) or do not (false).", "false"),
     ];
 
-    private static readonly ResponseDoc Wrong = new(400, "All validation errors", ResponseDoc.Json, new Example("""{"Errors": ["pending: 'x' is not true or false."]}""", typeof(ErrorsResponse)));
+    private static readonly ResponseDoc Wrong = new(
+        400,
+        "All validation errors",
+        ResponseDoc.Json,
+        new Example("""{"Errors": ["pending: 'x' is not true or false."]}""", typeof(ErrorsResponse)));
 
-    private static readonly ResponseDoc Off = new(409, "The request journal is off", ResponseDoc.Json, new Example("""{"Errors": ["The request journal is off, because the setting Journal:Capacity is 0. Start the server with a larger one."]}""", typeof(ErrorsResponse)));
+    private static readonly ResponseDoc Off = new(
+        409,
+        "The request journal is off",
+        ResponseDoc.Json,
+        new Example(
+            """{"Errors": ["The request journal is off, because the setting Journal:Capacity is 0. Start the server with a larger one."]}""",
+            typeof(ErrorsResponse)));
 
     public static readonly EndpointDoc List = new("List the recorded requests")
     {
-        Description = "The newest requests to Nomad's API, oldest first, recorded from their arrival on: Status is null until the response begins, Duration until it ends. Secrets are removed.",
+        Description = "The newest requests to Nomad's API, oldest first, recorded from their arrival on: "
+            + "Status is null until the response begins, Duration until it ends. Secrets are removed.",
         Parameters = [.. Filters, ControlDocs.Token],
         Responses = [ControlDocs.Response("The requests that match all filters.", Found), Wrong, Off, ControlDocs.Rejected],
     };
 
     public static readonly EndpointDoc Wait = new("Wait for requests")
     {
-        Description = "Returns when the given number of requests match all filters, including earlier ones. The timeout is in real time, also with a manual clock.",
+        Description = "Returns when the given number of requests match all filters, including earlier ones. "
+            + "The timeout is in real time, also with a manual clock.",
         Parameters =
         [
             ParameterDoc.Number("count", "The number of requests.", "1"),
@@ -359,9 +383,19 @@ internal static class RequestDocs
         [
             ControlDocs.Response("The requests arrived.", Found),
             Wrong,
-            new ResponseDoc(408, "Too few requests arrived in time", ResponseDoc.Json, new Example("""{"Errors": ["0 of 1 requests that match arrived within 5s. The journal contains 1 request:", "1: GET /v1/nodes: 200"]}""", typeof(ErrorsResponse))),
+            new ResponseDoc(
+                408,
+                "Too few requests arrived in time",
+                ResponseDoc.Json,
+                new Example(
+                    """{"Errors": ["0 of 1 requests that match arrived within 5s. The journal contains 1 request:", "1: GET /v1/nodes: 200"]}""",
+                    typeof(ErrorsResponse))),
             Off,
-            new ResponseDoc(503, "The server is stopping", ResponseDoc.Json, new Example("""{"Errors": ["The server is stopping."]}""", typeof(ErrorsResponse))),
+            new ResponseDoc(
+                503,
+                "The server is stopping",
+                ResponseDoc.Json,
+                new Example("""{"Errors": ["The server is stopping."]}""", typeof(ErrorsResponse))),
             ControlDocs.Rejected,
         ],
     };
@@ -370,6 +404,7 @@ internal static class RequestDocs
     {
         Description = "Sequence continues from its last value.",
         Parameters = [ControlDocs.Token],
-        Responses = [ControlDocs.Response("The empty journal.", """{"Requests": [], "Last": 17, "Dropped": 0}"""), Off, ControlDocs.Rejected],
+        Responses =
+            [ControlDocs.Response("The empty journal.", """{"Requests": [], "Last": 17, "Dropped": 0}"""), Off, ControlDocs.Rejected],
     };
 }

@@ -53,7 +53,8 @@ internal sealed class RequestJournal(int capacity, TimeProvider time)
         }
 
         var shown = SecretQuery.Redact(target.Length > LongestTarget ? target[..LongestTarget] : target);
-        var request = new ArrivedRequest(time.GetTimestamp(), context.Request.Method, shown, RequestHeaders.Copy(context.Request.Headers, token), token, error);
+        var request = new ArrivedRequest(
+            time.GetTimestamp(), context.Request.Method, shown, RequestHeaders.Copy(context.Request.Headers, token), token, error);
         var entry = new JournalEntry(this, request, context.Response);
         context.Response.OnStarting(
             static entry =>
@@ -338,7 +339,8 @@ internal sealed record JournalQuery
 /// <param name="Headers">A copy of the headers.</param>
 /// <param name="Token">The accessor ID of the token. It is empty if there is no token or if it is unknown.</param>
 /// <param name="Fault">The name of the fault rule that applies, or null.</param>
-internal readonly record struct ArrivedRequest(long Started, string Method, string Target, KeyValuePair<string, StringValues>[] Headers, string Token, string? Fault)
+internal readonly record struct ArrivedRequest(
+    long Started, string Method, string Target, KeyValuePair<string, StringValues>[] Headers, string Token, string? Fault)
 {
     public ReadOnlySpan<char> Path => RawTarget.Path(Target);
 

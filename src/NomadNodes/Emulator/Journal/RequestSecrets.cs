@@ -66,7 +66,8 @@ internal static class SecretBody
 
     // An empty value is not a secret, and tests may need to see that it is empty.
     private static bool HidesIn(in Utf8JsonReader reader) =>
-        reader.TokenType is JsonTokenType.StartObject or JsonTokenType.StartArray || (reader.TokenType == JsonTokenType.String && !reader.ValueSpan.IsEmpty);
+        reader.TokenType is JsonTokenType.StartObject or JsonTokenType.StartArray
+        || (reader.TokenType == JsonTokenType.String && !reader.ValueSpan.IsEmpty);
 
     private static bool IsSecret(in Utf8JsonReader name)
     {
@@ -87,7 +88,10 @@ internal static class SecretNames
     public const string Redacted = "redacted";
 
     private static readonly SearchValues<string> Words = SearchValues.Create(
-        ["secret", "token", "password", "authorization", "cookie", "credential", "api-key", "apikey", "api_key", "passwd", "private_key", "privatekey", "access_key", "accesskey"], StringComparison.OrdinalIgnoreCase);
+        [
+            "secret", "token", "password", "authorization", "cookie", "credential", "api-key", "apikey",
+            "api_key", "passwd", "private_key", "privatekey", "access_key", "accesskey",
+        ], StringComparison.OrdinalIgnoreCase);
 
     // These names only look like secrets. Tests need their values, because they belong to pages and repeated requests.
     private static readonly string[] Harmless = ["next_token", "NextToken", "idempotency_token", "IdempotencyToken"];
@@ -159,5 +163,6 @@ internal static class SecretQuery
     private static bool Hides(ReadOnlySpan<char> name, ReadOnlySpan<char> value) =>
         SecretNames.Name(Decode(name)) || (Decode(name) is "filter" && SecretNames.Mentioned(Decode(value)));
 
-    private static string Decode(ReadOnlySpan<char> text) => PercentText.IsValid(text) ? PercentText.Decode(text, plusIsSpace: true) : text.ToString();
+    private static string Decode(ReadOnlySpan<char> text) =>
+        PercentText.IsValid(text) ? PercentText.Decode(text, plusIsSpace: true) : text.ToString();
 }

@@ -27,7 +27,8 @@ internal sealed class TrafficMiddleware(RequestDelegate next, Traffic traffic)
 
         var token = traffic.TokenOf(context.Request);
         var fault = traffic.Faults.Match(context.Request.Method, path, token);
-        var entry = traffic.Journal.Begin(context, traffic.Journal.Capacity == 0 ? "" : traffic.Secrets.Hide(target), token, fault?.Rule.Name);
+        var entry = traffic.Journal.Begin(
+            context, traffic.Journal.Capacity == 0 ? "" : traffic.Secrets.Hide(target), token, fault?.Rule.Name);
         // The code that reads the body needs the entry. GET requests have no body, so they do not need this feature.
         if (entry is not null && !HttpMethods.IsGet(context.Request.Method))
         {
@@ -150,7 +151,9 @@ internal static class UnreadBody
     public static void Peek(HttpContext context, JournalEntry entry)
     {
         // A client that waits for status 100 before it sends its body must not receive it now.
-        if (entry.Body is not null || context.Request.ContentLength is not (> 0 and <= JournalBody.Limit) || context.Request.Headers.Expect.Count > 0)
+        if (entry.Body is not null
+            || context.Request.ContentLength is not (> 0 and <= JournalBody.Limit)
+            || context.Request.Headers.Expect.Count > 0)
         {
             return;
         }

@@ -35,7 +35,8 @@ internal static class WatcherControl
         }
         else
         {
-            var result = $"{targets.Count} of {count} clients had seen the present state and waited for changes within {DurationText.Of(timeout)}.";
+            var result =
+                $"{targets.Count} of {count} clients had seen the present state and waited for changes within {DurationText.Of(timeout)}.";
             await ControlJson.RejectAsync(context, MissedRequests.Describe(journal, result), StatusCodes.Status408RequestTimeout);
         }
     }
@@ -52,7 +53,8 @@ internal static class WatcherDocs
 {
     public static readonly EndpointDoc Wait = new("Wait for clients that watch")
     {
-        Description = "Returns when the given number of blocking queries have seen every earlier change and wait for the next one. Call it after a change to let a watching client process it. The timeout is in real time, also with a manual clock.",
+        Description = "Returns when the given number of blocking queries have seen every earlier change and wait for the next one. "
+            + "Call it after a change to let a watching client process it. The timeout is in real time, also with a manual clock.",
         Parameters =
         [
             ParameterDoc.Text("path", "Blocking queries for these paths; * matches any text.", "/v1/nodes"),
@@ -63,9 +65,23 @@ internal static class WatcherDocs
         Responses =
         [
             ControlDocs.Response("The clients wait.", """{"Watchers": [{"Path": "/v1/nodes", "Query": "index=21"}]}"""),
-            new ResponseDoc(400, "All validation errors", ResponseDoc.Json, new Example("""{"Errors": ["count: 'x' is not a whole number between 1 and 1000000."]}""", typeof(ErrorsResponse))),
-            new ResponseDoc(408, "Too few clients wait", ResponseDoc.Json, new Example("""{"Errors": ["0 of 1 clients had seen the present state and waited for changes within 5s. The journal contains 1 request:", "1: GET /v1/nodes: 200"]}""", typeof(ErrorsResponse))),
-            new ResponseDoc(503, "The server is stopping", ResponseDoc.Json, new Example("""{"Errors": ["The server is stopping."]}""", typeof(ErrorsResponse))),
+            new ResponseDoc(
+                400,
+                "All validation errors",
+                ResponseDoc.Json,
+                new Example("""{"Errors": ["count: 'x' is not a whole number between 1 and 1000000."]}""", typeof(ErrorsResponse))),
+            new ResponseDoc(
+                408,
+                "Too few clients wait",
+                ResponseDoc.Json,
+                new Example(
+                    """{"Errors": ["0 of 1 clients had seen the present state and waited for changes within 5s. The journal contains 1 request:", "1: GET /v1/nodes: 200"]}""",
+                    typeof(ErrorsResponse))),
+            new ResponseDoc(
+                503,
+                "The server is stopping",
+                ResponseDoc.Json,
+                new Example("""{"Errors": ["The server is stopping."]}""", typeof(ErrorsResponse))),
             ControlDocs.Rejected,
         ],
     };

@@ -96,7 +96,14 @@ internal sealed class Rehearsal(Cluster copy, IReadOnlyList<Node> nodes)
         var jobs = _groups
             .OrderBy(group => group.Key.ToString(), StringComparer.Ordinal)
             .Select(group => new RehearsalJob(
-                group.Key.Namespace, group.Key.JobID, group.Key.TaskGroup, group.Value.Before, group.Value.Lowest, group.Value.Running, DurationText.Of(group.Value.TimeBelow), ReasonOf(state, group.Key)));
+                group.Key.Namespace,
+                group.Key.JobID,
+                group.Key.TaskGroup,
+                group.Value.Before,
+                group.Value.Lowest,
+                group.Value.Running,
+                DurationText.Of(group.Value.TimeBelow),
+                ReasonOf(state, group.Key)));
         return new RehearsalReport(nodes.Count, !nodes.Any(IsDraining), DurationText.Of(Elapsed), [.. jobs], _timeline);
     }
 
@@ -162,7 +169,8 @@ internal sealed class Rehearsal(Cluster copy, IReadOnlyList<Node> nodes)
 /// <param name="Duration">The time that it took on the cluster's clock.</param>
 /// <param name="Jobs">The task groups that had allocations on the nodes.</param>
 /// <param name="Timeline">Each change of a group's number of running allocations.</param>
-internal sealed record RehearsalReport(int Nodes, bool Finished, string Duration, IReadOnlyList<RehearsalJob> Jobs, IReadOnlyList<RehearsalStep> Timeline);
+internal sealed record RehearsalReport(
+    int Nodes, bool Finished, string Duration, IReadOnlyList<RehearsalJob> Jobs, IReadOnlyList<RehearsalStep> Timeline);
 
 /// <summary>A task group during the rehearsal.</summary>
 /// <param name="Namespace">The job's namespace.</param>
@@ -173,7 +181,8 @@ internal sealed record RehearsalReport(int Nodes, bool Finished, string Duration
 /// <param name="After">The number that ran at the end.</param>
 /// <param name="TimeBelow">For how long fewer allocations ran than before.</param>
 /// <param name="Unplaced">Why allocations found no node; empty if all did.</param>
-internal sealed record RehearsalJob(string Namespace, string JobID, string TaskGroup, int Before, int Lowest, int After, string TimeBelow, string Unplaced);
+internal sealed record RehearsalJob(
+    string Namespace, string JobID, string TaskGroup, int Before, int Lowest, int After, string TimeBelow, string Unplaced);
 
 /// <summary>A change of the number of running allocations.</summary>
 /// <param name="After">The time since the start of the drain.</param>

@@ -16,14 +16,20 @@ internal static class RehearseControl
 {
     private static readonly EndpointDoc Doc = ControlDocs.Call(
         "Rehearse a drain",
-        "Drains the selected nodes of a copy of the cluster whose clock does not wait, and reports the effect on the jobs. The cluster itself does not change.",
-        new BodyDoc("The nodes, by a filter or by their IDs, and the options of the drain.", new Example("""{"Filter": "NodePool == \"prod-eng\"", "Deadline": "1h", "IgnoreSystemJobs": false, "Longest": "24h"}""", typeof(RehearseRequest))),
+        "Drains the selected nodes of a copy of the cluster whose clock does not wait, and reports the effect on the jobs. "
+            + "The cluster itself does not change.",
+        new BodyDoc(
+            "The nodes, by a filter or by their IDs, and the options of the drain.",
+            new Example(
+                """{"Filter": "NodePool == \"prod-eng\"", "Deadline": "1h", "IgnoreSystemJobs": false, "Longest": "24h"}""",
+                typeof(RehearseRequest))),
         ControlDocs.Response("The report.", new Example(
             """{"Nodes": 2, "Finished": true, "Duration": "12.5s", "Jobs": [{"Namespace": "default", "JobID": "web", "TaskGroup": "g", "Before": 3, "Lowest": 2, "After": 3, "TimeBelow": "500ms", "Unplaced": ""}], "Timeline": [{"After": "0s", "Namespace": "default", "JobID": "web", "TaskGroup": "g", "Running": 3}]}""",
             typeof(RehearsalReport))),
         "Filter: selects no node.");
 
-    public static void MapRehearsals(this IEndpointRouteBuilder control, ClusterServices cluster, ClockDriver clock, IClusterDirectory clusters) =>
+    public static void MapRehearsals(
+        this IEndpointRouteBuilder control, ClusterServices cluster, ClockDriver clock, IClusterDirectory clusters) =>
         control.MapPost("/rehearse", context => RunAsync(context, cluster, clock, clusters)).Describe(() => Doc);
 
     private static async Task RunAsync(HttpContext context, ClusterServices cluster, ClockDriver clock, IClusterDirectory clusters)
@@ -43,10 +49,12 @@ internal static class RehearseControl
 
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, cluster.Ending);
         await using var copy = await clusters.OpenTemporaryAsync(clock.Clock.GetUtcNow());
-        await copy.Services.Emulator.Snapshots.RestoreAsync(saved with { Mode = copy.Services.Emulator.Resets.Mode, ManualTime = copy.Clock.Clock.GetUtcNow() });
+        await copy.Services.Emulator.Snapshots
+            .RestoreAsync(saved with { Mode = copy.Services.Emulator.Resets.Mode, ManualTime = copy.Clock.Clock.GetUtcNow() });
         try
         {
-            var report = await new Rehearsal(copy, nodes).RunAsync(new DrainSpec(request.DeadlineNanoseconds, request.IgnoreSystemJobs), request.ParsedLongest, ending.Token);
+            var report = await new Rehearsal(copy, nodes)
+                .RunAsync(new DrainSpec(request.DeadlineNanoseconds, request.IgnoreSystemJobs), request.ParsedLongest, ending.Token);
             await ControlJson.WriteAsync(context, report);
         }
         catch (OperationCanceledException) when (!context.RequestAborted.IsCancellationRequested)
@@ -93,7 +101,9 @@ internal sealed class RehearseRequest
         {
             var found = Nodes.Select(id => UuidKey.OfOrNull(id) is { } key ? state.Nodes.Find(key)?.Record : null).ToList();
             var missing = found.IndexOf(null);
-            return missing < 0 ? found.OfType<Node>().ToList() : new ApiError(400, $"Nodes[{missing}]: the node '{Nodes[missing]}' does not exist.");
+            return missing < 0
+                ? found.OfType<Node>().ToList()
+                : new ApiError(400, $"Nodes[{missing}]: the node '{Nodes[missing]}' does not exist.");
         }
 
         if (!RowFilter<Node>.Create(Filter!, NodeFilterType.Instance).Succeeded(out var filter, out var unreadable))
@@ -117,11 +127,22 @@ internal sealed class RehearseRequest
     {
         public Validator()
         {
-            RuleFor(request => request.Filter).NotEmpty().When(request => request.Nodes is null or []).WithMessage("""Filter: is missing. Select nodes with a Filter such as "NodePool == \"gpu\"", or list their IDs in Nodes.""");
-            RuleFor(request => request.Filter).Null().When(request => request.Nodes is { Count: > 0 }).WithMessage("Filter: cannot be combined with Nodes.");
-            RuleFor(request => request.Deadline).Must(IsDuration).WithMessage("Deadline: '{PropertyValue}' is not a valid duration. Use 30m or 1h, or 0s for no deadline.");
+            RuleFor(request => request.Filter)
+                .NotEmpty()
+                .When(request => request.Nodes is null or [])
+                .WithMessage(
+                    """Filter: is missing. Select nodes with a Filter such as "NodePool == \"gpu\"", or list their IDs in Nodes.""");
+            RuleFor(request => request.Filter)
+                .Null()
+                .When(request => request.Nodes is { Count: > 0 })
+                .WithMessage("Filter: cannot be combined with Nodes.");
+            RuleFor(request => request.Deadline)
+                .Must(IsDuration)
+                .WithMessage("Deadline: '{PropertyValue}' is not a valid duration. Use 30m or 1h, or 0s for no deadline.");
             RuleFor(request => request.Longest).Must(text => text is null || DurationText.Parse(text) <= ClockDriver.Longest)
-                .WithMessage($"Longest: '{{PropertyValue}}' is not a valid duration. Use 24h, for example, and at most {ClockDriver.Longest.TotalHours}h.");
+                .WithMessage(
+                    $"Longest: '{{PropertyValue}}' is not a valid duration. "
+                        + $"Use 24h, for example, and at most {ClockDriver.Longest.TotalHours}h.");
         }
 
         private static bool IsDuration(string? text) => text is null || DurationText.Parse(text) is not null;

@@ -19,7 +19,8 @@ internal static partial class DocumentJob
         {
             errors.Add($"{place}: is not an object.");
         }
-        else if (GoJson.Decode(Encoding.UTF8.GetBytes(element.GetRawText()), JobRequest.Form, sent) is { } error && !IsInLenientBlock().IsMatch(error))
+        else if (GoJson.Decode(Encoding.UTF8.GetBytes(element.GetRawText()), JobRequest.Form, sent) is { } error
+            && !IsInLenientBlock().IsMatch(error))
         {
             errors.Add($"{place}: {error}.");
         }
@@ -29,7 +30,8 @@ internal static partial class DocumentJob
         }
         else
         {
-            return WithoutUnsupportedBlocks(JobCanonical.Of(sent, region, string.IsNullOrEmpty(sent.Namespace) ? DefaultNamespace : sent.Namespace));
+            return WithoutUnsupportedBlocks(
+                JobCanonical.Of(sent, region, string.IsNullOrEmpty(sent.Namespace) ? DefaultNamespace : sent.Namespace));
         }
 
         return null;
@@ -48,6 +50,8 @@ internal static partial class DocumentJob
 
     // Earlier versions accepted any value within these blocks, so existing seeds can have values that are not valid. Such a member gets its
     // default.
-    [GeneratedRegex(@"\.(Services|Templates|Artifacts|Volumes|VolumeMounts|Scaling|ScalingPolicies|CSIPluginConfig|Actions|UI)\.", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"\.(Services|Templates|Artifacts|Volumes|VolumeMounts|Scaling|ScalingPolicies|CSIPluginConfig|Actions|UI)\.",
+        RegexOptions.ExplicitCapture)]
     private static partial Regex IsInLenientBlock();
 }

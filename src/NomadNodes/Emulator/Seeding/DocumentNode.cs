@@ -52,18 +52,26 @@ internal sealed class DocumentNode
     /// <param name="nodes">The nodes without these members. If some could not be read, the list is returned unchanged.</param>
     /// <param name="list">The documents of the nodes.</param>
     /// <param name="errors">Receives the validation errors.</param>
-    public static IReadOnlyList<Node> CompleteAll(IReadOnlyList<Node> nodes, JsonElement list, DocumentErrors errors) => nodes.Count == list.GetArrayLength()
-        ? [.. list.EnumerateArray().Select((element, i) => Complete(nodes[i], element, $"Nodes[{i}]", errors))]
-        : nodes;
+    public static IReadOnlyList<Node> CompleteAll(IReadOnlyList<Node> nodes, JsonElement list, DocumentErrors errors) =>
+        nodes.Count == list.GetArrayLength()
+            ? [.. list.EnumerateArray().Select((element, i) => Complete(nodes[i], element, $"Nodes[{i}]", errors))]
+            : nodes;
 
     private Node Complete(Node node) => node with
     {
-        HTTPAddr = node.HTTPAddr.Length == 0 && Address is { Length: > 0 } ? $"{(Address.Contains(':', StringComparison.Ordinal) ? $"[{Address}]" : Address)}:{HttpPort}" : node.HTTPAddr,
+        HTTPAddr = node.HTTPAddr.Length == 0 && Address is { Length: > 0 }
+            ? $"{(Address.Contains(':', StringComparison.Ordinal) ? $"[{Address}]" : Address)}:{HttpPort}"
+            : node.HTTPAddr,
         Attributes = Version is { Length: > 0 } version && node.Attributes?.ContainsKey(VersionAttribute) is not true
-            ? new Dictionary<string, string>(node.Attributes ?? new Dictionary<string, string>(), StringComparer.Ordinal) { [VersionAttribute] = version }
+            ? new Dictionary<string, string>(node.Attributes ?? new Dictionary<string, string>(), StringComparer.Ordinal)
+            {
+                [VersionAttribute] = version,
+            }
             : node.Attributes,
         DrainStrategy = node.DrainStrategy ?? (Drain is true ? new DrainStrategy() : null),
-        SchedulingEligibility = node.SchedulingEligibility.Length == 0 && Drain is true ? NodeEligibility.Ineligible : node.SchedulingEligibility,
+        SchedulingEligibility = node.SchedulingEligibility.Length == 0 && Drain is true
+            ? NodeEligibility.Ineligible
+            : node.SchedulingEligibility,
         NodeResources = node.NodeResources ?? Resources?.ToNodeResources(),
         ReservedResources = node.ReservedResources ?? Reserved?.ToReservedResources(),
     };
@@ -95,7 +103,9 @@ internal sealed class LegacyResources
         Disk = new NodeDiskResources { DiskMB = DiskMB },
         Networks = new NodeReservedNetworkResources
         {
-            ReservedHostPorts = string.Join(',', (Networks ?? []).SelectMany(network => network.ReservedPorts ?? []).Select(port => port.Value).Distinct()),
+            ReservedHostPorts = string.Join(
+                ',',
+                (Networks ?? []).SelectMany(network => network.ReservedPorts ?? []).Select(port => port.Value).Distinct()),
         },
     };
 }

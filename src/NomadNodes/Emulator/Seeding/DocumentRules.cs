@@ -56,7 +56,9 @@ internal static class DocumentRules
             return "Namespace: is missing or not a valid namespace name.";
         }
 
-        return id.Length == 0 || id.Contains(' ') || id.Contains('\0') ? "JobID: is missing, or contains a space or a null character." : null;
+        return id.Length == 0 || id.Contains(' ') || id.Contains('\0')
+            ? "JobID: is missing, or contains a space or a null character."
+            : null;
     }
 
     /// <summary>Returns the error of a variable, or null.</summary>

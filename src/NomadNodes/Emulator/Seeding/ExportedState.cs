@@ -106,27 +106,29 @@ internal static class ExportedState
         };
     }
 
-    private static ulong LastIndex<T>(IReadOnlyList<T>? records, Func<T, ulong> indexOf) => (records ?? []).Select(indexOf).DefaultIfEmpty().Max();
+    private static ulong LastIndex<T>(IReadOnlyList<T>? records, Func<T, ulong> indexOf) =>
+        (records ?? []).Select(indexOf).DefaultIfEmpty().Max();
 
     private static IReadOnlyList<T>? RecordsOrNull<TKey, T>(Table<TKey, T> table)
         where TKey : struct, IComparable<TKey>
         where T : class => table.Count > 0 ? Tables.RecordsOf(table) : null;
 
     /// <summary>One-time tokens are left out, because they are secrets that are valid only for minutes.</summary>
-    private static StateAcl? ToDocument(AclState acl) => acl.Policies.Index + acl.Tokens.Index + acl.Roles.Index + acl.AuthMethods.Index == 0 ? null : new()
-    {
-        BootstrapIndex = acl.BootstrapIndex,
-        PoliciesIndex = acl.Policies.Index,
-        TokensIndex = acl.Tokens.Index,
-        RolesIndex = acl.Roles.Index,
-        Policies = Tables.RecordsOf(acl.Policies),
-        Tokens = Tables.RecordsOf(acl.Tokens),
-        Roles = Tables.RecordsOf(acl.Roles),
-        AuthMethodsIndex = acl.AuthMethods.Index,
-        BindingRulesIndex = acl.BindingRules.Index,
-        AuthMethods = acl.AuthMethods.Index == 0 ? null : Tables.RecordsOf(acl.AuthMethods),
-        BindingRules = acl.BindingRules.Index == 0 ? null : Tables.RecordsOf(acl.BindingRules),
-    };
+    private static StateAcl? ToDocument(AclState acl) =>
+        acl.Policies.Index + acl.Tokens.Index + acl.Roles.Index + acl.AuthMethods.Index == 0 ? null : new()
+        {
+            BootstrapIndex = acl.BootstrapIndex,
+            PoliciesIndex = acl.Policies.Index,
+            TokensIndex = acl.Tokens.Index,
+            RolesIndex = acl.Roles.Index,
+            Policies = Tables.RecordsOf(acl.Policies),
+            Tokens = Tables.RecordsOf(acl.Tokens),
+            Roles = Tables.RecordsOf(acl.Roles),
+            AuthMethodsIndex = acl.AuthMethods.Index,
+            BindingRulesIndex = acl.BindingRules.Index,
+            AuthMethods = acl.AuthMethods.Index == 0 ? null : Tables.RecordsOf(acl.AuthMethods),
+            BindingRules = acl.BindingRules.Index == 0 ? null : Tables.RecordsOf(acl.BindingRules),
+        };
 
     private static TableSet WithAcl(TableSet tables, StateAcl acl) => tables
         .With(Schemas.AclPolicies, acl.Policies, acl.PoliciesIndex)

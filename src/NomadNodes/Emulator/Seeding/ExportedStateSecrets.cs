@@ -10,11 +10,15 @@ internal static class ExportedStateSecrets
     public static StateDocument Without(StateDocument document) => document with
     {
         Nodes = new ChangedList<Node>(document.Nodes ?? [], static node => node with { SecretID = "" }),
-        Variables = document.Variables is { } variables ? new ChangedList<Variable>(variables, static variable => variable with { Items = null }) : null,
+        Variables = document.Variables is { } variables
+            ? new ChangedList<Variable>(variables, static variable => variable with { Items = null })
+            : null,
         ACL = document.ACL is not { } acl ? null : acl with
         {
             Tokens = new ChangedList<ACLToken>(acl.Tokens ?? [], static token => token with { SecretID = "" }),
-            AuthMethods = acl.AuthMethods is { } methods ? new ChangedList<ACLAuthMethod>(methods, static method => WithSecretsOf(null, method)) : null,
+            AuthMethods = acl.AuthMethods is { } methods
+                ? new ChangedList<ACLAuthMethod>(methods, static method => WithSecretsOf(null, method))
+                : null,
         },
     };
 
@@ -30,21 +34,49 @@ internal static class ExportedStateSecrets
         string SecretOf(string? secret) => secret ?? newId().ToString("D");
         return document with
         {
-            Nodes = [.. (document.Nodes ?? []).Select(node => node.SecretID.Length > 0 ? node : node with { SecretID = SecretOf(known.Nodes.Find(UuidKey.Of(node.ID))?.Record.SecretID) })],
+            Nodes =
+            [
+                .. (document.Nodes ?? []).Select(node =>
+                    node.SecretID.Length > 0
+                        ? node
+                        : node with { SecretID = SecretOf(known.Nodes.Find(UuidKey.Of(node.ID))?.Record.SecretID) }),
+            ],
             Variables = document.Variables is not { } variables ? null :
-                [.. variables.Select(variable => variable.Items is not null ? variable : variable with { Items = known.Variables.Find(new VariableKey(variable.Namespace, variable.Path))?.Record.Items })],
+                [
+                    .. variables.Select(variable =>
+                        variable.Items is not null
+                            ? variable
+                            : variable with
+                            {
+                                Items = known.Variables.Find(new VariableKey(variable.Namespace, variable.Path))?.Record.Items,
+                            }),
+                ],
             ACL = document.ACL is not { } acl ? null : acl with
             {
-                AuthMethods = acl.AuthMethods is not { } methods ? null : [.. methods.Select(method => method.Config is { OIDCClientSecret: "", OIDCClientAssertion: null }
-                    ? WithSecretsOf(known.Acl.AuthMethods.Find(new TextKey(method.Name))?.Record, method) : method)],
-                Tokens = [.. (acl.Tokens ?? []).Select(token => token.SecretID.Length > 0 ? token : token with { SecretID = SecretOf(known.Acl.Tokens.Find(UuidKey.Of(token.AccessorID))?.Record.SecretID) })],
+                AuthMethods = acl.AuthMethods is not { } methods
+                    ? null
+                    : [.. methods.Select(method => method.Config is { OIDCClientSecret: "", OIDCClientAssertion: null }
+                        ? WithSecretsOf(known.Acl.AuthMethods.Find(new TextKey(method.Name))?.Record, method) : method)],
+                Tokens =
+                [
+                    .. (acl.Tokens ?? []).Select(token =>
+                        token.SecretID.Length > 0
+                            ? token
+                            : token with { SecretID = SecretOf(known.Acl.Tokens.Find(UuidKey.Of(token.AccessorID))?.Record.SecretID) }),
+                ],
             },
         };
     }
 
     private static ACLAuthMethod WithSecretsOf(ACLAuthMethod? known, ACLAuthMethod method) => method with
     {
-        Config = method.Config is { } config ? config with { OIDCClientSecret = known?.Config?.OIDCClientSecret ?? "", OIDCClientAssertion = known?.Config?.OIDCClientAssertion } : null,
+        Config = method.Config is { } config
+            ? config with
+            {
+                OIDCClientSecret = known?.Config?.OIDCClientSecret ?? "",
+                OIDCClientAssertion = known?.Config?.OIDCClientAssertion,
+            }
+            : null,
     };
 }
 

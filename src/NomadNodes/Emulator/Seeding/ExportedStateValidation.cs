@@ -16,8 +16,12 @@ internal static class ExportedStateValidation
         var pools = document.NodePools ?? [];
         return
         [
-            .. document.Fill is null ? Array.Empty<string>() : ["Fill: is only valid in a seed. Leave it out of an exported state, which has an Index."],
-            .. document.Fleet is null ? Array.Empty<string>() : ["Fleet: is only valid in a seed. Leave it out of an exported state, which has an Index."],
+            .. document.Fill is null
+                ? Array.Empty<string>()
+                : ["Fill: is only valid in a seed. Leave it out of an exported state, which has an Index."],
+            .. document.Fleet is null
+                ? Array.Empty<string>()
+                : ["Fleet: is only valid in a seed. Leave it out of an exported state, which has an Index."],
             .. Document.Validate(document).Errors.Select(error => error.ErrorMessage),
             .. NodePoolValidation.ValidateStored(pools),
             .. NodeValidation.ValidateStored(nodes),
@@ -47,7 +51,9 @@ internal static class ExportedStateValidation
 
         public DocumentValidator()
         {
-            RuleFor(document => document.Index).Must(index => index is > 0 and <= MaxIndex).WithMessage($"Index: {{PropertyValue}} is not between 1 and {MaxIndex}.");
+            RuleFor(document => document.Index)
+                .Must(index => index is > 0 and <= MaxIndex)
+                .WithMessage($"Index: {{PropertyValue}} is not between 1 and {MaxIndex}.");
             RuleFor(document => document.Identity).Must(identity => UuidKey.IsCanonical(identity?.ServerID ?? ""))
                 .WithMessage("Identity.ServerID: is missing or not a valid UUID.");
             RuleFor(document => document.Identity).Must(identity => UuidKey.IsCanonical(identity?.SigningKeyID ?? ""))
@@ -64,12 +70,15 @@ internal static class ExportedStateValidation
             LimitIndex(indexes => indexes.ScalingPolicies, nameof(StateTableIndexes.ScalingPolicies));
             LimitIndex(indexes => indexes.Services, nameof(StateTableIndexes.Services));
             LimitIndex(indexes => indexes.Plugins, nameof(StateTableIndexes.Plugins));
-            RuleFor(document => document.SchedulerConfiguration).Must((document, one) => IsStored(one?.CreateIndex, one?.ModifyIndex, document.Index))
+            RuleFor(document => document.SchedulerConfiguration)
+                .Must((document, one) => IsStored(one?.CreateIndex, one?.ModifyIndex, document.Index))
                 .WithMessage("SchedulerConfiguration: its indexes are not between 1 and the Index, the CreateIndex first.");
             RuleFor(document => document.SchedulerConfiguration)
-                .Must(one => one?.SchedulerAlgorithm is null or OperatorSchedulerConfiguration.Binpack or OperatorSchedulerConfiguration.Spread)
+                .Must(one =>
+                    one?.SchedulerAlgorithm is null or OperatorSchedulerConfiguration.Binpack or OperatorSchedulerConfiguration.Spread)
                 .WithMessage("SchedulerConfiguration.SchedulerAlgorithm: is not one of binpack, spread.");
-            RuleFor(document => document.AutopilotConfiguration).Must((document, one) => IsStored(one?.CreateIndex, one?.ModifyIndex, document.Index))
+            RuleFor(document => document.AutopilotConfiguration)
+                .Must((document, one) => IsStored(one?.CreateIndex, one?.ModifyIndex, document.Index))
                 .WithMessage("AutopilotConfiguration: its indexes are not between 1 and the Index, the CreateIndex first.");
             RuleForEach(document => document.Nodes).Must((document, node) => node.ModifyIndex <= (document.TableIndexes?.Nodes ?? MaxIndex))
                 .WithMessage("Nodes[{CollectionIndex}].ModifyIndex: is above TableIndexes.Nodes.");
@@ -77,7 +86,8 @@ internal static class ExportedStateValidation
                 .WithMessage("NodePools[{CollectionIndex}].ModifyIndex: is above the Index.");
         }
 
-        private static bool IsStored(ulong? create, ulong? modify, ulong? last) => create is null || (create > 0 && create <= modify && modify <= last);
+        private static bool IsStored(ulong? create, ulong? modify, ulong? last) =>
+            create is null || (create > 0 && create <= modify && modify <= last);
 
         private void RequireIndex(Func<StateTableIndexes, ulong?> member, string name) => RuleFor(document => document.TableIndexes)
             .Must((document, indexes) => indexes is not null && member(indexes) is { } index && index <= document.Index)

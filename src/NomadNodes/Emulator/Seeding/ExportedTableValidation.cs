@@ -28,19 +28,81 @@ internal static class ExportedTableValidation
         var known = jobs.Select(job => new JobKey(job.Namespace, job.ID)).ToHashSet();
         return
         [
-            .. Validate("Jobs", jobs, Schemas.Jobs.IndexesOf, indexes.Jobs, job => DocumentRules.JobError(job.Namespace, job.ID), job => (job.Namespace, job.ID)),
-            .. Validate("JobSummaries", document.JobSummaries, Schemas.JobSummaries.IndexesOf, indexes.JobSummaries, one => MissingJobError(one.JobID, one.Namespace, known), one => (one.Namespace, one.JobID)),
-            .. Validate("JobHistories", document.JobHistories, Schemas.JobHistories.IndexesOf, indexes.Jobs, one => MissingJobError(one.JobID, one.Namespace, known), one => (one.Namespace, one.JobID)),
-            .. Validate("JobSubmissions", document.JobSubmissions, Schemas.JobSubmissions.IndexesOf, document.Index, one => MissingJobError(one.JobID, one.Namespace, known), one => (one.Namespace, one.JobID)),
-            .. Validate("ScalingPolicies", document.ScalingPolicies, Schemas.ScalingPolicies.IndexesOf, indexes.ScalingPolicies, one => IdError(one.ID) ?? TargetError(one, known), one => one.ID),
-            .. Validate("ScalingEvents", document.ScalingEvents, Schemas.ScalingEvents.IndexesOf, document.Index, one => MissingJobError(one.JobID, one.Namespace, known), one => (one.Namespace, one.JobID)),
+            .. Validate(
+                "Jobs",
+                jobs,
+                Schemas.Jobs.IndexesOf,
+                indexes.Jobs,
+                job => DocumentRules.JobError(job.Namespace, job.ID),
+                job => (job.Namespace, job.ID)),
+            .. Validate(
+                "JobSummaries",
+                document.JobSummaries,
+                Schemas.JobSummaries.IndexesOf,
+                indexes.JobSummaries,
+                one => MissingJobError(one.JobID, one.Namespace, known),
+                one => (one.Namespace, one.JobID)),
+            .. Validate(
+                "JobHistories",
+                document.JobHistories,
+                Schemas.JobHistories.IndexesOf,
+                indexes.Jobs,
+                one => MissingJobError(one.JobID, one.Namespace, known),
+                one => (one.Namespace, one.JobID)),
+            .. Validate(
+                "JobSubmissions",
+                document.JobSubmissions,
+                Schemas.JobSubmissions.IndexesOf,
+                document.Index,
+                one => MissingJobError(one.JobID, one.Namespace, known),
+                one => (one.Namespace, one.JobID)),
+            .. Validate(
+                "ScalingPolicies",
+                document.ScalingPolicies,
+                Schemas.ScalingPolicies.IndexesOf,
+                indexes.ScalingPolicies,
+                one => IdError(one.ID) ?? TargetError(one, known),
+                one => one.ID),
+            .. Validate(
+                "ScalingEvents",
+                document.ScalingEvents,
+                Schemas.ScalingEvents.IndexesOf,
+                document.Index,
+                one => MissingJobError(one.JobID, one.Namespace, known),
+                one => (one.Namespace, one.JobID)),
             .. Validate("Services", document.Services, Schemas.Services.IndexesOf, indexes.Services, ServiceError, one => one.ID),
             .. Validate("Allocs", document.Allocs, Schemas.Allocs.IndexesOf, indexes.Allocs, AllocError, alloc => UuidKey.Of(alloc.ID)),
-            .. Validate("Evals", document.Evals, Schemas.Evals.IndexesOf, indexes.Evals, one => IdError(one.ID) ?? DocumentRules.JobError(one.Namespace, one.JobID), one => UuidKey.Of(one.ID)),
-            .. Validate("Deployments", document.Deployments, Schemas.Deployments.IndexesOf, indexes.Deployments, one => IdError(one.ID) ?? DocumentRules.JobError(one.Namespace, one.JobID), one => UuidKey.Of(one.ID)),
-            .. Validate("Namespaces", document.Namespaces, Schemas.Namespaces.IndexesOf, indexes.Namespaces, DocumentRules.NameError, ns => ns.Name),
-            .. document.Namespaces?.Any(ns => ns.Name == Namespace.Default) == false ? [$"Namespaces: '{Namespace.Default}' is missing. Every exported state contains it."] : Array.Empty<string>(),
-            .. Validate("Variables", document.Variables, Schemas.Variables.IndexesOf, indexes.Variables, DocumentRules.VariableError, Schemas.Variables.KeyOf),
+            .. Validate(
+                "Evals",
+                document.Evals,
+                Schemas.Evals.IndexesOf,
+                indexes.Evals,
+                one => IdError(one.ID) ?? DocumentRules.JobError(one.Namespace, one.JobID),
+                one => UuidKey.Of(one.ID)),
+            .. Validate(
+                "Deployments",
+                document.Deployments,
+                Schemas.Deployments.IndexesOf,
+                indexes.Deployments,
+                one => IdError(one.ID) ?? DocumentRules.JobError(one.Namespace, one.JobID),
+                one => UuidKey.Of(one.ID)),
+            .. Validate(
+                "Namespaces",
+                document.Namespaces,
+                Schemas.Namespaces.IndexesOf,
+                indexes.Namespaces,
+                DocumentRules.NameError,
+                ns => ns.Name),
+            .. document.Namespaces?.Any(ns => ns.Name == Namespace.Default) == false
+                ? [$"Namespaces: '{Namespace.Default}' is missing. Every exported state contains it."]
+                : Array.Empty<string>(),
+            .. Validate(
+                "Variables",
+                document.Variables,
+                Schemas.Variables.IndexesOf,
+                indexes.Variables,
+                DocumentRules.VariableError,
+                Schemas.Variables.KeyOf),
             .. document.ACL is { } acl ? ExportedAclValidation.Validate(acl, document.Index!.Value) : [],
         ];
     }
@@ -53,7 +115,12 @@ internal static class ExportedTableValidation
     /// <param name="errorOf">Gets the first error of a record, which begins with the name of a member, or null.</param>
     /// <param name="keyOf">Gets the key of a record that has no such error.</param>
     private static IEnumerable<string> Validate<T, TKey>(
-        string place, IReadOnlyList<T>? records, Func<T, (ulong Create, ulong Modify)> indexesOf, ulong? tableIndex, Func<T, string?> errorOf, Func<T, TKey> keyOf)
+        string place,
+        IReadOnlyList<T>? records,
+        Func<T, (ulong Create, ulong Modify)> indexesOf,
+        ulong? tableIndex,
+        Func<T, string?> errorOf,
+        Func<T, TKey> keyOf)
         where TKey : notnull
     {
         var first = new Dictionary<TKey, int>();
@@ -97,7 +164,9 @@ internal static class ExportedTableValidation
         IdError(alloc.ID)
         ?? (UuidKey.IsCanonical(alloc.NodeID) ? null : "NodeID: is missing or not a valid UUID.")
         ?? DocumentRules.JobError(alloc.Namespace, alloc.JobID)
-        ?? (alloc.Job is null ? "Job: is missing. In an exported state, every allocation contains the job version that was scheduled." : null);
+        ?? (alloc.Job is null
+            ? "Job: is missing. In an exported state, every allocation contains the job version that was scheduled."
+            : null);
 
     private static string? IdError(string id) => UuidKey.IsCanonical(id) ? null : "ID: is missing or not a valid UUID.";
 }

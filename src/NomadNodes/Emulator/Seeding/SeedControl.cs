@@ -15,5 +15,9 @@ internal static class SeedControl
         ControlDocs.Response("The names.", """{"Seeds": ["demo", "empty"], "Default": "demo"}"""));
 
     public static void MapSeeds(this IEndpointRouteBuilder control, ClusterServices cluster) =>
-        control.MapGet("/seeds", context => ControlJson.WriteAsync(context, new { Seeds = cluster.Emulator.Resets.SeedNames, Default = cluster.Emulator.Resets.DefaultSeed })).Describe(() => Doc);
+        control.MapGet(
+            "/seeds",
+            context => ControlJson.WriteAsync(
+                context,
+                new { Seeds = cluster.Emulator.Resets.SeedNames, Default = cluster.Emulator.Resets.DefaultSeed })).Describe(() => Doc);
 }

@@ -17,7 +17,8 @@ internal static class SeedJobs
     /// <param name="root">The seed.</param>
     /// <param name="allocs">The allocations of the seed. Jobs that only they contain are also read.</param>
     /// <param name="errors">Receives the validation errors.</param>
-    public static (IReadOnlyList<Job> Jobs, IReadOnlyList<Allocation> Allocs) Read(JsonElement root, IReadOnlyList<Allocation> allocs, DocumentErrors errors)
+    public static (IReadOnlyList<Job> Jobs, IReadOnlyList<Allocation> Allocs) Read(
+        JsonElement root, IReadOnlyList<Allocation> allocs, DocumentErrors errors)
     {
         List<Job> jobs = [];
         List<Allocation> all = [.. allocs];
@@ -77,7 +78,9 @@ internal static class SeedJobs
 
     private static Job? ReadJob(JsonElement element, string place, DocumentErrors errors)
     {
-        var region = IsPresent(element, nameof(Model.Job.Region), out var own) && own.ValueKind == JsonValueKind.String ? own.GetString()! : "";
+        var region = IsPresent(element, nameof(Model.Job.Region), out var own) && own.ValueKind == JsonValueKind.String
+            ? own.GetString()!
+            : "";
         return DocumentJob.Read(element, region.Length > 0 ? region : Region, place, errors);
     }
 
@@ -92,7 +95,8 @@ internal static class SeedJobs
     private static bool IsPresent(JsonElement element, string name, out JsonElement value)
     {
         value = default;
-        if (element.ValueKind == JsonValueKind.Object && CheckedJson.FindMember(element, name) is { ValueKind: not JsonValueKind.Null } found)
+        if (element.ValueKind == JsonValueKind.Object
+            && CheckedJson.FindMember(element, name) is { ValueKind: not JsonValueKind.Null } found)
         {
             value = found;
             return true;

@@ -50,12 +50,22 @@ internal static class SeedValidation
         var namespaces = (seed.Namespaces ?? []).Select(ns => ns.Name).Append(Namespace.Default).ToHashSet();
         List<string> errors =
         [
-            .. (seed.Namespaces ?? []).Select(DocumentRules.NameError).Select((error, i) => error is null ? null : $"Namespaces[{i}].{error}").OfType<string>(),
+            .. (seed.Namespaces ?? [])
+                .Select(DocumentRules.NameError)
+                .Select((error, i) => error is null ? null : $"Namespaces[{i}].{error}")
+                .OfType<string>(),
             .. (seed.Jobs ?? []).SelectMany((job, i) => Validate(job, jobs, pools, namespaces).Select(error => $"Jobs[{i}]{error}")),
         ];
         var nodes = (seed.Nodes ?? []).Where(node => UuidKey.IsCanonical(node.ID)).Select(node => UuidKey.Of(node.ID)).ToHashSet();
         var existing = new ExistingRecords(jobs.GetValueOrDefault, nodes.Contains, _ => false);
-        return [.. errors, .. RequestedAllocationRules.Validate([.. (seed.Allocs ?? []).Select(alloc => new RequestedAllocation(alloc))], existing, nameof(seed.Allocs))];
+        return
+        [
+            .. errors,
+            .. RequestedAllocationRules.Validate(
+                [.. (seed.Allocs ?? []).Select(alloc => new RequestedAllocation(alloc))],
+                existing,
+                nameof(seed.Allocs)),
+        ];
     }
 
     private static IEnumerable<string> Validate(Job job, Dictionary<JobKey, Job> known, HashSet<string> pools, HashSet<string> namespaces)
@@ -115,7 +125,8 @@ internal static class SeedValidation
 
             if (variable.CreateIndex + variable.ModifyIndex > 0)
             {
-                yield return $"Variables[{i}]: its indexes are only valid in an exported state, which has an Index. Leave them out of a seed.";
+                yield return $"Variables[{i}]: its indexes are only valid in an exported state, which has an Index. "
+                    + "Leave them out of a seed.";
             }
         }
     }
@@ -128,23 +139,33 @@ internal static class SeedAclValidation
     {
         var policies = acl.Policies ?? [];
         var roles = acl.Roles ?? [];
-        var hasIndexes = acl.BootstrapIndex + acl.PoliciesIndex + acl.TokensIndex + acl.RolesIndex + acl.AuthMethodsIndex + acl.BindingRulesIndex > 0;
+        var hasIndexes =
+            acl.BootstrapIndex + acl.PoliciesIndex + acl.TokensIndex + acl.RolesIndex + acl.AuthMethodsIndex + acl.BindingRulesIndex > 0;
         return
         [
-            .. hasIndexes ? ["ACL: its indexes are only valid in an exported state, which has an Index. Leave them out of a seed."] : Array.Empty<string>(),
+            .. hasIndexes
+                ? ["ACL: its indexes are only valid in an exported state, which has an Index. Leave them out of a seed."]
+                : Array.Empty<string>(),
             .. DocumentRules.DuplicatesIn(acl),
             .. policies.SelectMany((policy, i) => AclPolicyRules.Validate(policy).Select(error => $"ACL.Policies[{i}]: {error}.")),
             .. roles.SelectMany((role, i) => Validate(role, policies).Select(error => $"ACL.Roles[{i}]: {error}.")),
             .. (acl.Tokens ?? []).SelectMany((token, i) => Validate(token, roles).Select(error => $"ACL.Tokens[{i}]: {error}.")),
             .. DocumentRules.ValidateLogins(acl),
-            .. (acl.BindingRules ?? []).Select((rule, i) => (acl.AuthMethods ?? []).Any(method => method.Name == rule.AuthMethod) ? null : $"ACL.BindingRules[{i}]: '{rule.AuthMethod}' is not among the AuthMethods.").OfType<string>(),
+            .. (acl.BindingRules ?? [])
+                .Select((rule, i) =>
+                    (acl.AuthMethods ?? []).Any(method => method.Name == rule.AuthMethod)
+                        ? null
+                        : $"ACL.BindingRules[{i}]: '{rule.AuthMethod}' is not among the AuthMethods.")
+                .OfType<string>(),
         ];
     }
 
     private static IEnumerable<string> Validate(ACLRole role, IReadOnlyList<ACLPolicy> policies) =>
     [
         .. AclPolicyRules.Validate(role),
-        .. (role.Policies ?? []).Where(link => policies.All(policy => policy.Name != link.Name)).Select(link => $"the policy '{link.Name}' is not among the Policies"),
+        .. (role.Policies ?? [])
+            .Where(link => policies.All(policy => policy.Name != link.Name))
+            .Select(link => $"the policy '{link.Name}' is not among the Policies"),
     ];
 
     private static IEnumerable<string> Validate(ACLToken token, IReadOnlyList<ACLRole> roles)

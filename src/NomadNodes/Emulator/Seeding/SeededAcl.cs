@@ -46,20 +46,38 @@ internal static class SeededAcl
     private static void Put(WriteTransaction write, ACLRole role, Func<Guid> newId)
     {
         var index = write.NextIndex();
-        write.Acl.Roles.Put(role with { ID = IdOf(role.ID, newId), Hash = ACLHash.Of(role), CreateIndex = index, ModifyIndex = index }, index);
+        write.Acl.Roles.Put(
+            role with { ID = IdOf(role.ID, newId), Hash = ACLHash.Of(role), CreateIndex = index, ModifyIndex = index },
+            index);
     }
 
     private static void Put(WriteTransaction write, ACLAuthMethod method)
     {
         var index = write.NextIndex();
         var named = method.TokenNameFormat.Length > 0 ? method : method with { TokenNameFormat = ACLAuthMethod.DefaultTokenNameFormat };
-        write.Acl.AuthMethods.Put(named with { Hash = ACLHash.Of(named), CreateTime = write.Now, ModifyTime = write.Now, CreateIndex = index, ModifyIndex = index }, index);
+        write.Acl.AuthMethods.Put(
+            named with
+            {
+                Hash = ACLHash.Of(named),
+                CreateTime = write.Now,
+                ModifyTime = write.Now,
+                CreateIndex = index,
+                ModifyIndex = index,
+            },
+            index);
     }
 
     private static void Put(WriteTransaction write, ACLBindingRule rule, Func<Guid> newId)
     {
         var index = write.NextIndex();
-        var whole = rule with { ID = IdOf(rule.ID, newId), CreateTime = write.Now, ModifyTime = write.Now, CreateIndex = index, ModifyIndex = index };
+        var whole = rule with
+        {
+            ID = IdOf(rule.ID, newId),
+            CreateTime = write.Now,
+            ModifyTime = write.Now,
+            CreateIndex = index,
+            ModifyIndex = index,
+        };
         write.Acl.BindingRules.Put(whole with { Hash = ACLHash.Of(whole) }, index);
     }
 
@@ -92,14 +110,17 @@ internal static class SeededAcl
     /// <summary>Gets whether a link refers to the role by ID or name.</summary>
     public static bool IsLinkTo(ACLTokenRoleLink link, ACLRole role) => link.ID.Length > 0 ? link.ID == role.ID : link.Name == role.Name;
 
-    private static IReadOnlyList<ACLTokenRoleLink>? RolesOf(WriteTransaction write, ACLToken token) => token.Roles is not { Count: > 0 } links
-        ? null
-        : [.. links.Select(link => RoleOf(write, link)).Select(role => new ACLTokenRoleLink { ID = role.ID, Name = role.Name })];
+    private static IReadOnlyList<ACLTokenRoleLink>? RolesOf(WriteTransaction write, ACLToken token) =>
+        token.Roles is not { Count: > 0 } links
+            ? null
+            : [.. links.Select(link => RoleOf(write, link)).Select(role => new ACLTokenRoleLink { ID = role.ID, Name = role.Name })];
 
     private static ACLRole RoleOf(WriteTransaction write, ACLTokenRoleLink link)
     {
         var known = link.ID.Length > 0 ? write.Acl.Roles.Find(new TextKey(link.ID)) : AclRoleNames.Find(write.Acl.Roles.Rows(), link.Name);
-        return known ?? throw new InvalidOperationException($"The role '{link.ID}{link.Name}' of a token does not exist, although the seed was validated.");
+        return known
+            ?? throw new InvalidOperationException(
+                $"The role '{link.ID}{link.Name}' of a token does not exist, although the seed was validated.");
     }
 
     private static string IdOf(string given, Func<Guid> newId) => given.Length > 0 ? given : newId().ToString("D");

@@ -21,7 +21,13 @@ internal static class SeededState
     /// <param name="newId">The source of IDs and secrets that the seed leaves out.</param>
     /// <param name="settings">The settings of the server.</param>
     /// <param name="scheduler">The scheduler configuration, or null for Nomad's default.</param>
-    public static Snapshot Create(StateDocument seed, Snapshot previous, TimeProvider clock, Func<Guid> newId, ServerSettings settings, OperatorSchedulerConfiguration? scheduler = null)
+    public static Snapshot Create(
+        StateDocument seed,
+        Snapshot previous,
+        TimeProvider clock,
+        Func<Guid> newId,
+        ServerSettings settings,
+        OperatorSchedulerConfiguration? scheduler = null)
     {
         // An exported state is used unchanged, except that missing secrets are generated. This applies to a start and to a reset.
         if (seed.Index is not null)
@@ -38,7 +44,9 @@ internal static class SeededState
 
         foreach (var node in seed.Nodes ?? [])
         {
-            NodeRegistration.RegisterDescribed(write, RequestedNode.Complete(write, node, newId, seed.Fill is true, settings.Integrations, settings.Agent.Release));
+            NodeRegistration.RegisterDescribed(
+                write,
+                RequestedNode.Complete(write, node, newId, seed.Fill is true, settings.Integrations, settings.Agent.Release));
         }
 
         foreach (var node in FleetOf(seed.Fleet, newId, settings))
@@ -67,7 +75,8 @@ internal static class SeededState
     }
 
     /// <summary>Adds the default namespace, which the variables of a seed can leave out.</summary>
-    public static Variable WithNamespace(Variable variable) => variable.Namespace.Length > 0 ? variable : variable with { Namespace = Namespace.Default };
+    public static Variable WithNamespace(Variable variable) =>
+        variable.Namespace.Length > 0 ? variable : variable with { Namespace = Namespace.Default };
 
     private static IEnumerable<Node> FleetOf(SeedFleet? fleet, Func<Guid> newId, ServerSettings settings)
     {
@@ -78,7 +87,8 @@ internal static class SeededState
 
         var template = fleet.Template ?? new Node();
         template = fleet.NodePool.Length == 0 ? template : template with { NodePool = fleet.NodePool };
-        return Enumerable.Range(1, fleet.Count).Select(number => FleetNames.Create(number, template, newId, settings.Agent.Release, settings.Integrations));
+        return Enumerable.Range(1, fleet.Count)
+            .Select(number => FleetNames.Create(number, template, newId, settings.Agent.Release, settings.Integrations));
     }
 
     private static void PutJobs(WriteTransaction write, IReadOnlyList<Job> jobs, IReadOnlyList<Allocation> allocs, Func<Guid> newId)

@@ -16,9 +16,11 @@ internal static class StateDocumentReader
     /// <summary>The names of all members of the document.</summary>
     internal static readonly IReadOnlyList<string> Members =
     [
-        nameof(StateDocument.Index), nameof(StateDocument.Identity), nameof(StateDocument.TableIndexes), nameof(StateDocument.NodePools), nameof(StateDocument.Nodes),
+        nameof(StateDocument.Index), nameof(StateDocument.Identity),
+        nameof(StateDocument.TableIndexes), nameof(StateDocument.NodePools), nameof(StateDocument.Nodes),
         nameof(StateDocument.Fill), nameof(StateDocument.Fleet),
-        nameof(StateDocument.Jobs), nameof(StateDocument.JobSummaries), nameof(StateDocument.JobHistories), nameof(StateDocument.JobSubmissions),
+        nameof(StateDocument.Jobs), nameof(StateDocument.JobSummaries),
+        nameof(StateDocument.JobHistories), nameof(StateDocument.JobSubmissions),
         nameof(StateDocument.ScalingPolicies), nameof(StateDocument.ScalingEvents), nameof(StateDocument.Services),
         nameof(StateDocument.Allocs), nameof(StateDocument.Evals), nameof(StateDocument.Deployments),
         nameof(StateDocument.Namespaces), nameof(StateDocument.SchedulerConfiguration), nameof(StateDocument.AutopilotConfiguration),
@@ -66,7 +68,9 @@ internal static class StateDocumentReader
         var jobs = SeedJobs.Read(root, document.Allocs ?? [], errors);
         return document with
         {
-            Nodes = document.Nodes is null ? null : DocumentNode.CompleteAll(document.Nodes, CheckedJson.FindMember(root, nameof(StateDocument.Nodes))!.Value, errors),
+            Nodes = document.Nodes is null
+                ? null
+                : DocumentNode.CompleteAll(document.Nodes, CheckedJson.FindMember(root, nameof(StateDocument.Nodes))!.Value, errors),
             Jobs = jobs.Jobs,
             Allocs = jobs.Allocs,
         };

@@ -64,7 +64,8 @@ internal sealed record AdvertisedAddresses
     public static string Join(string? advertised, string host, int port)
     {
         var name = advertised ?? host;
-        var hasPort = name.LastIndexOf(':') is var colon and > 0 && (name[colon - 1] == ']' || name.IndexOf(':', StringComparison.Ordinal) == colon);
+        var hasPort = name.LastIndexOf(':') is var colon and > 0
+            && (name[colon - 1] == ']' || name.IndexOf(':', StringComparison.Ordinal) == colon);
         if (hasPort)
         {
             return name;

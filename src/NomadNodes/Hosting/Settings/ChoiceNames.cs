@@ -12,7 +12,9 @@ internal static class ChoiceNames
 
     /// <summary>Returns null if the text is not the name of a value.</summary>
     public static object? Parse(Type type, string text) =>
-        Array.Find(Enum.GetNames(type), name => name.Equals(text, StringComparison.OrdinalIgnoreCase)) is { } name ? Enum.Parse(type, name) : null;
+        Array.Find(Enum.GetNames(type), name => name.Equals(text, StringComparison.OrdinalIgnoreCase)) is { } name
+            ? Enum.Parse(type, name)
+            : null;
 
     /// <summary>Gets the validation error for a text that is not the name of a value.</summary>
     public static string ErrorFor(Type type, string place, string text) => Suggestion.NotOneOf(place, text, Of(type));

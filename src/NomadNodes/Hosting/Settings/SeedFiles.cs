@@ -9,7 +9,8 @@ internal static class SeedFiles
     private const string Extension = ".json";
 
     /// <summary>Gets the names that a reset can use. Built-in seeds come first.</summary>
-    public static IReadOnlyList<string> NamesFor(ServerSettings settings) => [Demo, Empty, .. InFolder(settings.Seeds.Directory).Keys.Order(StringComparer.Ordinal)];
+    public static IReadOnlyList<string> NamesFor(ServerSettings settings) =>
+        [Demo, Empty, .. InFolder(settings.Seeds.Directory).Keys.Order(StringComparer.Ordinal)];
 
     public static bool IsBuiltIn(string name) => name is Demo or Empty;
 
@@ -21,7 +22,8 @@ internal static class SeedFiles
         InFolder(settings.Seeds.Directory).GetValueOrDefault(name) ?? (name == settings.Seed && File.Exists(name) ? name : null);
 
     /// <summary>Gets the files that cannot be used, because a built-in seed has the same name.</summary>
-    public static IEnumerable<(string Name, string Path)> HiddenFiles(ServerSettings settings) => AllIn(settings.Seeds.Directory).Where(file => IsBuiltIn(file.Name));
+    public static IEnumerable<(string Name, string Path)> HiddenFiles(ServerSettings settings) =>
+        AllIn(settings.Seeds.Directory).Where(file => IsBuiltIn(file.Name));
 
     // The name is compared with the existing files, so that it cannot refer to a file outside the folder. The folder is read each time,
     // because its files can change.

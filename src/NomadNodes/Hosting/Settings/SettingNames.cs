@@ -36,7 +36,9 @@ internal static class SettingNames
         }
 
         var section = SectionOf(path);
-        var candidates = settings.Any(setting => IsIn(setting, section)) ? settings.Where(setting => IsIn(setting, section)).ToList() : settings;
+        var candidates = settings.Any(setting => IsIn(setting, section))
+            ? settings.Where(setting => IsIn(setting, section)).ToList()
+            : settings;
         var last = Suggestion.Nearest(LastPart(path), candidates.Select(LastPart));
         return last is null ? null : candidates.First(setting => LastPart(setting) == last);
     }
@@ -44,7 +46,8 @@ internal static class SettingNames
     /// <summary>Gets the section with its colon, or an empty string.</summary>
     private static string SectionOf(string name) => name[..(name.IndexOf(':', StringComparison.Ordinal) + 1)];
 
-    private static bool IsIn(string setting, string section) => section.Length > 0 && setting.StartsWith(section, StringComparison.OrdinalIgnoreCase);
+    private static bool IsIn(string setting, string section) =>
+        section.Length > 0 && setting.StartsWith(section, StringComparison.OrdinalIgnoreCase);
 
     private static string LastPart(string name) => name[(name.LastIndexOf(':') + 1)..];
 }

@@ -8,7 +8,8 @@ public static class SettingsBinder
     /// <summary>
     /// Binds a configuration. Returns the settings and the validation errors. If there are errors, the settings must not be used.
     /// </summary>
-    public static (ServerSettings Settings, IReadOnlyList<string> Faults) Bind(IConfiguration configuration) => Bind(new SettingsReader(configuration));
+    public static (ServerSettings Settings, IReadOnlyList<string> Faults) Bind(IConfiguration configuration) =>
+        Bind(new SettingsReader(configuration));
 
     /// <summary>Gets the sorted names of all settings.</summary>
     internal static IReadOnlyList<string> Names()

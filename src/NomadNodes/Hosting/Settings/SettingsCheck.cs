@@ -31,15 +31,25 @@ public static class SettingsCheck
         }
 
         var http = settings.Http;
-        Expect(ParseAddress(http.Address) is not null, $"Http:Address: '{http.Address}' is not an IP address (such as 127.0.0.1, 0.0.0.0, ::1) or localhost.");
+        Expect(
+            ParseAddress(http.Address) is not null,
+            $"Http:Address: '{http.Address}' is not an IP address (such as 127.0.0.1, 0.0.0.0, ::1) or localhost.");
         Expect(http.Port is >= 0 and <= 65535, $"Http:Port: {http.Port} is not between 0 (any free port) and 65535.");
         Expect(http.MaxBodyBytes > 0, $"Http:Limits:MaxBodyBytes: {http.MaxBodyBytes} is too small. Use 1 or more.");
         Expect(http.MaxConnections > 0, $"Http:Limits:MaxConnections: {http.MaxConnections} is too small. Use 1 or more.");
         var tls = http.Tls;
-        Expect((tls.CertFile.Length > 0) == (tls.KeyFile.Length > 0), "Http:Tls:CertFile, Http:Tls:KeyFile: only one is set. Set both, or neither.");
-        Expect(!tls.VerifyClient || (tls.CertFile.Length > 0 && tls.CaFile.Length > 0), "Http:Tls:VerifyClient: needs Http:Tls:CertFile and Http:Tls:CaFile.");
-        Expect(settings.Events.BufferSize is > 0 and <= MaxEventBuffer, $"Events:BufferSize: {settings.Events.BufferSize} is not between 1 and {MaxEventBuffer}.");
-        Expect(settings.Journal.Capacity is >= 0 and <= MaxJournal, $"Journal:Capacity: {settings.Journal.Capacity} is not between 0 (no journal) and {MaxJournal}.");
+        Expect(
+            (tls.CertFile.Length > 0) == (tls.KeyFile.Length > 0),
+            "Http:Tls:CertFile, Http:Tls:KeyFile: only one is set. Set both, or neither.");
+        Expect(
+            !tls.VerifyClient || (tls.CertFile.Length > 0 && tls.CaFile.Length > 0),
+            "Http:Tls:VerifyClient: needs Http:Tls:CertFile and Http:Tls:CaFile.");
+        Expect(
+            settings.Events.BufferSize is > 0 and <= MaxEventBuffer,
+            $"Events:BufferSize: {settings.Events.BufferSize} is not between 1 and {MaxEventBuffer}.");
+        Expect(
+            settings.Journal.Capacity is >= 0 and <= MaxJournal,
+            $"Journal:Capacity: {settings.Journal.Capacity} is not between 0 (no journal) and {MaxJournal}.");
         var seeds = settings.Seeds.Directory;
         Expect(seeds.Length == 0 || Directory.Exists(seeds), $"Seeds:Directory: the directory '{seeds}' does not exist.");
         if (!SeedFiles.IsBuiltIn(settings.Seed) && SeedFiles.PathOrNull(settings, settings.Seed) is null)
@@ -50,22 +60,34 @@ public static class SettingsCheck
         }
 
         Expect(settings.Control.MaxSnapshots >= 0, $"Control:MaxSnapshots: {settings.Control.MaxSnapshots} is negative. Use 0 or more.");
-        Expect(settings.Control.MaxClusters is >= 0 and <= MaxClusters, $"Control:MaxClusters: {settings.Control.MaxClusters} is not between 0 and {MaxClusters}.");
+        Expect(
+            settings.Control.MaxClusters is >= 0 and <= MaxClusters,
+            $"Control:MaxClusters: {settings.Control.MaxClusters} is not between 0 and {MaxClusters}.");
         Expect(settings.Simulation.DrainDelay >= TimeSpan.Zero, "Simulation:DrainDelay: is negative. Use 0s or more.");
         var simulation = settings.Simulation;
-        Expect(simulation.SchedulingDelay >= TimeSpan.Zero && simulation.SchedulingDelay <= MaxSchedulingDelay, $"Simulation:SchedulingDelay: is not between 0s and {MaxSchedulingDelay.TotalSeconds}s.");
+        Expect(
+            simulation.SchedulingDelay >= TimeSpan.Zero && simulation.SchedulingDelay <= MaxSchedulingDelay,
+            $"Simulation:SchedulingDelay: is not between 0s and {MaxSchedulingDelay.TotalSeconds}s.");
         Expect(simulation.StartDelay >= TimeSpan.Zero, "Simulation:StartDelay: is negative. Use 0s or more.");
         Expect(simulation.HealthyDelay >= TimeSpan.Zero, "Simulation:HealthyDelay: is negative. Use 0s or more.");
         Expect(simulation.StopDelay >= TimeSpan.Zero, "Simulation:StopDelay: is negative. Use 0s or more.");
         Expect(simulation.BatchDuration >= TimeSpan.Zero, "Simulation:BatchDuration: is negative. Use 0s or more.");
         Expect(simulation.Jitter is >= 0 and <= 10, $"Simulation:Jitter: {simulation.Jitter} is not between 0 and 10.");
-        Expect(simulation.MinHeartbeatTtl > TimeSpan.Zero && simulation.MinHeartbeatTtl <= MaxHeartbeatTime, $"Simulation:MinHeartbeatTtl: is not above 0 and at most {MaxHeartbeatTime.TotalHours}h.");
-        Expect(simulation.HeartbeatGrace >= TimeSpan.Zero && simulation.HeartbeatGrace <= MaxHeartbeatTime, $"Simulation:HeartbeatGrace: is not between 0s and {MaxHeartbeatTime.TotalHours}h.");
+        Expect(
+            simulation.MinHeartbeatTtl > TimeSpan.Zero && simulation.MinHeartbeatTtl <= MaxHeartbeatTime,
+            $"Simulation:MinHeartbeatTtl: is not above 0 and at most {MaxHeartbeatTime.TotalHours}h.");
+        Expect(
+            simulation.HeartbeatGrace >= TimeSpan.Zero && simulation.HeartbeatGrace <= MaxHeartbeatTime,
+            $"Simulation:HeartbeatGrace: is not between 0s and {MaxHeartbeatTime.TotalHours}h.");
         Expect(simulation.MaxHeartbeatsPerSecond >= MinHeartbeatRate, $"Simulation:MaxHeartbeatsPerSecond: is below {MinHeartbeatRate}.");
         Expect(IsScale(settings.Clock.Scale), $"Clock:Scale: {settings.Clock.Scale} is not {ScaleRange}.");
-        Expect(settings.Clock.Start >= EarliestTime && settings.Clock.Start < LatestTime, $"Clock:Start: is not between {EarliestTime:yyyy} and {LatestTime:yyyy}.");
+        Expect(
+            settings.Clock.Start >= EarliestTime && settings.Clock.Start < LatestTime,
+            $"Clock:Start: is not between {EarliestTime:yyyy} and {LatestTime:yyyy}.");
         var client = settings.Client;
-        Expect(client.NodePool.Length == 0 || (NodePoolName.IsValid(client.NodePool) && client.NodePool != NodePool.All), $"Client:NodePool: '{client.NodePool}' is not a node pool that can hold nodes.");
+        Expect(
+            client.NodePool.Length == 0 || (NodePoolName.IsValid(client.NodePool) && client.NodePool != NodePool.All),
+            $"Client:NodePool: '{client.NodePool}' is not a node pool that can hold nodes.");
         foreach (var pair in client.Meta)
         {
             Expect(pair.IndexOf('=', StringComparison.Ordinal) > 0, $"Client:Meta: '{pair}' is not valid. Write key=value, as in rack=r1.");
@@ -74,7 +96,9 @@ public static class SettingsCheck
         Expect(settings.Agent.Name.Length > 0, "Agent:Name: is empty. Give it a value.");
         Expect(settings.Agent.Region.Length > 0, "Agent:Region: is empty. Give it a value.");
         Expect(settings.Agent.Datacenter.Length > 0, "Agent:Datacenter: is empty. Give it a value.");
-        Expect(SoftwareVersion.Parse(settings.Agent.Version, strict: true) is { GivenSegments: 3 }, $"Agent:Version: '{settings.Agent.Version}' is not a version such as 1.10.5 or {NomadVersion.Text}.");
+        Expect(
+            SoftwareVersion.Parse(settings.Agent.Version, strict: true) is { GivenSegments: 3 },
+            $"Agent:Version: '{settings.Agent.Version}' is not a version such as 1.10.5 or {NomadVersion.Text}.");
         return errors;
     }
 
@@ -89,5 +113,6 @@ public static class SettingsCheck
 
     /// <summary>Returns null if the text is neither an IP address nor localhost.</summary>
     internal static IPAddress? ParseAddress(string text) =>
-        text.Equals("localhost", StringComparison.OrdinalIgnoreCase) ? IPAddress.Loopback : IPAddress.TryParse(text, out var address) ? address : null;
+        text.Equals("localhost", StringComparison.OrdinalIgnoreCase) ? IPAddress.Loopback
+            : IPAddress.TryParse(text, out var address) ? address : null;
 }

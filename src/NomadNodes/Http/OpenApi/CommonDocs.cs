@@ -9,8 +9,14 @@ internal static class CommonDocs
 {
     private static readonly IReadOnlyList<ParameterDoc> Read =
     [
-        ParameterDoc.Number("index", "Wait until the index of the response is greater than this value. With 0 or without it, the request returns immediately.", "42"),
-        ParameterDoc.Text("wait", "The maximum time to wait as a Go duration. A random time of up to 1/16 is added. The default and the maximum are 5m.", "60s"),
+        ParameterDoc.Number(
+            "index",
+            "Wait until the index of the response is greater than this value. With 0 or without it, the request returns immediately.",
+            "42"),
+        ParameterDoc.Text(
+            "wait",
+            "The maximum time to wait as a Go duration. A random time of up to 1/16 is added. The default and the maximum are 5m.",
+            "60s"),
         ParameterDoc.Switch("stale", "Allow any server to respond. This server always has the latest state.", "true"),
         ParameterDoc.Text("region", "The region of the request. Only the server's own region is known.", "global"),
         ParameterDoc.Text("namespace", "Accepted, but without effect here.", "default"),
@@ -28,9 +34,18 @@ internal static class CommonDocs
 
     public static readonly IReadOnlyList<ParameterDoc> Page =
     [
-        ParameterDoc.Number("per_page", "The maximum number of elements in the response. Without it or with 0, the response contains all elements.", "5"),
-        ParameterDoc.Text("next_token", "The first element of the page: the X-Nomad-Nexttoken header of the previous page.", "fb2170a8-257d-3c64-b14d-bc06cc94e34c"),
-        ParameterDoc.Text("filter", "A filter expression for the stored objects. docs/filter-language.md describes the language.", "Status == \"ready\""),
+        ParameterDoc.Number(
+            "per_page",
+            "The maximum number of elements in the response. Without it or with 0, the response contains all elements.",
+            "5"),
+        ParameterDoc.Text(
+            "next_token",
+            "The first element of the page: the X-Nomad-Nexttoken header of the previous page.",
+            "fb2170a8-257d-3c64-b14d-bc06cc94e34c"),
+        ParameterDoc.Text(
+            "filter",
+            "A filter expression for the stored objects. docs/filter-language.md describes the language.",
+            "Status == \"ready\""),
         ParameterDoc.Text("reverse", "If the value is true, the order is reversed. Some lists ignore it.", "true"),
     ];
 
@@ -62,7 +77,10 @@ internal static class CommonDocs
     ];
 
     private static ParameterDoc Token =>
-        ParameterDoc.Header("X-Nomad-Token", "The secret of an ACL token. Authorization: Bearer is also accepted. It is not used if ACLs are disabled (Acl:Enabled).", "");
+        ParameterDoc.Header(
+            "X-Nomad-Token",
+            "The secret of an ACL token. Authorization: Bearer is also accepted. It is not used if ACLs are disabled (Acl:Enabled).",
+            "");
 
     /// <summary>The response if ACLs are enabled and the token is not valid or does not have the permission.</summary>
     private static ResponseDoc Denied => Error("The token is not valid or does not have the permission", AclErrors.PermissionDenied);

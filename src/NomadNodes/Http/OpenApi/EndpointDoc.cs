@@ -46,11 +46,14 @@ internal sealed record ParameterDoc(string Name, string In, string Type, string 
 
     public static ParameterDoc Text(string name, string description, string example) => new(name, "query", "string", description, example);
 
-    public static ParameterDoc Number(string name, string description, string example) => new(name, "query", "integer", description, example);
+    public static ParameterDoc Number(string name, string description, string example) =>
+        new(name, "query", "integer", description, example);
 
-    public static ParameterDoc Switch(string name, string description, string example) => new(name, "query", "boolean", description, example);
+    public static ParameterDoc Switch(string name, string description, string example) =>
+        new(name, "query", "boolean", description, example);
 
-    public static ParameterDoc Header(string name, string description, string example) => new(name, "header", "string", description, example);
+    public static ParameterDoc Header(string name, string description, string example) =>
+        new(name, "header", "string", description, example);
 }
 
 /// <summary>A request body in JSON.</summary>
@@ -75,7 +78,8 @@ internal sealed record ResponseDoc(int Status, string Description, string Conten
     public static ResponseDoc Read(string description, Example example, params HeaderDoc[] more) =>
         new(200, description, Json, example) { Headers = [.. HeaderDoc.ReadMeta, .. more] };
 
-    public static ResponseDoc Written(string description, Example example) => new(200, description, Json, example) { Headers = [HeaderDoc.Index] };
+    public static ResponseDoc Written(string description, Example example) =>
+        new(200, description, Json, example) { Headers = [HeaderDoc.Index] };
 
     public static ResponseDoc WrittenEmpty(string description) => new(200, description, "", "") { Headers = [HeaderDoc.Index] };
 
@@ -85,7 +89,8 @@ internal sealed record ResponseDoc(int Status, string Description, string Conten
 /// <summary>The description of a response header.</summary>
 internal sealed record HeaderDoc(string Name, string Description, string Example)
 {
-    public static readonly HeaderDoc Index = new("X-Nomad-Index", "The index of the data in the response. After a write, it is the index of the write.", "42");
+    public static readonly HeaderDoc Index =
+        new("X-Nomad-Index", "The index of the data in the response. After a write, it is the index of the write.", "42");
 
     public static readonly HeaderDoc NextToken = new(
         "X-Nomad-Nexttoken", "The token of the next page, if there is one.", "fb2170a8-257d-3c64-b14d-bc06cc94e34c");

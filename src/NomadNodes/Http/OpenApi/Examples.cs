@@ -26,7 +26,10 @@ internal static class Examples
         },
         Meta = new Dictionary<string, string> { ["rack"] = "r1" },
         Links = new Dictionary<string, string> { ["consul"] = "dc1.nomad-4" },
-        Drivers = new Dictionary<string, DriverInfo> { ["docker"] = new() { Detected = true, Healthy = true, HealthDescription = "Healthy" } },
+        Drivers = new Dictionary<string, DriverInfo>
+        {
+            ["docker"] = new() { Detected = true, Healthy = true, HealthDescription = "Healthy" },
+        },
         NodeResources = new NodeResources
         {
             Cpu = new() { CpuShares = 4000, TotalCpuCores = 2, ReservableCpuCores = [0, 1] },
@@ -57,7 +60,10 @@ internal static class Examples
     public static Example Node { get; } = Text(SampleNode);
 
     public static Example NodeList { get; } = new Example(
-        Encoding.UTF8.GetString(WireBytes.Of(SampleNode, static (w, node) => NodeStub.Write(w, node, NodeListFields.Resources | NodeListFields.OS))), typeof(NodeStub), "NodeListStub").AsList();
+        Encoding.UTF8.GetString(
+            WireBytes.Of(SampleNode, static (w, node) => NodeStub.Write(w, node, NodeListFields.Resources | NodeListFields.OS))),
+        typeof(NodeStub),
+        "NodeListStub").AsList();
 
     public static Example Pool { get; } = Text(SamplePool with { Hash = NodePoolHash.Compute(SamplePool) });
 
@@ -77,9 +83,11 @@ internal static class Examples
 
     public static Example PurgeResponse { get; } = Text(new NodeUpdateResponse { NodeModifyIndex = 42, Index = 42 });
 
-    public static Example JobRegisterResponse { get; } = Text(new JobRegisterResponse("6def11bb-dc42-fe67-cd72-bb0134f0ee8d", 42, 42, "", 42));
+    public static Example JobRegisterResponse { get; } =
+        Text(new JobRegisterResponse("6def11bb-dc42-fe67-cd72-bb0134f0ee8d", 42, 42, "", 42));
 
-    public static Example JobDeregisterResponse { get; } = Text(new JobDeregisterResponse("6def11bb-dc42-fe67-cd72-bb0134f0ee8d", 42, 42, 42));
+    public static Example JobDeregisterResponse { get; } =
+        Text(new JobDeregisterResponse("6def11bb-dc42-fe67-cd72-bb0134f0ee8d", 42, 42, 42));
 
     private static Example Text<T>(T record)
         where T : IWireForm => new(Encoding.UTF8.GetString(WireBytes.Of(record)), typeof(T));

@@ -22,7 +22,8 @@ internal static class ConnectTasks
     public static bool HasSidecar(Service service) => service.Connect?.Map("SidecarService") is not null;
 
     /// <summary>Gets whether the group has its own network, which proxies need.</summary>
-    public static bool HasOwnNetwork(TaskGroup group) => NetworkMode(group) is var mode && (mode == "bridge" || mode.StartsWith("cni/", StringComparison.Ordinal));
+    public static bool HasOwnNetwork(TaskGroup group) =>
+        NetworkMode(group) is var mode && (mode == "bridge" || mode.StartsWith("cni/", StringComparison.Ordinal));
 
     public static string NetworkMode(TaskGroup group) => group.Networks is [var first, ..] ? first.Mode : "";
 
@@ -81,7 +82,8 @@ internal static class ConnectTasks
             ["image"] = isSidecar ? "${meta.connect.sidecar_image}" : "${meta.connect.gateway_image}",
             ["args"] = new List<object?>
             {
-                "-c", "${NOMAD_SECRETS_DIR}/envoy_bootstrap.json", "-l", "${meta.connect.log_level}", "--concurrency", "${meta.connect.proxy_concurrency}", "--disable-hot-restart",
+                "-c", "${NOMAD_SECRETS_DIR}/envoy_bootstrap.json", "-l", "${meta.connect.log_level}",
+                "--concurrency", "${meta.connect.proxy_concurrency}", "--disable-hot-restart",
             },
         };
         task.Lifecycle = isSidecar ? new() { Hook = "prestart", Sidecar = true } : null;

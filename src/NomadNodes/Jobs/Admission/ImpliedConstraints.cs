@@ -6,14 +6,22 @@ namespace NomadNodes.Jobs;
 internal static class ImpliedConstraints
 {
     private static readonly Constraint Vault = new() { LTarget = "${attr.vault.version}", Operand = "is_set" };
-    private static readonly Constraint ServiceDiscovery = new() { LTarget = "${attr.nomad.service_discovery}", RTarget = "true", Operand = "=" };
+    private static readonly Constraint ServiceDiscovery = new()
+    {
+        LTarget = "${attr.nomad.service_discovery}",
+        RTarget = "true",
+        Operand = "=",
+    };
     private static readonly Constraint ServiceChecks = AtLeast("nomad.version", "1.4.0");
     private static readonly Constraint Consul = AtLeast("consul.version", "1.8.0");
     private static readonly Constraint Identities = AtLeast("nomad.version", "1.7.0-a");
 
     // The CNI plugins of a bridge network.
     private static readonly Constraint[] Bridge =
-        [.. new[] { "bridge", "firewall", "host-local", "loopback", "portmap" }.Select(plugin => AtLeast("plugins.cni.version." + plugin, "0.4.0"))];
+    [
+        .. new[] { "bridge", "firewall", "host-local", "loopback", "portmap" }
+            .Select(plugin => AtLeast("plugins.cni.version." + plugin, "0.4.0")),
+    ];
 
     /// <summary>
     /// Adds the constraints after those of the group, except existing ones, so that a job that was read can be sent back.
@@ -67,10 +75,15 @@ internal static class ImpliedConstraints
     }
 
     private static IEnumerable<string> SignalsOf(JobTask task) =>
-        [task.KillSignal, SignalOf(task.Vault), .. (task.Templates ?? []).Where(template => template.ChangeMode == "signal").Select(template => template.ChangeSignal)];
+    [
+        task.KillSignal,
+        SignalOf(task.Vault),
+        .. (task.Templates ?? []).Where(template => template.ChangeMode == "signal").Select(template => template.ChangeSignal),
+    ];
 
     private static string SignalOf(AnyValue? vault) =>
         vault?.Member("ChangeMode") is "signal" && vault.Member("ChangeSignal") is string signal ? signal.ToUpperInvariant() : "";
 
-    private static Constraint AtLeast(string attribute, string version) => new() { LTarget = $"${{attr.{attribute}}}", RTarget = ">= " + version, Operand = "semver" };
+    private static Constraint AtLeast(string attribute, string version) =>
+        new() { LTarget = $"${{attr.{attribute}}}", RTarget = ">= " + version, Operand = "semver" };
 }

@@ -17,7 +17,8 @@ internal static class ArtifactCanonical
             GetterHeaders = OpaqueValues.Texts(sent.GetterHeaders),
             GetterMode = mode,
             GetterInsecure = sent.GetterInsecure,
-            RelativeDest = sent.RelativeDest.Length > 0 ? sent.RelativeDest : mode == TaskArtifact.File ? Folder + FileName(sent.GetterSource) : Folder,
+            RelativeDest = sent.RelativeDest.Length > 0 ? sent.RelativeDest
+                : mode == TaskArtifact.File ? Folder + FileName(sent.GetterSource) : Folder,
             Chown = sent.Chown,
         };
     }

@@ -3,8 +3,8 @@ using NomadNodes.Model;
 namespace NomadNodes.Jobs;
 
 /// <summary>
-/// The members of a block that is stored as an <see cref="AnyValue"/>. Some tools leave out what is empty and others write it out; both must
-/// give the same job.
+/// The members of a block that is stored as an <see cref="AnyValue"/>. Some tools leave out what is empty and others write it out; both
+/// must give the same job.
 /// </summary>
 /// <param name="members">
 /// Each name with its default. A <see cref="BlockDefaults"/> in place of the default describes an inner block, or each block of a list.
@@ -14,7 +14,8 @@ internal sealed class BlockDefaults(params (string Name, object? Default)[] memb
     /// <summary>Gets whether an inner block that was left out is stored with its defaults, instead of null.</summary>
     public bool IsImplied { get; init; }
 
-    public AnyValue? Of(Dictionary<string, object?>? sent) => OpaqueValues.OfTyped(sent) is { } block ? new AnyValue(Fill(block.Value)) : null;
+    public AnyValue? Of(Dictionary<string, object?>? sent) =>
+        OpaqueValues.OfTyped(sent) is { } block ? new AnyValue(Fill(block.Value)) : null;
 
     private object? Fill(object? sent) => sent switch
     {
@@ -42,5 +43,6 @@ internal sealed class BlockDefaults(params (string Name, object? Default)[] memb
         return filled;
     }
 
-    private static bool IsEmpty(object? value) => value is null or "" or List<object?> { Count: 0 } or Dictionary<string, object?> { Count: 0 };
+    private static bool IsEmpty(object? value) =>
+        value is null or "" or List<object?> { Count: 0 } or Dictionary<string, object?> { Count: 0 };
 }

@@ -30,7 +30,8 @@ internal static class ConnectCanonical
         ("TransparentProxy", Block),
         ("Config", null));
 
-    private static readonly BlockDefaults SidecarService = new(("Tags", null), ("Port", ""), ("Proxy", Proxy), ("DisableDefaultTCPCheck", false), ("Meta", null));
+    private static readonly BlockDefaults SidecarService =
+        new(("Tags", null), ("Port", ""), ("Proxy", Proxy), ("DisableDefaultTCPCheck", false), ("Meta", null));
 
     private static readonly BlockDefaults SidecarTask = new(
         ("Name", ""),
@@ -47,7 +48,8 @@ internal static class ConnectCanonical
 
     private static readonly BlockDefaults Gateway = new(("Proxy", Block), ("Ingress", Block), ("Terminating", Block), ("Mesh", Block));
 
-    private static readonly BlockDefaults Connect = new(("Native", false), ("SidecarService", SidecarService), ("SidecarTask", SidecarTask), ("Gateway", Gateway));
+    private static readonly BlockDefaults Connect =
+        new(("Native", false), ("SidecarService", SidecarService), ("SidecarTask", SidecarTask), ("Gateway", Gateway));
 
     public static AnyValue? Of(Dictionary<string, object?>? sent) => Connect.Of(sent);
 }

@@ -12,13 +12,15 @@ internal static class OpaqueValues
     private const double LargestWhole = 1L << 53;
 
     /// <summary>Converts a value for which Nomad has a type. None of its numbers is a float.</summary>
-    public static AnyValue? OfTyped(Dictionary<string, object?>? map) => map is { Count: > 0 } ? new AnyValue(Sorted(map, isTyped: true)) : null;
+    public static AnyValue? OfTyped(Dictionary<string, object?>? map) =>
+        map is { Count: > 0 } ? new AnyValue(Sorted(map, isTyped: true)) : null;
 
     /// <inheritdoc cref="OfTyped(Dictionary{string, object})"/>
     public static AnyValue? OfTyped(List<object?>? list) => list is { Count: > 0 } ? new AnyValue(Items(list, isTyped: true)) : null;
 
     /// <summary>Converts a value that only a driver interprets. All its numbers are floats.</summary>
-    public static AnyValue? OfUntyped(Dictionary<string, object?>? map) => map is { Count: > 0 } ? new AnyValue(Sorted(map, isTyped: false)) : null;
+    public static AnyValue? OfUntyped(Dictionary<string, object?>? map) =>
+        map is { Count: > 0 } ? new AnyValue(Sorted(map, isTyped: false)) : null;
 
     public static IReadOnlyDictionary<string, string>? Texts(Dictionary<string, string>? map)
     {

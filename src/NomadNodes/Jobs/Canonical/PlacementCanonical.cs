@@ -7,12 +7,13 @@ internal static class PlacementCanonical
 {
     private const long DefaultWeight = 50;
 
-    public static IReadOnlyList<Constraint>? Constraints(List<ConstraintRequest?>? sent) => RequestList.Convert(sent, constraint => new Constraint
-    {
-        LTarget = constraint.LTarget,
-        RTarget = constraint.RTarget,
-        Operand = constraint.Operand,
-    });
+    public static IReadOnlyList<Constraint>? Constraints(List<ConstraintRequest?>? sent) =>
+        RequestList.Convert(sent, constraint => new Constraint
+        {
+            LTarget = constraint.LTarget,
+            RTarget = constraint.RTarget,
+            Operand = constraint.Operand,
+        });
 
     public static IReadOnlyList<Affinity>? Affinities(List<AffinityRequest?>? sent) => RequestList.Convert(sent, affinity => new Affinity
     {
@@ -26,6 +27,8 @@ internal static class PlacementCanonical
     {
         Attribute = spread.Attribute,
         Weight = spread.Weight ?? DefaultWeight,
-        SpreadTarget = RequestList.Convert(spread.SpreadTarget, target => new SpreadTarget { Value = target.Value, Percent = (long)target.Percent }),
+        SpreadTarget = RequestList.Convert(
+            spread.SpreadTarget,
+            target => new SpreadTarget { Value = target.Value, Percent = (long)target.Percent }),
     });
 }

@@ -9,7 +9,8 @@ internal static class ServiceCanonical
 
     private static readonly BlockDefaults Restart = new(("Limit", 0L), ("Grace", GoDuration.Second), ("IgnoreWarnings", false));
 
-    public static IReadOnlyList<Service>? Of(List<ServiceRequest?>? sent, BlockOwner owner) => RequestList.Convert(sent, service => Of(service, owner));
+    public static IReadOnlyList<Service>? Of(List<ServiceRequest?>? sent, BlockOwner owner) =>
+        RequestList.Convert(sent, service => Of(service, owner));
 
     private static Service Of(ServiceRequest sent, BlockOwner owner)
     {
@@ -76,8 +77,12 @@ internal static class ServiceCanonical
     private static string NameOf(ServiceRequest sent, BlockOwner owner)
     {
         var whole = string.Join('-', new[] { owner.JobName, owner.Group, owner.Task }.Where(part => part.Length > 0));
-        var name = Text(sent.Name, whole).Replace("${JOB}", owner.JobName, StringComparison.Ordinal).Replace("${TASKGROUP}", owner.Group, StringComparison.Ordinal);
-        return owner.Task.Length == 0 ? name : name.Replace("${TASK}", owner.Task, StringComparison.Ordinal).Replace("${BASE}", whole, StringComparison.Ordinal);
+        var name = Text(sent.Name, whole)
+            .Replace("${JOB}", owner.JobName, StringComparison.Ordinal)
+            .Replace("${TASKGROUP}", owner.Group, StringComparison.Ordinal);
+        return owner.Task.Length == 0
+            ? name
+            : name.Replace("${TASK}", owner.Task, StringComparison.Ordinal).Replace("${BASE}", whole, StringComparison.Ordinal);
     }
 
     /// <summary>Nomad: what the check sets takes precedence over the block of its service.</summary>

@@ -38,13 +38,15 @@ internal static class TaskCanonical
         Leader = sent.Leader,
         ShutdownDelay = sent.ShutdownDelay,
         VolumeMounts = VolumeCanonical.Mounts(sent.VolumeMounts),
-        ScalingPolicies = RequestList.Convert(sent.ScalingPolicies, policy => ScalingCanonical.OfTask(policy, group with { Task = sent.Name })),
+        ScalingPolicies = RequestList.Convert(
+            sent.ScalingPolicies, policy => ScalingCanonical.OfTask(policy, group with { Task = sent.Name })),
         KillSignal = sent.KillSignal,
         Kind = sent.Kind,
         CSIPluginConfig = VolumeCanonical.Plugin(sent.CSIPluginConfig),
         Identity = IdentityCanonical.Default(sent.Identity),
         Identities = IdentityCanonical.Others(sent.Identities),
-        Actions = RequestList.Convert(sent.Actions, action => new TaskAction { Name = action.Name, Command = action.Command, Args = OpaqueValues.Texts(action.Args) }),
+        Actions = RequestList.Convert(sent.Actions, action =>
+            new TaskAction { Name = action.Name, Command = action.Command, Args = OpaqueValues.Texts(action.Args) }),
         Schedule = OpaqueValues.OfTyped(sent.Schedule),
     };
 
@@ -64,7 +66,8 @@ internal static class IdentityCanonical
     private const string DefaultName = "default";
     private const string DefaultAudience = "nomadproject.io";
 
-    public static WorkloadIdentity Default(WorkloadIdentityRequest? sent) => Of(sent ?? new()) with { Name = DefaultName, Audience = [DefaultAudience] };
+    public static WorkloadIdentity Default(WorkloadIdentityRequest? sent) =>
+        Of(sent ?? new()) with { Name = DefaultName, Audience = [DefaultAudience] };
 
     public static IReadOnlyList<WorkloadIdentity>? Others(List<WorkloadIdentityRequest?>? sent) => RequestList.Convert(sent, Of);
 
@@ -120,19 +123,20 @@ internal static class NetworkCanonical
     // Nomad: the host network of ports that do not name one.
     private const string DefaultHostNetwork = "default";
 
-    public static IReadOnlyList<NetworkResource>? Of(List<NetworkResourceRequest?>? sent) => RequestList.Convert(sent, network => new NetworkResource
-    {
-        Mode = network.Mode,
-        Device = network.Device,
-        CIDR = network.CIDR,
-        IP = network.IP,
-        Hostname = network.Hostname,
-        MBits = network.MBits ?? 0,
-        DNS = network.DNS is { } dns ? new DNSConfig { Servers = dns.Servers, Searches = dns.Searches, Options = dns.Options } : null,
-        ReservedPorts = RequestList.Convert(network.ReservedPorts!, Port),
-        DynamicPorts = RequestList.Convert(network.DynamicPorts!, Port),
-        CNI = network.CNI is { } cni ? new CNIConfig { Args = OpaqueValues.Texts(cni.Args) } : null,
-    });
+    public static IReadOnlyList<NetworkResource>? Of(List<NetworkResourceRequest?>? sent) =>
+        RequestList.Convert(sent, network => new NetworkResource
+        {
+            Mode = network.Mode,
+            Device = network.Device,
+            CIDR = network.CIDR,
+            IP = network.IP,
+            Hostname = network.Hostname,
+            MBits = network.MBits ?? 0,
+            DNS = network.DNS is { } dns ? new DNSConfig { Servers = dns.Servers, Searches = dns.Searches, Options = dns.Options } : null,
+            ReservedPorts = RequestList.Convert(network.ReservedPorts!, Port),
+            DynamicPorts = RequestList.Convert(network.DynamicPorts!, Port),
+            CNI = network.CNI is { } cni ? new CNIConfig { Args = OpaqueValues.Texts(cni.Args) } : null,
+        });
 
     private static Port Port(PortRequest port) => new()
     {

@@ -8,10 +8,11 @@ internal static class VolumeCanonical
     private static readonly BlockDefaults MountOptions = new(("FSType", ""), ("MountFlags", null));
 
     /// <summary>Nomad: volumes with an unknown type are left out.</summary>
-    public static IReadOnlyDictionary<string, GroupVolume>? Of(Dictionary<string, GroupVolumeRequest?>? sent) => sent is not { Count: > 0 } ? null : sent
-        .Where(volume => volume.Value?.Type is GroupVolume.Host or GroupVolume.Csi)
-        .OrderBy(volume => volume.Key, StringComparer.Ordinal)
-        .ToDictionary(volume => volume.Key, volume => Of(volume.Value!), StringComparer.Ordinal);
+    public static IReadOnlyDictionary<string, GroupVolume>? Of(Dictionary<string, GroupVolumeRequest?>? sent) =>
+        sent is not { Count: > 0 } ? null : sent
+            .Where(volume => volume.Value?.Type is GroupVolume.Host or GroupVolume.Csi)
+            .OrderBy(volume => volume.Key, StringComparer.Ordinal)
+            .ToDictionary(volume => volume.Key, volume => Of(volume.Value!), StringComparer.Ordinal);
 
     public static IReadOnlyList<VolumeMount>? Mounts(List<VolumeMountRequest?>? sent) => RequestList.Convert(sent, mount => new VolumeMount
     {

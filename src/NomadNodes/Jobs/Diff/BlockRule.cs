@@ -12,7 +12,12 @@ internal sealed record BlockRule(IReadOnlyList<string> Ignored, IReadOnlyList<st
     {
         var names = BlockComparison.NamesOf(old, now).Where(name => !Ignored.Contains(name) && !Blocks.Contains(name));
         var fields = BlockComparison.Fields(old, now, names).FindAll(field => field.Type != DiffType.None);
-        return (fields, [.. Blocks.SelectMany(name => BlockComparison.Blocks(name, BlockComparison.Member(old, name), BlockComparison.Member(now, name)))]);
+        return (
+            fields,
+            [
+                .. Blocks.SelectMany(name =>
+                    BlockComparison.Blocks(name, BlockComparison.Member(old, name), BlockComparison.Member(now, name))),
+            ]);
     }
 }
 
@@ -21,7 +26,10 @@ internal static class BlockComparison
 {
     // Maps whose entries are shown as fields of the surrounding block, such as Env[A].
     private static readonly HashSet<string> Maps =
-        ["Meta", "Env", "CanaryMeta", "TaggedAddresses", "Header", "GetterOptions", "GetterHeaders", "Options", "ExtraClaims", "EnvoyDNSDiscovery", "Annotations"];
+    [
+        "Meta", "Env", "CanaryMeta", "TaggedAddresses", "Header", "GetterOptions",
+        "GetterHeaders", "Options", "ExtraClaims", "EnvoyDNSDiscovery", "Annotations",
+    ];
 
     // Blocks that only drivers and plugins interpret. Their nested values are fields, such as port_map[0][db].
     private static readonly HashSet<string> FreeForm = ["Config", "Policy"];
@@ -53,7 +61,8 @@ internal static class BlockComparison
         ["Connect"] = ("ConsulConnect", null),
     };
 
-    public static JsonElement? Member(JsonElement? parent, string name) => parent is { } element && element.TryGetProperty(name, out var value) && !IsEmpty(value) ? value : null;
+    public static JsonElement? Member(JsonElement? parent, string name) =>
+        parent is { } element && element.TryGetProperty(name, out var value) && !IsEmpty(value) ? value : null;
 
     public static IEnumerable<string> NamesOf(JsonElement? old, JsonElement? now) => Names(old).Union(Names(now));
 
@@ -91,7 +100,9 @@ internal static class BlockComparison
             return List(singular, key, Elements(old), Elements(now));
         }
 
-        return Block(Lists.GetValueOrDefault(name, (name, null)).Name, old, now, isFreeForm: FreeForm.Contains(name)) is { } block ? [block] : [];
+        return Block(Lists.GetValueOrDefault(name, (name, null)).Name, old, now, isFreeForm: FreeForm.Contains(name)) is { } block
+            ? [block]
+            : [];
     }
 
     private static ObjectDiff? Block(string name, JsonElement? old, JsonElement? now, bool isFreeForm)
@@ -106,11 +117,18 @@ internal static class BlockComparison
         {
             var names = NamesOf(old, now).Where(member => !NotCompared.Contains(member)).ToList();
             fields = Fields(old, now, names.Where(member => !IsBlock(member, old) && !IsBlock(member, now)));
-            objects = [.. names.Where(member => IsBlock(member, old) || IsBlock(member, now)).SelectMany(member => Blocks(member, Member(old, member), Member(now, member)))];
+            objects =
+            [
+                .. names
+                    .Where(member => IsBlock(member, old) || IsBlock(member, now))
+                    .SelectMany(member => Blocks(member, Member(old, member), Member(now, member))),
+            ];
         }
 
         var type = old is null ? DiffType.Added : now is null ? DiffType.Deleted : DiffType.Edited;
-        return type == DiffType.Edited && objects.Count == 0 && fields.TrueForAll(field => field.Type == DiffType.None) ? null : new ObjectDiff(type, name, fields, objects);
+        return type == DiffType.Edited && objects.Count == 0 && fields.TrueForAll(field => field.Type == DiffType.None)
+            ? null
+            : new ObjectDiff(type, name, fields, objects);
     }
 
     private static IEnumerable<ObjectDiff> List(string name, string? key, List<JsonElement> old, List<JsonElement> now)
@@ -156,7 +174,12 @@ internal static class BlockComparison
     {
         var before = Elements(old).ConvertAll(element => TextOf(element));
         var after = Elements(now).ConvertAll(element => TextOf(element));
-        List<FieldDiff> fields = [.. before.Union(after).Select(text => new FieldDiff(name, before.Contains(text) ? text : "", after.Contains(text) ? text : "")).OrderBy(field => field.Old, StringComparer.Ordinal)];
+        List<FieldDiff> fields =
+        [
+            .. before.Union(after)
+                .Select(text => new FieldDiff(name, before.Contains(text) ? text : "", after.Contains(text) ? text : ""))
+                .OrderBy(field => field.Old, StringComparer.Ordinal),
+        ];
         var isAdded = fields.Exists(field => field.Type == DiffType.Added);
         var isDeleted = fields.Exists(field => field.Type == DiffType.Deleted);
         return new ObjectDiff(isAdded == isDeleted ? DiffType.Edited : isAdded ? DiffType.Added : DiffType.Deleted, name, fields, []);
@@ -164,7 +187,9 @@ internal static class BlockComparison
 
     private static List<FieldDiff> Compare(Dictionary<string, string> old, Dictionary<string, string> now) =>
     [
-        .. old.Keys.Union(now.Keys).Order(StringComparer.Ordinal).Select(name => new FieldDiff(name, old.GetValueOrDefault(name, ""), now.GetValueOrDefault(name, ""))),
+        .. old.Keys.Union(now.Keys)
+            .Order(StringComparer.Ordinal)
+            .Select(name => new FieldDiff(name, old.GetValueOrDefault(name, ""), now.GetValueOrDefault(name, ""))),
     ];
 
     private static void Add(Dictionary<string, string> fields, JsonElement? parent, string name)
@@ -221,7 +246,8 @@ internal static class BlockComparison
         { ValueKind: JsonValueKind.True } => "true",
         { ValueKind: JsonValueKind.False } => "false",
         // A whole number of a driver's configuration is a float in JSON.
-        { ValueKind: JsonValueKind.Number } number => number.GetRawText() is var digits && digits.EndsWith(".0", StringComparison.Ordinal) ? digits[..^2] : digits,
+        { ValueKind: JsonValueKind.Number } number =>
+            number.GetRawText() is var digits && digits.EndsWith(".0", StringComparison.Ordinal) ? digits[..^2] : digits,
         _ => "",
     };
 

@@ -8,7 +8,9 @@ namespace NomadNodes.Jobs;
 /// <param name="Fields">The fields, sorted by name.</param>
 /// <param name="Objects">The blocks that differ.</param>
 /// <param name="TaskGroups">The groups of both versions.</param>
-internal sealed record JobDiff(string Type, string ID, IReadOnlyList<FieldDiff> Fields, IReadOnlyList<ObjectDiff> Objects, IReadOnlyList<TaskGroupDiff> TaskGroups) : IWireForm
+internal sealed record JobDiff(
+    string Type, string ID, IReadOnlyList<FieldDiff> Fields, IReadOnlyList<ObjectDiff> Objects, IReadOnlyList<TaskGroupDiff> TaskGroups)
+    : IWireForm
 {
     public void WriteTo(GoWriter w)
     {
@@ -18,7 +20,9 @@ internal sealed record JobDiff(string Type, string ID, IReadOnlyList<FieldDiff> 
     }
 }
 
-internal sealed record TaskGroupDiff(string Type, string Name, IReadOnlyList<FieldDiff> Fields, IReadOnlyList<ObjectDiff> Objects, IReadOnlyList<TaskDiff> Tasks) : IWireForm
+internal sealed record TaskGroupDiff(
+    string Type, string Name, IReadOnlyList<FieldDiff> Fields, IReadOnlyList<ObjectDiff> Objects, IReadOnlyList<TaskDiff> Tasks)
+    : IWireForm
 {
     /// <summary>Gets the number of allocations for each kind of change. Null if the difference is not part of a plan.</summary>
     public IReadOnlyDictionary<string, long>? Updates { get; init; }
@@ -57,7 +61,8 @@ internal sealed record ObjectDiff(string Type, string Name, IReadOnlyList<FieldD
 
 internal sealed record FieldDiff(string Name, string Old, string New) : IWireForm
 {
-    public string Type { get; } = Old == New ? DiffType.None : Old.Length == 0 ? DiffType.Added : New.Length == 0 ? DiffType.Deleted : DiffType.Edited;
+    public string Type { get; } = Old == New ? DiffType.None
+        : Old.Length == 0 ? DiffType.Added : New.Length == 0 ? DiffType.Deleted : DiffType.Edited;
 
     /// <inheritdoc cref="TaskDiff.Annotations"/>
     public IReadOnlyList<string>? Annotations { get; init; }
@@ -85,7 +90,13 @@ internal static class DiffType
 internal static class DiffWriter
 {
     /// <summary>Begins an object with the members that all differences have.</summary>
-    public static void BeginDiff(this GoWriter w, string type, ReadOnlySpan<byte> nameMember, string name, IReadOnlyList<FieldDiff> fields, IReadOnlyList<ObjectDiff> objects)
+    public static void BeginDiff(
+        this GoWriter w,
+        string type,
+        ReadOnlySpan<byte> nameMember,
+        string name,
+        IReadOnlyList<FieldDiff> fields,
+        IReadOnlyList<ObjectDiff> objects)
     {
         w.BeginObject();
         w.Member("Type"u8, type);

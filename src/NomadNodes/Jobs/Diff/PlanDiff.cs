@@ -19,14 +19,34 @@ internal static class PlanDiff
         var diff = JobComparison.Compare(old, now);
         return diff with
         {
-            TaskGroups = [.. diff.TaskGroups.Select(group => Annotate(group, old?.FindGroup(group.Name), now.FindGroup(group.Name), annotations?.DesiredTGUpdates?.GetValueOrDefault(group.Name)))],
+            TaskGroups =
+            [
+                .. diff.TaskGroups.Select(group =>
+                    Annotate(
+                        group,
+                        old?.FindGroup(group.Name),
+                        now.FindGroup(group.Name),
+                        annotations?.DesiredTGUpdates?.GetValueOrDefault(group.Name))),
+            ],
         };
     }
 
     private static TaskGroupDiff Annotate(TaskGroupDiff diff, TaskGroup? old, TaskGroup? now, DesiredUpdates? updates) => diff with
     {
-        Fields = [.. diff.Fields.Select(field => field.Name == nameof(TaskGroup.Count) ? field with { Annotations = [old is null || now?.Count > old.Count ? ForcesCreate : ForcesDestroy] } : field)],
-        Tasks = [.. diff.Tasks.Select(task => task with { Annotations = Annotate(task, Find(old, task.Name), Find(now, task.Name)) is { } annotation ? [annotation] : null })],
+        Fields =
+        [
+            .. diff.Fields.Select(field =>
+                field.Name == nameof(TaskGroup.Count)
+                    ? field with { Annotations = [old is null || now?.Count > old.Count ? ForcesCreate : ForcesDestroy] }
+                    : field),
+        ],
+        Tasks =
+        [
+            .. diff.Tasks.Select(task => task with
+            {
+                Annotations = Annotate(task, Find(old, task.Name), Find(now, task.Name)) is { } annotation ? [annotation] : null,
+            }),
+        ],
         Updates = updates is null ? null : Count(updates),
     };
 
@@ -44,7 +64,11 @@ internal static class PlanDiff
     {
         (string Name, ulong Count)[] counts =
         [
-            ("ignore", updates.Ignore), ("create", updates.Place), ("migrate", updates.Migrate), ("destroy", updates.Stop), ("in-place update", updates.InPlaceUpdate),
+            ("ignore", updates.Ignore),
+            ("create", updates.Place),
+            ("migrate", updates.Migrate),
+            ("destroy", updates.Stop),
+            ("in-place update", updates.InPlaceUpdate),
             ("create/destroy update", updates.DestructiveUpdate), ("canary", updates.Canary),
         ];
         var found = counts.Where(one => one.Count > 0).ToDictionary(one => one.Name, one => (long)one.Count, StringComparer.Ordinal);

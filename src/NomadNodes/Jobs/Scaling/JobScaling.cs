@@ -18,44 +18,47 @@ internal sealed class JobScaling(StateStore store, Func<Guid> newId, JobLimits? 
     /// <param name="id">The job's ID.</param>
     /// <param name="request">The request.</param>
     /// <param name="isOfManagement">Whether the caller has a management token.</param>
-    public Task<Outcome<JobScaleResponse>> ScaleAsync(string ns, string id, JobScaleRequest request, bool isOfManagement) => store.WriteAsync<Outcome<JobScaleResponse>>(write =>
-    {
-        if (request.Validate() is { } invalid)
+    public Task<Outcome<JobScaleResponse>> ScaleAsync(string ns, string id, JobScaleRequest request, bool isOfManagement) =>
+        store.WriteAsync<Outcome<JobScaleResponse>>(write =>
         {
-            return invalid;
-        }
+            if (request.Validate() is { } invalid)
+            {
+                return invalid;
+            }
 
-        if (RegistrationGate.Check(write, isOfManagement) is { } closed)
-        {
-            return closed;
-        }
+            if (RegistrationGate.Check(write, isOfManagement) is { } closed)
+            {
+                return closed;
+            }
 
-        if (write.Jobs.Find(new JobKey(ns, id)) is not { } job)
-        {
-            return ScalingErrors.NoJob(id);
-        }
+            if (write.Jobs.Find(new JobKey(ns, id)) is not { } job)
+            {
+                return ScalingErrors.NoJob(id);
+            }
 
-        if (request.Count > 1 && job.Type is JobType.System or JobType.Sysbatch)
-        {
-            return ScalingErrors.SystemCount(job.Type);
-        }
+            if (request.Count > 1 && job.Type is JobType.System or JobType.Sysbatch)
+            {
+                return ScalingErrors.SystemCount(job.Type);
+            }
 
-        if (job.FindGroup(request.Group) is not { } group)
-        {
-            return ScalingErrors.NoGroup(request.Group);
-        }
+            if (job.FindGroup(request.Group) is not { } group)
+            {
+                return ScalingErrors.NoGroup(request.Group);
+            }
 
-        if (request.Count is not { } count)
-        {
-            return Note(write, job, group, request);
-        }
+            if (request.Count is not { } count)
+            {
+                return Note(write, job, group, request);
+            }
 
-        return Check(write, job, group, count, request.JobModifyIndex) is { } error ? error : Scale(write, job, group, count, request);
-    });
+            return Check(write, job, group, count, request.JobModifyIndex) is { } error ? error : Scale(write, job, group, count, request);
+        });
 
     private ApiError? Check(WriteTransaction write, Job job, TaskGroup group, long count, ulong jobModifyIndex)
     {
-        var policy = ScalingPolicyIndexes.ByJob.Group(write.ScalingPolicies, new JobKey(job.Namespace, job.ID)).FirstOrDefault(one => one.Group == group.Name);
+        var policy = ScalingPolicyIndexes.ByJob
+            .Group(write.ScalingPolicies, new JobKey(job.Namespace, job.ID))
+            .FirstOrDefault(one => one.Group == group.Name);
         if (policy is not null && (count < policy.Min || count > policy.Max))
         {
             return count < policy.Min ? ScalingErrors.BelowMinimum(count, policy.Min) : ScalingErrors.AboveMaximum(count, policy.Max);
@@ -68,12 +71,15 @@ internal sealed class JobScaling(StateStore store, Func<Guid> newId, JobLimits? 
             return ScalingErrors.TotalCount(total, maxCount);
         }
 
-        if (write.DeploymentsOfJob(new JobKey(job.Namespace, job.ID)).Any(deployment => deployment.IsActive && deployment.JobCreateIndex == job.CreateIndex))
+        if (write.DeploymentsOfJob(new JobKey(job.Namespace, job.ID))
+            .Any(deployment => deployment.IsActive && deployment.JobCreateIndex == job.CreateIndex))
         {
             return ScalingErrors.DeploymentIsActive;
         }
 
-        return jobModifyIndex != 0 && jobModifyIndex != job.JobModifyIndex ? JobErrors.IndexConflict(jobModifyIndex, job.JobModifyIndex) : null;
+        return jobModifyIndex != 0 && jobModifyIndex != job.JobModifyIndex
+            ? JobErrors.IndexConflict(jobModifyIndex, job.JobModifyIndex)
+            : null;
     }
 
     private JobScaleResponse Scale(WriteTransaction write, Job job, TaskGroup group, long count, JobScaleRequest request)
@@ -102,7 +108,10 @@ internal sealed class JobScaling(StateStore store, Func<Guid> newId, JobLimits? 
     private string Evaluate(WriteTransaction write, Job job)
     {
         var index = write.NextIndex();
-        var eval = NewEvaluation.Of(newId().ToString(), job, EvalTrigger.JobScaling, index, write.Now) with { JobModifyIndex = job.JobModifyIndex };
+        var eval = NewEvaluation.Of(newId().ToString(), job, EvalTrigger.JobScaling, index, write.Now) with
+        {
+            JobModifyIndex = job.JobModifyIndex,
+        };
         NewEvaluation.Store(write, eval, EventType.EvaluationUpdated);
         return eval.ID;
     }
@@ -110,7 +119,8 @@ internal sealed class JobScaling(StateStore store, Func<Guid> newId, JobLimits? 
     private static void Record(WriteTransaction write, Job job, TaskGroup group, JobScaleRequest request, string? evalId)
     {
         var index = write.NextIndex();
-        var known = write.ScalingEvents.Find(new JobKey(job.Namespace, job.ID)) ?? new JobScalingEvents { Namespace = job.Namespace, JobID = job.ID, CreateIndex = index };
+        var known = write.ScalingEvents.Find(new JobKey(job.Namespace, job.ID))
+            ?? new JobScalingEvents { Namespace = job.Namespace, JobID = job.ID, CreateIndex = index };
         var added = new ScalingEvent
         {
             Time = write.Now.ToUnixNanoseconds(),
@@ -211,9 +221,12 @@ internal static class ScalingErrors
 
     public static ApiError SystemCount(string type) => new(400, $"jobs of type {GoText.Quote(type)} can only be scaled between 0 and 1");
 
-    public static ApiError BelowMinimum(long count, long minimum) => new(400, $"group count was less than scaling policy minimum: {count} < {minimum}");
+    public static ApiError BelowMinimum(long count, long minimum) =>
+        new(400, $"group count was less than scaling policy minimum: {count} < {minimum}");
 
-    public static ApiError AboveMaximum(long count, long maximum) => new(400, $"group count was greater than scaling policy maximum: {count} > {maximum}");
+    public static ApiError AboveMaximum(long count, long maximum) =>
+        new(400, $"group count was greater than scaling policy maximum: {count} > {maximum}");
 
-    public static ApiError TotalCount(decimal count, long maximum) => new(500, $"total count was greater than configured job_max_count: {count} > {maximum}");
+    public static ApiError TotalCount(decimal count, long maximum) =>
+        new(500, $"total count was greater than configured job_max_count: {count} > {maximum}");
 }

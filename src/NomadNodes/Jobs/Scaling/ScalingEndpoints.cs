@@ -36,7 +36,9 @@ internal sealed class ScalingEndpoints(ScalingReads reads, JobScaling scaling)
         return await reads.ListPoliciesAsync(IsWanted, isByJob: ns != Permission.AllNamespaces, request.Options, request.Aborted);
 
         bool IsWanted(ScalingPolicy policy) =>
-            (ns == Permission.AllNamespaces ? CanRead(caller.Permissions, policy.Namespace, NamespaceCapability.ListScalingPolicies) : policy.Namespace == ns)
+            (ns == Permission.AllNamespaces
+                ? CanRead(caller.Permissions, policy.Namespace, NamespaceCapability.ListScalingPolicies)
+                : policy.Namespace == ns)
             && (job.Length == 0 || policy.JobID == job)
             && (type.Length == 0 || policy.Type == type);
     }
@@ -54,7 +56,9 @@ internal sealed class ScalingEndpoints(ScalingReads reads, JobScaling scaling)
     }
 
     private async ValueTask<Response> StatusAsync(ReadRequest request) =>
-        request.Authorize(Permission.OneInNamespace(request.Namespace, NamespaceCapability.ReadJob | NamespaceCapability.ReadJobScaling), out var error)
+        request.Authorize(
+            Permission.OneInNamespace(request.Namespace, NamespaceCapability.ReadJob | NamespaceCapability.ReadJobScaling),
+            out var error)
             ? Response.Find(await reads.FindScaleAsync(request.Namespace, request.Id, request.Options, request.Aborted), JobErrors.NotFound)
             : error;
 
@@ -75,12 +79,16 @@ internal sealed class ScalingEndpoints(ScalingReads reads, JobScaling scaling)
             return ScalingErrors.NamespaceMismatch;
         }
 
-        if (!request.Authorize(Permission.OneInNamespace(request.Namespace, NamespaceCapability.ScaleJob | NamespaceCapability.SubmitJob), out error))
+        if (!request.Authorize(
+            Permission.OneInNamespace(request.Namespace, NamespaceCapability.ScaleJob | NamespaceCapability.SubmitJob),
+            out error))
         {
             return error;
         }
 
-        return Response.Written(await scaling.ScaleAsync(request.Namespace, request.Id, body, request.Allows(Permission.Management)), static response => response.Index);
+        return Response.Written(
+            await scaling.ScaleAsync(request.Namespace, request.Id, body, request.Allows(Permission.Management)),
+            static response => response.Index);
     }
 
     private static bool CanRead(Permissions permissions, string ns, NamespaceCapability capability) =>
@@ -95,7 +103,12 @@ internal static class ScalingDocs
     public static readonly EndpointDoc List = new("List scaling policies")
     {
         Description = "The policies of the task groups that have a scaling block.",
-        Parameters = [ParameterDoc.Text("job", "The policies of this job only.", "web"), ParameterDoc.Text("type", "The policies of this type only.", "horizontal"), CommonDocs.Namespaces],
+        Parameters =
+        [
+            ParameterDoc.Text("job", "The policies of this job only.", "web"),
+            ParameterDoc.Text("type", "The policies of this type only.", "horizontal"),
+            CommonDocs.Namespaces,
+        ],
         Responses = [ResponseDoc.Read("The policies.", $"[{Stub}]")],
     };
 
@@ -104,7 +117,9 @@ internal static class ScalingDocs
         Parameters = [ParameterDoc.Path("id", "The policy's ID.", "50591761-f100-c874-77a2-7773d0207f2b")],
         Responses =
         [
-            ResponseDoc.Read("The policy.", """{"ID": "50591761-f100-c874-77a2-7773d0207f2b", "Type": "horizontal", "Target": {"Namespace": "default", "Job": "web", "Group": "g"}, "Policy": null, "Min": 1, "Max": 5, "Enabled": true, "CreateIndex": 10, "ModifyIndex": 10}"""),
+            ResponseDoc.Read(
+                "The policy.",
+                """{"ID": "50591761-f100-c874-77a2-7773d0207f2b", "Type": "horizontal", "Target": {"Namespace": "default", "Job": "web", "Group": "g"}, "Policy": null, "Min": 1, "Max": 5, "Enabled": true, "CreateIndex": 10, "ModifyIndex": 10}"""),
             CommonDocs.Error("The policy does not exist", ScalingErrors.PolicyNotFound) with { Headers = HeaderDoc.ReadMeta },
         ],
     };
@@ -115,7 +130,9 @@ internal static class ScalingDocs
         Parameters = [Id, CommonDocs.Namespace],
         Responses =
         [
-            ResponseDoc.Read("The scale.", """{"JobID": "web", "Namespace": "default", "JobCreateIndex": 10, "JobModifyIndex": 14, "JobStopped": false, "TaskGroups": {"g": {"Desired": 3, "Placed": 3, "Running": 3, "Healthy": 3, "Unhealthy": 0, "Events": null}}}"""),
+            ResponseDoc.Read(
+                "The scale.",
+                """{"JobID": "web", "Namespace": "default", "JobCreateIndex": 10, "JobModifyIndex": 14, "JobStopped": false, "TaskGroups": {"g": {"Desired": 3, "Placed": 3, "Running": 3, "Healthy": 3, "Unhealthy": 0, "Events": null}}}"""),
             CommonDocs.Error("The job does not exist", JobErrors.NotFound) with { Headers = HeaderDoc.ReadMeta },
         ],
     };
@@ -124,10 +141,14 @@ internal static class ScalingDocs
     {
         Description = "With Count, the job gets a new version and an evaluation. Without it, only a scaling event is stored, as a note.",
         Parameters = [Id, ParameterDoc.Text("namespace", "The job's namespace.", "default")],
-        Body = new("The group and its new count.", new Example("""{"Target": {"Group": "g"}, "Count": 3, "Message": "more load"}""", typeof(JobScaleRequest))),
+        Body = new(
+            "The group and its new count.",
+            new Example("""{"Target": {"Group": "g"}, "Count": 3, "Message": "more load"}""", typeof(JobScaleRequest))),
         Responses =
         [
-            ResponseDoc.Written("Done.", """{"EvalID": "33fc8593-9545-9c17-ef7c-e3cefee5fe03", "EvalCreateIndex": 15, "JobModifyIndex": 14, "Warnings": "", "Index": 16, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
+            ResponseDoc.Written(
+                "Done.",
+                """{"EvalID": "33fc8593-9545-9c17-ef7c-e3cefee5fe03", "EvalCreateIndex": 15, "JobModifyIndex": 14, "Warnings": "", "Index": 16, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
             CommonDocs.Error("The job does not exist", ScalingErrors.NoJob("web")),
             CommonDocs.Error("The body names no group", ScalingErrors.GroupMissing),
             CommonDocs.Error("The job has no such group", ScalingErrors.NoGroup("g")),

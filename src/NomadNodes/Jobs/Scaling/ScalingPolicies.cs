@@ -34,7 +34,12 @@ internal static class ScalingPolicies
     private static ScalingPolicy Put(WriteTransaction write, Job job, TaskGroup group)
     {
         var known = Find(write, job, group.Name);
-        var policy = Read(job, group) with { ID = known?.ID ?? NewId(write, job, group), CreateIndex = known?.CreateIndex ?? write.Index, ModifyIndex = known?.ModifyIndex ?? write.Index };
+        var policy = Read(job, group) with
+        {
+            ID = known?.ID ?? NewId(write, job, group),
+            CreateIndex = known?.CreateIndex ?? write.Index,
+            ModifyIndex = known?.ModifyIndex ?? write.Index,
+        };
         if (known is not null && WireBytes.Of(policy).AsSpan().SequenceEqual(WireBytes.Of(known)))
         {
             return policy;
@@ -45,21 +50,34 @@ internal static class ScalingPolicies
         return policy;
     }
 
-    private static Job Change(Job job, Func<TaskGroup, ScalingPolicy> change) => job.TaskGroups?.Any(static group => group.Scaling is not null) == true
-        ? job with { TaskGroups = [.. job.TaskGroups.Select(group => group.Scaling is null ? group : group with { Scaling = change(group) })] }
-        : job;
+    private static Job Change(Job job, Func<TaskGroup, ScalingPolicy> change) =>
+        job.TaskGroups?.Any(static group => group.Scaling is not null) == true
+            ? job with
+            {
+                TaskGroups = [.. job.TaskGroups.Select(group => group.Scaling is null ? group : group with { Scaling = change(group) })],
+            }
+            : job;
 
     private static ScalingPolicy? Find(WriteTransaction write, Job job, string group) =>
-        ScalingPolicyIndexes.ByJob.Group(write.ScalingPolicies, new JobKey(job.Namespace, job.ID)).FirstOrDefault(policy => policy.Group == group);
+        ScalingPolicyIndexes.ByJob
+            .Group(write.ScalingPolicies, new JobKey(job.Namespace, job.ID))
+            .FirstOrDefault(policy => policy.Group == group);
 
     /// <summary>The copy of a job has the policies of the job, but they belong to the copy.</summary>
     private static ScalingPolicy Read(Job job, TaskGroup group) => group.Scaling! with
     {
         Type = group.Scaling.Type.Length > 0 ? group.Scaling.Type : ScalingPolicy.Horizontal,
-        Target = new Dictionary<string, string>(StringComparer.Ordinal) { ["Namespace"] = job.Namespace, ["Job"] = job.ID, ["Group"] = group.Name },
+        Target = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["Namespace"] = job.Namespace,
+            ["Job"] = job.ID,
+            ["Group"] = group.Name,
+        },
     };
 
     // The same history gives the same ID.
     private static string NewId(WriteTransaction write, Job job, TaskGroup group) =>
-        new Guid(SHA256.HashData(Encoding.UTF8.GetBytes($"{write.Identity.ServerId} {write.Index} {job.Namespace} {job.ID} {group.Name}")).AsSpan(0, 16)).ToString();
+        new Guid(
+            SHA256.HashData(Encoding.UTF8.GetBytes($"{write.Identity.ServerId} {write.Index} {job.Namespace} {job.ID} {group.Name}"))
+                .AsSpan(0, 16)).ToString();
 }

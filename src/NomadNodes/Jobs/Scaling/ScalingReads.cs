@@ -6,11 +6,16 @@ namespace NomadNodes.Jobs;
 /// <summary>Reads of scaling policies, and of the scale of jobs.</summary>
 internal sealed class ScalingReads(StateStore store, BlockingQuery blocking)
 {
-    public ValueTask<ListResult> ListPoliciesAsync(Func<ScalingPolicy, bool> filter, bool isByJob, ReadOptions options, CancellationToken aborted) =>
+    public ValueTask<ListResult> ListPoliciesAsync(
+        Func<ScalingPolicy, bool> filter, bool isByJob, ReadOptions options, CancellationToken aborted) =>
         blocking.RunAsync(new ScalingPolicyListQuery(store, filter, isByJob), options.Index, options.Wait, aborted);
 
     public ValueTask<RowResult> FindPolicyAsync(string id, ReadOptions options, CancellationToken aborted) =>
-        blocking.RunAsync(new RowQuery<TextKey, ScalingPolicy>(store, Schemas.ScalingPolicies, static state => state.ScalingPolicies, new TextKey(id)), options.Index, options.Wait, aborted);
+        blocking.RunAsync(
+            new RowQuery<TextKey, ScalingPolicy>(store, Schemas.ScalingPolicies, static state => state.ScalingPolicies, new TextKey(id)),
+            options.Index,
+            options.Wait,
+            aborted);
 
     /// <summary>The namespace of a policy; null if it does not exist.</summary>
     public string? NamespaceOfPolicy(string id) => store.Current.ScalingPolicies.Find(new TextKey(id))?.Record.Namespace;
@@ -41,7 +46,8 @@ internal sealed class JobScaleQuery(StateStore store, JobKey key) : IBlockingQue
         }
 
         var events = state.ScalingEvents.Find(key)?.Record;
-        List<Allocation> allocs = [.. state.AllocsOfJob(key).Where(static alloc => !alloc.IsTerminal && alloc.DeploymentStatus is not { Canary: true })];
+        List<Allocation> allocs =
+            [.. state.AllocsOfJob(key).Where(static alloc => !alloc.IsTerminal && alloc.DeploymentStatus is not { Canary: true })];
         var index = allocs.Select(static alloc => alloc.ModifyIndex).Append(job.ModifyIndex).Append(events?.ModifyIndex ?? 0).Max();
         return new(index, WireBytes.Of((job, allocs, events), static (w, found) => Write(w, found.job, found.allocs, found.events)));
     }
@@ -95,10 +101,14 @@ internal sealed class ScalingPolicyListQuery(StateStore store, Func<ScalingPolic
         var policies = Tables.RecordsOf(table).Where(filter);
         if (isByJob)
         {
-            policies = policies.OrderBy(static policy => policy.JobID, StringComparer.Ordinal).ThenBy(static policy => policy.Group, StringComparer.Ordinal);
+            policies = policies
+                .OrderBy(static policy => policy.JobID, StringComparer.Ordinal)
+                .ThenBy(static policy => policy.Group, StringComparer.Ordinal);
         }
 
-        return new(Math.Max(1, table.Index), new ListPage([.. policies.Select(static policy => WireBytes.Of(policy, ScalingPolicy.WriteStub))], null));
+        return new(
+            Math.Max(1, table.Index),
+            new ListPage([.. policies.Select(static policy => WireBytes.Of(policy, ScalingPolicy.WriteStub))], null));
     }
 
     public ulong IndexOf(ListResult response) => response.Index;

@@ -29,9 +29,12 @@ internal static class JobValidation
 
     private static void AddConnect(ValidationErrors errors, Job job)
     {
-        foreach (var group in (job.TaskGroups ?? []).Where(group => group.Services?.Any(ConnectTasks.HasSidecar) == true && !ConnectTasks.HasOwnNetwork(group)))
+        foreach (var group in (job.TaskGroups ?? []).Where(group =>
+            group.Services?.Any(ConnectTasks.HasSidecar) == true && !ConnectTasks.HasOwnNetwork(group)))
         {
-            errors.Add($"connect sidecar: invalid network mode for Consul Connect: group {GoText.Quote(group.Name)} uses network mode {GoText.Quote(ConnectTasks.NetworkMode(group))}; must be \"bridge\" or \"cni/*\"");
+            errors.Add(
+                $"connect sidecar: invalid network mode for Consul Connect: group {GoText.Quote(group.Name)} uses network mode "
+                    + $"{GoText.Quote(ConnectTasks.NetworkMode(group))}; must be \"bridge\" or \"cni/*\"");
         }
     }
 
@@ -71,7 +74,9 @@ internal static class JobValidation
     private static void AddServerRules(ValidationErrors errors, Job job, ServerCapabilities capabilities)
     {
         var tasks = (job.TaskGroups ?? []).SelectMany(group => group.Tasks ?? []).ToList();
-        errors.AddIf(!capabilities.HasVault && tasks.Exists(task => task.Vault is not null), "Vault \"default\" not enabled but used in the job");
+        errors.AddIf(
+            !capabilities.HasVault && tasks.Exists(task => task.Vault is not null),
+            "Vault \"default\" not enabled but used in the job");
         if (!capabilities.IsEnterprise())
         {
             errors.AddIf(tasks.Exists(task => task.Schedule is not null), "task schedules requires Nomad Enterprise");
@@ -80,7 +85,9 @@ internal static class JobValidation
 
         errors.AddIf(job.Payload is { Length: > 0 }, "job can't be submitted with a payload, only dispatched");
         var limits = capabilities.Limits;
-        errors.AddIf(job.Priority < LowestPriority || job.Priority > limits.MaxPriority, $"job priority must be between [{LowestPriority}, {limits.MaxPriority}]");
+        errors.AddIf(
+            job.Priority < LowestPriority || job.Priority > limits.MaxPriority,
+            $"job priority must be between [{LowestPriority}, {limits.MaxPriority}]");
 
         // Not a sum of 64 bits, which two large counts would overflow.
         var count = (job.TaskGroups ?? []).Sum(group => (decimal)group.Count);

@@ -9,7 +9,8 @@ namespace NomadNodes.Jobs;
 /// <summary>What a server warns of in a job that it takes all the same, in Nomad's order.</summary>
 internal static class JobWarnings
 {
-    private const string TaskNetworkIsOld = "task network resources have been deprecated as of Nomad 0.12.0. Please configure networking via group network block.";
+    private const string TaskNetworkIsOld =
+        "task network resources have been deprecated as of Nomad 0.12.0. Please configure networking via group network block.";
     private const string IopsAreOld = "IOPS has been deprecated as of Nomad 0.9.0. Please remove IOPS from resource block.";
     private const string MbitsAreOld = "mbits has been deprecated as of Nomad 0.12.0. Please remove mbits from the network block";
     private const string PeriodicSpecIsOld = "cron is deprecated and may be removed in a future release. Use crons instead";
@@ -37,10 +38,13 @@ internal static class JobWarnings
         if (!Oversubscribes(write, job))
         {
             warnings.AddRange(groups.SelectMany(group => (group.Tasks ?? []).Where(task => task.Resources?.MemoryMaxMB > 0).Select(task =>
-                $"Memory oversubscription is not enabled; Task \"{group.Name}.{task.Name}\" memory_max value will be ignored. Update the Scheduler Configuration to allow oversubscription.")));
+                $"Memory oversubscription is not enabled; Task \"{group.Name}.{task.Name}\" memory_max value will be ignored. "
+                + "Update the Scheduler Configuration to allow oversubscription.")));
         }
 
-        return warnings.Count == 0 ? "" : $"{warnings.Count} warning{(warnings.Count == 1 ? "" : "s")}:\n\n* {string.Join("\n* ", warnings)}";
+        return warnings.Count == 0
+            ? ""
+            : $"{warnings.Count} warning{(warnings.Count == 1 ? "" : "s")}:\n\n* {string.Join("\n* ", warnings)}";
     }
 
     private static string? OfGroup(TaskGroup group)
@@ -55,7 +59,11 @@ internal static class JobWarnings
         warnings.AddRange((group.Networks ?? []).Where(network => network.MBits > 0).Select(_ => MbitsAreOld));
         foreach (var task in group.Tasks ?? [])
         {
-            List<string> inner = [.. task.Resources?.IOPS > 0 ? [IopsAreOld] : Array.Empty<string>(), .. task.Resources?.Networks is { Count: > 0 } ? [TaskNetworkIsOld] : Array.Empty<string>()];
+            List<string> inner =
+            [
+                .. task.Resources?.IOPS > 0 ? [IopsAreOld] : Array.Empty<string>(),
+                .. task.Resources?.Networks is { Count: > 0 } ? [TaskNetworkIsOld] : Array.Empty<string>(),
+            ];
             if (inner.Count > 0)
             {
                 warnings.Add($"Task {GoText.Quote(task.Name)} has warnings: {MultiError.Text(inner)}");
@@ -70,21 +78,26 @@ internal static class JobWarnings
     {
         var tasks = group.Tasks ?? [];
         var services = group.Services ?? [];
-        if (services.Any(service => service.TaskName.Length == 0) && group.ShutdownDelay is null or 0 && tasks.All(task => task.ShutdownDelay == 0))
+        if (services.Any(service => service.TaskName.Length == 0)
+            && group.ShutdownDelay is null or 0
+            && tasks.All(task => task.ShutdownDelay == 0))
         {
-            yield return $"group {GoText.Quote(group.Name)} defines services, but neither the group nor any of its tasks have shutdown_delay set";
+            yield return $"group {GoText.Quote(group.Name)} defines services, but neither the group nor any of its tasks "
+                + "have shutdown_delay set";
         }
 
         foreach (var task in tasks.Where(task => task.ShutdownDelay == 0))
         {
             if (services.Any(service => service.TaskName == task.Name))
             {
-                yield return $"group {GoText.Quote(group.Name)} references task {GoText.Quote(task.Name)} in a service definition, but the task has no shutdown_delay set";
+                yield return $"group {GoText.Quote(group.Name)} references task {GoText.Quote(task.Name)} in a service definition, "
+                    + "but the task has no shutdown_delay set";
             }
 
             if (task.Services is not null)
             {
-                yield return $"task {GoText.Quote(task.Name)} in group {GoText.Quote(group.Name)} defines services, but has no shutdown_delay set";
+                yield return $"task {GoText.Quote(task.Name)} in group {GoText.Quote(group.Name)} defines services, "
+                    + "but has no shutdown_delay set";
             }
         }
     }

@@ -37,9 +37,13 @@ internal static class LaunchValidation
         }
 
         var inner = new ValidationErrors();
-        inner.AddIf(parameterized.Payload is not ("optional" or "required" or "forbidden"), $"Unknown payload requirement: {GoText.Quote(parameterized.Payload)}");
+        inner.AddIf(
+            parameterized.Payload is not ("optional" or "required" or "forbidden"),
+            $"Unknown payload requirement: {GoText.Quote(parameterized.Payload)}");
         var both = (parameterized.MetaRequired ?? []).Intersect(parameterized.MetaOptional ?? []).Order(StringComparer.Ordinal).ToList();
-        inner.AddIf(both.Count > 0, $"Required and optional meta keys should be disjoint. Following keys exist in both: [{string.Join(' ', both)}]");
+        inner.AddIf(
+            both.Count > 0,
+            $"Required and optional meta keys should be disjoint. Following keys exist in both: [{string.Join(' ', both)}]");
         errors.AddBareFrame(inner);
     }
 
@@ -49,7 +53,9 @@ internal static class LaunchValidation
         List<string> specs = [.. periodic.Spec.Length > 0 ? [periodic.Spec] : Array.Empty<string>(), .. periodic.Specs ?? []];
         errors.AddIf(specs.Count == 0, "Must specify a spec");
         errors.AddIf(periodic.Spec.Length > 0 && specs.Count > 1, "Only cron or crons may be used");
-        errors.AddIf(!HasTimeZone(periodic.TimeZone), $"Invalid time zone {GoText.Quote(periodic.TimeZone)}: unknown time zone {periodic.TimeZone}");
+        errors.AddIf(
+            !HasTimeZone(periodic.TimeZone),
+            $"Invalid time zone {GoText.Quote(periodic.TimeZone)}: unknown time zone {periodic.TimeZone}");
         if (periodic.SpecType != "cron")
         {
             errors.Add($"Unknown periodic specification type {GoText.Quote(periodic.SpecType)}");
@@ -69,5 +75,6 @@ internal static class LaunchValidation
 
     /// <summary>Go knows the names of the IANA database only; .NET also knows those of Windows.</summary>
     private static bool HasTimeZone(string name) =>
-        name is "" or "UTC" or "Local" || (TimeZoneInfo.TryFindSystemTimeZoneById(name, out _) && !TimeZoneInfo.TryConvertWindowsIdToIanaId(name, out _));
+        name is "" or "UTC" or "Local"
+        || (TimeZoneInfo.TryFindSystemTimeZoneById(name, out _) && !TimeZoneInfo.TryConvertWindowsIdToIanaId(name, out _));
 }

@@ -28,7 +28,11 @@ internal static class NetworkValidation
     }
 
     private static void AddPorts(
-        ValidationErrors errors, IReadOnlyList<NetworkResource>? networks, string owner, Dictionary<string, string> labels, Dictionary<(string HostNetwork, long Port), string> reserved)
+        ValidationErrors errors,
+        IReadOnlyList<NetworkResource>? networks,
+        string owner,
+        Dictionary<string, string> labels,
+        Dictionary<(string HostNetwork, long Port), string> reserved)
     {
         foreach (var network in networks ?? [])
         {
@@ -63,6 +67,8 @@ internal static class NetworkValidation
     private static void AddMapping(ValidationErrors errors, Port port)
     {
         errors.AddIf(port.To < SamePort, $"Port {GoText.Quote(port.Label)} cannot be mapped to negative value {port.To}");
-        errors.AddIf(port.To > LargestPort, $"Port {GoText.Quote(port.Label)} cannot be mapped to a port ({port.To}) greater than {LargestPort}");
+        errors.AddIf(
+            port.To > LargestPort,
+            $"Port {GoText.Quote(port.Label)} cannot be mapped to a port ({port.To}) greater than {LargestPort}");
     }
 }

@@ -80,10 +80,14 @@ internal static class PlacementValidation
     {
         var errors = new ValidationErrors();
         errors.AddIf(affinity.Operand.Length == 0, "Missing affinity operand");
-        errors.AddIf(!AddOperand(errors, affinity.Operand, affinity.RTarget), $"Unknown affinity operator {GoText.Quote(affinity.Operand)}");
+        errors.AddIf(
+            !AddOperand(errors, affinity.Operand, affinity.RTarget),
+            $"Unknown affinity operator {GoText.Quote(affinity.Operand)}");
         errors.AddIf(affinity.LTarget.Length == 0, "No LTarget provided but is required");
         errors.AddIf(affinity.Weight == 0, "Affinity weight cannot be zero");
-        errors.AddIf(Math.Abs(affinity.Weight) > LargestWeight, $"Affinity weight must be within the range [-{LargestWeight},{LargestWeight}]");
+        errors.AddIf(
+            Math.Abs(affinity.Weight) > LargestWeight,
+            $"Affinity weight must be within the range [-{LargestWeight},{LargestWeight}]");
         return errors;
     }
 
@@ -119,13 +123,19 @@ internal static class PlacementValidation
                 errors.AddIf(value.Length == 0, "Set contains constraint requires an RTarget");
                 return true;
             case "regexp":
-                errors.AddIf(RegularExpression.ErrorOf(value) is not null, $"Regular expression failed to compile: {RegularExpression.ErrorOf(value)}");
+                errors.AddIf(
+                    RegularExpression.ErrorOf(value) is not null,
+                    $"Regular expression failed to compile: {RegularExpression.ErrorOf(value)}");
                 return true;
             case "version":
-                errors.AddIf(VersionConstraint.FirstMalformed(value, strict: false) is not null, $"Version constraint is invalid: malformed constraint: {VersionConstraint.FirstMalformed(value, strict: false)}");
+                errors.AddIf(
+                    VersionConstraint.FirstMalformed(value, strict: false) is not null,
+                    $"Version constraint is invalid: malformed constraint: {VersionConstraint.FirstMalformed(value, strict: false)}");
                 return true;
             case "semver":
-                errors.AddIf(VersionConstraint.FirstMalformed(value, strict: true) is not null, $"Semver constraint is invalid: Malformed constraint: {VersionConstraint.FirstMalformed(value, strict: true)}");
+                errors.AddIf(
+                    VersionConstraint.FirstMalformed(value, strict: true) is not null,
+                    $"Semver constraint is invalid: Malformed constraint: {VersionConstraint.FirstMalformed(value, strict: true)}");
                 return true;
             default:
                 return false;
@@ -143,7 +153,8 @@ internal static class PlacementValidation
         if (!ulong.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var count))
         {
             var reason = value.AsSpan().ContainsAnyExceptInRange('0', '9') ? "invalid syntax" : "value out of range";
-            errors.Add($"Failed to convert RTarget {GoText.Quote(value)} to uint64: strconv.ParseUint: parsing {GoText.Quote(value)}: {reason}");
+            errors.Add(
+                $"Failed to convert RTarget {GoText.Quote(value)} to uint64: strconv.ParseUint: parsing {GoText.Quote(value)}: {reason}");
         }
         else
         {
@@ -174,11 +185,14 @@ internal static class PlacementValidation
             return $"attribute {GoText.Quote(target)} is missing a closing brace";
         }
 
-        return target[2..^1] is "node.unique.id" or "node.unique.name" or "node.datacenter" or "node.class" or "node.pool" || HasOpenNames(target[2..^1])
+        return target[2..^1] is "node.unique.id" or "node.unique.name" or "node.datacenter" or "node.class" or "node.pool"
+            || HasOpenNames(target[2..^1])
             ? null
             : $"unsupported attribute {GoText.Quote(target)}";
     }
 
     private static bool HasOpenNames(string name) =>
-        name.StartsWith("attr.", StringComparison.Ordinal) || name.StartsWith("meta.", StringComparison.Ordinal) || name.StartsWith("device.", StringComparison.Ordinal);
+        name.StartsWith("attr.", StringComparison.Ordinal)
+        || name.StartsWith("meta.", StringComparison.Ordinal)
+        || name.StartsWith("device.", StringComparison.Ordinal);
 }

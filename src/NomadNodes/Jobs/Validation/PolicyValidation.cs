@@ -17,10 +17,13 @@ internal static class PolicyValidation
     {
         errors.AddIf(policy.Mode is not ("fail" or "delay"), $"Unsupported restart mode: {GoText.Quote(policy.Mode)}");
         errors.AddIf(policy is { Mode: "delay", Attempts: 0 }, "Restart policy \"delay\" with 0 attempts is ambiguous");
-        errors.AddIf(policy.Interval < LeastRestartInterval, $"Interval can not be less than {GoDuration.Format(LeastRestartInterval)} (got {GoDuration.Format(policy.Interval)})");
+        errors.AddIf(
+            policy.Interval < LeastRestartInterval,
+            $"Interval can not be less than {GoDuration.Format(LeastRestartInterval)} (got {GoDuration.Format(policy.Interval)})");
         errors.AddIf(
             (decimal)policy.Attempts * policy.Delay > policy.Interval,
-            $"Nomad can't restart the TaskGroup {policy.Attempts} times in an interval of {GoDuration.Format(policy.Interval)} with a delay of {GoDuration.Format(policy.Delay)}");
+            $"Nomad can't restart the TaskGroup {policy.Attempts} times in an interval of {GoDuration.Format(policy.Interval)} with a "
+                + $"delay of {GoDuration.Format(policy.Delay)}");
     }
 
     public static void AddReschedule(ValidationErrors errors, ReschedulePolicy? policy, string type)
@@ -45,7 +48,9 @@ internal static class PolicyValidation
         errors.AddIf(policy is { Attempts: > 0, Interval: <= 0 }, "Interval must be a non zero value if Attempts > 0");
         if (policy is { Attempts: > 0, Unlimited: true })
         {
-            errors.Add($"Reschedule Policy with Attempts = {policy.Attempts}, Interval = {GoDuration.Format(policy.Interval)}, and Unlimited = true is ambiguous");
+            errors.Add(
+                $"Reschedule Policy with Attempts = {policy.Attempts}, Interval = {GoDuration.Format(policy.Interval)}, "
+                    + "and Unlimited = true is ambiguous");
             errors.Add("If Attempts >0, Unlimited cannot also be set to true");
         }
 
@@ -69,18 +74,26 @@ internal static class PolicyValidation
             return;
         }
 
-        errors.AddIf(update.HealthCheck is not ("checks" or "task_states" or "manual"), $"Invalid health check given: {GoText.Quote(update.HealthCheck)}");
+        errors.AddIf(
+            update.HealthCheck is not ("checks" or "task_states" or "manual"),
+            $"Invalid health check given: {GoText.Quote(update.HealthCheck)}");
         errors.AddIf(update.MaxParallel < 0, $"Max parallel can not be less than zero: {update.MaxParallel} < 0");
         errors.AddIf(update.Canary < 0, $"Canary count can not be less than zero: {update.Canary} < 0");
         errors.AddIf(update is { AutoPromote: true, Canary: 0 }, "Auto Promote requires a Canary count greater than zero");
-        errors.AddIf(update.MinHealthyTime < 0, $"Minimum healthy time may not be less than zero: {GoDuration.Format(update.MinHealthyTime)}");
-        errors.AddIf(update.HealthyDeadline <= 0, $"Healthy deadline must be greater than zero: {GoDuration.Format(update.HealthyDeadline)}");
+        errors.AddIf(
+            update.MinHealthyTime < 0,
+            $"Minimum healthy time may not be less than zero: {GoDuration.Format(update.MinHealthyTime)}");
+        errors.AddIf(
+            update.HealthyDeadline <= 0,
+            $"Healthy deadline must be greater than zero: {GoDuration.Format(update.HealthyDeadline)}");
         errors.AddIf(
             update.MinHealthyTime >= update.HealthyDeadline,
-            $"Minimum healthy time must be less than healthy deadline: {GoDuration.Format(update.MinHealthyTime)} > {GoDuration.Format(update.HealthyDeadline)}");
+            "Minimum healthy time must be less than healthy deadline: "
+                + $"{GoDuration.Format(update.MinHealthyTime)} > {GoDuration.Format(update.HealthyDeadline)}");
         errors.AddIf(
             update.ProgressDeadline != 0 && update.HealthyDeadline >= update.ProgressDeadline,
-            $"Healthy deadline must be less than progress deadline: {GoDuration.Format(update.HealthyDeadline)} > {GoDuration.Format(update.ProgressDeadline)}");
+            $"Healthy deadline must be less than progress deadline: {GoDuration.Format(update.HealthyDeadline)} > "
+                + $"{GoDuration.Format(update.ProgressDeadline)}");
         errors.AddIf(update.Stagger <= 0, $"Stagger must be greater than zero: {GoDuration.Format(update.Stagger)}");
     }
 
@@ -103,7 +116,9 @@ internal static class PolicyValidation
 
     private static void AddDelays(ValidationErrors errors, ReschedulePolicy policy)
     {
-        errors.AddIf(policy.Delay < LeastRescheduleDelay, $"Delay cannot be less than {GoDuration.Format(LeastRescheduleDelay)} (got {GoDuration.Format(policy.Delay)})");
+        errors.AddIf(
+            policy.Delay < LeastRescheduleDelay,
+            $"Delay cannot be less than {GoDuration.Format(LeastRescheduleDelay)} (got {GoDuration.Format(policy.Delay)})");
         if (policy.DelayFunction == Constant)
         {
             return;
@@ -111,11 +126,16 @@ internal static class PolicyValidation
 
         errors.AddIf(
             policy.DelayFunction is not (Exponential or Fibonacci),
-            $"Invalid delay function {GoText.Quote(policy.DelayFunction)}, must be one of [\"{Constant}\" \"{Exponential}\" \"{Fibonacci}\"]");
+            $"Invalid delay function {GoText.Quote(policy.DelayFunction)}, must be one of [\"{Constant}\" "
+                + $"\"{Exponential}\" \"{Fibonacci}\"]");
 
         // Nomad: the text names the delay, not the ceiling that is too low.
-        errors.AddIf(policy.MaxDelay < LeastRescheduleDelay, $"Max Delay cannot be less than {GoDuration.Format(LeastRescheduleDelay)} (got {GoDuration.Format(policy.Delay)})");
-        errors.AddIf(policy.MaxDelay < policy.Delay, $"Max Delay cannot be less than Delay {GoDuration.Format(policy.Delay)} (got {GoDuration.Format(policy.MaxDelay)})");
+        errors.AddIf(
+            policy.MaxDelay < LeastRescheduleDelay,
+            $"Max Delay cannot be less than {GoDuration.Format(LeastRescheduleDelay)} (got {GoDuration.Format(policy.Delay)})");
+        errors.AddIf(
+            policy.MaxDelay < policy.Delay,
+            $"Max Delay cannot be less than Delay {GoDuration.Format(policy.Delay)} (got {GoDuration.Format(policy.MaxDelay)})");
     }
 
     private static void AddAttempts(ValidationErrors errors, ReschedulePolicy policy)
@@ -137,7 +157,8 @@ internal static class PolicyValidation
 
         var how = policy.DelayFunction == Constant
             ? $"initial delay {GoDuration.Format(policy.Delay)} and delay function {GoText.Quote(policy.DelayFunction)}"
-            : $"initial delay {GoDuration.Format(policy.Delay)}, delay function {GoText.Quote(policy.DelayFunction)}, and delay ceiling {GoDuration.Format(policy.MaxDelay)}";
+            : $"initial delay {GoDuration.Format(policy.Delay)}, delay function {GoText.Quote(policy.DelayFunction)}, "
+                + $"and delay ceiling {GoDuration.Format(policy.MaxDelay)}";
         errors.Add($"Nomad can only make {possible} attempts in {GoDuration.Format(policy.Interval)} with {how}");
         errors.Add($"Set the interval to at least {GoDuration.Format(needed)} to accommodate {policy.Attempts} attempts");
     }

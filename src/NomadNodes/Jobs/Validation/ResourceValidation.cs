@@ -26,14 +26,20 @@ internal static class ResourceValidation
         foreach (var device in resources.Devices ?? [])
         {
             var inner = new ValidationErrors();
-            inner.AddIf(device.Name.Length == 0, "device name must be given as one of the following: type, vendor/type, or vendor/type/name");
+            inner.AddIf(
+                device.Name.Length == 0,
+                "device name must be given as one of the following: type, vendor/type, or vendor/type/name");
             errors.AddFrame($"device {++number} failed validation", inner);
         }
 
         errors.AddIf(
-            resources.MemoryMaxMB != 0 && resources.MemoryMaxMB < resources.MemoryMB && !(oversubscribes && resources.MemoryMaxMB == NoLimit),
+            resources.MemoryMaxMB != 0
+                && resources.MemoryMaxMB < resources.MemoryMB
+                && !(oversubscribes && resources.MemoryMaxMB == NoLimit),
             $"MemoryMaxMB value ({resources.MemoryMaxMB}) should be larger than MemoryMB value ({resources.MemoryMB})");
-        errors.AddIf(resources.SecretsMB > resources.MemoryMB, $"SecretsMB value ({resources.SecretsMB}) cannot be larger than MemoryMB value ({resources.MemoryMB})");
+        errors.AddIf(
+            resources.SecretsMB > resources.MemoryMB,
+            $"SecretsMB value ({resources.SecretsMB}) cannot be larger than MemoryMB value ({resources.MemoryMB})");
         return errors;
     }
 
@@ -43,7 +49,9 @@ internal static class ResourceValidation
         errors.AddIf(logs.MaxFiles < 1, $"minimum number of files is 1; got {logs.MaxFiles}");
         errors.AddIf(logs.MaxFileSizeMB < 1, $"minimum file size is 1MB; got {logs.MaxFileSizeMB}");
         var size = (decimal)logs.MaxFiles * logs.MaxFileSizeMB;
-        errors.AddIf(errors.Count == 0 && size >= disk.SizeMB, $"log storage ({size} MB) must be less than requested disk capacity ({disk.SizeMB} MB)");
+        errors.AddIf(
+            errors.Count == 0 && size >= disk.SizeMB,
+            $"log storage ({size} MB) must be less than requested disk capacity ({disk.SizeMB} MB)");
         return errors;
     }
 }

@@ -30,7 +30,9 @@ internal static class TaskFileValidation
         {
             var number = destinations.Add(template.DestPath, out var first);
             var inner = new ValidationErrors();
-            inner.AddIf(template.SourcePath.Length == 0 && template.EmbeddedTmpl.Length == 0, "Must specify a source path or have an embedded template");
+            inner.AddIf(
+                template.SourcePath.Length == 0 && template.EmbeddedTmpl.Length == 0,
+                "Must specify a source path or have an embedded template");
             inner.AddIf(template.DestPath.Length == 0, "Must specify a destination for the template");
             inner.AddIf(LeavesAllocation(template.DestPath), Escapes);
             inner.AddIf(
@@ -42,7 +44,9 @@ internal static class TaskFileValidation
     }
 
     public static void AddPayload(ValidationErrors errors, AnyValue? payload) =>
-        errors.AddIf(payload?.Member("File") is string file && LeavesAllocation("local/" + file), $"Dispatch Payload validation failed: {Escapes}");
+        errors.AddIf(
+            payload?.Member("File") is string file && LeavesAllocation("local/" + file),
+            $"Dispatch Payload validation failed: {Escapes}");
 
     /// <summary>A path begins in the task's directory, which is directly below that of the allocation.</summary>
     private static bool LeavesAllocation(string path)

@@ -26,7 +26,9 @@ internal static class TaskGroupValidation
         errors.AddIf(group.EphemeralDisk!.SizeMB < LeastDiskMB, $"minimum DiskMB value is {LeastDiskMB}; got {group.EphemeralDisk.SizeMB}");
         PolicyValidation.AddUpdate(errors, group.Update, type);
         PolicyValidation.AddMigrate(errors, group.Migrate, type);
-        errors.AddIf(group.MaxRunDuration is not null && JobType.IsKnown(type) && !JobType.Finishes(type), $"Job type {GoText.Quote(type)} does not allow max_run_duration");
+        errors.AddIf(
+            group.MaxRunDuration is not null && JobType.IsKnown(type) && !JobType.Finishes(type),
+            $"Job type {GoText.Quote(type)} does not allow max_run_duration");
         AddTaskRoles(errors, group);
         VolumeValidation.AddVolumes(errors, group);
         errors.AddFrame("Task group network validation failed", NetworkValidation.Validate(group));
@@ -45,6 +47,8 @@ internal static class TaskGroupValidation
         var tasks = group.Tasks ?? [];
         errors.AddRange(JobStructure.TaskNameErrors(tasks));
         errors.AddIf(tasks.Count(task => task.Leader) > 1, "Only one task may be marked as leader");
-        errors.AddIf(tasks.Count > 0 && tasks.All(task => task.Lifecycle is not null), $"Task group {group.Name} must have at least one main task");
+        errors.AddIf(
+            tasks.Count > 0 && tasks.All(task => task.Lifecycle is not null),
+            $"Task group {group.Name} must have at least one main task");
     }
 }

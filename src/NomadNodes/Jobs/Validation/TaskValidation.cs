@@ -45,12 +45,15 @@ internal static class TaskValidation
         // Nomad: the first word is spelled like this.
         errors.AddIf(
             group.Update is { ProgressDeadline: > 0 } update && task.KillTimeout > update.ProgressDeadline,
-            $"KillTimout ({GoDuration.Format(task.KillTimeout)}) longer than the group's ProgressDeadline ({GoDuration.Format(group.Update?.ProgressDeadline ?? 0)})");
+            $"KillTimout ({GoDuration.Format(task.KillTimeout)}) longer than the group's ProgressDeadline "
+                + $"({GoDuration.Format(group.Update?.ProgressDeadline ?? 0)})");
     }
 
     private static void AddLifecycle(ValidationErrors errors, TaskLifecycleConfig? lifecycle)
     {
         errors.AddIf(lifecycle is { Hook: "" }, "Lifecycle validation failed: no lifecycle hook provided");
-        errors.AddIf(lifecycle is { Hook: not ("" or "prestart" or "poststart" or "poststop") }, $"Lifecycle validation failed: invalid hook: {lifecycle?.Hook}");
+        errors.AddIf(
+            lifecycle is { Hook: not ("" or "prestart" or "poststart" or "poststop") },
+            $"Lifecycle validation failed: invalid hook: {lifecycle?.Hook}");
     }
 }

@@ -30,7 +30,13 @@ internal static class ACLHash
         Of(new StringBuilder(role.Name).Append(role.Description).AppendJoin("", (role.Policies ?? []).Select(policy => policy.Name)));
 
     internal static byte[] Of(ACLBindingRule rule) =>
-        Of(new StringBuilder(rule.ID).Append(rule.Description).Append(rule.AuthMethod).Append(rule.Selector).Append(rule.BindType).Append(rule.BindName));
+        Of(
+            new StringBuilder(rule.ID)
+                .Append(rule.Description)
+                .Append(rule.AuthMethod)
+                .Append(rule.Selector)
+                .Append(rule.BindType)
+                .Append(rule.BindName));
 
     internal static byte[] Of(ACLAuthMethod method)
     {
@@ -47,10 +53,18 @@ internal static class ACLHash
     /// <summary>Nomad: single values come first, then the leeways, the lists and the maps.</summary>
     private static void Append(StringBuilder text, ACLAuthMethodConfig config)
     {
-        text.Append(config.OIDCDiscoveryURL).Append(config.OIDCClientID).Append(config.OIDCClientSecret).Append(config.JWKSURL).Append(config.JWKSCACert);
+        text.Append(config.OIDCDiscoveryURL)
+            .Append(config.OIDCClientID)
+            .Append(config.OIDCClientSecret)
+            .Append(config.JWKSURL)
+            .Append(config.JWKSCACert);
         text.Append(Bool(config.OIDCEnablePKCE)).Append(Bool(config.OIDCDisableUserInfo)).Append(Bool(config.VerboseLogging));
         text.AppendJoin("", new[] { config.ExpirationLeeway, config.NotBeforeLeeway, config.ClockSkewLeeway }.Select(GoDuration.Format));
-        foreach (var list in new[] { config.OIDCScopes, config.BoundAudiences, config.BoundIssuer, config.AllowedRedirectURIs, config.DiscoveryCaPem, config.SigningAlgs, config.JWTValidationPubKeys })
+        foreach (var list in new[]
+        {
+            config.OIDCScopes, config.BoundAudiences, config.BoundIssuer, config.AllowedRedirectURIs,
+            config.DiscoveryCaPem, config.SigningAlgs, config.JWTValidationPubKeys,
+        })
         {
             text.AppendJoin("", list ?? []);
         }

@@ -41,7 +41,8 @@ internal sealed record JobScalingEvents
 
     public JobScalingEvents With(string group, ScalingEvent added) => this with
     {
-        Groups = new Dictionary<string, IReadOnlyList<ScalingEvent>>(Groups ?? new Dictionary<string, IReadOnlyList<ScalingEvent>>(), StringComparer.Ordinal)
+        Groups = new Dictionary<string, IReadOnlyList<ScalingEvent>>(
+            Groups ?? new Dictionary<string, IReadOnlyList<ScalingEvent>>(), StringComparer.Ordinal)
         {
             [group] = [added, .. (Groups?.GetValueOrDefault(group) ?? []).Take(MaxEvents - 1)],
         },

@@ -54,7 +54,8 @@ internal sealed partial record Service
 /// <summary>Adds the member that a service has only in requests.</summary>
 internal sealed partial class ServiceRequest
 {
-    static ServiceRequest() => Form.Member("CheckRestart", GoKinds.StoredObject("api.CheckRestart"), r => r.CheckRestart, (r, v) => r.CheckRestart = v);
+    static ServiceRequest() =>
+        Form.Member("CheckRestart", GoKinds.StoredObject("api.CheckRestart"), r => r.CheckRestart, (r, v) => r.CheckRestart = v);
 
     /// <summary>Gets the defaults for the checks of the service, which store them.</summary>
     public Dictionary<string, object?>? CheckRestart { get; private set; }

@@ -81,11 +81,13 @@ internal sealed record AnyValue(object? Value) : IWireForm
 /// <summary>Converts the stored form of <see cref="AnyValue"/>.</summary>
 internal sealed class AnyValueConverter : JsonConverter<AnyValue>
 {
-    public override AnyValue Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => new(ReadValue(ref reader));
+    public override AnyValue Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        new(ReadValue(ref reader));
 
     public override void Write(Utf8JsonWriter writer, AnyValue value, JsonSerializerOptions options) => WriteValue(writer, value);
 
-    internal static void WriteValue(Utf8JsonWriter writer, AnyValue value) => writer.WriteRawValue(WireBytes.Of(value), skipInputValidation: true);
+    internal static void WriteValue(Utf8JsonWriter writer, AnyValue value) =>
+        writer.WriteRawValue(WireBytes.Of(value), skipInputValidation: true);
 
     internal static object? ReadValue(ref Utf8JsonReader reader) => reader.TokenType switch
     {
@@ -100,7 +102,8 @@ internal sealed class AnyValueConverter : JsonConverter<AnyValue>
     };
 
     // Go also rejects a number that is out of the range of a double. As infinity, it could never be written again.
-    private static double ReadFraction(ref Utf8JsonReader reader) => reader.TryGetDouble(out var number) && double.IsFinite(number) ? number : throw new JsonException();
+    private static double ReadFraction(ref Utf8JsonReader reader) =>
+        reader.TryGetDouble(out var number) && double.IsFinite(number) ? number : throw new JsonException();
 
     private static List<object?> ReadList(ref Utf8JsonReader reader)
     {

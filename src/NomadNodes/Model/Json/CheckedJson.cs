@@ -15,7 +15,8 @@ internal static class CheckedJson
     /// <param name="read">Reads the root.</param>
     /// <param name="source">The name of the document in error messages.</param>
     /// <returns>The result, or null if there are errors.</returns>
-    public static T? Parse<T>(ReadOnlyMemory<byte> json, DocumentErrors errors, Func<JsonElement, DocumentErrors, T?> read, string source = DocumentSource.Body)
+    public static T? Parse<T>(
+        ReadOnlyMemory<byte> json, DocumentErrors errors, Func<JsonElement, DocumentErrors, T?> read, string source = DocumentSource.Body)
         where T : class
     {
         if (!DocumentText.TryDecode(json, out var text, out var error))
@@ -43,7 +44,8 @@ internal static class CheckedJson
     /// <param name="place">The position of the value, such as <c>Nodes[3]</c>, or an empty string for the root.</param>
     /// <param name="errors">Receives the validation errors. If there are any, the result is null.</param>
     /// <param name="source">The name of the document in error messages for the root.</param>
-    public static T? Read<T>(JsonElement element, JsonTypeInfo<T> type, string place, DocumentErrors errors, string source = DocumentSource.Body)
+    public static T? Read<T>(
+        JsonElement element, JsonTypeInfo<T> type, string place, DocumentErrors errors, string source = DocumentSource.Body)
         where T : class
     {
         var before = errors.Count;
@@ -108,10 +110,13 @@ internal static class CheckedJson
     /// <param name="members">The names of the known members.</param>
     /// <param name="errors">Gets the validation errors.</param>
     /// <param name="silent">Further known members, which messages do not list.</param>
-    public static void RejectOthers(JsonElement root, IReadOnlyCollection<string> members, List<string> errors, params IReadOnlyCollection<string> silent)
+    public static void RejectOthers(
+        JsonElement root, IReadOnlyCollection<string> members, List<string> errors, params IReadOnlyCollection<string> silent)
     {
         var count = 0;
-        foreach (var name in root.EnumerateObject().Select(NameOf).Where(name => !silent.Contains(name) && !members.Contains(name, StringComparer.OrdinalIgnoreCase)))
+        foreach (var name in root.EnumerateObject()
+            .Select(NameOf)
+            .Where(name => !silent.Contains(name) && !members.Contains(name, StringComparer.OrdinalIgnoreCase)))
         {
             if (++count <= MaxUnknownMembers)
             {
@@ -169,7 +174,9 @@ internal static class CheckedJson
             return "Send an empty object or no body.";
         }
 
-        return Suggestion.Nearest(name, members) is { } nearest ? $"Did you mean {nearest}?" : $"The members are {string.Join(", ", members)}.";
+        return Suggestion.Nearest(name, members) is { } nearest
+            ? $"Did you mean {nearest}?"
+            : $"The members are {string.Join(", ", members)}.";
     }
 
     private static string Named(string place, string source) => place.Length == 0 ? source : place;

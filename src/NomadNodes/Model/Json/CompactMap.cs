@@ -152,5 +152,6 @@ internal sealed class MapKeys
         return -1;
     }
 
-    private bool HasRepetition => _places is not null ? _places.Count < Names.Length : Names.Distinct(StringComparer.Ordinal).Count() < Names.Length;
+    private bool HasRepetition =>
+        _places is not null ? _places.Count < Names.Length : Names.Distinct(StringComparer.Ordinal).Count() < Names.Length;
 }

@@ -76,7 +76,8 @@ internal static class DocumentText
         _ => null,
     };
 
-    private static bool TryDecode(ReadOnlySpan<byte> bytes, UnicodeEncoding encoding, out ReadOnlyMemory<byte> text, [NotNullWhen(false)] out string? error)
+    private static bool TryDecode(
+        ReadOnlySpan<byte> bytes, UnicodeEncoding encoding, out ReadOnlyMemory<byte> text, [NotNullWhen(false)] out string? error)
     {
         text = default;
         var rest = bytes.StartsWith(encoding.Preamble) ? bytes[encoding.Preamble.Length..] : bytes;

@@ -38,17 +38,20 @@ internal sealed class GoObject<T>(string type) : GoKind<T>(type)
         Member(name, new UintKind(type), static _ => 0UL, set);
 
     /// <summary>Adds a pointer to a string. Null clears it.</summary>
-    public GoObject<T> OptionalString(string name, Action<T, string?> set) => Member(name, GoKinds.Pointer(GoKinds.String), static _ => null, set);
+    public GoObject<T> OptionalString(string name, Action<T, string?> set) =>
+        Member(name, GoKinds.Pointer(GoKinds.String), static _ => null, set);
 
     /// <summary>Adds a pointer to a bool. Null clears it.</summary>
-    public GoObject<T> OptionalBool(string name, Action<T, bool?> set) => Member(name, GoKinds.Nullable(GoKinds.Bool), static _ => null, set);
+    public GoObject<T> OptionalBool(string name, Action<T, bool?> set) =>
+        Member(name, GoKinds.Nullable(GoKinds.Bool), static _ => null, set);
 
     /// <summary>Adds a pointer to a signed integer, which is an int by default. Null clears it.</summary>
     public GoObject<T> OptionalInt(string name, Action<T, long?> set, IntKind? kind = null) =>
         Member(name, GoKinds.Nullable(kind ?? GoKinds.Int), static _ => null, set);
 
     /// <summary>Adds a pointer to a uint64. Null clears it.</summary>
-    public GoObject<T> OptionalUint(string name, Action<T, ulong?> set) => Member(name, GoKinds.Nullable(GoKinds.Uint64), static _ => null, set);
+    public GoObject<T> OptionalUint(string name, Action<T, ulong?> set) =>
+        Member(name, GoKinds.Nullable(GoKinds.Uint64), static _ => null, set);
 
     /// <summary>Adds a member of any type.</summary>
     /// <param name="name">The ASCII name of the member.</param>

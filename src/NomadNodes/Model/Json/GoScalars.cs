@@ -161,7 +161,9 @@ internal static class GoFloatText
         value.TryFormat(text, out var length, "R", CultureInfo.InvariantCulture);
         text = text[..length];
         var exponentAt = text.IndexOf((byte)'E');
-        var exponent = exponentAt < 0 ? 0 : int.Parse(text[(exponentAt + 1)..], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture);
+        var exponent = exponentAt < 0
+            ? 0
+            : int.Parse(text[(exponentAt + 1)..], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture);
         var mantissa = exponentAt < 0 ? text : text[..exponentAt];
         var pointAt = mantissa.IndexOf((byte)'.');
         var count = Join(mantissa, pointAt, digits);

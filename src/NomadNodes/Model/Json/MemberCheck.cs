@@ -28,7 +28,8 @@ internal static class MemberCheck
                 FindDuplicates(element, type.Type, place, errors);
                 FindInMap(element, ElementOf(type), place, errors);
                 break;
-            case JsonTypeInfoKind.None when element.ValueKind == JsonValueKind.Object && type.Type == typeof(IReadOnlyDictionary<string, string>):
+            case JsonTypeInfoKind.None
+                when element.ValueKind == JsonValueKind.Object && type.Type == typeof(IReadOnlyDictionary<string, string>):
                 FindDuplicates(element, type.Type, place, errors);
                 break;
         }
@@ -133,26 +134,34 @@ internal static class MemberCheck
 
     private static JsonTypeInfo ElementOf(JsonTypeInfo type) => type.Options.GetTypeInfo(type.ElementType!);
 
-    private static TypeMembers MembersOf(JsonTypeInfo type) => Members.GetOrAdd(type, static type => new(type.Type, ReadElsewhere(type), type.Properties
-        .Select((member, at) => (member.Name, At: at, Type: HoldsNulls(member) ? null : type.Options.GetTypeInfo(member.PropertyType)))
-        .ToDictionary(member => member.Name, member => (member.At, member.Type), StringComparer.OrdinalIgnoreCase)));
+    private static TypeMembers MembersOf(JsonTypeInfo type) =>
+        Members.GetOrAdd(type, static type => new(type.Type, ReadElsewhere(type), type.Properties
+            .Select((member, at) => (member.Name, At: at, Type: HoldsNulls(member) ? null : type.Options.GetTypeInfo(member.PropertyType)))
+            .ToDictionary(member => member.Name, member => (member.At, member.Type), StringComparer.OrdinalIgnoreCase)));
 
     /// <summary>Whether documents of the record can have this member, which is not one of its properties.</summary>
-    public static bool IsReadElsewhere(this JsonTypeInfo type, string name) => MembersOf(type).ReadElsewhere.Contains(name, StringComparer.OrdinalIgnoreCase);
+    public static bool IsReadElsewhere(this JsonTypeInfo type, string name) =>
+        MembersOf(type).ReadElsewhere.Contains(name, StringComparer.OrdinalIgnoreCase);
 
-    private static IReadOnlyList<string> ReadElsewhere(JsonTypeInfo type) => type.Type.GetCustomAttribute<ReadElsewhereAttribute>()?.Members ?? [];
+    private static IReadOnlyList<string> ReadElsewhere(JsonTypeInfo type) =>
+        type.Type.GetCustomAttribute<ReadElsewhereAttribute>()?.Members ?? [];
 
-    private static bool HoldsNulls(JsonPropertyInfo member) => member.AttributeProvider?.IsDefined(typeof(HoldsNullsAttribute), inherit: false) is true;
+    private static bool HoldsNulls(JsonPropertyInfo member) =>
+        member.AttributeProvider?.IsDefined(typeof(HoldsNullsAttribute), inherit: false) is true;
 
     /// <summary>The members of a record by name, with their positions and the types that must be checked.</summary>
-    private sealed record TypeMembers(Type Type, IReadOnlyList<string> ReadElsewhere, Dictionary<string, (int At, JsonTypeInfo? Type)> Known);
+    private sealed record TypeMembers(
+        Type Type, IReadOnlyList<string> ReadElsewhere, Dictionary<string, (int At, JsonTypeInfo? Type)> Known);
 }
 
 /// <summary>Marks a list or map that can contain null, so that <see cref="MemberCheck"/> does not report it.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class HoldsNullsAttribute : Attribute;
 
-/// <summary>Names members that documents of Nomad have besides a record's own. They are derived from others, or read by separate code, so they are not misspelled.</summary>
+/// <summary>
+/// Names members that documents of Nomad have besides a record's own. They are derived from others, or read by separate code, so they are
+/// not misspelled.
+/// </summary>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class ReadElsewhereAttribute(params string[] members) : Attribute
 {

@@ -60,7 +60,8 @@ internal sealed class OptionalInRequestAttribute : Attribute;
 internal sealed class OmitEmptyAttribute : Attribute;
 
 /// <summary>
-/// Marks a property that many records have the same value of. When they are loaded, equal values become one object (<see cref="SharedValues"/>).
+/// Marks a property that many records have the same value of. When they are loaded, equal values become one object
+/// (<see cref="SharedValues"/>).
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class SharedWhenLoadedAttribute : Attribute;

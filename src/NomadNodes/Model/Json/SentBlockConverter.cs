@@ -7,8 +7,8 @@ using System.Text.RegularExpressions;
 namespace NomadNodes.Model;
 
 /// <summary>
-/// Reads a block of a job. Earlier versions stored these blocks exactly as clients sent them, so a value can have a type that Nomad does not know for the member. Such a
-/// value is left out, because the rest of the state must still open.
+/// Reads a block of a job. Earlier versions stored these blocks exactly as clients sent them, so a value can have a type that Nomad does
+/// not know for the member. Such a value is left out, because the rest of the state must still open.
 /// </summary>
 internal sealed class SentBlockConverter<T> : JsonConverter<T>
     where T : class

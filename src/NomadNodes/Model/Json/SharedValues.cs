@@ -74,7 +74,10 @@ internal static class SharedValues
 
 internal sealed record SharedValue(byte[] Text, object Value);
 
-/// <summary>Selects a place for bytes that repeat. It is much quicker than a hash that must withstand chosen input, and a collision costs only a repetition.</summary>
+/// <summary>
+/// Selects a place for bytes that repeat. It is much quicker than a hash that must withstand chosen input, and a collision costs only a
+/// repetition.
+/// </summary>
 internal static class PlaceHash
 {
     public static uint Of(ReadOnlySpan<byte> bytes)

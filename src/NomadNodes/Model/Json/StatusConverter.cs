@@ -11,7 +11,12 @@ internal sealed class StatusConverter : JsonConverter<string>
     private static readonly HashSet<string> Known = new(
         [
             .. NodeStatus.All, NodeEligibility.Eligible, NodeEligibility.Ineligible,
-            AllocClientStatus.Pending, AllocClientStatus.Running, AllocClientStatus.Complete, AllocClientStatus.Failed, AllocClientStatus.Lost, AllocClientStatus.Unknown,
+            AllocClientStatus.Pending,
+            AllocClientStatus.Running,
+            AllocClientStatus.Complete,
+            AllocClientStatus.Failed,
+            AllocClientStatus.Lost,
+            AllocClientStatus.Unknown,
             AllocDesiredStatus.Run, AllocDesiredStatus.Stop, AllocDesiredStatus.Evict,
         ],
         StringComparer.OrdinalIgnoreCase);

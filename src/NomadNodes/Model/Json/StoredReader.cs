@@ -305,5 +305,6 @@ internal ref struct Gathered<T>
 
     public readonly void Dispose() => Return();
 
-    private readonly void Return() => ArrayPool<T>.Shared.Return(_items, clearArray: System.Runtime.CompilerServices.RuntimeHelpers.IsReferenceOrContainsReferences<T>());
+    private readonly void Return() =>
+        ArrayPool<T>.Shared.Return(_items, clearArray: System.Runtime.CompilerServices.RuntimeHelpers.IsReferenceOrContainsReferences<T>());
 }

@@ -3,7 +3,10 @@ using System.Text.Json;
 
 namespace NomadNodes.Model;
 
-/// <summary>Writes records in their stored form, which is also what the serializer writes (<see cref="ModelJson"/>), but faster. The generated methods of the records use it.</summary>
+/// <summary>
+/// Writes records in their stored form, which is also what the serializer writes (<see cref="ModelJson"/>), but faster. The generated
+/// methods of the records use it.
+/// </summary>
 internal static class StoredWriter
 {
     // Deeper values could not be read again.
@@ -30,19 +33,23 @@ internal static class StoredWriter
 
     internal static void Put(this Utf8JsonWriter json, bool value) => json.WriteBooleanValue(value);
 
-    internal static void Put(this Utf8JsonWriter json, bool? value) => PutOrNull(json, value, static (json, value) => json.WriteBooleanValue(value));
+    internal static void Put(this Utf8JsonWriter json, bool? value) =>
+        PutOrNull(json, value, static (json, value) => json.WriteBooleanValue(value));
 
     internal static void Put(this Utf8JsonWriter json, long value) => json.WriteNumberValue(value);
 
-    internal static void Put(this Utf8JsonWriter json, long? value) => PutOrNull(json, value, static (json, value) => json.WriteNumberValue(value));
+    internal static void Put(this Utf8JsonWriter json, long? value) =>
+        PutOrNull(json, value, static (json, value) => json.WriteNumberValue(value));
 
     internal static void Put(this Utf8JsonWriter json, ulong value) => json.WriteNumberValue(value);
 
-    internal static void Put(this Utf8JsonWriter json, ulong? value) => PutOrNull(json, value, static (json, value) => json.WriteNumberValue(value));
+    internal static void Put(this Utf8JsonWriter json, ulong? value) =>
+        PutOrNull(json, value, static (json, value) => json.WriteNumberValue(value));
 
     internal static void Put(this Utf8JsonWriter json, double value) => json.WriteNumberValue(value);
 
-    internal static void Put(this Utf8JsonWriter json, double? value) => PutOrNull(json, value, static (json, value) => json.WriteNumberValue(value));
+    internal static void Put(this Utf8JsonWriter json, double? value) =>
+        PutOrNull(json, value, static (json, value) => json.WriteNumberValue(value));
 
     internal static void Put(this Utf8JsonWriter json, Timestamp time) => TimestampConverter.WriteTime(json, time);
 

@@ -17,7 +17,8 @@ internal static class NodeEvents
         => new() { Message = "Node registered", Subsystem = Cluster, Timestamp = at.WholeSecond() };
 
     /// <summary>Nomad: each change from down to another status adds this event.</summary>
-    internal static NodeEvent ReregisteredByHeartbeat(Timestamp at, ulong index) => New("Node reregistered by heartbeat", Cluster, at, index);
+    internal static NodeEvent ReregisteredByHeartbeat(Timestamp at, ulong index) =>
+        New("Node reregistered by heartbeat", Cluster, at, index);
 
     internal static NodeEvent HeartbeatMissed(Timestamp at, ulong index) => New(MissedMessage, Cluster, at, index);
 

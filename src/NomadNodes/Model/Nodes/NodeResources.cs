@@ -28,7 +28,9 @@ internal sealed partial record NodeResources
     /// </summary>
     /// <param name="alias">The name of the host network, or an empty string for the default one.</param>
     internal string AddressOf(string alias) =>
-        (NodeNetworks ?? []).SelectMany(network => network.Addresses ?? []).FirstOrDefault(address => address.Alias == (alias.Length > 0 ? alias : "default"))?.Address
+        (NodeNetworks ?? [])
+            .SelectMany(network => network.Addresses ?? [])
+            .FirstOrDefault(address => address.Alias == (alias.Length > 0 ? alias : "default"))?.Address
         ?? (Networks is [var first, ..] ? first.IP : "");
 }
 

@@ -25,7 +25,12 @@ internal sealed partial record OperatorSchedulerConfiguration
     public ulong ModifyIndex { get; init; }
 
     /// <summary>Gets the initial configuration, which a leader writes at index 5.</summary>
-    internal static OperatorSchedulerConfiguration Initial { get; } = new() { PreemptionConfig = new() { SystemSchedulerEnabled = true }, CreateIndex = 5, ModifyIndex = 5 };
+    internal static OperatorSchedulerConfiguration Initial { get; } = new()
+    {
+        PreemptionConfig = new() { SystemSchedulerEnabled = true },
+        CreateIndex = 5,
+        ModifyIndex = 5,
+    };
 }
 
 /// <summary>Specifies the types of jobs that may preempt others. It is stored and returned, but the scheduler does not preempt.</summary>

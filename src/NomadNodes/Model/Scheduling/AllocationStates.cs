@@ -6,7 +6,8 @@ internal static class AllocationStates
     extension(Allocation alloc)
     {
         /// <summary>Gets whether the client status is final, so that the allocation uses no resources.</summary>
-        internal bool IsClientTerminal => alloc.ClientStatus is AllocClientStatus.Complete or AllocClientStatus.Failed or AllocClientStatus.Lost;
+        internal bool IsClientTerminal =>
+            alloc.ClientStatus is AllocClientStatus.Complete or AllocClientStatus.Failed or AllocClientStatus.Lost;
 
         /// <summary>
         /// Gets whether the client has reported the end of the allocation. It has not for a lost allocation, but can do so when its node

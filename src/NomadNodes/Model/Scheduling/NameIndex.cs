@@ -12,12 +12,15 @@ internal sealed class NameIndex(string jobId, string group)
     internal static int Of(string name)
     {
         var open = name.LastIndexOf('[');
-        return open >= 0 && name.EndsWith(']') && int.TryParse(name.AsSpan(open + 1, name.Length - open - 2), NumberStyles.None, CultureInfo.InvariantCulture, out var index)
+        return open >= 0
+            && name.EndsWith(']')
+            && int.TryParse(name.AsSpan(open + 1, name.Length - open - 2), NumberStyles.None, CultureInfo.InvariantCulture, out var index)
             ? index
             : -1;
     }
 
-    internal static string Name(string jobId, string group, int index) => string.Create(CultureInfo.InvariantCulture, $"{jobId}.{group}[{index}]");
+    internal static string Name(string jobId, string group, int index) =>
+        string.Create(CultureInfo.InvariantCulture, $"{jobId}.{group}[{index}]");
 
     internal void Use(string name) => _used.Add(Of(name));
 

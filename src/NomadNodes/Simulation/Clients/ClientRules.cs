@@ -34,7 +34,8 @@ internal static class ClientRules
         {
             AllocClientStatus.Pending => Start(alloc, now, settings),
             AllocClientStatus.Unknown => new PlannedReport(TimeSpan.Zero, Report(alloc, AllocClientStatus.Running, alloc.TaskStates)),
-            AllocClientStatus.Running when AwaitsReport(node) => new PlannedReport(TimeSpan.Zero, Report(alloc, AllocClientStatus.Running, alloc.TaskStates)),
+            AllocClientStatus.Running when AwaitsReport(node) =>
+                new PlannedReport(TimeSpan.Zero, Report(alloc, AllocClientStatus.Running, alloc.TaskStates)),
             AllocClientStatus.Running when alloc.ReportsHealth && alloc.DeploymentStatus?.Healthy is null => new PlannedReport(
                 settings.HealthyDelay, Report(alloc, AllocClientStatus.Running, alloc.TaskStates, healthy: true)),
             AllocClientStatus.Running => End(alloc, now, settings),
@@ -47,11 +48,16 @@ internal static class ClientRules
         node.Status == NodeStatus.Initializing && node.LastAllocUpdateIndex <= node.LastMissedHeartbeatIndex;
 
     // Nomad: the network status of an allocation that uses the network of its node.
-    private static readonly AnyValue HostNetwork = new(new Dictionary<string, object?> { ["InterfaceName"] = "", ["Address"] = "", ["AddressIPv6"] = "", ["DNS"] = null });
+    private static readonly AnyValue HostNetwork =
+        new(new Dictionary<string, object?> { ["InterfaceName"] = "", ["Address"] = "", ["AddressIPv6"] = "", ["DNS"] = null });
 
     private static PlannedReport Start(Allocation alloc, Timestamp now, SimulationSettings settings) => new(
         settings.StartDelay,
-        Report(alloc, AllocClientStatus.Running, ClientTasks.Started(alloc, now), alloc.ReportsHealth && settings.HealthyDelay == TimeSpan.Zero ? true : null));
+        Report(
+            alloc,
+            AllocClientStatus.Running,
+            ClientTasks.Started(alloc, now),
+            alloc.ReportsHealth && settings.HealthyDelay == TimeSpan.Zero ? true : null));
 
     private static PlannedReport? End(Allocation alloc, Timestamp now, SimulationSettings settings)
     {
@@ -70,10 +76,14 @@ internal static class ClientRules
         var left = after - (now.ToUnixNanoseconds() - ClientTasks.StartOf(alloc).ToUnixNanoseconds());
         return new PlannedReport(
             TimeSpan.FromTicks(Math.Max(0, left / 100)),
-            Report(alloc, end.ExitCode == 0 ? AllocClientStatus.Complete : AllocClientStatus.Failed, ClientTasks.Ended(alloc, now, end.ExitCode)));
+            Report(
+                alloc,
+                end.ExitCode == 0 ? AllocClientStatus.Complete : AllocClientStatus.Failed,
+                ClientTasks.Ended(alloc, now, end.ExitCode)));
     }
 
-    private static ClientUpdate Report(Allocation alloc, string status, IReadOnlyDictionary<string, TaskState>? tasks, bool? healthy = null) =>
+    private static ClientUpdate Report(
+        Allocation alloc, string status, IReadOnlyDictionary<string, TaskState>? tasks, bool? healthy = null) =>
         new(alloc.ID, status, healthy, tasks) { NetworkStatus = status == AllocClientStatus.Running ? HostNetwork : null };
 }
 

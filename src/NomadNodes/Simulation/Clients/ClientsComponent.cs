@@ -121,7 +121,9 @@ internal sealed class ClientsComponent(SimulationSettings settings) : ISimulatio
 
     // Extends the delay by a random time, up to the limit in the settings.
     private TimeSpan Jittered(SimulationContext context, UuidKey id, PlannedReport report) =>
-        TimeSpan.FromTicks((long)Math.Round(report.After.Ticks * (1 + settings.Jitter * context.SeededRandom.Fraction(id, report.Update.ClientStatus.Length))));
+        TimeSpan.FromTicks(
+            (long)Math.Round(
+                report.After.Ticks * (1 + settings.Jitter * context.SeededRandom.Fraction(id, report.Update.ClientStatus.Length))));
 
     private PlannedReport? ReportOf(SimulationContext context, UuidKey id) =>
         context.Snapshot.Allocs.Find(id)?.Record is { } alloc && context.Snapshot.Nodes.Find(UuidKey.Of(alloc.NodeID))?.Record is { } node

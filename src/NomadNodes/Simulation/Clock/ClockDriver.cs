@@ -47,7 +47,8 @@ internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop) : I
     /// <param name="scale">The validated speed.</param>
     /// <param name="date">The new date, which must not be before the current time.</param>
     /// <param name="cancellation">A token that cancels the advance.</param>
-    public async Task<Outcome<DateTimeOffset>> ChangeAsync(ClockMode? mode, double? scale, DateTimeOffset? date, CancellationToken cancellation)
+    public async Task<Outcome<DateTimeOffset>> ChangeAsync(
+        ClockMode? mode, double? scale, DateTimeOffset? date, CancellationToken cancellation)
     {
         await _turn.WaitAsync(cancellation);
         try
@@ -88,7 +89,9 @@ internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop) : I
         try
         {
             var time = followed.GetUtcNow();
-            return await AdvanceCoreAsync((time < SettingsCheck.LatestTime ? time : SettingsCheck.LatestTime) - clock.GetUtcNow(), cancellation);
+            return await AdvanceCoreAsync(
+                (time < SettingsCheck.LatestTime ? time : SettingsCheck.LatestTime) - clock.GetUtcNow(),
+                cancellation);
         }
         finally
         {

@@ -9,13 +9,18 @@ internal static class ClockErrors
     public static readonly ApiError Stopping = new(503, "The server is stopping. The clock did not reach the requested time.");
 
     public static readonly ApiError Following = new(
-        409, "The cluster's clock follows the TimeProvider that the server was started with. Advance that TimeProvider, for example with FakeTimeProvider.Advance.");
+        409,
+        "The cluster's clock follows the TimeProvider that the server was started with. "
+            + "Advance that TimeProvider, for example with FakeTimeProvider.Advance.");
 
     public static ApiError Backwards(DateTimeOffset now, DateTimeOffset wanted) =>
-        new(400, $"Now: {Text(wanted)} is before the clock's current time, {Text(now)}. Use a later time; only a reset turns the clock back.");
+        new(
+            400,
+            $"Now: {Text(wanted)} is before the clock's current time, {Text(now)}. Use a later time; only a reset turns the clock back.");
 
     public static ApiError TooFar(TimeSpan longest, DateTimeOffset latest) =>
         new(400, $"The clock cannot be advanced that far: {longest.TotalHours}h at once, and not beyond {Text(latest)}.");
 
-    private static string Text(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.FFFFFFF'Z'", CultureInfo.InvariantCulture);
+    private static string Text(DateTimeOffset time) =>
+        time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.FFFFFFF'Z'", CultureInfo.InvariantCulture);
 }

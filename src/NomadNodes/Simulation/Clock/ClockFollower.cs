@@ -27,7 +27,8 @@ internal sealed class ClockFollower : IDisposable
         _followed = followed;
         _driver = driver;
         _longestSleep = HasTimers(followed) ? LongestSleep : PollInterval;
-        _alarm = followed.CreateTimer(static follower => ((ClockFollower)follower!).Wake(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _alarm = followed.CreateTimer(
+            static follower => ((ClockFollower)follower!).Wake(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         driver.Clock.NextDueChanged = SetAlarm;
         driver.Clock.Rearm();
     }
@@ -55,7 +56,8 @@ internal sealed class ClockFollower : IDisposable
 
     // A class that overrides only GetUtcNow, as in many tests, inherits the timers of the system.
     private static bool HasTimers(TimeProvider provider) =>
-        provider == TimeProvider.System || provider.GetType().GetMethod(nameof(TimeProvider.CreateTimer))!.DeclaringType != typeof(TimeProvider);
+        provider == TimeProvider.System
+        || provider.GetType().GetMethod(nameof(TimeProvider.CreateTimer))!.DeclaringType != typeof(TimeProvider);
 
     private void SetAlarm(DateTimeOffset? due)
     {
@@ -70,7 +72,9 @@ internal sealed class ClockFollower : IDisposable
         if (sleep > TimeSpan.Zero)
         {
             // Timers use whole milliseconds and would ignore the fraction.
-            _alarm.Change(sleep > _longestSleep ? _longestSleep : TimeSpan.FromMilliseconds(Math.Ceiling(sleep.TotalMilliseconds)), Timeout.InfiniteTimeSpan);
+            _alarm.Change(
+                sleep > _longestSleep ? _longestSleep : TimeSpan.FromMilliseconds(Math.Ceiling(sleep.TotalMilliseconds)),
+                Timeout.InfiniteTimeSpan);
         }
 
         // The provider may have been advanced before the timer was set.

@@ -10,5 +10,6 @@ internal static class DueTime
     public static readonly TimeSpan Longest = TimeSpan.FromDays(366_000);
 
     /// <summary>Adds a delay to a time. The result is at most <see cref="DateTimeOffset.MaxValue"/>.</summary>
-    public static DateTimeOffset After(DateTimeOffset time, TimeSpan delay) => delay < DateTimeOffset.MaxValue - time ? time + delay : DateTimeOffset.MaxValue;
+    public static DateTimeOffset After(DateTimeOffset time, TimeSpan delay) =>
+        delay < DateTimeOffset.MaxValue - time ? time + delay : DateTimeOffset.MaxValue;
 }

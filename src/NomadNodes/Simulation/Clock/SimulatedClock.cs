@@ -35,7 +35,8 @@ internal sealed class SimulatedClock : TimeProvider, IResettableClock, IDisposab
         _followed = followed;
         _start = real.GetTimestamp();
         _rate = Initial(0, 0);
-        _alarm = real.CreateTimer(static clock => ((SimulatedClock)clock!).OnAlarm(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _alarm = real.CreateTimer(
+            static clock => ((SimulatedClock)clock!).OnAlarm(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
     public ClockMode Mode => _rate.Mode;
@@ -227,7 +228,8 @@ internal sealed class SimulatedClock : TimeProvider, IResettableClock, IDisposab
         return true;
     }
 
-    private DateTimeOffset InitialUtc => _followed is not null ? _followed.GetUtcNow() : _settings.Mode is ClockMode.Manual ? _settings.Start : _real.GetUtcNow();
+    private DateTimeOffset InitialUtc =>
+        _followed is not null ? _followed.GetUtcNow() : _settings.Mode is ClockMode.Manual ? _settings.Start : _real.GetUtcNow();
 
     private long RealTicks => _real.GetElapsedTime(_start).Ticks;
 

@@ -58,10 +58,14 @@ internal sealed class BlockedEvaluations
     /// <param name="nodes">The nodes that have become usable or have more free resources.</param>
     /// <param name="classes">The computed classes of these nodes.</param>
     public IEnumerable<(UuidKey Id, Evaluation Eval)> For(IReadOnlySet<UuidKey> nodes, IReadOnlySet<string> classes) => _blocked
-        .Where(one => one.Value.NodeID.Length > 0 ? nodes.Contains(UuidKey.Of(one.Value.NodeID)) : classes.Any(computedClass => MaySuit(one.Value, computedClass)))
+        .Where(one =>
+            one.Value.NodeID.Length > 0
+                ? nodes.Contains(UuidKey.Of(one.Value.NodeID))
+                : classes.Any(computedClass => MaySuit(one.Value, computedClass)))
         .Select(one => (one.Key, one.Value));
 
-    private static bool MaySuit(Evaluation eval, string computedClass) => eval.EscapedComputedClass || eval.ClassEligibility?.GetValueOrDefault(computedClass, true) != false;
+    private static bool MaySuit(Evaluation eval, string computedClass) =>
+        eval.EscapedComputedClass || eval.ClassEligibility?.GetValueOrDefault(computedClass, true) != false;
 
     private static bool IsNewer(Evaluation one, Evaluation other) =>
         one.CreateIndex != other.CreateIndex ? one.CreateIndex > other.CreateIndex : string.CompareOrdinal(one.ID, other.ID) > 0;

@@ -97,7 +97,9 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
         }
 
         var since = _busySince.Value;
-        var waits = !context.TimeStandsStill && context.Snapshot.Evals.Find(id)?.Record.TriggeredBy is EvalTrigger.JobRegister or EvalTrigger.JobDeregister or EvalTrigger.AllocFailure;
+        var waits = !context.TimeStandsStill
+            && context.Snapshot.Evals.Find(id)?.Record.TriggeredBy
+                is EvalTrigger.JobRegister or EvalTrigger.JobDeregister or EvalTrigger.AllocFailure;
         // The delay also ends if the date was set back.
         if (waits && context.Now >= since && context.Now < since + delay)
         {
@@ -115,7 +117,8 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
     {
         foreach (var id in changes.IdsIn(StateTable.Allocs))
         {
-            if (snapshot.Allocs.Find(id)?.Record is { IsClientTerminal: true } alloc && _latest?.Allocs.Find(id)?.Record.IsClientTerminal != true)
+            if (snapshot.Allocs.Find(id)?.Record is { IsClientTerminal: true } alloc
+                && _latest?.Allocs.Find(id)?.Record.IsClientTerminal != true)
             {
                 _freedNodes.Add(UuidKey.Of(alloc.NodeID));
             }
@@ -235,7 +238,8 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
         }
     }
 
-    private ulong? TakenAt(Evaluation eval) => eval is { Status: EvalStatus.Pending, WaitUntil.IsZero: true } && _takenAt is not null ? eval.ModifyIndex : _takenAt;
+    private ulong? TakenAt(Evaluation eval) =>
+        eval is { Status: EvalStatus.Pending, WaitUntil.IsZero: true } && _takenAt is not null ? eval.ModifyIndex : _takenAt;
 }
 
 /// <summary>

@@ -133,12 +133,17 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
     private bool IsGarbage(Allocation alloc)
     {
         var job = write.Jobs.Find(new JobKey(alloc.Namespace, alloc.JobID));
-        return IsOlder(alloc.ModifyTime, thresholds.Evals) && IsOver(alloc) && !MayBeReplaced(alloc, job) && !(job is not null && IsWorkOf(job, alloc));
+        return IsOlder(alloc.ModifyTime, thresholds.Evals)
+            && IsOver(alloc)
+            && !MayBeReplaced(alloc, job)
+            && !(job is not null && IsWorkOf(job, alloc));
     }
 
     // Nomad: an allocation is kept while its client still runs it, even if it should stop, and while it waits for its replacement.
     private bool IsOver(Allocation alloc) =>
-        alloc.IsTerminal && alloc.ClientStatus != AllocClientStatus.Running && (alloc.FollowupEvalID.Length == 0 || write.Evals.Find(UuidKey.Of(alloc.FollowupEvalID)) is not { IsTerminal: false });
+        alloc.IsTerminal
+        && alloc.ClientStatus != AllocClientStatus.Running
+        && (alloc.FollowupEvalID.Length == 0 || write.Evals.Find(UuidKey.Of(alloc.FollowupEvalID)) is not { IsTerminal: false });
 
     // Nomad: a failed allocation is kept until its replacement is placed or is no longer possible.
     private bool MayBeReplaced(Allocation alloc, Job? job) =>
@@ -183,16 +188,22 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
     private bool IsGarbage(Deployment deployment) =>
         !deployment.IsActive
         && IsOlder(deployment.ModifyTime, thresholds.Deployments)
-        && write.AllocsOfJob(new JobKey(deployment.Namespace, deployment.JobID)).All(alloc => alloc.IsTerminal || alloc.DeploymentID != deployment.ID);
+        && write.AllocsOfJob(new JobKey(deployment.Namespace, deployment.JobID))
+            .All(alloc => alloc.IsTerminal || alloc.DeploymentID != deployment.ID);
 
     // Nomad: the time of the status has a resolution of one second. In a forced run, a status of the current second is therefore old
     // enough.
     private bool IsGarbage(Node node) =>
-        node.Status == NodeStatus.Down && IsOlder(node.StatusUpdatedAt * 1_000_000_000, thresholds.Nodes) && write.AllocsOnNode(UuidKey.Of(node.ID)).All(alloc => alloc.IsTerminal);
+        node.Status == NodeStatus.Down
+        && IsOlder(node.StatusUpdatedAt * 1_000_000_000, thresholds.Nodes)
+        && write.AllocsOnNode(UuidKey.Of(node.ID)).All(alloc => alloc.IsTerminal);
 
-    private bool IsGarbage(ACLToken token) => !token.ExpirationTime.IsZero && token.ExpirationTime <= write.Now.AddNanoseconds(-thresholds.Tokens.Ticks * TimeSpan.NanosecondsPerTick);
+    private bool IsGarbage(ACLToken token) =>
+        !token.ExpirationTime.IsZero
+        && token.ExpirationTime <= write.Now.AddNanoseconds(-thresholds.Tokens.Ticks * TimeSpan.NanosecondsPerTick);
 
-    private bool IsOlder(long unixNanoseconds, TimeSpan threshold) => unixNanoseconds <= write.Now.ToUnixNanoseconds() - threshold.Ticks * 100;
+    private bool IsOlder(long unixNanoseconds, TimeSpan threshold) =>
+        unixNanoseconds <= write.Now.ToUnixNanoseconds() - threshold.Ticks * 100;
 
     private void Remove(Job job)
     {

@@ -7,14 +7,22 @@ namespace NomadNodes.Simulation;
 /// <param name="Nodes">The time for nodes that are down.</param>
 /// <param name="Tokens">The time for expired tokens, since their expiration.</param>
 /// <param name="IsForced">Whether a request caused the run. Nomad: other runs keep the results of batch jobs that have completed.</param>
-internal sealed record GarbageThresholds(TimeSpan Evals, TimeSpan Jobs, TimeSpan Deployments, TimeSpan Nodes, TimeSpan Tokens, bool IsForced)
+internal sealed record GarbageThresholds(
+    TimeSpan Evals, TimeSpan Jobs, TimeSpan Deployments, TimeSpan Nodes, TimeSpan Tokens, bool IsForced)
 {
     /// <summary>Nomad's defaults.</summary>
-    public static readonly GarbageThresholds Default = new(TimeSpan.FromHours(1), TimeSpan.FromHours(4), TimeSpan.FromHours(1), TimeSpan.FromHours(24), TimeSpan.FromHours(1), IsForced: false);
+    public static readonly GarbageThresholds Default = new(
+        TimeSpan.FromHours(1),
+        TimeSpan.FromHours(4),
+        TimeSpan.FromHours(1),
+        TimeSpan.FromHours(24),
+        TimeSpan.FromHours(1),
+        IsForced: false);
 
     /// <summary>
-    /// Gets the thresholds of a request. Nomad: the endpoint is /v1/system/gc. While a manual clock stands, the present instant is also that
-    /// of everything that has ended before the request.
+    /// Gets the thresholds of a request. Nomad: the endpoint is /v1/system/gc. While a manual clock stands, the present instant is also
+    /// that of everything that has ended before the request.
     /// </summary>
-    public static readonly GarbageThresholds Forced = new(TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero, IsForced: true);
+    public static readonly GarbageThresholds Forced =
+        new(TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero, IsForced: true);
 }

@@ -50,9 +50,11 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
         return alloc.IsMigrating ? AllocAction.Migrate : AllocAction.Kept;
     }
 
-    internal static bool IsGone([System.Diagnostics.CodeAnalysis.NotNullWhen(false)] Node? node) => node is null or { Status: NodeStatus.Down };
+    internal static bool IsGone([System.Diagnostics.CodeAnalysis.NotNullWhen(false)] Node? node) =>
+        node is null or { Status: NodeStatus.Down };
 
-    internal static bool IsCurrent(Allocation alloc, Job job) => alloc.Job is { } own && own.Version == job.Version && own.CreateIndex == job.CreateIndex;
+    internal static bool IsCurrent(Allocation alloc, Job job) =>
+        alloc.Job is { } own && own.Version == job.Version && own.CreateIndex == job.CreateIndex;
 
     private AllocAction Stopped(Allocation alloc, Node? node)
     {
@@ -66,12 +68,17 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
             return AllocAction.Delayed;
         }
 
-        var done = alloc.ClientStatus == AllocClientStatus.Complete && alloc.TaskStates is { } tasks && tasks.Values.All(task => task is { State: "dead", Failed: false });
-        return IsNeverReplaced(alloc) || (_isBatch && done && alloc.NextAllocation.Length == 0 && IsCurrent(alloc, job)) ? AllocAction.Fulfilled : AllocAction.Past;
+        var done = alloc.ClientStatus == AllocClientStatus.Complete
+            && alloc.TaskStates is { } tasks
+            && tasks.Values.All(task => task is { State: "dead", Failed: false });
+        return IsNeverReplaced(alloc) || (_isBatch && done && alloc.NextAllocation.Length == 0 && IsCurrent(alloc, job))
+            ? AllocAction.Fulfilled
+            : AllocAction.Past;
     }
 
     /// <summary>Nomad: allocations of a batch job that the deadline of a drain has stopped are never replaced.</summary>
-    private bool IsNeverReplaced(Allocation alloc) => _isBatch && alloc.DesiredTransition.MigrateDisablePlacement == true && IsCurrent(alloc, job);
+    private bool IsNeverReplaced(Allocation alloc) =>
+        _isBatch && alloc.DesiredTransition.MigrateDisablePlacement == true && IsCurrent(alloc, job);
 
     /// <summary>Gets whether the client can still run the allocation. A later evaluation replaces it.</summary>
     private bool WaitsForReplacement(Allocation alloc) =>

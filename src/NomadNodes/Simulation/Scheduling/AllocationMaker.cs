@@ -5,7 +5,8 @@ namespace NomadNodes.Simulation;
 /// <summary>Creates the allocation for a selected node, with all resources that it uses.</summary>
 internal static class AllocationMaker
 {
-    internal static Allocation Make(EvaluationRun run, PlacementRequest request, GroupResources resources, PlacementNode node, AllocMetric metrics)
+    internal static Allocation Make(
+        EvaluationRun run, PlacementRequest request, GroupResources resources, PlacementNode node, AllocMetric metrics)
     {
         var job = request.OldJob ?? run.Job!;
         var offer = ResourceOffer.Make(request.Group, resources, node, run.Inputs.Random, run.Context.Configuration.MemoryOversubscription);
@@ -36,5 +37,7 @@ internal static class AllocationMaker
     }
 
     private static RescheduleTracker? Tracker(PlacementRequest request, long now) =>
-        request is { IsReschedule: true, Previous: { } previous } ? Rescheduling.Track(previous, request.Group.ReschedulePolicy, now) : null;
+        request is { IsReschedule: true, Previous: { } previous }
+            ? Rescheduling.Track(previous, request.Group.ReschedulePolicy, now)
+            : null;
 }

@@ -5,9 +5,11 @@ namespace NomadNodes.Simulation;
 /// <summary>An amount of resources: CPU in MHz, memory in MB and disk space in MB.</summary>
 internal readonly record struct Amount(long Cpu, long Memory, long Disk)
 {
-    public static Amount operator +(Amount left, Amount right) => new(Sum(left.Cpu, right.Cpu), Sum(left.Memory, right.Memory), Sum(left.Disk, right.Disk));
+    public static Amount operator +(Amount left, Amount right) =>
+        new(Sum(left.Cpu, right.Cpu), Sum(left.Memory, right.Memory), Sum(left.Disk, right.Disk));
 
-    public static Amount operator -(Amount left, Amount right) => new(left.Cpu - right.Cpu, left.Memory - right.Memory, left.Disk - right.Disk);
+    public static Amount operator -(Amount left, Amount right) =>
+        new(left.Cpu - right.Cpu, left.Memory - right.Memory, left.Disk - right.Disk);
 
     /// <summary>Gets the maximum resources that an allocation uses at one time.</summary>
     internal static Amount Of(Allocation alloc)

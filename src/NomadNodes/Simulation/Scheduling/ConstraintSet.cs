@@ -95,7 +95,8 @@ internal static class Operators
     private static int? Compare(string left, string right)
     {
         var culture = CultureInfo.InvariantCulture;
-        if (long.TryParse(left, NumberStyles.AllowLeadingSign, culture, out var i) && long.TryParse(right, NumberStyles.AllowLeadingSign, culture, out var j))
+        if (long.TryParse(left, NumberStyles.AllowLeadingSign, culture, out var i)
+            && long.TryParse(right, NumberStyles.AllowLeadingSign, culture, out var j))
         {
             return i.CompareTo(j);
         }

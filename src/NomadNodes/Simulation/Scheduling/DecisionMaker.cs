@@ -98,7 +98,10 @@ internal static class DecisionMaker
         // Nomad: the evaluation contains the ID of the job's latest deployment, even if it has ended.
         DeploymentID = run.Deployment?.ID ?? run.LatestDeployment?.ID ?? run.Eval.DeploymentID,
         NextEval = FollowUps(run) is [.., var last] ? last.ID : run.Eval.NextEval,
-        PlanAnnotations = new PlanAnnotations { DesiredTGUpdates = run.Changes.ToDictionary(entry => entry.Key, entry => entry.Value.ToUpdates()) },
+        PlanAnnotations = new PlanAnnotations
+        {
+            DesiredTGUpdates = run.Changes.ToDictionary(entry => entry.Key, entry => entry.Value.ToUpdates()),
+        },
         QueuedAllocations = run.Job is null ? null : run.Queued,
         SnapshotIndex = run.State.Index,
     };

@@ -23,7 +23,9 @@ internal sealed class DeploymentPlan
         }
 
         run.LatestDeployment = latest;
-        var matches = run is { IsStopped: false, Job: { } job } && latest.JobVersion == job.Version && latest.JobCreateIndex == job.CreateIndex;
+        var matches = run is { IsStopped: false, Job: { } job }
+            && latest.JobVersion == job.Version
+            && latest.JobCreateIndex == job.CreateIndex;
         _isOver = matches && latest.Status is DeploymentStatus.Successful or DeploymentStatus.Cancelled;
         if (matches && !_isOver)
         {
@@ -51,7 +53,8 @@ internal sealed class DeploymentPlan
     internal string? CurrentId => _existing?.ID;
 
     /// <summary>Nomad: batch jobs and groups that update all allocations at once have no deployment.</summary>
-    internal static bool HasRollingUpdate(Job job, TaskGroup group) => job.Type is JobType.Service or JobType.System && group.Update is { MaxParallel: > 0 };
+    internal static bool HasRollingUpdate(Job job, TaskGroup group) =>
+        job.Type is JobType.Service or JobType.System && group.Update is { MaxParallel: > 0 };
 
     /// <summary>Adds a group with changes to the deployment.</summary>
     /// <remarks>
@@ -113,7 +116,9 @@ internal sealed class DeploymentPlan
         {
             PlacedAllocs = state.PlacedAllocs + 1,
             // Nomad: the progress deadline starts with the first allocation.
-            RequireProgressBy = state is { PlacedAllocs: 0, ProgressDeadline: > 0 } ? _run.Now.AddNanoseconds(state.ProgressDeadline) : state.RequireProgressBy,
+            RequireProgressBy = state is { PlacedAllocs: 0, ProgressDeadline: > 0 }
+                ? _run.Now.AddNanoseconds(state.ProgressDeadline)
+                : state.RequireProgressBy,
             PlacedCanaries = isCanary ? [.. state.PlacedCanaries ?? [], alloc.ID] : state.PlacedCanaries,
         };
     }
@@ -125,9 +130,12 @@ internal sealed class DeploymentPlan
     /// </remarks>
     internal void Finish(bool isSettled, IReadOnlyDictionary<string, long>? totals = null)
     {
-        if (isSettled && _existing is { Status: DeploymentStatus.Running, TaskGroups: { Count: > 0 } states } && states.All(state => IsHealthy(state.Value, totals?.GetValueOrDefault(state.Key))))
+        if (isSettled
+            && _existing is { Status: DeploymentStatus.Running, TaskGroups: { Count: > 0 } states }
+            && states.All(state => IsHealthy(state.Value, totals?.GetValueOrDefault(state.Key))))
         {
-            _run.Plan.UpdatedDeployments.Add(_existing with { Status = DeploymentStatus.Successful, StatusDescription = DeploymentStatus.SuccessfulDescription });
+            _run.Plan.UpdatedDeployments
+                .Add(_existing with { Status = DeploymentStatus.Successful, StatusDescription = DeploymentStatus.SuccessfulDescription });
             return;
         }
 
@@ -150,7 +158,11 @@ internal sealed class DeploymentPlan
         _run.Deployment = deployment with { TaskGroups = groups };
         if (_isNew && groups.Values.All(static state => state.DesiredTotal == 0))
         {
-            _run.Deployment = _run.Deployment with { Status = DeploymentStatus.Successful, StatusDescription = DeploymentStatus.SuccessfulDescription };
+            _run.Deployment = _run.Deployment with
+            {
+                Status = DeploymentStatus.Successful,
+                StatusDescription = DeploymentStatus.SuccessfulDescription,
+            };
         }
 
         if (_isNew)
@@ -166,7 +178,8 @@ internal sealed class DeploymentPlan
     private bool IsOfSystemJob => _run.Job?.Type == JobType.System;
 
     private static bool IsHealthy(DeploymentState state, long? total) =>
-        state.HealthyAllocs >= Math.Max(total ?? state.DesiredTotal, state.DesiredCanaries) && state is not { DesiredCanaries: > 0, Promoted: false };
+        state.HealthyAllocs >= Math.Max(total ?? state.DesiredTotal, state.DesiredCanaries)
+        && state is not { DesiredCanaries: > 0, Promoted: false };
 
     private void Cancel(Deployment deployment) => _run.Plan.UpdatedDeployments.Add(deployment with
     {
@@ -182,6 +195,8 @@ internal sealed class DeploymentPlan
             return DeploymentStatus.RunningDescription;
         }
 
-        return withCanaries.TrueForAll(state => state.AutoPromote) ? Descriptions.DeploymentPromotesItself : Descriptions.DeploymentNeedsPromotion;
+        return withCanaries.TrueForAll(state => state.AutoPromote)
+            ? Descriptions.DeploymentPromotesItself
+            : Descriptions.DeploymentNeedsPromotion;
     }
 }

@@ -64,7 +64,10 @@ internal static class DeviceOffer
     {
         foreach (var kind in request.Matching(node))
         {
-            var free = (kind.Instances ?? []).Where(instance => instance.Healthy && !taken.Contains(Key(kind, instance))).Take(request.Count).ToList();
+            var free = (kind.Instances ?? [])
+                .Where(instance => instance.Healthy && !taken.Contains(Key(kind, instance)))
+                .Take(request.Count)
+                .ToList();
             if (free.Count < request.Count)
             {
                 continue;
@@ -87,5 +90,6 @@ internal static class DeviceOffer
         return null;
     }
 
-    private static string Key(NodeDeviceResource kind, NodeDevice instance) => NodeUsage.DeviceKey(kind.Vendor, kind.Type, kind.Name, instance.ID);
+    private static string Key(NodeDeviceResource kind, NodeDevice instance) =>
+        NodeUsage.DeviceKey(kind.Vendor, kind.Type, kind.Name, instance.ID);
 }

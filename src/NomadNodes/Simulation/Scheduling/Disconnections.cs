@@ -18,7 +18,8 @@ internal static class Disconnections
             allocs.Disconnecting.Select(alloc => (alloc.ID, run.Now.AddNanoseconds(group.LostAfter))));
 
         var later = allocs.RescheduleLater.Select(alloc => (alloc.ID, Due(alloc, group, Rescheduling.FailedAt(alloc))))
-            .Concat(group.ReplacesDisconnected ? allocs.Disconnecting.Select(alloc => (alloc.ID, Due(alloc, group, run.NowNanoseconds))) : []);
+            .Concat(
+                group.ReplacesDisconnected ? allocs.Disconnecting.Select(alloc => (alloc.ID, Due(alloc, group, run.NowNanoseconds))) : []);
         var reschedules = run.FollowUps.Add(
             EvalTrigger.AllocReschedule,
             Descriptions.EvalReschedule,
@@ -81,9 +82,11 @@ internal static class Disconnection
 
         /// <summary>Gets whether the allocation runs on a node that has come back, and this is not recorded yet.</summary>
         internal bool IsBack =>
-            alloc.ClientStatus == AllocClientStatus.Running && (alloc.AllocStates ?? []).LastOrDefault(state => state.Field == ClientStatusField) is { Value: AllocClientStatus.Unknown };
+            alloc.ClientStatus == AllocClientStatus.Running
+            && (alloc.AllocStates ?? []).LastOrDefault(state => state.Field == ClientStatusField) is { Value: AllocClientStatus.Unknown };
 
-        internal bool WasUnknown => (alloc.AllocStates ?? []).Any(state => state is { Field: ClientStatusField, Value: AllocClientStatus.Unknown });
+        internal bool WasUnknown =>
+            (alloc.AllocStates ?? []).Any(state => state is { Field: ClientStatusField, Value: AllocClientStatus.Unknown });
     }
 }
 

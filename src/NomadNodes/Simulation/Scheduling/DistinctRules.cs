@@ -78,7 +78,9 @@ internal sealed class DistinctRules
             }
 
             var target = constraint.LTarget;
-            var limit = int.TryParse(constraint.RTarget, NumberStyles.None, CultureInfo.InvariantCulture, out var given) && given > 0 ? given : 1;
+            var limit = int.TryParse(constraint.RTarget, NumberStyles.None, CultureInfo.InvariantCulture, out var given) && given > 0
+                ? given
+                : 1;
             _properties.Add((_presence.Count(target, group, id => findNode(id) is { } node ? Target.Resolve(target, node) : null), limit));
         }
     }

@@ -14,18 +14,20 @@ internal sealed class EvaluationWrites(StateStore store)
     /// <param name="seen">The state on which the decision is based.</param>
     /// <param name="decision">The decision, which is written if the state has not changed.</param>
     /// <param name="decide">Creates a new decision if the state has changed.</param>
-    public Task<ulong> WriteAsync(UuidKey evalId, Snapshot seen, SchedulingDecision decision, Func<Snapshot, Evaluation, SchedulingDecision> decide) => store.WriteAsync(write =>
-    {
-        if (write.Evals.Find(evalId) is not { IsTerminal: false } eval)
+    public Task<ulong> WriteAsync(
+        UuidKey evalId, Snapshot seen, SchedulingDecision decision, Func<Snapshot, Evaluation, SchedulingDecision> decide) =>
+        store.WriteAsync(write =>
         {
-            return 0ul;
-        }
+            if (write.Evals.Find(evalId) is not { IsTerminal: false } eval)
+            {
+                return 0ul;
+            }
 
-        var before = write.Index;
-        var current = IsUnchanged(write, seen) ? decision : decide(write.ToSnapshot(), eval);
-        new DecisionWriter(write).Write(eval, current);
-        return write.Index == before ? 0ul : write.Index;
-    });
+            var before = write.Index;
+            var current = IsUnchanged(write, seen) ? decision : decide(write.ToSnapshot(), eval);
+            new DecisionWriter(write).Write(eval, current);
+            return write.Index == before ? 0ul : write.Index;
+        });
 
     /// <summary>
     /// Cancels blocked evaluations for whose job there is a newer one, at one index. Evaluations that are no longer blocked are skipped.
@@ -33,7 +35,8 @@ internal sealed class EvaluationWrites(StateStore store)
     /// </summary>
     public Task<ulong> CancelAsync(IReadOnlyList<UuidKey> superseded) => store.WriteAsync(write =>
     {
-        List<Evaluation> evals = [.. superseded.Select(write.Evals.Find).OfType<Evaluation>().Where(eval => eval.Status == EvalStatus.Blocked)];
+        List<Evaluation> evals =
+            [.. superseded.Select(write.Evals.Find).OfType<Evaluation>().Where(eval => eval.Status == EvalStatus.Blocked)];
         if (evals.Count == 0)
         {
             return 0ul;
@@ -154,7 +157,14 @@ internal sealed class DecisionWriter(WriteTransaction write)
 
     private void Place(Allocation alloc, ulong index, JobEffects effects)
     {
-        var placed = alloc with { CreateIndex = index, ModifyIndex = index, AllocModifyIndex = index, CreateTime = _now, ModifyTime = _now };
+        var placed = alloc with
+        {
+            CreateIndex = index,
+            ModifyIndex = index,
+            AllocModifyIndex = index,
+            CreateTime = _now,
+            ModifyTime = _now,
+        };
         write.Allocs.Put(placed, index);
         write.Events.Allocation(EventType.PlanResult, placed);
         effects.Placed(placed);
@@ -182,7 +192,8 @@ internal sealed class DecisionWriter(WriteTransaction write)
     // Nomad: the ModifyIndex of the job changes, but not its JobModifyIndex and its version.
     private void MakeStable(Deployment deployment)
     {
-        if (write.Jobs.Find(new JobKey(deployment.Namespace, deployment.JobID)) is not { Stable: false } job || job.Version != deployment.JobVersion)
+        if (write.Jobs.Find(new JobKey(deployment.Namespace, deployment.JobID)) is not { Stable: false } job
+            || job.Version != deployment.JobVersion)
         {
             return;
         }

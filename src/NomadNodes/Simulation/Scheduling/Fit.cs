@@ -81,6 +81,8 @@ internal static class Fit
         }
 
         var taken = new HashSet<string>(node.Usage.Devices);
-        return resources.Devices.All(request => DeviceOffer.Take(request, node.Node, taken) is not null) ? null : "devices: no devices match request";
+        return resources.Devices.All(request => DeviceOffer.Take(request, node.Node, taken) is not null)
+            ? null
+            : "devices: no devices match request";
     }
 }

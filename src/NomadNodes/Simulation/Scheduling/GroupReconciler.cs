@@ -7,7 +7,8 @@ namespace NomadNodes.Simulation;
 /// missing ones.
 /// </summary>
 /// <remarks><paramref name="mayStay"/>: whether the latest version of the job may run on the node of the allocation.</remarks>
-internal sealed class GroupReconciler(EvaluationRun run, TaskGroup group, GroupAllocs allocs, DeploymentPlan deployments, Func<Allocation, bool> mayStay)
+internal sealed class GroupReconciler(
+    EvaluationRun run, TaskGroup group, GroupAllocs allocs, DeploymentPlan deployments, Func<Allocation, bool> mayStay)
 {
     // A stored or imported job can have any count. The limit is necessary because each request needs memory, even if no node has free
     // resources.
@@ -25,7 +26,12 @@ internal sealed class GroupReconciler(EvaluationRun run, TaskGroup group, GroupA
 
     /// <summary>Gets whether the group does not change, so that its deployment can be complete.</summary>
     internal bool IsSettled =>
-        _requests.Count == 0 && _outdated.Count == 0 && InPlace.Count == 0 && allocs.Lost.Count == 0 && allocs.Migrating.Count == 0 && allocs.RescheduleLater.Count == 0;
+        _requests.Count == 0
+        && _outdated.Count == 0
+        && InPlace.Count == 0
+        && allocs.Lost.Count == 0
+        && allocs.Migrating.Count == 0
+        && allocs.RescheduleLater.Count == 0;
 
     /// <summary>Gets the allocations to place, in this order.</summary>
     internal IReadOnlyList<PlacementRequest> Requests => _requests;
@@ -33,7 +39,8 @@ internal sealed class GroupReconciler(EvaluationRun run, TaskGroup group, GroupA
     /// <param name="isFirstOfVersion">Whether the group has no allocation of the job's version yet.</param>
     internal void Reconcile(bool isFirstOfVersion)
     {
-        _changes.Ignore += allocs.Of(AllocAction.Superseded).Count + allocs.Of(AllocAction.Fulfilled).Count + allocs.Of(AllocAction.FulfilledAndLost).Count;
+        _changes.Ignore += allocs.Of(AllocAction.Superseded).Count + allocs.Of(AllocAction.Fulfilled).Count
+            + allocs.Of(AllocAction.FulfilledAndLost).Count;
         foreach (var alloc in allocs.Of(AllocAction.LostWhileStopping).Concat(allocs.Of(AllocAction.FulfilledAndLost)))
         {
             run.Stop(alloc, Descriptions.AllocLost, UpdateReason.Lost);
@@ -153,7 +160,9 @@ internal sealed class GroupReconciler(EvaluationRun run, TaskGroup group, GroupA
             return;
         }
 
-        run.Plan.Update(alloc with { AllocStates = [.. alloc.AllocStates ?? [], new AllocState { Value = alloc.ClientStatus, Time = run.Now }] }, UpdateReason.Reconnected);
+        run.Plan.Update(
+            alloc with { AllocStates = [.. alloc.AllocStates ?? [], new AllocState { Value = alloc.ClientStatus, Time = run.Now }] },
+            UpdateReason.Reconnected);
         _changes.Reconnect++;
     }
 
@@ -249,11 +258,17 @@ internal sealed class GroupReconciler(EvaluationRun run, TaskGroup group, GroupA
         }
 
         var delays = group.StopsAfter > 0
-            ? run.FollowUps!.Add(EvalTrigger.AllocFailure, Descriptions.EvalReschedule, allocs.Lost.Select(alloc => (alloc.ID, run.Now.AddNanoseconds(group.StopsAfter))))
+            ? run.FollowUps!.Add(
+                EvalTrigger.AllocFailure,
+                Descriptions.EvalReschedule,
+                allocs.Lost.Select(alloc => (alloc.ID, run.Now.AddNanoseconds(group.StopsAfter))))
             : [];
         foreach (var alloc in allocs.Lost)
         {
-            run.Stop(delays.TryGetValue(alloc.ID, out var later) ? alloc with { FollowupEvalID = later } : alloc, Descriptions.AllocLost, UpdateReason.Lost);
+            run.Stop(
+                delays.TryGetValue(alloc.ID, out var later) ? alloc with { FollowupEvalID = later } : alloc,
+                Descriptions.AllocLost,
+                UpdateReason.Lost);
             _changes.Stop++;
             if (filled >= group.Count)
             {

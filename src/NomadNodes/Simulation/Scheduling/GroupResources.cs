@@ -45,7 +45,9 @@ internal sealed class GroupResources
         foreach (var task in _group.Tasks ?? [])
         {
             var requested = task.Resources ?? Resources.Empty;
-            phases.Add(task.Lifecycle, new Amount(requested.Cores > 0 ? requested.Cores * mhzPerCore : requested.CPU, requested.MemoryMB, 0));
+            phases.Add(
+                task.Lifecycle,
+                new Amount(requested.Cores > 0 ? requested.Cores * mhzPerCore : requested.CPU, requested.MemoryMB, 0));
         }
 
         return phases.Total() + new Amount(0, 0, (_group.EphemeralDisk ?? EphemeralDisk.Empty).SizeMB);

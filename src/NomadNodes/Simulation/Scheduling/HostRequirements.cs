@@ -23,7 +23,10 @@ internal sealed class HostRequirements
         _devices = [.. DeviceRequest.Of(group, operands)];
         foreach (var requested in group.Networks ?? [])
         {
-            _ports.AddRange((requested.ReservedPorts ?? []).Concat(requested.DynamicPorts ?? []).Where(port => port.HostNetwork is not ("" or DefaultNetwork)));
+            _ports.AddRange(
+                (requested.ReservedPorts ?? [])
+                    .Concat(requested.DynamicPorts ?? [])
+                    .Where(port => port.HostNetwork is not ("" or DefaultNetwork)));
         }
 
         var volumes = (group.Volumes ?? new Dictionary<string, GroupVolume>()).Values;
@@ -45,7 +48,8 @@ internal sealed class HostRequirements
             return _missingCsiVolumes;
         }
 
-        if (_devices.Exists(device => device.Count > device.Matching(node).Sum(found => found.Instances?.Count(instance => instance.Healthy) ?? 0)))
+        if (_devices.Exists(device =>
+            device.Count > device.Matching(node).Sum(found => found.Instances?.Count(instance => instance.Healthy) ?? 0)))
         {
             return MissingDevices;
         }
@@ -55,7 +59,9 @@ internal sealed class HostRequirements
             return MissingNetwork;
         }
 
-        return _ports.Find(port => !HasHostNetwork(node, port.HostNetwork)) is { } port ? $"missing host network \"{port.HostNetwork}\" for port \"{port.Label}\"" : null;
+        return _ports.Find(port => !HasHostNetwork(node, port.HostNetwork)) is { } port
+            ? $"missing host network \"{port.HostNetwork}\" for port \"{port.Label}\""
+            : null;
     }
 
     private static bool HasVolume(Node node, GroupVolume requested) =>

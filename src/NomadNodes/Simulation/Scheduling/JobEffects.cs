@@ -187,7 +187,9 @@ internal static class ChildSummaries
     /// <param name="after">The new status, or an empty string for a removed job.</param>
     public static void Count(WriteTransaction write, Job child, string before, string after)
     {
-        if (child.ParentID.Length == 0 || before == after || write.JobSummaries.Find(new JobKey(child.Namespace, child.ParentID)) is not { } summary)
+        if (child.ParentID.Length == 0
+            || before == after
+            || write.JobSummaries.Find(new JobKey(child.Namespace, child.ParentID)) is not { } summary)
         {
             return;
         }

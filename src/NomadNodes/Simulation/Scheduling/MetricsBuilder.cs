@@ -77,7 +77,9 @@ internal sealed class MetricsBuilder
     internal static AllocMetric Coalesce(AllocMetric failure, TaskGroup group) => failure with
     {
         CoalescedFailures = failure.CoalescedFailures + 1,
-        ResourcesExhausted = failure.ResourcesExhausted?.ToDictionary(entry => entry.Key, entry => Sum(entry.Value, (group.Tasks ?? []).FirstOrDefault(task => task.Name == entry.Key)?.Resources)),
+        ResourcesExhausted = failure.ResourcesExhausted?.ToDictionary(
+            entry => entry.Key,
+            entry => Sum(entry.Value, (group.Tasks ?? []).FirstOrDefault(task => task.Name == entry.Key)?.Resources)),
     };
 
     private static Resources Sum(Resources exhausted, Resources? requested) => exhausted with
@@ -131,9 +133,10 @@ internal sealed class MetricsBuilder
     };
 
     /// <summary>Nomad: only the requested CPU and memory of each task are included, and only if they are exhausted.</summary>
-    private Dictionary<string, Resources> RequestedBy(TaskGroup group) => (group.Tasks ?? []).ToDictionary(task => task.Name, task => new Resources
-    {
-        CPU = _dimensionExhausted!.ContainsKey(Fit.Cpu) ? task.Resources?.CPU ?? 0 : 0,
-        MemoryMB = _dimensionExhausted.ContainsKey(Fit.Memory) ? task.Resources?.MemoryMB ?? 0 : 0,
-    });
+    private Dictionary<string, Resources> RequestedBy(TaskGroup group) =>
+        (group.Tasks ?? []).ToDictionary(task => task.Name, task => new Resources
+        {
+            CPU = _dimensionExhausted!.ContainsKey(Fit.Cpu) ? task.Resources?.CPU ?? 0 : 0,
+            MemoryMB = _dimensionExhausted.ContainsKey(Fit.Memory) ? task.Resources?.MemoryMB ?? 0 : 0,
+        });
 }

@@ -28,7 +28,11 @@ internal sealed class NodeEvaluations(Func<Guid> newId)
         List<string> ids = [];
         foreach (var job in jobs)
         {
-            var eval = NewEvaluation.Of(newId().ToString(), job, EvalTrigger.NodeUpdate, index, write.Now) with { NodeID = node.ID, NodeModifyIndex = nodeModifyIndex };
+            var eval = NewEvaluation.Of(newId().ToString(), job, EvalTrigger.NodeUpdate, index, write.Now) with
+            {
+                NodeID = node.ID,
+                NodeModifyIndex = nodeModifyIndex,
+            };
             write.Evals.Put(eval, index);
             write.Events.Evaluation(EventType.EvaluationUpdated, eval);
             effects.Touch(new JobKey(job.Namespace, job.ID));

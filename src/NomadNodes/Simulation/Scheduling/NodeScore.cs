@@ -78,7 +78,8 @@ internal sealed class AffinityScore
     internal AffinityScore(Job job, TaskGroup group, OperandCache operands)
     {
         _operands = operands;
-        _affinities = [.. job.Affinities ?? [], .. group.Affinities ?? [], .. (group.Tasks ?? []).SelectMany(task => task.Affinities ?? [])];
+        _affinities =
+            [.. job.Affinities ?? [], .. group.Affinities ?? [], .. (group.Tasks ?? []).SelectMany(task => task.Affinities ?? [])];
         _total = _affinities.Sum(affinity => Math.Abs((double)affinity.Weight));
     }
 
@@ -92,7 +93,8 @@ internal sealed class AffinityScore
         var met = 0L;
         foreach (var affinity in _affinities)
         {
-            if (Operators.Holds(affinity.Operand, Target.Resolve(affinity.LTarget, node), Target.Resolve(affinity.RTarget, node), _operands))
+            if (Operators.Holds(
+                affinity.Operand, Target.Resolve(affinity.LTarget, node), Target.Resolve(affinity.RTarget, node), _operands))
             {
                 met += affinity.Weight;
             }
@@ -115,7 +117,8 @@ internal sealed class SpreadScore
         foreach (var spread in (group.Spreads ?? []).Concat(job.Spreads ?? []))
         {
             var target = spread.Attribute;
-            _spreads.Add((spread, presence.Count(target, group.Name, id => findNode(id) is { } node ? Target.Resolve(target, node) : null)));
+            _spreads.Add(
+                (spread, presence.Count(target, group.Name, id => findNode(id) is { } node ? Target.Resolve(target, node) : null)));
             _weights += spread.Weight;
         }
     }
@@ -125,7 +128,9 @@ internal sealed class SpreadScore
 
     /// <summary>Gets a text that is the same for nodes with the same score.</summary>
     internal string Standing(Node node) => string.Join(' ', _spreads.Select(spread =>
-        Target.Resolve(spread.Spread.Attribute, node) is { } value ? string.Create(CultureInfo.InvariantCulture, $"{spread.Counts.Of(value)}/{Desired(spread.Spread, value)}") : "-"));
+        Target.Resolve(spread.Spread.Attribute, node) is { } value
+            ? string.Create(CultureInfo.InvariantCulture, $"{spread.Counts.Of(value)}/{Desired(spread.Spread, value)}")
+            : "-"));
 
     internal double Of(Node node)
     {

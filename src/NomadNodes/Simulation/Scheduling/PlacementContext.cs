@@ -9,7 +9,13 @@ internal sealed class PlacementContext
     private readonly List<PlacementNode> _changes = [];
 
     /// <remarks><paramref name="usage"/>: gets the used resources of a node, without the allocations that the plan stops.</remarks>
-    internal PlacementContext(Job job, CandidateNodes candidates, SchedulerConfiguration configuration, JobPresence presence, Func<string, Node?> findNode, Func<Node, NodeUsage> usage)
+    internal PlacementContext(
+        Job job,
+        CandidateNodes candidates,
+        SchedulerConfiguration configuration,
+        JobPresence presence,
+        Func<string, Node?> findNode,
+        Func<Node, NodeUsage> usage)
     {
         Job = job;
         Configuration = configuration;

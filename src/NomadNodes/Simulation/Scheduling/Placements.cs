@@ -55,7 +55,8 @@ internal sealed class Placements(EvaluationRun run, GroupPlacers placers, Deploy
             run.UndoStop(kept);
         }
 
-        if (request is { IsReschedule: true, Previous: { } waiting } && (waiting.IsClientTerminal || waiting.RescheduleTracker?.LastReschedule != NoPlacement))
+        if (request is { IsReschedule: true, Previous: { } waiting }
+            && (waiting.IsClientTerminal || waiting.RescheduleTracker?.LastReschedule != NoPlacement))
         {
             // Nomad: the allocation does not change, but the attempt is recorded.
             var tracker = waiting.RescheduleTracker ?? new RescheduleTracker { Events = [] };

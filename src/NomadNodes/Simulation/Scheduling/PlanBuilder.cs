@@ -41,7 +41,9 @@ internal sealed class PlanBuilder
             return;
         }
 
-        var (before, reason) = _updates.TryGetValue(previous.ID, out var known) ? (known.Allocation, known.Reason) : (previous, UpdateReason.Linked);
+        var (before, reason) = _updates.TryGetValue(previous.ID, out var known)
+            ? (known.Allocation, known.Reason)
+            : (previous, UpdateReason.Linked);
         Update(before with { NextAllocation = alloc.ID }, reason);
     }
 

@@ -24,7 +24,10 @@ internal sealed class PortOffer
             offer._values[port] = port.IsStatic ? (int)port.Port.Value : offer.Dynamic(taken, random);
         }
 
-        var mappings = offer._values.Where(entry => entry.Key.Task.Length == 0).Select(entry => offer.Mapping(entry.Key.Port, entry.Value)).ToList();
+        var mappings = offer._values
+            .Where(entry => entry.Key.Task.Length == 0)
+            .Select(entry => offer.Mapping(entry.Key.Port, entry.Value))
+            .ToList();
         if (mappings.Count > 0)
         {
             offer.Mappings = mappings;
@@ -58,7 +61,14 @@ internal sealed class PortOffer
     private NetworkResource? Host => _node.Node.NodeResources?.Networks is [var first, ..] ? first : null;
 
     private AllocatedPortMapping Mapping(Port port, int value) =>
-        new() { Label = port.Label, Value = value, To = port.Assign(value).To, HostIP = Address(port.HostNetwork), IgnoreCollision = port.IgnoreCollision };
+        new()
+        {
+            Label = port.Label,
+            Value = value,
+            To = port.Assign(value).To,
+            HostIP = Address(port.HostNetwork),
+            IgnoreCollision = port.IgnoreCollision,
+        };
 
     private int Dynamic(HashSet<int> taken, Random random)
     {

@@ -25,7 +25,11 @@ internal sealed class RankedNodes
     /// <param name="properties">The properties whose values are counted on all nodes of the job, such as <c>${meta.rack}</c>.</param>
     /// <param name="changes">A list that receives a node after each change of its usage.</param>
     /// <param name="score">Calculates the values of a node that depend on its usage.</param>
-    internal RankedNodes(IEnumerable<PlacementNode> nodes, IEnumerable<PropertyCounts> properties, IReadOnlyList<PlacementNode> changes, Action<RankedNode> score)
+    internal RankedNodes(
+        IEnumerable<PlacementNode> nodes,
+        IEnumerable<PropertyCounts> properties,
+        IReadOnlyList<PlacementNode> changes,
+        Action<RankedNode> score)
     {
         (_changes, _score, _seen) = (changes, score, changes.Count);
         _properties = [.. properties.Select(property => new PeersByValue(property))];
@@ -96,7 +100,11 @@ internal sealed class RankedNodes
     /// </summary>
     internal IEnumerable<RankedNode> Best(int count, IReadOnlySet<string> avoided) =>
         _orders.SelectMany(order => order.Best(count, avoided))
-            .Concat(avoided.Select(id => _byId.GetValueOrDefault(id)).OfType<RankedNode>().Where(node => node.HasRoom && node.Peers.Broken is null));
+            .Concat(
+                avoided
+                    .Select(id => _byId.GetValueOrDefault(id))
+                    .OfType<RankedNode>()
+                    .Where(node => node.HasRoom && node.Peers.Broken is null));
 
     private void SetBroken(NodePeers peers, string? rule)
     {

@@ -14,7 +14,9 @@ internal static class Rescheduling
     internal static Timestamp? Next(Allocation alloc, ReschedulePolicy? policy, long failedAt)
     {
         var from = Timestamp.FromUnixNanoseconds(failedAt);
-        return policy is not null && RescheduleRules.IsAllowed(policy, alloc.RescheduleTracker, from) ? from.AddNanoseconds(Delay(alloc, policy, failedAt)) : null;
+        return policy is not null && RescheduleRules.IsAllowed(policy, alloc.RescheduleTracker, from)
+            ? from.AddNanoseconds(Delay(alloc, policy, failedAt))
+            : null;
     }
 
     /// <summary>Gets the end of the last task, or the last change of the allocation if no task has an end time.</summary>
@@ -60,7 +62,9 @@ internal static class Rescheduling
     {
         var failedAt = FailedAt(previous);
         var delay = policy is null ? 0 : Delay(previous, policy, failedAt);
-        var past = policy is { Unlimited: false, Attempts: > 0 } ? Recent(previous, policy, failedAt) : (previous.RescheduleTracker?.Events ?? []).TakeLast(MaxPastEvents);
+        var past = policy is { Unlimited: false, Attempts: > 0 }
+            ? Recent(previous, policy, failedAt)
+            : (previous.RescheduleTracker?.Events ?? []).TakeLast(MaxPastEvents);
         var latest = new RescheduleEvent { RescheduleTime = now, PrevAllocID = previous.ID, PrevNodeID = previous.NodeID, Delay = delay };
         return new RescheduleTracker { Events = [.. past, latest], LastReschedule = "ok" };
     }

@@ -21,12 +21,22 @@ internal sealed record ResourceOffer(AllocatedResources Allocated, Dictionary<st
             allocated[task.Name] = new AllocatedTaskResources
             {
                 Cpu = new AllocatedCpuResources { CpuShares = shares, ReservedCores = TakeCores(cores, requested.Cores) },
-                Memory = new AllocatedMemoryResources { MemoryMB = requested.MemoryMB, MemoryMaxMB = oversubscribes ? requested.MemoryMaxMB : 0 },
+                Memory = new AllocatedMemoryResources
+                {
+                    MemoryMB = requested.MemoryMB,
+                    MemoryMaxMB = oversubscribes ? requested.MemoryMaxMB : 0,
+                },
                 Networks = networks,
                 Devices = TakeDevices(resources, task.Name, node.Node, devices),
             };
             lifecycles[task.Name] = task.Lifecycle;
-            perTask[task.Name] = requested with { CPU = shares, MemoryMaxMB = oversubscribes ? requested.MemoryMaxMB : 0, Networks = networks, Devices = null };
+            perTask[task.Name] = requested with
+            {
+                CPU = shares,
+                MemoryMaxMB = oversubscribes ? requested.MemoryMaxMB : 0,
+                Networks = networks,
+                Devices = null,
+            };
         }
 
         var disk = (group.EphemeralDisk ?? EphemeralDisk.Empty).SizeMB;
@@ -59,7 +69,8 @@ internal sealed record ResourceOffer(AllocatedResources Allocated, Dictionary<st
     private List<RequestedDevice>? Devices()
     {
         var devices = Allocated.Tasks!.Values.SelectMany(task => task.Devices ?? [])
-            .Select(device => new RequestedDevice { Name = $"{device.Vendor}/{device.Type}/{device.Name}", Count = (ulong)device.DeviceIDs!.Count })
+            .Select(device =>
+                new RequestedDevice { Name = $"{device.Vendor}/{device.Type}/{device.Name}", Count = (ulong)device.DeviceIDs!.Count })
             .ToList();
         return devices.Count > 0 ? devices : null;
     }

@@ -61,7 +61,8 @@ internal static class GenericScheduler
     {
         var classifier = new AllocClassifier(job, run.Eval.ID, run.FindNode, run.Now);
         var own = run.Allocs.Where(alloc => alloc.TaskGroup == group.Name).ToList();
-        var reconciler = new GroupReconciler(run, group, new GroupAllocs(own, group, classifier), deployments, alloc => MayStay(run, group, alloc, placers));
+        var reconciler = new GroupReconciler(
+            run, group, new GroupAllocs(own, group, classifier), deployments, alloc => MayStay(run, group, alloc, placers));
         reconciler.Reconcile(isFirstOfVersion: !own.Exists(alloc => AllocClassifier.IsCurrent(alloc, job)));
         return reconciler;
     }
@@ -92,7 +93,9 @@ internal static class SystemScheduler
         }
 
         run.ReportQueued([.. groups.Where(group => group.IsPlacing).Select(group => group.Name)]);
-        deployments.Finish(isSettled: groups.TrueForAll(group => group.IsSettled), groups.ToDictionary(group => group.Name, group => group.Total));
+        deployments.Finish(
+            isSettled: groups.TrueForAll(group => group.IsSettled),
+            groups.ToDictionary(group => group.Name, group => group.Total));
     }
 }
 

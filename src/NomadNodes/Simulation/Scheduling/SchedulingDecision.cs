@@ -47,7 +47,8 @@ internal sealed record Plan
     /// <summary>Gets the cancelled deployments and those with new allocations.</summary>
     public IReadOnlyList<Deployment> UpdatedDeployments { get; init; } = [];
 
-    public IReadOnlyList<Deployment> Deployments => CreatedDeployment is { } created ? [.. UpdatedDeployments, created] : UpdatedDeployments;
+    public IReadOnlyList<Deployment> Deployments =>
+        CreatedDeployment is { } created ? [.. UpdatedDeployments, created] : UpdatedDeployments;
 
     internal bool IsEmpty => Placed.Count == 0 && Updated.Count == 0 && CreatedDeployment is null && UpdatedDeployments.Count == 0;
 }

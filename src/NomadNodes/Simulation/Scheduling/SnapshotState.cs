@@ -30,9 +30,11 @@ internal sealed class SnapshotState(Snapshot snapshot, SchedulerConfiguration co
 
     public Job? FindJob(string @namespace, string id) => snapshot.Jobs.Find(new JobKey(@namespace, id))?.Record;
 
-    public IReadOnlyList<Allocation> AllocsOfJob(string @namespace, string jobId) => [.. snapshot.AllocsOfJob(new JobKey(@namespace, jobId))];
+    public IReadOnlyList<Allocation> AllocsOfJob(string @namespace, string jobId) =>
+        [.. snapshot.AllocsOfJob(new JobKey(@namespace, jobId))];
 
-    public IReadOnlyList<Allocation> AllocsOnNode(string nodeId) => UuidKey.OfOrNull(nodeId) is { } key ? [.. snapshot.AllocsOnNode(key)] : [];
+    public IReadOnlyList<Allocation> AllocsOnNode(string nodeId) =>
+        UuidKey.OfOrNull(nodeId) is { } key ? [.. snapshot.AllocsOnNode(key)] : [];
 
     public Deployment? LatestDeployment(string @namespace, string jobId)
     {

@@ -30,7 +30,8 @@ internal static class SpecChanges
     }
 
     /// <summary>Gets whether the new version requires a restart of the task.</summary>
-    internal static bool NeedReplacement(JobTask old, JobTask now) => TaskDiffers(old, now) || !SameMaps(old.Meta ?? NoTexts, now.Meta ?? NoTexts);
+    internal static bool NeedReplacement(JobTask old, JobTask now) =>
+        TaskDiffers(old, now) || !SameMaps(old.Meta ?? NoTexts, now.Meta ?? NoTexts);
 
     private static bool GroupDiffers(Job before, TaskGroup old, Job after, TaskGroup now) =>
         !Same(old.EphemeralDisk, now.EphemeralDisk)
@@ -102,7 +103,8 @@ internal static class SpecChanges
     }
 
     private static bool Same(IWireForm? left, IWireForm? right) =>
-        ReferenceEquals(left, right) || (left is not null && right is not null && WireBytes.Of(left).AsSpan().SequenceEqual(WireBytes.Of(right)));
+        ReferenceEquals(left, right)
+        || (left is not null && right is not null && WireBytes.Of(left).AsSpan().SequenceEqual(WireBytes.Of(right)));
 }
 
 internal static class JsonValues
@@ -121,7 +123,8 @@ internal static class JsonValues
         {
             (IReadOnlyDictionary<string, object?> a, IReadOnlyDictionary<string, object?> b) =>
                 a.Count == b.Count && a.All(entry => b.TryGetValue(entry.Key, out var other) && Same(entry.Value, other)),
-            (IReadOnlyList<object?> a, IReadOnlyList<object?> b) => a.Count == b.Count && a.Zip(b).All(pair => Same(pair.First, pair.Second)),
+            (IReadOnlyList<object?> a, IReadOnlyList<object?> b) =>
+                a.Count == b.Count && a.Zip(b).All(pair => Same(pair.First, pair.Second)),
             _ => Equals(left, right),
         };
     }

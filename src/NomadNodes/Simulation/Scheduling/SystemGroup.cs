@@ -86,7 +86,11 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
         }
 
         var desired = (Total * Math.Min(group.Update!.Canary, 100) + 99) / 100;
-        var placed = run.Allocs.Count(alloc => alloc.TaskGroup == group.Name && !alloc.IsTerminal && alloc.DeploymentStatus is { Canary: true } && alloc.DeploymentID == deployments.CurrentId);
+        var placed = run.Allocs.Count(alloc =>
+            alloc.TaskGroup == group.Name
+            && !alloc.IsTerminal
+            && alloc.DeploymentStatus is { Canary: true }
+            && alloc.DeploymentID == deployments.CurrentId);
         _canaries = deployments.IsHalted ? 0 : (int)Math.Clamp(Math.Min(desired - placed, RollingLimit()), 0, _awaitingCanaries.Count);
         _requested.InsertRange(0, _awaitingCanaries.Take(_canaries).Select(one => (one.Node, (Allocation?)one.Previous, true)));
         Changes.DestructiveUpdate += _awaitingCanaries.Count;
@@ -155,7 +159,10 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
 
     private void CheckUnavailableNode(Allocation alloc, Node? node)
     {
-        var stillMayReturn = node is not null && !group.ReplacesDisconnected && alloc.ClientStatus == AllocClientStatus.Unknown && !alloc.IsUnknownForTooLong(group, run.Now);
+        var stillMayReturn = node is not null
+            && !group.ReplacesDisconnected
+            && alloc.ClientStatus == AllocClientStatus.Unknown
+            && !alloc.IsUnknownForTooLong(group, run.Now);
         if (!stillMayReturn)
         {
             run.Stop(alloc, Descriptions.AllocLost, UpdateReason.Lost);
@@ -181,7 +188,8 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
         if (group.LostAfter > 0)
         {
             var due = run.Now.AddNanoseconds(group.LostAfter);
-            followUp = run.FollowUps!.Add(EvalTrigger.MaxDisconnectTimeout, Descriptions.EvalDisconnectTimeout, [(alloc.ID, due)])[alloc.ID];
+            followUp =
+                run.FollowUps!.Add(EvalTrigger.MaxDisconnectTimeout, Descriptions.EvalDisconnectTimeout, [(alloc.ID, due)])[alloc.ID];
         }
 
         run.Plan.Update(Disconnections.Unknown(run, alloc, followUp), UpdateReason.Unknown);
@@ -272,7 +280,9 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
             Changes.InPlaceUpdate++;
             Changes.Place += IsSysbatch ? 0 : 1;
         }
-        else if (DeploymentPlan.HasRollingUpdate(job, group) && group.Update!.Canary > 0 && deployments.StateOf(group.Name) is not { Promoted: true })
+        else if (DeploymentPlan.HasRollingUpdate(job, group)
+            && group.Update!.Canary > 0
+            && deployments.StateOf(group.Name) is not { Promoted: true })
         {
             _awaitingCanaries.Add((node, alloc));
         }
@@ -290,7 +300,12 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
 
     /// <summary>Nomad: allocations of the deployment that are not healthy yet are subtracted from the limit.</summary>
     private long RollingLimit() => DeploymentPlan.HasRollingUpdate(job, group)
-        ? group.Update!.MaxParallel - run.Allocs.Count(alloc => alloc.TaskGroup == group.Name && !alloc.IsTerminal && alloc.DeploymentID == deployments.CurrentId && alloc.DeploymentStatus?.Healthy is null)
+        ? group.Update!.MaxParallel
+            - run.Allocs.Count(alloc =>
+                alloc.TaskGroup == group.Name
+                && !alloc.IsTerminal
+                && alloc.DeploymentID == deployments.CurrentId
+                && alloc.DeploymentStatus?.Healthy is null)
         : long.MaxValue;
 
     private void Place(PlacementNode node, Allocation? previous, bool replaces, bool isCanary)

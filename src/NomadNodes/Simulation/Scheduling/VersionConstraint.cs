@@ -43,7 +43,9 @@ internal sealed class VersionConstraint
     {
         var condition = part.Trim();
         var found = Array.Find(Operators, o => condition.StartsWith(o, StringComparison.Ordinal)) ?? "";
-        return (strict && found == Pessimistic) || SoftwareVersion.Parse(condition[found.Length..].TrimStart(), strict) is not { } version ? null : (found, version);
+        return (strict && found == Pessimistic) || SoftwareVersion.Parse(condition[found.Length..].TrimStart(), strict) is not { } version
+            ? null
+            : (found, version);
     }
 
     internal bool Allows(string text)

@@ -42,7 +42,13 @@ internal sealed class EventRecorder(WriteTransaction write)
     /// <param name="type">A value of <see cref="EventType"/>.</param>
     /// <param name="eval">The evaluation after the change.</param>
     public void Evaluation(string type, Evaluation eval) =>
-        Tell(EventTopic.Evaluation, type, eval.ID, new NamedPayload(EventTopic.Evaluation, eval), eval.Namespace, [eval.JobID, eval.DeploymentID]);
+        Tell(
+            EventTopic.Evaluation,
+            type,
+            eval.ID,
+            new NamedPayload(EventTopic.Evaluation, eval),
+            eval.Namespace,
+            [eval.JobID, eval.DeploymentID]);
 
     /// <param name="type">A value of <see cref="EventType"/>.</param>
     /// <param name="alloc">The allocation after the change.</param>
@@ -52,7 +58,13 @@ internal sealed class EventRecorder(WriteTransaction write)
     /// <param name="type">A value of <see cref="EventType"/>.</param>
     /// <param name="deployment">The deployment after the change.</param>
     public void Deployment(string type, Deployment deployment) =>
-        Tell(EventTopic.Deployment, type, deployment.ID, new NamedPayload(EventTopic.Deployment, deployment), deployment.Namespace, [deployment.JobID]);
+        Tell(
+            EventTopic.Deployment,
+            type,
+            deployment.ID,
+            new NamedPayload(EventTopic.Deployment, deployment),
+            deployment.Namespace,
+            [deployment.JobID]);
 
     /// <param name="type">A value of <see cref="EventType"/>.</param>
     /// <param name="token">The token. The event does not contain its secret.</param>
@@ -115,16 +127,18 @@ internal sealed class EventRecorder(WriteTransaction write)
         return batches;
     }
 
-    private void Tell(string topic, string type, string key, IWireForm payload, string @namespace = "", IReadOnlyList<string>? filterKeys = null) => Add(new ClusterEvent
-    {
-        Topic = topic,
-        Type = type,
-        Key = key,
-        Namespace = @namespace,
-        FilterKeys = filterKeys,
-        Index = write.Index,
-        Payload = payload,
-    });
+    private void Tell(
+        string topic, string type, string key, IWireForm payload, string @namespace = "", IReadOnlyList<string>? filterKeys = null) =>
+        Add(new ClusterEvent
+        {
+            Topic = topic,
+            Type = type,
+            Key = key,
+            Namespace = @namespace,
+            FilterKeys = filterKeys,
+            Index = write.Index,
+            Payload = payload,
+        });
 
     private EventBatch BatchOf(int start, int end)
     {

@@ -14,7 +14,13 @@ namespace NomadNodes.State;
 /// <param name="store">Selects the rows to which the filter is applied, or null for all rows.</param>
 /// <param name="elements">Writes the elements, or null to use the stored ones.</param>
 internal sealed class CreationListQuery<T>(
-    StateStore store, CreationList<T> list, CreationListRequest request, UuidPrefix prefix, RowFilter<T> filter, Func<T, bool>? isWanted, IElementWriter<T>? elements)
+    StateStore store,
+    CreationList<T> list,
+    CreationListRequest request,
+    UuidPrefix prefix,
+    RowFilter<T> filter,
+    Func<T, bool>? isWanted,
+    IElementWriter<T>? elements)
     : IBlockingQuery<Outcome<ListResult>>
     where T : class
 {
@@ -50,7 +56,9 @@ internal sealed class CreationListQuery<T>(
     {
         var page = new Paginator<UuidKey, T>(request.Options, list.IdOf, filter, elements);
         var down = request.Options.Reverse;
-        for (var at = down ? table.Rows.UpperBound(prefix.Last) : table.Rows.LowerBound(prefix.First); at.IsValid && prefix.Matches(at.Key); Move(ref at, down))
+        for (var at = down ? table.Rows.UpperBound(prefix.Last) : table.Rows.LowerBound(prefix.First);
+            at.IsValid && prefix.Matches(at.Key);
+            Move(ref at, down))
         {
             if (IsListed(at.Row.Record) && !page.Add(at.Leaf, at.Index))
             {

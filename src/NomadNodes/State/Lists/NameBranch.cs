@@ -27,17 +27,27 @@ internal static class NameBranch
 
     /// <inheritdoc cref="WatchedPartOfMissing{T}(SortedTree{JobKey, Row{T}}, JobKey)"/>
     public static string WatchedPartOfMissing<T>(SortedTree<SecondaryKey<JobKey, UuidKey>, Row<T>> rows, JobKey job)
-        where T : class => WatchedPart(rows, $"{job}\0", static text => new SecondaryKey<JobKey, UuidKey>(JobKey.Parse(text), default), static key => key.Group.ToString());
+        where T : class =>
+        WatchedPart(
+            rows,
+            $"{job}\0",
+            static text => new SecondaryKey<JobKey, UuidKey>(JobKey.Parse(text), default),
+            static key => key.Group.ToString());
 
     /// <summary>Gets the prefix to watch for the beginning of an ID whose groups have no rows in the table.</summary>
     public static string WatchedPartOfMissing<T>(SortedTree<SecondaryKey<UuidKey, UuidKey>, Row<T>> rows, string idPrefix)
         where T : class => WatchedPart(
             rows,
             idPrefix,
-            static text => new SecondaryKey<UuidKey, UuidKey>(text.EndsWith(Last, StringComparison.Ordinal) ? UuidTextRange.Of(text[..^Last.Length])!.Value.Last : UuidTextRange.Of(text)!.Value.First, default),
+            static text => new SecondaryKey<UuidKey, UuidKey>(
+                text.EndsWith(Last, StringComparison.Ordinal)
+                    ? UuidTextRange.Of(text[..^Last.Length])!.Value.Last
+                    : UuidTextRange.Of(text)!.Value.First,
+                default),
             static key => key.Group.ToString());
 
-    private static string WatchedPart<TKey, TRow>(SortedTree<TKey, TRow> rows, string prefix, Func<string, TKey> keyOf, Func<TKey, string> textOf)
+    private static string WatchedPart<TKey, TRow>(
+        SortedTree<TKey, TRow> rows, string prefix, Func<string, TKey> keyOf, Func<TKey, string> textOf)
         where TKey : struct, IComparable<TKey>
         where TRow : class, ITreeRow
     {

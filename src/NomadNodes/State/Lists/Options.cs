@@ -7,7 +7,10 @@ namespace NomadNodes.State;
 /// <param name="Wait">The maximum time to wait. Zero and negative values stand for the default.</param>
 internal readonly record struct ReadOptions(ulong Index, TimeSpan Wait)
 {
-    /// <summary>Gets the request target, which identifies a reader that waits. Null hides the reader from <see cref="BlockingQuery.WaitForReadersAsync"/>.</summary>
+    /// <summary>
+    /// Gets the request target, which identifies a reader that waits. Null hides the reader from
+    /// <see cref="BlockingQuery.WaitForReadersAsync"/>.
+    /// </summary>
     public string? Target { get; init; }
 
     /// <summary>
@@ -16,11 +19,14 @@ internal readonly record struct ReadOptions(ulong Index, TimeSpan Wait)
     /// </summary>
     public Permissions? Permissions { get; init; }
 
-    public bool Shows(string ns, NamespaceCapability capability) => Permissions is null || Permissions.Allow(Permission.Namespace(ns, capability));
+    public bool Shows(string ns, NamespaceCapability capability) =>
+        Permissions is null || Permissions.Allow(Permission.Namespace(ns, capability));
 
     /// <summary>Adds the permissions of the caller to a filter.</summary>
     public RowFilter<T> Narrow<T>(RowFilter<T> filter, Func<T, string> namespaceOf, NamespaceCapability capability) =>
-        Permissions is { } permissions ? filter.And(record => permissions.Allow(Permission.Namespace(namespaceOf(record), capability))) : filter;
+        Permissions is { } permissions
+            ? filter.And(record => permissions.Allow(Permission.Namespace(namespaceOf(record), capability)))
+            : filter;
 }
 
 /// <summary>The options of a page.</summary>
@@ -42,7 +48,8 @@ internal readonly record struct ListOptions(int PerPage, string NextToken, bool 
 /// <param name="schema">The schema of the table.</param>
 /// <param name="tableOf">Gets the table from a snapshot.</param>
 /// <param name="key">The key, or null for a valid text that cannot be a key.</param>
-internal sealed class RowQuery<TKey, T>(StateStore store, TableSchema<TKey, T> schema, Func<Snapshot, Table<TKey, T>> tableOf, TKey? key) : IBlockingQuery<RowResult>
+internal sealed class RowQuery<TKey, T>(StateStore store, TableSchema<TKey, T> schema, Func<Snapshot, Table<TKey, T>> tableOf, TKey? key)
+    : IBlockingQuery<RowResult>
     where TKey : struct, IComparable<TKey>
     where T : class
 {
@@ -63,7 +70,9 @@ internal sealed class RowQuery<TKey, T>(StateStore store, TableSchema<TKey, T> s
     public RowResult Run()
     {
         var table = tableOf(store.Current);
-        return key is { } known && table.Find(known) is { } row ? new(schema.IndexesOf(row.Record).Modify, row.Full, row) : new(table.Index, null);
+        return key is { } known && table.Find(known) is { } row
+            ? new(schema.IndexesOf(row.Record).Modify, row.Full, row)
+            : new(table.Index, null);
     }
 
     public ulong IndexOf(RowResult response) => response.Index;

@@ -11,7 +11,8 @@ namespace NomadNodes.State;
 /// <param name="filter">The filter.</param>
 /// <param name="elements">Writes the elements, or null to use the stored ones.</param>
 /// <param name="compareToToken">Compares a record with the requested token, or null to compare them as texts.</param>
-internal struct Paginator<TKey, T>(ListOptions options, Func<T, string> tokenOf, RowFilter<T> filter, IElementWriter<T>? elements, Func<T, int>? compareToToken = null)
+internal struct Paginator<TKey, T>(
+    ListOptions options, Func<T, string> tokenOf, RowFilter<T> filter, IElementWriter<T>? elements, Func<T, int>? compareToToken = null)
     where TKey : struct, IComparable<TKey>
     where T : class
 {

@@ -53,7 +53,8 @@ internal sealed class SecondaryIndex<TGroup, TKey, T> : ISecondaryIndex<TKey, T>
 
     private TGroup? GroupOf(Row<T>? row) => row is null ? null : _groupOf(row.Record);
 
-    private sealed class IndexedRows(SecondaryIndex<TGroup, TKey, T> secondary, SortedTree<SecondaryKey<TGroup, TKey>, Row<T>> tree) : IIndexedRows<TKey, T>
+    private sealed class IndexedRows(SecondaryIndex<TGroup, TKey, T> secondary, SortedTree<SecondaryKey<TGroup, TKey>, Row<T>> tree)
+        : IIndexedRows<TKey, T>
     {
         public ISecondaryIndex<TKey, T> Definition => secondary;
 
@@ -163,7 +164,8 @@ internal readonly struct RowGroup<TGroup, TKey, T>(SortedTree<SecondaryKey<TGrou
 
         /// <summary>Gets the leaf with the current row, for lists that use the stored bytes of leaves.</summary>
         /// <exception cref="InvalidOperationException">There is no current row.</exception>
-        public readonly TreeLeaf<SecondaryKey<TGroup, TKey>, Row<T>> Leaf => _at.Leaf ?? throw new InvalidOperationException("The enumeration is not at a row.");
+        public readonly TreeLeaf<SecondaryKey<TGroup, TKey>, Row<T>> Leaf =>
+            _at.Leaf ?? throw new InvalidOperationException("The enumeration is not at a row.");
 
         /// <summary>Gets the position of the current row in <see cref="Leaf"/>.</summary>
         public readonly int Index => _at.Index;

@@ -27,7 +27,8 @@ internal static class EvalIndexes
 /// <summary>The secondary indexes of the deployments.</summary>
 internal static class DeploymentIndexes
 {
-    public static readonly SecondaryIndex<JobKey, UuidKey, Deployment> ByJob = new(deployment => new JobKey(deployment.Namespace, deployment.JobID));
+    public static readonly SecondaryIndex<JobKey, UuidKey, Deployment> ByJob =
+        new(deployment => new JobKey(deployment.Namespace, deployment.JobID));
 
     /// <summary>Gets the order of the list, by CreateIndex and then by ID.</summary>
     public static readonly SecondaryIndex<ulong, UuidKey, Deployment> ByCreation = new(deployment => deployment.CreateIndex);
@@ -42,10 +43,13 @@ internal static class ScalingPolicyIndexes
 /// <summary>The further orders of the instances of services.</summary>
 internal static class ServiceIndexes
 {
-    public static readonly SecondaryIndex<JobKey, TextKey, ServiceRegistration> ByJob = new(service => new JobKey(service.Namespace, service.JobID));
+    public static readonly SecondaryIndex<JobKey, TextKey, ServiceRegistration> ByJob =
+        new(service => new JobKey(service.Namespace, service.JobID));
 
     /// <summary>By namespace and name of the service.</summary>
-    public static readonly SecondaryIndex<JobKey, TextKey, ServiceRegistration> ByName = new(service => new JobKey(service.Namespace, service.ServiceName));
+    public static readonly SecondaryIndex<JobKey, TextKey, ServiceRegistration> ByName =
+        new(service => new JobKey(service.Namespace, service.ServiceName));
 
-    public static readonly SecondaryIndex<UuidKey, TextKey, ServiceRegistration> ByAllocation = new(service => UuidKey.OfOrNull(service.AllocID));
+    public static readonly SecondaryIndex<UuidKey, TextKey, ServiceRegistration> ByAllocation =
+        new(service => UuidKey.OfOrNull(service.AllocID));
 }

@@ -2,7 +2,9 @@ using System.Buffers.Binary;
 
 namespace NomadNodes.State;
 
-/// <summary>The CRC-32 of joined parts, calculated from the checksums of the parts. Polynomials have their highest power in the lowest bit.</summary>
+/// <summary>
+/// The CRC-32 of joined parts, calculated from the checksums of the parts. Polynomials have their highest power in the lowest bit.
+/// </summary>
 /// <param name="Value">The checksum of all parts.</param>
 /// <param name="Length">The number of bytes in all parts, modulo 2^32.</param>
 internal readonly record struct Crc32(uint Value, uint Length)
@@ -16,7 +18,9 @@ internal readonly record struct Crc32(uint Value, uint Length)
 
     internal Crc32 Add(char character) => new(~ShiftByte(~Value ^ character), Length + 1);
 
-    /// <summary>Gets the factor that makes room for a number of bytes after a checksum: x to the power of eight times this number.</summary>
+    /// <summary>
+    /// Gets the factor that makes room for a number of bytes after a checksum: x to the power of eight times this number.
+    /// </summary>
     internal static uint ShiftOf(int length)
     {
         var (shift, power) = (One, One >> 8);

@@ -33,7 +33,10 @@ internal sealed record DeflatedBlock(ReadOnlyMemory<byte> Bytes, uint Checksum, 
         }
 
         var whole = target.GetBuffer().AsSpan(0, (int)target.Length);
-        return new DeflatedBlock(whole[GzipHeaderSize..end].ToArray(), BinaryPrimitives.ReadUInt32LittleEndian(whole[^GzipTrailerSize..]), bytes.Length);
+        return new DeflatedBlock(
+            whole[GzipHeaderSize..end].ToArray(),
+            BinaryPrimitives.ReadUInt32LittleEndian(whole[^GzipTrailerSize..]),
+            bytes.Length);
     }
 }
 

@@ -23,7 +23,8 @@ internal sealed class SortedTree<TKey, TRow>
 
     /// <summary>Creates a tree.</summary>
     /// <exception cref="ArgumentException">The keys are not in ascending order, or a key is a duplicate.</exception>
-    public static SortedTree<TKey, TRow> FromSorted(IEnumerable<KeyValuePair<TKey, TRow>> rows) => new TreeBuilder<TKey, TRow>().Build(rows);
+    public static SortedTree<TKey, TRow> FromSorted(IEnumerable<KeyValuePair<TKey, TRow>> rows) =>
+        new TreeBuilder<TKey, TRow>().Build(rows);
 
     /// <summary>Begins a batch of changes. This version does not change.</summary>
     public SortedTreeEditor<TKey, TRow> Edit() => new(this);
@@ -62,7 +63,8 @@ internal sealed class SortedTree<TKey, TRow>
 
     internal TreeCursor<TKey, TRow> AtStartOf(TreeLeaf<TKey, TRow>? leaf) => new(this, leaf is { Count: > 0 } ? leaf : null, 0);
 
-    internal TreeCursor<TKey, TRow> AtEndOf(TreeLeaf<TKey, TRow>? leaf) => new(this, leaf is { Count: > 0 } ? leaf : null, (leaf?.Count ?? 1) - 1);
+    internal TreeCursor<TKey, TRow> AtEndOf(TreeLeaf<TKey, TRow>? leaf) =>
+        new(this, leaf is { Count: > 0 } ? leaf : null, (leaf?.Count ?? 1) - 1);
 
     /// <summary>Gets the next leaf after the one that contains or would contain the key.</summary>
     internal TreeLeaf<TKey, TRow>? LeafAfter(TKey key)

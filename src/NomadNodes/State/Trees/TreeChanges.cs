@@ -1,12 +1,16 @@
 namespace NomadNodes.State;
 
-/// <summary>A row that differs between two versions of a tree: added if <paramref name="Before"/> is null, removed if <paramref name="After"/> is.</summary>
+/// <summary>
+/// A row that differs between two versions of a tree: added if <paramref name="Before"/> is null, removed if <paramref name="After"/> is.
+/// </summary>
 internal readonly record struct TreeChange<TKey, TRow>(TKey Key, TRow? Before, TRow? After);
 
 /// <summary>Compares two versions of a tree.</summary>
 internal static class TreeChanges
 {
-    /// <summary>Returns the rows that differ. Leaves that both versions share are skipped, so a small change of a large table takes little time.</summary>
+    /// <summary>
+    /// Returns the rows that differ. Leaves that both versions share are skipped, so a small change of a large table takes little time.
+    /// </summary>
     public static List<TreeChange<TKey, TRow>> Between<TKey, TRow>(SortedTree<TKey, TRow> before, SortedTree<TKey, TRow> after)
         where TKey : struct, IComparable<TKey>
         where TRow : class, ITreeRow

@@ -200,7 +200,9 @@ internal sealed class LeafList
     /// <summary>Gets all elements with the commas between them.</summary>
     public ReadOnlyMemory<byte> Bytes => _bytes;
 
-    /// <summary>Gets the same bytes compressed. The first call compresses them, and all lists use the result until a row of the leaf changes.</summary>
+    /// <summary>
+    /// Gets the same bytes compressed. The first call compresses them, and all lists use the result until a row of the leaf changes.
+    /// </summary>
     public DeflatedBlock Compressed => _compressed ??= DeflatedBlock.Of(_bytes);
 
     /// <summary>

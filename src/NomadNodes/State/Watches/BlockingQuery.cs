@@ -39,7 +39,8 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
         RunAsync(query, options.Index, options.Wait, aborted, options.Target);
 
     /// <summary>
-    /// Waits until a number of readers have seen every change that was written before the call, and wait for the next one. Returns the targets of their requests.
+    /// Waits until a number of readers have seen every change that was written before the call, and wait for the next one. Returns the
+    /// targets of their requests.
     /// </summary>
     /// <param name="matches">Selects readers by the target of their request.</param>
     /// <param name="count">The number of readers.</param>
@@ -51,13 +52,21 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
             // The task must be created before the readers are counted, so that none is missed.
             var rested = NextRested();
             var isWaking = watches.IsWaking;
-            string[] targets = [.. Waiters().Where(static waiter => waiter.IsResting).Select(static waiter => waiter.Target).OfType<string>().Where(matches)];
+            string[] targets =
+            [
+                .. Waiters()
+                    .Where(static waiter => waiter.IsResting)
+                    .Select(static waiter => waiter.Target)
+                    .OfType<string>()
+                    .Where(matches),
+            ];
             if ((targets.Length >= count && !isWaking) || cancellation.IsCancellationRequested)
             {
                 return targets;
             }
 
-            await (isWaking ? Task.Delay(CrowdPause, cancellation) : rested.WaitAsync(cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await (isWaking ? Task.Delay(CrowdPause, cancellation) : rested.WaitAsync(cancellation))
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -73,7 +82,8 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
     /// </param>
     /// <param name="aborted">A token that is cancelled if the client closes the connection.</param>
     /// <param name="target">The target of the request, or null to hide the reader from <see cref="WaitForReadersAsync"/>.</param>
-    public ValueTask<TResult> RunAsync<TResult>(IBlockingQuery<TResult> query, ulong index, TimeSpan wait, CancellationToken aborted, string? target = null)
+    public ValueTask<TResult> RunAsync<TResult>(
+        IBlockingQuery<TResult> query, ulong index, TimeSpan wait, CancellationToken aborted, string? target = null)
     {
         if (index == 0)
         {
@@ -105,7 +115,8 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
         IBlockingQuery<TResult> query, Waiter waiter, TResult response, ulong index, TimeSpan wait, CancellationToken aborted)
     {
         var stop = aborted.UnsafeRegister(static w => ((Waiter)w!).Complete(WaitOutcome.Stopped), waiter);
-        var deadline = time.CreateTimer(static w => ((Waiter)w!).Complete(WaitOutcome.Deadline), waiter, Jittered(wait), Timeout.InfiniteTimeSpan);
+        var deadline = time.CreateTimer(
+            static w => ((Waiter)w!).Complete(WaitOutcome.Deadline), waiter, Jittered(wait), Timeout.InfiniteTimeSpan);
         lock (_waitersLock)
         {
             _waiters.Add(waiter);
@@ -207,7 +218,8 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
         lock (_jitterLock)
         {
             // Timers drop what is less than a millisecond, and would end the wait early.
-            return TimeSpan.FromMilliseconds(Math.Ceiling((limited + TimeSpan.FromTicks(jitter.NextInt64(Math.Max(1, limited.Ticks / 16)))).TotalMilliseconds));
+            return TimeSpan.FromMilliseconds(
+                Math.Ceiling((limited + TimeSpan.FromTicks(jitter.NextInt64(Math.Max(1, limited.Ticks / 16)))).TotalMilliseconds));
         }
     }
 }

@@ -65,7 +65,8 @@ internal sealed class Waiter : IValueTaskSource<WaitOutcome>
     // running. With OnCompleted, it continues only after that.
     ValueTaskSourceStatus IValueTaskSource<WaitOutcome>.GetStatus(short token) => ValueTaskSourceStatus.Pending;
 
-    void IValueTaskSource<WaitOutcome>.OnCompleted(Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags) =>
+    void IValueTaskSource<WaitOutcome>.OnCompleted(
+        Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags) =>
         _core.OnCompleted(continuation, state, token, flags);
 
     /// <summary>Returns true for exactly one of the threads that try to end a wait.</summary>

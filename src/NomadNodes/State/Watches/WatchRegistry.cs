@@ -168,10 +168,12 @@ internal readonly record struct WatchKey
     /// <summary>Creates a key that every change of the table wakes.</summary>
     public static WatchKey Whole(StateTable table) => new(table, WatchSpace.Key, WatchKind.Table, "");
 
-    public static WatchKey Exact(StateTable table, string key, WatchSpace space = WatchSpace.Key) => new(table, space, WatchKind.Exact, key);
+    public static WatchKey Exact(StateTable table, string key, WatchSpace space = WatchSpace.Key) =>
+        new(table, space, WatchKind.Exact, key);
 
     /// <summary>Creates a key that changes of all keys with the prefix wake. An empty prefix stands for all keys.</summary>
-    public static WatchKey Prefix(StateTable table, string prefix, WatchSpace space = WatchSpace.Key) => new(table, space, WatchKind.Prefix, prefix);
+    public static WatchKey Prefix(StateTable table, string prefix, WatchSpace space = WatchSpace.Key) =>
+        new(table, space, WatchKind.Prefix, prefix);
 }
 
 internal enum WatchKind : byte

@@ -27,7 +27,8 @@ internal sealed class JsonMutations(Step step)
         JsonTokenType.String => [Replace("text to number", site, "7"), .. Unless(_shape, Texts(site))],
         JsonTokenType.Number when Raw(site).AsSpan().ContainsAny('.', 'e') => [Quote(site), .. Unless(_shape, [Respell(site)])],
         JsonTokenType.Number => [Quote(site), Replace("to real", site, Raw(site) + ".0"), .. Unless(_shape, Integers(site))],
-        JsonTokenType.True or JsonTokenType.False => [Quote(site), .. Unless(_shape, [Replace("flip", site, Raw(site) == "true" ? "false" : "true")])],
+        JsonTokenType.True or JsonTokenType.False =>
+            [Quote(site), .. Unless(_shape, [Replace("flip", site, Raw(site) == "true" ? "false" : "true")])],
         JsonTokenType.Null => [Replace("null to zero", site, "0")],
         JsonTokenType.StartArray => [.. Unless(_shape, [Insert("another item", site, "0")])],
         _ => [Insert("another member", site, "\"Zz\":0")],
@@ -52,7 +53,10 @@ internal sealed class JsonMutations(Step step)
     }
 
     private Mutation Respell(JsonSite site) =>
-        Replace("number spelled otherwise", site, Raw(site).Contains('e', StringComparison.Ordinal) ? Raw(site).Replace('e', 'E') : Raw(site) + "0");
+        Replace(
+            "number spelled otherwise",
+            site,
+            Raw(site).Contains('e', StringComparison.Ordinal) ? Raw(site).Replace('e', 'E') : Raw(site) + "0");
 
     private Mutation Quote(JsonSite site) => Replace("to text", site, $"\"{Raw(site)}\"");
 
@@ -91,7 +95,9 @@ internal sealed class JsonMutations(Step step)
 
     private IEnumerable<Mutation> Layouts(List<JsonSite> sites)
     {
-        yield return _body[^1] == '\n' ? Splice("no newline", _body.Length - 1, _body.Length, "") : Splice("newline", _body.Length, _body.Length, "\n");
+        yield return _body[^1] == '\n'
+            ? Splice("no newline", _body.Length - 1, _body.Length, "")
+            : Splice("newline", _body.Length, _body.Length, "\n");
         if (step.Loose.Count == 0)
         {
             yield return Splice("space", sites[^1].Start, sites[^1].Start, "\t");

@@ -18,7 +18,8 @@ internal sealed class MaskedParts(string inputs)
     public Answer Changed(Answer response)
     {
         var isJson = response.Headers.GetValueOrDefault("Content-Type") == "application/json" && response.Body is ['{' or '[', ..];
-        var headers = response.Headers.ToDictionary(one => one.Key, one => one.Key == Rules.IndexHeader ? Later(one.Value) : Renamed(one.Value));
+        var headers = response.Headers.ToDictionary(
+            one => one.Key, one => one.Key == Rules.IndexHeader ? Later(one.Value) : Renamed(one.Value));
         return response with { Headers = headers, Body = Renamed(isJson ? ChangedJson(response.Body) : response.Body) };
     }
 

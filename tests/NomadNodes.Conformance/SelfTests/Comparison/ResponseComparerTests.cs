@@ -15,9 +15,17 @@ public sealed class ResponseComparerTests
     {
         { """{"A":1,"B":[true,null,"x"]}""", """{"A":1,"B":[true,null,"x"]}""", "" },
         { """{"Meta":{"a":"1","b":"2"}}""", """{"Meta":{"b":"2","a":"1"}}""", "" },
-        { """{"CreateTime":17,"Timestamp":"2024-01-02T03:04:05Z"}""", """{"CreateTime":99,"Timestamp":"2031-01-02T03:04:05.123456789+02:00"}""", "" },
+        {
+            """{"CreateTime":17,"Timestamp":"2024-01-02T03:04:05Z"}""",
+            """{"CreateTime":99,"Timestamp":"2031-01-02T03:04:05.123456789+02:00"}""",
+            ""
+        },
         { """{"CreateIndex":10,"ModifyIndex":12}""", """{"CreateIndex":7,"ModifyIndex":8}""", "" },
-        { """[{"ModifyIndex":10},{"ModifyIndex":12},{"ModifyIndex":10}]""", """[{"ModifyIndex":3},{"ModifyIndex":9},{"ModifyIndex":3}]""", "" },
+        {
+            """[{"ModifyIndex":10},{"ModifyIndex":12},{"ModifyIndex":10}]""",
+            """[{"ModifyIndex":3},{"ModifyIndex":9},{"ModifyIndex":3}]""",
+            ""
+        },
         { """{"ModifyIndex":[10,12]}""", """{"ModifyIndex":[3,9]}""", "" },
         { $$"""["{{IdA}}","x {{IdB}}","{{IdA}}"]""", $$"""["{{IdB}}","x {{IdC}}","{{IdB}}"]""", "" },
         { """[{"N":1,"K":"a"},{"N":2,"K":"b"}]""", """[{"N":2,"K":"b"},{"N":1,"K":"a"}]""", "order" },
@@ -88,11 +96,13 @@ public sealed class ResponseComparerTests
 
     [Theory]
     [MemberData(nameof(Alike))]
-    public void Comparison_IsSilent_IfBodiesAreAlike(string recorded, string seen, string loose) => Assert.Empty(Compare(recorded, seen, loose));
+    public void Comparison_IsSilent_IfBodiesAreAlike(string recorded, string seen, string loose) =>
+        Assert.Empty(Compare(recorded, seen, loose));
 
     [Theory]
     [MemberData(nameof(Different))]
-    public void Comparison_Complains_IfBodiesDiffer(string recorded, string seen, string loose) => Assert.NotEmpty(Compare(recorded, seen, loose));
+    public void Comparison_Complains_IfBodiesDiffer(string recorded, string seen, string loose) =>
+        Assert.NotEmpty(Compare(recorded, seen, loose));
 
     [Theory]
     [InlineData("no node " + IdA, "no node " + IdB, true)]
@@ -141,10 +151,15 @@ public sealed class ResponseComparerTests
     public void IndexesAndIds_Correspond_AcrossAnswers()
     {
         var comparer = new ResponseComparer("");
-        comparer.Compare("one", Json($$"""{"ID":"{{IdA}}","ModifyIndex":5}"""), Json($$"""{"ID":"{{IdB}}","ModifyIndex":9}"""), Looseness.None);
-        comparer.Compare("two", Json($$"""{"ID":"{{IdA}}","ModifyIndex":6}"""), Json($$"""{"ID":"{{IdA}}","ModifyIndex":8}"""), Looseness.None);
+        comparer.Compare(
+            "one", Json($$"""{"ID":"{{IdA}}","ModifyIndex":5}"""), Json($$"""{"ID":"{{IdB}}","ModifyIndex":9}"""), Looseness.None);
+        comparer.Compare(
+            "two", Json($$"""{"ID":"{{IdA}}","ModifyIndex":6}"""), Json($$"""{"ID":"{{IdA}}","ModifyIndex":8}"""), Looseness.None);
         Assert.Equal(
-            [$"two /ID (generated id): recorded {IdA} = {IdB}, got {IdA}", "two /ModifyIndex (index order): recorded 6 after/before 5, got 8 against 9"],
+            [
+                $"two /ID (generated id): recorded {IdA} = {IdB}, got {IdA}",
+                "two /ModifyIndex (index order): recorded 6 after/before 5, got 8 against 9",
+            ],
             comparer.Problems.Lines);
     }
 

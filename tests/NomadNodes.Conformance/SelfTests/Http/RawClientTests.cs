@@ -12,7 +12,11 @@ public sealed class RawClientTests
 
     [Theory]
     [InlineData("GET", "HTTP/1.1 200 OK\r\nContent-Length: 3\r\n\r\nabcdef", 200, "abc")]
-    [InlineData("GET", "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nabc\r\nA;x=y\r\n0123456789\r\n0\r\nTrailer: 1\r\n\r\n", 200, "abc0123456789")]
+    [InlineData(
+        "GET",
+        "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nabc\r\nA;x=y\r\n0123456789\r\n0\r\nTrailer: 1\r\n\r\n",
+        200,
+        "abc0123456789")]
     [InlineData("GET", "HTTP/1.0 418\r\n\r\nuntil\nthe end", 418, "until\nthe end")]
     [InlineData("GET", "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n", 404, "")]
     [InlineData("GET", "HTTP/1.1 204 No Content\r\n\r\nrest", 204, "")]
@@ -26,7 +30,9 @@ public sealed class RawClientTests
     [Fact]
     public async Task Headers_AreTheKeptOnes_ByCanonicalNameAndFirstValue()
     {
-        var answer = await ExchangeAsync("GET", "HTTP/1.1 200 OK\r\nvary: Origin\r\nVary:  Accept-Encoding \r\nX-NOMAD-INDEX:7\r\nDate: x\r\n\r\n");
+        var answer = await ExchangeAsync(
+            "GET",
+            "HTTP/1.1 200 OK\r\nvary: Origin\r\nVary:  Accept-Encoding \r\nX-NOMAD-INDEX:7\r\nDate: x\r\n\r\n");
         Assert.Equal([new("X-Nomad-Index", "7"), new("Vary", "Origin")], answer.Headers);
     }
 
@@ -52,7 +58,8 @@ public sealed class RawClientTests
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         var client = new RawClient(new Uri($"http://{listener.LocalEndpoint}"));
-        await Assert.ThrowsAsync<TimeoutException>(() => client.SendAsync(Request("GET"), TimeSpan.FromMilliseconds(20), CancellationToken.None));
+        await Assert.ThrowsAsync<TimeoutException>(() =>
+            client.SendAsync(Request("GET"), TimeSpan.FromMilliseconds(20), CancellationToken.None));
     }
 
     private static RawRequest Request(string method) => new(method, "/v1/nodes", new Dictionary<string, string>(), null);

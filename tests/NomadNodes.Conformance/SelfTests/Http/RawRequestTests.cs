@@ -11,9 +11,15 @@ public sealed class RawRequestTests
     public static TheoryData<string, string> Requests => new()
     {
         { Text("get", "/v1//nodes/../%7e?a=%2F&&b[]=\"", None, null), "get /v1//nodes/../%7e?a=%2F&&b[]=\" HTTP/1.1\r\nHost: h:1\r\n\r\n" },
-        { Text("PUT", "/", new() { ["x-nomad-token"] = " T " }, ""), "PUT / HTTP/1.1\r\nHost: h:1\r\nx-nomad-token:  T \r\nContent-Length: 0\r\n\r\n" },
+        {
+            Text("PUT", "/", new() { ["x-nomad-token"] = " T " }, ""),
+            "PUT / HTTP/1.1\r\nHost: h:1\r\nx-nomad-token:  T \r\nContent-Length: 0\r\n\r\n"
+        },
         { Text("PUT", "/", None, "é"), "PUT / HTTP/1.1\r\nHost: h:1\r\nContent-Length: 2\r\n\r\né" },
-        { Text("PUT", "/", Chunked, "twelve bytes"), "PUT / HTTP/1.1\r\nHost: h:1\r\nTransfer-Encoding: chunked\r\n\r\nc\r\ntwelve bytes\r\n0\r\n\r\n" },
+        {
+            Text("PUT", "/", Chunked, "twelve bytes"),
+            "PUT / HTTP/1.1\r\nHost: h:1\r\nTransfer-Encoding: chunked\r\n\r\nc\r\ntwelve bytes\r\n0\r\n\r\n"
+        },
         { Text("PUT", "/", Chunked, ""), "PUT / HTTP/1.1\r\nHost: h:1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n" },
     };
 

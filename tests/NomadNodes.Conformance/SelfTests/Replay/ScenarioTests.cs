@@ -9,11 +9,15 @@ public sealed class ScenarioTests
     private const string Watch = "{'do':'watch','as':'w','path':'/v1/nodes?index=5'}\n";
     private const string Stream = "{'do':'stream','as':'s','path':'/v1/event/stream'}\n";
     private const string Answered = "{'do':'answered','watch':'w','answer':{'status':200,'headers':{},'body':'x'}}\n";
-    private const string OneLine = "{'do':'lines','stream':'s','count':1,'within':0.3,'answer':{'status':200,'headers':{'Content-Type':'application/json'},'body':'[1]'}}\n";
-    private const string TwoLines = "{'do':'lines','stream':'s','count':2,'within':0.3,'answer':{'status':200,'headers':{'Content-Type':'application/json'},'body':'[1,2]'}}\n";
-    private const string Ask = "{'do':'http','method':'GET','path':'/v1/node/{a.index+1}','answer':{'status':200,'headers':{},'body':'y'}}\n";
+    private const string OneLine =
+        "{'do':'lines','stream':'s','count':1,'within':0.3,'answer':{'status':200,'headers':{'Content-Type':'application/json'},'body':'[1]'}}\n";
+    private const string TwoLines =
+        "{'do':'lines','stream':'s','count':2,'within':0.3,'answer':{'status':200,'headers':{'Content-Type':'application/json'},'body':'[1,2]'}}\n";
+    private const string Ask =
+        "{'do':'http','method':'GET','path':'/v1/node/{a.index+1}','answer':{'status':200,'headers':{},'body':'y'}}\n";
 
-    private static string Get(string response) => $"{{'do':'http','method':'GET','path':'/v1/nodes','as':'a','answer':{{'status':200,'headers':{{}},'body':'{response}'}}}}\n";
+    private static string Get(string response) =>
+        $"{{'do':'http','method':'GET','path':'/v1/nodes','as':'a','answer':{{'status':200,'headers':{{}},'body':'{response}'}}}}\n";
 
     private static string Wait(string value) => $"{{'do':'wait','path':'/v1/nodes','pointer':'/0/a~1b','equals':{value},'within':0}}\n";
 
@@ -54,7 +58,8 @@ public sealed class ScenarioTests
     [Fact]
     public async Task Replay_Complains_IfControlRefuses()
     {
-        await using var server = TapeServer.Start(Script.Of("{'do':'http','method':'GET','path':'/','answer':{'status':400,'headers':{},'body':'no'}}"));
+        await using var server =
+            TapeServer.Start(Script.Of("{'do':'http','method':'GET','path':'/','answer':{'status':400,'headers':{},'body':'no'}}"));
         var problems = await Scenario.ReplayAsync(Script.Of("{'do':'register','node':{}}"), server.Address, CancellationToken.None);
         Assert.Contains("PUT /_emulator/nodes: 599", Assert.Single(problems), StringComparison.Ordinal);
     }

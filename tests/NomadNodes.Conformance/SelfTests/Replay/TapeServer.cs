@@ -60,7 +60,8 @@ internal sealed class TapeServer : IAsyncDisposable
     {
         while (true)
         {
-            await _requests.Writer.WriteAsync(await TapeConnection.ReadAsync(await _listener.AcceptTcpClientAsync(_stop.Token), _stop.Token));
+            await _requests.Writer.WriteAsync(
+                await TapeConnection.ReadAsync(await _listener.AcceptTcpClientAsync(_stop.Token), _stop.Token));
         }
     }
 
@@ -105,7 +106,9 @@ internal sealed class TapeServer : IAsyncDisposable
     {
         var request = await NextAsync();
         var asRecorded = request.Method == step.Method && (step.Path.Contains('{', StringComparison.Ordinal) || request.Path == step.Path);
-        await request.RespondAsync(asRecorded ? step.Answer! : Done with { Status = 599, Body = $"{request.Method} {request.Path}" }, _stop.Token);
+        await request.RespondAsync(
+            asRecorded ? step.Answer! : Done with { Status = 599, Body = $"{request.Method} {request.Path}" },
+            _stop.Token);
     }
 
     private async Task KeepAsync(Step step) => _open[step.Label!] = (await NextAsync(), Stopwatch.GetTimestamp());

@@ -80,8 +80,12 @@ public sealed partial class LogTapTests : IDisposable
         LogNumber(_logger, LogLevel.Debug, 7);
         LogFailed(_logger, new IOException("full"));
 
-        Assert.Equal("""{"@level":"debug","@message":"number 7","@module":"http","@timestamp":"2026-01-01T00:00:00Z","number":"7"}""" + "\n", await NextAsync(listener));
-        Assert.Equal("System.IO.IOException: full", JsonSerializer.Deserialize<JsonElement>(await NextAsync(listener)).GetProperty("error").GetString());
+        Assert.Equal(
+            """{"@level":"debug","@message":"number 7","@module":"http","@timestamp":"2026-01-01T00:00:00Z","number":"7"}""" + "\n",
+            await NextAsync(listener));
+        Assert.Equal(
+            "System.IO.IOException: full",
+            JsonSerializer.Deserialize<JsonElement>(await NextAsync(listener)).GetProperty("error").GetString());
     }
 
     [Fact]
@@ -118,7 +122,8 @@ public sealed partial class LogTapTests : IDisposable
     private static async Task<string> NextAsync(LogListener listener)
     {
         using var patience = new CancellationTokenSource(Soon.TooLong);
-        return Encoding.UTF8.GetString((await listener.NextAsync(patience.Token))!).Replace(Environment.NewLine, "\n", StringComparison.Ordinal);
+        return Encoding.UTF8.GetString((await listener.NextAsync(patience.Token))!)
+            .Replace(Environment.NewLine, "\n", StringComparison.Ordinal);
     }
 
     [LoggerMessage(Message = "number {Number}")]

@@ -83,7 +83,8 @@ public sealed class SearchesTests : IDisposable
             return index;
         });
 
-        var found = prefixes.Split(' ').SelectMany(prefix => Found(_searches.ByPrefix(prefix, "jobs", ns, Permissions.Management)).Found[0].Items ?? []);
+        var found = prefixes.Split(' ').SelectMany(prefix =>
+            Found(_searches.ByPrefix(prefix, "jobs", ns, Permissions.Management)).Found[0].Items ?? []);
         Assert.Equal(expected, string.Join(' ', found.Select(item => $"{item.Scope![0]}/{item.Id}")));
     }
 
@@ -171,20 +172,33 @@ public sealed class SearchesTests : IDisposable
         await _store.WriteAsync(write =>
         {
             var index = write.NextIndex();
-            write.Evals.Put(new Evaluation { ID = "abcd0001-0000-4000-8000-000000000000", Namespace = "default", CreateIndex = index, ModifyIndex = index }, index);
+            write.Evals.Put(
+                new Evaluation
+                {
+                    ID = "abcd0001-0000-4000-8000-000000000000",
+                    Namespace = "default",
+                    CreateIndex = index,
+                    ModifyIndex = index,
+                },
+                index);
             return index;
         });
 
         foreach (var context in new[] { "evals", "all" })
         {
-            var found = Found(_searches.Fuzzy(text, context, "default", Permissions.Management)).Found.Single(one => one.Context == "evals");
+            var found =
+                Found(_searches.Fuzzy(text, context, "default", Permissions.Management)).Found.Single(one => one.Context == "evals");
             Assert.Equal((expected, true), (string.Join(' ', found.Items!.Select(item => item.Name)), found.IsShown));
         }
     }
 
     [Theory]
     [InlineData("w", "foo", "fuzzy search query must be at least 2 characters, got 1")]
-    [InlineData("web", "foo", "context must be one of [allocs jobs nodes node_pools evals deployment plugins volumes scaling_policy vars namespaces host_volumes] or 'all' for all contexts; got \"foo\"")]
+    [InlineData(
+        "web",
+        "foo",
+        "context must be one of [allocs jobs nodes node_pools evals deployment plugins volumes scaling_policy vars namespaces "
+            + "host_volumes] or 'all' for all contexts; got \"foo\"")]
     public void Fuzzy_IsRefused_WithTheServersText(string text, string context, string expected) =>
         Assert.Equal(new ApiError(500, expected), _searches.Fuzzy(text, context, "default", Permissions.Management).Error);
 

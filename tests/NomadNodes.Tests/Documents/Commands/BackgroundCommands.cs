@@ -11,7 +11,12 @@ internal sealed class BackgroundCommands : IAsyncDisposable
 
     internal void Start(CommandBlock block, string folder, string script)
     {
-        var start = new ProcessStartInfo("bash", ["-c", script]) { WorkingDirectory = folder, RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo("bash", ["-c", script])
+        {
+            WorkingDirectory = folder,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         _started.Add((block, Process.Start(start)!));
     }
 

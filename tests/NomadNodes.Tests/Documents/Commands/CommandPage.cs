@@ -13,7 +13,10 @@ internal sealed partial record CommandPage(string Name, string ServerArguments, 
 
     internal static IReadOnlyList<CommandPage> All { get; } = [..
         new[] { "README.md", "CONTRIBUTING.md", "samples/README.md" }
-            .Concat(Directory.GetFiles(Repository.PathOf("docs"), "*.md").Select(file => $"docs/{Path.GetFileName(file)}").Order(StringComparer.Ordinal))
+            .Concat(
+                Directory.GetFiles(Repository.PathOf("docs"), "*.md")
+                    .Select(file => $"docs/{Path.GetFileName(file)}")
+                    .Order(StringComparer.Ordinal))
             .Select(name => Parse(name, File.ReadAllText(Repository.PathOf(name)).ReplaceLineEndings("\n")))];
 
     /// <summary>Gets the commands that call the server.</summary>
@@ -32,7 +35,8 @@ internal sealed partial record CommandPage(string Name, string ServerArguments, 
             {
                 blocks.Add(new CommandBlock(content, fence.Groups["mark"].Value == "background"));
             }
-            else if (blocks.FindLastIndex(block => block.Output is null && (block.IsBackground || block == blocks[^1])) is >= 0 and var index)
+            else if (blocks.FindLastIndex(block => block.Output is null && (block.IsBackground || block == blocks[^1]))
+                is >= 0 and var index)
             {
                 // The output of the last command or, when that is known, of the one in the other terminal.
                 blocks[index] = blocks[index] with { Output = content };

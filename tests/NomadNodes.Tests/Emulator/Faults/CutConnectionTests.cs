@@ -34,7 +34,9 @@ public sealed class CutConnectionTests : FaultTest
         await Assert.ThrowsAsync<HttpRequestException>(() => Server.SendAsync("PUT", "/v1/node/pools", """{"Name": "gpu"}"""));
 
         var request = Assert.Single(await JournalAsync("?pending=false"));
-        Assert.Equal(("gone", 0, """{"Name": "gpu"}"""), (request.GetProperty("Fault").GetString(), request.GetProperty("Status").GetInt32(), request.GetProperty("Body").GetString()));
+        Assert.Equal(
+            ("gone", 0, """{"Name": "gpu"}"""),
+            (request.GetProperty("Fault").GetString(), request.GetProperty("Status").GetInt32(), request.GetProperty("Body").GetString()));
         Assert.Equal(JsonValueKind.Null, request.GetProperty("Index").ValueKind);
     }
 

@@ -22,7 +22,9 @@ public sealed class FaultCallTests : FaultTest
 
         var response = await PutAsync(body);
 
-        Assert.Equal(names, string.Join(' ', response.GetProperty("Faults").EnumerateArray().Select(rule => rule.GetProperty("Name").GetString())));
+        Assert.Equal(
+            names,
+            string.Join(' ', response.GetProperty("Faults").EnumerateArray().Select(rule => rule.GetProperty("Name").GetString())));
     }
 
     [Fact]
@@ -89,14 +91,19 @@ public sealed class FaultCallTests : FaultTest
 
     [Fact]
     public async Task Removal_IsRefused_IfThereIsNoSuchRule() =>
-        Assert.Equal(["The rule 'x' does not exist. There are no rules."], await Server.FaultsAsync(HttpStatusCode.NotFound, "DELETE", "/_emulator/faults/x"));
+        Assert.Equal(
+            ["The rule 'x' does not exist. There are no rules."],
+            await Server.FaultsAsync(HttpStatusCode.NotFound, "DELETE", "/_emulator/faults/x"));
 
     [Fact]
     public async Task Rule_MeansAToken_ByItsAccessor()
     {
         await using var server = await EmulatorServer.StartAsync(settings => settings with { Acl = new AclSettings { Enabled = true } });
         var boss = await server.TellAsync("PUT", "/v1/acl/bootstrap");
-        await server.TellAsync("PUT", "/_emulator/faults", $$"""{"Token": "{{boss.GetProperty("AccessorID").GetString()}}", "Status": 503}""");
+        await server.TellAsync(
+            "PUT",
+            "/_emulator/faults",
+            $$"""{"Token": "{{boss.GetProperty("AccessorID").GetString()}}", "Status": 503}""");
 
         var anonymous = await server.SendAsync("GET", "/v1/status/leader");
         server.Client.DefaultRequestHeaders.Add("X-Nomad-Token", boss.GetProperty("SecretID").GetString());
@@ -108,7 +115,8 @@ public sealed class FaultCallTests : FaultTest
     [Fact]
     public async Task Rules_WorkWithoutAJournal()
     {
-        await using var server = await EmulatorServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 0 } });
+        await using var server =
+            await EmulatorServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 0 } });
         await server.TellAsync("PUT", "/_emulator/faults", """[{"Method": "PUT", "Status": 503, "Text": "busy"}, {"Truncate": 2}]""");
 
         Assert.Equal((HttpStatusCode.ServiceUnavailable, "busy"), await server.SendAsync("PUT", "/v1/node/pools", "{}"));
@@ -133,7 +141,8 @@ public sealed class FaultCallTests : FaultTest
 
     private static async Task<string> DrawsAsync(long seed)
     {
-        await using var server = await EmulatorServer.StartAsync(settings => settings with { Simulation = settings.Simulation with { Seed = seed } });
+        await using var server =
+            await EmulatorServer.StartAsync(settings => settings with { Simulation = settings.Simulation with { Seed = seed } });
         await server.TellAsync("PUT", "/_emulator/faults", """{"Probability": 0.5, "Status": 503}""");
         var draws = new List<string>();
         for (var i = 0; i < 40; i++)

@@ -9,7 +9,8 @@ public sealed class FaultHeadersTests
     [InlineData("21", 5, "5")]
     [InlineData("21", 0, "0")]
     [InlineData("0", 18446744073709551615, "18446744073709551615")]
-    public void Index_IsReplaced(string real, ulong index, string shown) => Assert.Equal(shown, Shown(real, new FaultRule { Index = index }));
+    public void Index_IsReplaced(string real, ulong index, string shown) =>
+        Assert.Equal(shown, Shown(real, new FaultRule { Index = index }));
 
     [Theory]
     [InlineData("21", -10, "11")]
@@ -17,7 +18,8 @@ public sealed class FaultHeadersTests
     [InlineData("21", -22, "0")]
     [InlineData("21", long.MinValue, "0")]
     [InlineData("18446744073709551615", 1, "18446744073709551615")]
-    public void Index_IsMoved_WithinItsRange(string real, long offset, string shown) => Assert.Equal(shown, Shown(real, new FaultRule { IndexOffset = offset }));
+    public void Index_IsMoved_WithinItsRange(string real, long offset, string shown) =>
+        Assert.Equal(shown, Shown(real, new FaultRule { IndexOffset = offset }));
 
     [Fact]
     public void Answer_GetsNoFactsThatItDoesNotHave()
@@ -49,9 +51,16 @@ public sealed class FaultHeadersTests
         response.Headers.Vary = "Accept-Encoding";
         response.Headers.ContentType = "application/json";
 
-        Apply(new FaultRule { Headers = new Dictionary<string, string> { ["Retry-After"] = "1", ["vary"] = "", ["content-type"] = "text/html" } }, response);
+        Apply(
+            new FaultRule
+            {
+                Headers = new Dictionary<string, string> { ["Retry-After"] = "1", ["vary"] = "", ["content-type"] = "text/html" },
+            },
+            response);
 
-        Assert.Equal(["Content-Type=text/html", "Retry-After=1"], response.Headers.Select(header => $"{header.Key}={header.Value}").Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["Content-Type=text/html", "Retry-After=1"],
+            response.Headers.Select(header => $"{header.Key}={header.Value}").Order(StringComparer.Ordinal));
     }
 
     [Fact]

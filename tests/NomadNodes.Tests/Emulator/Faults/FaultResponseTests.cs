@@ -73,7 +73,10 @@ public sealed class FaultResponseTests : FaultTest
 
         var response = RawHttp.Exchange(Server.Port, "GET /v1/nodes");
 
-        Assert.Equal((200, index, knownLeader, lastContact), (response.Status, response.Header("X-Nomad-Index"), response.Header("X-Nomad-Knownleader"), response.Header("X-Nomad-Lastcontact")));
+        Assert.Equal(
+            (200, index, knownLeader, lastContact),
+            (response.Status, response.Header("X-Nomad-Index"),
+                response.Header("X-Nomad-Knownleader"), response.Header("X-Nomad-Lastcontact")));
         Assert.Contains("\"web\"", response.Text);
     }
 
@@ -97,7 +100,9 @@ public sealed class FaultResponseTests : FaultTest
 
         var response = RawHttp.Exchange(Server.Port, "GET /v1/nodes");
 
-        Assert.Equal((200, "3", null, "text/html"), (response.Status, response.Header("Retry-After"), response.Header("X-Nomad-Index"), response.Header("Content-Type")));
+        Assert.Equal(
+            (200, "3", null, "text/html"),
+            (response.Status, response.Header("Retry-After"), response.Header("X-Nomad-Index"), response.Header("Content-Type")));
     }
 
     [Fact]
@@ -107,7 +112,8 @@ public sealed class FaultResponseTests : FaultTest
         await PutAsync("""{"Method": "PUT", "Status": 500, "Text": "rpc error"}""");
         var before = Server.Index;
 
-        var (status, text) = await Server.SendAsync("PUT", $"/v1/node/{ControlServer.NodeId}/eligibility", """{"Eligibility": "ineligible"}""");
+        var (status, text) = await Server.SendAsync(
+            "PUT", $"/v1/node/{ControlServer.NodeId}/eligibility", """{"Eligibility": "ineligible"}""");
 
         Assert.Equal((HttpStatusCode.InternalServerError, "rpc error", before), (status, text, Server.Index));
         Assert.Equal("""{"Eligibility": "ineligible"}""", Assert.Single(await JournalAsync("?method=PUT")).GetProperty("Body").GetString());
@@ -119,9 +125,12 @@ public sealed class FaultResponseTests : FaultTest
         await Server.RegisterAsync();
         await PutAsync("""{"Method": "PUT", "IndexOffset": -1}""");
 
-        var (status, _) = await Server.SendAsync("PUT", $"/v1/node/{ControlServer.NodeId}/eligibility", """{"Eligibility": "ineligible"}""");
+        var (status, _) = await Server.SendAsync(
+            "PUT", $"/v1/node/{ControlServer.NodeId}/eligibility", """{"Eligibility": "ineligible"}""");
 
-        Assert.Equal((HttpStatusCode.OK, "ineligible"), (status, (await Server.ReadNodeAsync()).GetProperty("SchedulingEligibility").GetString()));
+        Assert.Equal(
+            (HttpStatusCode.OK, "ineligible"),
+            (status, (await Server.ReadNodeAsync()).GetProperty("SchedulingEligibility").GetString()));
     }
 
     [Fact]
@@ -168,6 +177,9 @@ public sealed class FaultResponseTests : FaultTest
         await Server.SendAsync("GET", "/v1/nodes");
         await Server.SendAsync("GET", "/v1/nodes");
 
-        Assert.Equal([("busy", 503), ("", 200)], (await JournalAsync()).Select(request => (request.GetProperty("Fault").GetString()!, request.GetProperty("Status").GetInt32())));
+        Assert.Equal(
+            [("busy", 503), ("", 200)],
+            (await JournalAsync()).Select(request =>
+                (request.GetProperty("Fault").GetString()!, request.GetProperty("Status").GetInt32())));
     }
 }

@@ -184,8 +184,12 @@ public sealed class FaultRulesTests
     {
         _rules.Replace([new FaultRule { Name = "a", Drop = true }]);
 
-        Assert.Equal("Name: 'a' is the name of another rule.", _rules.Add([new FaultRule { Drop = true }, new FaultRule { Name = "a", Drop = true }])?.Text);
-        Assert.Equal("Name: 'b' is the name of another rule.", _rules.Replace([new FaultRule { Name = "b", Drop = true }, new FaultRule { Name = "b", Drop = true }])?.Text);
+        Assert.Equal(
+            "Name: 'a' is the name of another rule.",
+            _rules.Add([new FaultRule { Drop = true }, new FaultRule { Name = "a", Drop = true }])?.Text);
+        Assert.Equal(
+            "Name: 'b' is the name of another rule.",
+            _rules.Replace([new FaultRule { Name = "b", Drop = true }, new FaultRule { Name = "b", Drop = true }])?.Text);
         Assert.Equal(["a"], _rules.List().Select(count => count.Rule.Name));
     }
 
@@ -216,7 +220,8 @@ public sealed class FaultRulesTests
     {
         _rules.Replace([new FaultRule { Skip = 10, Count = 100, Drop = true }]);
 
-        var applied = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Task.Run(() => Enumerable.Range(0, 100).Count(_ => Applies()))));
+        var applied =
+            await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Task.Run(() => Enumerable.Range(0, 100).Count(_ => Applies()))));
 
         Assert.Equal(100, applied.Sum());
     }

@@ -7,7 +7,8 @@ public abstract class FaultTest : ControlTest
 {
     internal Task<JsonElement> PutAsync(string rules) => Server.TellAsync("PUT", "/_emulator/faults", rules);
 
-    internal async Task<JsonElement[]> RulesAsync() => [.. (await Server.TellAsync("GET", "/_emulator/faults")).GetProperty("Faults").EnumerateArray()];
+    internal async Task<JsonElement[]> RulesAsync() =>
+        [.. (await Server.TellAsync("GET", "/_emulator/faults")).GetProperty("Faults").EnumerateArray()];
 
     internal async Task<JsonElement[]> JournalAsync(string query = "") =>
         [.. (await Server.TellAsync("GET", "/_emulator/requests" + query)).GetProperty("Requests").EnumerateArray()];

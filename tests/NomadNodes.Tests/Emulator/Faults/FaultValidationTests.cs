@@ -6,7 +6,8 @@ public sealed class FaultValidationTests : FaultTest
 {
     private const string NoDuration = "is not a valid duration. Use 0s to 24h, such as 250ms or 1m30s.";
     private const string NoPath = "is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.";
-    private const string NoEffect = "The rule has no effect. Set at least one of Delay, Jitter, Status, Headers, Drop, Truncate, Index, IndexOffset, KnownLeader, LastContact, NoLeader.";
+    private const string NoEffect = "The rule has no effect. Set at least one of Delay, Jitter, Status, Headers, Drop, Truncate, Index, "
+        + "IndexOffset, KnownLeader, LastContact, NoLeader.";
     private const string DropAlone = "Drop: sends no response, so it can be combined only with Delay and Jitter.";
 
     [Theory]
@@ -26,8 +27,12 @@ public sealed class FaultValidationTests : FaultTest
     [InlineData("""{"Method": "G ET", "Drop": true}""", "Method: 'G ET' is not a valid HTTP method. Use GET, PUT, POST or DELETE.")]
     [InlineData("""{"Path": "v1/nodes", "Drop": true}""", "Path: 'v1/nodes' " + NoPath)]
     [InlineData("""{"Path": "/v1/nodes?index=1", "Drop": true}""", "Path: '/v1/nodes?index=1' " + NoPath)]
-    [InlineData("""{"Path": "/_emulator/*", "Drop": true}""", "Path: '/_emulator/*' is not a path of Nomad's API. Faults affect only requests to Nomad's API, such as /v1/nodes.")]
-    [InlineData("""{"Token": "my token", "Drop": true}""", "Token: is not the accessor ID of an ACL token. Use a UUID, not the token's secret.")]
+    [InlineData(
+        """{"Path": "/_emulator/*", "Drop": true}""",
+        "Path: '/_emulator/*' is not a path of Nomad's API. Faults affect only requests to Nomad's API, such as /v1/nodes.")]
+    [InlineData(
+        """{"Token": "my token", "Drop": true}""",
+        "Token: is not the accessor ID of an ACL token. Use a UUID, not the token's secret.")]
     [InlineData("""{"Probability": 1.1, "Drop": true}""", "Probability: 1.1 is not between 0 and 1.")]
     [InlineData("""{"Skip": -1, "Drop": true}""", "Skip: -1 is negative. Use 0 or more.")]
     [InlineData("""{"Count": 0, "Drop": true}""", "Count: 0 is too small. Use 1 or more.")]
@@ -46,9 +51,15 @@ public sealed class FaultValidationTests : FaultTest
     [InlineData("""{"Drop": true, "Headers": {"A": "b"}}""", DropAlone)]
     [InlineData("""{"Drop": true, "NoLeader": true}""", DropAlone)]
     [InlineData("""{"Headers": {"A b": "c"}}""", "Headers: 'A b' is not a valid header name.")]
-    [InlineData("""{"Headers": {"A": "b\r\nC: d"}}""", "Headers.A: is not a valid header value. Use one line of up to 8192 printable ASCII characters.")]
-    [InlineData("""{"Headers": {"A": "ü"}}""", "Headers.A: is not a valid header value. Use one line of up to 8192 printable ASCII characters.")]
-    [InlineData("""{"Headers": {"content-length": "5"}}""", "Headers.content-length: cannot be set, because the server frames the body. Use Truncate to cut the body off.")]
+    [InlineData(
+        """{"Headers": {"A": "b\r\nC: d"}}""",
+        "Headers.A: is not a valid header value. Use one line of up to 8192 printable ASCII characters.")]
+    [InlineData(
+        """{"Headers": {"A": "ü"}}""",
+        "Headers.A: is not a valid header value. Use one line of up to 8192 printable ASCII characters.")]
+    [InlineData(
+        """{"Headers": {"content-length": "5"}}""",
+        "Headers.content-length: cannot be set, because the server frames the body. Use Truncate to cut the body off.")]
     public async Task Rules_AreRefused_IfTheyDoNotFit(string body, string fault)
     {
         await PutAsync("""{"Name": "before", "Drop": true}""");
@@ -65,9 +76,19 @@ public sealed class FaultValidationTests : FaultTest
     public async Task Rules_AreRefused_WithEveryFault()
     {
         var faults = await Server.FaultsAsync(
-            HttpStatusCode.BadRequest, "PUT", "/_emulator/faults", """{"Faults": [{"Drop": true}, {"Delay": "x", "Skip": -1}, {"Statuss": 5, "Count": 0, "Drop": true}]}""");
+            HttpStatusCode.BadRequest,
+            "PUT",
+            "/_emulator/faults",
+            """{"Faults": [{"Drop": true}, {"Delay": "x", "Skip": -1}, {"Statuss": 5, "Count": 0, "Drop": true}]}""");
 
-        Assert.Equal(["Faults[1].Skip: -1 is negative. Use 0 or more.", "Faults[1].Delay: 'x' " + NoDuration, "Faults[2].Statuss: is not a known member. Did you mean Status?", "Faults[2].Count: 0 is too small. Use 1 or more."], faults);
+        Assert.Equal(
+            [
+                "Faults[1].Skip: -1 is negative. Use 0 or more.",
+                "Faults[1].Delay: 'x' " + NoDuration,
+                "Faults[2].Statuss: is not a known member. Did you mean Status?",
+                "Faults[2].Count: 0 is too small. Use 1 or more.",
+            ],
+            faults);
     }
 
     [Fact]
@@ -75,7 +96,9 @@ public sealed class FaultValidationTests : FaultTest
     {
         await PutAsync("""{"Name": "a", "Drop": true}""");
 
-        Assert.Equal(["Name: 'a' is the name of another rule."], await Server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/faults", """{"Name": "a", "Drop": true}"""));
+        Assert.Equal(
+            ["Name: 'a' is the name of another rule."],
+            await Server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/faults", """{"Name": "a", "Drop": true}"""));
     }
 
     [Fact]
@@ -83,6 +106,8 @@ public sealed class FaultValidationTests : FaultTest
     {
         var many = string.Join(',', Enumerable.Repeat("""{"Drop": true}""", 101));
 
-        Assert.Equal(["There are too many rules. The limit is 100."], await Server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/faults", $"[{many}]"));
+        Assert.Equal(
+            ["There are too many rules. The limit is 100."],
+            await Server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/faults", $"[{many}]"));
     }
 }

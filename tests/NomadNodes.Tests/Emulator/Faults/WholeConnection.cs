@@ -16,7 +16,9 @@ internal static class WholeConnection
         using var client = new TcpClient();
         await client.ConnectAsync(IPAddress.Loopback, port);
         var stream = client.GetStream();
-        await stream.WriteAsync(Encoding.Latin1.GetBytes(string.Concat([$"{line} HTTP/1.1\r\nHost: localhost\r\n", .. headers.Select(one => one + "\r\n"), "\r\n"])));
+        await stream.WriteAsync(
+            Encoding.Latin1.GetBytes(
+                string.Concat([$"{line} HTTP/1.1\r\nHost: localhost\r\n", .. headers.Select(one => one + "\r\n"), "\r\n"])));
         var text = await ReadAllAsync(stream);
         var end = text.IndexOf("\r\n\r\n", StringComparison.Ordinal);
         return end < 0 ? (text, "") : (text[..end], text[(end + 4)..]);

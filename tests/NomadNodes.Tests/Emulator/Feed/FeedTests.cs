@@ -43,10 +43,14 @@ public sealed class FeedTests : ControlTest
         await Server.TellAsync("POST", "/_emulator/faults", """{"Name": "busy", "Path": "/v1/nodes", "Status": 503}""");
         using var response = await Server.Client.GetAsync(new Uri("/v1/nodes?x=1", UriKind.Relative));
 
-        var line = await feed.ReadAsync(line => line.TryGetProperty("Requests", out var requests) && requests[0].TryGetProperty("Duration", out _));
+        var line = await feed.ReadAsync(line =>
+            line.TryGetProperty("Requests", out var requests) && requests[0].TryGetProperty("Duration", out _));
 
         var request = line.GetProperty("Requests")[0];
-        Assert.Equal(("/v1/nodes?x=1", 503, "busy"), (request.GetProperty("Target").GetString(), request.GetProperty("Status").GetInt32(), request.GetProperty("Fault").GetString()));
+        Assert.Equal(
+            ("/v1/nodes?x=1", 503, "busy"),
+            (request.GetProperty("Target").GetString(),
+                request.GetProperty("Status").GetInt32(), request.GetProperty("Fault").GetString()));
     }
 
     /// <summary>Reads the lines of a feed until one of them has what a test waits for.</summary>

@@ -80,7 +80,9 @@ public sealed class JournalQueryTests
 
     private static JournalQuery Parse(string text)
     {
-        var parts = text.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(part => part.Split('=', 2)).ToDictionary(part => part[0], part => part[1]);
+        var parts = text.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select(part => part.Split('=', 2))
+            .ToDictionary(part => part[0], part => part[1]);
         return new JournalQuery
         {
             Method = parts.GetValueOrDefault("method"),

@@ -24,7 +24,9 @@ public sealed class RequestJournalTests
 
         var entry = Assert.Single(_journal.Read(All).Entries);
 
-        Assert.Equal((1, "GET", "/v1/nodes", "index=7"), (entry.Sequence, entry.Request.Method, entry.Request.Path.ToString(), entry.Request.Query.ToString()));
+        Assert.Equal(
+            (1, "GET", "/v1/nodes", "index=7"),
+            (entry.Sequence, entry.Request.Method, entry.Request.Path.ToString(), entry.Request.Query.ToString()));
         Assert.Null(entry.Status);
         Assert.Null(entry.Duration);
         Assert.Equal(_time.GetUtcNow(), _journal.TimeOf(entry.Request));

@@ -14,11 +14,17 @@ public sealed class RequestsTests : JournalTest
         await Server.RegisterAsync();
         Server.Client.DefaultRequestHeaders.Add("User-Agent", "test/1");
 
-        await Server.SendAsync("PUT", $"/v1/node/{ControlServer.NodeId}/eligibility?namespace=default", """{"Eligibility": "ineligible"}""");
+        await Server.SendAsync(
+            "PUT",
+            $"/v1/node/{ControlServer.NodeId}/eligibility?namespace=default",
+            """{"Eligibility": "ineligible"}""");
 
         var request = Assert.Single(await WaitAsync("?pending=false"));
         Assert.Equal(
-            ["Sequence", "Time", "Method", "Path", "Query", "Headers", "Body", "BodyTruncated", "Token", "Fault", "Status", "Index", "Duration"],
+            [
+                "Sequence", "Time", "Method", "Path", "Query", "Headers", "Body",
+                "BodyTruncated", "Token", "Fault", "Status", "Index", "Duration",
+            ],
             request.EnumerateObject().Select(member => member.Name));
         Assert.Equal("PUT", request.GetProperty("Method").GetString());
         Assert.Equal($"/v1/node/{ControlServer.NodeId}/eligibility", request.GetProperty("Path").GetString());
@@ -61,7 +67,9 @@ public sealed class RequestsTests : JournalTest
         await reader.Response;
         var answered = Assert.Single(await JournalAsync("?pending=false"));
 
-        Assert.Equal(["Status", "Index", "Duration"], waiting.EnumerateObject().Where(member => member.Value.ValueKind == JsonValueKind.Null).Select(member => member.Name));
+        Assert.Equal(
+            ["Status", "Index", "Duration"],
+            waiting.EnumerateObject().Where(member => member.Value.ValueKind == JsonValueKind.Null).Select(member => member.Name));
         Assert.Equal(waiting.GetProperty("Sequence").GetInt64(), answered.GetProperty("Sequence").GetInt64());
         Assert.Equal((200, Server.Index), (answered.GetProperty("Status").GetInt32(), answered.GetProperty("Index").GetUInt64()));
         Assert.Contains("index=", answered.GetProperty("Query").GetString());
@@ -190,13 +198,16 @@ public sealed class RequestsTests : JournalTest
         await Server.SendAsync("PUT", "/v1/node/pools", """{"Name": "gpu"}""");
         await Server.SendAsync("GET", "/v1/node/pool/none");
 
-        Assert.Equal(sequences, string.Join(' ', (await JournalAsync(query)).Select(request => request.GetProperty("Sequence").GetInt64())));
+        Assert.Equal(
+            sequences,
+            string.Join(' ', (await JournalAsync(query)).Select(request => request.GetProperty("Sequence").GetInt64())));
     }
 
     [Fact]
     public async Task Journal_KeepsTheNewest()
     {
-        await using var server = await EmulatorServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 2 } });
+        await using var server =
+            await EmulatorServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 2 } });
         foreach (var path in (string[])["/v1/a", "/v1/b", "/v1/c"])
         {
             await server.SendAsync("GET", path);
@@ -226,9 +237,12 @@ public sealed class RequestsTests : JournalTest
     [InlineData("DELETE", "")]
     public async Task Journal_IsRefused_IfItIsOff(string method, string path)
     {
-        await using var server = await EmulatorServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 0 } });
+        await using var server =
+            await EmulatorServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 0 } });
         await server.SendAsync("PUT", "/v1/node/pools", """{"Name": "gpu"}""");
 
-        Assert.Equal(["The request journal is off, because the setting Journal:Capacity is 0. Start the server with a larger one."], await server.FaultsAsync(HttpStatusCode.Conflict, method, "/_emulator/requests" + path));
+        Assert.Equal(
+            ["The request journal is off, because the setting Journal:Capacity is 0. Start the server with a larger one."],
+            await server.FaultsAsync(HttpStatusCode.Conflict, method, "/_emulator/requests" + path));
     }
 }

@@ -38,7 +38,12 @@ public sealed class RequestsWaitTests : IAsyncLifetime
 
         await _server.SendAsync("PUT", "/v1/node/pools", """{"Name": "gpu"}""");
 
-        Assert.Equal([1, 3], (await wait.WaitAsync(Soon.TooLong)).GetProperty("Requests").EnumerateArray().Select(request => request.GetProperty("Sequence").GetInt32()));
+        Assert.Equal(
+            [1, 3],
+            (await wait.WaitAsync(Soon.TooLong))
+                .GetProperty("Requests")
+                .EnumerateArray()
+                .Select(request => request.GetProperty("Sequence").GetInt32()));
     }
 
     [Fact]
@@ -68,7 +73,11 @@ public sealed class RequestsWaitTests : IAsyncLifetime
         });
 
         Assert.Equal(
-            ["2 of 3 requests that match arrived within 5s. The journal contains 2 requests:", "1: GET /v1/nodes?per_page=1: 200", "2: GET /v1/no/such/path: 404"],
+            [
+                "2 of 3 requests that match arrived within 5s. The journal contains 2 requests:",
+                "1: GET /v1/nodes?per_page=1: 200",
+                "2: GET /v1/no/such/path: 404",
+            ],
             await wait);
     }
 
@@ -88,7 +97,9 @@ public sealed class RequestsWaitTests : IAsyncLifetime
 
     [Fact]
     public async Task Wait_TellsThatThereWasNothing() =>
-        Assert.Equal(["0 of 1 requests that match arrived within 0s. The journal contains 0 requests."], await FaultsAsync(HttpStatusCode.RequestTimeout, "?timeout=0s"));
+        Assert.Equal(
+            ["0 of 1 requests that match arrived within 0s. The journal contains 0 requests."],
+            await FaultsAsync(HttpStatusCode.RequestTimeout, "?timeout=0s"));
 
     [Fact]
     public async Task Wait_EndsWithTheServer()
@@ -126,7 +137,9 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     [InlineData("?method=&path=", "method: is empty. Give it a value or leave it out.", "path: is empty. Give it a value or leave it out.")]
     [InlineData("?equals=5", "equals: needs a pointer. Add pointer=/Some/Member.")]
     [InlineData("?path=v1", "path: 'v1' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.")]
-    [InlineData("?path=/v1/nodes%3Findex=1", "path: '/v1/nodes?index=1' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.")]
+    [InlineData(
+        "?path=/v1/nodes%3Findex=1",
+        "path: '/v1/nodes?index=1' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.")]
     [InlineData("?method=GET&method=PUT", "method: occurs 2 times. Send it once.")]
     [InlineData("?methods=GET", "methods: is not a known parameter. Did you mean method?")]
     public async Task Wait_IsRefused_IfItsParametersDoNotFit(string query, params string[] errors) =>
@@ -135,7 +148,10 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     [Fact]
     public async Task List_IsRefused_IfItsParametersDoNotFit() =>
         Assert.Equal(
-            ["count: is not a known parameter. The parameters are method, path, status, token, pointer, equals, after, pending.", "after: '-1' is not a whole number between 0 and 9223372036854775807."],
+            [
+                "count: is not a known parameter. The parameters are method, path, status, token, pointer, equals, after, pending.",
+                "after: '-1' is not a whole number between 0 and 9223372036854775807.",
+            ],
             await _server.FaultsAsync(HttpStatusCode.BadRequest, "GET", "/_emulator/requests?count=1&after=-1"));
 
     [Fact]
@@ -143,11 +159,14 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     {
         await _server.SendAsync("GET", "/v1/nodes");
 
-        Assert.Equal(["This request has no parameters, because it always deletes all recorded requests."], await _server.FaultsAsync(HttpStatusCode.BadRequest, "DELETE", "/_emulator/requests?method=PUT"));
+        Assert.Equal(
+            ["This request has no parameters, because it always deletes all recorded requests."],
+            await _server.FaultsAsync(HttpStatusCode.BadRequest, "DELETE", "/_emulator/requests?method=PUT"));
         Assert.Equal(1, (await _server.TellAsync("GET", "/_emulator/requests")).GetProperty("Requests").GetArrayLength());
     }
 
-    private Task<string[]> FaultsAsync(HttpStatusCode expected, string query) => _server.FaultsAsync(expected, "GET", "/_emulator/requests/wait" + query);
+    private Task<string[]> FaultsAsync(HttpStatusCode expected, string query) =>
+        _server.FaultsAsync(expected, "GET", "/_emulator/requests/wait" + query);
 
     /// <summary>A wait that has begun.</summary>
     private async Task<Task<JsonElement>> WaitAsync(string query)

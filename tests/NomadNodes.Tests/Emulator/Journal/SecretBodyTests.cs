@@ -13,7 +13,9 @@ public sealed class SecretBodyTests
     [InlineData("""{"BootstrapSecret": "abc"}""", """{"BootstrapSecret": "redacted"}""")]
     [InlineData("""{"Secrets": [{"Name": "abc"}], "x": 1}""", """{"Secrets": "redacted", "x": 1}""")]
     [InlineData("""{"secret": {"deep": {"er": "abc"}}, "x": 1}""", """{"secret": "redacted", "x": 1}""")]
-    [InlineData("""{"VaultToken": "abc", "Env": {"DB_PASSWORD": "def"}}""", """{"VaultToken": "redacted", "Env": {"DB_PASSWORD": "redacted"}}""")]
+    [InlineData(
+        """{"VaultToken": "abc", "Env": {"DB_PASSWORD": "def"}}""",
+        """{"VaultToken": "redacted", "Env": {"DB_PASSWORD": "redacted"}}""")]
     [InlineData("""{"SecretID": "a\"b,\"c"}""", """{"SecretID": "redacted"}""")]
     [InlineData("""{"SecretID": "abc"} {"SecretID": "def"}""", """{"SecretID": "redacted"} {"SecretID": "redacted"}""")]
     public void Secret_IsTakenOut(string body, string shown) => Assert.Equal(shown, Redact(body));
@@ -56,5 +58,6 @@ public sealed class SecretBodyTests
         Assert.Equal("\"redacted\"", Redact(deep));
     }
 
-    private static string Redact(string body, bool isCut = false) => Encoding.UTF8.GetString(SecretBody.Redact(Encoding.UTF8.GetBytes(body), isCut).Span);
+    private static string Redact(string body, bool isCut = false) =>
+        Encoding.UTF8.GetString(SecretBody.Redact(Encoding.UTF8.GetBytes(body), isCut).Span);
 }

@@ -60,7 +60,13 @@ public sealed class SecretsTests : IAsyncLifetime
     [InlineData("/v1/node/x{0}y/allocations?a=b")]
     public async Task Secrets_InUrls_AreHidden(string path)
     {
-        foreach (var secret in new[] { Secret, Secret.ToUpperInvariant(), Secret.Replace("-", "%2D", StringComparison.Ordinal), ControlServer.NodeId.Replace("5eed0001", "5eed0042", StringComparison.Ordinal) })
+        foreach (var secret in new[]
+        {
+            Secret,
+            Secret.ToUpperInvariant(),
+            Secret.Replace("-", "%2D", StringComparison.Ordinal),
+            ControlServer.NodeId.Replace("5eed0001", "5eed0042", StringComparison.Ordinal),
+        })
         {
             await SendAsync(Request("GET", string.Format(System.Globalization.CultureInfo.InvariantCulture, path, secret)));
         }
@@ -79,7 +85,15 @@ public sealed class SecretsTests : IAsyncLifetime
     [InlineData("/v1/nodes?prefix={0}")]
     public async Task PartsOfSecrets_InUrls_AreHidden(string path)
     {
-        var parts = new[] { Secret[..18], Secret[..8].ToUpperInvariant(), Secret[9..], Secret[5..20], Secret.Replace("-", "", StringComparison.Ordinal), Secret[..13].Replace("-", "%2d", StringComparison.Ordinal) };
+        var parts = new[]
+        {
+            Secret[..18],
+            Secret[..8].ToUpperInvariant(),
+            Secret[9..],
+            Secret[5..20],
+            Secret.Replace("-", "", StringComparison.Ordinal),
+            Secret[..13].Replace("-", "%2d", StringComparison.Ordinal),
+        };
         foreach (var part in parts)
         {
             await SendAsync(Request("GET", string.Format(System.Globalization.CultureInfo.InvariantCulture, path, part)));
@@ -118,8 +132,11 @@ public sealed class SecretsTests : IAsyncLifetime
     [Fact]
     public async Task OtherDigits_InUrls_AreShown()
     {
-        await SendAsync(Request("PUT", "/_emulator/nodes", ("X-Nomad-Token", Secret)), $$"""{"ID": "{{ControlServer.NodeId}}", "SecretID": "{{ControlServer.NodeId}}", "Name": "web"}""");
-        string[] paths = [$"/v1/node/{ControlServer.NodeId[..8]}", "/v1/job/nightly-1767225600-3f2a9bc1", "/v1/nodes?prefix=" + Secret[..4]];
+        await SendAsync(
+            Request("PUT", "/_emulator/nodes", ("X-Nomad-Token", Secret)),
+            $$"""{"ID": "{{ControlServer.NodeId}}", "SecretID": "{{ControlServer.NodeId}}", "Name": "web"}""");
+        string[] paths =
+            [$"/v1/node/{ControlServer.NodeId[..8]}", "/v1/job/nightly-1767225600-3f2a9bc1", "/v1/nodes?prefix=" + Secret[..4]];
         foreach (var path in paths)
         {
             await SendAsync(Request("GET", path));
@@ -127,7 +144,9 @@ public sealed class SecretsTests : IAsyncLifetime
 
         var shown = await JournalAsync();
 
-        Assert.All([ControlServer.NodeId[..8], "nightly-1767225600-3f2a9bc1", "prefix=" + Secret[..4]], text => Assert.Contains(text, shown, StringComparison.Ordinal));
+        Assert.All(
+            [ControlServer.NodeId[..8], "nightly-1767225600-3f2a9bc1", "prefix=" + Secret[..4]],
+            text => Assert.Contains(text, shown, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -168,7 +187,9 @@ public sealed class SecretsTests : IAsyncLifetime
 
         var shown = await JournalAsync();
 
-        Assert.All([Secret, Bearer, Header, Query, Filter, Body, Emulator], secret => Assert.DoesNotContain(secret, shown, StringComparison.OrdinalIgnoreCase));
+        Assert.All(
+            [Secret, Bearer, Header, Query, Filter, Body, Emulator],
+            secret => Assert.DoesNotContain(secret, shown, StringComparison.OrdinalIgnoreCase));
         Assert.DoesNotContain(Convert.ToBase64String(Encoding.UTF8.GetBytes(Bearer)), shown);
     }
 

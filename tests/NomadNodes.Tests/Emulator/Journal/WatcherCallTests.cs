@@ -16,7 +16,9 @@ public sealed class WatcherCallTests : ControlTest
 
         var response = await Server.TellAsync("GET", $"{Path}?path=/v1/*&timeout=30s");
 
-        Assert.Equal($$"""{"Watchers":[{"Path":"/v1/nodes","Query":"token=redacted&index={{Server.Index}}&wait=300s"}]}""", response.GetRawText());
+        Assert.Equal(
+            $$"""{"Watchers":[{"Path":"/v1/nodes","Query":"token=redacted&index={{Server.Index}}&wait=300s"}]}""",
+            response.GetRawText());
         await Server.TellAsync("POST", "/_emulator/reset");
         await reader.Response;
     }
@@ -27,7 +29,10 @@ public sealed class WatcherCallTests : ControlTest
         await Server.SendAsync("GET", "/v1/nodes");
 
         Assert.Equal(
-            ["0 of 2 clients had seen the present state and waited for changes within 1ms. The journal contains 1 request:", "1: GET /v1/nodes: 200"],
+            [
+                "0 of 2 clients had seen the present state and waited for changes within 1ms. The journal contains 1 request:",
+                "1: GET /v1/nodes: 200",
+            ],
             await Server.FaultsAsync(HttpStatusCode.RequestTimeout, "GET", $"{Path}?count=2&timeout=1ms"));
     }
 

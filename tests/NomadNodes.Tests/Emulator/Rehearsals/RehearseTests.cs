@@ -18,7 +18,10 @@ public sealed class RehearseTests
         Assert.Equal(before, server.Index);
         Assert.True(report.GetProperty("Finished").GetBoolean());
         var job = Assert.Single(report.GetProperty("Jobs").EnumerateArray());
-        Assert.Equal(("web", 2, 2, ""), (job.GetProperty("JobID").GetString(), job.GetProperty("Before").GetInt32(), job.GetProperty("After").GetInt32(), job.GetProperty("Unplaced").GetString()));
+        Assert.Equal(
+            ("web", 2, 2, ""),
+            (job.GetProperty("JobID").GetString(), job.GetProperty("Before").GetInt32(),
+                job.GetProperty("After").GetInt32(), job.GetProperty("Unplaced").GetString()));
         Assert.Equal("0s", report.GetProperty("Timeline")[0].GetProperty("After").GetString());
     }
 
@@ -30,7 +33,9 @@ public sealed class RehearseTests
         var report = await server.TellAsync("POST", "/_emulator/rehearse", """{"Filter": "NodePool == default"}""");
 
         var job = Assert.Single(report.GetProperty("Jobs").EnumerateArray());
-        Assert.Equal((0, "no eligible node in the node pool default and the job's datacenters"), (job.GetProperty("After").GetInt32(), job.GetProperty("Unplaced").GetString()));
+        Assert.Equal(
+            (0, "no eligible node in the node pool default and the job's datacenters"),
+            (job.GetProperty("After").GetInt32(), job.GetProperty("Unplaced").GetString()));
     }
 
     [Theory]
@@ -39,7 +44,9 @@ public sealed class RehearseTests
     [InlineData("""{"Filter": "Name =="}""", "Filter: ")]
     [InlineData("""{"Nodes": ["x"]}""", "Nodes[0]: the node 'x' does not exist.")]
     [InlineData("""{"Filter": "Name == a", "Deadline": "soon"}""", "Deadline: 'soon' is not a valid duration.")]
-    [InlineData("""{"Filter": "Name == a", "Longest": "2562047h"}""", "Longest: '2562047h' is not a valid duration. Use 24h, for example, and at most 87840h.")]
+    [InlineData(
+        """{"Filter": "Name == a", "Longest": "2562047h"}""",
+        "Longest: '2562047h' is not a valid duration. Use 24h, for example, and at most 87840h.")]
     public async Task Rehearsal_IsRefused_IfItsRequestIsNotValid(string body, string reason)
     {
         await using var server = await StartAsync(nodes: 1);

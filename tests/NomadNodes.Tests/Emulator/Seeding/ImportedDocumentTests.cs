@@ -25,7 +25,9 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
 
         await ImportAsync($$"""{"Nodes": {{stubs.GetRawText()}}}""");
 
-        Assert.Equal(Picked(stubs[0], "Address", "Version", "Drain", "SchedulingEligibility"), Picked((await _server.TellAsync("GET", "/v1/nodes"))[0], "Address", "Version", "Drain", "SchedulingEligibility"));
+        Assert.Equal(
+            Picked(stubs[0], "Address", "Version", "Drain", "SchedulingEligibility"),
+            Picked((await _server.TellAsync("GET", "/v1/nodes"))[0], "Address", "Version", "Drain", "SchedulingEligibility"));
     }
 
     [Fact]
@@ -41,7 +43,9 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
         var answer = await _server.TellAsync("PUT", "/_emulator/nodes", node.GetRawText());
 
         Assert.Equal(Picked(node, "DrainStrategy", "LastDrain", "Events"), Picked(seeded, "DrainStrategy", "LastDrain", "Events"));
-        Assert.Equal(Picked(node, "DrainStrategy", "LastDrain", "Events"), Picked(await _server.ReadNodeAsync(), "DrainStrategy", "LastDrain", "Events"));
+        Assert.Equal(
+            Picked(node, "DrainStrategy", "LastDrain", "Events"),
+            Picked(await _server.ReadNodeAsync(), "DrainStrategy", "LastDrain", "Events"));
         Assert.False(answer.TryGetProperty("Warnings", out _));
     }
 
@@ -59,9 +63,18 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
         var id = (await _server.TellAsync("GET", "/v1/nodes"))[0].GetProperty("ID").GetString()!;
         var node = await _server.ReadNodeAsync(id);
         var (size, reserved) = (node.GetProperty("NodeResources"), node.GetProperty("ReservedResources"));
-        Assert.Equal((2600, 8000, 50000), (size.GetProperty("Cpu").GetProperty("CpuShares").GetInt32(), size.GetProperty("Memory").GetProperty("MemoryMB").GetInt32(), size.GetProperty("Disk").GetProperty("DiskMB").GetInt32()));
+        Assert.Equal(
+            (2600, 8000, 50000),
+            (
+                size.GetProperty("Cpu").GetProperty("CpuShares").GetInt32(),
+                size.GetProperty("Memory").GetProperty("MemoryMB").GetInt32(),
+                size.GetProperty("Disk").GetProperty("DiskMB").GetInt32()));
         Assert.Equal("10.0.0.7", size.GetProperty("Networks")[0].GetProperty("IP").GetString());
-        Assert.Equal((256, "22,80"), (reserved.GetProperty("Memory").GetProperty("MemoryMB").GetInt32(), reserved.GetProperty("Networks").GetProperty("ReservedHostPorts").GetString()));
+        Assert.Equal(
+            (256, "22,80"),
+            (
+                reserved.GetProperty("Memory").GetProperty("MemoryMB").GetInt32(),
+                reserved.GetProperty("Networks").GetProperty("ReservedHostPorts").GetString()));
     }
 
     [Fact]
@@ -94,23 +107,34 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
             ['A'] = (await _source.TellAsync("GET", $"/v1/node/{ControlServer.NodeId}/allocations")).GetRawText(),
         };
 
-        await ImportAsync(System.Text.RegularExpressions.Regex.Replace(seed, "(?<![A-Za-z\"])[NJLA](?![A-Za-z])", match => parts[match.Value[0]]));
+        await ImportAsync(
+            System.Text.RegularExpressions.Regex.Replace(seed, "(?<![A-Za-z\"])[NJLA](?![A-Za-z])", match => parts[match.Value[0]]));
 
         Assert.Equal(await AllocationsAsync(_source), await AllocationsAsync(_server));
     }
 
-    private static ControlServer Manual() => new(settings => settings with { Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
+    private static ControlServer Manual() =>
+        new(settings => settings with { Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
 
     private static string Picked(JsonElement record, params string[] members) =>
-        new JsonObject(members.Select(member => KeyValuePair.Create(member, JsonNode.Parse(record.GetProperty(member).GetRawText())))).ToJsonString();
+        new JsonObject(members.Select(member => KeyValuePair.Create(member, JsonNode.Parse(record.GetProperty(member).GetRawText()))))
+            .ToJsonString();
 
     private static async Task<IEnumerable<string>> AllocationsAsync(ControlServer server) =>
-        [.. (await server.TellAsync("GET", "/v1/allocations")).EnumerateArray().Select(alloc => Picked(alloc, "ID", "Name", "JobID", "NodeID", "TaskGroup", "ClientStatus", "DesiredStatus")).Order(StringComparer.Ordinal)];
+    [
+        .. (await server.TellAsync("GET", "/v1/allocations"))
+            .EnumerateArray()
+            .Select(alloc => Picked(alloc, "ID", "Name", "JobID", "NodeID", "TaskGroup", "ClientStatus", "DesiredStatus"))
+            .Order(StringComparer.Ordinal),
+    ];
 
     private async Task PlaceAtTheSourceAsync()
     {
         await _source.RegisterAsync(more: """, "Status": "ready" """);
-        await _source.TellAsync("PUT", "/_emulator/allocations", $$"""[{"NodeID": "{{ControlServer.NodeId}}", "ClientStatus": "running", "Job": {{Job}}}, {"NodeID": "{{ControlServer.NodeId}}", "JobID": "web", "ClientStatus": "failed"}]""");
+        await _source.TellAsync(
+            "PUT",
+            "/_emulator/allocations",
+            $$"""[{"NodeID": "{{ControlServer.NodeId}}", "ClientStatus": "running", "Job": {{Job}}}, {"NodeID": "{{ControlServer.NodeId}}", "JobID": "web", "ClientStatus": "failed"}]""");
     }
 
     private async Task ImportAsync(string seed)

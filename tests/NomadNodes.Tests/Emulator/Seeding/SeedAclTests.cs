@@ -57,15 +57,27 @@ public sealed class SeedAclTests : ControlTest
     }
 
     [Theory]
-    [InlineData("""{"ACL": {"PoliciesIndex": 3}}""", "ACL: its indexes are only valid in an exported state, which has an Index. Leave them out of a seed.")]
+    [InlineData(
+        """{"ACL": {"PoliciesIndex": 3}}""",
+        "ACL: its indexes are only valid in an exported state, which has an Index. Leave them out of a seed.")]
     [InlineData("""{"ACL": {"Policies": [{"Name": "a b"}]}}""", "ACL.Policies[0]: invalid name 'a b'.")]
     [InlineData("""{"ACL": {"Policies": [{"Name": "a"}, {"Name": "a"}]}}""", "ACL.Policies[1].Name: is a duplicate.")]
-    [InlineData("""{"ACL": {"Roles": [{"Name": "r", "Policies": [{"Name": "p"}]}]}}""", "ACL.Roles[0]: the policy 'p' is not among the Policies.")]
+    [InlineData(
+        """{"ACL": {"Roles": [{"Name": "r", "Policies": [{"Name": "p"}]}]}}""",
+        "ACL.Roles[0]: the policy 'p' is not among the Policies.")]
     [InlineData("""{"ACL": {"Tokens": [{"Type": "management", "SecretID": "root"}]}}""", "ACL.Tokens[0]: SecretID is not a valid UUID.")]
-    [InlineData("""{"ACL": {"Tokens": [{"Type": "management", "AccessorID": "root"}]}}""", "ACL.Tokens[0]: AccessorID is not a valid UUID.")]
-    [InlineData("""{"ACL": {"Tokens": [{"Type": "client", "Roles": [{"Name": "r"}]}]}}""", "ACL.Tokens[0]: the role 'r' is not among the Roles.")]
-    [InlineData("""{"ACL": {"AuthMethods": [{"Name": "ci", "Type": "LDAP", "TokenLocality": "local", "MaxTokenTTL": 3600000000000, "Config": {}}]}}""", "ACL.AuthMethods[0]: invalid token type 'LDAP'.")]
-    [InlineData("""{"ACL": {"BindingRules": [{"AuthMethod": "ci", "BindType": "management"}]}}""", "ACL.BindingRules[0]: 'ci' is not among the AuthMethods.")]
+    [InlineData(
+        """{"ACL": {"Tokens": [{"Type": "management", "AccessorID": "root"}]}}""",
+        "ACL.Tokens[0]: AccessorID is not a valid UUID.")]
+    [InlineData(
+        """{"ACL": {"Tokens": [{"Type": "client", "Roles": [{"Name": "r"}]}]}}""",
+        "ACL.Tokens[0]: the role 'r' is not among the Roles.")]
+    [InlineData(
+        """{"ACL": {"AuthMethods": [{"Name": "ci", "Type": "LDAP", "TokenLocality": "local", "MaxTokenTTL": 3600000000000, "Config": {}}]}}""",
+        "ACL.AuthMethods[0]: invalid token type 'LDAP'.")]
+    [InlineData(
+        """{"ACL": {"BindingRules": [{"AuthMethod": "ci", "BindType": "management"}]}}""",
+        "ACL.BindingRules[0]: 'ci' is not among the AuthMethods.")]
     public async Task Seed_IsRefused_IfItsAclIsWrong(string seed, string error)
     {
         var errors = await Server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", seed);

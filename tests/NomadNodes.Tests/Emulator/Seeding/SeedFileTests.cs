@@ -47,7 +47,10 @@ public sealed class SeedFileTests : IDisposable
 
         Assert.Equal(JsonValueKind.Null, group.GetProperty("Update").ValueKind);
         Assert.Equal("x y", group.GetProperty("Tasks")[0].GetProperty("Services")[0].GetProperty("Name").GetString());
-        Assert.Contains("Missing task driver", (await server.SendAsync("PUT", "/v1/jobs", $$"""{"Job": {{Job.Replace("\"10s\"", "1", StringComparison.Ordinal)}}}""")).Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "Missing task driver",
+            (await server.SendAsync("PUT", "/v1/jobs", $$"""{"Job": {{Job.Replace("\"10s\"", "1", StringComparison.Ordinal)}}}""")).Text,
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -69,7 +72,8 @@ public sealed class SeedFileTests : IDisposable
         Write("one.json", OneNode);
         Write("two.json", """{"Nodes": [{"Name": "a"}, {"Name": "b"}]}""");
         Write("notes.txt", "no seed");
-        var server = await ControlServer.StartAsync(settings => settings with { Seed = "one", Seeds = new SeedSettings { Directory = _folder.Path } });
+        var server = await ControlServer.StartAsync(settings =>
+            settings with { Seed = "one", Seeds = new SeedSettings { Directory = _folder.Path } });
         var started = await NamesAsync(server);
 
         await server.TellAsync("POST", "/_emulator/reset", """{"Seed": "two"}""");
@@ -105,7 +109,8 @@ public sealed class SeedFileTests : IDisposable
         var file = Write("mine.json", OneNode);
         var server = await ControlServer.StartAsync(settings => settings);
 
-        var errors = await server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", JsonSerializer.Serialize(new { Seed = file }));
+        var errors = await server.FaultsAsync(
+            HttpStatusCode.BadRequest, "POST", "/_emulator/reset", JsonSerializer.Serialize(new { Seed = file }));
 
         Assert.Equal([$"Seed: '{file}' is not one of demo, empty."], errors);
         await server.DisposeAsync();
@@ -130,7 +135,12 @@ public sealed class SeedFileTests : IDisposable
 
         var errors = await server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", """{"Seed": "bad"}""");
 
-        Assert.Equal([$"Seed {Path.Combine(_folder.Path, "bad.json")}: Nodes[0].Status: 'up' is not one of initializing, ready, down, disconnected."], errors);
+        Assert.Equal(
+            [
+                $"Seed {Path.Combine(_folder.Path, "bad.json")}: Nodes[0].Status: 'up' is not one of initializing, "
+                    + "ready, down, disconnected.",
+            ],
+            errors);
         Assert.Equal(1, server.App.NodeCount);
         await server.DisposeAsync();
     }

@@ -17,28 +17,36 @@ internal sealed class SeedSchemaMaker
 {
     private static readonly Dictionary<string, string> Members = new()
     {
-        ["Index"] = "Only in an exported state: the index of its last write. With it, the document is whole and put in place as it is; without it, it is a seed.",
+        ["Index"] = "Only in an exported state: the index of its last write. With it, the document is whole and put in place as it is; "
+            + "without it, it is a seed.",
         ["Identity"] = "Only with an Index: what the cluster calls itself.",
         ["TableIndexes"] = "Only with an Index: the last index that moved each table.",
         ["NodePools"] = "Node pools, without the built-in ones.",
-        ["Nodes"] = "Nodes, as their agents register them. ID, SecretID, Name and Datacenter are made up where they are left out; Status is initializing.",
-        ["Fill"] = "Only in a seed: true gives Nodes the drivers, resources and attributes of a plausible machine where they are left out, so that jobs can run.",
-        ["Fleet"] = "Only in a seed: Count numbered nodes that are ready and can run jobs, in the NodePool and like the Template if these are given.",
-        ["Jobs"] = "Jobs, as PUT /v1/jobs takes them. One that has Allocs is there as if it had been scheduled long ago; any other is evaluated and placed.",
+        ["Nodes"] = "Nodes, as their agents register them. ID, SecretID, Name and Datacenter are made up where they are left out; "
+            + "Status is initializing.",
+        ["Fill"] = "Only in a seed: true gives Nodes the drivers, resources and attributes of a plausible machine where they are left out, "
+            + "so that jobs can run.",
+        ["Fleet"] = "Only in a seed: Count numbered nodes that are ready and can run jobs, in the NodePool and like the "
+            + "Template if these are given.",
+        ["Jobs"] = "Jobs, as PUT /v1/jobs takes them. One that has Allocs is there as if it had been scheduled long ago; "
+            + "any other is evaluated and placed.",
         ["JobSummaries"] = "Only with an Index.",
         ["JobHistories"] = "Only with an Index.",
         ["JobSubmissions"] = "Only with an Index.",
         ["ScalingPolicies"] = "Only with an Index.",
         ["ScalingEvents"] = "Only with an Index.",
         ["Services"] = "Only with an Index.",
-        ["Allocs"] = "Allocations that are there from the start: NodeID and JobID, and what else is to be other than made up, such as ClientStatus.",
+        ["Allocs"] =
+            "Allocations that are there from the start: NodeID and JobID, and what else is to be other than made up, such as ClientStatus.",
         ["Evals"] = "Only with an Index.",
         ["Deployments"] = "Only with an Index.",
         ["Namespaces"] = "Namespaces besides default.",
         ["SchedulerConfiguration"] = "Only with an Index.",
         ["AutopilotConfiguration"] = "Only with an Index.",
         ["Variables"] = "Variables with their Path, their Items and, outside default, their Namespace.",
-        ["ACL"] = "Policies, roles, tokens, auth methods and binding rules. In a seed AccessorID, SecretID and the IDs of roles and binding rules are made up where they are left out; a role or token names others by their names. It does not switch ACLs on.",
+        ["ACL"] = "Policies, roles, tokens, auth methods and binding rules. "
+            + "In a seed AccessorID, SecretID and the IDs of roles and binding rules are made up where they are left out; "
+            + "a role or token names others by their names. It does not switch ACLs on.",
     };
 
     private static readonly Dictionary<(Type, string), string[]> Choices = new()
@@ -48,7 +56,12 @@ internal sealed class SeedSchemaMaker
         [(typeof(ACLToken), "Type")] = [ACLToken.Client, ACLToken.Management],
     };
 
-    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions Indented = new()
+    {
+        WriteIndented = true,
+        NewLine = "\n",
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     private readonly JsonObject _definitions = [];
 
@@ -56,7 +69,10 @@ internal sealed class SeedSchemaMaker
 
     private JsonObject MakeDocument()
     {
-        var properties = new JsonObject { ["$schema"] = new JsonObject { ["type"] = "string", ["description"] = "Where an editor finds this schema." } };
+        var properties = new JsonObject
+        {
+            ["$schema"] = new JsonObject { ["type"] = "string", ["description"] = "Where an editor finds this schema." },
+        };
         foreach (var member in PropertiesOf(typeof(StateDocument)))
         {
             properties[member.Name] = MakeMember(member);
@@ -66,7 +82,8 @@ internal sealed class SeedSchemaMaker
         {
             ["$schema"] = "https://json-schema.org/draft/2020-12/schema",
             ["title"] = "A seed of NomadNodes, or a state that it exported",
-            ["description"] = "What a server, a reset or a cluster starts with. Names are Nomad's; the server reads them in any case, and passes over members of nodes, pools and the like that it does not know.",
+            ["description"] = "What a server, a reset or a cluster starts with. Names are Nomad's; the server reads them in any case, "
+                + "and passes over members of nodes, pools and the like that it does not know.",
             ["type"] = "object",
             ["properties"] = properties,
             ["additionalProperties"] = false,
@@ -109,7 +126,9 @@ internal sealed class SeedSchemaMaker
         var info = ModelJson.Default.GetTypeInfo(bare)!;
         return info.Kind switch
         {
-            JsonTypeInfoKind.Object => Reference(bare.Name, () => PropertiesOf(bare).Select(member => (member.Name, WithChoices(bare, member.Name, Stored(member.PropertyType))))),
+            JsonTypeInfoKind.Object => Reference(
+                bare.Name,
+                () => PropertiesOf(bare).Select(member => (member.Name, WithChoices(bare, member.Name, Stored(member.PropertyType))))),
             JsonTypeInfoKind.Enumerable => ListOf(Stored(info.ElementType!)),
             _ => [],
         };
@@ -135,7 +154,9 @@ internal sealed class SeedSchemaMaker
         }
 
         return bare.GetField("Form", BindingFlags.Public | BindingFlags.Static)?.GetValue(null) is { } form
-            ? Reference("Sent" + bare.Name.Replace("Request", "", StringComparison.Ordinal), () => NamesOf(form).Select(name => (name, bare.GetProperty(name) is { } own ? Sent(own.PropertyType) : [])))
+            ? Reference(
+                "Sent" + bare.Name.Replace("Request", "", StringComparison.Ordinal),
+                () => NamesOf(form).Select(name => (name, bare.GetProperty(name) is { } own ? Sent(own.PropertyType) : [])))
             : [];
     }
 
@@ -143,7 +164,9 @@ internal sealed class SeedSchemaMaker
     {
         TypeCode.String => TypeOf("string"),
         TypeCode.Boolean => TypeOf("boolean"),
-        TypeCode.Byte or TypeCode.SByte or TypeCode.Int16 or TypeCode.UInt16 or TypeCode.Int32 or TypeCode.UInt32 or TypeCode.Int64 or TypeCode.UInt64 => TypeOf("integer"),
+        TypeCode.Byte or TypeCode.SByte or TypeCode.Int16 or TypeCode.UInt16 or TypeCode.Int32 or TypeCode.UInt32 or TypeCode.Int64
+            or TypeCode.UInt64 =>
+            TypeOf("integer"),
         TypeCode.Single or TypeCode.Double => TypeOf("number"),
         _ when type == typeof(byte[]) => Described(TypeOf("string"), "Bytes in base64."),
         _ when type == typeof(Timestamp) => Described(TypeOf("string"), "A time as in RFC 3339."),
@@ -181,7 +204,8 @@ internal sealed class SeedSchemaMaker
 
     private static JsonObject ListOf(JsonObject element) => new() { ["type"] = new JsonArray("array", "null"), ["items"] = element };
 
-    private static JsonObject MapOf(JsonObject value) => new() { ["type"] = new JsonArray("object", "null"), ["additionalProperties"] = value };
+    private static JsonObject MapOf(JsonObject value) =>
+        new() { ["type"] = new JsonArray("object", "null"), ["additionalProperties"] = value };
 
     private static JsonObject Described(JsonObject schema, string description)
     {
@@ -189,7 +213,9 @@ internal sealed class SeedSchemaMaker
         return schema;
     }
 
-    private static IEnumerable<JsonPropertyInfo> PropertiesOf(Type type) => ModelJson.Default.GetTypeInfo(type)!.Properties.Where(member => member.Set is not null || member.AssociatedParameter is not null || IsInit(type, member.Name));
+    private static IEnumerable<JsonPropertyInfo> PropertiesOf(Type type) =>
+        ModelJson.Default.GetTypeInfo(type)!
+            .Properties.Where(member => member.Set is not null || member.AssociatedParameter is not null || IsInit(type, member.Name));
 
     // Members with an initializer have no setter.
     private static bool IsInit(Type type, string name) => type.GetProperty(name)?.SetMethod is not null;
@@ -199,5 +225,8 @@ internal sealed class SeedSchemaMaker
         .Cast<object>().Select(member => Encoding.ASCII.GetString((byte[])member.GetType().GetProperty("Name")!.GetValue(member)!));
 
     private static JsonObject Sorted(JsonObject definitions) =>
-        new(definitions.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one => KeyValuePair.Create(one.Key, one.Value?.DeepClone())));
+        new(
+            definitions
+                .OrderBy(one => one.Key, StringComparer.Ordinal)
+                .Select(one => KeyValuePair.Create(one.Key, one.Value?.DeepClone())));
 }

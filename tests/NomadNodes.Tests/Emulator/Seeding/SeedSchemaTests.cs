@@ -28,7 +28,9 @@ public sealed class SeedSchemaTests : ControlTest
         var copy = Path.Combine(AppContext.BaseDirectory, "seed.schema.json");
         System.IO.File.WriteAllText(copy, made);
 
-        Assert.True(made == System.IO.File.ReadAllText(File), $"What reads seeds has changed, and the schema has not. Look at the difference and copy {copy} to {File}.");
+        Assert.True(
+            made == System.IO.File.ReadAllText(File),
+            $"What reads seeds has changed, and the schema has not. Look at the difference and copy {copy} to {File}.");
     }
 
     [Theory]
@@ -55,7 +57,8 @@ public sealed class SeedSchemaTests : ControlTest
 
     [Theory]
     [InlineData("""{"$schema": "seed.schema.json"}""")]
-    [InlineData("""{"Nodes": null, "Jobs": [{"ID": "a", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "d", "Config": {"any": ["thing"]}}]}]}]}""")]
+    [InlineData(
+        """{"Nodes": null, "Jobs": [{"ID": "a", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "d", "Config": {"any": ["thing"]}}]}]}]}""")]
     [InlineData("""{"Nodes": [{"Name": "a", "Status": null, "Newer": 1}]}""")]
     public async Task WhatFits_IsTaken(string seed)
     {
@@ -67,26 +70,38 @@ public sealed class SeedSchemaTests : ControlTest
     [InlineData("[]", "$ is no \"object\"")]
     [InlineData("""{"Node": []}""", "$.Node is not known")]
     [InlineData("""{"Nodes": {}}""", "$.Nodes is no [\"array\",\"null\"]")]
-    [InlineData("""{"Nodes": [{"Status": "up"}]}""", "$.Nodes[0].Status is none of [\"\",\"initializing\",\"ready\",\"down\",\"disconnected\",null]")]
+    [InlineData(
+        """{"Nodes": [{"Status": "up"}]}""",
+        "$.Nodes[0].Status is none of [\"\",\"initializing\",\"ready\",\"down\",\"disconnected\",null]")]
     [InlineData("""{"Nodes": [{"Attributes": {"a": 1}}]}""", "$.Nodes[0].Attributes.a is no [\"string\",\"null\"]")]
-    [InlineData("""{"Nodes": [{"NodeResources": {"Memory": {"MemoryMB": 1.5}}}]}""", "$.Nodes[0].NodeResources.Memory.MemoryMB is no [\"integer\",\"null\"]")]
+    [InlineData(
+        """{"Nodes": [{"NodeResources": {"Memory": {"MemoryMB": 1.5}}}]}""",
+        "$.Nodes[0].NodeResources.Memory.MemoryMB is no [\"integer\",\"null\"]")]
     [InlineData("""{"Jobs": [{"ID": 1}]}""", "$.Jobs[0].ID is no [\"string\",\"null\"]")]
     [InlineData("""{"ACL": {"Tokens": [{"Type": "root"}]}}""", "$.ACL.Tokens[0].Type is none of [\"client\",\"management\",null]")]
     public async Task WhatDoesNotFit_IsRefused(string seed, string error)
     {
-        Assert.Contains(error, Schema.Validate(JsonSerializer.Deserialize<JsonElement>(seed)).Select(one => one.Replace(" ", "", StringComparison.Ordinal)).Select(Spaced));
+        Assert.Contains(
+            error,
+            Schema.Validate(JsonSerializer.Deserialize<JsonElement>(seed))
+                .Select(one => one.Replace(" ", "", StringComparison.Ordinal))
+                .Select(Spaced));
         await Server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", seed);
     }
 
     [Fact]
     public async Task Schema_IsServed() =>
-        Assert.Equal((HttpStatusCode.OK, await System.IO.File.ReadAllTextAsync(File)), await Server.SendAsync("GET", "/_emulator/schema/seed.json"));
+        Assert.Equal(
+            (HttpStatusCode.OK, await System.IO.File.ReadAllTextAsync(File)),
+            await Server.SendAsync("GET", "/_emulator/schema/seed.json"));
 
     private static IEnumerable<string> SamplesIn(string folder) => Directory.Exists(folder)
-        ? Directory.EnumerateFiles(folder, "*.json", SearchOption.AllDirectories).Where(path => Path.GetDirectoryName(path)!.EndsWith("seeds", StringComparison.Ordinal) || Path.GetFileName(path) == "seed.json")
+        ? Directory.EnumerateFiles(folder, "*.json", SearchOption.AllDirectories).Where(path =>
+            Path.GetDirectoryName(path)!.EndsWith("seeds", StringComparison.Ordinal) || Path.GetFileName(path) == "seed.json")
         : [];
 
     // The file is laid out over lines, and so are the values that a fault quotes.
-    private static string Spaced(string error) => error.Replace("\n", "", StringComparison.Ordinal).Replace("isnoneof", " is none of ", StringComparison.Ordinal)
-        .Replace("isnotknown", " is not known", StringComparison.Ordinal).Replace("isno", " is no ", StringComparison.Ordinal);
+    private static string Spaced(string error) =>
+        error.Replace("\n", "", StringComparison.Ordinal).Replace("isnoneof", " is none of ", StringComparison.Ordinal)
+            .Replace("isnotknown", " is not known", StringComparison.Ordinal).Replace("isno", " is no ", StringComparison.Ordinal);
 }

@@ -76,7 +76,10 @@ public sealed class SettingsBinderTests
     [InlineData("Http:Port", "-1", "Http:Port: -1 is not between 0 (any free port) and 65535.")]
     [InlineData("Http:Port", "65536", "Http:Port: 65536 is not between 0 (any free port) and 65535.")]
     [InlineData("Http:Port", "4294971942", "Http:Port: 2147483647 is not between 0 (any free port) and 65535.")]
-    [InlineData("Http:Address", "example.com", "Http:Address: 'example.com' is not an IP address (such as 127.0.0.1, 0.0.0.0, ::1) or localhost.")]
+    [InlineData(
+        "Http:Address",
+        "example.com",
+        "Http:Address: 'example.com' is not an IP address (such as 127.0.0.1, 0.0.0.0, ::1) or localhost.")]
     [InlineData("Http:Address", "", "Http:Address: '' is not an IP address (such as 127.0.0.1, 0.0.0.0, ::1) or localhost.")]
     [InlineData("Http:Limits:MaxBodyBytes", "0", "Http:Limits:MaxBodyBytes: 0 is too small. Use 1 or more.")]
     [InlineData("Http:Limits:MaxConnections", "-5", "Http:Limits:MaxConnections: -5 is too small. Use 1 or more.")]
@@ -129,18 +132,29 @@ public sealed class SettingsBinderTests
     }
 
     [Fact]
-    public void UnknownSection_IsOneError_ThatNamesTheSettingThatWasMeant() => Assert.Equal(["Htpp: is not a setting. Did you mean Http:Port?"], Bind(("Htpp:Port", "1")).Faults);
+    public void UnknownSection_IsOneError_ThatNamesTheSettingThatWasMeant() =>
+        Assert.Equal(["Htpp: is not a setting. Did you mean Http:Port?"], Bind(("Htpp:Port", "1")).Faults);
 
     [Fact]
     public void AllFaults_AreListed_IfThereAreMany()
     {
-        var (_, errors) = Bind(("Http:Port", "x"), ("Http:Address", "?"), ("Log:Level", "loud"), ("Log:Json", "?"), ("Seed", "?"), ("Agent:Name", ""), ("Typo", "1"));
+        var (_, errors) = Bind(
+            ("Http:Port", "x"),
+            ("Http:Address", "?"),
+            ("Log:Level", "loud"),
+            ("Log:Json", "?"),
+            ("Seed", "?"),
+            ("Agent:Name", ""),
+            ("Typo", "1"));
 
         Assert.Equal(
             ["Agent:Name", "Http:Address", "Http:Port", "Log:Json", "Log:Level", "Seed", "Typo"],
             errors.Select(fault => fault[..fault.IndexOf(": ", StringComparison.Ordinal)]).Order(StringComparer.Ordinal));
     }
 
-    private static (ServerSettings Settings, IReadOnlyList<string> Faults) Bind(params (string Key, string Value)[] values) => SettingsBinder.Bind(
-        new ConfigurationBuilder().AddInMemoryCollection(values.Select(pair => KeyValuePair.Create(pair.Key, (string?)pair.Value))).Build());
+    private static (ServerSettings Settings, IReadOnlyList<string> Faults) Bind(params (string Key, string Value)[] values) =>
+        SettingsBinder.Bind(
+            new ConfigurationBuilder()
+                .AddInMemoryCollection(values.Select(pair => KeyValuePair.Create(pair.Key, (string?)pair.Value)))
+                .Build());
 }

@@ -16,7 +16,12 @@ public sealed class SettingsExceptionTests
     [Fact]
     public async Task Server_DoesNotStart_IfSettingsMadeInCodeAreWrong()
     {
-        var settings = new ServerSettings { Http = new HttpSettings { Port = -1 }, Data = new DataSettings { Directory = "" }, Seed = "none" };
+        var settings = new ServerSettings
+        {
+            Http = new HttpSettings { Port = -1 },
+            Data = new DataSettings { Directory = "" },
+            Seed = "none",
+        };
 
         var error = await Assert.ThrowsAsync<SettingsException>(() => ServerApp.StartAsync(settings));
 

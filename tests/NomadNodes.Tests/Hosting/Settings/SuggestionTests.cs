@@ -17,7 +17,8 @@ public sealed class SuggestionTests
     [InlineData("Colour", null)]
     [InlineData("x", null)]
     [InlineData("", null)]
-    public void Nearest_IsTheNameThatWasProbablyMeant(string name, string? nearest) => Assert.Equal(nearest, Suggestion.Nearest(name, Names));
+    public void Nearest_IsTheNameThatWasProbablyMeant(string name, string? nearest) =>
+        Assert.Equal(nearest, Suggestion.Nearest(name, Names));
 
     [Fact]
     public void Nearest_IsNull_ForATextThatIsLongerThanEveryName() => Assert.Null(Suggestion.Nearest(new string('S', 1_000_000), Names));
@@ -28,5 +29,6 @@ public sealed class SuggestionTests
     [InlineData("Http:MaxBodyBytes", "Http:Limits:MaxBodyBytes")]
     [InlineData("HTTP_PORT", "Http:Port")]
     [InlineData("Data:Dir", null)]
-    public void Setting_IsFoundByItsNameOrByItsLastPart(string name, string? nearest) => Assert.Equal(nearest, SettingNames.Nearest(name, SettingsBinder.Names()));
+    public void Setting_IsFoundByItsNameOrByItsLastPart(string name, string? nearest) =>
+        Assert.Equal(nearest, SettingNames.Nearest(name, SettingsBinder.Names()));
 }

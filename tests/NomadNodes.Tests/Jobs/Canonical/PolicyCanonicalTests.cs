@@ -6,15 +6,30 @@ namespace NomadNodes.Tests.Jobs;
 public sealed class PolicyCanonicalTests
 {
     private const string FullUpdate = """{"Stagger":30000000000,"MaxParallel":1,"HealthCheck":"checks","MinHealthyTime":10000000000,"HealthyDeadline":300000000000,"ProgressDeadline":600000000000,"AutoRevert":false,"AutoPromote":false,"Canary":0}""";
-    private const string FullMigrate = """{"MaxParallel":1,"HealthCheck":"checks","MinHealthyTime":10000000000,"HealthyDeadline":300000000000}""";
-    private const string LongRestart = """{"Attempts":2,"Interval":1800000000000,"Delay":15000000000,"Mode":"fail","RenderTemplates":false}""";
-    private const string BatchRestart = """{"Attempts":3,"Interval":86400000000000,"Delay":15000000000,"Mode":"fail","RenderTemplates":false}""";
+    private const string FullMigrate =
+        """{"MaxParallel":1,"HealthCheck":"checks","MinHealthyTime":10000000000,"HealthyDeadline":300000000000}""";
+    private const string LongRestart =
+        """{"Attempts":2,"Interval":1800000000000,"Delay":15000000000,"Mode":"fail","RenderTemplates":false}""";
+    private const string BatchRestart =
+        """{"Attempts":3,"Interval":86400000000000,"Delay":15000000000,"Mode":"fail","RenderTemplates":false}""";
 
     /// <summary>The type; then restart, reschedule, update and migrate policy.</summary>
     public static TheoryData<string, string, string, string, string> Defaults => new()
     {
-        { "service", LongRestart, """{"Attempts":0,"Interval":0,"Delay":30000000000,"DelayFunction":"exponential","MaxDelay":3600000000000,"Unlimited":true}""", FullUpdate, FullMigrate },
-        { "batch", BatchRestart, """{"Attempts":1,"Interval":86400000000000,"Delay":5000000000,"DelayFunction":"constant","MaxDelay":0,"Unlimited":false}""", "null", "null" },
+        {
+            "service",
+            LongRestart,
+            """{"Attempts":0,"Interval":0,"Delay":30000000000,"DelayFunction":"exponential","MaxDelay":3600000000000,"Unlimited":true}""",
+            FullUpdate,
+            FullMigrate
+        },
+        {
+            "batch",
+            BatchRestart,
+            """{"Attempts":1,"Interval":86400000000000,"Delay":5000000000,"DelayFunction":"constant","MaxDelay":0,"Unlimited":false}""",
+            "null",
+            "null"
+        },
         { "system", LongRestart, "null", FullUpdate, "null" },
         { "sysbatch", BatchRestart, "null", "null", "null" },
     };
@@ -45,7 +60,8 @@ public sealed class PolicyCanonicalTests
 
     [Theory]
     [MemberData(nameof(Updates))]
-    public void Of_MergesUpdate_GroupOverJobOverDefault(string job, string group, long maxParallel, string healthCheck, long jobStagger, long jobMaxParallel)
+    public void Of_MergesUpdate_GroupOverJobOverDefault(
+        string job, string group, long maxParallel, string healthCheck, long jobStagger, long jobMaxParallel)
     {
         var canonical = SentJobs.Canonical(SentJobs.OfGroup($"\"Update\":{group}", $"\"Update\":{job}"));
 
@@ -59,7 +75,8 @@ public sealed class PolicyCanonicalTests
     [InlineData("sysbatch")]
     public void Of_KeepsUpdateOfAGroup_ForValidation_IfTheJobFinishes(string type)
     {
-        var canonical = SentJobs.Canonical(SentJobs.OfGroup("\"Update\":{\"MaxParallel\":2}", $"\"Type\":\"{type}\",\"Update\":{{\"MaxParallel\":2}}"));
+        var canonical =
+            SentJobs.Canonical(SentJobs.OfGroup("\"Update\":{\"MaxParallel\":2}", $"\"Type\":\"{type}\",\"Update\":{{\"MaxParallel\":2}}"));
 
         Assert.Equal(2, canonical.TaskGroups![0].Update!.MaxParallel);
         Assert.Equal(UpdateStrategy.Empty, canonical.Update);
@@ -69,27 +86,57 @@ public sealed class PolicyCanonicalTests
     [Fact]
     public void Of_OverridesSingleMembersOfRestart_TaskOverGroupOverDefault()
     {
-        var task = SentJobs.CanonicalTask("\"RestartPolicy\":{\"Delay\":1000000000}", "\"RestartPolicy\":{\"Attempts\":0,\"Mode\":\"delay\",\"RenderTemplates\":true}");
+        var task = SentJobs.CanonicalTask(
+            "\"RestartPolicy\":{\"Delay\":1000000000}",
+            "\"RestartPolicy\":{\"Attempts\":0,\"Mode\":\"delay\",\"RenderTemplates\":true}");
 
-        Assert.Equal(new RestartPolicy { Attempts = 0, Interval = 30 * GoDuration.Minute, Delay = GoDuration.Second, Mode = "delay", RenderTemplates = true }, task.RestartPolicy);
+        Assert.Equal(
+            new RestartPolicy
+            {
+                Attempts = 0,
+                Interval = 30 * GoDuration.Minute,
+                Delay = GoDuration.Second,
+                Mode = "delay",
+                RenderTemplates = true,
+            },
+            task.RestartPolicy);
     }
 
     [Fact]
     public void Of_MergesReschedule_GroupOverJobOverDefault()
     {
-        var group = SentJobs.CanonicalGroup("\"ReschedulePolicy\":{\"Unlimited\":false}", "\"Reschedule\":{\"Attempts\":4,\"Interval\":60000000000,\"Unlimited\":true}");
+        var group = SentJobs.CanonicalGroup(
+            "\"ReschedulePolicy\":{\"Unlimited\":false}",
+            "\"Reschedule\":{\"Attempts\":4,\"Interval\":60000000000,\"Unlimited\":true}");
 
         Assert.Equal(
-            new ReschedulePolicy { Attempts = 4, Interval = GoDuration.Minute, Delay = 30 * GoDuration.Second, DelayFunction = "exponential", MaxDelay = GoDuration.Hour },
+            new ReschedulePolicy
+            {
+                Attempts = 4,
+                Interval = GoDuration.Minute,
+                Delay = 30 * GoDuration.Second,
+                DelayFunction = "exponential",
+                MaxDelay = GoDuration.Hour,
+            },
             group.ReschedulePolicy);
     }
 
     [Fact]
     public void Of_MergesMigrate_GroupOverJobOverDefault()
     {
-        var group = SentJobs.CanonicalGroup("\"Migrate\":{\"MaxParallel\":5}", "\"Migrate\":{\"MaxParallel\":3,\"HealthCheck\":\"task_states\"}");
+        var group = SentJobs.CanonicalGroup(
+            "\"Migrate\":{\"MaxParallel\":5}",
+            "\"Migrate\":{\"MaxParallel\":3,\"HealthCheck\":\"task_states\"}");
 
-        Assert.Equal(new MigrateStrategy { MaxParallel = 5, HealthCheck = "task_states", MinHealthyTime = 10 * GoDuration.Second, HealthyDeadline = 5 * GoDuration.Minute }, group.Migrate);
+        Assert.Equal(
+            new MigrateStrategy
+            {
+                MaxParallel = 5,
+                HealthCheck = "task_states",
+                MinHealthyTime = 10 * GoDuration.Second,
+                HealthyDeadline = 5 * GoDuration.Minute,
+            },
+            group.Migrate);
     }
 
     private static string Written<T>(T? record)

@@ -19,7 +19,10 @@ public sealed class RecordedJobsTests
         get
         {
             var pairs = new TheoryData<string, string, string>();
-            foreach (var file in Directory.EnumerateFiles(Repository.PathOf("tests/NomadNodes.Conformance/recordings"), "*.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
+            foreach (var file in Directory.EnumerateFiles(
+                Repository.PathOf("tests/NomadNodes.Conformance/recordings"),
+                "*.json",
+                SearchOption.AllDirectories).Order(StringComparer.Ordinal))
             {
                 Add(pairs, file);
             }
@@ -47,16 +50,23 @@ public sealed class RecordedJobsTests
         foreach (var step in document.RootElement.GetProperty("steps").EnumerateArray().Where(IsAnsweredRequest))
         {
             var path = step.GetProperty("path").GetString()!;
-            if (step.GetProperty("method").GetString() == "PUT" && path != "/v1/validate/job" && step.TryGetProperty("body", out var body) && BodyText(body) is { } text && text.Contains("\"Job\"", StringComparison.Ordinal))
+            if (step.GetProperty("method").GetString() == "PUT"
+                && path != "/v1/validate/job"
+                && step.TryGetProperty("body", out var body)
+                && BodyText(body) is { } text
+                && text.Contains("\"Job\"", StringComparison.Ordinal))
             {
                 sent[Bodies.Read(JobRegisterRequest.Form, text).Job?.ID ?? ""] = text;
             }
-            else if (path.StartsWith("/v1/job/", StringComparison.Ordinal) && (path.EndsWith("/revert", StringComparison.Ordinal) || path.EndsWith("/scale", StringComparison.Ordinal)))
+            else if (path.StartsWith("/v1/job/", StringComparison.Ordinal)
+                && (path.EndsWith("/revert", StringComparison.Ordinal) || path.EndsWith("/scale", StringComparison.Ordinal)))
             {
                 // The job is not the one that was sent any more.
                 sent.Remove(path["/v1/job/".Length..path.LastIndexOf('/')]);
             }
-            else if (step.GetProperty("method").GetString() == "GET" && path.StartsWith("/v1/job/", StringComparison.Ordinal) && sent.TryGetValue(path["/v1/job/".Length..], out var registered))
+            else if (step.GetProperty("method").GetString() == "GET"
+                && path.StartsWith("/v1/job/", StringComparison.Ordinal)
+                && sent.TryGetValue(path["/v1/job/".Length..], out var registered))
             {
                 var shown = step.GetProperty("answer").GetProperty("body").GetString()!;
                 if (!shown.Contains("\"Stable\":true", StringComparison.Ordinal))
@@ -71,7 +81,9 @@ public sealed class RecordedJobsTests
         step.GetProperty("do").GetString() == "http" && step.GetProperty("answer").GetProperty("status").GetInt32() == 200;
 
     // What an earlier answer gave, such as {a.json:/JobModifyIndex}, does not matter here.
-    private static string? BodyText(JsonElement body) => body.ValueKind == JsonValueKind.String ? Regex.Replace(body.GetString()!, @"(?<!\$)\{\w+\.[^{}""]*\}", "0") : body.ValueKind == JsonValueKind.Null ? null : body.GetRawText();
+    private static string? BodyText(JsonElement body) =>
+        body.ValueKind == JsonValueKind.String ? Regex.Replace(body.GetString()!, @"(?<!\$)\{\w+\.[^{}""]*\}", "0")
+            : body.ValueKind == JsonValueKind.Null ? null : body.GetRawText();
 
     private static Job WithServersMembers(Job job, string shown)
     {
@@ -79,7 +91,12 @@ public sealed class RecordedJobsTests
         var root = document.RootElement;
         return job with
         {
-            TaskGroups = [.. job.TaskGroups!.Zip(root.Deserialize(ModelJson.Default.Job)!.TaskGroups!, static (group, other) => group with { Scaling = other.Scaling })],
+            TaskGroups =
+            [
+                .. job.TaskGroups!.Zip(
+                    root.Deserialize(ModelJson.Default.Job)!.TaskGroups!,
+                    static (group, other) => group with { Scaling = other.Scaling }),
+            ],
             NomadTokenID = root.GetProperty("NomadTokenID").GetString()!,
             Stop = root.GetProperty("Stop").GetBoolean(),
             Status = root.GetProperty("Status").GetString()!,

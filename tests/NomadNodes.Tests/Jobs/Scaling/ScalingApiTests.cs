@@ -40,7 +40,10 @@ public sealed class ScalingApiTests
     {
         await using var own = await DedicatedServer.StartAsync();
         await own.Server.TellAsync("PUT", "/v1/jobs", Web);
-        await own.Server.TellAsync("POST", "/v1/job/web/scale", """{"Target": {"Group": "g"}, "Count": 3, "Message": "more", "Meta": {"load": 7}}""");
+        await own.Server.TellAsync(
+            "POST",
+            "/v1/job/web/scale",
+            """{"Target": {"Group": "g"}, "Count": 3, "Message": "more", "Meta": {"load": 7}}""");
         var before = ((await own.Server.SendAsync("GET", "/v1/job/web/scale")).Text, await PolicyAsync(own.Server));
         var document = (await own.Server.SendAsync("GET", "/_emulator/state?secrets=true")).Text;
         await own.Server.TellAsync("POST", "/_emulator/reset");
@@ -61,9 +64,14 @@ public sealed class ScalingApiTests
             await own.Server.TellAsync("POST", "/v1/job/web/scale", $$$"""{"Target": {"Group": "g"}, "Message": "{{{i}}}"}""");
         }
 
-        var events = (await own.Server.TellAsync("GET", "/v1/job/web/scale")).GetProperty("TaskGroups").GetProperty("g").GetProperty("Events");
+        var events = (await own.Server.TellAsync("GET", "/v1/job/web/scale"))
+            .GetProperty("TaskGroups")
+            .GetProperty("g")
+            .GetProperty("Events");
 
-        Assert.Equal(Enumerable.Range(2, 20).Reverse().Select(i => $"{i}"), events.EnumerateArray().Select(one => one.GetProperty("Message").GetString()));
+        Assert.Equal(
+            Enumerable.Range(2, 20).Reverse().Select(i => $"{i}"),
+            events.EnumerateArray().Select(one => one.GetProperty("Message").GetString()));
     }
 
     [Fact]
@@ -71,7 +79,9 @@ public sealed class ScalingApiTests
     {
         await using var own = await DedicatedServer.StartAsync();
         await own.Server.TellAsync("PUT", "/v1/jobs", Web);
-        Assert.Equal((HttpStatusCode.BadRequest, "group count was greater than scaling policy maximum: 6 > 5"), await own.Server.SendAsync("PUT", "/v1/job/web/scale", """{"Target": {"Group": "g"}, "Count": 6}"""));
+        Assert.Equal(
+            (HttpStatusCode.BadRequest, "group count was greater than scaling policy maximum: 6 > 5"),
+            await own.Server.SendAsync("PUT", "/v1/job/web/scale", """{"Target": {"Group": "g"}, "Count": 6}"""));
     }
 
     private static async Task<string> PolicyAsync(ControlServer server)

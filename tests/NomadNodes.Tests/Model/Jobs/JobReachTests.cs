@@ -10,7 +10,9 @@ public sealed class JobReachTests
     [InlineData("gpu", "default", false)]
     [InlineData("default", "all", false)]
     public void Reaches_NodesOfItsPool(string jobsPool, string nodesPool, bool reaches) =>
-        Assert.Equal(reaches, new Job { NodePool = jobsPool, Datacenters = ["*"] }.Reaches(new Node { NodePool = nodesPool, Datacenter = "dc1" }));
+        Assert.Equal(
+            reaches,
+            new Job { NodePool = jobsPool, Datacenters = ["*"] }.Reaches(new Node { NodePool = nodesPool, Datacenter = "dc1" }));
 
     [Fact]
     public void MatchesAny_False_IfThereAreNoPatterns() => Assert.False(JobReach.MatchesAny(null, "dc1"));

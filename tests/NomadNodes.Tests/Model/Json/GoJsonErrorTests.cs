@@ -95,7 +95,8 @@ public sealed class GoJsonErrorTests
     [InlineData("""{"Text":5,"Time":"x"}""")]
     [InlineData("""{"Time":"x","Text":5}""")]
     [InlineData("""{"Names":[],"Time":"x" , "Time":"y"}""")]
-    public void Decode_ReportsOwnErrorOfType_WhateverElseIsWrong(string body) => Assert.Equal("parsing time \"x\"", Bodies.Error(Sample.Form, body));
+    public void Decode_ReportsOwnErrorOfType_WhateverElseIsWrong(string body) =>
+        Assert.Equal("parsing time \"x\"", Bodies.Error(Sample.Form, body));
 
     [Fact]
     public void Decode_BuildsOneText_IfThousandsOfValuesDoNotFit()

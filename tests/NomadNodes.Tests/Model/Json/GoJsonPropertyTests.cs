@@ -110,7 +110,9 @@ public sealed class GoJsonPropertyTests
                 Assert.Equal(expected.GetString(), actual);
                 break;
             default:
-                Assert.Equal(expected.ValueKind switch { JsonValueKind.True => true, JsonValueKind.False => false, _ => null }, (bool?)actual);
+                Assert.Equal(
+                    expected.ValueKind switch { JsonValueKind.True => true, JsonValueKind.False => false, _ => null },
+                    (bool?)actual);
                 break;
         }
     }

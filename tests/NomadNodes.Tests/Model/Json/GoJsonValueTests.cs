@@ -23,7 +23,8 @@ public sealed class GoJsonValueTests
     [InlineData("null")]
     [InlineData("{}")]
     [InlineData("""{"unknown":[{"Text":"x"}],"Base":{"Name":"x"},"Texts":1,"Tex":1,"":1}""")]
-    [InlineData("""{"Text":null,"Flag":null,"Whole":null,"Count":null,"Ratio":null,"Hash":null,"Any":null,"Names":null,"Meta":null,"Maybe":null,"Part":null,"Pointer":null,"Time":null}""")]
+    [InlineData(
+        """{"Text":null,"Flag":null,"Whole":null,"Count":null,"Ratio":null,"Hash":null,"Any":null,"Names":null,"Meta":null,"Maybe":null,"Part":null,"Pointer":null,"Time":null}""")]
     public void Decode_LeavesDefaults_IfNothingIsSaid(string body)
     {
         var read = Bodies.Read(Sample.Form, body);
@@ -36,7 +37,8 @@ public sealed class GoJsonValueTests
     [InlineData("""{"tEXT":"a","Text":"b","text":"c"}""", "c")]
     [InlineData("""{"Text":"a","Text":null}""", "a")]
     [InlineData("{\"T\\u0065xt\":\"a\"}", "a")]
-    public void Decode_TakesLastDuplicate_IfNamesDifferInCaseAlone(string body, string text) => Assert.Equal(text, Bodies.Read(Sample.Form, body).Text);
+    public void Decode_TakesLastDuplicate_IfNamesDifferInCaseAlone(string body, string text) =>
+        Assert.Equal(text, Bodies.Read(Sample.Form, body).Text);
 
     [Fact]
     public void Decode_MergesObjects_IfMemberIsRepeated()
@@ -109,7 +111,9 @@ public sealed class GoJsonValueTests
     [InlineData("1.7976931348623157e308", double.MaxValue)]
     [InlineData("0.000000000000000000000000000000000000000000000000000000000001e60", 1.0)]
     public void Decode_RoundsToNearest_IfMemberIsFloat(string number, double expected) =>
-        Assert.Equal(BitConverter.DoubleToInt64Bits(expected), BitConverter.DoubleToInt64Bits(Bodies.Read(Sample.Form, $$"""{"Ratio":{{number}}}""").Ratio));
+        Assert.Equal(
+            BitConverter.DoubleToInt64Bits(expected),
+            BitConverter.DoubleToInt64Bits(Bodies.Read(Sample.Form, $$"""{"Ratio":{{number}}}""").Ratio));
 
     [Fact]
     public void Decode_NeedsNoStack_IfAnyValueIsTenThousandDeep()
@@ -117,7 +121,9 @@ public sealed class GoJsonValueTests
         const int Depth = GoSyntax.MaxDepth - 1;
         var deep = string.Concat(Enumerable.Repeat("[", Depth)) + string.Concat(Enumerable.Repeat("]", Depth));
         var error = (string?)"not run";
-        var thread = new Thread(() => error = Bodies.Error(Sample.Form, $$"""{"Any":{{deep}},"unknown":{{deep}},"Text":{{deep}}}"""), maxStackSize: 128 * 1024);
+        var thread = new Thread(
+            () => error = Bodies.Error(Sample.Form, $$"""{"Any":{{deep}},"unknown":{{deep}},"Text":{{deep}}}"""),
+            maxStackSize: 128 * 1024);
         thread.Start();
         thread.Join();
 

@@ -21,5 +21,6 @@ public sealed class GoQuoteTests
 
     // Attributes cannot hold lone surrogates.
     [Fact]
-    public void Quote_ShowsRawBytesAndReplacesOtherLoneSurrogates() => Assert.Equal("\"\\x80a\\xff\uFFFD\"", GoText.Quote("\uDC80a\uDCFF\uD800"));
+    public void Quote_ShowsRawBytesAndReplacesOtherLoneSurrogates() =>
+        Assert.Equal("\"\\x80a\\xff\uFFFD\"", GoText.Quote("\uDC80a\uDCFF\uD800"));
 }

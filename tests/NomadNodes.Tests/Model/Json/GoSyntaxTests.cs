@@ -126,7 +126,9 @@ public sealed class GoSyntaxTests
     public void Check_AcceptsTenThousandLevels_NotOneMore(string open, string close)
     {
         Assert.Null(GoSyntax.Check(Nested(open, "1", close, GoSyntax.MaxDepth), out _));
-        Assert.Equal($"invalid character '{open[0]}' exceeded max depth", GoSyntax.Check(Nested(open, "1", close, GoSyntax.MaxDepth + 1), out _));
+        Assert.Equal(
+            $"invalid character '{open[0]}' exceeded max depth",
+            GoSyntax.Check(Nested(open, "1", close, GoSyntax.MaxDepth + 1), out _));
     }
 
     [Fact]
@@ -139,7 +141,8 @@ public sealed class GoSyntaxTests
     [Fact]
     public void Check_AllocatesNothing_IfMegabyteIsRight()
     {
-        var body = Encoding.UTF8.GetBytes("[" + string.Join(',', Enumerable.Repeat("""{"a":"some text \u00e9","b":[1,2.5,true,null]}""", 25_000)) + "]");
+        var body = Encoding.UTF8.GetBytes(
+            "[" + string.Join(',', Enumerable.Repeat("""{"a":"some text \u00e9","b":[1,2.5,true,null]}""", 25_000)) + "]");
         GoSyntax.Check(body, out _);
         var before = GC.GetAllocatedBytesForCurrentThread();
         var error = GoSyntax.Check(body, out var value);

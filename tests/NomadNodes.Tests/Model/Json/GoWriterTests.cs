@@ -137,7 +137,9 @@ public sealed class GoWriterTests
     {
         Assert.Equal("""{"a":null,"b":null,"c":null}""", Written.Of(w => Collections(w, null, null, null)));
         Assert.Equal("""{"a":{},"b":[],"c":[]}""", Written.Of(w => Collections(w, new Dictionary<string, string>(), [], [])));
-        Assert.Equal("""{"a":{"k":"v"},"b":["x","y"],"c":[1,65535]}""", Written.Of(w => Collections(w, new SortedDictionary<string, string> { ["k"] = "v" }, ["x", "y"], [1, 65535])));
+        Assert.Equal(
+            """{"a":{"k":"v"},"b":["x","y"],"c":[1,65535]}""",
+            Written.Of(w => Collections(w, new SortedDictionary<string, string> { ["k"] = "v" }, ["x", "y"], [1, 65535])));
     }
 
     [Fact]
@@ -145,7 +147,9 @@ public sealed class GoWriterTests
     {
         Assert.Equal("{}", Written.Of(new Port()));
         Assert.Equal("{}", Written.Of(new NetworkResource { ReservedPorts = [], DynamicPorts = [] }));
-        Assert.Equal("""{"Label":"x","Value":1,"To":-1,"HostNetwork":"h","IgnoreCollision":true}""", Written.Of(new Port { Label = "x", Value = 1, To = -1, HostNetwork = "h", IgnoreCollision = true }));
+        Assert.Equal(
+            """{"Label":"x","Value":1,"To":-1,"HostNetwork":"h","IgnoreCollision":true}""",
+            Written.Of(new Port { Label = "x", Value = 1, To = -1, HostNetwork = "h", IgnoreCollision = true }));
     }
 
     [Fact]
@@ -190,7 +194,8 @@ public sealed class GoWriterTests
         }
     }
 
-    private static void Collections(GoWriter w, IReadOnlyDictionary<string, string>? map, IReadOnlyList<string>? texts, IReadOnlyList<ushort>? numbers)
+    private static void Collections(
+        GoWriter w, IReadOnlyDictionary<string, string>? map, IReadOnlyList<string>? texts, IReadOnlyList<ushort>? numbers)
     {
         w.BeginObject();
         w.Map("a"u8, map);

@@ -9,7 +9,11 @@ public sealed class ModelJsonTests
     [Fact]
     public void Node_SameWire_IfStoredAndRead()
     {
-        var node = Written.Node(RichNode.Wire) with { SecretID = "s", DrainStrategy = new() { Deadline = -1, StartedAt = Timestamp.FromUnixSeconds(7, 8, 90) } };
+        var node = Written.Node(RichNode.Wire) with
+        {
+            SecretID = "s",
+            DrainStrategy = new() { Deadline = -1, StartedAt = Timestamp.FromUnixSeconds(7, 8, 90) },
+        };
         var stored = JsonSerializer.SerializeToUtf8Bytes(node, ModelJson.Default.Node);
         var read = JsonSerializer.Deserialize(stored, ModelJson.Default.Node)!;
         Assert.Equal(Written.Of(node), Written.Of(read));
@@ -29,7 +33,8 @@ public sealed class ModelJsonTests
             Hash = [1, 2, 3],
             CreateIndex = ulong.MaxValue,
         };
-        var read = JsonSerializer.Deserialize(JsonSerializer.SerializeToUtf8Bytes(pool, ModelJson.Default.NodePool), ModelJson.Default.NodePool)!;
+        var read =
+            JsonSerializer.Deserialize(JsonSerializer.SerializeToUtf8Bytes(pool, ModelJson.Default.NodePool), ModelJson.Default.NodePool)!;
         Assert.Equal(Written.Of(pool), Written.Of(read));
         Assert.Equal(
             """{"Name":"p","Description":"","Meta":{"k":"v"},"SchedulerConfiguration":{"MemoryOversubscriptionEnabled":false,"SchedulerAlgorithm":"spread"},"NodeIdentityTTL":-1,"Hash":"AQID","CreateIndex":18446744073709551615,"ModifyIndex":0}""",
@@ -40,7 +45,8 @@ public sealed class ModelJsonTests
     public void Node_EmptyValues_IfNullOrMissing()
     {
         var missing = Written.Node("{}");
-        var nulls = Written.Node("""{"ID":null,"Name":null,"Events":null,"Attributes":null,"NodeResources":null,"DrainStrategy":null,"Status":null}""");
+        var nulls = Written.Node(
+            """{"ID":null,"Name":null,"Events":null,"Attributes":null,"NodeResources":null,"DrainStrategy":null,"Status":null}""");
         Assert.Equal(Written.Of(new Node()), Written.Of(missing));
         Assert.Equal(Written.Of(new Node()), Written.Of(nulls));
         Assert.Equal("", nulls.Status);
@@ -58,7 +64,8 @@ public sealed class ModelJsonTests
     [Fact]
     public void Node_Tolerant_IfOtherCaseOrUnknown()
     {
-        var node = Written.Node("""{"id":"x","httpaddr":"a:1","META":{"A":"1","a":null},"Drain":true,"Resources":{"CPU":1},"noderesources":{"cpu":{"cpushares":9007199254740993}}}""");
+        var node = Written.Node(
+            """{"id":"x","httpaddr":"a:1","META":{"A":"1","a":null},"Drain":true,"Resources":{"CPU":1},"noderesources":{"cpu":{"cpushares":9007199254740993}}}""");
         Assert.Equal("x", node.ID);
         Assert.Equal("a:1", node.HTTPAddr);
         Assert.Equal("1", node.Meta!["A"]);
@@ -81,7 +88,9 @@ public sealed class ModelJsonTests
     [InlineData("""{"Meta":[]}""", "$.Meta")]
     [InlineData("""{"NodeResources":{"Cpu":{"CpuShares":1.5}}}""", "$.NodeResources.Cpu.CpuShares")]
     [InlineData("""{"NodeResources":{"Cpu":{"TotalCpuCores":65536}}}""", "$.NodeResources.Cpu.TotalCpuCores")]
-    [InlineData("""{"NodeResources":{"Devices":[{"Attributes":{"f":{"Float":1e400}}}]}}""", "$.NodeResources.Devices[0].Attributes.f.Float")]
+    [InlineData(
+        """{"NodeResources":{"Devices":[{"Attributes":{"f":{"Float":1e400}}}]}}""",
+        "$.NodeResources.Devices[0].Attributes.f.Float")]
     [InlineData("""{"Drivers":{"docker":{"UpdateTime":"yesterday"}}}""", "$.Drivers.docker.UpdateTime")]
     [InlineData("""{"Drivers":{"docker":{"UpdateTime":7}}}""", "$.Drivers.docker.UpdateTime")]
     [InlineData("""{"CreateIndex":-1}""", "$.CreateIndex")]

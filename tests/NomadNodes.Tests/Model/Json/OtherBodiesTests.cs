@@ -10,7 +10,9 @@ public sealed class OtherBodiesTests
 
     private static readonly Dictionary<string, GoObject<Part>> Forms = new()
     {
-        ["search"] = new GoObject<Part>("structs.SearchRequest").Ignored("Prefix", GoKinds.String).Embed("QueryOptions", QueryOptions, r => r),
+        ["search"] = new GoObject<Part>("structs.SearchRequest")
+            .Ignored("Prefix", GoKinds.String)
+            .Embed("QueryOptions", QueryOptions, r => r),
         ["fuzzy"] = new GoObject<Part>("structs.FuzzySearchRequest").Ignored("Text", GoKinds.String),
         ["namespace"] = new GoObject<Part>("structs.Namespace").Ignored("Name", GoKinds.String).Ignored("Meta", GoKinds.StringMap),
         ["policy"] = new GoObject<Part>("structs.ACLPolicy").Ignored("Rules", GoKinds.String),
@@ -36,11 +38,26 @@ public sealed class OtherBodiesTests
     [InlineData("policy", """{"Name": "a", "Rules": 5}""", "number into Go struct field ACLPolicy.Rules of type string")]
     [InlineData("token", """{"Policies": "x"}""", "string into Go struct field .Alias.Policies of type []string")]
     [InlineData("bootstrap", "[]", "array into Go value of type structs.ACLTokenBootstrapRequest")]
-    [InlineData("bootstrap", """{"BootstrapSecret": 5}""", "number into Go struct field ACLTokenBootstrapRequest.BootstrapSecret of type string")]
-    [InlineData("scheduler", """{"SchedulerAlgorithm": 5}""", "number into Go struct field SchedulerConfiguration.SchedulerAlgorithm of type api.SchedulerAlgorithm")]
-    [InlineData("scheduler", """{"PreemptionConfig": 5}""", "number into Go struct field SchedulerConfiguration.PreemptionConfig of type api.PreemptionConfig")]
-    [InlineData("scheduler", """{"NodeLimitForFeasibilityChecks": -1}""", "number -1 into Go struct field SchedulerConfiguration.NodeLimitForFeasibilityChecks of type uint")]
-    [InlineData("autopilot", "7", "number into Go value of type struct { LastContactThreshold string; ServerStabilizationTime string; *api.Alias }")]
+    [InlineData(
+        "bootstrap",
+        """{"BootstrapSecret": 5}""",
+        "number into Go struct field ACLTokenBootstrapRequest.BootstrapSecret of type string")]
+    [InlineData(
+        "scheduler",
+        """{"SchedulerAlgorithm": 5}""",
+        "number into Go struct field SchedulerConfiguration.SchedulerAlgorithm of type api.SchedulerAlgorithm")]
+    [InlineData(
+        "scheduler",
+        """{"PreemptionConfig": 5}""",
+        "number into Go struct field SchedulerConfiguration.PreemptionConfig of type api.PreemptionConfig")]
+    [InlineData(
+        "scheduler",
+        """{"NodeLimitForFeasibilityChecks": -1}""",
+        "number -1 into Go struct field SchedulerConfiguration.NodeLimitForFeasibilityChecks of type uint")]
+    [InlineData(
+        "autopilot",
+        "7",
+        "number into Go value of type struct { LastContactThreshold string; ServerStabilizationTime string; *api.Alias }")]
     [InlineData("autopilot", """{"LastContactThreshold": 5}""", "number into Go struct field .LastContactThreshold of type string")]
     [InlineData("autopilot", """{"MaxTrailingLogs": 1.5}""", "number 1.5 into Go struct field .Alias.MaxTrailingLogs of type uint64")]
     public void Decode_NamesStructPathAndType_IfMemberDoesNotFit(string of, string body, string text) =>

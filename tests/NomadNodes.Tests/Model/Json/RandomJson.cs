@@ -7,10 +7,16 @@ namespace NomadNodes.Tests.Model;
 internal sealed class RandomJson(int seed)
 {
     private static readonly string[] Scalars =
-        ["null", "true", "false", "0", "-0", "-1", "1.5", "1e9", "-2.5E-3", "18446744073709551615", "1e999", "\"\"", "\"text\"", "\"\\u00e9\\n\"", "\"\\ud83d\\ude00\"", "\"é€\""];
+    [
+        "null", "true", "false", "0", "-0", "-1", "1.5", "1e9", "-2.5E-3", "18446744073709551615",
+        "1e999", "\"\"", "\"text\"", "\"\\u00e9\\n\"", "\"\\ud83d\\ude00\"", "\"é€\"",
+    ];
 
     private static readonly string[] Names =
-        ["Text", "flag", "WHOLE", "Wait", "Small", "Count", "Port", "Ratio", "Hash", "Any", "Names", "Meta", "Maybe", "Part", "Pointer", "Parts", "Values", "ByName", "Name", "Si\\u007ae", "x"];
+    [
+        "Text", "flag", "WHOLE", "Wait", "Small", "Count", "Port", "Ratio", "Hash", "Any", "Names", "Meta",
+        "Maybe", "Part", "Pointer", "Parts", "Values", "ByName", "Name", "Si\\u007ae", "x",
+    ];
 
     private readonly Random _random = new(seed);
 

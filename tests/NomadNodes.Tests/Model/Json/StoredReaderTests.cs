@@ -43,7 +43,8 @@ public sealed class StoredReaderTests
     [InlineData("""{"ID":"A""")]
     [InlineData("null")]
     [InlineData("")]
-    public void Read_LeavesOtherForms_ToTheSerializer(string document) => Assert.Null(StoredReader.Read(Encoding.UTF8.GetBytes(document), Node.ReadStored));
+    public void Read_LeavesOtherForms_ToTheSerializer(string document) =>
+        Assert.Null(StoredReader.Read(Encoding.UTF8.GetBytes(document), Node.ReadStored));
 
     [Theory]
     [InlineData("a\nb\u0001")]

@@ -4,13 +4,16 @@ namespace NomadNodes.Tests.Model;
 
 public sealed class NodeCanonicalTests
 {
-    private const string EmptyTopology = """{"Topology":{"Cores":null,"Distances":null,"Nodes":[],"OverrideTotalCompute":0,"OverrideWitholdCompute":0}}""";
+    private const string EmptyTopology =
+        """{"Topology":{"Cores":null,"Distances":null,"Nodes":[],"OverrideTotalCompute":0,"OverrideWitholdCompute":0}}""";
 
     [Fact]
     public void Registered_Defaults_IfLeftOut()
     {
         var node = NodeCanonical.Registered(new() { Datacenter = "dc1", NodeResources = new() });
-        Assert.Equal(("initializing", "eligible", "default", "v1:17739091559110104269"), (node.Status, node.SchedulingEligibility, node.NodePool, node.ComputedClass));
+        Assert.Equal(
+            ("initializing", "eligible", "default", "v1:17739091559110104269"),
+            (node.Status, node.SchedulingEligibility, node.NodePool, node.ComputedClass));
         Assert.Null(NodeCanonical.Registered(new()).NodeResources);
         Assert.Null(NodeCanonical.Copied(new()).NodeResources);
     }
@@ -44,8 +47,12 @@ public sealed class NodeCanonicalTests
     }
 
     [Theory]
-    [InlineData("""{"OverrideTotalCompute":9000,"Cores":[{"ID":5,"BaseSpeed":1000},{"ID":1,"GuessSpeed":500,"Disable":true},{"ID":0}]}""", "9000,2,[0,5]")]
-    [InlineData("""{"OverrideWitholdCompute":100,"Cores":[{"ID":0,"BaseSpeed":2400,"MaxSpeed":3600},{"ID":1,"MaxSpeed":1800},{"ID":2,"Disable":true,"GuessSpeed":2000}]}""", "6200,2,[0,1]")]
+    [InlineData(
+        """{"OverrideTotalCompute":9000,"Cores":[{"ID":5,"BaseSpeed":1000},{"ID":1,"GuessSpeed":500,"Disable":true},{"ID":0}]}""",
+        "9000,2,[0,5]")]
+    [InlineData(
+        """{"OverrideWitholdCompute":100,"Cores":[{"ID":0,"BaseSpeed":2400,"MaxSpeed":3600},{"ID":1,"MaxSpeed":1800},{"ID":2,"Disable":true,"GuessSpeed":2000}]}""",
+        "6200,2,[0,1]")]
     [InlineData("""{"Cores":[{"ID":0,"Disable":true}]}""", "0,0,[]")]
     public void Registered_SumsOfCores_IfTopology(string topology, string cpu)
     {
@@ -63,7 +70,9 @@ public sealed class NodeCanonicalTests
     [InlineData("""{"Processors":{"Topology":{"Nodes":[0],"Cores":[]}}}""", EmptyTopology)]
     [InlineData("""{"NodeNetworks":[]}""", """{"Topology":null}""")]
     [InlineData("""{"NodeNetworks":[{"Mode":"cni/x"}]}""", """{"Topology":null}""")]
-    [InlineData("""{"NodeNetworks":[],"Processors":{"Topology":{"Nodes":[7]}}}""", """{"Topology":{"Cores":null,"Distances":null,"Nodes":[7],"OverrideTotalCompute":0,"OverrideWitholdCompute":0}}""")]
+    [InlineData(
+        """{"NodeNetworks":[],"Processors":{"Topology":{"Nodes":[7]}}}""",
+        """{"Topology":{"Cores":null,"Distances":null,"Nodes":[7],"OverrideTotalCompute":0,"OverrideWitholdCompute":0}}""")]
     public void Registered_EmptyTopology_UnlessNodeNetworks(string sent, string expected)
         => Assert.Equal(expected, Written.Of(Registered(sent).Processors));
 
@@ -91,9 +100,11 @@ public sealed class NodeCanonicalTests
         Assert.Same(node, NodeCanonical.Copied(node));
     }
 
-    private static NodeResources Registered(string json) => NodeCanonical.Registered(new() { NodeResources = Written.Resources(json) }).NodeResources!;
+    private static NodeResources Registered(string json) =>
+        NodeCanonical.Registered(new() { NodeResources = Written.Resources(json) }).NodeResources!;
 
-    private static NodeResources Copied(NodeResources resources) => NodeCanonical.Copied(new() { NodeResources = resources }).NodeResources!;
+    private static NodeResources Copied(NodeResources resources) =>
+        NodeCanonical.Copied(new() { NodeResources = resources }).NodeResources!;
 
     private static string Cpu(string values)
     {

@@ -31,7 +31,9 @@ public sealed class NodePoolTests
     [InlineData("""{"Name":"a","SchedulerConfiguration":{}}""", "a0s")]
     [InlineData("""{"Name":"a","SchedulerConfiguration":{"SchedulerAlgorithm":"spread"},"Meta":{"k":"v"}}""", "a0sspreadkv")]
     [InlineData("""{"Name":"a","SchedulerConfiguration":{"MemoryOversubscriptionEnabled":true}}""", "a0smemory_oversubscription_enabled")]
-    [InlineData("""{"Name":"a","SchedulerConfiguration":{"SchedulerAlgorithm":"binpack","MemoryOversubscriptionEnabled":false}}""", "a0sbinpackmemory_oversubscription_disabled")]
+    [InlineData(
+        """{"Name":"a","SchedulerConfiguration":{"SchedulerAlgorithm":"binpack","MemoryOversubscriptionEnabled":false}}""",
+        "a0sbinpackmemory_oversubscription_disabled")]
     [InlineData("""{"Name":"","Meta":{"\ud83d\ude00":"2","\uffee":"1","a":"0"}}""", "0sa0\uffee1\ud83d\ude002")]
     public void Hash_OfTheseTexts_InThisOrder(string json, string text)
         => Assert.Equal(Blake2b.Hash256(Encoding.UTF8.GetBytes(text)), NodePoolHash.Compute(Written.Pool(json)));

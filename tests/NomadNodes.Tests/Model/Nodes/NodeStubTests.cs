@@ -21,7 +21,13 @@ public sealed class NodeStubTests
     [Fact]
     public void Write_OnlyWhatIsAsked_IfFields()
     {
-        var node = new Node { NodeResources = new(), ReservedResources = new(), Attributes = Attributes("alpine", "1"), DrainStrategy = new() };
+        var node = new Node
+        {
+            NodeResources = new(),
+            ReservedResources = new(),
+            Attributes = Attributes("alpine", "1"),
+            DrainStrategy = new(),
+        };
         Assert.Contains("\"Attributes\":null", Stub(node, NodeListFields.Resources), StringComparison.Ordinal);
         Assert.Contains("\"NodeResources\":null,\"ReservedResources\":null", Stub(node, NodeListFields.OS), StringComparison.Ordinal);
         Assert.Contains("\"Attributes\":{\"os.name\":\"alpine\"}", Stub(node, NodeListFields.OS), StringComparison.Ordinal);
@@ -49,5 +55,6 @@ public sealed class NodeStubTests
 
     private static string Stub(Node node, NodeListFields fields) => Written.Of(w => NodeStub.Write(w, node, fields));
 
-    private static Dictionary<string, string> Attributes(string os, string version) => new() { ["os.name"] = os, ["nomad.version"] = version };
+    private static Dictionary<string, string> Attributes(string os, string version) =>
+        new() { ["os.name"] = os, ["nomad.version"] = version };
 }

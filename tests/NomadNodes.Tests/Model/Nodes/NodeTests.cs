@@ -18,7 +18,13 @@ public sealed class NodeTests
         var node = new Node
         {
             DrainStrategy = new() { Deadline = 3_600_000_000_000, ForceDeadline = at.AddNanoseconds(3_600_000_000_000), StartedAt = at },
-            LastDrain = new() { StartedAt = at.WholeSecond(), UpdatedAt = at.WholeSecond(), Status = DrainStatus.Draining, AccessorID = "token:acls-disabled" },
+            LastDrain = new()
+            {
+                StartedAt = at.WholeSecond(),
+                UpdatedAt = at.WholeSecond(),
+                Status = DrainStatus.Draining,
+                AccessorID = "token:acls-disabled",
+            },
         };
         var wire = Written.Of(node);
         Assert.Contains(
@@ -63,5 +69,6 @@ public sealed class NodeTests
     [InlineData("ineligible", true)]
     [InlineData("Eligible", false)]
     [InlineData("", false)]
-    public void IsValid_OnlyTheTwo_IfEligibility(string eligibility, bool expected) => Assert.Equal(expected, NodeEligibility.IsValid(eligibility));
+    public void IsValid_OnlyTheTwo_IfEligibility(string eligibility, bool expected) =>
+        Assert.Equal(expected, NodeEligibility.IsValid(eligibility));
 }

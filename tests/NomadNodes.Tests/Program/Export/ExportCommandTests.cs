@@ -16,9 +16,11 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     private const string Root = "5ec4e7a0-0000-4000-8000-000000000002";
 
     // Between two servers these differ, as they do between two runs of a cluster.
-    private static readonly string[] Own = ["CreateIndex", "ModifyIndex", "JobModifyIndex", "StatusUpdatedAt", "SubmitTime", "Events", "LastDrain", "IdentitySigningKeyID"];
+    private static readonly string[] Own =
+        ["CreateIndex", "ModifyIndex", "JobModifyIndex", "StatusUpdatedAt", "SubmitTime", "Events", "LastDrain", "IdentitySigningKeyID"];
 
-    private readonly ControlServer _server = new(settings => settings with { Seed = "demo", Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
+    private readonly ControlServer _server =
+        new(settings => settings with { Seed = "demo", Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
     private readonly StorageDirectory _folder = new();
 
     public Task InitializeAsync()
@@ -41,18 +43,23 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
 
         Assert.Equal((0, ""), (code, output));
         Assert.StartsWith($"Exported from {_server.App.Address}: ", summary);
-        var copy = await ControlServer.StartAsync(settings => settings with { Seed = file, Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
+        var copy = await ControlServer.StartAsync(settings =>
+            settings with { Seed = file, Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
         foreach (var list in new[] { "/v1/nodes?os=true&resources=true", "/v1/node/pools", "/v1/namespaces" })
         {
             Assert.Equal(await ReadAsync(_server, list), await ReadAsync(copy, list));
         }
 
-        foreach (var node in (await _server.TellAsync("GET", "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("ID").GetString()))
+        foreach (var node in (await _server.TellAsync("GET", "/v1/nodes"))
+            .EnumerateArray()
+            .Select(node => node.GetProperty("ID").GetString()))
         {
             Assert.Equal(await ReadAsync(_server, $"/v1/node/{node}"), await ReadAsync(copy, $"/v1/node/{node}"));
         }
 
-        Assert.Equal(await NamesAsync(_server, "/v1/jobs?namespace=*", "Namespace", "ID", "Type", "Priority", "NodePool"), await NamesAsync(copy, "/v1/jobs?namespace=*", "Namespace", "ID", "Type", "Priority", "NodePool"));
+        Assert.Equal(
+            await NamesAsync(_server, "/v1/jobs?namespace=*", "Namespace", "ID", "Type", "Priority", "NodePool"),
+            await NamesAsync(copy, "/v1/jobs?namespace=*", "Namespace", "ID", "Type", "Priority", "NodePool"));
         Assert.Equal(await LivingAsync(_server), await LivingAsync(copy));
         await copy.DisposeAsync();
     }
@@ -65,7 +72,10 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
               "Env": {"PLAIN": "hunter-env"}, "Templates": [{"EmbeddedTmpl": "hunter-template", "DestPath": "local/x"}],
               "Config": {"image": "nginx", "auth": {"username": "hunter-user", "password": "hunter-auth"}}}]}]}}
             """);
-        var secrets = (await _server.TellAsync("GET", "/_emulator/state?secrets=true")).GetProperty("Nodes").EnumerateArray().Select(node => node.GetProperty("SecretID").GetString()!);
+        var secrets = (await _server.TellAsync("GET", "/_emulator/state?secrets=true"))
+            .GetProperty("Nodes")
+            .EnumerateArray()
+            .Select(node => node.GetProperty("SecretID").GetString()!);
 
         var (_, output, summary) = await ExportAsync("--from", _server.App.Address.ToString());
 
@@ -80,7 +90,10 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task KeepValues_LeavesJobsAsTheyAre()
     {
-        await _server.TellAsync("PUT", "/v1/jobs", """{"Job": {"ID": "keeper", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Env": {"PLAIN": "hunter"}}]}]}}""");
+        await _server.TellAsync(
+            "PUT",
+            "/v1/jobs",
+            """{"Job": {"ID": "keeper", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Env": {"PLAIN": "hunter"}}]}]}}""");
 
         var (_, output, summary) = await ExportAsync("--from", _server.App.Address.ToString(), "--keep-values");
 
@@ -93,13 +106,18 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     {
         var (_, output, _) = await ExportAsync("--from", _server.App.Address.ToString(), "--nodes-only");
 
-        Assert.Equal(["NodePools", "Nodes"], JsonSerializer.Deserialize<JsonElement>(output).EnumerateObject().Select(member => member.Name));
+        Assert.Equal(
+            ["NodePools", "Nodes"],
+            JsonSerializer.Deserialize<JsonElement>(output).EnumerateObject().Select(member => member.Name));
     }
 
     [Fact]
     public async Task JobsThatAreOver_AreLeftOut()
     {
-        await _server.TellAsync("PUT", "/v1/jobs", """{"Job": {"ID": "over", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}""");
+        await _server.TellAsync(
+            "PUT",
+            "/v1/jobs",
+            """{"Job": {"ID": "over", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}""");
         await _server.TellAsync("DELETE", "/v1/job/over");
 
         var (_, output, summary) = await ExportAsync("--from", _server.App.Address.ToString());
@@ -112,14 +130,20 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     public async Task Export_SaysThatItNeedsAToken_AndTakesOne()
     {
         await _server.TellAsync("POST", "/_emulator/reset", """{"Acl": true}""");
-        await _server.TellAsync("PUT", "/_emulator/state", $$$"""{"Nodes": [{"Name": "web"}], "ACL": {"Tokens": [{"Type": "management", "SecretID": "{{{Root}}}"}]}}""");
+        await _server.TellAsync(
+            "PUT",
+            "/_emulator/state",
+            $$$"""{"Nodes": [{"Name": "web"}], "ACL": {"Tokens": [{"Type": "management", "SecretID": "{{{Root}}}"}]}}""");
 
         var (refused, nothing, error) = await ExportAsync("--from", _server.App.Address.ToString());
         var (code, output, _) = await ExportAsync("--from", _server.App.Address.ToString(), "--token", Root);
         var byVariable = await ExportWithAsync(new() { ["NOMAD_ADDR"] = _server.App.Address.ToString(), ["NOMAD_TOKEN"] = Root });
 
         Assert.Equal((1, ""), (refused, nothing));
-        Assert.Equal("GET /v1/nodes was refused with 403: Permission denied. Use a token that may read it, in --token or NOMAD_TOKEN." + Environment.NewLine, error);
+        Assert.Equal(
+            "GET /v1/nodes was refused with 403: Permission denied. Use a token that may read it, in --token or NOMAD_TOKEN."
+                + Environment.NewLine,
+            error);
         Assert.Equal(0, code);
         Assert.Contains("\"web\"", output);
         Assert.DoesNotContain(Root, output);
@@ -157,11 +181,21 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         {
             Http = settings.Http with
             {
-                Tls = new TlsSettings { CertFile = certificates.LeafFile, KeyFile = certificates.LeafKeyFile, CaFile = certificates.RootFile, VerifyClient = true },
+                Tls = new TlsSettings
+                {
+                    CertFile = certificates.LeafFile,
+                    KeyFile = certificates.LeafKeyFile,
+                    CaFile = certificates.RootFile,
+                    VerifyClient = true,
+                },
             },
         });
         var from = server.App.Address.ToString();
-        var own = new Dictionary<string, string> { ["NOMAD_CLIENT_CERT"] = certificates.LeafFile, ["NOMAD_CLIENT_KEY"] = certificates.LeafKeyFile };
+        var own = new Dictionary<string, string>
+        {
+            ["NOMAD_CLIENT_CERT"] = certificates.LeafFile,
+            ["NOMAD_CLIENT_KEY"] = certificates.LeafKeyFile,
+        };
 
         var unknown = await ExportWithAsync(own, "--from", from);
         var known = await ExportWithAsync(new(own) { ["NOMAD_CACERT"] = certificates.RootFile }, "--from", from);
@@ -169,8 +203,14 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         var missing = await ExportWithAsync(new(own) { ["NOMAD_CACERT"] = "/nowhere" }, "--from", from);
 
         Assert.Equal((1, 0, 0, 1), (unknown.Code, known.Code, skipped.Code, missing.Code));
-        Assert.EndsWith("Set NOMAD_CACERT to the file of the certificate authority that signed the server's certificate.", unknown.Errors.TrimEnd(), StringComparison.Ordinal);
-        Assert.StartsWith("NOMAD_CACERT, NOMAD_CLIENT_CERT or NOMAD_CLIENT_KEY names a file that cannot be read: ", missing.Errors, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "Set NOMAD_CACERT to the file of the certificate authority that signed the server's certificate.",
+            unknown.Errors.TrimEnd(),
+            StringComparison.Ordinal);
+        Assert.StartsWith(
+            "NOMAD_CACERT, NOMAD_CLIENT_CERT or NOMAD_CLIENT_KEY names a file that cannot be read: ",
+            missing.Errors,
+            StringComparison.Ordinal);
         await server.DisposeAsync();
     }
 
@@ -192,7 +232,8 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
 
     private static Task<(int Code, string Output, string Errors)> ExportAsync(params string[] args) => ExportWithAsync([], args);
 
-    private static async Task<(int Code, string Output, string Errors)> ExportWithAsync(Dictionary<string, string> environment, params string[] args)
+    private static async Task<(int Code, string Output, string Errors)> ExportWithAsync(
+        Dictionary<string, string> environment, params string[] args)
     {
         using var output = new StringWriter();
         using var errors = new StringWriter();
@@ -200,7 +241,8 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         return (code, output.ToString(), errors.ToString());
     }
 
-    private static async Task<string> ReadAsync(ControlServer server, string path) => Cores().Replace(Without(await server.TellAsync("GET", path)), "");
+    private static async Task<string> ReadAsync(ControlServer server, string path) =>
+        Cores().Replace(Without(await server.TellAsync("GET", path)), "");
 
     // Nomad fills them in with the next write of a node that was registered without a topology: a copy of the node is such a write.
     [GeneratedRegex("""\"ReservableCpuCores\":(null|\[[0-9,]*\])""")]
@@ -209,13 +251,23 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     private static string Without(JsonElement value) => value.ValueKind switch
     {
         JsonValueKind.Array => string.Join('\n', value.EnumerateArray().Select(Without)),
-        JsonValueKind.Object => string.Join('\n', value.EnumerateObject().Where(member => !Own.Contains(member.Name)).Select(member => $"{member.Name}: {member.Value.GetRawText()}")),
+        JsonValueKind.Object => string.Join(
+            '\n',
+            value.EnumerateObject()
+                .Where(member => !Own.Contains(member.Name))
+                .Select(member => $"{member.Name}: {member.Value.GetRawText()}")),
         _ => value.GetRawText(),
     };
 
     private static async Task<IEnumerable<string>> NamesAsync(ControlServer server, string path, params string[] members) =>
-        [.. (await server.TellAsync("GET", path)).EnumerateArray().Select(one => string.Join(' ', members.Select(member => one.GetProperty(member).ToString()))).Order(StringComparer.Ordinal)];
+    [
+        .. (await server.TellAsync("GET", path))
+            .EnumerateArray()
+            .Select(one => string.Join(' ', members.Select(member => one.GetProperty(member).ToString())))
+            .Order(StringComparer.Ordinal),
+    ];
 
     private static async Task<IEnumerable<string>> LivingAsync(ControlServer server) =>
-        (await NamesAsync(server, "/v1/allocations?namespace=*", "DesiredStatus", "ClientStatus", "ID", "JobID", "NodeID", "Name")).Where(alloc => alloc.StartsWith("run running", StringComparison.Ordinal));
+        (await NamesAsync(server, "/v1/allocations?namespace=*", "DesiredStatus", "ClientStatus", "ID", "JobID", "NodeID", "Name"))
+            .Where(alloc => alloc.StartsWith("run running", StringComparison.Ordinal));
 }

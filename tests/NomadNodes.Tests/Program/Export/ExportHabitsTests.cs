@@ -45,7 +45,11 @@ public sealed class ExportHabitsTests : ControlTest
         var all = await ExportAsync([], "--from", Address, "--token", Management);
 
         Assert.Equal(0, code);
-        Assert.Contains("The token cannot read: job 'web' of the namespace 'half', jobs of the namespace 'default', node pool 'gpu'. It is not a management token", errors, StringComparison.Ordinal);
+        Assert.Contains(
+            "The token cannot read: job 'web' of the namespace 'half', jobs of the namespace 'default', node pool 'gpu'. "
+                + "It is not a management token",
+            errors,
+            StringComparison.Ordinal);
         Assert.DoesNotContain("token cannot", all.Errors, StringComparison.Ordinal);
         Assert.DoesNotContain("management", all.Errors, StringComparison.Ordinal);
     }
@@ -125,9 +129,13 @@ public sealed class ExportHabitsTests : ControlTest
     public async Task Redirect_ToAnotherHost_GetsNoToken()
     {
         var other = await ControlServer.StartAsync(settings => settings);
-        await Server.TellAsync("PUT", "/_emulator/faults", $$$"""{"Path": "/v1/nodes", "Status": 307, "Headers": {"Location": "{{{other.App.Address}}}v1/nodes"}}""");
+        await Server.TellAsync(
+            "PUT",
+            "/_emulator/faults",
+            $$$"""{"Path": "/v1/nodes", "Status": 307, "Headers": {"Location": "{{{other.App.Address}}}v1/nodes"}}""");
 
-        var (code, _, errors) = await ExportAsync(new() { ["NOMAD_HTTP_AUTH"] = "me:hunter" }, "--from", Address, "--token", Limited, "--nodes-only");
+        var (code, _, errors) = await ExportAsync(
+            new() { ["NOMAD_HTTP_AUTH"] = "me:hunter" }, "--from", Address, "--token", Limited, "--nodes-only");
 
         Assert.True(code == 0, errors);
         var sent = await other.TellAsync("GET", "/_emulator/requests");
@@ -212,10 +220,15 @@ public sealed class ExportHabitsTests : ControlTest
     private static async Task<string> PortsAsync(ControlServer server)
     {
         var id = (await server.TellAsync("GET", "/v1/allocations?filter=ClientStatus+==+%22unknown%22"))[0].GetProperty("ID").GetString();
-        return (await server.TellAsync("GET", $"/v1/allocation/{id}")).GetProperty("AllocatedResources").GetProperty("Shared").GetProperty("Ports").GetRawText();
+        return (await server.TellAsync("GET", $"/v1/allocation/{id}"))
+            .GetProperty("AllocatedResources")
+            .GetProperty("Shared")
+            .GetProperty("Ports")
+            .GetRawText();
     }
 
-    private static async Task<(int Code, string Output, string Errors)> ExportAsync(Dictionary<string, string?> environment, params string[] args)
+    private static async Task<(int Code, string Output, string Errors)> ExportAsync(
+        Dictionary<string, string?> environment, params string[] args)
     {
         using var output = new StringWriter();
         using var errors = new StringWriter();

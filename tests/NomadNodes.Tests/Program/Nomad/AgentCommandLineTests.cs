@@ -28,7 +28,11 @@ public sealed class AgentCommandLineTests
     [InlineData("-meta rack=r1=x", "client.meta.rack", "r1=x")]
     [InlineData("-server -bind a positional -bind b", "bind_addr", "a")]
     [InlineData("-bind a -- -bind b", "bind_addr", "a")]
-    [InlineData("-network-interface lo -servers 10.0.0.1 -retry-join a -join b -encrypt k -vault-enabled=false -plugin-dir p -alloc-dir q -state-dir r -node z", "name", "z")]
+    [InlineData(
+        "-network-interface lo -servers 10.0.0.1 -retry-join a -join b -encrypt k -vault-enabled=false -plugin-dir p -alloc-dir "
+            + "q -state-dir r -node z",
+        "name",
+        "z")]
     [InlineData("-consul-auto-advertise=false -node z", "name", "z")]
     public void Flag_SaysWhatAConfigurationWould(string line, string path, string? value)
     {

@@ -23,7 +23,9 @@ internal sealed record ConfigCase
     /// <summary>All cases, as <c>subject/name</c>.</summary>
     public static IReadOnlyDictionary<string, ConfigCase> All { get; } = Directory
         .EnumerateFiles(Path.Combine(Repository.Root, "tests/NomadNodes.Tests/Agent/Nomad/cases"), "*.json")
-        .SelectMany(path => JsonSerializer.Deserialize<Subject>(File.ReadAllText(path), Options)!.Cases.Select(one => (Subject: Path.GetFileNameWithoutExtension(path), Case: one)))
+        .SelectMany(path =>
+            JsonSerializer.Deserialize<Subject>(File.ReadAllText(path), Options)!
+                .Cases.Select(one => (Subject: Path.GetFileNameWithoutExtension(path), Case: one)))
         .ToDictionary(one => $"{one.Subject}/{one.Case.Name}", one => one.Case);
 
     private sealed record Subject(ConfigCase[] Cases);
@@ -36,4 +38,5 @@ internal sealed record ConfigCase
 /// <param name="Body">Sent as JSON.</param>
 /// <param name="Pointer">Into the JSON of the response.</param>
 /// <param name="Header">The name of one.</param>
-internal sealed record ConfigQuestion(string Path, JsonElement Is, string? Method = null, JsonElement? Body = null, string? Pointer = null, string? Header = null);
+internal sealed record ConfigQuestion(
+    string Path, JsonElement Is, string? Method = null, JsonElement? Body = null, string? Pointer = null, string? Header = null);

@@ -22,7 +22,11 @@ public sealed partial class ConfigCaseTests : IDisposable
     public ConfigCaseTests()
     {
         string[] names = ["PORT_HTTP", "PORT_RPC", "PORT_SERF"];
-        _words = [("FILES", Path.Combine(_folder, "files")), .. names.Zip(FreePorts.Take(3).Select(port => port.ToString(CultureInfo.InvariantCulture)))];
+        _words =
+        [
+            ("FILES", Path.Combine(_folder, "files")),
+            .. names.Zip(FreePorts.Take(3).Select(port => port.ToString(CultureInfo.InvariantCulture))),
+        ];
     }
 
     public static TheoryData<string> Names() => [.. ConfigCase.All.Keys];
@@ -74,14 +78,17 @@ public sealed partial class ConfigCaseTests : IDisposable
         return ["-config", ports, .. recorded.Arguments.Select(Fill)];
     }
 
-    private string Fill(string text) => _words.Aggregate(text, (filled, word) => filled.Replace(word.Word, word.Value, StringComparison.Ordinal));
+    private string Fill(string text) =>
+        _words.Aggregate(text, (filled, word) => filled.Replace(word.Word, word.Value, StringComparison.Ordinal));
 
     private string[] Told(string errors) =>
-        _words.Aggregate(errors, (told, word) => told.Replace(word.Value, word.Word, StringComparison.Ordinal)).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        _words.Aggregate(errors, (told, word) => told.Replace(word.Value, word.Word, StringComparison.Ordinal))
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Nomad tells sets in any order.</summary>
     private static IEnumerable<string> Orderly(IEnumerable<string> lines) =>
-        lines.Select(line => SetPattern().Replace(line, set => string.Join(' ', set.Groups[1].Value.Split(' ').Order(StringComparer.Ordinal))));
+        lines.Select(line =>
+            SetPattern().Replace(line, set => string.Join(' ', set.Groups[1].Value.Split(' ').Order(StringComparer.Ordinal))));
 
     private static async Task AssertShownAsync(HttpClient client, ConfigQuestion question)
     {
@@ -103,7 +110,8 @@ public sealed partial class ConfigCaseTests : IDisposable
     private static async Task<bool> IsComingAsync(HttpClient client)
     {
         using var response = await client.GetAsync("/v1/nodes");
-        return response.IsSuccessStatusCode && !(await response.Content.ReadAsStringAsync()).Contains("\"ready\"", StringComparison.Ordinal);
+        return response.IsSuccessStatusCode
+            && !(await response.Content.ReadAsStringAsync()).Contains("\"ready\"", StringComparison.Ordinal);
     }
 
     private static async Task<JsonNode?> LookAsync(HttpClient client, ConfigQuestion question)

@@ -98,13 +98,19 @@ public sealed class ConfigFilesTests : IDisposable
     {
         var file = Write("f.hcl", text);
 
-        Assert.Equal(error is null ? null : $"Error loading configuration from {file}: Error loading {file}: failed to decode HCL file {file}: {error}", ErrorOrNull(file));
+        Assert.Equal(
+            error is null
+                ? null
+                : $"Error loading configuration from {file}: Error loading {file}: failed to decode HCL file {file}: {error}",
+            ErrorOrNull(file));
     }
 
     [Theory]
     [InlineData("plugin \"a\" {}\nplugin \"b\" {}\nserver {}\nserver {}\nconsul {}\nvault {}", null)]
     [InlineData("ports { http = 1 }\nports { rpc = 2 }", "unexpected keys ports")]
-    [InlineData("server { default_scheduler_config { preemption_config { x = 1 } } }", "preemption_config.default_scheduler_config.server unexpected keys x")]
+    [InlineData(
+        "server { default_scheduler_config { preemption_config { x = 1 } } }",
+        "preemption_config.default_scheduler_config.server unexpected keys x")]
     [InlineData("client { server_join { retry_interval = \"1x\" } }", "client.server_join.retry_interval can't parse time duration 1x")]
     public void Keys_AreCheckedInEachBlock(string text, string? error)
     {

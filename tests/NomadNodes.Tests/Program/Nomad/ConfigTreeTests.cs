@@ -17,7 +17,10 @@ public sealed class ConfigTreeTests
     [InlineData("server { enabled = true }\nserver { bootstrap_expect = 1 }", "server.bootstrap_expect", "1")]
     [InlineData("name = <<END\nx\nEND", "name", "x\n")]
     [InlineData("""{"ports": {"http": 4700, "rpc": 1}}""", "ports.http", "4700")]
-    [InlineData("""{"client": {"options": {"test.tighten_network_timeouts": "true"}}}""", "client.options.test.tighten_network_timeouts", null)]
+    [InlineData(
+        """{"client": {"options": {"test.tighten_network_timeouts": "true"}}}""",
+        "client.options.test.tighten_network_timeouts",
+        null)]
     [InlineData("""{"server": [{"enabled": true}]}""", "server.enabled", "true")]
     [InlineData("""{"client": {"meta": {"a": "b"}}, "name": null}""", "client.meta.a", "b")]
     [InlineData("server { retry_join = [\"a\", \"b\"] }", "server.retry_join", "a,b")]

@@ -45,16 +45,54 @@ public sealed class PlanSettingsTests : IDisposable
         { "-dev", "acl { enabled = true }", s => s.Acl.Enabled, true },
         { "-dev -log-json", "", s => s.Log.Json, true },
         { "-dev -region eu -dc dc2 -node n", "", s => $"{s.Agent.Region} {s.Agent.Datacenter} {s.Agent.Name}", "eu dc2 n" },
-        { "-dev", "server { heartbeat_grace = \"1m\" min_heartbeat_ttl = \"2s\" max_heartbeats_per_second = 1.5 }", s => $"{s.Simulation.HeartbeatGrace} {s.Simulation.MinHeartbeatTtl} {s.Simulation.MaxHeartbeatsPerSecond}", "00:01:00 00:00:02 1.5" },
+        {
+            "-dev",
+            "server { heartbeat_grace = \"1m\" min_heartbeat_ttl = \"2s\" max_heartbeats_per_second = 1.5 }",
+            s => $"{s.Simulation.HeartbeatGrace} {s.Simulation.MinHeartbeatTtl} {s.Simulation.MaxHeartbeatsPerSecond}",
+            "00:01:00 00:00:02 1.5"
+        },
         { "-server -data-dir /var/x", "", s => s.Telemetry, new TelemetrySettings() },
-        { "-server -data-dir /var/x", "telemetry { prometheus_metrics = true }", s => s.Telemetry, new TelemetrySettings { PrometheusMetrics = true } },
-        { "-server -data-dir /var/x", "telemetry { publish_node_metrics = true publish_allocation_metrics = true }", s => s.Telemetry, new TelemetrySettings { PublishNodeMetrics = true, PublishAllocationMetrics = true } },
-        { "-dev", "", s => s.Telemetry, new TelemetrySettings { PrometheusMetrics = true, PublishNodeMetrics = true, PublishAllocationMetrics = true } },
+        {
+            "-server -data-dir /var/x",
+            "telemetry { prometheus_metrics = true }",
+            s => s.Telemetry,
+            new TelemetrySettings { PrometheusMetrics = true }
+        },
+        {
+            "-server -data-dir /var/x",
+            "telemetry { publish_node_metrics = true publish_allocation_metrics = true }",
+            s => s.Telemetry,
+            new TelemetrySettings { PublishNodeMetrics = true, PublishAllocationMetrics = true }
+        },
+        {
+            "-dev",
+            "",
+            s => s.Telemetry,
+            new TelemetrySettings { PrometheusMetrics = true, PublishNodeMetrics = true, PublishAllocationMetrics = true }
+        },
         { "-dev", "server { event_buffer_size = 7 }", s => s.Events.BufferSize, 7 },
-        { "-dev -meta a=1", "client { node_class = \"c\" node_pool = \"p\" meta { a = 2 B = \"x=y\" } }", s => $"{s.Client.NodeClass} {s.Client.NodePool} {string.Join(' ', s.Client.Meta)}", "c p a=1 B=x=y" },
+        {
+            "-dev -meta a=1",
+            "client { node_class = \"c\" node_pool = \"p\" meta { a = 2 B = \"x=y\" } }",
+            s => $"{s.Client.NodeClass} {s.Client.NodePool} {string.Join(' ', s.Client.Meta)}",
+            "c p a=1 B=x=y"
+        },
         { "-dev -Seed demo -Edition enterprise", "", s => $"{s.Seed} {s.Edition}", "demo Enterprise" },
-        { "-dev", "tls { http = true cert_file = \"FILE\" key_file = \"FILE\" ca_file = \"FILE\" }", s => s.Http.Tls.CertFile == s.Http.Tls.KeyFile && s.Http.Tls.KeyFile == s.Http.Tls.CaFile && s.Http.Tls.CaFile.EndsWith("agent", StringComparison.Ordinal), true },
-        { "-dev", "tls { http = true cert_file = \"FILE\" key_file = \"FILE\" ca_file = \"FILE\" verify_https_client = true }", s => s.Http.Tls.VerifyClient, true },
+        {
+            "-dev",
+            "tls { http = true cert_file = \"FILE\" key_file = \"FILE\" ca_file = \"FILE\" }",
+            s =>
+                s.Http.Tls.CertFile == s.Http.Tls.KeyFile
+                && s.Http.Tls.KeyFile == s.Http.Tls.CaFile
+                && s.Http.Tls.CaFile.EndsWith("agent", StringComparison.Ordinal),
+            true
+        },
+        {
+            "-dev",
+            "tls { http = true cert_file = \"FILE\" key_file = \"FILE\" ca_file = \"FILE\" verify_https_client = true }",
+            s => s.Http.Tls.VerifyClient,
+            true
+        },
         { "-dev", "tls { rpc = true cert_file = \"FILE\" key_file = \"FILE\" }", s => s.Http.Tls, new TlsSettings() },
     };
 
@@ -83,8 +121,14 @@ public sealed class PlanSettingsTests : IDisposable
     [Theory]
     [InlineData("-dev --Nope:x=1", "", "Nope: is not a setting.")]
     [InlineData("-dev", "tls { http = true }", null)]
-    [InlineData("-dev", "tls { http = true cert_file = \"FILE\" }", "Http:Tls:CertFile, Http:Tls:KeyFile: only one is set. Set both, or neither.")]
-    [InlineData("-dev", "tls { http = true cert_file = \"FILE\" key_file = \"FILE\" verify_https_client = true }", "Http:Tls:VerifyClient: needs Http:Tls:CertFile and Http:Tls:CaFile.")]
+    [InlineData(
+        "-dev",
+        "tls { http = true cert_file = \"FILE\" }",
+        "Http:Tls:CertFile, Http:Tls:KeyFile: only one is set. Set both, or neither.")]
+    [InlineData(
+        "-dev",
+        "tls { http = true cert_file = \"FILE\" key_file = \"FILE\" verify_https_client = true }",
+        "Http:Tls:VerifyClient: needs Http:Tls:CertFile and Http:Tls:CaFile.")]
     public void WrongValue_IsAnErrorOfTheSetting(string flags, string file, string? error)
     {
         var (_, errors) = Read(flags, file);
@@ -105,10 +149,23 @@ public sealed class PlanSettingsTests : IDisposable
     [InlineData("-dev -log-level loud", "", "Invalid log level: LOUD. Valid log levels are: [TRACE DEBUG INFO WARN ERROR OFF]")]
     [InlineData("-dev -node-pool all", "", "Invalid node pool: node is not allowed to register in node pool \"all\"")]
     [InlineData("-server", "", "Must specify \"data_dir\" config option or \"data-dir\" CLI flag")]
-    [InlineData("-server -data-dir /x -bind 127.0.0.1", "", "Failed to parse HTTP advertise address (, 127.0.0.1, 4646, false): Defaulting advertise to localhost is unsafe, please set advertise manually")]
-    [InlineData("-dev", "server { job_default_priority = 101 }", "Error starting agent: server config setup failed: job_default_priority cannot be 101. Must be between 50 and 100")]
-    [InlineData("-dev", "server { job_gc_threshold = \"4\" }", "Error starting agent: server config setup failed: time: missing unit in duration \"4\"")]
-    [InlineData("-dev", "client { reserved { reserved_ports = \"9-5\" } }", "reserved.reserved_ports \"9-5\" invalid: 9-5 is not a range of ports")]
+    [InlineData(
+        "-server -data-dir /x -bind 127.0.0.1",
+        "",
+        "Failed to parse HTTP advertise address (, 127.0.0.1, 4646, false): Defaulting advertise to localhost is unsafe, "
+            + "please set advertise manually")]
+    [InlineData(
+        "-dev",
+        "server { job_default_priority = 101 }",
+        "Error starting agent: server config setup failed: job_default_priority cannot be 101. Must be between 50 and 100")]
+    [InlineData(
+        "-dev",
+        "server { job_gc_threshold = \"4\" }",
+        "Error starting agent: server config setup failed: time: missing unit in duration \"4\"")]
+    [InlineData(
+        "-dev",
+        "client { reserved { reserved_ports = \"9-5\" } }",
+        "reserved.reserved_ports \"9-5\" invalid: 9-5 is not a range of ports")]
     [InlineData("-client -data-dir /x", "", "A client without a server is not supported. Start it with -server or -dev.")]
     [InlineData("-server -data-dir relative", "", "data-dir must be given as an absolute path: got relative")]
     public void Agent_IsRefused_IfItCannotRunLikeThat(string flags, string file, string error) =>

@@ -73,7 +73,9 @@ public sealed class ClientsPartTests
         await cluster.AdvanceAsync(1);
 
         Assert.Equal(("running", NodeStatus.Ready), (StateOf(cluster).Status, cluster.FindNode(1)!.Status));
-        Assert.All(cluster.Evals.Where(eval => eval.TriggeredBy == EvalTrigger.MaxDisconnectTimeout), eval => Assert.Equal(EvalStatus.Pending, eval.Status));
+        Assert.All(
+            cluster.Evals.Where(eval => eval.TriggeredBy == EvalTrigger.MaxDisconnectTimeout),
+            eval => Assert.Equal(EvalStatus.Pending, eval.Status));
     }
 
     [Fact]
@@ -81,7 +83,8 @@ public sealed class ClientsPartTests
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 2);
         await cluster.RegisterAsync(
-            "\"Count\":2,\"Update\":{\"MaxParallel\":0},\"Disconnect\":{\"LostAfter\":600000000000,\"Replace\":false}", "\"Constraints\":[{\"Operand\":\"distinct_hosts\"}]");
+            "\"Count\":2,\"Update\":{\"MaxParallel\":0},\"Disconnect\":{\"LostAfter\":600000000000,\"Replace\":false}",
+            "\"Constraints\":[{\"Operand\":\"distinct_hosts\"}]");
         await cluster.AdvanceAsync(1);
         await cluster.SilenceAsync(1, silent: true);
         await cluster.SilenceAsync(2, silent: true);

@@ -35,7 +35,9 @@ public sealed class SimulatedClockTests
         using var scaled = Make(ClockMode.Scaled, 60);
         using var real = Make(ClockMode.Real);
 
-        Assert.Equal([new ClockSettings().Start, _real.Start, _real.Start], new[] { manual, scaled, real }.Select(clock => clock.GetUtcNow()));
+        Assert.Equal(
+            [new ClockSettings().Start, _real.Start, _real.Start],
+            new[] { manual, scaled, real }.Select(clock => clock.GetUtcNow()));
     }
 
     [Fact]
@@ -160,5 +162,6 @@ public sealed class SimulatedClockTests
 
     private SimulatedClock Make(ClockMode mode, double scale = 1) => new(new ClockSettings { Mode = mode, Scale = scale }, _real);
 
-    private DueEntry Schedule(SimulatedClock clock, int seconds, string name) => clock.Schedule(clock.GetUtcNow() + (seconds * Second), () => _ran.Add(name));
+    private DueEntry Schedule(SimulatedClock clock, int seconds, string name) =>
+        clock.Schedule(clock.GetUtcNow() + (seconds * Second), () => _ran.Add(name));
 }

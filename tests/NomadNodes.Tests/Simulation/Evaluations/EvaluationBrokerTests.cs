@@ -50,7 +50,9 @@ public sealed class EvaluationBrokerTests
         var newer = Assert.Single(cluster.Evals, eval => eval.Status == EvalStatus.Blocked);
         var canceled = cluster.Evals.Single(eval => eval.ID == older.ID);
         Assert.NotEqual(older.ID, newer.ID);
-        Assert.Equal((EvalStatus.Canceled, "existing blocked evaluation exists for job \"web\""), (canceled.Status, canceled.StatusDescription));
+        Assert.Equal(
+            (EvalStatus.Canceled, "existing blocked evaluation exists for job \"web\""),
+            (canceled.Status, canceled.StatusDescription));
     }
 
     [Theory]
@@ -88,7 +90,8 @@ public sealed class EvaluationBrokerTests
         await cluster.RegisterAsync(Large);
         var node = Make.Node(1) with { SecretID = Guid.Empty.ToString() };
 
-        await cluster.Bench.Services.Nodes.Agents.RegisterAsync([node with { NodeResources = node.NodeResources! with { Disk = new NodeDiskResources { DiskMB = 200_000 } } }]);
+        await cluster.Bench.Services.Nodes.Agents
+            .RegisterAsync([node with { NodeResources = node.NodeResources! with { Disk = new NodeDiskResources { DiskMB = 200_000 } } }]);
         await cluster.Bench.SettleAsync();
 
         Assert.Equal(3, cluster.Live.Count);
@@ -98,7 +101,8 @@ public sealed class EvaluationBrokerTests
     public async Task Evaluations_PileUp_WhileTheBrokerIsPaused()
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
-        await cluster.Bench.Services.Agent.Configurations.SetAsync(new OperatorSchedulerConfiguration { PauseEvalBroker = true }, expected: null);
+        await cluster.Bench.Services.Agent.Configurations
+            .SetAsync(new OperatorSchedulerConfiguration { PauseEvalBroker = true }, expected: null);
 
         await cluster.RegisterAsync(Large);
         await cluster.RegisterAsync(Large, "\"Meta\":{\"a\":\"b\"}");
@@ -137,7 +141,8 @@ public sealed class EvaluationBrokerTests
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
         var full = Make.Node(2) with { SecretID = Guid.Empty.ToString() };
-        await cluster.Bench.Services.Nodes.Agents.RegisterAsync([full with { NodeResources = full.NodeResources! with { Memory = new NodeMemoryResources { MemoryMB = 1 } } }]);
+        await cluster.Bench.Services.Nodes.Agents
+            .RegisterAsync([full with { NodeResources = full.NodeResources! with { Memory = new NodeMemoryResources { MemoryMB = 1 } } }]);
 
         await cluster.RegisterAsync($"\"Count\":1,\"Update\":{update}", "\"Type\":\"system\"", "\"Config\":{\"run_for\":\"1s\"}");
         await cluster.AdvanceAsync(600);
@@ -154,12 +159,16 @@ public sealed class EvaluationBrokerTests
         // Without components, so that nothing else takes the evaluation.
         var bench = new SimulationBench();
         await bench.Services.Nodes.Agents.RegisterAsync([Make.Node(1) with { SecretID = Guid.Empty.ToString() }]);
-        Assert.Null((await bench.Services.Jobs.Writes.RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple($"\"Type\":\"{type}\""))))).Error);
+        Assert.Null(
+            (await bench.Services.Jobs.Writes
+                .RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple($"\"Type\":\"{type}\""))))).Error);
         var broker = new EvaluationBroker(TimeSpan.Zero);
         broker.OnReplaced(bench.Store.Current);
-        var context = new SimulationContext(bench.Store.Current, bench.Clock.GetUtcNow(), TimeStandsStill: true, SimulationMode.Auto, bench.Services, new SeededRandom(1));
+        var context = new SimulationContext(
+            bench.Store.Current, bench.Clock.GetUtcNow(), TimeStandsStill: true, SimulationMode.Auto, bench.Services, new SeededRandom(1));
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(async () => await broker.StepAsync(context with { Cancellation = new CancellationToken(canceled: true) }));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(async () =>
+            await broker.StepAsync(context with { Cancellation = new CancellationToken(canceled: true) }));
         Assert.Equal(0, bench.Store.Current.Allocs.Count);
 
         await broker.StepAsync(context);
@@ -172,7 +181,8 @@ public sealed class EvaluationBrokerTests
     {
         await using var cluster = await LiveCluster.StartAsync();
         var node = Make.Node(1) with { SecretID = Guid.Empty.ToString() };
-        await cluster.Bench.Services.Nodes.Agents.RegisterAsync([node with { NodeResources = node.NodeResources! with { Memory = new NodeMemoryResources { MemoryMB = 1 } } }]);
+        await cluster.Bench.Services.Nodes.Agents
+            .RegisterAsync([node with { NodeResources = node.NodeResources! with { Memory = new NodeMemoryResources { MemoryMB = 1 } } }]);
         await cluster.RegisterAsync("\"Count\":1", "\"Type\":\"system\"");
         Assert.Empty(cluster.Live);
 

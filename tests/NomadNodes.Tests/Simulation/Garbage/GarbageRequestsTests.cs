@@ -19,7 +19,9 @@ public sealed class GarbageRequestsTests : IDisposable
     public GarbageRequestsTests()
     {
         _logs = new LoggerFactory([_log]);
-        _requests = new GarbageRequests(new GarbageWrites(_store, new NodeEvaluations(Guid.NewGuid)), _logs.CreateLogger<GarbageRequests>());
+        _requests = new GarbageRequests(
+            new GarbageWrites(_store, new NodeEvaluations(Guid.NewGuid)),
+            _logs.CreateLogger<GarbageRequests>());
     }
 
     public void Dispose()

@@ -15,7 +15,8 @@ public sealed class GarbageWritesTests
     [InlineData("service", "\"Count\":0", false, 24, true)]
     [InlineData("service", "\"Count\":1", true, 3.9, true)]
     [InlineData("service", "\"Count\":1", true, 4.2, false)]
-    public async Task DeadJob_GoesAfterFourHours_IfItEndedByItselfOrWasStopped(string type, string group, bool stop, double hours, bool stays)
+    public async Task DeadJob_GoesAfterFourHours_IfItEndedByItselfOrWasStopped(
+        string type, string group, bool stop, double hours, bool stays)
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
         await cluster.RegisterAsync(type == "service" ? group + ",\"Update\":{\"MaxParallel\":0}" : group, $"\"Type\":\"{type}\"");
@@ -99,7 +100,8 @@ public sealed class GarbageWritesTests
         await cluster.RegisterAsync("\"Count\":2", "\"Type\":\"batch\"", "\"Config\":{\"run_for\":\"3600s\"}");
         await cluster.AdvanceAsync(1);
         var done = cluster.Live[0];
-        await cluster.Bench.Services.Allocations.Clients.ReportAsync([new NodeReport(UuidKey.Of(Make.Node(1).ID), [new ClientUpdate(done.ID, AllocClientStatus.Complete, null, done.TaskStates)])]);
+        await cluster.Bench.Services.Allocations.Clients.ReportAsync(
+            [new NodeReport(UuidKey.Of(Make.Node(1).ID), [new ClientUpdate(done.ID, AllocClientStatus.Complete, null, done.TaskStates)])]);
 
         await cluster.Bench.Services.Garbage.CollectAsync(GarbageThresholds.Forced);
         await cluster.RegisterAsync("\"Count\":2", "\"Type\":\"batch\"", "\"Config\":{\"run_for\":\"3600s\"}");

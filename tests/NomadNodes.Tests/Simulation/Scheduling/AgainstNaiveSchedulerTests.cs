@@ -15,7 +15,10 @@ public sealed class AgainstNaiveSchedulerTests
     public void Process_PlacesOnABestNode_AsLongAsThereIsOne(int seed)
     {
         var fleet = new RandomFleet(seed);
-        var world = new World(seed) { Configuration = new SchedulerConfiguration(SpreadsLoad: seed % 3 == 0, MemoryOversubscription: false) };
+        var world = new World(seed)
+        {
+            Configuration = new SchedulerConfiguration(SpreadsLoad: seed % 3 == 0, MemoryOversubscription: false),
+        };
         for (var i = 1; i <= fleet.Random.Next(1, 30); i++)
         {
             world.Put(fleet.Node(i));

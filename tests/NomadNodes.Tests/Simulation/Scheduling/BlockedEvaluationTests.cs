@@ -18,7 +18,9 @@ public sealed class BlockedEvaluationTests
         var decision = _world.Run(blocked);
 
         var completed = decision.Completed!;
-        Assert.Equal((blocked.ID, EvalStatus.Complete, "", "Place 1"), (completed.ID, completed.Status, completed.StatusDescription, completed.Counts()));
+        Assert.Equal(
+            (blocked.ID, EvalStatus.Complete, "", "Place 1"),
+            (completed.ID, completed.Status, completed.StatusDescription, completed.Counts()));
         Assert.Null(completed.FailedTGAllocs);
         Assert.False(completed.ClassEligibility![first.ComputedClass]);
         Assert.Equal((99UL, blocked.PreviousEval), (completed.SnapshotIndex, completed.PreviousEval));
@@ -46,7 +48,8 @@ public sealed class BlockedEvaluationTests
     [Fact]
     public void Process_PlansWhatFits_IfTheBlockedEvaluationFailsInPart()
     {
-        var blocked = _world.Run(_world.Put(Make.Job(count: 3).WithResources(_ => new Resources { CPU = 3000, MemoryMB = 64 }))).CreatedEvals[0];
+        var blocked =
+            _world.Run(_world.Put(Make.Job(count: 3).WithResources(_ => new Resources { CPU = 3000, MemoryMB = 64 }))).CreatedEvals[0];
         var node = _world.Put(Make.Node(1));
 
         var decision = _world.Run(blocked);

@@ -18,10 +18,20 @@ public sealed class DeploymentTests
         var decision = _world.Run(job);
 
         var deployment = decision.Plan!.CreatedDeployment!;
-        Assert.Equal(("running", "Deployment is running", 50L, 0UL), (deployment.Status, deployment.StatusDescription, deployment.EvalPriority, deployment.JobVersion));
-        Assert.Equal((job.ModifyIndex, job.JobModifyIndex, job.CreateIndex), (deployment.JobModifyIndex, deployment.JobSpecModifyIndex, deployment.JobCreateIndex));
         Assert.Equal(
-            new DeploymentState { ProgressDeadline = 600 * Make.Second, RequireProgressBy = _world.Now.AddNanoseconds(600 * Make.Second), DesiredTotal = 2, PlacedAllocs = 2 },
+            ("running", "Deployment is running", 50L, 0UL),
+            (deployment.Status, deployment.StatusDescription, deployment.EvalPriority, deployment.JobVersion));
+        Assert.Equal(
+            (job.ModifyIndex, job.JobModifyIndex, job.CreateIndex),
+            (deployment.JobModifyIndex, deployment.JobSpecModifyIndex, deployment.JobCreateIndex));
+        Assert.Equal(
+            new DeploymentState
+            {
+                ProgressDeadline = 600 * Make.Second,
+                RequireProgressBy = _world.Now.AddNanoseconds(600 * Make.Second),
+                DesiredTotal = 2,
+                PlacedAllocs = 2,
+            },
             deployment.TaskGroups!["g"]);
         Assert.Equal(deployment.ID, decision.Completed!.DeploymentID);
         Assert.All(decision.Plan.Placed, alloc => Assert.Equal(deployment.ID, alloc.DeploymentID));
@@ -46,7 +56,8 @@ public sealed class DeploymentTests
     {
         _world.Put(Make.Node(1));
 
-        Assert.Null(_world.Run(_world.Put(Make.Job(type: type, update: new UpdateStrategy { MaxParallel = maxParallel }))).Plan!.CreatedDeployment);
+        Assert.Null(
+            _world.Run(_world.Put(Make.Job(type: type, update: new UpdateStrategy { MaxParallel = maxParallel }))).Plan!.CreatedDeployment);
     }
 
     [Fact]
@@ -57,8 +68,12 @@ public sealed class DeploymentTests
         var decision = _world.Run(_world.Put(Changed(job)));
 
         Assert.Equal("DestructiveUpdate 3", decision.Completed.Counts());
-        Assert.All(decision.Plan!.Updated, update => Assert.Equal("alloc is being updated due to job update", update.Allocation.DesiredDescription));
-        Assert.Equal(decision.Plan.Updated.Select(update => update.Allocation.NextAllocation).Order(), decision.Plan.Placed.Select(alloc => alloc.ID).Order());
+        Assert.All(
+            decision.Plan!.Updated,
+            update => Assert.Equal("alloc is being updated due to job update", update.Allocation.DesiredDescription));
+        Assert.Equal(
+            decision.Plan.Updated.Select(update => update.Allocation.NextAllocation).Order(),
+            decision.Plan.Placed.Select(alloc => alloc.ID).Order());
     }
 
     [Fact]
@@ -70,7 +85,12 @@ public sealed class DeploymentTests
 
         var first = _world.Run(job);
         Assert.Equal("Ignore 2, DestructiveUpdate 1", first.Completed.Counts());
-        Assert.Equal(("cancelled", "Cancelled due to newer version of job", old.ID), (first.Plan!.UpdatedDeployments[0].Status, first.Plan.UpdatedDeployments[0].StatusDescription, first.Plan.UpdatedDeployments[0].ID));
+        Assert.Equal(
+            ("cancelled", "Cancelled due to newer version of job", old.ID),
+            (
+                first.Plan!.UpdatedDeployments[0].Status,
+                first.Plan.UpdatedDeployments[0].StatusDescription,
+                first.Plan.UpdatedDeployments[0].ID));
         Assert.Equal(3, first.Plan.CreatedDeployment!.TaskGroups!["g"].DesiredTotal);
 
         Assert.Null(_world.Run(job, EvalTrigger.DeploymentWatcher).Plan);
@@ -131,9 +151,18 @@ public sealed class DeploymentTests
         _world.RunClients();
         Assert.Null(_world.Run(job).Plan);
         var deployment = _world.Deployments[^1];
-        _world.Put(deployment with { TaskGroups = new Dictionary<string, DeploymentState> { ["g"] = deployment.TaskGroups!["g"] with { Promoted = true } } });
+        _world.Put(deployment with
+        {
+            TaskGroups = new Dictionary<string, DeploymentState> { ["g"] = deployment.TaskGroups!["g"] with { Promoted = true } },
+        });
         var promoted = _world.Run(job);
-        Assert.Equal(canary.Name, Assert.Single(promoted.Plan!.Updated, update => update.Reason == UpdateReason.Stop && update.Allocation.DesiredDescription == "alloc not needed due to job update").Allocation.Name);
+        Assert.Equal(
+            canary.Name,
+            Assert.Single(
+                promoted.Plan!.Updated,
+                update =>
+                    update.Reason == UpdateReason.Stop
+                    && update.Allocation.DesiredDescription == "alloc not needed due to job update").Allocation.Name);
         Assert.Equal("Ignore 1, Stop 1, DestructiveUpdate 1", promoted.Completed.Counts());
         Assert.Equal(2, _world.Live.Count(alloc => alloc.Job!.Version == job.Version));
     }

@@ -17,20 +17,33 @@ public sealed class DisconnectTests
         var decision = _world.Run(job, EvalTrigger.NodeUpdate);
 
         Assert.Equal(["max-disconnect-timeout", "alloc-reschedule"], decision.CreatedEvals.Select(eval => eval.TriggeredBy));
-        Assert.Equal(["created for delayed disconnect timeout", "created for delayed rescheduling"], decision.CreatedEvals.Select(eval => eval.StatusDescription));
-        Assert.Equal([_world.Now.AddNanoseconds(LostAfter), _world.Now.AddNanoseconds(30 * Make.Second)], decision.CreatedEvals.Select(eval => eval.WaitUntil));
-        Assert.Equal(("Ignore 1, Disconnect 1, RescheduleLater 1", decision.CreatedEvals[1].ID), (decision.Completed.Counts(), decision.Completed!.NextEval));
+        Assert.Equal(
+            ["created for delayed disconnect timeout", "created for delayed rescheduling"],
+            decision.CreatedEvals.Select(eval => eval.StatusDescription));
+        Assert.Equal(
+            [_world.Now.AddNanoseconds(LostAfter), _world.Now.AddNanoseconds(30 * Make.Second)],
+            decision.CreatedEvals.Select(eval => eval.WaitUntil));
+        Assert.Equal(
+            ("Ignore 1, Disconnect 1, RescheduleLater 1", decision.CreatedEvals[1].ID),
+            (decision.Completed.Counts(), decision.Completed!.NextEval));
         var update = Assert.Single(decision.Plan!.Updated);
         Assert.Equal(
-            (UpdateReason.Unknown, AllocClientStatus.Unknown, "alloc is unknown since its node is disconnected", AllocDesiredStatus.Run, decision.CreatedEvals[1].ID),
-            (update.Reason, update.Allocation.ClientStatus, update.Allocation.ClientDescription, update.Allocation.DesiredStatus, update.Allocation.FollowupEvalID));
+            (
+                UpdateReason.Unknown,
+                AllocClientStatus.Unknown,
+                "alloc is unknown since its node is disconnected",
+                AllocDesiredStatus.Run,
+                decision.CreatedEvals[1].ID),
+            (update.Reason, update.Allocation.ClientStatus, update.Allocation.ClientDescription,
+                update.Allocation.DesiredStatus, update.Allocation.FollowupEvalID));
         Assert.Equal(new AllocState { Value = "unknown", Time = _world.Now }, Assert.Single(update.Allocation.AllocStates!));
     }
 
     [Fact]
     public void Process_WaitsForTheNode_ForAsLongAsANumberCanSay()
     {
-        var job = Disconnected(replace: false).WithGroup(group => group with { Disconnect = group.Disconnect! with { LostAfter = long.MaxValue } });
+        var job = Disconnected(replace: false)
+            .WithGroup(group => group with { Disconnect = group.Disconnect! with { LostAfter = long.MaxValue } });
 
         var timeout = Assert.Single(_world.Run(_world.Put(job)).CreatedEvals);
 
@@ -65,7 +78,9 @@ public sealed class DisconnectTests
 
         var placed = Assert.Single(decision.Plan!.Placed);
         var old = Assert.Single(decision.Plan.Updated);
-        Assert.Equal((UpdateReason.Linked, placed.ID, AllocDesiredStatus.Run), (old.Reason, old.Allocation.NextAllocation, old.Allocation.DesiredStatus));
+        Assert.Equal(
+            (UpdateReason.Linked, placed.ID, AllocDesiredStatus.Run),
+            (old.Reason, old.Allocation.NextAllocation, old.Allocation.DesiredStatus));
         Assert.False(old.MovesAllocModifyIndex);
         Assert.Equal((old.Allocation.ID, "web.g[0]"), (placed.PreviousAllocation, placed.Name));
         Assert.Null(_world.Run(followUp).Plan);

@@ -13,7 +13,10 @@ public sealed class FeasibilityTests
     [InlineData(true, false, "missing drivers")]
     public void Process_NeedsHealthyDrivers(bool detected, bool healthy, string? reason)
     {
-        _world.Put(Make.Node(1) with { Drivers = new Dictionary<string, DriverInfo> { ["mock_driver"] = new() { Detected = detected, Healthy = healthy } } });
+        _world.Put(Make.Node(1) with
+        {
+            Drivers = new Dictionary<string, DriverInfo> { ["mock_driver"] = new() { Detected = detected, Healthy = healthy } },
+        });
 
         Assert.Equal(reason, Reason(Make.Job()));
     }
@@ -24,7 +27,9 @@ public sealed class FeasibilityTests
     [InlineData("0", "missing drivers")]
     public void Process_BelievesTheAttribute_IfTheDriverIsNotListed(string attribute, string? reason)
     {
-        _world.Put((Make.Node(1) with { Drivers = null, Attributes = new Dictionary<string, string> { ["driver.mock_driver"] = attribute } }).WithClass());
+        _world.Put(
+            (Make.Node(1) with { Drivers = null, Attributes = new Dictionary<string, string> { ["driver.mock_driver"] = attribute } })
+                .WithClass());
 
         Assert.Equal(reason, Reason(Make.Job()));
     }
@@ -36,10 +41,21 @@ public sealed class FeasibilityTests
         var disk = new GroupVolume { Type = GroupVolume.Csi, Source = "disk-1" };
         var port = new Port { Label = "db", HostNetwork = "private" };
 
-        Assert.Equal("missing CSI volume(s) disk-1", Reason(Make.Job("a").WithGroup(group => group with { Volumes = new Dictionary<string, GroupVolume> { ["data"] = disk } })));
-        Assert.Equal("missing compatible host volumes", Reason(Make.Job("b").WithGroup(group => group with { Volumes = new Dictionary<string, GroupVolume> { ["data"] = disk with { Type = GroupVolume.Host } } })));
-        Assert.Equal("missing host network \"private\" for port \"db\"", Reason(Make.Job("c").WithGroup(group => group with { Networks = [new NetworkResource { DynamicPorts = [port] }] })));
-        Assert.Null(Reason(Make.Job("d").WithGroup(group => group with { Networks = [new NetworkResource { DynamicPorts = [port with { HostNetwork = "default" }] }] })));
+        Assert.Equal(
+            "missing CSI volume(s) disk-1",
+            Reason(Make.Job("a").WithGroup(group => group with { Volumes = new Dictionary<string, GroupVolume> { ["data"] = disk } })));
+        Assert.Equal(
+            "missing compatible host volumes",
+            Reason(
+                Make.Job("b").WithGroup(group =>
+                    group with { Volumes = new Dictionary<string, GroupVolume> { ["data"] = disk with { Type = GroupVolume.Host } } })));
+        Assert.Equal(
+            "missing host network \"private\" for port \"db\"",
+            Reason(Make.Job("c").WithGroup(group => group with { Networks = [new NetworkResource { DynamicPorts = [port] }] })));
+        Assert.Null(
+            Reason(
+                Make.Job("d").WithGroup(group =>
+                    group with { Networks = [new NetworkResource { DynamicPorts = [port with { HostNetwork = "default" }] }] })));
     }
 
     [Theory]
@@ -49,7 +65,10 @@ public sealed class FeasibilityTests
     public void Process_NeedsAWritableVolume_UnlessTheGroupOnlyReads(bool isReadOnly, bool onlyReads, string? reason)
     {
         _world.Put(Make.Node(1) with { HostVolumes = new Dictionary<string, HostVolume> { ["disk"] = new() { ReadOnly = isReadOnly } } });
-        var volumes = new Dictionary<string, GroupVolume> { ["a"] = new() { Type = GroupVolume.Host, Source = "disk", ReadOnly = onlyReads } };
+        var volumes = new Dictionary<string, GroupVolume>
+        {
+            ["a"] = new() { Type = GroupVolume.Host, Source = "disk", ReadOnly = onlyReads },
+        };
 
         Assert.Equal(reason, Reason(Make.Job().WithGroup(group => group with { Volumes = volumes })));
     }
@@ -116,7 +135,11 @@ public sealed class FeasibilityTests
         var racks = decision.Plan!.Placed.GroupBy(alloc => _world.FindNode(alloc.NodeID)!.Meta!["rack"]).Select(rack => rack.Count());
         Assert.Equal([2, 2], racks);
         Assert.Equal(
-            new Dictionary<string, long> { ["distinct_property: ${meta.rack}=r1 used by 2 allocs"] = 2, ["distinct_property: ${meta.rack}=r2 used by 2 allocs"] = 2 },
+            new Dictionary<string, long>
+            {
+                ["distinct_property: ${meta.rack}=r1 used by 2 allocs"] = 2,
+                ["distinct_property: ${meta.rack}=r2 used by 2 allocs"] = 2,
+            },
             decision.Completed!.FailedTGAllocs!["g"].ConstraintFiltered);
     }
 
@@ -146,7 +169,15 @@ public sealed class FeasibilityTests
 
         var job = Make.Job(count: 10) with
         {
-            Spreads = [new Spread { Attribute = "${meta.rack}", Weight = 100, SpreadTarget = [new SpreadTarget { Value = "r1", Percent = 70 }, new SpreadTarget { Value = "r2", Percent = 30 }] }],
+            Spreads =
+            [
+                new Spread
+                {
+                    Attribute = "${meta.rack}",
+                    Weight = 100,
+                    SpreadTarget = [new SpreadTarget { Value = "r1", Percent = 70 }, new SpreadTarget { Value = "r2", Percent = 30 }],
+                },
+            ],
         };
 
         var placed = _world.Run(_world.Put(job)).Plan!.Placed;
@@ -163,7 +194,8 @@ public sealed class FeasibilityTests
             _world.Put(Make.Node(i, rack: $"r{i}"));
         }
 
-        var placed = _world.Run(_world.Put(Make.Job(count: 6) with { Spreads = [new Spread { Attribute = "${meta.rack}", Weight = 100 }] })).Plan!.Placed;
+        var placed = _world.Run(
+            _world.Put(Make.Job(count: 6) with { Spreads = [new Spread { Attribute = "${meta.rack}", Weight = 100 }] })).Plan!.Placed;
 
         Assert.All(placed.GroupBy(alloc => alloc.NodeID), node => Assert.Equal(2, node.Count()));
     }
@@ -172,7 +204,11 @@ public sealed class FeasibilityTests
     public void Process_GivesPorts_OfTheNodesRange()
     {
         _world.Put(Make.Node(1));
-        var network = new NetworkResource { ReservedPorts = [new Port { Label = "db", Value = 5432 }], DynamicPorts = [new Port { Label = "http", To = -1 }, new Port { Label = "rpc", To = 80 }] };
+        var network = new NetworkResource
+        {
+            ReservedPorts = [new Port { Label = "db", Value = 5432 }],
+            DynamicPorts = [new Port { Label = "http", To = -1 }, new Port { Label = "rpc", To = 80 }],
+        };
 
         var decision = _world.Run(_world.Put(Make.Job(count: 2).WithGroup(group => group with { Networks = [network] })));
 
@@ -180,7 +216,9 @@ public sealed class FeasibilityTests
         Assert.Equal((5432, "10.0.0.1"), (ports["db"].Value, ports["db"].HostIP));
         Assert.InRange(ports["http"].Value, 20_000, 32_000);
         Assert.Equal((ports["http"].Value, 80), (ports["http"].To, ports["rpc"].To));
-        Assert.Equal(new Dictionary<string, long> { ["network: reserved port collision db=5432"] = 1 }, decision.Completed!.FailedTGAllocs!["g"].DimensionExhausted);
+        Assert.Equal(
+            new Dictionary<string, long> { ["network: reserved port collision db=5432"] = 1 },
+            decision.Completed!.FailedTGAllocs!["g"].DimensionExhausted);
     }
 
     [Fact]
@@ -207,12 +245,24 @@ public sealed class FeasibilityTests
     [Fact]
     public void Process_GivesDevices_EachOnce()
     {
-        var card = new NodeDeviceResource { Vendor = "nvidia", Type = "gpu", Name = "a100", Instances = [new NodeDevice { ID = "x", Healthy = true }, new NodeDevice { ID = "y", Healthy = true }, new NodeDevice { ID = "z" }] };
+        var card = new NodeDeviceResource
+        {
+            Vendor = "nvidia",
+            Type = "gpu",
+            Name = "a100",
+            Instances =
+                [new NodeDevice { ID = "x", Healthy = true }, new NodeDevice { ID = "y", Healthy = true }, new NodeDevice { ID = "z" }],
+        };
         _world.Put((Make.Node(1) with { NodeResources = Make.Node(1).NodeResources! with { Devices = [card] } }).WithClass());
 
-        var decision = _world.Run(_world.Put(Make.Job(count: 3).WithResources(asked => asked with { Devices = [new RequestedDevice { Name = "nvidia/gpu", Count = 1 }] })));
+        var decision = _world.Run(
+            _world.Put(
+                Make.Job(count: 3).WithResources(asked =>
+                    asked with { Devices = [new RequestedDevice { Name = "nvidia/gpu", Count = 1 }] })));
 
-        Assert.Equal(["x", "y"], decision.Plan!.Placed.SelectMany(alloc => alloc.AllocatedResources!.Tasks!["t"].Devices![0].DeviceIDs!).Order());
+        Assert.Equal(
+            ["x", "y"],
+            decision.Plan!.Placed.SelectMany(alloc => alloc.AllocatedResources!.Tasks!["t"].Devices![0].DeviceIDs!).Order());
         Assert.Equal(["devices: no devices match request"], decision.Completed!.FailedTGAllocs!["g"].DimensionExhausted!.Keys);
     }
 
@@ -230,11 +280,21 @@ public sealed class FeasibilityTests
         _world.Put(Make.Node(1));
         _world.Run(_world.Put(Make.Job("first")));
         var empty = _world.Put(Make.Node(2));
-        _world.Pool = new NodePool { Name = "default", SchedulerConfiguration = new NodePoolSchedulerConfiguration { SchedulerAlgorithm = "spread", MemoryOversubscriptionEnabled = true } };
+        _world.Pool = new NodePool
+        {
+            Name = "default",
+            SchedulerConfiguration = new NodePoolSchedulerConfiguration
+            {
+                SchedulerAlgorithm = "spread",
+                MemoryOversubscriptionEnabled = true,
+            },
+        };
 
         var alloc = _world.Run(_world.Put(Make.Job("second").WithResources(asked => asked with { MemoryMaxMB = 128 }))).Plan!.Placed[0];
 
-        Assert.Equal((empty.ID, 128, 128), (alloc.NodeID, alloc.AllocatedResources!.Tasks!["t"].Memory.MemoryMaxMB, alloc.Resources!.MemoryMaxMB));
+        Assert.Equal(
+            (empty.ID, 128, 128),
+            (alloc.NodeID, alloc.AllocatedResources!.Tasks!["t"].Memory.MemoryMaxMB, alloc.Resources!.MemoryMaxMB));
     }
 
     /// <summary>Null if it was placed.</summary>

@@ -46,7 +46,11 @@ public sealed class JobStatusRuleTests
     [InlineData(DeploymentStatus.Cancelled, JobStatus.Pending)]
     public void Of_Running_IfADeploymentIsUnderWay(string status, string expected) => Assert.Equal(
         expected,
-        JobStatusRule.Of(new Job { Type = JobType.Service }, [], [new Evaluation { Status = EvalStatus.Blocked }], [new Deployment { Status = status }]));
+        JobStatusRule.Of(
+            new Job { Type = JobType.Service },
+            [],
+            [new Evaluation { Status = EvalStatus.Blocked }],
+            [new Deployment { Status = status }]));
 
     [Theory]
     [InlineData(JobType.Service, JobStatus.Pending)]
@@ -57,5 +61,7 @@ public sealed class JobStatusRuleTests
 
     [Fact]
     public void OfNew_Running_IfItIsParameterized() =>
-        Assert.Equal(JobStatus.Running, JobStatusRule.OfNew(new Job { Type = JobType.Batch, ParameterizedJob = new ParameterizedJobConfig() }));
+        Assert.Equal(
+            JobStatus.Running,
+            JobStatusRule.OfNew(new Job { Type = JobType.Batch, ParameterizedJob = new ParameterizedJobConfig() }));
 }

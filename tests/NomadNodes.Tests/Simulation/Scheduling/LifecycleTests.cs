@@ -28,7 +28,9 @@ public sealed class LifecycleTests
 
         Assert.Equal("Place 1, InPlaceUpdate 1", decision.Completed!.Counts());
         var updated = Assert.Single(decision.Plan!.Updated);
-        Assert.Equal((UpdateReason.InPlace, decision.Completed!.ID, 1UL), (updated.Reason, updated.Allocation.EvalID, updated.Allocation.Job!.Version));
+        Assert.Equal(
+            (UpdateReason.InPlace, decision.Completed!.ID, 1UL),
+            (updated.Reason, updated.Allocation.EvalID, updated.Allocation.Job!.Version));
         Assert.True(updated.Allocation.DeploymentStatus!.Healthy);
         Assert.Equal("web.g[1]", Assert.Single(decision.Plan.Placed).Name);
     }
@@ -41,9 +43,16 @@ public sealed class LifecycleTests
         var decision = _world.Run(_world.Put(job.WithGroup(group => group with { Count = 1 })));
 
         Assert.Equal("Stop 2, InPlaceUpdate 1", decision.Completed!.Counts());
-        var stopped = decision.Plan!.Updated.Where(update => update.Reason == UpdateReason.Stop).Select(update => update.Allocation).ToList();
+        var stopped = decision.Plan!.Updated
+            .Where(update => update.Reason == UpdateReason.Stop)
+            .Select(update => update.Allocation)
+            .ToList();
         Assert.Equal(["web.g[1]", "web.g[2]"], stopped.Select(alloc => alloc.Name).Order());
-        Assert.All(stopped, alloc => Assert.Equal((AllocDesiredStatus.Stop, "alloc not needed due to job update", AllocClientStatus.Running), (alloc.DesiredStatus, alloc.DesiredDescription, alloc.ClientStatus)));
+        Assert.All(
+            stopped,
+            alloc => Assert.Equal(
+                (AllocDesiredStatus.Stop, "alloc not needed due to job update", AllocClientStatus.Running),
+                (alloc.DesiredStatus, alloc.DesiredDescription, alloc.ClientStatus)));
     }
 
     [Fact]
@@ -97,7 +106,9 @@ public sealed class LifecycleTests
         Assert.Equal("Ignore 1, Migrate 1", decision.Completed!.Counts());
         var placed = Assert.Single(decision.Plan!.Placed);
         var old = Assert.Single(decision.Plan.Updated);
-        Assert.Equal((UpdateReason.Migrate, "alloc is being migrated", placed.ID), (old.Reason, old.Allocation.DesiredDescription, old.Allocation.NextAllocation));
+        Assert.Equal(
+            (UpdateReason.Migrate, "alloc is being migrated", placed.ID),
+            (old.Reason, old.Allocation.DesiredDescription, old.Allocation.NextAllocation));
         Assert.Equal((marked.ID, "web.g[1]", "node-2"), (placed.PreviousAllocation, placed.Name, placed.NodeName));
         Assert.Equal("", marked.NextAllocation);
     }
@@ -217,5 +228,9 @@ public sealed class LifecycleTests
     private Allocation Mark(Allocation alloc) => _world.Put(alloc with { DesiredTransition = new DesiredTransition { Migrate = true } });
 
     private void Drain(int number) =>
-        _world.Put(_world.FindNode(Make.Node(number).ID)! with { DrainStrategy = new DrainStrategy(), SchedulingEligibility = NodeEligibility.Ineligible });
+        _world.Put(_world.FindNode(Make.Node(number).ID)! with
+        {
+            DrainStrategy = new DrainStrategy(),
+            SchedulingEligibility = NodeEligibility.Ineligible,
+        });
 }

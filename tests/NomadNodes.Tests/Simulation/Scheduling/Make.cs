@@ -16,7 +16,12 @@ internal static class Make
         NodeClass = nodeClass,
         Status = NodeStatus.Ready,
         SchedulingEligibility = NodeEligibility.Eligible,
-        Attributes = new Dictionary<string, string> { ["kernel.name"] = "linux", ["nomad.version"] = "2.0.6", ["unique.hostname"] = $"node-{number}" },
+        Attributes = new Dictionary<string, string>
+        {
+            ["kernel.name"] = "linux",
+            ["nomad.version"] = "2.0.6",
+            ["unique.hostname"] = $"node-{number}",
+        },
         Meta = new Dictionary<string, string> { ["rack"] = rack },
         Drivers = new Dictionary<string, DriverInfo> { ["mock_driver"] = new() { Detected = true, Healthy = true } },
         NodeResources = new NodeResources
@@ -65,18 +70,22 @@ internal static class Make
         ],
     };
 
-    public static Job WithGroup(this Job job, Func<TaskGroup, TaskGroup> change) => job with { TaskGroups = [change(job.TaskGroups![0]), .. job.TaskGroups.Skip(1)] };
+    public static Job WithGroup(this Job job, Func<TaskGroup, TaskGroup> change) =>
+        job with { TaskGroups = [change(job.TaskGroups![0]), .. job.TaskGroups.Skip(1)] };
 
-    public static Job WithTask(this Job job, Func<JobTask, JobTask> change) => job.WithGroup(group => group with { Tasks = [change(group.Tasks![0])] });
+    public static Job WithTask(this Job job, Func<JobTask, JobTask> change) =>
+        job.WithGroup(group => group with { Tasks = [change(group.Tasks![0])] });
 
-    public static Job WithResources(this Job job, Func<Resources, Resources> change) => job.WithTask(task => task with { Resources = change(task.Resources!) });
+    public static Job WithResources(this Job job, Func<Resources, Resources> change) =>
+        job.WithTask(task => task with { Resources = change(task.Resources!) });
 
     public static Job WithConstraint(this Job job, string left, string operand, string right = "") =>
         job with { Constraints = [.. job.Constraints ?? [], new Constraint { LTarget = left, Operand = operand, RTarget = right }] };
 
     private static ReschedulePolicy? PolicyOf(string type) => type switch
     {
-        JobType.Service => new ReschedulePolicy { Delay = 30 * Second, DelayFunction = "exponential", MaxDelay = 3600 * Second, Unlimited = true },
+        JobType.Service =>
+            new ReschedulePolicy { Delay = 30 * Second, DelayFunction = "exponential", MaxDelay = 3600 * Second, Unlimited = true },
         JobType.Batch => new ReschedulePolicy { Attempts = 1, Interval = 86_400 * Second, Delay = 5 * Second, DelayFunction = "constant" },
         _ => null,
     };

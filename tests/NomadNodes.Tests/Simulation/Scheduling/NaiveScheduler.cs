@@ -31,7 +31,10 @@ internal sealed class NaiveScheduler(IReadOnlyCollection<Node> nodes, IEnumerabl
             return false;
         }
 
-        if (!job.Datacenters!.Any(glob => glob == node.Datacenter || glob == "*" || (glob.EndsWith('*') && node.Datacenter.StartsWith(glob[..^1], StringComparison.Ordinal))))
+        if (!job.Datacenters!.Any(glob =>
+            glob == node.Datacenter
+            || glob == "*"
+            || (glob.EndsWith('*') && node.Datacenter.StartsWith(glob[..^1], StringComparison.Ordinal))))
         {
             return false;
         }
@@ -42,7 +45,9 @@ internal sealed class NaiveScheduler(IReadOnlyCollection<Node> nodes, IEnumerabl
     private bool Holds(Constraint constraint, Node node, TaskGroup group) => constraint.Operand switch
     {
         "distinct_hosts" => !_allocs.Exists(alloc => alloc.JobID == job.ID && alloc.NodeID == node.ID && Lives(alloc)),
-        "distinct_property" => Value(constraint.LTarget, node) is { } value && CountOn(other => Value(constraint.LTarget, other) == value) < int.Parse(constraint.RTarget, CultureInfo.InvariantCulture),
+        "distinct_property" =>
+            Value(constraint.LTarget, node) is { } value
+            && CountOn(other => Value(constraint.LTarget, other) == value) < int.Parse(constraint.RTarget, CultureInfo.InvariantCulture),
         "=" => Value(constraint.LTarget, node) == constraint.RTarget,
         "!=" => Value(constraint.LTarget, node) != constraint.RTarget,
         "is_set" => Value(constraint.LTarget, node) is not null,
@@ -59,9 +64,11 @@ internal sealed class NaiveScheduler(IReadOnlyCollection<Node> nodes, IEnumerabl
 
     /// <summary>Counts what the job has on the nodes that match.</summary>
     private int CountOn(Func<Node, bool> matches) =>
-        _allocs.Count(alloc => alloc.JobID == job.ID && Lives(alloc) && nodes.FirstOrDefault(node => node.ID == alloc.NodeID) is { } node && matches(node));
+        _allocs.Count(alloc =>
+            alloc.JobID == job.ID && Lives(alloc) && nodes.FirstOrDefault(node => node.ID == alloc.NodeID) is { } node && matches(node));
 
-    private static bool Lives(Allocation alloc) => alloc.DesiredStatus == "run" && alloc.ClientStatus is "pending" or "running" or "unknown";
+    private static bool Lives(Allocation alloc) =>
+        alloc.DesiredStatus == "run" && alloc.ClientStatus is "pending" or "running" or "unknown";
 
     private static bool HoldsRoom(Allocation alloc) => alloc.ClientStatus is "pending" or "running" or "unknown";
 
@@ -83,7 +90,8 @@ internal sealed class NaiveScheduler(IReadOnlyCollection<Node> nodes, IEnumerabl
     private double Score(Node node, TaskGroup group)
     {
         var scores = new List<double> { Binpack(node, group) };
-        var others = _allocs.Count(alloc => alloc.JobID == job.ID && alloc.TaskGroup == group.Name && alloc.NodeID == node.ID && Lives(alloc));
+        var others =
+            _allocs.Count(alloc => alloc.JobID == job.ID && alloc.TaskGroup == group.Name && alloc.NodeID == node.ID && Lives(alloc));
         if (others > 0)
         {
             scores.Add(-(others + 1.0) / group.Count);
@@ -92,7 +100,9 @@ internal sealed class NaiveScheduler(IReadOnlyCollection<Node> nodes, IEnumerabl
         var affinities = (job.Affinities ?? []).Concat(group.Affinities ?? []).ToList();
         if (affinities.Count > 0)
         {
-            scores.Add(affinities.Where(one => Value(one.LTarget, node) == one.RTarget).Sum(one => one.Weight) / (double)affinities.Sum(one => Math.Abs(one.Weight)));
+            scores.Add(
+                affinities.Where(one => Value(one.LTarget, node) == one.RTarget).Sum(one => one.Weight)
+                    / (double)affinities.Sum(one => Math.Abs(one.Weight)));
         }
 
         scores.AddRange((job.Spreads ?? []).Select(spread => Spread(spread, node, group)));
@@ -102,8 +112,12 @@ internal sealed class NaiveScheduler(IReadOnlyCollection<Node> nodes, IEnumerabl
     private double Binpack(Node node, TaskGroup group)
     {
         var (cpu, memory, _) = Used(node);
-        var f1 = 1 - (double)(cpu + group.Tasks!.Sum(task => task.Resources!.CPU)) / (node.NodeResources!.Cpu.CpuShares - node.ReservedResources!.Cpu.CpuShares);
-        var f2 = 1 - (double)(memory + group.Tasks!.Sum(task => task.Resources!.MemoryMB)) / (node.NodeResources.Memory.MemoryMB - node.ReservedResources.Memory.MemoryMB);
+        var f1 = 1
+            - (double)(cpu + group.Tasks!.Sum(task => task.Resources!.CPU))
+                / (node.NodeResources!.Cpu.CpuShares - node.ReservedResources!.Cpu.CpuShares);
+        var f2 = 1
+            - (double)(memory + group.Tasks!.Sum(task => task.Resources!.MemoryMB))
+                / (node.NodeResources.Memory.MemoryMB - node.ReservedResources.Memory.MemoryMB);
         var sum = Math.Pow(10, f1) + Math.Pow(10, f2);
         return Math.Min(18, Math.Max(0, spreads ? sum - 2 : 20 - sum)) / 18;
     }
@@ -127,7 +141,8 @@ internal sealed class NaiveScheduler(IReadOnlyCollection<Node> nodes, IEnumerabl
                 : used.Max() > there ? (used.Max() - there) / (double)there : -1;
         }
 
-        var percent = spread.SpreadTarget.FirstOrDefault(target => target.Value == here)?.Percent ?? 100 - spread.SpreadTarget.Sum(target => target.Percent);
+        var percent = spread.SpreadTarget.FirstOrDefault(target => target.Value == here)?.Percent
+            ?? 100 - spread.SpreadTarget.Sum(target => target.Percent);
         var desired = percent / 100.0 * group.Count;
         return desired == 0 ? -1 : (desired - there - 1) / desired;
     }

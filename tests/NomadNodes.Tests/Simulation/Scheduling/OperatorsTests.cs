@@ -106,7 +106,12 @@ public sealed class OperatorsTests
     [InlineData(NodeStatus.Ready, NodeEligibility.Eligible, true, false)]
     public void IsCandidate_NeedsAUsableNode(string status, string eligibility, bool drains, bool isCandidate)
     {
-        var node = Make.Node(1) with { Status = status, SchedulingEligibility = eligibility, DrainStrategy = drains ? new DrainStrategy() : null };
+        var node = Make.Node(1) with
+        {
+            Status = status,
+            SchedulingEligibility = eligibility,
+            DrainStrategy = drains ? new DrainStrategy() : null,
+        };
 
         Assert.Equal(isCandidate, CandidateNodes.IsCandidate(Make.Job(), node));
     }
@@ -118,6 +123,8 @@ public sealed class OperatorsTests
     [InlineData("default", "all", false)]
     public void IsCandidate_NeedsTheJobsPool(string jobPool, string nodePool, bool isCandidate)
     {
-        Assert.Equal(isCandidate, CandidateNodes.IsCandidate(Make.Job() with { NodePool = jobPool }, Make.Node(1) with { NodePool = nodePool }));
+        Assert.Equal(
+            isCandidate,
+            CandidateNodes.IsCandidate(Make.Job() with { NodePool = jobPool }, Make.Node(1) with { NodePool = nodePool }));
     }
 }

@@ -24,7 +24,9 @@ public sealed class PlacementTests
         Assert.Null(completed.FailedTGAllocs);
         var alloc = Assert.Single(decision.Plan!.Placed);
         Assert.Equal(("web.g[0]", node.ID, "node-1", completed.ID), (alloc.Name, alloc.NodeID, alloc.NodeName, alloc.EvalID));
-        Assert.Equal((AllocDesiredStatus.Run, AllocClientStatus.Pending, "key", ""), (alloc.DesiredStatus, alloc.ClientStatus, alloc.SigningKeyID, alloc.DeploymentID));
+        Assert.Equal(
+            (AllocDesiredStatus.Run, AllocClientStatus.Pending, "key", ""),
+            (alloc.DesiredStatus, alloc.ClientStatus, alloc.SigningKeyID, alloc.DeploymentID));
         Assert.Same(job, alloc.Job);
     }
 
@@ -35,7 +37,9 @@ public sealed class PlacementTests
 
         var metrics = _world.Run(_world.Put(Make.Job())).Plan!.Placed[0].Metrics!;
 
-        Assert.Equal((1, 0, 1, "default", 0), (metrics.NodesEvaluated, metrics.NodesFiltered, metrics.NodesInPool, metrics.NodePool, metrics.NodesExhausted));
+        Assert.Equal(
+            (1, 0, 1, "default", 0),
+            (metrics.NodesEvaluated, metrics.NodesFiltered, metrics.NodesInPool, metrics.NodePool, metrics.NodesExhausted));
         Assert.Equal(1, Assert.Single(metrics.NodesAvailable!, entry => entry.Key == "dc1").Value);
         Assert.Null(metrics.ClassFiltered);
         Assert.Null(metrics.ConstraintFiltered);
@@ -55,7 +59,9 @@ public sealed class PlacementTests
 
         Assert.Equal(["web.g[0]", "web.g[1]"], placed.Select(alloc => alloc.Name));
         var score = placed[1].Metrics!.ScoreMetaData![0];
-        Assert.Equal((0.08212971035679988, -1.0, -0.4589351448216001), (score.Scores!["binpack"], score.Scores["job-anti-affinity"], score.NormScore));
+        Assert.Equal(
+            (0.08212971035679988, -1.0, -0.4589351448216001),
+            (score.Scores!["binpack"], score.Scores["job-anti-affinity"], score.NormScore));
     }
 
     [Fact]
@@ -65,7 +71,8 @@ public sealed class PlacementTests
         _world.Run(_world.Put(Make.Job("first").WithResources(_ => new Resources { CPU = 1000, MemoryMB = 2048 })));
         _world.Put(Make.Node(2));
 
-        var alloc = _world.Run(_world.Put(Make.Job("second").WithResources(_ => new Resources { CPU = 500, MemoryMB = 512 }))).Plan!.Placed[0];
+        var alloc =
+            _world.Run(_world.Put(Make.Job("second").WithResources(_ => new Resources { CPU = 500, MemoryMB = 512 }))).Plan!.Placed[0];
 
         Assert.Equal(fuller.ID, alloc.NodeID);
         Assert.Equal([0.6176349612827354, 0.21870340677751562], alloc.Metrics!.ScoreMetaData!.Select(score => score.NormScore));
@@ -94,7 +101,12 @@ public sealed class PlacementTests
         Assert.Equal(new Resources { CPU = 100, MemoryMB = 64, MemoryMaxMB = 64, DiskMB = 150 }, alloc.Resources);
         Assert.Equal(new Resources { DiskMB = 150 }, alloc.SharedResources);
         Assert.Equal(new Resources { CPU = 100, MemoryMB = 64 }, alloc.TaskResources!["t"]);
-        Assert.Equal((100, 64, 0), (alloc.AllocatedResources!.Tasks!["t"].Cpu.CpuShares, alloc.AllocatedResources.Tasks["t"].Memory.MemoryMB, alloc.AllocatedResources.Tasks["t"].Memory.MemoryMaxMB));
+        Assert.Equal(
+            (100, 64, 0),
+            (
+                alloc.AllocatedResources!.Tasks!["t"].Cpu.CpuShares,
+                alloc.AllocatedResources.Tasks["t"].Memory.MemoryMB,
+                alloc.AllocatedResources.Tasks["t"].Memory.MemoryMaxMB));
         Assert.Null(alloc.AllocatedResources.Tasks["t"].Cpu.ReservedCores);
         Assert.Null(alloc.AllocatedResources.TaskLifecycles!["t"]);
         Assert.Equal(150, alloc.AllocatedResources.Shared.DiskMB);
@@ -111,8 +123,12 @@ public sealed class PlacementTests
         Assert.Null(decision.Plan);
         var blocked = Assert.Single(decision.CreatedEvals);
         var completed = decision.Completed!;
-        Assert.Equal((EvalStatus.Blocked, "queued-allocs", "created to place remaining allocations"), (blocked.Status, blocked.TriggeredBy, blocked.StatusDescription));
-        Assert.Equal((completed.ID, job.JobModifyIndex, _world.Index), (blocked.PreviousEval, blocked.JobModifyIndex, blocked.SnapshotIndex));
+        Assert.Equal(
+            (EvalStatus.Blocked, "queued-allocs", "created to place remaining allocations"),
+            (blocked.Status, blocked.TriggeredBy, blocked.StatusDescription));
+        Assert.Equal(
+            (completed.ID, job.JobModifyIndex, _world.Index),
+            (blocked.PreviousEval, blocked.JobModifyIndex, blocked.SnapshotIndex));
         Assert.Null(blocked.ClassEligibility);
         Assert.False(blocked.EscapedComputedClass);
         Assert.Equal((blocked.ID, 1L, "Place 1"), (completed.BlockedEval, completed.QueuedAllocations!["g"], completed.Counts()));
@@ -130,7 +146,9 @@ public sealed class PlacementTests
     public void Process_TellsWhatIsExhausted(long cpu, long memory, long disk, string dimension, long exhaustedCpu, long exhaustedMemory)
     {
         var node = _world.Put(Make.Node(1));
-        var job = Make.Job().WithResources(_ => new Resources { CPU = cpu, MemoryMB = memory }).WithGroup(group => group with { EphemeralDisk = new EphemeralDisk { SizeMB = disk } });
+        var job = Make.Job()
+            .WithResources(_ => new Resources { CPU = cpu, MemoryMB = memory })
+            .WithGroup(group => group with { EphemeralDisk = new EphemeralDisk { SizeMB = disk } });
 
         var decision = _world.Run(_world.Put(job));
 
@@ -178,7 +196,9 @@ public sealed class PlacementTests
 
         var metrics = decision.Completed!.FailedTGAllocs!["g"];
         Assert.Equal((2, 2), (metrics.NodesEvaluated, metrics.NodesFiltered));
-        Assert.Equal(new Dictionary<string, long> { ["${meta.rack} = r2"] = 1, ["computed class ineligible"] = 1 }, metrics.ConstraintFiltered);
+        Assert.Equal(
+            new Dictionary<string, long> { ["${meta.rack} = r2"] = 1, ["computed class ineligible"] = 1 },
+            metrics.ConstraintFiltered);
         Assert.Equal(new Dictionary<string, long> { ["linux-64bit"] = 2 }, metrics.ClassFiltered);
         Assert.Equal(new Dictionary<string, bool> { [node.ComputedClass] = false }, decision.CreatedEvals[0].ClassEligibility);
     }
@@ -193,7 +213,9 @@ public sealed class PlacementTests
 
         var decision = _world.Run(_world.Put(Make.Job().WithConstraint("${node.unique.name}", "=", "node-9")));
 
-        Assert.Equal(new Dictionary<string, long> { ["${node.unique.name} = node-9"] = 3 }, decision.Completed!.FailedTGAllocs!["g"].ConstraintFiltered);
+        Assert.Equal(
+            new Dictionary<string, long> { ["${node.unique.name} = node-9"] = 3 },
+            decision.Completed!.FailedTGAllocs!["g"].ConstraintFiltered);
         Assert.True(decision.CreatedEvals[0].EscapedComputedClass);
         Assert.Null(decision.CreatedEvals[0].ClassEligibility);
     }

@@ -37,12 +37,30 @@ internal sealed class RandomFleet(int seed)
             Datacenters = SeededRandom(0.5) ? ["*"] : [Pick("dc1", "dc2", "eu-*")],
             NodePool = Pick("default", "default", "gpu", "all"),
             Constraints = SeededRandom(0.5) ? [Constraint()] : null,
-            Affinities = SeededRandom(0.3) ? [new Affinity { LTarget = "${meta.rack}", Operand = "=", RTarget = $"r{_random.Next(4)}", Weight = Pick(-50, 30, 100) }] : null,
-            Spreads = SeededRandom(0.4) ? [new Spread { Attribute = "${meta.rack}", Weight = 100, SpreadTarget = SeededRandom(0.5) ? null : [new SpreadTarget { Value = "r0", Percent = 60 }, new SpreadTarget { Value = "r1", Percent = 30 }] }] : null,
+            Affinities = SeededRandom(0.3)
+                ? [new Affinity { LTarget = "${meta.rack}", Operand = "=", RTarget = $"r{_random.Next(4)}", Weight = Pick(-50, 30, 100) }]
+                : null,
+            Spreads = SeededRandom(0.4)
+                ?
+                [
+                    new Spread
+                    {
+                        Attribute = "${meta.rack}",
+                        Weight = 100,
+                        SpreadTarget = SeededRandom(0.5)
+                            ? null
+                            : [new SpreadTarget { Value = "r0", Percent = 60 }, new SpreadTarget { Value = "r1", Percent = 30 }],
+                    },
+                ]
+                : null,
         };
         return job
             .WithResources(_ => new Resources { CPU = 50 * _random.Next(1, 12), MemoryMB = 32 * _random.Next(1, 20) })
-            .WithGroup(group => group with { EphemeralDisk = new EphemeralDisk { SizeMB = 100 * _random.Next(1, 9) }, Constraints = SeededRandom(0.3) ? [Constraint()] : null });
+            .WithGroup(group => group with
+            {
+                EphemeralDisk = new EphemeralDisk { SizeMB = 100 * _random.Next(1, 9) },
+                Constraints = SeededRandom(0.3) ? [Constraint()] : null,
+            });
     }
 
     public bool SeededRandom(double probability) => _random.NextDouble() < probability;

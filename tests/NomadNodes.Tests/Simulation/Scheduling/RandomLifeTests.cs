@@ -37,7 +37,10 @@ public sealed class RandomLifeTests
                 life.Step();
             }
 
-            return string.Join('\n', life.World.Allocs.Select(alloc => $"{alloc.ID} {alloc.Name} {alloc.NodeID} {alloc.DesiredStatus} {alloc.ClientStatus} {alloc.NextAllocation}"));
+            return string.Join(
+                '\n',
+                life.World.Allocs.Select(alloc =>
+                    $"{alloc.ID} {alloc.Name} {alloc.NodeID} {alloc.DesiredStatus} {alloc.ClientStatus} {alloc.NextAllocation}"));
         }
 
         Assert.Equal(Story(), Story());
@@ -91,7 +94,11 @@ public sealed class RandomLifeTests
                     World.Put(node with { Status = _fleet.Pick(NodeStatus.Ready, NodeStatus.Down, NodeStatus.Disconnected) });
                     break;
                 case 1:
-                    World.Put(node with { SchedulingEligibility = _fleet.Pick(NodeEligibility.Eligible, NodeEligibility.Ineligible), DrainStrategy = null });
+                    World.Put(node with
+                    {
+                        SchedulingEligibility = _fleet.Pick(NodeEligibility.Eligible, NodeEligibility.Ineligible),
+                        DrainStrategy = null,
+                    });
                     break;
                 case 2:
                     World.Put(node with { SchedulingEligibility = NodeEligibility.Ineligible, DrainStrategy = new DrainStrategy() });
@@ -113,7 +120,11 @@ public sealed class RandomLifeTests
                 default:
                     if (World.Live is { Count: > 0 } live)
                     {
-                        World.Put(live[_fleet.Random.Next(live.Count)] with { ClientStatus = AllocClientStatus.Failed, ModifyTime = World.Now.ToUnixNanoseconds() });
+                        World.Put(live[_fleet.Random.Next(live.Count)] with
+                        {
+                            ClientStatus = AllocClientStatus.Failed,
+                            ModifyTime = World.Now.ToUnixNanoseconds(),
+                        });
                     }
 
                     break;
@@ -153,8 +164,14 @@ public sealed class RandomLifeTests
                 return;
             }
 
-            var ended = decision.Plan!.Updated.Where(update => update.Allocation.IsServerTerminal).Select(update => update.Allocation.ID).ToHashSet();
-            var held = World.AllocsOnNode(node.ID).Where(alloc => !alloc.IsClientTerminal && !ended.Contains(alloc.ID)).Select(alloc => alloc.Resources!).ToList();
+            var ended = decision.Plan!.Updated
+                .Where(update => update.Allocation.IsServerTerminal)
+                .Select(update => update.Allocation.ID)
+                .ToHashSet();
+            var held = World.AllocsOnNode(node.ID)
+                .Where(alloc => !alloc.IsClientTerminal && !ended.Contains(alloc.ID))
+                .Select(alloc => alloc.Resources!)
+                .ToList();
             Assert.InRange(held.Sum(one => one.CPU), 0, node.NodeResources!.Cpu.CpuShares - node.ReservedResources!.Cpu.CpuShares);
             Assert.InRange(held.Sum(one => one.MemoryMB), 0, node.NodeResources.Memory.MemoryMB - node.ReservedResources.Memory.MemoryMB);
             Assert.InRange(held.Sum(one => one.DiskMB), 0, node.NodeResources.Disk.DiskMB - node.ReservedResources.Disk.DiskMB);
@@ -173,13 +190,18 @@ public sealed class RandomLifeTests
         {
             var group = job.TaskGroups![0];
             var own = World.AllocsOfJob("default", job.ID).ToList();
-            var filling = own.Where(alloc => !alloc.IsServerTerminal && (!alloc.IsClientTerminal || (alloc.ClientStatus == AllocClientStatus.Failed && IsCurrentOrService(alloc, job)))).ToList();
+            var filling = own
+                .Where(alloc =>
+                    !alloc.IsServerTerminal
+                    && (!alloc.IsClientTerminal || (alloc.ClientStatus == AllocClientStatus.Failed && IsCurrentOrService(alloc, job))))
+                .ToList();
             var queued = decision.Completed!.QueuedAllocations!["g"];
             Assert.Equal(filling.Count, filling.Select(alloc => alloc.Name).Distinct().Count());
             Assert.True(filling.Count <= group.Count, $"{filling.Count} of {group.Count}");
             Assert.True(filling.Count + queued >= group.Count, $"{filling.Count} and {queued} of {group.Count}");
         }
 
-        private static bool IsCurrentOrService(Allocation alloc, Job job) => job.Type == JobType.Service || alloc.Job!.Version == job.Version;
+        private static bool IsCurrentOrService(Allocation alloc, Job job) =>
+            job.Type == JobType.Service || alloc.Job!.Version == job.Version;
     }
 }

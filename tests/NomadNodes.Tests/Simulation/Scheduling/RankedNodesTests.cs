@@ -17,7 +17,11 @@ public sealed class RankedNodesTests
 
     public RankedNodesTests()
     {
-        _nodes = [.. Enumerable.Range(0, 1_000).Select(i => new PlacementNode(Make.Node(i, rack: $"r{i % Racks}"), () => new NodeUsage(), _changes))];
+        _nodes =
+        [
+            .. Enumerable.Range(0, 1_000)
+                .Select(i => new PlacementNode(Make.Node(i, rack: $"r{i % Racks}"), () => new NodeUsage(), _changes)),
+        ];
         _ranked = Rank("${meta.rack}");
         _scored.Clear();
     }

@@ -21,9 +21,13 @@ public sealed class ReschedulingTests
             (EvalStatus.Pending, "alloc-reschedule", "created for delayed rescheduling", decision.Completed!.ID, job.ModifyIndex),
             (followUp.Status, followUp.TriggeredBy, followUp.StatusDescription, followUp.PreviousEval, followUp.JobModifyIndex));
         Assert.Equal(_world.Now.AddNanoseconds(30 * Make.Second), followUp.WaitUntil);
-        Assert.Equal((followUp.ID, "Ignore 1, RescheduleLater 1", 0L), (decision.Completed!.NextEval, decision.Completed.Counts(), decision.Completed!.QueuedAllocations!["g"]));
+        Assert.Equal(
+            (followUp.ID, "Ignore 1, RescheduleLater 1", 0L),
+            (decision.Completed!.NextEval, decision.Completed.Counts(), decision.Completed!.QueuedAllocations!["g"]));
         var update = Assert.Single(decision.Plan!.Updated);
-        Assert.Equal((UpdateReason.FollowUp, followUp.ID, AllocDesiredStatus.Run), (update.Reason, update.Allocation.FollowupEvalID, update.Allocation.DesiredStatus));
+        Assert.Equal(
+            (UpdateReason.FollowUp, followUp.ID, AllocDesiredStatus.Run),
+            (update.Reason, update.Allocation.FollowupEvalID, update.Allocation.DesiredStatus));
     }
 
     [Fact]
@@ -55,7 +59,9 @@ public sealed class ReschedulingTests
         Assert.Equal(("node-2", old.ID), (placed.NodeName, placed.PreviousAllocation));
         var past = Assert.Single(placed.RescheduleTracker!.Events!);
         Assert.Equal((old.ID, old.NodeID, 30 * Make.Second), (past.PrevAllocID, past.PrevNodeID, past.Delay));
-        Assert.Contains(placed.Metrics!.ScoreMetaData!, score => score.NodeID == old.NodeID && score.Scores!["node-reschedule-penalty"] == -1);
+        Assert.Contains(
+            placed.Metrics!.ScoreMetaData!,
+            score => score.NodeID == old.NodeID && score.Scores!["node-reschedule-penalty"] == -1);
     }
 
     [Fact]
@@ -105,7 +111,13 @@ public sealed class ReschedulingTests
     [InlineData("fibonacci", 4, 150)]
     public void Delay_GrowsByItsFunction_UpToTheLongest(string function, int before, long seconds)
     {
-        var policy = new ReschedulePolicy { Delay = 30 * Make.Second, DelayFunction = function, MaxDelay = 300 * Make.Second, Unlimited = true };
+        var policy = new ReschedulePolicy
+        {
+            Delay = 30 * Make.Second,
+            DelayFunction = function,
+            MaxDelay = 300 * Make.Second,
+            Unlimited = true,
+        };
         var alloc = new Allocation();
         for (var i = 0; i < before; i++)
         {
@@ -133,7 +145,13 @@ public sealed class ReschedulingTests
     [Fact]
     public void Delay_StartsAgain_IfTheAllocRanForLong()
     {
-        var policy = new ReschedulePolicy { Delay = 30 * Make.Second, DelayFunction = "exponential", MaxDelay = 50 * Make.Second, Unlimited = true };
+        var policy = new ReschedulePolicy
+        {
+            Delay = 30 * Make.Second,
+            DelayFunction = "exponential",
+            MaxDelay = 50 * Make.Second,
+            Unlimited = true,
+        };
         var alloc = new Allocation { RescheduleTracker = Rescheduling.Track(new Allocation(), policy, 0) };
 
         Assert.Equal(50 * Make.Second, Rescheduling.Delay(alloc, policy, failedAt: 50 * Make.Second));

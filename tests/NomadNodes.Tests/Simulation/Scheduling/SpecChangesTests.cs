@@ -62,5 +62,6 @@ public sealed class SpecChangesTests
         Assert.False(SpecChanges.NeedReplacement(before, after, "g"));
     }
 
-    private static AnyValue Map(params (string Name, object? Value)[] members) => new(members.ToDictionary(member => member.Name, member => member.Value));
+    private static AnyValue Map(params (string Name, object? Value)[] members) =>
+        new(members.ToDictionary(member => member.Name, member => member.Value));
 }

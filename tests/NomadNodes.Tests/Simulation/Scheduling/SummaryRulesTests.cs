@@ -18,12 +18,20 @@ public sealed class SummaryRulesTests
     public void Changed_MovesOne_IfTheStatusChanges()
     {
         var starting = new TaskGroupSummary { Starting = 1 };
-        Assert.Equal(new TaskGroupSummary { Running = 1 }, SummaryRules.Changed(starting, AllocClientStatus.Pending, AllocClientStatus.Running));
-        Assert.Equal(new TaskGroupSummary { Failed = 1 }, SummaryRules.Changed(starting, AllocClientStatus.Pending, AllocClientStatus.Failed));
+        Assert.Equal(
+            new TaskGroupSummary { Running = 1 },
+            SummaryRules.Changed(starting, AllocClientStatus.Pending, AllocClientStatus.Running));
+        Assert.Equal(
+            new TaskGroupSummary { Failed = 1 },
+            SummaryRules.Changed(starting, AllocClientStatus.Pending, AllocClientStatus.Failed));
         var running = new TaskGroupSummary { Running = 1 };
-        Assert.Equal(new TaskGroupSummary { Complete = 1 }, SummaryRules.Changed(running, AllocClientStatus.Running, AllocClientStatus.Complete));
+        Assert.Equal(
+            new TaskGroupSummary { Complete = 1 },
+            SummaryRules.Changed(running, AllocClientStatus.Running, AllocClientStatus.Complete));
         Assert.Equal(new TaskGroupSummary { Lost = 1 }, SummaryRules.Changed(running, AllocClientStatus.Running, AllocClientStatus.Lost));
-        Assert.Equal(new TaskGroupSummary { Unknown = 1 }, SummaryRules.Changed(running, AllocClientStatus.Running, AllocClientStatus.Unknown));
+        Assert.Equal(
+            new TaskGroupSummary { Unknown = 1 },
+            SummaryRules.Changed(running, AllocClientStatus.Running, AllocClientStatus.Unknown));
         var unknown = new TaskGroupSummary { Unknown = 1 };
         Assert.Equal(running, SummaryRules.Changed(unknown, AllocClientStatus.Unknown, AllocClientStatus.Running));
     }
@@ -39,7 +47,9 @@ public sealed class SummaryRulesTests
 
     [Fact]
     public void Changed_NeverGoesBelowZero_IfTheCountWasLost() =>
-        Assert.Equal(new TaskGroupSummary { Complete = 1 }, SummaryRules.Changed(new TaskGroupSummary(), AllocClientStatus.Running, AllocClientStatus.Complete));
+        Assert.Equal(
+            new TaskGroupSummary { Complete = 1 },
+            SummaryRules.Changed(new TaskGroupSummary(), AllocClientStatus.Running, AllocClientStatus.Complete));
 
     [Fact]
     public void Changed_SameCounts_IfTheStatusStays()

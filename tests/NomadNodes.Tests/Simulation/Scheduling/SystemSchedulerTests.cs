@@ -50,7 +50,10 @@ public sealed class SystemSchedulerTests
         Assert.Null(_world.Run(job).Plan);
 
         var deployment = _world.Deployments[^1];
-        _world.Put(deployment with { TaskGroups = new Dictionary<string, DeploymentState> { ["g"] = deployment.TaskGroups!["g"] with { Promoted = true } } });
+        _world.Put(deployment with
+        {
+            TaskGroups = new Dictionary<string, DeploymentState> { ["g"] = deployment.TaskGroups!["g"] with { Promoted = true } },
+        });
         Assert.Equal(3UL, Updates(_world.Run(job)).DestructiveUpdate);
     }
 
@@ -90,7 +93,9 @@ public sealed class SystemSchedulerTests
         Assert.Empty(decision.CreatedEvals);
         Assert.Empty(decision.Completed!.PlanAnnotations!.DesiredTGUpdates!);
         Assert.Equal(0, decision.Completed.QueuedAllocations!["g"]);
-        Assert.Equal((UpdateReason.Lost, AllocClientStatus.Lost), (decision.Plan!.Updated[0].Reason, decision.Plan.Updated[0].Allocation.ClientStatus));
+        Assert.Equal(
+            (UpdateReason.Lost, AllocClientStatus.Lost),
+            (decision.Plan!.Updated[0].Reason, decision.Plan.Updated[0].Allocation.ClientStatus));
         Assert.Empty(decision.Plan.Placed);
     }
 
@@ -128,7 +133,9 @@ public sealed class SystemSchedulerTests
 
         Assert.Equal(old.ID, Assert.Single(plan.Placed).PreviousAllocation);
         var linked = Assert.Single(plan.Updated);
-        Assert.Equal((UpdateReason.Linked, plan.Placed[0].ID, false), (linked.Reason, linked.Allocation.NextAllocation, linked.MovesAllocModifyIndex));
+        Assert.Equal(
+            (UpdateReason.Linked, plan.Placed[0].ID, false),
+            (linked.Reason, linked.Allocation.NextAllocation, linked.MovesAllocModifyIndex));
     }
 
     [Fact]

@@ -43,7 +43,8 @@ internal sealed class World : ISchedulerState
 
     public Job? FindJob(string @namespace, string id) => _jobs.GetValueOrDefault(id);
 
-    public IReadOnlyList<Allocation> AllocsOfJob(string @namespace, string jobId) => [.. _allocs.Values.Where(alloc => alloc.JobID == jobId)];
+    public IReadOnlyList<Allocation> AllocsOfJob(string @namespace, string jobId) =>
+        [.. _allocs.Values.Where(alloc => alloc.JobID == jobId)];
 
     public IReadOnlyList<Allocation> AllocsOnNode(string nodeId) => [.. _allocs.Values.Where(alloc => alloc.NodeID == nodeId)];
 
@@ -127,7 +128,11 @@ internal sealed class World : ISchedulerState
         {
             if (alloc is { DesiredStatus: AllocDesiredStatus.Run, ClientStatus: AllocClientStatus.Pending })
             {
-                Put(alloc with { ClientStatus = AllocClientStatus.Running, DeploymentStatus = (alloc.DeploymentStatus ?? new AllocDeploymentStatus()) with { Healthy = true } });
+                Put(alloc with
+                {
+                    ClientStatus = AllocClientStatus.Running,
+                    DeploymentStatus = (alloc.DeploymentStatus ?? new AllocDeploymentStatus()) with { Healthy = true },
+                });
             }
             else if (alloc is { IsServerTerminal: true, IsClientTerminal: false })
             {
@@ -153,7 +158,11 @@ internal sealed class World : ISchedulerState
         Index++;
         foreach (var update in plan.Updated)
         {
-            Put(update.Allocation with { ModifyIndex = Index, AllocModifyIndex = update.MovesAllocModifyIndex ? Index : update.Allocation.AllocModifyIndex });
+            Put(update.Allocation with
+            {
+                ModifyIndex = Index,
+                AllocModifyIndex = update.MovesAllocModifyIndex ? Index : update.Allocation.AllocModifyIndex,
+            });
         }
 
         foreach (var placed in plan.Placed)

@@ -38,6 +38,8 @@ public sealed class EventLineTests
     {
         var second = Batch.Line.Events[1];
 
-        Assert.Equal($$"""{"Index":7,"Events":[{{Second}},{{Second}}]}""" + "\n", new ReadOnlyMemory<byte>(EventLine.Join(7, [second, second])).Text());
+        Assert.Equal(
+            $$"""{"Index":7,"Events":[{{Second}},{{Second}}]}""" + "\n",
+            new ReadOnlyMemory<byte>(EventLine.Join(7, [second, second])).Text());
     }
 }

@@ -158,7 +158,8 @@ public sealed class EventLogTests : IDisposable
 
     public void Dispose() => _log.Dispose();
 
-    private static async Task<EventBatch?> NextAsync(EventFollower follower) => await follower.NextAsync().AsTask().WaitAsync(Watch.TooLong);
+    private static async Task<EventBatch?> NextAsync(EventFollower follower) =>
+        await follower.NextAsync().AsTask().WaitAsync(Watch.TooLong);
 
     private static async Task<List<ulong>> TakeAsync(EventFollower follower, int count)
     {

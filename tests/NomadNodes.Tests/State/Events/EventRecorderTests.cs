@@ -71,7 +71,8 @@ public sealed class EventRecorderTests
 
         var batch = Assert.Single(_write.Events.ToBatches());
         var shown = Schemas.Nodes.RowOf(node).Full.Text();
-        var head = $$"""{"Index":8,"Events":[{"Topic":"Node","Type":"NodeDrain","Key":"{{node.ID}}","Namespace":"","FilterKeys":null,"Index":8,""";
+        var head =
+            $$"""{"Index":8,"Events":[{"Topic":"Node","Type":"NodeDrain","Key":"{{node.ID}}","Namespace":"","FilterKeys":null,"Index":8,""";
         Assert.Equal($$$"""{{{head}}}"Payload":{"Node":{{{shown}}}}}]}""" + "\n", batch.Line.Whole.Text());
         Assert.Contains("\"Drain\":true", shown, StringComparison.Ordinal);
         Assert.DoesNotContain("secret\"", shown, StringComparison.Ordinal);

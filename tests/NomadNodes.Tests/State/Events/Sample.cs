@@ -7,7 +7,8 @@ namespace NomadNodes.Tests.State;
 internal static class Sample
 {
     internal static ClusterEvent Event(
-        ulong index, string topic = "NodePool", string key = "dev", string inNamespace = "", params IReadOnlyList<string> filterKeys) => new()
+        ulong index, string topic = "NodePool", string key = "dev", string inNamespace = "", params IReadOnlyList<string> filterKeys) =>
+        new()
         {
             Topic = topic,
             Type = "Type",

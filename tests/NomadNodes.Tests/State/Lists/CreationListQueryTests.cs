@@ -62,7 +62,20 @@ public sealed class CreationListQueryTests : IAsyncLifetime
     [MemberData(nameof(Requests))]
     public void Pages_AreThoseMadeTheLongWay(string ns, string prefix, bool reverse, int perPage)
     {
-        foreach (var token in new[] { "", "60.", "60.7", "99", "x.y", "0", "007.1", $"60.{_all[0].ID}", _all[50].ID, Token(_all[60]), Token(_all[300]) })
+        foreach (var token in new[]
+        {
+            "",
+            "60.",
+            "60.7",
+            "99",
+            "x.y",
+            "0",
+            "007.1",
+            $"60.{_all[0].ID}",
+            _all[50].ID,
+            Token(_all[60]),
+            Token(_all[300]),
+        })
         {
             foreach (var filter in new[] { "", "TaskGroup == odd" })
             {
@@ -115,8 +128,12 @@ public sealed class CreationListQueryTests : IAsyncLifetime
 
     private (string Ids, string? NextToken) LongWay(string ns, string prefix, bool isFiltered, ListOptions options)
     {
-        var rows = _all.Where(alloc => (ns == "*" || alloc.Namespace == ns) && alloc.ID.Replace("-", "", StringComparison.Ordinal).StartsWith(prefix, StringComparison.Ordinal));
-        rows = prefix.Length > 0 ? rows.OrderBy(alloc => alloc.ID, StringComparer.Ordinal) : rows.OrderBy(alloc => alloc.CreateIndex).ThenBy(alloc => alloc.ID, StringComparer.Ordinal);
+        var rows = _all.Where(alloc =>
+            (ns == "*" || alloc.Namespace == ns)
+            && alloc.ID.Replace("-", "", StringComparison.Ordinal).StartsWith(prefix, StringComparison.Ordinal));
+        rows = prefix.Length > 0
+            ? rows.OrderBy(alloc => alloc.ID, StringComparer.Ordinal)
+            : rows.OrderBy(alloc => alloc.CreateIndex).ThenBy(alloc => alloc.ID, StringComparer.Ordinal);
         if (options.Reverse)
         {
             rows = rows.Reverse();
@@ -164,8 +181,16 @@ public sealed class CreationListQueryTests : IAsyncLifetime
     private CreationListQuery<Allocation> Query(string ns, string prefix, string filter, ListOptions options)
     {
         Assert.True(UuidPrefix.TryParse(prefix, out var range, out _));
-        return new(_store, CreationLists.Allocs, new(ns, prefix, filter, options), range, Value(RowFilter<Allocation>.Create(filter, AllocationFilterType.Instance)), null, null);
+        return new(
+            _store,
+            CreationLists.Allocs,
+            new(ns, prefix, filter, options),
+            range,
+            Value(RowFilter<Allocation>.Create(filter, AllocationFilterType.Instance)),
+            null,
+            null);
     }
 
-    private static T Value<T>(Outcome<T> outcome) => outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
+    private static T Value<T>(Outcome<T> outcome) =>
+        outcome.Succeeded(out var value, out var error) ? value : throw new InvalidOperationException(error.Text);
 }

@@ -66,11 +66,14 @@ public sealed class DescribedMembersTests
     [InlineData("Drain")]
     [InlineData("name")]
     [InlineData("Version")]
-    public void Node_HasNoMember_IfOnlyTheWireHasIt(string member) => Assert.False(IsDescribed(NodeFilterType.Instance, new Node(), member));
+    public void Node_HasNoMember_IfOnlyTheWireHasIt(string member) =>
+        Assert.False(IsDescribed(NodeFilterType.Instance, new Node(), member));
 
-    private static IEnumerable<string> Members(Type type) => type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Select(property => property.Name);
+    private static IEnumerable<string> Members(Type type) =>
+        type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Select(property => property.Name);
 
-    private static List<string> Undescribed<T>(FilterType<T> type, T record) => [.. Members(typeof(T)).Where(member => !IsDescribed(type, record, member))];
+    private static List<string> Undescribed<T>(FilterType<T> type, T record) =>
+        [.. Members(typeof(T)).Where(member => !IsDescribed(type, record, member))];
 
     private static bool IsDescribed<T>(FilterType<T> type, T record, string path)
     {

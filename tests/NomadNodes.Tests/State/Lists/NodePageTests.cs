@@ -66,7 +66,8 @@ public sealed class NodePageTests : IDisposable
 
         // Only the four nodes from the token on are evaluated. For every other node, the filter fails.
         var judged = string.Join(" or ", all.Skip(40).Take(4).Select(id => $"ID == \"{id}\""));
-        var page = Page("", new ListOptions(3, all[40], false), new JudgedFilter($"({judged}) or Nope == x", _ => true), NodeListFields.None);
+        var page = Page(
+            "", new ListOptions(3, all[40], false), new JudgedFilter($"({judged}) or Nope == x", _ => true), NodeListFields.None);
 
         Assert.Equal(string.Join(' ', all.Skip(40).Take(3)), page.Ids);
         Assert.Equal(all[43], page.NextToken);
@@ -120,7 +121,9 @@ public sealed class NodePageTests : IDisposable
     /// </summary>
     private async Task<List<string>> StoreAsync(Random random, int nodes, bool upperCase = true)
     {
-        var ids = Enumerable.Range(0, nodes).Select(_ => upperCase && random.Next(5) == 0 ? Id(random).ToUpperInvariant() : Id(random)).ToList();
+        var ids = Enumerable.Range(0, nodes)
+            .Select(_ => upperCase && random.Next(5) == 0 ? Id(random).ToUpperInvariant() : Id(random))
+            .ToList();
         await _store.WriteAsync(write =>
         {
             foreach (var id in ids)
@@ -152,7 +155,10 @@ public sealed class NodePageTests : IDisposable
         Assert.Equal(_store.Current.Nodes.Index, list.Index);
         var text = string.Join(',', list.Page.Pieces.Select(piece => Encoding.UTF8.GetString(piece.Span)));
         using var parsed = JsonDocument.Parse($"[{text}]");
-        return new(string.Join(' ', parsed.RootElement.EnumerateArray().Select(node => node.GetProperty("ID").GetString())), list.Page.NextToken, null);
+        return new(
+            string.Join(' ', parsed.RootElement.EnumerateArray().Select(node => node.GetProperty("ID").GetString())),
+            list.Page.NextToken,
+            null);
     }
 
     private NodeListQuery Query(string prefix, ListOptions options, JudgedFilter? filter, NodeListFields fields)

@@ -20,7 +20,9 @@ public sealed class RadixBranchTests
     [InlineData("00000000 ffffffff", "0000", 1)]
     [InlineData("7f00ba12", "", 0)]
     public void WatchedLength_EndsAfterTheBranch_IfAKeyGoesOnThere(string keys, string search, int expected) =>
-        Assert.Equal(expected, RadixBranch.WatchedLength(Tree(keys.Split(' ', StringSplitOptions.RemoveEmptyEntries)), Convert.FromHexString(search)));
+        Assert.Equal(
+            expected,
+            RadixBranch.WatchedLength(Tree(keys.Split(' ', StringSplitOptions.RemoveEmptyEntries)), Convert.FromHexString(search)));
 
     [Theory]
     [InlineData(1, 0x03)]
@@ -41,7 +43,8 @@ public sealed class RadixBranchTests
         }
     }
 
-    private static byte[] Bytes(Random random, byte mask, int length) => [.. Enumerable.Range(0, length).Select(_ => (byte)(random.Next(256) & mask))];
+    private static byte[] Bytes(Random random, byte mask, int length) =>
+        [.. Enumerable.Range(0, length).Select(_ => (byte)(random.Next(256) & mask))];
 
     /// <summary>Down the edges of the tree that the keys would make.</summary>
     private static int Walk(List<byte[]> keys, byte[] search)
@@ -75,5 +78,8 @@ public sealed class RadixBranchTests
 
     private static SortedTree<FourBytes, TestRow> Tree(params string[] keys) =>
         SortedTree<FourBytes, TestRow>.FromSorted(
-            keys.Select(k => FourBytes.FromPrefix(Convert.FromHexString(k), 0)).Order().Select(k => KeyValuePair.Create(k, new TestRow(0, 0, 1))));
+            keys
+                .Select(k => FourBytes.FromPrefix(Convert.FromHexString(k), 0))
+                .Order()
+                .Select(k => KeyValuePair.Create(k, new TestRow(0, 0, 1))));
 }

@@ -7,7 +7,8 @@ public sealed class TreeChangesTests
     [Fact]
     public void Between_FindsAddedReplacedAndRemovedRows()
     {
-        var before = SortedTree<TextKey, TestRow>.FromSorted(Enumerable.Range(0, 1000).Select(i => KeyValuePair.Create(Key(i), new TestRow(0, 0, 0))));
+        var before = SortedTree<TextKey, TestRow>
+            .FromSorted(Enumerable.Range(0, 1000).Select(i => KeyValuePair.Create(Key(i), new TestRow(0, 0, 0))));
         var editor = before.Edit();
         editor.Set(Key(5), new TestRow(0, 0, 0));
         editor.Set(Key(2000), new TestRow(0, 0, 0));

@@ -171,7 +171,9 @@ public sealed class BlockingQueryTests
     public async Task RunAsync_WatchesWhatTheNewStateWants_IfTheKeysDependOnIt()
     {
         // A missing row watches its neighbourhood; once another row is nearer, only that one's.
-        var query = new TestQuery(() => WatchKey.Prefix(StateTable.Nodes, _store.Rows.ContainsKey("cc1") ? "cc" : ""), () => _store.Index == 4 ? 4UL : 0);
+        var query = new TestQuery(
+            () => WatchKey.Prefix(StateTable.Nodes, _store.Rows.ContainsKey("cc1") ? "cc" : ""),
+            () => _store.Index == 4 ? 4UL : 0);
         var response = Start(query, 1);
         Assert.Equal(1, query.Runs);
         _store.Write("cc1");
@@ -191,7 +193,9 @@ public sealed class BlockingQueryTests
     public async Task RunAsync_LeavesNothingBehind_IfTheQueryThrows()
     {
         var fails = false;
-        var query = new TestQuery(() => WatchKey.Whole(StateTable.Nodes), () => fails ? throw new InvalidOperationException("Broken.") : 0UL);
+        var query = new TestQuery(
+            () => WatchKey.Whole(StateTable.Nodes),
+            () => fails ? throw new InvalidOperationException("Broken.") : 0UL);
         var response = Start(query, 1);
         fails = true;
         _store.Write("a");

@@ -19,7 +19,9 @@ public sealed class BlockingRaceTests
         store.Write([.. Enumerable.Range(0, keys).Select(TestStore.Key)]);
 
         var last = LastIndexes(keys, plan);
-        var all = Enumerable.Range(0, readers).Select(i => Task.Run(() => FollowAsync(blocking, store.Read(TestStore.Key(i % keys)), last[i % keys]))).ToList();
+        var all = Enumerable.Range(0, readers)
+            .Select(i => Task.Run(() => FollowAsync(blocking, store.Read(TestStore.Key(i % keys)), last[i % keys])))
+            .ToList();
         all.Add(Task.Run(() => FollowAsync(blocking, store.ReadAll(), (ulong)writes + 1)));
         plan.ForEach(k => store.Write(TestStore.Key(k)));
 

@@ -101,7 +101,8 @@ public sealed class WatchRegistryTests
     public void Register_Throws_IfThereIsNoKey() => Assert.Throws<ArgumentException>(() => _registry.On());
 
     [Fact]
-    public void Add_Throws_IfThereAreTooManyKeys() => Assert.Throws<InvalidOperationException>(() => Watch.Set(Node, Node, Node, Node, Node));
+    public void Add_Throws_IfThereAreTooManyKeys() =>
+        Assert.Throws<InvalidOperationException>(() => Watch.Set(Node, Node, Node, Node, Node));
 
     [Theory]
     [InlineData("Signalled")]
@@ -110,7 +111,13 @@ public sealed class WatchRegistryTests
     public async Task All_AreCompleted_WhateverTheyWatch(string name)
     {
         var outcome = Enum.Parse<WaitOutcome>(name);
-        var keys = new[] { Node, WatchKey.Whole(StateTable.Jobs), WatchKey.Prefix(StateTable.Allocs, "a", WatchSpace.Node), WatchKey.Prefix(StateTable.Nodes, "") };
+        var keys = new[]
+        {
+            Node,
+            WatchKey.Whole(StateTable.Jobs),
+            WatchKey.Prefix(StateTable.Allocs, "a", WatchSpace.Node),
+            WatchKey.Prefix(StateTable.Nodes, ""),
+        };
         var waits = Enumerable.Range(0, 1_000).Select(i => _registry.On(keys[i % 4]).WaitAsync().AsTask()).ToList();
         CompleteAll(outcome);
 
@@ -146,7 +153,9 @@ public sealed class WatchRegistryTests
         var random = new Random(seed);
         for (var round = 0; round < 300; round++)
         {
-            var watched = Enumerable.Range(0, 40).Select(_ => Enumerable.Range(0, random.Next(1, 4)).Select(_ => AnyKey(random)).ToArray()).ToList();
+            var watched = Enumerable.Range(0, 40)
+                .Select(_ => Enumerable.Range(0, random.Next(1, 4)).Select(_ => AnyKey(random)).ToArray())
+                .ToList();
             var waiters = watched.Select(_registry.On).ToList();
             var gone = random.Next(40);
             _registry.Unregister(waiters[gone]);
@@ -185,7 +194,8 @@ public sealed class WatchRegistryTests
         return new StateChange(Enum.Parse<StateTable>(parts[0]), parts[2], Enum.Parse<WatchSpace>(parts[1]));
     }
 
-    private static string AnyText(Random random, int shortest) => new([.. Enumerable.Range(0, random.Next(shortest, 4)).Select(_ => "ab"[random.Next(2)])]);
+    private static string AnyText(Random random, int shortest) =>
+        new([.. Enumerable.Range(0, random.Next(shortest, 4)).Select(_ => "ab"[random.Next(2)])]);
 
     private static WatchKey AnyKey(Random random) => random.Next(4) switch
     {
@@ -197,12 +207,13 @@ public sealed class WatchRegistryTests
     private static StateChange AnyChange(Random random) =>
         new((StateTable)random.Next(3), random.Next(6) == 0 ? null : AnyText(random, 1), (WatchSpace)random.Next(2));
 
-    private static bool Concerns(WatchKey key, StateChange change) => key.Table == change.Table && key.Space == change.Space && key.Kind switch
-    {
-        WatchKind.Table => true,
-        WatchKind.Exact => key.Text == change.Key,
-        _ => change.Key?.StartsWith(key.Text, StringComparison.Ordinal) ?? false,
-    };
+    private static bool Concerns(WatchKey key, StateChange change) =>
+        key.Table == change.Table && key.Space == change.Space && key.Kind switch
+        {
+            WatchKind.Table => true,
+            WatchKind.Exact => key.Text == change.Key,
+            _ => change.Key?.StartsWith(key.Text, StringComparison.Ordinal) ?? false,
+        };
 
     private void CompleteAll(WaitOutcome outcome)
     {
