@@ -21,30 +21,30 @@ internal static class StoredSource
                     return record;
                 }
 
-                internal static void WriteStored(System.Text.Json.Utf8JsonWriter w, {{record.Name}}? record)
+                internal static void WriteStored(StoredWriter w, {{record.Name}}? record)
                 {
                     if (record is null)
                     {
-                        w.WriteNullValue();
+                        w.Null();
                         return;
                     }
 
-                    w.WriteStartObject();
+                    w.BeginObject();
         {{RecordSource.Lines(record.InStoredForm.Select(WriteMember))}}
-                    w.WriteEndObject();
+                    w.EndObject();
                 }
         """;
 
     private static string WriteMember(RecordProperty property)
     {
-        var write = $"w.WritePropertyName(\"{property.Name}\"u8); {Write(property.Type, $"record.{property.Name}")};";
+        var write = $"w.Name(\"\\\"{property.Name}\\\":\"u8); {Write(property.Type, $"record.{property.Name}")};";
         return property.IsStoredIfSet ? $"    if (record.{property.Name} is not null) {{ {write} }}" : $"    {write}";
     }
 
     private static string Write(PropertyType type, string value) => type.Shape switch
     {
-        Shape.Signed => $"w.Put((long{(type.IsNullable ? "?" : "")}){value})",
-        Shape.Unsigned => $"w.Put((ulong{(type.IsNullable ? "?" : "")}){value})",
+        Shape.Signed => $"w.Put((long?){value})",
+        Shape.Unsigned => $"w.Put((ulong?){value})",
         Shape.Record => $"{type.Name}.WriteStored(w, {value})",
         Shape.List => $"w.PutList({value}, {Writer(type.Element!)})",
         Shape.Map => $"w.PutMap({value}, {Writer(type.Element!)})",

@@ -32,7 +32,7 @@ internal static class DemoSeed
         List<T> records = [];
         foreach (var element in root.GetProperty(name).EnumerateArray())
         {
-            var compact = StoredWriter.Write(element, static (json, element) => element.WriteTo(json));
+            var compact = StoredWriter.Write(element, static (writer, element) => writer.Put(element));
             records.Add(StoredReader.Read(compact, read)
                 ?? throw new InvalidOperationException($"demo.json: order the members of {name}[{records.Count}] as they are declared."));
         }

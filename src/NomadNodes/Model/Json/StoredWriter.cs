@@ -1,133 +1,211 @@
 using System.Buffers;
+using System.Buffers.Text;
 using System.Text.Json;
 
 namespace NomadNodes.Model;
 
 /// <summary>
 /// Writes records in their stored form, which is also what the serializer writes (<see cref="ModelJson"/>), but faster. The generated
-/// methods of the records use it.
+/// methods of the records use it. It copies names, plain texts and integers, and leaves all other values to <see cref="Utf8JsonWriter"/>.
 /// </summary>
-internal static class StoredWriter
+internal sealed class StoredWriter
 {
     // Deeper values could not be read again.
-    private static readonly JsonWriterOptions Options = new() { MaxDepth = 64, SkipValidation = true };
+    private const int MaxDepth = 64;
+    private const int LongestInteger = 20;
+    private const int LargestReusedBuffer = 1 << 20;
+
+    // One bit for each character that the serializer does not escape: from U+0000, and from U+0040.
+    private const ulong LowPlain = 0xFFFFFFFF00000000 & ~(1UL << '"' | 1UL << '&' | 1UL << '\'' | 1UL << '+' | 1UL << '<' | 1UL << '>');
+    private const ulong HighPlain = ~(1UL << ('\\' - 0x40) | 1UL << ('`' - 0x40) | 1UL << (0x7F - 0x40));
 
     [ThreadStatic]
-    private static (ArrayBufferWriter<byte> Buffer, Utf8JsonWriter Json)? _last;
+    private static StoredWriter? _last;
 
-    internal static byte[] Write<T>(T record, Action<Utf8JsonWriter, T> write)
+    private readonly ArrayBufferWriter<byte> _other = new();
+    private byte[] _bytes = new byte[8192];
+    private int _length;
+    private int _depth;
+
+    internal static byte[] Write<T>(T record, Action<StoredWriter, T> write)
     {
-        var (buffer, json) = _last ?? Create();
+        var writer = _last ?? new StoredWriter();
         // An exception leaves an incomplete document behind, and so no writer for the next one.
         _last = null;
-        write(json, record);
-        json.Flush();
-        var document = buffer.WrittenSpan.ToArray();
-        buffer.ResetWrittenCount();
-        json.Reset();
-        _last = (buffer, json);
+        write(writer, record);
+        // Each value is followed by a comma, which the end of its container or of the document removes.
+        var document = writer._bytes[..(writer._length - 1)];
+        writer._length = 0;
+        _last = writer._bytes.Length <= LargestReusedBuffer ? writer : null;
         return document;
     }
 
-    internal static void Put(this Utf8JsonWriter json, string? text) => json.WriteStringValue(text);
+    internal void BeginObject() => Begin("{"u8);
 
-    internal static void Put(this Utf8JsonWriter json, bool value) => json.WriteBooleanValue(value);
+    internal void EndObject() => End("},"u8);
 
-    internal static void Put(this Utf8JsonWriter json, bool? value) =>
-        PutOrNull(json, value, static (json, value) => json.WriteBooleanValue(value));
+    /// <param name="name">The name with its quotes and the colon.</param>
+    internal void Name(ReadOnlySpan<byte> name) => Append(name);
 
-    internal static void Put(this Utf8JsonWriter json, long value) => json.WriteNumberValue(value);
+    internal void Null() => Append("null,"u8);
 
-    internal static void Put(this Utf8JsonWriter json, long? value) =>
-        PutOrNull(json, value, static (json, value) => json.WriteNumberValue(value));
-
-    internal static void Put(this Utf8JsonWriter json, ulong value) => json.WriteNumberValue(value);
-
-    internal static void Put(this Utf8JsonWriter json, ulong? value) =>
-        PutOrNull(json, value, static (json, value) => json.WriteNumberValue(value));
-
-    internal static void Put(this Utf8JsonWriter json, double value) => json.WriteNumberValue(value);
-
-    internal static void Put(this Utf8JsonWriter json, double? value) =>
-        PutOrNull(json, value, static (json, value) => json.WriteNumberValue(value));
-
-    internal static void Put(this Utf8JsonWriter json, Timestamp time) => TimestampConverter.WriteTime(json, time);
-
-    internal static void Put(this Utf8JsonWriter json, byte[]? bytes)
+    internal void Put(string? text)
     {
-        if (bytes is null)
+        if (text is null)
         {
-            json.WriteNullValue();
+            Null();
         }
-        else
+        else if (!TryPutPlain(text))
         {
-            json.WriteBase64StringValue(bytes);
+            PutOther(text, static (json, text) => json.WriteStringValue(text));
         }
     }
 
-    internal static void Put(this Utf8JsonWriter json, AnyValue? value)
+    internal void Put(bool? value) => Append(value is null ? "null,"u8 : value.Value ? "true,"u8 : "false,"u8);
+
+    internal void Put(long? value) =>
+        EndInteger(value is { } known && Utf8Formatter.TryFormat(known, Reserve(LongestInteger), out var length) ? length : 0);
+
+    internal void Put(ulong? value) =>
+        EndInteger(value is { } known && Utf8Formatter.TryFormat(known, Reserve(LongestInteger), out var length) ? length : 0);
+
+    internal void Put(double? value) => PutOther(value, static (json, value) => json.WriteNumberValue(value!.Value));
+
+    internal void Put(byte[]? bytes) => PutOther(bytes, static (json, bytes) => json.WriteBase64StringValue(bytes));
+
+    internal void Put(AnyValue? value) => PutOther(value, static (json, value) => AnyValueConverter.WriteValue(json, value));
+
+    internal void Put(JsonElement element) => PutOther(element, static (json, element) => element.WriteTo(json));
+
+    internal void Put(Timestamp time)
     {
-        if (value is null)
+        if (time.IsZero)
         {
-            json.WriteNullValue();
+            Null();
+            return;
         }
-        else
+
+        Span<byte> text = stackalloc byte[TimestampText.MaxLength];
+        text = text[..TimestampText.Format(time, text)];
+        if (text[^1] != 'Z')
         {
-            AnyValueConverter.WriteValue(json, value);
+            // The sign of an offset is escaped.
+            PutOther(time, TimestampConverter.WriteTime);
+            return;
         }
+
+        Append("\""u8);
+        Append(text);
+        Append("\","u8);
     }
 
-    internal static void PutList<T>(this Utf8JsonWriter json, IReadOnlyList<T>? list, Action<Utf8JsonWriter, T> write)
+    internal void PutList<T>(IReadOnlyList<T>? list, Action<StoredWriter, T> write)
     {
         if (list is null)
         {
-            json.WriteNullValue();
+            Null();
             return;
         }
 
-        json.WriteStartArray();
+        Begin("["u8);
         for (var i = 0; i < list.Count; i++)
         {
-            write(json, list[i]);
+            write(this, list[i]);
         }
 
-        json.WriteEndArray();
+        End("],"u8);
     }
 
-    internal static void PutMap<T>(this Utf8JsonWriter json, IReadOnlyDictionary<string, T>? map, Action<Utf8JsonWriter, T> write)
+    internal void PutMap<T>(IReadOnlyDictionary<string, T>? map, Action<StoredWriter, T> write)
     {
         if (map is null)
         {
-            json.WriteNullValue();
+            Null();
             return;
         }
 
-        json.WriteStartObject();
+        BeginObject();
         foreach (var (name, value) in map)
         {
-            json.WritePropertyName(name);
+            Put(name);
+            _bytes[_length - 1] = (byte)':';
+            write(this, value);
+        }
+
+        EndObject();
+    }
+
+    private bool TryPutPlain(string text)
+    {
+        var target = Reserve(text.Length + 1);
+        target[0] = (byte)'"';
+        for (var i = 0; i < text.Length; i++)
+        {
+            var character = text[i];
+            if (!char.IsAscii(character) || ((character < 0x40 ? LowPlain : HighPlain) >> character & 1) == 0)
+            {
+                return false;
+            }
+
+            target[i + 1] = (byte)character;
+        }
+
+        _length += text.Length + 1;
+        Append("\","u8);
+        return true;
+    }
+
+    private void PutOther<T>(T? value, Action<Utf8JsonWriter, T> write)
+    {
+        if (value is null)
+        {
+            Null();
+            return;
+        }
+
+        _other.ResetWrittenCount();
+        using (var json = new Utf8JsonWriter(_other, new JsonWriterOptions { MaxDepth = MaxDepth - _depth, SkipValidation = true }))
+        {
             write(json, value);
         }
 
-        json.WriteEndObject();
+        Append(_other.WrittenSpan);
+        Append(","u8);
     }
 
-    private static void PutOrNull<T>(Utf8JsonWriter json, T? value, Action<Utf8JsonWriter, T> write)
-        where T : struct
+    /// <param name="length">The number of bytes that were written, or 0 for null.</param>
+    private void EndInteger(int length)
     {
-        if (value is { } known)
-        {
-            write(json, known);
-        }
-        else
-        {
-            json.WriteNullValue();
-        }
+        _length += length;
+        Append(length == 0 ? "null,"u8 : ","u8);
     }
 
-    private static (ArrayBufferWriter<byte> Buffer, Utf8JsonWriter Json) Create()
+    private void Begin(ReadOnlySpan<byte> start)
     {
-        var buffer = new ArrayBufferWriter<byte>(4096);
-        return (buffer, new Utf8JsonWriter(buffer, Options));
+        _depth++;
+        Append(start);
+    }
+
+    private void End(ReadOnlySpan<byte> end)
+    {
+        _depth--;
+        _length -= _bytes[_length - 1] == ',' ? 1 : 0;
+        Append(end);
+    }
+
+    private void Append(ReadOnlySpan<byte> bytes)
+    {
+        bytes.CopyTo(Reserve(bytes.Length));
+        _length += bytes.Length;
+    }
+
+    private Span<byte> Reserve(int count)
+    {
+        if (_bytes.Length - _length < count)
+        {
+            Array.Resize(ref _bytes, Math.Max(2 * _bytes.Length, _length + count));
+        }
+
+        return _bytes.AsSpan(_length);
     }
 }
