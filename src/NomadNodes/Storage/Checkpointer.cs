@@ -9,7 +9,7 @@ namespace NomadNodes.Storage;
 internal sealed partial class Checkpointer : IDisposable
 {
     // If the thread falls behind by this many thresholds, the writer waits for it.
-    private const int WriterWaitsAt = 16;
+    private const int WriterWaitsAt = 4;
 
     private readonly SqliteConnection _connection;
     private readonly long _threshold;

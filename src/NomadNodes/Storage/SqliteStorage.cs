@@ -12,10 +12,12 @@ internal sealed class SqliteStorage : IStateStorage
 
     private readonly Stack<IDisposable> _owned = new();
     private readonly string _file;
-    private readonly string _writeAheadLog;
     private readonly BatchWriter _writer;
     private readonly Checkpointer _checkpointer;
     private readonly FileWatch _watch;
+
+    // Not File.Exists: after it has read the times of a file, Linux updates them at the next write, and the sync must save them, too.
+    private readonly FileWatch _logWatch;
     private readonly LogMark _mark;
     private readonly Action<SqliteTransaction> _commit;
     private StorageException? _unknown;
@@ -24,16 +26,16 @@ internal sealed class SqliteStorage : IStateStorage
     private SqliteStorage(SqliteStorageOptions options, ILogger log)
     {
         _file = Path.GetFullPath(Path.Combine(options.Directory, DatabaseFile));
-        _writeAheadLog = WriteAheadLog.Of(_file);
         _commit = options.Commit;
         try
         {
             Own(DirectoryLock.Take(options.Directory));
             NewDatabase.CreateIfMissing(_file, options.Synchronous);
-            var hadLog = File.Exists(_writeAheadLog);
+            var hadLog = File.Exists(WriteAheadLog.Of(_file));
             _watch = Own(new FileWatch(_file));
             Connection = Own(SqlitePragmas.Connect(_file, options.Synchronous));
             PrepareFile();
+            _logWatch = Own(new FileWatch(WriteAheadLog.Of(_file)));
             _writer = Own(new BatchWriter(Connection));
             _checkpointer = Own(new Checkpointer(SqlitePragmas.Connect(_file, options.Synchronous), options.CheckpointBytes, log));
             _mark = new LogMark(Connection);
@@ -92,7 +94,7 @@ internal sealed class SqliteStorage : IStateStorage
         try
         {
             // A log that disappears after this is noticed by the next write, which still saves its content.
-            if (!File.Exists(_writeAheadLog))
+            if (_logWatch.FindMissing() is not null)
             {
                 MoveLostLog();
                 throw StorageFailures.LogGone(_file);
@@ -180,8 +182,8 @@ internal sealed record SqliteStorageOptions(string Directory)
     internal Action<SqliteTransaction> Commit { get; init; } = static transaction => transaction.Commit();
 
     /// <summary>
-    /// Gets the length of the write-ahead log in bytes at which it is moved to the database. At 16 times this length, the writer waits
+    /// Gets the length of the write-ahead log in bytes at which it is moved to the database. At four times this length, the writer waits
     /// for that.
     /// </summary>
-    internal long CheckpointBytes { get; init; } = 8 << 20;
+    internal long CheckpointBytes { get; init; } = 32 << 20;
 }
