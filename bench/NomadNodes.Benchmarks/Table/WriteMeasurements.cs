@@ -5,7 +5,7 @@ using NomadNodes.Storage;
 
 namespace NomadNodes.Benchmarks.Table;
 
-/// <summary>Writes that are on the disk before their responses, beside what SQLite and the disk can do alone.</summary>
+/// <summary>Writes that are on the disk before their responses, beside what the storage and the disk can do alone.</summary>
 internal static class WriteMeasurements
 {
     // A generated node with ten events.
@@ -51,7 +51,7 @@ internal static class WriteMeasurements
             SpeedTable.Print(
                 SpeedTable.Describe($"durable writes, {connections} connection{(connections == 1 ? "" : "s")}"),
                 SpeedTable.Describe($"{own.Rate:N0}/s, p99 {own.P99:0.0} ms"),
-                SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Rows)):N0}/s in SQLite alone"),
+                SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Rows)):N0}/s in the storage alone"),
                 SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Ours.Rate / round.Rows)):P0}"));
             LoadRound.Run(inMemory.Port, RequestsOf, connections, options.WarmUpSeconds);
             var unsaved =
