@@ -11,6 +11,9 @@ namespace NomadNodes.Jobs;
 /// </param>
 internal sealed class BlockDefaults(params (string Name, object? Default)[] members)
 {
+    // Blocks in lists, such as the listeners of a gateway, lose their empty members. Maps can be data of the user, and stay.
+    private static readonly BlockDefaults Unlisted = new();
+
     /// <summary>Gets whether an inner block that was left out is stored with its defaults, instead of null.</summary>
     public bool IsImplied { get; init; }
 
@@ -37,7 +40,7 @@ internal sealed class BlockDefaults(params (string Name, object? Default)[] memb
         // Members that are not listed are kept if they say something.
         foreach (var (name, value) in sent.Where(member => !IsEmpty(member.Value) && member.Value is not (false or 0L)))
         {
-            filled.TryAdd(name, value);
+            filled.TryAdd(name, value is List<object?> blocks ? Unlisted.Fill(blocks) : value);
         }
 
         return filled;

@@ -7,6 +7,9 @@ public sealed class SameJobTests
 {
     [Theory]
     [InlineData(
+        """{"Connect":{"Gateway":{"Ingress":{"Listeners":[{"Port":80,"Services":[{"Name":"a"}]}]}}}}""",
+        """{"Connect":{"Gateway":{"Ingress":{"Listeners":[{"Port":80,"Services":[{"Name":"a","Hosts":null}]}]}}}}""")]
+    [InlineData(
         """{"Connect":{"SidecarService":{}}}""",
         """{"Connect":{"Native":false,"Gateway":null,"SidecarTask":null,"SidecarService":{"Tags":[],"Port":"","Proxy":null}}}""")]
     [InlineData(
