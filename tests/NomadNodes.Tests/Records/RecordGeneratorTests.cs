@@ -99,7 +99,7 @@ public sealed class RecordGeneratorTests
             .Where(line =>
                 line.StartsWith("w.", StringComparison.Ordinal)
                 && line.Contains("(\"", StringComparison.Ordinal)
-                && !line.StartsWith("w.WritePropertyName", StringComparison.Ordinal))
+                && !line.Contains("record.", StringComparison.Ordinal))
             .Select(line => line[2..^1]);
 
     private static GeneratorDriverRunResult Run(string record)
