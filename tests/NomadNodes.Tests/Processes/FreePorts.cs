@@ -3,15 +3,32 @@ using System.Net.Sockets;
 
 namespace NomadNodes.Tests.Processes;
 
-/// <summary>Ports chosen as test suites choose them: bound for a moment, then written into a configuration.</summary>
+/// <summary>
+/// Finds ports for configurations that must name them. They are below those that systems assign for port 0, and each is returned once, so
+/// no other test takes one before its process listens.
+/// </summary>
 internal static class FreePorts
 {
-    internal static int[] Take(int count)
+    private const int First = 10_000;
+    private const int PerProcess = 1_000;
+
+    // Test runs on the same machine usually begin at different ports.
+    private static int _last = First + (Environment.ProcessId % 20 * PerProcess);
+
+    internal static int[] Take(int count) =>
+        [.. Enumerable.Range(0, PerProcess).Select(_ => Interlocked.Increment(ref _last)).Where(IsFree).Take(count)];
+
+    private static bool IsFree(int port)
     {
-        var listeners = Enumerable.Range(0, count).Select(_ => new TcpListener(IPAddress.Loopback, 0)).ToList();
-        listeners.ForEach(listener => listener.Start());
-        var ports = listeners.Select(listener => ((IPEndPoint)listener.LocalEndpoint).Port).ToArray();
-        listeners.ForEach(listener => listener.Dispose());
-        return ports;
+        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
     }
 }

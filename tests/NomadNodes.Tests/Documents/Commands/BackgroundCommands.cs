@@ -8,6 +8,7 @@ namespace NomadNodes.Tests.Documents.Commands;
 internal sealed class BackgroundCommands : IAsyncDisposable
 {
     private readonly List<(CommandBlock Block, Process Process)> _started = [];
+    private int _checked;
 
     internal void Start(CommandBlock block, string folder, string script)
     {
@@ -24,7 +25,7 @@ internal sealed class BackgroundCommands : IAsyncDisposable
     internal async Task PrintWhatThePageShowsAsync()
     {
         using var patience = new CancellationTokenSource(Soon.TooLong);
-        foreach (var (block, process) in _started.Where(started => started.Block.Output is not null))
+        foreach (var (block, process) in _started.Skip(_checked).Where(started => started.Block.Output is not null))
         {
             var output = new StringBuilder();
             while (!block.Shows(output.ToString()))
@@ -34,6 +35,8 @@ internal sealed class BackgroundCommands : IAsyncDisposable
                 output.AppendLine(line);
             }
         }
+
+        _checked = _started.Count;
     }
 
     public async ValueTask DisposeAsync()

@@ -43,6 +43,12 @@ public sealed class CommandTests : IDisposable
                 curl() { command curl --no-progress-meter --noproxy '*' --connect-to ::127.0.0.1:{{port.ToString(CultureInfo.InvariantCulture)}} "$@"; }
                 {{block.Text}}
                 """;
+            if (block.IsBackground || block.Text.Contains("/_emulator/reset", StringComparison.Ordinal))
+            {
+                // A reader sees the output in the other terminal first. What follows would change it.
+                await otherTerminals.PrintWhatThePageShowsAsync();
+            }
+
             if (block.IsBackground)
             {
                 otherTerminals.Start(block, _folder.FullName, script);
