@@ -12,27 +12,17 @@ namespace NomadNodes.Storage;
 internal static class SchemaSteps
 {
     internal static IReadOnlyList<string> All { get; } =
-    [
-        Version1(),
-        Table("autopilot_config"),
-        Table("variables"),
-        Table("acl_auth_methods") + Table("acl_binding_rules") + Table("acl_one_time_tokens"),
-        Table("job_histories"),
-        Table("scaling_policies") + Table("scaling_events") + Table("service_registrations") + Table("job_submissions"),
-    ];
+        [.. StateTables.ByVersion.Select((tables, at) => string.Concat(tables.Select(Table)) + OtherChanges(version: at + 1))];
 
-    private static string Version1()
+    /// <summary>Gets what a version changes besides adding tables of records.</summary>
+    private static string OtherChanges(int version) => version switch
     {
-        string[] records =
-        [
-            "nodes", "node_pools", "jobs", "job_summaries", "allocs", "evals", "deployments", "namespaces",
-            "acl_policies", "acl_tokens", "acl_roles", "scheduler_config",
-        ];
-        return string.Concat(records.Select(Table)) + """
+        1 => """
             CREATE TABLE "table_indexes" ("Key" TEXT NOT NULL CONSTRAINT "PK_table_indexes" PRIMARY KEY, "Index" INTEGER NOT NULL);
             CREATE TABLE "meta" ("Key" TEXT NOT NULL CONSTRAINT "PK_meta" PRIMARY KEY, "Value" TEXT NOT NULL);
-            """;
-    }
+            """,
+        _ => "",
+    };
 
     private static string Table(string name) => $"""
         CREATE TABLE "{name}" (
