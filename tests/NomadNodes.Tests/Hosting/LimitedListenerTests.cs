@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using NomadNodes.Hosting;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Hosting;
 
@@ -34,7 +35,8 @@ public sealed class LimitedListenerTests
         Assert.False(next.IsCompleted);
 
         await left.DisposeAsync();
-        Assert.Equal(1, _count.Open);
+        // The client can see the end of the surplus connection before the listener has counted it.
+        await Soon.BecomesTrueAsync(() => _count.Open == 1);
         using var last = await ConnectAsync(port);
         await using var accepted = await next;
         Assert.NotNull(accepted);
