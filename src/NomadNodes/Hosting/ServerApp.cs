@@ -72,8 +72,8 @@ public sealed class ServerApp : IAsyncDisposable
     public ILogger CreateLog(string category) => _log.Factory.CreateLogger(category);
 
     /// <summary>
-    /// Loads code that every start needs, in the background. Programs call this before they read their settings, which leaves the other
-    /// cores idle. An error here happens again in the start, which reports it.
+    /// Loads code that every start needs, in the background. Programs call this first, because reading the settings uses only one
+    /// core. An error here happens again in the start, which reports it.
     /// </summary>
     internal static void Preload() => Task.Run(static () =>
     {

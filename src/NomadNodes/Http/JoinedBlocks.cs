@@ -7,8 +7,6 @@ internal sealed class JoinedBlocks : IBody
 {
     // A block that is not compressed: a byte that says so, the length and its complement, and the character.
     private static readonly byte[] Comma = Stored(',');
-    private static readonly byte[] EmptyLastBlock = [1, 0, 0, 0xFF, 0xFF];
-    private static readonly byte[] GzipHeader = [0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 0, 0xFF];
 
     private readonly List<ReadOnlyMemory<byte>> _pieces;
 
@@ -17,8 +15,8 @@ internal sealed class JoinedBlocks : IBody
     internal JoinedBlocks(DeflatedBlock block, ContentCoding coding)
     {
         _pieces = coding == ContentCoding.Gzip
-            ? [GzipHeader, block.Bytes, EmptyLastBlock, new Crc32(block.Checksum, (uint)block.Length).ToTrailer()]
-            : [block.Bytes, EmptyLastBlock];
+            ? [Compression.GzipHeader, block.Bytes, Compression.EmptyDeflate, new Crc32(block.Checksum, (uint)block.Length).ToTrailer()]
+            : [block.Bytes, Compression.EmptyDeflate];
         Length = _pieces.Sum(static piece => (long)piece.Length);
     }
 
@@ -27,7 +25,10 @@ internal sealed class JoinedBlocks : IBody
     internal JoinedBlocks(ICompressedPieces list, ContentCoding coding)
     {
         var isGzip = coding == ContentCoding.Gzip;
-        _pieces = new List<ReadOnlyMemory<byte>>((2 * list.Count) + 1) { (byte[])[.. isGzip ? GzipHeader : [], .. Stored('[')] };
+        _pieces = new List<ReadOnlyMemory<byte>>((2 * list.Count) + 1)
+        {
+            (byte[])[.. isGzip ? Compression.GzipHeader : [], .. Stored('[')],
+        };
         var checksum = Crc32.Start.Add('[');
         for (var i = 0; i < list.Count; i++)
         {

@@ -59,6 +59,7 @@ internal sealed class NodeReads(StateStore store, BlockingQuery blocking)
         return await blocking.RunAsync(new NodeAllocationsQuery(store, id.ToLowerInvariant(), options), options, aborted);
     }
 
+    // If this were inlined, the caller could create the filter type for a request without a filter.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static Outcome<RowFilter<Node>> ParseFilter(string text) => RowFilter<Node>.Create(text, NodeFilterType.Instance);
 }

@@ -43,7 +43,7 @@ internal sealed partial class Checkpointer : IDisposable
     }
 
     /// <summary>
-    /// Moves what was written while the thread moved the rest. The writer calls it before each transaction. SQLite overwrites the log from
+    /// Moves the writes that arrived during the checkpoint. The writer calls it before each transaction. SQLite overwrites the log from
     /// its beginning only if all of it was moved, and a file that does not grow syncs in little more than half the time.
     /// </summary>
     internal void CompleteMove()

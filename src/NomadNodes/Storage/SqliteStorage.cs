@@ -16,7 +16,7 @@ internal sealed class SqliteStorage : IStateStorage
     private readonly Checkpointer _checkpointer;
     private readonly FileWatch _watch;
 
-    // Not File.Exists: after it has read the times of a file, Linux updates them at the next write, and the sync must save them, too.
+    // Not File.Exists: it reads the file's times. Linux then updates them at the next write, which slows down the sync.
     private readonly FileWatch _logWatch;
     private readonly LogMark _mark;
     private readonly Action<SqliteTransaction> _commit;

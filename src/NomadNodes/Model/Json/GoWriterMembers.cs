@@ -1,0 +1,381 @@
+using System.Numerics;
+
+namespace NomadNodes.Model;
+
+/// <summary>
+/// Writes lists and maps as members. Null is <c>null</c>, and empty ones are <c>[]</c> and <c>{}</c>. The enumeration of a
+/// <see cref="Dictionary{TKey, TValue}"/> allocates nothing.
+/// </summary>
+internal static class GoWriterCollections
+{
+    internal static void List<T>(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyList<T>? values)
+        where T : class, IWireForm
+    {
+        if (!w.TryBeginArray(name, values))
+        {
+            return;
+        }
+
+        for (var i = 0; i < values!.Count; i++)
+        {
+            w.Value(values[i]);
+        }
+
+        w.EndArray();
+    }
+
+    internal static void List(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyList<string>? values)
+    {
+        if (!w.TryBeginArray(name, values))
+        {
+            return;
+        }
+
+        for (var i = 0; i < values!.Count; i++)
+        {
+            w.Text(values[i]);
+        }
+
+        w.EndArray();
+    }
+
+    internal static void Numbers<T>(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyList<T>? values)
+        where T : struct, IBinaryInteger<T>
+    {
+        w.Name(name);
+        w.Numbers(values);
+    }
+
+    internal static void Numbers<T>(this GoWriter w, IReadOnlyList<T>? values)
+        where T : struct, IBinaryInteger<T>
+    {
+        if (values is null)
+        {
+            w.Null();
+            return;
+        }
+        w.BeginArray();
+        for (var i = 0; i < values.Count; i++)
+        {
+            w.Number(long.CreateChecked(values[i]));
+        }
+
+        w.EndArray();
+    }
+
+    internal static void Map(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, string>? map) =>
+        w.Map(name, map, static (w, value) => w.Text(value));
+
+    internal static void Map<T>(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, T>? map)
+        where T : class?, IWireForm? => w.Map(name, map, static (w, value) => w.Value(value));
+
+    internal static void Map<T>(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, T>? map, Action<GoWriter, T> write)
+    {
+        if (!w.TryBeginObject(name, map))
+        {
+            return;
+        }
+
+        if (map is CompactMap<T> compact)
+        {
+            foreach (var (key, value) in compact)
+            {
+                w.Name(key);
+                write(w, value);
+            }
+        }
+        else if (map is Dictionary<string, T> dictionary)
+        {
+            foreach (var (key, value) in dictionary)
+            {
+                w.Name(key);
+                write(w, value);
+            }
+        }
+        else
+        {
+            foreach (var (key, value) in map!)
+            {
+                w.Name(key);
+                write(w, value);
+            }
+        }
+        w.EndObject();
+    }
+
+    private static bool TryBeginArray(this GoWriter w, ReadOnlySpan<byte> name, object? values)
+    {
+        w.Name(name);
+        if (values is null)
+        {
+            w.Null();
+        }
+        else
+        {
+            w.BeginArray();
+        }
+
+        return values is not null;
+    }
+
+    private static bool TryBeginObject(this GoWriter w, ReadOnlySpan<byte> name, object? map)
+    {
+        w.Name(name);
+        if (map is null)
+        {
+            w.Null();
+        }
+        else
+        {
+            w.BeginObject();
+        }
+
+        return map is not null;
+    }
+}
+
+/// <summary>Writes members that are always included, even if they are null or zero.</summary>
+internal static class GoWriterMembers
+{
+    internal static void Member(this GoWriter w, ReadOnlySpan<byte> name, string? value)
+    {
+        w.Name(name);
+        w.Text(value);
+    }
+
+    internal static void Member(this GoWriter w, ReadOnlySpan<byte> name, ReadOnlySpan<char> value)
+    {
+        w.Name(name);
+        w.Text(value);
+    }
+
+    /// <summary>Writes a map with one entry, or null.</summary>
+    internal static void Member(this GoWriter w, ReadOnlySpan<byte> name, KeyValuePair<string, string>? entry)
+    {
+        w.Name(name);
+        if (entry is not var (key, value))
+        {
+            w.Null();
+            return;
+        }
+
+        w.BeginObject();
+        w.Name(key);
+        w.Text(value);
+        w.EndObject();
+    }
+
+    /// <summary>Writes a Go pointer to a string. Null is <c>null</c> and not an empty string.</summary>
+    internal static void MemberOrNull(this GoWriter w, ReadOnlySpan<byte> name, string? value)
+    {
+        w.Name(name);
+        if (value is null)
+        {
+            w.Null();
+        }
+        else
+        {
+            w.Text(value);
+        }
+    }
+
+    internal static void Member(this GoWriter w, ReadOnlySpan<byte> name, bool value)
+    {
+        w.Name(name);
+        w.Bool(value);
+    }
+
+    internal static void Member(this GoWriter w, ReadOnlySpan<byte> name, long value)
+    {
+        w.Name(name);
+        w.Number(value);
+    }
+
+    internal static void Member(this GoWriter w, ReadOnlySpan<byte> name, ulong value)
+    {
+        w.Name(name);
+        w.Number(value);
+    }
+
+    internal static void Member(this GoWriter w, ReadOnlySpan<byte> name, bool? value)
+    {
+        w.Name(name);
+        if (value is { } known)
+        {
+            w.Bool(known);
+        }
+        else
+        {
+            w.Null();
+        }
+    }
+
+    internal static void Member(this GoWriter w, ReadOnlySpan<byte> name, long? value)
+    {
+        w.Name(name);
+        if (value is { } known)
+        {
+            w.Number(known);
+        }
+        else
+        {
+            w.Null();
+        }
+    }
+
+    internal static void Member(this GoWriter w, ReadOnlySpan<byte> name, double? value)
+    {
+        w.Name(name);
+        if (value is { } known)
+        {
+            w.Float(known);
+        }
+        else
+        {
+            w.Null();
+        }
+    }
+
+    internal static void Member(this GoWriter w, ReadOnlySpan<byte> name, Timestamp value)
+    {
+        w.Name(name);
+        w.Time(value);
+    }
+
+    internal static void Member(this GoWriter w, ReadOnlySpan<byte> name, byte[]? value)
+    {
+        w.Name(name);
+        w.Bytes(value);
+    }
+
+    internal static void Member<T>(this GoWriter w, ReadOnlySpan<byte> name, T? value)
+        where T : class, IWireForm
+    {
+        w.Name(name);
+        w.Value(value);
+    }
+
+    internal static void Value<T>(this GoWriter w, T? value)
+        where T : class?, IWireForm?
+    {
+        if (value is null)
+        {
+            w.Null();
+        }
+        else
+        {
+            value.WriteTo(w);
+        }
+    }
+}
+
+/// <summary>
+/// Writes members that Nomad leaves out if they are empty. This applies to the types Allocation, Evaluation, Plan, NetworkResource, Port
+/// and AllocatedPortMapping.
+/// </summary>
+internal static class GoWriterOmitting
+{
+    internal static void OmitEmpty(this GoWriter w, ReadOnlySpan<byte> name, string? value)
+    {
+        if (!string.IsNullOrEmpty(value))
+        {
+            w.Member(name, value);
+        }
+    }
+
+    internal static void OmitEmpty(this GoWriter w, ReadOnlySpan<byte> name, bool value)
+    {
+        if (value)
+        {
+            w.Member(name, value);
+        }
+    }
+
+    internal static void OmitEmpty(this GoWriter w, ReadOnlySpan<byte> name, long value)
+    {
+        if (value != 0)
+        {
+            w.Member(name, value);
+        }
+    }
+
+    internal static void OmitEmpty(this GoWriter w, ReadOnlySpan<byte> name, ulong value)
+    {
+        if (value != 0)
+        {
+            w.Member(name, value);
+        }
+    }
+
+    internal static void OmitEmpty(this GoWriter w, ReadOnlySpan<byte> name, Timestamp value)
+    {
+        if (!value.IsZero)
+        {
+            w.Member(name, value);
+        }
+    }
+
+    internal static void OmitEmpty<T>(this GoWriter w, ReadOnlySpan<byte> name, T? value)
+        where T : class, IWireForm
+    {
+        if (value is not null)
+        {
+            w.Member(name, value);
+        }
+    }
+
+    internal static void OmitEmpty<T>(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyList<T>? values)
+        where T : class, IWireForm
+    {
+        if (values is { Count: > 0 })
+        {
+            w.List(name, values);
+        }
+    }
+
+    internal static void OmitEmpty(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyList<string>? values)
+    {
+        if (values is { Count: > 0 })
+        {
+            w.List(name, values);
+        }
+    }
+
+    internal static void OmitEmpty<T>(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, T>? map)
+        where T : class, IWireForm
+    {
+        if (map is { Count: > 0 })
+        {
+            w.Map(name, map);
+        }
+    }
+}
+
+/// <summary>Writes maps of numbers and booleans as members.</summary>
+internal static class GoWriterScalarMaps
+{
+    internal static void Map(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, long>? map) =>
+        w.Map(name, map, static (w, value) => w.Number(value));
+
+    internal static void Map(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, bool>? map) =>
+        w.Map(name, map, static (w, value) => w.Bool(value));
+
+    internal static void Map(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, double>? map) =>
+        w.Map(name, map, static (w, value) => w.Float(value));
+
+    internal static void OmitEmpty(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, long>? map)
+    {
+        if (map is { Count: > 0 })
+        {
+            w.Map(name, map);
+        }
+    }
+
+    internal static void OmitEmpty(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, bool>? map)
+    {
+        if (map is { Count: > 0 })
+        {
+            w.Map(name, map);
+        }
+    }
+}
