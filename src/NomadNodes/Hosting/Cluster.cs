@@ -14,7 +14,6 @@ internal sealed class Cluster : IAsyncDisposable
 {
     private readonly SimulationLoop _simulation;
     private readonly LocalClient? _localClient;
-    private readonly ClockFollower? _follower;
     private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private Cluster(
@@ -41,7 +40,7 @@ internal sealed class Cluster : IAsyncDisposable
         Services.Emulator.Resets.Done = Traffic.Reset;
         Services.Nodes.AgentStates.Changed = _simulation.OnAgentChanged;
         Clock = new ClockDriver(clock, _simulation);
-        _follower = followed is null ? null : new ClockFollower(followed, Clock);
+        Follower = followed is null ? null : new ClockFollower(followed, Clock);
     }
 
     public StateStore Store { get; }
@@ -128,16 +127,13 @@ internal sealed class Cluster : IAsyncDisposable
         }
     }
 
-    /// <summary>
-    /// Advances the cluster to the time of the provider that its clock follows, if there is one. Every request waits for this before it is
-    /// handled.
-    /// </summary>
-    public Task CatchUpAsync(CancellationToken cancellation) => _follower?.CatchUpAsync(cancellation) ?? Task.CompletedTask;
+    /// <summary>Gets what advances the cluster to the time of another provider before each request, or null if it follows none.</summary>
+    public ClockFollower? Follower { get; }
 
     /// <summary>Ends all blocking queries and event streams, and prevents new ones, because the server is stopping.</summary>
     public void EndWaits()
     {
-        _follower?.Dispose();
+        Follower?.Dispose();
         _started.TrySetResult();
         Traffic.EndWaits();
         _simulation.Stop();
@@ -147,7 +143,7 @@ internal sealed class Cluster : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        _follower?.Dispose();
+        Follower?.Dispose();
         _simulation.Stop();
         Store.Dispose();
         await _simulation.DisposeAsync();

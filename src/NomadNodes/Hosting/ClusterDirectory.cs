@@ -1,10 +1,8 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Net.Sockets;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.Logging.Abstractions;
 using NomadNodes.Emulator;
 using NomadNodes.Errors;
@@ -18,15 +16,15 @@ namespace NomadNodes.Hosting;
 /// <param name="seeds">The available seeds.</param>
 /// <param name="time">The source of real time.</param>
 /// <param name="streamTime">The source of time for the heartbeats of event streams.</param>
-/// <param name="createListener">Creates a web server for a port.</param>
+/// <param name="tls">The TLS options for the ports of clusters, or null for plain HTTP.</param>
 /// <param name="followed">The provider of the time for clusters without clock options, or null to use the settings.</param>
 internal sealed class ClusterDirectory(
-    IServiceProvider services,
+    ServerServices services,
     ServerSettings settings,
     SeedCatalog seeds,
     TimeProvider time,
     TimeProvider streamTime,
-    Func<int, WebApplication> createListener,
+    HttpsConnectionAdapterOptions? tls,
     TimeProvider? followed = null,
     RequestDelegate? dashboard = null) : IClusterDirectory, IAsyncDisposable
 {
@@ -44,7 +42,7 @@ internal sealed class ClusterDirectory(
 
     public Uri AddressOf(string name) => new UriBuilder(_address.Task.Result) { Host = name + ClusterHosts.Suffix }.Uri;
 
-    public Uri? PortAddressOf(string name) => Find(name)?.Port?.Address;
+    public Uri? PortAddressOf(string name) => Find(name)?.PortAddress;
 
     /// <summary>Returns null if the cluster does not exist.</summary>
     public HostedCluster? Find(string name) => _clusters.GetValueOrDefault(name);
@@ -134,7 +132,7 @@ internal sealed class ClusterDirectory(
             time,
             streamTime,
             seeds,
-            services.GetRequiredService<ILoggerFactory>(),
+            services.Log.Factory,
             options.Clock is null ? followed : null);
         var hosted = new HostedCluster(cluster, new ClusterPipeline(services, clusterSettings, cluster, this, dashboard, name));
         if (options.Port is { } port && await ListenAsync(hosted, name, port, host) is { } error)
@@ -164,7 +162,8 @@ internal sealed class ClusterDirectory(
     {
         try
         {
-            cluster.Port = await ClusterPort.OpenAsync(createListener(port), Respond, host);
+            cluster.Port = await WebServer.StartAsync(settings.Http with { Port = port }, tls, services, Respond);
+            cluster.PortAddress = cluster.Port.AddressFor(host);
             return null;
         }
         catch (Exception error) when (error is IOException or SocketException)
@@ -211,7 +210,9 @@ internal sealed class HostedCluster(Cluster cluster, ClusterPipeline pipeline)
     public Cluster Cluster => cluster;
 
     /// <summary>Gets or sets the cluster's separate port, or null if it has none.</summary>
-    public ClusterPort? Port { get; set; }
+    public WebServer? Port { get; set; }
+
+    public Uri? PortAddress { get; set; }
 
     /// <summary>Returns null if the cluster is closing.</summary>
     public Task? RespondOrNull(HttpContext context) => TryEnter() ? RespondAsync(context) : null;

@@ -9,6 +9,7 @@ namespace NomadNodes.Hosting;
 /// <summary>The middleware pipeline of one cluster.</summary>
 internal sealed class ClusterPipeline
 {
+    private readonly ServerServices _services;
     private readonly EndpointRoutes _routes;
     private readonly RequestCounters _counters;
     private readonly Lazy<RequestDelegate> _quietHandler;
@@ -20,13 +21,14 @@ internal sealed class ClusterPipeline
     /// <param name="dashboard">Sends the files of the dashboard. Null if the program has none.</param>
     /// <param name="name">The name of the cluster in the log. It is empty for the default cluster.</param>
     public ClusterPipeline(
-        IServiceProvider services,
+        ServerServices services,
         ServerSettings settings,
         Cluster cluster,
         IClusterDirectory clusters,
         RequestDelegate? dashboard = null,
         string name = "")
     {
+        _services = services;
         _routes = new EndpointRoutes(services);
         _counters = new RequestCounters(cluster.Traffic.Secrets);
         _quietHandler = new Lazy<RequestDelegate>(BuildQuietHandler);
@@ -44,14 +46,13 @@ internal sealed class ClusterPipeline
 
     /// <summary>
     /// Handles a request that is not logged or counted, so that code is compiled and tables are created before the first client connects.
-    /// It runs while the web server begins to listen.
     /// </summary>
     public Task WarmUpAsync() => HandleQuietlyAsync(HttpMethods.Get, "/v1/nodes");
 
     /// <summary>Handles a request that is not logged, counted or recorded, and discards the response.</summary>
     public async Task HandleQuietlyAsync(string method, string path, ReadOnlyMemory<byte> body = default)
     {
-        var context = new DefaultHttpContext { RequestServices = _routes.ServiceProvider };
+        var context = new DefaultHttpContext { RequestServices = _services };
         context.Request.Method = method;
         context.Request.Path = path;
         context.Request.Body = new MemoryStream(body.ToArray());
@@ -61,7 +62,7 @@ internal sealed class ClusterPipeline
 
     private RequestDelegate BuildQuietHandler()
     {
-        var app = new ApplicationBuilder(_routes.ServiceProvider);
+        var app = new ApplicationBuilder(_services);
         app.UseNomadHttp(_routes, new RequestCounters(), ResponseHeaders.None);
         app.RunEndpoint();
         return app.Build();
@@ -71,17 +72,21 @@ internal sealed class ClusterPipeline
     private void Use(ApplicationBuilder app, ServerSettings settings, Cluster cluster, string name, bool hasDashboard)
     {
         var secrets = cluster.Traffic.Secrets;
-        app.UseMiddleware<RequestLog>(name, secrets);
+        app.Use(next => new RequestLog(next, app.CreateLogger<RequestLog>(), name, secrets).InvokeAsync);
         // Before the journal: a person who opens the address is not a client of the cluster.
         StartPage.Use(app, settings.Control, hasDashboard);
         app.UseTraffic(cluster.Traffic);
         app.UseNomadHttp(_routes, _counters, new ResponseHeaders(settings.AgentFile.ResponseHeaders), secrets);
         ControlGuard.Use(app, settings.Control);
-        app.UseApiPage();
-        app.Use(next => context => cluster.CatchUpAsync(context.RequestAborted) is { IsCompletedSuccessfully: false } catchingUp
-            ? RunAfterAsync(catchingUp, next, context)
-            : next(context));
-        app.UseMiddleware<SettledResponses>(cluster);
+        app.UseApiPage(() => _services.Container);
+        if (cluster.Follower is { } follower)
+        {
+            app.Use(next => context => follower.CatchUpAsync(context.RequestAborted) is { IsCompletedSuccessfully: false } catchingUp
+                ? RunAfterAsync(catchingUp, next, context)
+                : next(context));
+        }
+
+        app.Use(next => new SettledResponses(next, cluster).InvokeAsync);
         app.RunEndpoint();
     }
 

@@ -26,7 +26,7 @@ internal static class FirstJob
     /// <param name="stopping">Ends the run before its next request.</param>
     /// <returns>The number of allocations that were placed.</returns>
     internal static async Task<int> RunAsync(
-        IServiceProvider services, ServerSettings settings, ClusterDirectory clusters, CancellationToken stopping)
+        ServerServices services, ServerSettings settings, ClusterDirectory clusters, CancellationToken stopping)
     {
         await using var cluster = await clusters.OpenTemporaryAsync(DateTimeOffset.UnixEpoch);
         var pipeline = new ClusterPipeline(services, settings, cluster, clusters);

@@ -3,7 +3,6 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Agent;
 using NomadNodes.Http;
@@ -23,34 +22,24 @@ internal static class LogSetup
     public static ServerLog Create(LogSettings settings, Func<LogSettings, ILoggerProvider> createOutput)
     {
         var tap = new LogTap(TimeProvider.System);
-        return new ServerLog(LoggerFactory.Create(logging => Configure(logging, settings, createOutput, tap)), tap);
-    }
-
-    private static void Configure(
-        ILoggingBuilder logging, LogSettings settings, Func<LogSettings, ILoggerProvider> createOutput, LogTap tap)
-    {
-        logging.SetMinimumLevel(LogLevel.Trace);
-        Add(logging, tap, LogLevel.Trace);
+        List<ILoggerProvider> providers = [tap];
+        var filters = new LoggerFilterOptions { MinLevel = LogLevel.Trace };
+        AddRules(filters, tap, LogLevel.Trace);
         if (settings.Level != LogDetail.Off)
         {
-            Add(logging, createOutput(settings), ToLogLevel(settings.Level));
+            providers.Add(createOutput(settings));
+            AddRules(filters, providers[^1], ToLogLevel(settings.Level));
         }
+
+        return new ServerLog(new LoggerFactory(providers, filters), tap);
     }
 
-    private static void Add(ILoggingBuilder logging, ILoggerProvider provider, LogLevel level)
+    private static void AddRules(LoggerFilterOptions filters, ILoggerProvider provider, LogLevel level)
     {
-        logging.AddProvider(provider);
         var name = provider.GetType().FullName;
-        logging.Services.Configure<LoggerFilterOptions>(options =>
-        {
-            options.Rules.Add(new LoggerFilterRule(name, null, level, null));
-            // The server logs its own line for each request. The messages of ASP.NET Core contain less information and need a scope for
-            // each request.
-            options.Rules.Add(new LoggerFilterRule(name, "Microsoft", LogLevel.Warning, null));
-            options.Rules.Add(new LoggerFilterRule(name, "Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None, null));
-            // The caller receives the exception of a failed start, so the host must not log it, too.
-            options.Rules.Add(new LoggerFilterRule(name, "Microsoft.Extensions.Hosting.Internal.Host", LogLevel.None, null));
-        });
+        filters.Rules.Add(new LoggerFilterRule(name, null, level, null));
+        // The server logs its own line for each request. The messages of ASP.NET Core contain less information.
+        filters.Rules.Add(new LoggerFilterRule(name, "Microsoft", LogLevel.Warning, null));
     }
 
     private static LogLevel ToLogLevel(LogDetail detail) => detail switch
@@ -262,7 +251,5 @@ internal static class PlainLogLine
 /// <param name="Tap">Copies the log to the clients of /v1/agent/monitor, at the level that each requests.</param>
 internal sealed record ServerLog(ILoggerFactory Factory, LogTap Tap) : IDisposable
 {
-    public void AddTo(IServiceCollection services) => services.AddSingleton(Factory).AddSingleton(Tap);
-
     public void Dispose() => Factory.Dispose();
 }

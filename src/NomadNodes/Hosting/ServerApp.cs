@@ -1,14 +1,6 @@
 using System.Net.Sockets;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Hosting.Server;
-using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
-using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using NomadNodes.Emulator;
@@ -26,37 +18,37 @@ namespace NomadNodes;
 /// </summary>
 public sealed class ServerApp : IAsyncDisposable
 {
-    // The time for requests that do not wait. Blocking queries end immediately when the server stops.
-    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
-
-    private readonly WebApplication _app;
+    private readonly WebServer _web;
     private readonly Cluster _cluster;
     private readonly ClusterDirectory _clusters;
     private readonly ClusterPipeline _pipeline;
     private readonly Lazy<Task> _stop;
-    private readonly ServerLog _log;
 
     private readonly CancellationTokenSource _stopping = new();
     private Task _warmUp = Task.CompletedTask;
     private int _isDisposed;
 
     private ServerApp(
-        WebApplication app, Cluster cluster, ClusterDirectory clusters, ClusterPipeline pipeline, ServerLog log, ServerSettings settings)
+        WebServer web,
+        Cluster cluster,
+        ClusterDirectory clusters,
+        ClusterPipeline pipeline,
+        ServerServices services,
+        ServerSettings settings)
     {
-        _log = log;
-        _app = app;
+        _web = web;
         _cluster = cluster;
         _clusters = clusters;
         _pipeline = pipeline;
         _stop = new Lazy<Task>(StopAsync);
         Settings = settings;
-        Address = new Uri(app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.Single());
+        Services = services;
     }
 
     public ServerSettings Settings { get; }
 
     /// <summary>Gets the address on which the server listens, including the actual port.</summary>
-    public Uri Address { get; }
+    public Uri Address => _web.Address;
 
     /// <summary>Gets the current number of nodes.</summary>
     public int NodeCount => _cluster.Store.Current.Nodes.Count;
@@ -69,7 +61,7 @@ public sealed class ServerApp : IAsyncDisposable
 
     /// <summary>Creates a logger that writes to the log of the server.</summary>
     /// <param name="category">The log category.</param>
-    public ILogger CreateLog(string category) => _log.Factory.CreateLogger(category);
+    public ILogger CreateLog(string category) => Services.Log.Factory.CreateLogger(category);
 
     /// <summary>
     /// Loads code that every start needs, in the background. Programs call this first, because reading the settings uses only one
@@ -88,7 +80,9 @@ public sealed class ServerApp : IAsyncDisposable
     internal void WarmUp() => _warmUp = Task.Run(RunFirstJobAsync);
 
     /// <summary>Returns the number of allocations that the job got on a temporary cluster.</summary>
-    internal Task<int> RunFirstJobAsync() => FirstJob.RunAsync(_app.Services, Settings, _clusters, _stopping.Token);
+    internal Task<int> RunFirstJobAsync() => FirstJob.RunAsync(Services, Settings, _clusters, _stopping.Token);
+
+    internal ServerServices Services { get; }
 
     /// <summary>Gets the default cluster for tests.</summary>
     internal Cluster Cluster => _cluster;
@@ -153,8 +147,12 @@ public sealed class ServerApp : IAsyncDisposable
 
         var tls = TlsSetup.LoadOrNull(settings.Http.Tls);
         var serverLog = LogSetup.Create(settings.Log, createLogOutput);
-        // Both operations are independent, and each takes a considerable part of the start, so they run in parallel.
-        var building = Task.Run(() => Build(settings, tls, serverLog));
+        var services = new ServerServices(serverLog);
+        var early = new EarlyRequests();
+        Task<WebServer> Listen() => Task.Run(() => ListenAsync(settings.Http, tls, services, early.RespondAsync));
+
+        // Files can take long to load or be rejected. Until then the port stays closed, because scripts wait for it.
+        var listening = settings.Data.Directory.Length == 0 && SeedFiles.IsBuiltIn(settings.Seed) ? Listen() : null;
         Cluster? cluster = null;
         try
         {
@@ -163,42 +161,35 @@ public sealed class ServerApp : IAsyncDisposable
             seeds.WarnOfHiddenFiles(name: null, hidden);
             SeedCatalog.LogWarnings(hidden, serverLog.Factory);
             cluster = await Cluster.OpenAsync(settings, time, streamTime, seeds, serverLog.Factory, followed);
-            var app = await building;
-            var clusters = new ClusterDirectory(
-                app.Services,
-                settings,
-                seeds,
-                time,
-                streamTime,
-                port => Build(settings with { Http = settings.Http with { Port = port } }, tls, serverLog),
-                followed,
-                dashboard);
-            var pipeline = new ClusterPipeline(app.Services, settings, cluster, clusters, dashboard);
-            app.Run(new ClusterHosts(pipeline.Handler, clusters, settings.Control).RespondAsync);
-            await Task.WhenAll(ListenAsync(app, settings.Http), Task.Run(pipeline.WarmUpAsync));
-            var server = new ServerApp(app, cluster, clusters, pipeline, serverLog, settings)
+            listening ??= Listen();
+            var clusters = new ClusterDirectory(services, settings, seeds, time, streamTime, tls, followed, dashboard);
+            var pipeline = new ClusterPipeline(services, settings, cluster, clusters, dashboard);
+            var warmingUp = Task.Run(pipeline.WarmUpAsync);
+            var server = new ServerApp(await listening, cluster, clusters, pipeline, services, settings)
             {
                 HasDashboard = dashboard is not null && settings.Control.Access is not ControlAccess.Off,
             };
             clusters.SetAddress(server.Address);
             await cluster.OnListeningAsync(server.Address);
             cluster.Services.Agent.Self.ListenForMembers(serverLog.Factory.CreateLogger("serf"));
+            early.Release(new ClusterHosts(pipeline.Handler, clusters, settings.Control).RespondAsync);
+            await warmingUp;
             return server;
         }
         catch
         {
+            early.Abort();
             if (cluster is not null)
             {
                 await cluster.DisposeAsync();
             }
 
-            await Task.WhenAny(building);
-            if (building.IsCompletedSuccessfully)
+            if (listening is not null && (await Task.WhenAny(listening)).IsCompletedSuccessfully)
             {
-                await building.Result.DisposeAsync();
+                await listening.Result.DisposeAsync();
             }
 
-            serverLog.Dispose();
+            services.Dispose();
             throw;
         }
     }
@@ -222,11 +213,9 @@ public sealed class ServerApp : IAsyncDisposable
         // Whatever went wrong there, users have not lost anything.
         await _warmUp.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _stopping.Dispose();
-        using var timeout = new CancellationTokenSource(StopTimeout);
         try
         {
-            await _app.StopAsync(timeout.Token);
-            await _app.DisposeAsync();
+            await _web.DisposeAsync();
         }
         finally
         {
@@ -238,16 +227,17 @@ public sealed class ServerApp : IAsyncDisposable
             finally
             {
                 await _cluster.DisposeAsync();
-                _log.Dispose();
+                Services.Dispose();
             }
         }
     }
 
-    private static async Task ListenAsync(WebApplication app, HttpSettings http)
+    private static async Task<WebServer> ListenAsync(
+        HttpSettings http, HttpsConnectionAdapterOptions? tls, ServerServices services, RequestDelegate handler)
     {
         try
         {
-            await app.StartAsync();
+            return await WebServer.StartAsync(http, tls, services, handler);
         }
         catch (Exception error) when (error is IOException or SocketException)
         {
@@ -256,23 +246,5 @@ public sealed class ServerApp : IAsyncDisposable
                 + "Stop what uses them, or set Http:Address and Http:Port to others (port 0 takes a free one).",
                 error);
         }
-    }
-
-    private static WebApplication Build(ServerSettings settings, HttpsConnectionAdapterOptions? tls, ServerLog log)
-    {
-        // The empty builder does not read appsettings.json in the current folder or ASPNETCORE_URLS, and does not handle signals.
-        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
-        log.AddTo(builder.Services);
-        builder.Services.AddRoutingCore();
-        builder.WebHost.UseKestrelCore();
-        var address = SettingsCheck.ParseAddress(settings.Http.Address)!;
-        builder.Services.Configure<KestrelServerOptions>(options =>
-        {
-            KestrelSetup.Configure(options, address, settings.Http.Port, settings.Http.MaxBodyBytes, tls);
-            options.Limits.MaxConcurrentConnections = ConnectionLimit.Of(settings.Http.MaxConnections, log.Factory.CreateLogger("http"));
-        });
-        builder.Services.Configure<SocketTransportOptions>(KestrelSetup.Configure);
-        builder.Services.AddSingleton<IConnectionListenerFactory, LimitedListenerFactory>();
-        return builder.Build();
     }
 }

@@ -1,5 +1,7 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace NomadNodes.Http;
 
@@ -9,9 +11,12 @@ internal static class HttpPipeline
     internal static void UseNomadHttp(
         this IApplicationBuilder app, EndpointRoutes routes, RequestCounters counters, ResponseHeaders headers, UrlSecrets? secrets = null)
     {
-        app.UseMiddleware<ExceptionHandling>(secrets ?? UrlSecrets.None);
-        app.UseMiddleware<GoMux>(routes, counters, headers);
+        app.Use(next => new ExceptionHandling(next, app.CreateLogger<ExceptionHandling>(), secrets ?? UrlSecrets.None).InvokeAsync);
+        app.Use(next => new GoMux(next, routes, counters, headers).InvokeAsync);
     }
+
+    internal static ILogger<T> CreateLogger<T>(this IApplicationBuilder app) =>
+        app.ApplicationServices.GetRequiredService<ILoggerFactory>().CreateLogger<T>();
 
     /// <summary>Adds the last middleware, which runs the endpoint.</summary>
     internal static void RunEndpoint(this IApplicationBuilder app) => app.Run(static context =>

@@ -19,16 +19,16 @@ internal static class OpenApiSetup
 
     public static void MapApiDocument(this IEndpointRouteBuilder app) => app.MapGet(Document, WriteDocumentAsync);
 
-    public static void UseApiPage(this IApplicationBuilder app) => app.Use(next =>
+    public static void UseApiPage(this IApplicationBuilder app, Func<IServiceProvider> services) => app.Use(next =>
     {
-        var page = new Lazy<RequestDelegate>(() => PageOver(app, next));
+        var page = new Lazy<RequestDelegate>(() => PageOver(services(), next));
         return context => context.Request.Path.StartsWithSegments(Page) ? page.Value(context) : next(context);
     });
 
     // Creates the page at the first request, so that it does not slow down the start.
-    private static RequestDelegate PageOver(IApplicationBuilder app, RequestDelegate next)
+    private static RequestDelegate PageOver(IServiceProvider services, RequestDelegate next)
     {
-        var branch = app.New();
+        var branch = new ApplicationBuilder(services);
         branch.UseSwaggerUI(page =>
         {
             page.RoutePrefix = Page.Value!.TrimStart('/');
