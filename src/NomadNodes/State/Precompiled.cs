@@ -1,0 +1,41 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.State;
+
+/// <summary>
+/// Names the trees of all tables for <c>dotnet publish</c>, which compiles only those generic types ahead that some method names with
+/// their keys. Without this, each start would compile 200 methods of them. A test checks that no key is missing.
+/// </summary>
+internal static class Precompiled
+{
+    public static Type[][] Types() =>
+    [
+        Table<UuidKey>(),
+        Table<TextKey>(),
+        Table<JobKey>(),
+        Table<VariableKey>(),
+        Index<UuidKey, UuidKey>(),
+        Index<JobKey, UuidKey>(),
+        Index<IndexKey, UuidKey>(),
+        Index<JobKey, TextKey>(),
+        Index<UuidKey, TextKey>(),
+    ];
+
+    // All classes share their code, so any class can stand for the records.
+    private static Type[] Table<TKey>()
+        where TKey : struct, IComparable<TKey> => [typeof(TableEditor<TKey, object>), .. Tree<TKey>()];
+
+    private static Type[] Index<TGroup, TKey>()
+        where TGroup : struct, IComparable<TGroup>
+        where TKey : struct, IComparable<TKey> => Tree<SecondaryKey<TGroup, TKey>>();
+
+    private static Type[] Tree<TKey>()
+        where TKey : struct, IComparable<TKey> =>
+    [
+        typeof(SortedTree<TKey, ITreeRow>),
+        typeof(SortedTreeEditor<TKey, ITreeRow>),
+        typeof(TreeNode<TKey, ITreeRow>),
+        typeof(TreeInner<TKey, ITreeRow>),
+        typeof(TreeLeaf<TKey, ITreeRow>),
+    ];
+}
