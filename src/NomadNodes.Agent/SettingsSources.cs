@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using NomadNodes.Agent.Nomad;
 using NomadNodes.Settings;
 
@@ -11,6 +12,8 @@ internal static class SettingsSources
 {
     /// <summary>The prefix of environment variables that contain settings.</summary>
     internal const string EnvironmentPrefix = "NOMADNODES_";
+
+    private const string FileName = "appsettings.json";
 
     public static (ServerSettings Settings, IReadOnlyList<string> Errors) Read(string[] args) =>
         Read(args, AppContext.BaseDirectory, EnvironmentPrefix);
@@ -36,9 +39,13 @@ internal static class SettingsSources
 
         try
         {
-            var configuration = new ConfigurationBuilder()
-                .SetBasePath(folder)
-                .AddJsonFile("appsettings.json", optional: true, reloadOnChange: false)
+            var builder = new ConfigurationBuilder();
+            if (IsEdited(Path.Combine(folder, FileName)))
+            {
+                AddFile(builder, folder);
+            }
+
+            var configuration = builder
                 .AddInMemoryCollection(nomad?.Defaults)
                 .AddEnvironmentVariables(environmentPrefix)
                 .AddInMemoryCollection(nomad?.Values)
@@ -46,12 +53,26 @@ internal static class SettingsSources
                 .Build();
             return SettingsBinder.Bind(configuration);
         }
-        catch (Exception exception) when (exception is InvalidDataException or FormatException)
+        catch (Exception exception) when (exception is InvalidDataException or FormatException or IOException or UnauthorizedAccessException)
         {
-            // The configuration providers throw these exceptions for a file or an argument that cannot be read.
+            // A file or an argument cannot be read.
             return (new ServerSettings(), [Describe(exception)]);
         }
     }
+
+    // The file as it is shipped only repeats the defaults, and parsing it would take a tenth of the start.
+    private static bool IsEdited(string path)
+    {
+        using var shipped = typeof(SettingsSources).Assembly.GetManifestResourceStream(FileName)!;
+        var bytes = new byte[shipped.Length];
+        shipped.ReadExactly(bytes);
+        return File.Exists(path) && !File.ReadAllBytes(path).AsSpan().SequenceEqual(bytes);
+    }
+
+    // Separate, so that the assemblies of the provider are loaded only for an edited file.
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static void AddFile(ConfigurationBuilder builder, string folder) =>
+        builder.SetBasePath(folder).AddJsonFile(FileName, optional: true, reloadOnChange: false);
 
     // The outer exception names the file, and the inner ones contain the position and the reason.
     private static string Describe(Exception error) =>

@@ -1,4 +1,3 @@
-using System.Buffers;
 using Microsoft.AspNetCore.Http;
 
 namespace NomadNodes.Http;
@@ -13,22 +12,11 @@ internal sealed class ResponseHeaders
     // These headers belong to the server. With other values, clients could not read the response.
     private static readonly string[] OfTheMessage = ["Connection", "Content-Length", "Transfer-Encoding"];
 
-    private static readonly SearchValues<char> NameCharacters =
-        SearchValues.Create("!#$%&'*+-.^_`|~0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz");
-
     private readonly KeyValuePair<string, string>[] _headers;
 
     /// <summary>Creates the headers.</summary>
     /// <param name="headers">The headers. Go: a name that is not valid is ignored, and newlines in a value become spaces.</param>
-    public ResponseHeaders(IReadOnlyDictionary<string, string> headers) => _headers =
-    [
-        .. headers
-            .Where(header =>
-                header.Key.Length > 0
-                && !header.Key.AsSpan().ContainsAnyExcept(NameCharacters)
-                && !OfTheMessage.Contains(header.Key, StringComparer.OrdinalIgnoreCase))
-            .Select(header => KeyValuePair.Create(header.Key, string.Concat(header.Value.Select(Sendable)).Trim())),
-    ];
+    public ResponseHeaders(IReadOnlyDictionary<string, string> headers) => _headers = headers.Count == 0 ? [] : SendableOf(headers);
 
     /// <summary>Sets the headers, which replace existing ones. Headers that the endpoint sets later take precedence.</summary>
     public void Apply(HttpResponse response)
@@ -38,6 +26,16 @@ internal sealed class ResponseHeaders
             response.Headers[name] = value;
         }
     }
+
+    private static KeyValuePair<string, string>[] SendableOf(IReadOnlyDictionary<string, string> headers) =>
+    [
+        .. headers
+            .Where(header =>
+                header.Key.Length > 0
+                && header.Key.All(character => char.IsAsciiLetterOrDigit(character) || "!#$%&'*+-.^_`|~".Contains(character))
+                && !OfTheMessage.Contains(header.Key, StringComparer.OrdinalIgnoreCase))
+            .Select(header => KeyValuePair.Create(header.Key, string.Concat(header.Value.Select(Sendable)).Trim())),
+    ];
 
     private static char Sendable(char character) =>
         character is '\r' or '\n' ? ' ' : character is '\t' or (>= ' ' and <= '~') ? character : '?';

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using NomadNodes.Model;
@@ -13,11 +12,11 @@ internal sealed class SecretIndex
 {
     private const int DigestBytes = 32;
 
-    private static readonly SecretIndex Empty = new(ImmutableDictionary<UuidKey, UuidKey>.Empty);
+    private static readonly SecretIndex Empty = new(SortedTree<UuidKey, Accessor>.Empty);
 
-    private readonly ImmutableDictionary<UuidKey, UuidKey> _accessors;
+    private readonly SortedTree<UuidKey, Accessor> _accessors;
 
-    private SecretIndex(ImmutableDictionary<UuidKey, UuidKey> accessors) => _accessors = accessors;
+    private SecretIndex(SortedTree<UuidKey, Accessor> accessors) => _accessors = accessors;
 
     public static SecretIndex Of(Table<UuidKey, ACLToken> tokens) => tokens.Count == 0
         ? Empty
@@ -26,7 +25,7 @@ internal sealed class SecretIndex
     /// <summary>Returns the index after changes of tokens.</summary>
     public SecretIndex With(IEnumerable<(ACLToken? Before, ACLToken? After)> changes)
     {
-        var accessors = _accessors.ToBuilder();
+        var accessors = _accessors.Edit();
         // All removals come first, because a secret can move from one token to another.
         var all = changes.ToList();
         foreach (var (before, _) in all)
@@ -41,16 +40,15 @@ internal sealed class SecretIndex
         {
             if (after is not null)
             {
-                accessors[DigestOf(after.SecretID)] = UuidKey.Of(after.AccessorID);
+                accessors.Set(DigestOf(after.SecretID), new Accessor(UuidKey.Of(after.AccessorID)));
             }
         }
 
-        return new SecretIndex(accessors.ToImmutable());
+        return new SecretIndex(accessors.ToTree());
     }
 
     /// <summary>Gets the accessor ID of the token with a secret. Secrets are UUIDs, so letter case is ignored.</summary>
-    public UuidKey? Find(string secret) =>
-        !_accessors.IsEmpty && _accessors.TryGetValue(DigestOf(secret), out var accessor) ? accessor : null;
+    public UuidKey? Find(string secret) => _accessors.Count == 0 ? null : _accessors.Find(DigestOf(secret))?.Id;
 
     private static UuidKey DigestOf(string secret)
     {
@@ -60,5 +58,15 @@ internal sealed class SecretIndex
         Span<byte> digest = stackalloc byte[DigestBytes];
         SHA256.HashData(MemoryMarshal.AsBytes(lower), digest);
         return UuidKey.FromBytes(digest[..UuidKey.ByteCount]);
+    }
+
+    private sealed record Accessor(UuidKey Id) : ITreeRow
+    {
+        public int Weight => 0;
+
+        public void CopyElement(Span<byte> destination)
+        {
+            // The index is never sent as a list.
+        }
     }
 }

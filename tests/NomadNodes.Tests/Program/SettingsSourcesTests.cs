@@ -1,5 +1,6 @@
 using NomadNodes.Agent;
 using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Program;
 
@@ -30,6 +31,17 @@ public sealed class SettingsSourcesTests : IDisposable
 
         Assert.Empty(errors);
         Assert.Equivalent(new ServerSettings(), settings, strict: true);
+    }
+
+    [Theory]
+    [InlineData(4646)]
+    [InlineData(4700)]
+    public void ShippedFile_IsUsed_WithAndWithoutAnEdit(int port)
+    {
+        var shipped = File.ReadAllText(Repository.PathOf("src", "NomadNodes.Agent", "appsettings.json"));
+        WriteFile(shipped.Replace("4646", $"{port}", StringComparison.Ordinal));
+
+        Assert.Equivalent(new ServerSettings { Http = new() { Port = port } }, Read().Settings, strict: true);
     }
 
     [Fact]

@@ -51,10 +51,9 @@ internal sealed partial class SeedCatalog(ServerSettings settings)
     /// <summary>Logs the warnings.</summary>
     public static void LogWarnings(DocumentErrors errors, ILoggerFactory logs)
     {
-        var log = logs.CreateLogger<SeedCatalog>();
         foreach (var warning in errors.Warnings)
         {
-            LogWarning(log, warning);
+            LogWarning(logs.CreateLogger<SeedCatalog>(), warning);
         }
     }
 
