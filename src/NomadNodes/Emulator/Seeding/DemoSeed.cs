@@ -1,42 +1,43 @@
-using System.Text.Json;
 using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
 
 /// <summary>
-/// Reads the built-in seed without the serializer, whose preparation would take a third of the start. This requires that the members of
-/// its records have the order of their declarations. A test compares the result with that of <see cref="StateDocumentReader"/>.
+/// Reads the built-in seed from its records in the stored form, because preparing the reader of seeds would take a third of the start.
+/// StoredDemoTests generates that file from demo.json.
 /// </summary>
 internal static class DemoSeed
 {
     public static StateDocument Read()
     {
-        using var stream = typeof(DemoSeed).Assembly.GetManifestResourceStream("NomadNodes.Seeds.demo.json")
+        using var stream = typeof(DemoSeed).Assembly.GetManifestResourceStream("NomadNodes.Seeds.demo.stored")
             ?? throw new InvalidOperationException("The demo seed is not in the assembly.");
-        using var document = JsonDocument.Parse(stream);
-        var root = document.RootElement;
-        var (jobs, allocs) = SeedJobs.Read(root, ReadList(root, nameof(StateDocument.Allocs), Allocation.ReadStored), []);
+        var bytes = new byte[stream.Length];
+        stream.ReadExactly(bytes);
+        ReadOnlyMemory<byte> rest = bytes;
         return new StateDocument
         {
-            NodePools = ReadList(root, nameof(StateDocument.NodePools), NodePool.ReadStored),
-            Nodes = ReadList(root, nameof(StateDocument.Nodes), Node.ReadStored),
-            Namespaces = ReadList(root, nameof(StateDocument.Namespaces), Namespace.ReadStored),
-            Jobs = jobs,
-            Allocs = allocs,
+            NodePools = ReadList(ref rest, NodePool.ReadStored),
+            Namespaces = ReadList(ref rest, Namespace.ReadStored),
+            Nodes = ReadList(ref rest, Node.ReadStored),
+            Jobs = ReadList(ref rest, Job.ReadStored),
+            Allocs = ReadList(ref rest, Allocation.ReadStored),
         };
     }
 
-    private static List<T> ReadList<T>(JsonElement root, string name, StoredRead<T> read)
+    /// <summary>Reads one record from each line, up to an empty line or the end.</summary>
+    private static List<T> ReadList<T>(ref ReadOnlyMemory<byte> rest, StoredRead<T> read)
         where T : class
     {
         List<T> records = [];
-        foreach (var element in root.GetProperty(name).EnumerateArray())
+        while (rest.Span.IndexOf((byte)'\n') is > 0 and var end)
         {
-            var compact = StoredWriter.Write(element, static (writer, element) => writer.Put(element));
-            records.Add(StoredReader.Read(compact, read)
-                ?? throw new InvalidOperationException($"demo.json: order the members of {name}[{records.Count}] as they are declared."));
+            records.Add(StoredReader.Read(rest[..end], read)
+                ?? throw new InvalidOperationException("demo.stored is outdated. StoredDemoTests generates it."));
+            rest = rest[(end + 1)..];
         }
 
+        rest = rest.IsEmpty ? rest : rest[1..];
         return records;
     }
 }
