@@ -41,7 +41,7 @@ internal static class NewDatabase
         using (var connection = SqlitePragmas.Connect(draft, synchronous))
         {
             connection.PrepareWriter(file);
-            new SchemaUpgrade(connection, file, SchemaSteps.All).Run(version: 0);
+            new SchemaUpgrade(connection, file, SchemaSteps.All).Create();
         }
 
         File.Move(draft, file);

@@ -73,8 +73,8 @@ internal static class SchemaCheck
 }
 
 /// <summary>
-/// Creates a database or migrates it to the latest version, or rejects it without a change. Only this uses EF Core, because loading it
-/// takes longer than opening a small database.
+/// Creates a database or migrates it to the latest version, or rejects it without a change. Only a migration uses EF Core, because
+/// starting it takes as long as the whole start of a server.
 /// </summary>
 internal sealed class SchemaUpgrade(SqliteConnection connection, string file, IReadOnlyList<string> steps)
 {
@@ -95,6 +95,16 @@ internal sealed class SchemaUpgrade(SqliteConnection connection, string file, IR
         return ParseVersion(connection.Read($"SELECT \"Value\" FROM \"{MetaRow.Table}\" WHERE \"Key\" = '{MetaKeys.SchemaVersion}'"));
     }
 
+    /// <summary>Creates the tables of a new file.</summary>
+    internal void Create()
+    {
+        // Reported here already, and not only when a later version must migrate the user's data.
+        ProviderCheck.Run(Path.GetDirectoryName(file)!);
+        using var transaction = connection.BeginTransaction();
+        RunSteps(version: 0);
+        transaction.Commit();
+    }
+
     internal void Run(int version)
     {
         if (version != steps.Count)
@@ -110,6 +120,12 @@ internal sealed class SchemaUpgrade(SqliteConnection connection, string file, IR
     {
         using var context = new StateContext(connection);
         using var transaction = context.Database.BeginTransaction();
+        RunSteps(version);
+        transaction.Commit();
+    }
+
+    private void RunSteps(int version)
+    {
         for (var next = version; next < steps.Count; next++)
         {
             connection.Run(steps[next]);
@@ -120,7 +136,6 @@ internal sealed class SchemaUpgrade(SqliteConnection connection, string file, IR
             INSERT INTO "{MetaRow.Table}" VALUES ('{MetaKeys.SchemaVersion}', '{steps.Count}')
             ON CONFLICT ("Key") DO UPDATE SET "Value" = excluded."Value"
             """);
-        transaction.Commit();
     }
 
     private int ParseVersion(string text)
