@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.InteropServices;
 using Microsoft.Data.Sqlite;
 
 namespace NomadNodes.Storage;
@@ -12,13 +11,11 @@ internal sealed class BatchWriter(SqliteConnection connection) : IDisposable
     // Besides its document, a row adds the rest of its page to the log, and sometimes a page of the key index.
     private const int LogBytesPerRow = 2 * SqlitePragmas.PageSize;
 
-    private readonly Dictionary<string, UpsertStatement> _upserts = [];
-    private readonly Dictionary<string, DeleteStatement> _deletes = [];
-    private readonly UpsertStatement _tableIndex = new(connection, TableIndexRow.Table, TableIndexRow.Columns);
-    private readonly UpsertStatement _meta = new(connection, MetaRow.Table, MetaRow.Columns);
+    private readonly Dictionary<string, PreparedStatement> _upserts = [];
+    private readonly Dictionary<string, PreparedStatement> _deletes = [];
 
-    /// <summary>Writes a batch and returns the estimated number of bytes that it adds to the write-ahead log.</summary>
-    internal long Write(StorageBatch batch, SqliteTransaction transaction)
+    /// <summary>Writes a batch in the open transaction. Returns the estimated number of bytes that it adds to the log.</summary>
+    internal long Write(StorageBatch batch)
     {
         long logBytes = LogBytesPerRow;
         foreach (var row in batch.Rows)
@@ -26,126 +23,49 @@ internal sealed class BatchWriter(SqliteConnection connection) : IDisposable
             logBytes += LogBytesPerRow + row.Document.Length;
             if (row.Document.IsEmpty)
             {
-                DeleteFrom(row.Table).Run(transaction, row.Key);
+                DeleteFrom(row.Table).Bind(1, row.Key).Run();
             }
             else
             {
-                UpsertInto(row.Table).Run(transaction, row.Key, (long)row.CreateIndex, (long)row.ModifyIndex, ToArray(row.Document));
+                UpsertInto(row.Table, StateRow.Columns)
+                    .Bind(1, row.Key).Bind(2, row.CreateIndex).Bind(3, row.ModifyIndex).Bind(4, row.Document.Span).Run();
             }
         }
 
         foreach (var (table, index) in batch.TableIndexes)
         {
-            _tableIndex.Run(transaction, table, (long)index);
+            UpsertInto(TableIndexRow.Table, TableIndexRow.Columns).Bind(1, table).Bind(2, index).Run();
         }
 
         foreach (var (key, value) in batch.Meta)
         {
-            _meta.Run(transaction, key, value);
+            WriteMeta(key, value);
         }
 
-        _meta.Run(transaction, MetaKeys.RaftIndex, batch.RaftIndex.ToString(CultureInfo.InvariantCulture));
+        WriteMeta(MetaKeys.RaftIndex, batch.RaftIndex.ToString(CultureInfo.InvariantCulture));
         return logBytes;
     }
 
     public void Dispose()
     {
-        foreach (var statement in _upserts.Values)
+        foreach (var statement in _upserts.Values.Concat(_deletes.Values))
         {
             statement.Dispose();
         }
-
-        foreach (var statement in _deletes.Values)
-        {
-            statement.Dispose();
-        }
-
-        _tableIndex.Dispose();
-        _meta.Dispose();
     }
 
-    private static byte[] ToArray(ReadOnlyMemory<byte> document)
-        => MemoryMarshal.TryGetArray(document, out var segment) && segment.Array is { } whole && whole.Length == segment.Count
-            ? whole
-            : document.ToArray();
+    private void WriteMeta(string key, string value) => UpsertInto(MetaRow.Table, MetaRow.Columns).Bind(1, key).Bind(2, value).Run();
 
-    private UpsertStatement UpsertInto(string table)
-    {
-        if (!_upserts.TryGetValue(table, out var statement))
-        {
-            statement = new UpsertStatement(connection, table, StateRow.Columns);
-            _upserts.Add(table, statement);
-        }
-
-        return statement;
-    }
-
-    private DeleteStatement DeleteFrom(string table)
-    {
-        if (!_deletes.TryGetValue(table, out var statement))
-        {
-            statement = new DeleteStatement(connection, table);
-            _deletes.Add(table, statement);
-        }
-
-        return statement;
-    }
-}
-
-/// <summary>A prepared statement that deletes a row by its key.</summary>
-internal sealed class DeleteStatement : IDisposable
-{
-    private readonly SqliteCommand _command;
-    private readonly SqliteParameter _key = new("@key", null);
-
-    internal DeleteStatement(SqliteConnection connection, string table)
-    {
-        _command = connection.CreateCommand();
-        _command.Parameters.Add(_key);
-        _command.CommandText = $"DELETE FROM \"{table}\" WHERE \"{nameof(StateRow.Key)}\" = @key";
-    }
-
-    internal void Run(SqliteTransaction transaction, string key)
-    {
-        _key.Value = key;
-        _command.Transaction = transaction;
-        _command.ExecuteNonQuery();
-    }
-
-    public void Dispose() => _command.Dispose();
-}
-
-/// <summary>A prepared statement that inserts a row or replaces the row with the same key.</summary>
-internal sealed class UpsertStatement : IDisposable
-{
-    private readonly SqliteCommand _command;
-
-    // The columns must have the same order as the values of Run, with the key first.
-    internal UpsertStatement(SqliteConnection connection, string table, string[] columns)
-    {
-        _command = connection.CreateCommand();
-        for (var i = 0; i < columns.Length; i++)
-        {
-            _command.Parameters.Add(new SqliteParameter($"@p{i}", null));
-        }
-
-        _command.CommandText =
+    // The first column is the key.
+    private PreparedStatement UpsertInto(string table, string[] columns) =>
+        _upserts.GetValueOrDefault(table) ?? (_upserts[table] = new PreparedStatement(
+            connection,
             $"INSERT INTO \"{table}\" ({string.Join(", ", columns.Select(column => $"\"{column}\""))}) "
-            + $"VALUES ({string.Join(", ", columns.Select((_, i) => $"@p{i}"))}) "
+            + $"VALUES ({string.Join(", ", columns.Select(_ => "?"))}) "
             + $"ON CONFLICT (\"{columns[0]}\") DO UPDATE SET "
-            + $"{string.Join(", ", columns.Skip(1).Select(column => $"\"{column}\" = excluded.\"{column}\""))}";
-    }
+            + string.Join(", ", columns.Skip(1).Select(column => $"\"{column}\" = excluded.\"{column}\""))));
 
-    internal void Run(SqliteTransaction transaction, params ReadOnlySpan<object> values)
-    {
-        for (var i = 0; i < values.Length; i++)
-        {
-            _command.Parameters[i].Value = values[i];
-        }
-
-        _command.Transaction = transaction;
-        _command.ExecuteNonQuery();
-    }
-
-    public void Dispose() => _command.Dispose();
+    private PreparedStatement DeleteFrom(string table) =>
+        _deletes.GetValueOrDefault(table)
+        ?? (_deletes[table] = new PreparedStatement(connection, $"DELETE FROM \"{table}\" WHERE \"{nameof(StateRow.Key)}\" = ?"));
 }

@@ -53,7 +53,7 @@ internal sealed record StorageBatch(
 
 /// <summary>
 /// The latest version of a row in one of the <see cref="StateTables"/>. The document is the record as UTF-8 JSON. An empty document deletes
-/// the row. If the memory is a whole array, it is not copied.
+/// the row.
 /// </summary>
 internal readonly record struct RowChange(
     string Table,

@@ -104,7 +104,7 @@ internal sealed class SqliteStorage : IStateStorage
             _isSound = true;
             _checkpointer.CompleteMove();
             using var transaction = Connection.BeginTransaction();
-            var logBytes = _writer.Write(batch, transaction);
+            var logBytes = _writer.Write(batch);
             Commit(transaction);
             _checkpointer.Added(logBytes);
         }
