@@ -37,8 +37,10 @@ internal static class StoredSource
 
     private static string WriteMember(RecordProperty property)
     {
-        var write = $"w.Name(\"\\\"{property.Name}\\\":\"u8); {Write(property.Type, $"record.{property.Name}")};";
-        return property.IsStoredIfSet ? $"    if (record.{property.Name} is not null) {{ {write} }}" : $"    {write}";
+        var value = $"record.{property.Name}";
+        var put = property.IsShared ? $"w.PutShared({value}, {Writer(property.Type)})" : Write(property.Type, value);
+        var write = $"w.Name(\"\\\"{property.Name}\\\":\"u8); {put};";
+        return property.IsStoredIfSet ? $"    if ({value} is not null) {{ {write} }}" : $"    {write}";
     }
 
     private static string Write(PropertyType type, string value) => type.Shape switch

@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using System.Globalization;
+using System.Buffers.Text;
 using System.Text;
 
 namespace NomadNodes.Model;
@@ -13,6 +13,7 @@ internal static class ComputedClass
 {
     // Keys that are unique for each node are not part of the class.
     private const string UniquePrefix = "unique.";
+    private const int LongestClass = 23;
 
     internal static string Of(Node node)
     {
@@ -23,7 +24,10 @@ internal static class ComputedClass
             ^ Member("NodeClass", Fnv1.Text(node.NodeClass))
             ^ Member("NodePool", Fnv1.Text(node.NodePool))
             ^ Member("NodeResources", Resources(node.NodeResources));
-        return string.Create(CultureInfo.InvariantCulture, $"v1:{hash}");
+        Span<byte> text = stackalloc byte[LongestClass];
+        "v1:"u8.CopyTo(text);
+        Utf8Formatter.TryFormat(hash, text["v1:".Length..], out var digits);
+        return SharedText.Of(text[..("v1:".Length + digits)]);
     }
 
     private static ulong Resources(NodeResources? resources)

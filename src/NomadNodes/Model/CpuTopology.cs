@@ -19,7 +19,7 @@ internal static class CpuTopology
             return resources.Cpu;
         }
 
-        ushort[] usable = [.. cores.Where(core => !core.Disable).Select(core => core.ID).Order()];
+        var usable = UsableIds(cores);
         var shares = topology.OverrideTotalCompute;
         for (var i = 0; topology.OverrideTotalCompute == 0 && i < cores.Count; i++)
         {
@@ -36,13 +36,43 @@ internal static class CpuTopology
     }
 
     /// <summary>Creates the topology for a client that reported only sums: one NUMA node whose cores have equal shares.</summary>
-    internal static Topology Made(NodeCpuResources cpu)
+    internal static NodeProcessorResources Made(NodeCpuResources cpu)
     {
         ref var place = ref Recent[(ulong)cpu.CpuShares % (ulong)Recent.Length];
-        return (place is { } known && Same(known.Cpu, cpu) ? known : place = new(cpu, Make(cpu))).Topology;
+        return (place is { } known && Same(known.Cpu, cpu) ? known : place = new(cpu, new() { Topology = Make(cpu) })).Processors;
     }
 
-    internal static ushort[] CoreIds(int count) => [.. Enumerable.Range(0, count).Select(id => (ushort)id)];
+    internal static ushort[] CoreIds(int count)
+    {
+        var ids = new ushort[count];
+        for (var id = 0; id < count; id++)
+        {
+            ids[id] = (ushort)id;
+        }
+
+        return ids;
+    }
+
+    // Without LINQ, because this runs for each write of a node. Clients report their cores in order.
+    private static ushort[] UsableIds(IReadOnlyList<Core> cores)
+    {
+        var (ids, count, isSorted) = (new ushort[cores.Count], 0, true);
+        foreach (var core in cores)
+        {
+            if (!core.Disable)
+            {
+                isSorted &= count == 0 || ids[count - 1] <= core.ID;
+                ids[count++] = core.ID;
+            }
+        }
+
+        if (!isSorted)
+        {
+            Array.Sort(ids, 0, count);
+        }
+
+        return count == ids.Length ? ids : ids[..count];
+    }
 
     private static Topology Make(NodeCpuResources cpu)
     {
@@ -68,5 +98,5 @@ internal static class CpuTopology
                 ? one.SequenceEqual(other)
                 : ReferenceEquals(left.ReservableCpuCores, right.ReservableCpuCores));
 
-    private sealed record MadeTopology(NodeCpuResources Cpu, Topology Topology);
+    private sealed record MadeTopology(NodeCpuResources Cpu, NodeProcessorResources Processors);
 }

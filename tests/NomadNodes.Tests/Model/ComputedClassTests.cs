@@ -75,11 +75,11 @@ public sealed class ComputedClassTests
     }
 
     [Fact]
-    public void Of_AllocatesItsTextOnly_IfWarm()
+    public void Of_AllocatesAtMostItsText_IfWarm()
     {
         var node = Written.Node(RichNode.Wire);
         ComputedClass.Of(node);
-        Assert.InRange(Enumerable.Range(0, 20).Min(_ => AllocatedBy(node)), 1, LargestObject + 2 * ComputedClass.Of(node).Length);
+        Assert.InRange(Enumerable.Range(0, 20).Min(_ => AllocatedBy(node)), 0, LargestObject + 2 * ComputedClass.Of(node).Length);
     }
 
     // The text's own header and padding, and one box that code which is not yet optimised makes.

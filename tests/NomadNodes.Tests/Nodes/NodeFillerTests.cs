@@ -21,6 +21,16 @@ public sealed class NodeFillerTests
     ];
 
     [Fact]
+    public void ReservableCores_AreTheEnabledOnesInOrder()
+    {
+        Core[] cores = [new() { ID = 7 }, new() { ID = 1, Disable = true }, new() { ID = 2 }];
+
+        var cpu = CpuTopology.Cpu(new NodeResources { Processors = new() { Topology = new() { Cores = cores } } });
+
+        Assert.Equal([2, 7], cpu.ReservableCpuCores!.Select(id => (int)id));
+    }
+
+    [Fact]
     public void NodesOfOneSize_ShareWhatIsEqual_AndKeepTheirOwnValues()
     {
         var one = NodeFiller.Fill(Bare, release: "1.9.0", address: "127.1.0.1");
@@ -42,7 +52,7 @@ public sealed class NodeFillerTests
         Assert.Equal([2, 3], CoresOf(cpu with { ReservableCpuCores = [2, 3] }));
         Assert.Equal([0], CoresOf(cpu with { TotalCpuCores = 1 }));
 
-        static IEnumerable<int> CoresOf(NodeCpuResources cpu) => CpuTopology.Made(cpu).Cores!.Select(core => (int)core.ID);
+        static IEnumerable<int> CoresOf(NodeCpuResources cpu) => CpuTopology.Made(cpu).Topology!.Cores!.Select(core => (int)core.ID);
     }
 
     [Theory]

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Text;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 
 namespace NomadNodes.Model;
@@ -10,10 +11,9 @@ namespace NomadNodes.Model;
 /// </summary>
 internal sealed class StoredWriter
 {
-    // Deeper values could not be read again.
-    private const int MaxDepth = 64;
     private const int LongestInteger = 20;
     private const int LargestReusedBuffer = 1 << 20;
+    private const int LargestShared = 64 * 1024;
 
     // One bit for each character that the serializer does not escape: from U+0000, and from U+0040.
     private const ulong LowPlain = 0xFFFFFFFF00000000 & ~(1UL << '"' | 1UL << '&' | 1UL << '\'' | 1UL << '+' | 1UL << '<' | 1UL << '>');
@@ -23,9 +23,10 @@ internal sealed class StoredWriter
     private static StoredWriter? _last;
 
     private readonly ArrayBufferWriter<byte> _other = new();
+    private readonly SharedValue?[] _shared = new SharedValue?[8];
+    private int _nextShared;
     private byte[] _bytes = new byte[8192];
     private int _length;
-    private int _depth;
 
     internal static byte[] Write<T>(T record, Action<StoredWriter, T> write)
     {
@@ -40,7 +41,7 @@ internal sealed class StoredWriter
         return document;
     }
 
-    internal void BeginObject() => Begin("{"u8);
+    internal void BeginObject() => Append("{"u8);
 
     internal void EndObject() => End("},"u8);
 
@@ -75,8 +76,6 @@ internal sealed class StoredWriter
 
     internal void Put(AnyValue? value) => PutOther(value, static (json, value) => AnyValueConverter.WriteValue(json, value));
 
-    internal void Put(JsonElement element) => PutOther(element, static (json, element) => element.WriteTo(json));
-
     internal void Put(Timestamp time)
     {
         if (time.IsZero)
@@ -107,7 +106,7 @@ internal sealed class StoredWriter
             return;
         }
 
-        Begin("["u8);
+        Append("["u8);
         for (var i = 0; i < list.Count; i++)
         {
             write(this, list[i]);
@@ -133,6 +132,28 @@ internal sealed class StoredWriter
         }
 
         EndObject();
+    }
+
+    /// <summary>Writes an immutable object that many records have in common. The texts of the last ones are copied.</summary>
+    internal void PutShared<T>(T? value, Action<StoredWriter, T?> write)
+        where T : class
+    {
+        foreach (var known in _shared)
+        {
+            if (known is not null && ReferenceEquals(known.Value, value))
+            {
+                Append(known.Text);
+                return;
+            }
+        }
+
+        var start = _length;
+        write(this, value);
+        if (value is not null && _length - start <= LargestShared)
+        {
+            _shared[_nextShared] = new SharedValue(_bytes[start.._length], value);
+            _nextShared = (_nextShared + 1) % _shared.Length;
+        }
     }
 
     private bool TryPutPlain(string text)
@@ -164,7 +185,7 @@ internal sealed class StoredWriter
         }
 
         _other.ResetWrittenCount();
-        using (var json = new Utf8JsonWriter(_other, new JsonWriterOptions { MaxDepth = MaxDepth - _depth, SkipValidation = true }))
+        using (var json = new Utf8JsonWriter(_other, new JsonWriterOptions { SkipValidation = true }))
         {
             write(json, value);
         }
@@ -180,15 +201,8 @@ internal sealed class StoredWriter
         Append(length == 0 ? "null,"u8 : ","u8);
     }
 
-    private void Begin(ReadOnlySpan<byte> start)
-    {
-        _depth++;
-        Append(start);
-    }
-
     private void End(ReadOnlySpan<byte> end)
     {
-        _depth--;
         _length -= _bytes[_length - 1] == ',' ? 1 : 0;
         Append(end);
     }
@@ -199,6 +213,7 @@ internal sealed class StoredWriter
         _length += bytes.Length;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Span<byte> Reserve(int count)
     {
         if (_bytes.Length - _length < count)

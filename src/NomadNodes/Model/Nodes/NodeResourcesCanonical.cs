@@ -31,7 +31,7 @@ internal static class NodeResourcesCanonical
         var topology = sent.Processors.Topology;
         if (topology is null && sent.Cpu is { CpuShares: not 0, TotalCpuCores: not 0 })
         {
-            return new() { Topology = CpuTopology.Made(sent.Cpu) };
+            return CpuTopology.Made(sent.Cpu);
         }
         // The topology is empty only for older clients, which do not send NodeNetworks.
         return topology?.Cores is { Count: > 0 } || sent.NodeNetworks is not null ? sent.Processors : new() { Topology = Topology.Empty };

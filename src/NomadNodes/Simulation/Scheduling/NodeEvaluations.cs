@@ -16,6 +16,11 @@ internal sealed class NodeEvaluations(Func<Guid> newId)
     /// <param name="nodeModifyIndex">The index of the change.</param>
     public CreatedEvaluations Create(WriteTransaction write, Node node, ulong nodeModifyIndex)
     {
+        if (write.Jobs.Count == 0 && write.Allocs.Count == 0)
+        {
+            return CreatedEvaluations.None;
+        }
+
         List<Allocation> allocs = [.. write.AllocsOnNode(UuidKey.Of(node.ID))];
         var jobs = JobsOf(write, node, allocs);
         if (allocs.Count == 0 && jobs.Count == 0)

@@ -22,6 +22,11 @@ internal sealed class EventRecorder(WriteTransaction write)
     /// <param name="node">The node after the change.</param>
     public void PluginsOf(string type, Node node)
     {
+        if (node.CSIControllerPlugins is not { Count: > 0 } && node.CSINodePlugins is not { Count: > 0 })
+        {
+            return;
+        }
+
         foreach (var id in (node.CSIControllerPlugins?.Keys ?? []).Union(node.CSINodePlugins?.Keys ?? []).Order(StringComparer.Ordinal))
         {
             Tell(EventTopic.CSIPlugin, type, id, new PluginPayload(id, write.Nodes.Rows(), write.Index, write.Now), filterKeys: [id]);

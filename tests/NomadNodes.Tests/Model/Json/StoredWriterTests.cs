@@ -17,6 +17,16 @@ public sealed class StoredWriterTests
     public void ExtremeNumbersAndEmptyLists_AreWrittenAsByTheSerializer() =>
         AssertAsSerialized(new Node { StatusUpdatedAt = long.MinValue, ModifyIndex = ulong.MaxValue, Events = [] });
 
+    [Fact]
+    public void SharedObjects_AreWrittenAsByTheSerializer_InAnyOrder()
+    {
+        var drivers = Enumerable.Range(0, 12)
+            .Select(size => new Dictionary<string, DriverInfo> { ["d"] = new() { HealthDescription = new('x', size * 7_000) } })
+            .ToArray();
+
+        Assert.All(new Random(1).GetItems(drivers, 60), shared => AssertAsSerialized(new Node { Drivers = shared }));
+    }
+
     [Theory]
     [InlineData("2026-01-02T03:04:05.5Z")]
     [InlineData("2026-01-02T03:04:05+01:00")]
@@ -25,17 +35,6 @@ public sealed class StoredWriterTests
         Assert.True(Timestamp.TryParse(text, out var time));
 
         AssertAsSerialized(new Node { Events = [new NodeEvent { Timestamp = time }] });
-    }
-
-    [Fact]
-    public void Value_IsRejected_IfItsDocumentIsTooDeepToBeRead()
-    {
-        Assert.Throws<InvalidOperationException>(() => WriteInList(depth: 64));
-        Assert.Equal(1, JsonSerializer.Deserialize<JsonElement>(WriteInList(depth: 63)).GetArrayLength());
-
-        static byte[] WriteInList(int depth) => StoredWriter.Write(
-            JsonSerializer.Deserialize<JsonElement>(new string('[', depth) + new string(']', depth)),
-            static (writer, value) => writer.PutList([value], static (writer, value) => writer.Put(value)));
     }
 
     private static void AssertAsSerialized(Node node) =>
