@@ -15,20 +15,22 @@ internal sealed class Fleet(
     /// <summary>The maximum number of nodes.</summary>
     public const int MaxNodes = 100_000;
 
+    private const int NodesPerPiece = 128;
+
     /// <summary>
     /// Adds the missing nodes in one write, each at a separate index, or removes the nodes with the highest numbers at one index. Existing
     /// nodes of the fleet and all other nodes do not change.
     /// </summary>
     public async Task<Outcome<FleetChange>> ScaleAsync(FleetPlan plan)
     {
-        // The nodes are created here and not on the writer's thread, where they would delay other writes.
         var existing = NumbersOf(store.Current);
         var newNodes = Enumerable.Range(1, plan.Count)
             .Where(number => !existing.Contains(number))
-            .Select(number => CreateNode(plan, number))
+            .Select(number => FactoryOf(plan, number, random.NewId()))
             .ToList();
         var surplus = existing.Where(number => number > plan.Count).Order().Select(FleetNames.IdOf).ToList();
-        return await store.WriteAsync(write => Change(write, plan.Count, newNodes, surplus));
+        // Another core creates the nodes while the writer registers them.
+        return await store.WriteAsync(write => Change(write, plan.Count, ReadAhead.Of(newNodes, NodesPerPiece), surplus));
     }
 
     private static HashSet<int> NumbersOf(Snapshot snapshot)
@@ -45,7 +47,7 @@ internal sealed class Fleet(
         return numbers;
     }
 
-    private Outcome<FleetChange> Change(WriteTransaction write, int count, List<Node> newNodes, List<UuidKey> surplus)
+    private Outcome<FleetChange> Change(WriteTransaction write, int count, IEnumerable<Node> newNodes, List<UuidKey> surplus)
     {
         var added = 0;
         foreach (var node in newNodes)
@@ -97,11 +99,12 @@ internal sealed class Fleet(
         return nodes.Count;
     }
 
-    private Node CreateNode(FleetPlan plan, int number)
+    // The secrets are generated in advance, so that their order does not depend on threads.
+    private Func<Node> FactoryOf(FleetPlan plan, int number, Guid secret) => () =>
     {
         var pool = plan.Pools.Count == 0 ? plan.Template.NodePool : ChoosePool(plan.Pools, random.Fraction(FleetNames.IdOf(number), 0));
-        return FleetNames.Create(number, plan.Template with { NodePool = pool }, random.NewId, release, integrations);
-    }
+        return FleetNames.Create(number, plan.Template with { NodePool = pool }, () => secret, release, integrations);
+    };
 
     private static string ChoosePool(IReadOnlyList<KeyValuePair<string, double>> pools, double fraction)
     {

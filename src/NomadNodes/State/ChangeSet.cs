@@ -6,10 +6,12 @@ namespace NomadNodes.State;
 /// <param name="forStorage">Whether the rows are saved. If not, they are not collected.</param>
 internal sealed class ChangeSet(bool forStorage)
 {
+    private const int RowsPerPiece = 16;
+
     private readonly List<Func<RowChange>> _rows = [];
 
-    /// <summary>Gets the rows. Each is serialized when it is read, so that the documents of a batch are never all in memory.</summary>
-    public IEnumerable<RowChange> Rows => _rows.Select(static serialize => serialize());
+    /// <summary>Gets the rows. They are serialized in pieces, so that the documents of a large batch are never all in memory.</summary>
+    public IEnumerable<RowChange> Rows => ReadAhead.Of(_rows, RowsPerPiece);
 
     public List<TableIndex> TableIndexes { get; } = [];
 
