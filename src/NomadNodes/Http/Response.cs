@@ -6,7 +6,7 @@ using NomadNodes.State;
 namespace NomadNodes.Http;
 
 /// <summary>What an endpoint returns: an error, or a body with the headers that Nomad sends beside it.</summary>
-internal readonly struct Response
+internal sealed record Response
 {
     private ApiError? Error { get; init; }
 
@@ -19,7 +19,7 @@ internal readonly struct Response
     /// <summary>The compact JSON, or null for a response of status 200 without a body.</summary>
     private ReadOnlyMemory<byte>? Body { get; init; }
 
-    private ICompressedObject? Row { get; init; }
+    private IStoredObject? Row { get; init; }
 
     private IReadOnlyList<ReadOnlyMemory<byte>>? Elements { get; init; }
 
@@ -36,7 +36,7 @@ internal readonly struct Response
     public static implicit operator Response(Outcome<ListResult> outcome) => outcome.Succeeded(out var list, out var error) ? list : error;
 
     /// <summary>Gets a response of status 200 without a body and a content type.</summary>
-    public static Response Empty => default;
+    public static Response Empty { get; } = new();
 
     /// <summary>Gets an error response of Nomad that has neither a text nor a content type.</summary>
     public static Response WithoutText(int status) => Custom(context =>
@@ -62,7 +62,9 @@ internal readonly struct Response
         new() { Meta = new QueryMeta(index), Body = body, Error = body is null ? missing : null };
 
     public static Response Find(Outcome<RowResult> outcome, ApiError missing) =>
-        outcome.Succeeded(out var row, out var error) ? Find(row.Index, row.Body, missing) with { Row = row.Row } : error;
+        !outcome.Succeeded(out var found, out var error) ? error
+        : found.Row is { } row ? new Response { Meta = new QueryMeta(found.Index), Row = row }
+        : Find(found.Index, found.Json, missing);
 
     /// <summary>Returns the object of a write. Nomad: the response to a failed write has no index.</summary>
     public static Response Written<T>(Outcome<T> outcome, Func<T, ulong> indexOf)
@@ -130,13 +132,14 @@ internal readonly struct Response
             return ResponseWriter.WriteErrorAsync(context, Error);
         }
 
-        if (IsNeverPretty && pretty && Body is { } compact)
+        if (IsNeverPretty && pretty && (Row?.Full ?? Body) is { } compact)
         {
             return ResponseWriter.WriteJsonAsync(context, (byte[])[.. compact.Span, (byte)'\n'], pretty: false);
         }
 
         return Elements is not null ? ResponseWriter.WriteJsonListAsync(context, Elements, pretty)
-            : Body is { } body ? ResponseWriter.WriteJsonAsync(context, body, pretty, Row)
+            : Row is not null ? ResponseWriter.WriteObjectAsync(context, Row, pretty)
+            : Body is { } body ? ResponseWriter.WriteJsonAsync(context, body, pretty)
             : ResponseWriter.WriteEmptyAsync(context);
     }
 }

@@ -49,11 +49,14 @@ internal static class ResponseWriter
     /// <param name="context">The request.</param>
     /// <param name="json">The compact JSON, which is sent without a copy.</param>
     /// <param name="pretty">Whether to indent it.</param>
-    /// <param name="row">The row that keeps the same JSON compressed, or null.</param>
-    internal static Task WriteJsonAsync(HttpContext context, ReadOnlyMemory<byte> json, bool pretty, ICompressedObject? row = null) =>
-        !pretty && row is not null && ContentCodings.WantedBy(context.Request) is not ContentCoding.None and var coding
+    internal static Task WriteJsonAsync(HttpContext context, ReadOnlyMemory<byte> json, bool pretty) =>
+        WriteJsonAsync(context, new SingleBody(json), pretty);
+
+    /// <summary>Writes the JSON of a row.</summary>
+    internal static Task WriteObjectAsync(HttpContext context, IStoredObject row, bool pretty) =>
+        !pretty && ContentCodings.WantedBy(context.Request) is not ContentCoding.None and var coding
             ? WriteBlocksAsync(context, new JoinedBlocks(row.Compressed, coding), coding)
-            : WriteJsonAsync(context, new SingleBody(json), pretty);
+            : WriteJsonAsync(context, row.Full, pretty);
 
     /// <summary>Writes a JSON array.</summary>
     /// <param name="context">The request.</param>

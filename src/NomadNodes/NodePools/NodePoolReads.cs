@@ -61,7 +61,7 @@ internal sealed class NodePoolQuery(StateStore store, string name) : IBlockingQu
     {
         var pools = store.Current.NodePools;
         return pools.Find(new TextKey(name)) is { } row
-            ? new RowResult(row.Record.ModifyIndex, row.Full, row)
+            ? new RowResult(row.Record.ModifyIndex, null, row)
             : new RowResult(Math.Max(1, pools.Index), null);
     }
 

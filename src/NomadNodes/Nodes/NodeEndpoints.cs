@@ -51,13 +51,13 @@ internal sealed class NodeEndpoints(NodeReads nodes, NodeWrites writes)
     private async ValueTask<Response> FindAsync(ReadRequest request)
     {
         if (!request.Authenticate(out _, out var error)
-            || !NodeReads.TryParseId(request.Id, out _, out error)
+            || !NodeReads.TryParseId(request.Id, out var id, out error)
             || !request.Require(Permission.NodeRead, out error))
         {
             return error;
         }
 
-        return Response.Find(await nodes.FindAsync(request.Id, request.Options, request.Aborted), NodeErrors.NotFound);
+        return Response.Find(await nodes.FindAsync(id, request.Options, request.Aborted), NodeErrors.NotFound);
     }
 
     private async ValueTask<Response> ListAllocationsAsync(ReadRequest request) =>

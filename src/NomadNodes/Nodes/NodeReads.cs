@@ -23,18 +23,8 @@ internal sealed class NodeReads(StateStore store, BlockingQuery blocking)
             : new(error);
     }
 
-    public async ValueTask<Outcome<RowResult>> FindAsync(string id, ReadOptions options, CancellationToken aborted)
-    {
-        if (!TryParseId(id, out var key, out var error))
-        {
-            return error;
-        }
-
-        return await blocking.RunAsync(
-            new RowQuery<UuidKey, Node>(store, Schemas.Nodes, static state => state.Nodes, key),
-            options,
-            aborted);
-    }
+    public ValueTask<RowResult> FindAsync(UuidKey? id, ReadOptions options, CancellationToken aborted) =>
+        blocking.RunAsync(new RowQuery<UuidKey, Node>(store, Schemas.Nodes, static state => state.Nodes, id), options, aborted);
 
     /// <summary>Checks whether a text is the ID of a node.</summary>
     public static bool TryParseId(string id, out UuidKey? key, [NotNullWhen(false)] out ApiError? error)

@@ -66,14 +66,17 @@ internal enum StateTable : byte
 
 /// <summary>
 /// A stored version of a record with its JSON bytes. The list element is created at once, because every list needs it, and the full form
-/// when it is first read. The record itself must not cache them, because a copy created by `with` would contain outdated bytes.
+/// when it is read. The record itself must not cache them, because a copy created by `with` would contain outdated bytes.
 /// </summary>
-internal sealed class Row<T> : ITreeRow, ICompressedObject
+internal sealed class Row<T> : ITreeRow, IStoredObject
     where T : class
 {
+    internal const int ReadsBeforeCaching = 16;
+
     private readonly Func<T, byte[]> _writeFull;
     private byte[]? _full;
     private DeflatedBlock? _compressed;
+    private int _reads;
 
     public Row(T record, byte[] element, Func<T, byte[]> writeFull)
     {
@@ -87,9 +90,10 @@ internal sealed class Row<T> : ITreeRow, ICompressedObject
     public ReadOnlyMemory<byte> Element => Bytes;
 
     /// <summary>
-    /// Gets the response of the endpoint for this object. Two readers can create it at the same time with the same content.
+    /// Gets the response of the endpoint for this object. It is larger than the record, and a watcher reads each version only once, so only
+    /// rows that are read often keep it. Two readers can create it at the same time with the same content.
     /// </summary>
-    public ReadOnlyMemory<byte> Full => _full ??= _writeFull(Record);
+    public ReadOnlyMemory<byte> Full => _full ?? (++_reads > ReadsBeforeCaching ? _full = _writeFull(Record) : _writeFull(Record));
 
     /// <summary>Gets <see cref="Full"/> in its compressed form.</summary>
     public DeflatedBlock Compressed => _compressed ??= DeflatedBlock.Of(Full.Span);

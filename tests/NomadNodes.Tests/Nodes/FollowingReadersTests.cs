@@ -95,7 +95,7 @@ public sealed class FollowingReadersTests : IDisposable
     {
         for (var index = 1UL; ;)
         {
-            var response = Value(await _reads.FindAsync(StateWrites.Id(node), new ReadOptions(index, default), default));
+            var response = await _reads.FindAsync(UuidKey.Of(StateWrites.Id(node)), new ReadOptions(index, default), default);
             var isLast = response.Body is { } body
                 ? Encoding.UTF8.GetString(body.Span).Contains(Last, StringComparison.Ordinal) && !IsRemoved(node)
                 : IsRemoved(node);

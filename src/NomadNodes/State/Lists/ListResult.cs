@@ -48,9 +48,13 @@ internal sealed class LeafPieces(List<LeafList> leaves) : IReadOnlyList<ReadOnly
 
 /// <summary>An object in the form of its endpoint.</summary>
 /// <param name="Index">The ModifyIndex of the object or, if it does not exist, the index of the table.</param>
-/// <param name="Body">The object as UTF-8 JSON, or null if it does not exist.</param>
-/// <param name="Row">The row that keeps the same body compressed, or null.</param>
-internal readonly record struct RowResult(ulong Index, ReadOnlyMemory<byte>? Body, ICompressedObject? Row = null);
+/// <param name="Json">The object as UTF-8 JSON, or null if it does not exist or is in <paramref name="Row"/>.</param>
+/// <param name="Row">The row of the object. With it, a reader needs no memory for the JSON while it waits.</param>
+internal readonly record struct RowResult(ulong Index, ReadOnlyMemory<byte>? Json, IStoredObject? Row = null)
+{
+    /// <summary>Gets the object as UTF-8 JSON, or null if it does not exist.</summary>
+    public ReadOnlyMemory<byte>? Body => Row?.Full ?? Json;
+}
 
 /// <summary>Writes list elements that differ from the stored ones.</summary>
 internal interface IElementWriter<in T>

@@ -71,7 +71,7 @@ internal sealed class RowQuery<TKey, T>(StateStore store, TableSchema<TKey, T> s
     {
         var table = tableOf(store.Current);
         return key is { } known && table.Find(known) is { } row
-            ? new(schema.IndexesOf(row.Record).Modify, row.Full, row)
+            ? new(schema.IndexesOf(row.Record).Modify, null, row)
             : new(table.Index, null);
     }
 

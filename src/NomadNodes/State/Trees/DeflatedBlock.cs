@@ -40,9 +40,11 @@ internal sealed record DeflatedBlock(ReadOnlyMemory<byte> Bytes, uint Checksum, 
     }
 }
 
-/// <summary>An object that keeps the compressed form of its response.</summary>
-internal interface ICompressedObject
+/// <summary>An object that creates its response on demand, plain or compressed.</summary>
+internal interface IStoredObject
 {
+    ReadOnlyMemory<byte> Full { get; }
+
     DeflatedBlock Compressed { get; }
 }
 

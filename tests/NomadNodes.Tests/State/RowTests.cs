@@ -1,0 +1,18 @@
+using NomadNodes.State;
+
+namespace NomadNodes.Tests.State;
+
+public sealed class RowTests
+{
+    [Fact]
+    public void Response_IsKept_OnlyAfterSeveralReads()
+    {
+        byte written = 0;
+        var row = new Row<string>("record", [], _ => [++written]);
+
+        for (var read = 1; read < 100; read++)
+        {
+            Assert.Equal(Math.Min(read, Row<string>.ReadsBeforeCaching + 1), row.Full.Span[0]);
+        }
+    }
+}
