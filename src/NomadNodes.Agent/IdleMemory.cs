@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.InteropServices;
 
 namespace NomadNodes.Agent;
 
@@ -13,7 +14,7 @@ internal sealed class IdleMemory : IDisposable
 
     // An idle server allocates far less in an interval.
     private const long Busy = 16 * 1024 * 1024;
-    private const long Large = 96 * 1024 * 1024;
+    private const long Large = 88 * 1024 * 1024;
 
     // The web server releases its pooled buffers gradually, within about 20 minutes.
     private const int LastCollection = 128;
@@ -25,10 +26,7 @@ internal sealed class IdleMemory : IDisposable
     private int _idleIntervals = LastCollection;
 
     public IdleMemory(TimeProvider time)
-        : this(
-            time,
-            static () => (GC.GetTotalAllocatedBytes(), Environment.WorkingSet),
-            static () => GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true))
+        : this(time, static () => (GC.GetTotalAllocatedBytes(), Environment.WorkingSet), Collect)
     {
     }
 
@@ -41,7 +39,19 @@ internal sealed class IdleMemory : IDisposable
         _timer = time.CreateTimer(static memory => ((IdleMemory)memory!).Check(), this, Interval, Interval);
     }
 
+    private delegate int MallocTrim(nuint padding);
+
     public void Dispose() => _timer.Dispose();
+
+    private static void Collect()
+    {
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        // glibc keeps what the compiler, zlib and SQLite have freed. Other C libraries do not have this function.
+        if (NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), "malloc_trim", out var trim))
+        {
+            Marshal.GetDelegateForFunctionPointer<MallocTrim>(trim)(padding: 0);
+        }
+    }
 
     private void Check()
     {

@@ -35,8 +35,8 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
 
     public void OnReplaced(Snapshot snapshot)
     {
-        _changedNodes.Clear();
-        _changedAllocs.Clear();
+        _changedNodes.ClearAndShrink();
+        _changedAllocs.ClearAndShrink();
         _draining.Clear();
         _deadlines.Clear();
         _ends.Clear();
@@ -72,13 +72,13 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
             CheckNode(context, id);
         }
 
-        _changedNodes.Clear();
+        _changedNodes.ClearAndShrink();
         if (_draining.Count > 0)
         {
             CheckAllocs(context);
         }
 
-        _changedAllocs.Clear();
+        _changedAllocs.ClearAndShrink();
     }
 
     private void CheckNode(SimulationContext context, UuidKey id)

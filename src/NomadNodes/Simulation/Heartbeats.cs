@@ -21,7 +21,7 @@ internal sealed class Heartbeats(SimulationSettings settings) : ISimulationCompo
 
     public void OnReplaced(Snapshot snapshot)
     {
-        _changed.Clear();
+        _changed.ClearAndShrink();
         _plans.Clear();
         _due.Clear();
         for (var at = snapshot.Nodes.Rows.First(); at.IsValid; at.MoveNext())
@@ -45,7 +45,7 @@ internal sealed class Heartbeats(SimulationSettings settings) : ISimulationCompo
             }
         }
 
-        _changed.Clear();
+        _changed.ClearAndShrink();
         if (!_due.TryPeek(context.Now, out var due))
         {
             return StepResult.Until(_due.Next);

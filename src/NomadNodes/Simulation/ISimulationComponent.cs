@@ -78,6 +78,18 @@ internal readonly record struct SimulationContext(
 /// <summary>Selects the changes of a commit that a component needs.</summary>
 internal static class Changes
 {
+    private const int UsualChanges = 256;
+
+    /// <summary>Empties a set of changed IDs. A set that stays large would keep its memory and clear all of it after each commit.</summary>
+    public static void ClearAndShrink(this HashSet<UuidKey> ids)
+    {
+        ids.Clear();
+        if (ids.Capacity > UsualChanges)
+        {
+            ids.TrimExcess();
+        }
+    }
+
     /// <summary>Gets the IDs of the rows of a table that were written or removed.</summary>
     public static IEnumerable<UuidKey> IdsIn(this IReadOnlyList<StateChange> changes, StateTable table)
     {

@@ -9,9 +9,6 @@ internal static class SqlitePragmas
 {
     internal const int PageSize = 4096;
 
-    // This is enough for the upper pages and the key indexes of 100,000 rows. The documents are in the cache of the operating system.
-    private const int CacheKilobytes = 16 << 10;
-
     private const int BusyTimeoutMilliseconds = 5000;
 
     /// <summary>
@@ -52,7 +49,7 @@ internal static class SqlitePragmas
             throw StorageFailures.ReadOnly(file, "it is read-only");
         }
 
-        connection.Run($"PRAGMA page_size = {PageSize}; PRAGMA wal_autocheckpoint = 0; PRAGMA cache_size = -{CacheKilobytes};");
+        connection.Run($"PRAGMA page_size = {PageSize}; PRAGMA wal_autocheckpoint = 0;");
         var mode = connection.Read("PRAGMA journal_mode = WAL");
         if (mode != "wal")
         {

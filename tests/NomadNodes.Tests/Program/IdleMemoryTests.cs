@@ -36,7 +36,7 @@ public sealed class IdleMemoryTests : IDisposable
     [Fact]
     public void SmallServer_IsLeftAlone()
     {
-        _resident = 90 * Megabyte;
+        _resident = 85 * Megabyte;
 
         Assert.Equal([0, 0, 0], Allocate(500, 0, 0));
     }

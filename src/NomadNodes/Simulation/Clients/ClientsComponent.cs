@@ -30,8 +30,8 @@ internal sealed class ClientsComponent(SimulationSettings settings) : ISimulatio
 
     public void OnReplaced(Snapshot snapshot)
     {
-        _changedAllocs.Clear();
-        _changedNodes.Clear();
+        _changedAllocs.ClearAndShrink();
+        _changedNodes.ClearAndShrink();
         _nodeStatuses.Clear();
         _reports.Clear();
         _silentReports.Clear();
@@ -54,7 +54,7 @@ internal sealed class ClientsComponent(SimulationSettings settings) : ISimulatio
             Plan(context, id);
         }
 
-        _changedAllocs.Clear();
+        _changedAllocs.ClearAndShrink();
         if (context.Mode != SimulationMode.Auto)
         {
             return StepResult.Idle;
@@ -104,7 +104,7 @@ internal sealed class ClientsComponent(SimulationSettings settings) : ISimulatio
             }
         }
 
-        _changedNodes.Clear();
+        _changedNodes.ClearAndShrink();
     }
 
     private void Plan(SimulationContext context, UuidKey id)

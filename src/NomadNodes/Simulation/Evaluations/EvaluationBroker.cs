@@ -46,8 +46,8 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
 
     public void OnReplaced(Snapshot snapshot)
     {
-        _changedEvals.Clear();
-        _changedNodes.Clear();
+        _changedEvals.ClearAndShrink();
+        _changedNodes.ClearAndShrink();
         _freedNodes.Clear();
         _ready.Clear();
         _delayed.Clear();
@@ -139,7 +139,7 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
             Queue(id, snapshot.Evals.Find(id)?.Record);
         }
 
-        _changedEvals.Clear();
+        _changedEvals.ClearAndShrink();
         Unblock(snapshot);
     }
 
@@ -156,7 +156,7 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
             }
         }
 
-        _changedNodes.Clear();
+        _changedNodes.ClearAndShrink();
         foreach (var id in _freedNodes)
         {
             if (snapshot.Nodes.Find(id)?.Record is { } node)
