@@ -44,8 +44,14 @@ internal static class KestrelSetup
         });
     }
 
-    /// <summary>Allows a burst of connections, for example if all clients of a fleet reconnect at once.</summary>
-    internal static void Configure(SocketTransportOptions options) => options.Backlog = 4096;
+    internal static void Configure(SocketTransportOptions options)
+    {
+        // Allows a burst of connections, for example if all clients of a fleet reconnect at once.
+        options.Backlog = 4096;
+        // The thread that receives a request also handles it and sends the response, so thousands of responses do not wait in buffers.
+        // Until a handler first waits, its connection is not read: long work that must notice RequestAborted begins with Task.Yield.
+        options.UnsafePreferInlineScheduling = true;
+    }
 
     private static void Configure(KestrelServerLimits limits, long? maxBodySize)
     {

@@ -43,6 +43,13 @@ internal sealed partial class UrlSecrets(Func<string, bool> isSecret)
 
         for (var start = 0; start <= target.Length - ShortestPart;)
         {
+            // Enough digits from here or from the next places would include this character.
+            if (!DigitsAndHyphens.Contains(target[start + ShortestPart - 1]))
+            {
+                start += ShortestPart;
+                continue;
+            }
+
             var rest = target[start..];
             var length = rest.IndexOfAnyExcept(DigitsAndHyphens);
             var digits = length < 0 ? rest : rest[..length];
