@@ -15,8 +15,8 @@ switch (args)
     case ["filters"]:
         FilterComparison.Run();
         return 0;
-    case [BareServer.Command, var port, .. var file]:
-        await BareServer.RunAsync(int.Parse(port, System.Globalization.CultureInfo.InvariantCulture), file);
+    case [BareServer.Command, var port, .. var paths]:
+        await BareServer.RunAsync(int.Parse(port, System.Globalization.CultureInfo.InvariantCulture), paths);
         return 0;
     case ["table", .. var options] when TableOptions.Parse(options) is { } table:
         await SpeedTable.RunAsync(table);

@@ -8,13 +8,13 @@ internal static class Batches
     private const int DocumentBytes = 2048;
 
     /// <summary>Rows spread over the keys as UUIDs are, the same for every run.</summary>
-    internal static StorageBatch Of(ulong index, int rows, int keys, int bytes = DocumentBytes)
+    internal static StorageBatch Of(ulong index, int rows, int keys)
     {
         var changes = new RowChange[rows];
         for (var i = 0; i < rows; i++)
         {
             changes[i] = new RowChange(
-                StateTables.Nodes, Key((int)(((index * 7919) + (ulong)i) % (ulong)keys)), 1, index, Document(index, bytes));
+                StateTables.Nodes, Key((int)(((index * 7919) + (ulong)i) % (ulong)keys)), 1, index, Document(index, DocumentBytes));
         }
 
         return new StorageBatch(index, changes, [new TableIndex(StateTables.Nodes, index)], new Dictionary<string, string>());
@@ -27,7 +27,7 @@ internal static class Batches
         return new Guid(bytes).ToString();
     }
 
-    private static byte[] Document(ulong index, int bytes)
+    internal static byte[] Document(ulong index, int bytes)
     {
         var document = new byte[bytes];
         document.AsSpan().Fill((byte)('a' + (index % 26)));

@@ -25,19 +25,31 @@ internal static class BareServer
 
     /// <summary>Runs the server until it gets a signal.</summary>
     /// <param name="port">The port.</param>
-    /// <param name="file">The file with the response, or nothing for an empty list.</param>
-    internal static async Task RunAsync(int port, string[] file)
+    /// <param name="paths">The file with the response, or nothing for an empty list. A directory for durable writes can follow.</param>
+    internal static async Task RunAsync(int port, string[] paths)
     {
-        var response = file is [var path] ? WireResponse.Load(path) : new WireResponse([], ["[]"u8.ToArray()]);
+        var response = paths is [var path, ..] ? WireResponse.Load(path) : new WireResponse([], ["[]"u8.ToArray()]);
+        using var writer = paths is [_, var directory] ? new BareWriter(directory) : null;
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore();
         builder.Services.AddSingleton<IHostLifetime, ConsoleLifetime>();
         builder.Services.Configure<KestrelServerOptions>(options =>
             KestrelSetup.Configure(options, IPAddress.Loopback, port, maxBodySize: null));
-        builder.Services.Configure<SocketTransportOptions>(KestrelSetup.Configure);
+        builder.Services.Configure<SocketTransportOptions>(options =>
+        {
+            KestrelSetup.Configure(options);
+            // Reads are compared with Kestrel's default. Writes are compared with the best case.
+            options.UnsafePreferInlineScheduling = writer is not null;
+        });
         await using var app = builder.Build();
-        app.Run(context => SendAsync(context, response));
+        app.Run(writer is null ? context => SendAsync(context, response) : context => SaveAsync(context, writer, response));
         await app.RunAsync();
+    }
+
+    private static async Task SaveAsync(HttpContext context, BareWriter writer, WireResponse response)
+    {
+        await writer.SaveAsync(context.Request.Path.Value!);
+        await SendAsync(context, response);
     }
 
     private static async Task SendAsync(HttpContext context, WireResponse response)

@@ -9,8 +9,28 @@ namespace NomadNodes.Benchmarks.Table;
 /// <param name="P99">Milliseconds.</param>
 internal sealed record LoadRound(double Rate, double Megabytes, double P50, double P99)
 {
-    internal static LoadRound Run(int port, byte[] request, int connections, double seconds) =>
-        Run(port, _ => [request], connections, seconds);
+    /// <summary>Prints the rates of both servers. They take turns, so that whatever else the machine does slows down both alike.</summary>
+    internal static void Compare(
+        TableOptions options,
+        string work,
+        ServerProcess ours,
+        ServerProcess bare,
+        Func<int, byte[][]> requestsOf,
+        int connections,
+        double warmUpSeconds)
+    {
+        (LoadRound Ours, LoadRound Bare) Measure(double seconds) =>
+            (Run(ours.Port, requestsOf, connections, seconds), Run(bare.Port, requestsOf, connections, seconds));
+
+        Measure(warmUpSeconds);
+        var rounds = Enumerable.Repeat(options.Seconds, options.Rounds).Select(Measure).ToList();
+        var own = MedianOf(rounds.ConvertAll(round => round.Ours));
+        SpeedTable.Print(
+            work,
+            SpeedTable.Describe($"{own.Rate:N0}/s, p99 {own.P99:0.0} ms"),
+            SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Bare.Rate)):N0}/s"),
+            SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Ours.Rate / round.Bare.Rate)):P0}"));
+    }
 
     /// <param name="port">The port of the server.</param>
     /// <param name="requestsOf">Gets the requests that a connection sends in turns.</param>

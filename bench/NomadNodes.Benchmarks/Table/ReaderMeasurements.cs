@@ -21,10 +21,7 @@ internal static class ReaderMeasurements
     {
         await using var ours = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty");
         await ours.ScaleAsync(count);
-        var ids = (await ours.SendAsync(HttpMethod.Get, "/v1/nodes"))
-            .EnumerateArray()
-            .Select(node => node.GetProperty("ID").GetString()!)
-            .ToList();
+        var ids = await ours.ListNodeIdsAsync();
         await using var bare = await ServerProcess.StartBareAsync(WireResponse.Fetch(ours.Port, Requests.Get($"/v1/node/{ids[0]}")));
         var (own, other) = (await WakeOneAsync(options, ours, ids), await WakeOneAsync(options, bare, ids));
         SpeedTable.Print(SpeedTable.Describe($"one write wakes its one reader, {count:N0} blocked"), own.Times, other.Times);
@@ -33,15 +30,7 @@ internal static class ReaderMeasurements
 
     private static async Task<(string Times, string Memory)> WakeOneAsync(TableOptions options, ServerProcess server, List<string> ids)
     {
-        var readers = Connect(server.Port, ids.Count);
-        void Block(int number) => readers[number].Send(Requests.Get($"/v1/node/{ids[number]}?index={readers[number].Index}&wait=10m"));
-        for (var i = 0; i < ids.Count; i++)
-        {
-            readers[i].Send(Requests.Get($"/v1/node/{ids[i]}"));
-            readers[i].ReadAnswer();
-            Block(i);
-        }
-
+        var readers = BlockOnNodes(server, ids, ids.Count);
         using var writer = new LoadConnection(server.Port);
         var times = new List<double>();
         var writes = options.IsShort ? 20 : 2_000;
@@ -60,7 +49,7 @@ internal static class ReaderMeasurements
             readers[number].ReadAnswer();
             times.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
             writer.ReadAnswer();
-            Block(number);
+            Block(readers[number], ids[number]);
         }
 
         var memory = server.Memory;
@@ -72,7 +61,7 @@ internal static class ReaderMeasurements
     {
         await using var ours = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty");
         await ours.ScaleAsync(1);
-        var id = (await ours.SendAsync(HttpMethod.Get, "/v1/nodes"))[0].GetProperty("ID").GetString()!;
+        var id = (await ours.ListNodeIdsAsync())[0];
         await using var bare = await ServerProcess.StartBareAsync(WireResponse.Fetch(ours.Port, Requests.Get("/v1/nodes")));
         var (own, other) = (await WakeAllAsync(options, ours, id, count), await WakeAllAsync(options, bare, id, count));
         SpeedTable.Print(
@@ -109,11 +98,29 @@ internal static class ReaderMeasurements
         return SpeedTable.Median(times);
     }
 
-    private static Task CloseAsync(ServerProcess server, List<LoadConnection> readers)
+    /// <summary>Connects readers that each read a node and then wait for its next change.</summary>
+    internal static List<LoadConnection> BlockOnNodes(ServerProcess server, List<string> ids, int count)
+    {
+        var readers = Connect(server.Port, count);
+        for (var i = 0; i < count; i++)
+        {
+            var id = ids[i % ids.Count];
+            readers[i].Send(Requests.Get($"/v1/node/{id}"));
+            readers[i].ReadAnswer();
+            Block(readers[i], id);
+        }
+
+        return readers;
+    }
+
+    internal static Task CloseAsync(ServerProcess server, List<LoadConnection> readers)
     {
         readers.ForEach(reader => reader.Dispose());
         return server.WaitUntilIdleAsync();
     }
+
+    private static void Block(LoadConnection reader, string id) =>
+        reader.Send(Requests.Get($"/v1/node/{id}?index={reader.Index}&wait=10m"));
 
     private static List<LoadConnection> Connect(int port, int count) =>
         [.. Enumerable.Range(0, count).Select(_ => new LoadConnection(port, [], BufferSize))];

@@ -63,7 +63,7 @@ internal sealed class ServerProcess : IAsyncDisposable
         StartAsync(Path.Combine(options.Server, "nomadnodes"), port => [.. arguments, $"--Http:Port={port}"]);
 
     /// <summary>Starts a minimal handler on the same web server, which sends the response of a file.</summary>
-    internal static Task<ServerProcess> StartBareAsync(params string[] file) =>
+    internal static Task<ServerProcess> StartBareAsync(params string[] paths) =>
         StartAsync(
             Environment.ProcessPath!,
             port =>
@@ -73,16 +73,16 @@ internal sealed class ServerProcess : IAsyncDisposable
                     : Array.Empty<string>(),
                 BareServer.Command,
                 $"{port}",
-                .. file,
+                .. paths,
             ]);
 
-    /// <summary>Starts a bare server that sends the same response.</summary>
-    internal static async Task<ServerProcess> StartBareAsync(WireResponse response)
+    /// <summary>Starts a bare server that sends the same response. With a directory, it first saves a row for each request.</summary>
+    internal static async Task<ServerProcess> StartBareAsync(WireResponse response, string? directory = null)
     {
         using var scratch = new ScratchDirectory();
         var file = Path.Combine(scratch.Path, "response");
         response.Save(file);
-        return await StartBareAsync(file);
+        return await StartBareAsync(directory is null ? [file] : [file, directory]);
     }
 
     /// <summary>Waits until the server has handled all requests and compiled their code: until it no longer uses the processor.</summary>
@@ -109,6 +109,9 @@ internal sealed class ServerProcess : IAsyncDisposable
     }
 
     internal Task ScaleAsync(int nodes) => SendAsync(HttpMethod.Post, "/_emulator/nodes/scale", new { Count = nodes });
+
+    internal async Task<List<string>> ListNodeIdsAsync() =>
+        [.. (await SendAsync(HttpMethod.Get, "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("ID").GetString()!)];
 
     public async ValueTask DisposeAsync()
     {

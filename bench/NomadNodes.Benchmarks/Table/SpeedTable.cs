@@ -14,6 +14,7 @@ internal static class SpeedTable
             ("reads", ReadMeasurements.RunAsync),
             ("writes", WriteMeasurements.RunAsync),
             ("readers", ReaderMeasurements.RunAsync),
+            ("memory", MemoryMeasurements.RunAsync),
             ("starts", StartMeasurements.RunAsync),
             ("placements", PlacementMeasurements.RunAsync),
         ])

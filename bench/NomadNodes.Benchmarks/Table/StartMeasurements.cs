@@ -55,6 +55,6 @@ internal static class StartMeasurements
                 $"{SpeedTable.Median(starts.Select(start => start.Ours)) / 1000:0.00} s, processor {SpeedTable.Median(starts.Select(start => start.Work)) / 1000:0.00} s"),
             SpeedTable.Describe(
                 $"{SpeedTable.Median(starts.Select(start => start.Bare)) / 1000:0.00} s, {SpeedTable.Median(starts.Select(start => start.BareWork)) / 1000:0.00} s"),
-            SpeedTable.Describe($"{SpeedTable.Median(starts.Select(start => start.Ours / start.Bare)):0.0} times"));
+            SpeedTable.Describe($"{SpeedTable.Median(starts.Select(start => start.Ours / start.Bare)):0.00} times"));
     }
 }

@@ -1,16 +1,11 @@
 using System.Diagnostics;
-using Microsoft.Extensions.Logging.Abstractions;
 using NomadNodes.Benchmarks.Storage;
-using NomadNodes.Storage;
 
 namespace NomadNodes.Benchmarks.Table;
 
-/// <summary>Writes that are on the disk before their responses, beside what the storage and the disk can do alone.</summary>
+/// <summary>Writes that are on the disk before their responses, beside a bare server with the same storage.</summary>
 internal static class WriteMeasurements
 {
-    // A generated node with ten events.
-    private const int NodeBytes = 6000;
-
     internal static async Task RunAsync(TableOptions options)
     {
         using var scratch = new ScratchDirectory();
@@ -30,50 +25,25 @@ internal static class WriteMeasurements
             SpeedTable.Describe(
                 $"{registrations[0]:0.00} s, {SpeedTable.Median(registrations.Skip(1).DefaultIfEmpty(registrations[0])):0.00} s"));
         await ours.ScaleAsync(options.Nodes);
-        var nodes = await ours.SendAsync(HttpMethod.Get, "/v1/nodes");
+        var ids = await ours.ListNodeIdsAsync();
         await using var inMemory = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty");
         await inMemory.ScaleAsync(options.Nodes);
-        using var sqlite = SqliteStorage.Open(new SqliteStorageOptions(Path.Combine(scratch.Path, "alone")), NullLogger.Instance);
+        var sample = Requests.Eligibility(ids[0], isEligible: false);
+        await using var bare = await ServerProcess.StartBareAsync(WireResponse.Fetch(ours.Port, sample), $"{scratch.Path}/bare");
         foreach (var connections in (int[])[1, 64])
         {
-            byte[][] RequestsOf(int number)
-            {
-                var id = nodes[number].GetProperty("ID").GetString()!;
-                return [Requests.Eligibility(id, isEligible: false), Requests.Eligibility(id, isEligible: true)];
-            }
-
-            LoadRound Measure() => LoadRound.Run(ours.Port, RequestsOf, connections, options.Seconds);
-            LoadRound.Run(ours.Port, RequestsOf, connections, 2 * options.WarmUpSeconds);
-            var rounds = Enumerable.Range(0, options.Rounds)
-                .Select(_ => (Ours: Measure(), Rows: RowsPerSecond(sqlite, connections, options.Seconds)))
-                .ToList();
-            var own = LoadRound.MedianOf(rounds.ConvertAll(round => round.Ours));
-            SpeedTable.Print(
-                SpeedTable.Describe($"durable writes, {connections} connection{(connections == 1 ? "" : "s")}"),
-                SpeedTable.Describe($"{own.Rate:N0}/s, p99 {own.P99:0.0} ms"),
-                SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Rows)):N0}/s in the storage alone"),
-                SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Ours.Rate / round.Rows)):P0}"));
+            byte[][] RequestsOf(int number) => Requests.ToggleEligibility(ids[number]);
+            var name = SpeedTable.Describe($"durable writes, {connections} connection{(connections == 1 ? "" : "s")}");
+            // Writes are slower than reads, so their code needs longer to be optimized.
+            LoadRound.Compare(options, name, ours, bare, RequestsOf, connections, 2 * options.WarmUpSeconds);
             LoadRound.Run(inMemory.Port, RequestsOf, connections, options.WarmUpSeconds);
-            var unsaved =
-                LoadRound.MedianOf(rounds.ConvertAll(_ => LoadRound.Run(inMemory.Port, RequestsOf, connections, options.Seconds)));
+            LoadRound Measure(int port) => LoadRound.Run(port, RequestsOf, connections, options.Seconds);
+            var unsaved = LoadRound.MedianOf([.. Enumerable.Repeat(inMemory.Port, options.Rounds).Select(Measure)]);
             SpeedTable.Print("the same in memory", SpeedTable.Describe($"{unsaved.Rate:N0}/s, p99 {unsaved.P99:0.0} ms"));
         }
 
         var syncs = SpeedTable.Median(Enumerable.Range(0, options.Rounds).Select(_ => SyncsPerSecond(scratch.Path, options.Seconds)));
         SpeedTable.Print("syncs of one page on this disk", "", SpeedTable.Describe($"{syncs:N0}/s"));
-    }
-
-    /// <summary>Saves finished documents of the size of a node, as many in a transaction as there are connections.</summary>
-    private static double RowsPerSecond(SqliteStorage storage, int rows, double seconds)
-    {
-        StorageBatch[] batches = [Batches.Of(1, rows, keys: rows, NodeBytes), Batches.Of(2, rows, keys: rows, NodeBytes)];
-        var (start, count) = (Stopwatch.GetTimestamp(), 0);
-        while (Stopwatch.GetElapsedTime(start).TotalSeconds < seconds)
-        {
-            storage.Save(batches[count++ % batches.Length]);
-        }
-
-        return rows * count / Stopwatch.GetElapsedTime(start).TotalSeconds;
     }
 
     private static double SyncsPerSecond(string directory, double seconds)

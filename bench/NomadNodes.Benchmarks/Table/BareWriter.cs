@@ -1,0 +1,63 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.Logging.Abstractions;
+using NomadNodes.Benchmarks.Storage;
+using NomadNodes.Storage;
+
+namespace NomadNodes.Benchmarks.Table;
+
+/// <summary>
+/// The least work that a durable write needs: one thread saves a finished document for each waiting request, in one transaction. It does
+/// not parse, apply or serialize anything. The documents keep their size, which is the best case for SQLite.
+/// </summary>
+internal sealed class BareWriter : IDisposable
+{
+    // A generated node with ten events.
+    private const int NodeBytes = 5700;
+
+    private readonly BlockingCollection<(string Key, TaskCompletionSource Saved)> _waiting = [];
+    private readonly byte[][] _documents = [Batches.Document(0, NodeBytes), Batches.Document(1, NodeBytes)];
+    private readonly Dictionary<string, int> _versions = [];
+    private readonly SqliteStorage _storage;
+    private readonly Thread _thread;
+
+    internal BareWriter(string directory)
+    {
+        _storage = SqliteStorage.Open(new SqliteStorageOptions(directory), NullLogger.Instance);
+        _thread = new Thread(Run);
+        _thread.Start();
+    }
+
+    internal Task SaveAsync(string key)
+    {
+        var saved = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _waiting.Add((key, saved));
+        return saved.Task;
+    }
+
+    public void Dispose()
+    {
+        _waiting.CompleteAdding();
+        _thread.Join();
+        _waiting.Dispose();
+        _storage.Dispose();
+    }
+
+    private void Run()
+    {
+        for (var index = 1UL; _waiting.TryTake(out var first, Timeout.Infinite); index++)
+        {
+            List<(string Key, TaskCompletionSource Saved)> writes = [first];
+            while (_waiting.TryTake(out var next))
+            {
+                writes.Add(next);
+            }
+
+            var rows = writes.ConvertAll(write => new RowChange(StateTables.Nodes, write.Key, 1, index, NextDocument(write.Key)));
+            _storage.Save(new StorageBatch(index, rows, [new TableIndex(StateTables.Nodes, index)], new Dictionary<string, string>()));
+            writes.ForEach(write => write.Saved.SetResult());
+        }
+    }
+
+    // SQLite would not write a document that is the same as before.
+    private byte[] NextDocument(string key) => _documents[_versions[key] = 1 - _versions.GetValueOrDefault(key)];
+}
