@@ -96,7 +96,7 @@ internal sealed class AclReads(StateStore store, BlockingQuery blocking)
     private static RowResult Find<TRecord>(
         Table<TextKey, TRecord> table, TableSchema<TextKey, TRecord> schema, TextKey key, Func<TRecord, byte[]>? write = null)
         where TRecord : class => table.Find(key) is { } row
-            ? new RowResult(schema.IndexesOf(row.Record).Modify, write?.Invoke(row.Record) ?? row.Full)
+            ? new RowResult(schema.IndexesOf(row.Record).Modify, write?.Invoke(row.Record) ?? row.CachedFull)
             : new RowResult(Math.Max(1, table.Index), null);
 
     private static ListPage Page<TRecord>(Table<TextKey, TRecord> table, Func<TRecord, bool> isShown)

@@ -57,7 +57,7 @@ internal sealed class NodeAllocationsQuery(StateStore store, string idPrefix, Re
             // Nomad: allocations that the caller may not see are left out, but they count for the index.
             if (options.Shows(at.Row.Record.Namespace, NamespaceCapability.ReadJob))
             {
-                (at.Row.Record.IsTerminal ? finished : pieces).Add(at.Row.Full);
+                (at.Row.Record.IsTerminal ? finished : pieces).Add(at.Row.CachedFull);
             }
 
             index = Math.Max(index, at.Row.Record.ModifyIndex);

@@ -93,7 +93,10 @@ internal sealed class Row<T> : ITreeRow, IStoredObject
     /// Gets the response of the endpoint for this object. It is larger than the record, and a watcher reads each version only once, so only
     /// rows that are read often keep it. Two readers can create it at the same time with the same content.
     /// </summary>
-    public ReadOnlyMemory<byte> Full => _full ?? (++_reads > ReadsBeforeCaching ? _full = _writeFull(Record) : _writeFull(Record));
+    public ReadOnlyMemory<byte> Full => _full ?? (++_reads > ReadsBeforeCaching ? CachedFull : _writeFull(Record));
+
+    /// <summary>Gets the same and always keeps it, for results that blocked readers hold. Each would otherwise hold a copy.</summary>
+    public ReadOnlyMemory<byte> CachedFull => _full ??= _writeFull(Record);
 
     /// <summary>Gets <see cref="Full"/> in its compressed form.</summary>
     public DeflatedBlock Compressed => _compressed ??= DeflatedBlock.Of(Full.Span);

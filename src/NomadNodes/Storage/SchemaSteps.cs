@@ -73,8 +73,8 @@ internal static class SchemaCheck
 }
 
 /// <summary>
-/// Creates a database or migrates it to the latest version, or rejects it without a change. Only a migration uses EF Core, because
-/// starting it takes as long as the whole start of a server.
+/// Creates a database or migrates it to the latest version, or rejects it without a change. Only a migration starts EF Core, because
+/// that takes as long as the whole start of a server.
 /// </summary>
 internal sealed class SchemaUpgrade(SqliteConnection connection, string file, IReadOnlyList<string> steps)
 {

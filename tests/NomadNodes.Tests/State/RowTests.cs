@@ -5,6 +5,14 @@ namespace NomadNodes.Tests.State;
 public sealed class RowTests
 {
     [Fact]
+    public void CachedResponse_IsShared_FromTheFirstRead()
+    {
+        var row = new Row<string>("record", [], _ => [1]);
+
+        Assert.True(row.CachedFull.Span.Overlaps(row.Full.Span));
+    }
+
+    [Fact]
     public void Response_IsKept_OnlyAfterSeveralReads()
     {
         byte written = 0;
