@@ -16,7 +16,7 @@ internal sealed class IdleMemory : IDisposable
     private const long Busy = 16 * 1024 * 1024;
     private const long Large = 88 * 1024 * 1024;
 
-    // The web server releases its pooled buffers gradually, within about 20 minutes.
+    // Pools release their buffers gradually, so collections continue for about 20 minutes.
     private const int LastCollection = 128;
 
     private readonly Func<(long Allocated, long Resident)> _read;

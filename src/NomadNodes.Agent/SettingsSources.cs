@@ -53,14 +53,15 @@ internal static class SettingsSources
                 .Build();
             return SettingsBinder.Bind(configuration);
         }
-        catch (Exception exception) when (exception is InvalidDataException or FormatException or IOException or UnauthorizedAccessException)
+        catch (Exception exception)
+            when (exception is InvalidDataException or FormatException or IOException or UnauthorizedAccessException)
         {
             // A file or an argument cannot be read.
             return (new ServerSettings(), [Describe(exception)]);
         }
     }
 
-    // The file as it is shipped only repeats the defaults, and parsing it would take a tenth of the start.
+    // The file as it is shipped only repeats the defaults, and parsing it would slow down the start.
     private static bool IsEdited(string path)
     {
         using var shipped = typeof(SettingsSources).Assembly.GetManifestResourceStream(FileName)!;

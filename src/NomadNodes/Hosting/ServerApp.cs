@@ -151,8 +151,9 @@ public sealed class ServerApp : IAsyncDisposable
         var early = new EarlyRequests();
         Task<WebServer> Listen() => Task.Run(() => ListenAsync(settings.Http, tls, services, early.RespondAsync));
 
-        // Files can take long to load or be rejected. Until then the port stays closed, because scripts wait for it.
+        // Scripts wait for the port, so it stays closed while files are loaded, which can take long or fail.
         var listening = settings.Data.Directory.Length == 0 && SeedFiles.IsBuiltIn(settings.Seed) ? Listen() : null;
+        var warmingUp = Task.CompletedTask;
         Cluster? cluster = null;
         try
         {
@@ -164,7 +165,7 @@ public sealed class ServerApp : IAsyncDisposable
             listening ??= Listen();
             var clusters = new ClusterDirectory(services, settings, seeds, time, streamTime, tls, followed, dashboard);
             var pipeline = new ClusterPipeline(services, settings, cluster, clusters, dashboard);
-            var warmingUp = Task.Run(pipeline.WarmUpAsync);
+            warmingUp = Task.Run(pipeline.WarmUpAsync);
             var server = new ServerApp(await listening, cluster, clusters, pipeline, services, settings)
             {
                 HasDashboard = dashboard is not null && settings.Control.Access is not ControlAccess.Off,
@@ -179,6 +180,7 @@ public sealed class ServerApp : IAsyncDisposable
         catch
         {
             early.Abort();
+            await warmingUp.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (cluster is not null)
             {
                 await cluster.DisposeAsync();

@@ -17,7 +17,7 @@ namespace NomadNodes.Hosting;
 internal sealed class WebServer : IAsyncDisposable
 {
     // The time for requests that do not wait. Blocking queries end immediately when their cluster stops.
-    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
+    internal static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
     private readonly KestrelServer _kestrel;
 
@@ -48,7 +48,7 @@ internal sealed class WebServer : IAsyncDisposable
         return new WebServer(kestrel);
     }
 
-    /// <summary>Gets the address for clients. It has their name of the host if the server listens on all addresses.</summary>
+    /// <summary>Gets the address for clients. If the server listens on all addresses, it has the given host name.</summary>
     public Uri AddressFor(string host) =>
         IPAddress.TryParse(Address.Host.Trim('[', ']'), out var ip) && (ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any))
             ? new UriBuilder(Address) { Host = host }.Uri

@@ -43,7 +43,7 @@ internal sealed partial class UrlSecrets(Func<string, bool> isSecret)
 
         for (var start = 0; start <= target.Length - ShortestPart;)
         {
-            // Enough digits from here or from the next places would include this character.
+            // A secret that begins in the next eight characters would include the eighth.
             if (!DigitsAndHyphens.Contains(target[start + ShortestPart - 1]))
             {
                 start += ShortestPart;

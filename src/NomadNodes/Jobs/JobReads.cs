@@ -144,7 +144,7 @@ internal sealed class LatestDeploymentQuery(StateStore store, JobKey job) : IBlo
 
         return latest is null
             ? new(state.Deployments.Index, Nothing)
-            : new(latest.ModifyIndex, state.Deployments.Find(UuidKey.Of(latest.ID))!.CachedFull);
+            : new(latest.ModifyIndex, null, state.Deployments.Find(UuidKey.Of(latest.ID)));
     }
 
     public ulong IndexOf(RowResult response) => response.Index;

@@ -3,8 +3,8 @@ using NomadNodes.Model;
 namespace NomadNodes.State;
 
 /// <summary>
-/// Names the trees of all tables for <c>dotnet publish</c>, which compiles only those generic types ahead that some method names with
-/// their keys. Without this, each start would compile 200 methods of them. A test checks that no key is missing.
+/// Names the tree types of all tables, so that <c>dotnet publish</c> compiles them ahead. Otherwise, each start would compile about 200
+/// of their methods. The server never calls this class. A test checks that no key is missing.
 /// </summary>
 internal static class Precompiled
 {

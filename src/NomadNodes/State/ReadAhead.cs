@@ -19,6 +19,9 @@ internal static class ReadAhead
             {
                 yield return item;
             }
+
+            // A busy thread pool still has the piece in its queue, and would keep the items alive.
+            current.Value.Clear();
         }
 
         Lazy<List<T>>? PieceAt(int start) => start < factories.Count

@@ -98,7 +98,7 @@ internal sealed class SchemaUpgrade(SqliteConnection connection, string file, IR
     /// <summary>Creates the tables of a new file.</summary>
     internal void Create()
     {
-        // Reported here already, and not only when a later version must migrate the user's data.
+        // Users learn of a wrong version of EF Core before they have data that needs a migration.
         ProviderCheck.Run(Path.GetDirectoryName(file)!);
         using var transaction = connection.BeginTransaction();
         RunSteps(version: 0);

@@ -16,8 +16,12 @@ public sealed class EarlyRequestsTests
     }
 
     [Fact]
-    public Task Connection_IsClosed_IfTheStartFails() =>
-        Assert.ThrowsAsync<HttpRequestException>(() => SendEarlyAsync(early => early.Abort()));
+    public async Task Connection_IsClosed_IfTheStartFails()
+    {
+        var error = await Assert.ThrowsAsync<HttpRequestException>(() => SendEarlyAsync(early => early.Abort()));
+
+        Assert.Null(error.StatusCode);
+    }
 
     private static async Task<string> SendEarlyAsync(Action<EarlyRequests> endStart)
     {
