@@ -58,8 +58,10 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
             return;
         }
 
-        _index = response.Headers.TryGetValue("X-Nomad-Index", out var index) ? index.ToString() : null;
-        _status = response.StatusCode;
+        // A blocking query whose client has left still writes its last result, which nobody receives.
+        var isLost = response.HttpContext.RequestAborted.IsCancellationRequested;
+        _index = !isLost && response.Headers.TryGetValue("X-Nomad-Index", out var index) ? index.ToString() : null;
+        _status = isLost ? NoResponse : response.StatusCode;
         journal.NotifyWaiters();
     }
 

@@ -47,6 +47,21 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task BlockingQuery_HasNoStatusAndNoIndex_IfItsClientLeaves()
+    {
+        using var gone = new CancellationTokenSource();
+        var response = _server.Client.GetAsync("/v1/nodes?index=1000", gone.Token);
+        await _server.TellAsync("GET", "/_emulator/requests/wait?pending=true");
+
+        await gone.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => response);
+        var ended = (await _server.TellAsync("GET", "/_emulator/requests/wait?pending=false")).GetProperty("Requests")[0];
+        Assert.Equal(0, ended.GetProperty("Status").GetInt32());
+        Assert.Equal(JsonValueKind.Null, ended.GetProperty("Index").ValueKind);
+    }
+
+    [Fact]
     public async Task Wait_EndsWithALongPollThatArrives()
     {
         await _server.RegisterAsync();
