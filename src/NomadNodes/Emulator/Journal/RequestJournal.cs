@@ -4,7 +4,7 @@ namespace NomadNodes.Emulator;
 
 /// <summary>
 /// Stores the latest requests of a cluster, each as soon as it arrives. The cost of a request is one entry, one copy of its headers and
-/// three short locks. All other work happens when the journal is read. This type is thread-safe.
+/// one short lock. All other work happens when the journal is read. This type is thread-safe.
 /// </summary>
 /// <param name="capacity">The maximum number of requests, or 0 to disable the journal.</param>
 /// <param name="time">The real time.</param>
@@ -24,16 +24,7 @@ internal sealed class RequestJournal(int capacity, TimeProvider time)
     public int Capacity => capacity;
 
     /// <summary>Gets whether a reader has waited since the last change.</summary>
-    public bool HasWaiters
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _change is not null;
-            }
-        }
-    }
+    public bool HasWaiters => Volatile.Read(ref _change) is not null;
 
     /// <summary>Adds a request. Returns null if the journal is disabled.</summary>
     /// <param name="context">The request, which has just arrived.</param>
@@ -58,7 +49,8 @@ internal sealed class RequestJournal(int capacity, TimeProvider time)
                 return Task.CompletedTask;
             },
             entry);
-        Add(entry)?.SetResult();
+        Add(entry);
+        NotifyWaiters();
         return entry;
     }
 
@@ -120,19 +112,9 @@ internal sealed class RequestJournal(int capacity, TimeProvider time)
     public TimeSpan ElapsedSince(long started) => time.GetElapsedTime(started);
 
     /// <summary>Wakes the waiting readers after a change.</summary>
-    public void NotifyWaiters()
-    {
-        TaskCompletionSource? change;
-        lock (_lock)
-        {
-            change = TakeChange();
-        }
+    public void NotifyWaiters() => Interlocked.Exchange(ref _change, null)?.SetResult();
 
-        change?.SetResult();
-    }
-
-    /// <summary>Returns the task source to complete for waiting readers.</summary>
-    private TaskCompletionSource? Add(JournalEntry entry)
+    private void Add(JournalEntry entry)
     {
         lock (_lock)
         {
@@ -143,25 +125,14 @@ internal sealed class RequestJournal(int capacity, TimeProvider time)
             {
                 (_first, _dropped) = (_first + 1, _dropped + 1);
             }
-
-            return TakeChange();
         }
-    }
-
-    private TaskCompletionSource? TakeChange()
-    {
-        var change = _change;
-        _change = null;
-        return change;
     }
 
     private Task NextChange()
     {
         // Continuations run on other threads, so that requests do not wait for readers.
-        lock (_lock)
-        {
-            return (_change ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
-        }
+        var next = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        return (Interlocked.CompareExchange(ref _change, next, null) ?? next).Task;
     }
 
     private (JournalEntry[] Entries, JournalPage Page) Copy()
