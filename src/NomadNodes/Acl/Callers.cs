@@ -79,7 +79,7 @@ internal sealed class Callers(StateStore store, TimeProvider clock, Func<bool> i
     /// <param name="uuid">A UUID, or hexadecimal digits with or without hyphens.</param>
     public bool IsSecret(string uuid)
     {
-        if (!UuidKey.IsCanonical(uuid))
+        if (!UuidKey.TryParseCanonical(uuid, out var key))
         {
             return _parts.Contain(uuid);
         }
@@ -91,8 +91,7 @@ internal sealed class Callers(StateStore store, TimeProvider clock, Func<bool> i
 
         // IDs are checked first, because most UUIDs are IDs and there is no index of the secrets of nodes.
         var state = store.Current;
-        return UuidKey.TryParse(uuid, out var id, out _) && id is { } key
-            && state.Nodes.Find(key) is null
+        return state.Nodes.Find(key) is null
             && state.Allocs.Find(key) is null
             && state.Evals.Find(key) is null
             && state.Deployments.Find(key) is null

@@ -97,7 +97,9 @@ internal sealed class RequestedAllocationValidator : AbstractValidator<Requested
 
     public RequestedAllocationValidator()
     {
-        RuleFor(request => request.Given.NodeID).Must(UuidKey.IsCanonical).WithMessage("NodeID: is missing or not a valid UUID.");
+        RuleFor(request => request.Given.NodeID)
+            .Must(static id => UuidKey.IsCanonical(id))
+            .WithMessage("NodeID: is missing or not a valid UUID.");
         RuleFor(request => request.Given.JobID)
             .NotEmpty()
             .When(request => request.Job is null)

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
@@ -46,22 +47,30 @@ internal readonly record struct UuidKey(ulong High, ulong Low) : IComparable<Uui
         TryParse(id, out var key, out _) && key is { } found ? found : throw new FormatException($"'{id}' is not a valid UUID.");
 
     /// <summary>Gets whether a text is a UUID in the form 8-4-4-4-12, in any letter case.</summary>
-    internal static bool IsCanonical(string text)
+    internal static bool IsCanonical(ReadOnlySpan<char> text) => TryParseCanonical(text, out _);
+
+    /// <summary>Parses only this form. <c>Guid.TryParseExact</c> also accepts spaces and signs.</summary>
+    internal static bool TryParseCanonical(ReadOnlySpan<char> text, out UuidKey key)
     {
-        // Guid.TryParseExact also accepts spaces and signs.
-        if (text.Length != CanonicalLength)
+        key = default;
+        if (text.Length != CanonicalLength || (text[8], text[13], text[18], text[23]) is not ('-', '-', '-', '-'))
         {
             return false;
         }
 
-        for (var i = 0; i < text.Length; i++)
+        Span<char> digits = stackalloc char[2 * ByteCount];
+        text[..8].CopyTo(digits);
+        text[9..13].CopyTo(digits[8..]);
+        text[14..18].CopyTo(digits[12..]);
+        text[19..23].CopyTo(digits[16..]);
+        text[24..].CopyTo(digits[20..]);
+        Span<byte> bytes = stackalloc byte[ByteCount];
+        if (Convert.FromHexString(digits, bytes, out _, out _) is not OperationStatus.Done)
         {
-            if (i is 8 or 13 or 18 or 23 ? text[i] != '-' : !char.IsAsciiHexDigit(text[i]))
-            {
-                return false;
-            }
+            return false;
         }
 
+        key = FromBytes(bytes);
         return true;
     }
 

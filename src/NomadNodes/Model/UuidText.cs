@@ -1,7 +1,5 @@
-using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
-using System.Text;
 
 namespace NomadNodes.Model;
 
@@ -13,10 +11,14 @@ internal static class UuidText
 
     internal static bool TryParse(string text, out UuidKey? key, [NotNullWhen(false)] out string? error)
     {
+        if (UuidKey.TryParseCanonical(text, out var canonical))
+        {
+            (key, error) = (canonical, null);
+            return true;
+        }
+
         key = null;
-        // Nearly all texts are UUIDs, which need no buffer of their own.
-        Span<byte> ascii = stackalloc byte[Characters];
-        var bytes = text.Length == Characters && Ascii.FromUtf16(text, ascii, out _) == OperationStatus.Done ? ascii : RawText.Bytes(text);
+        var bytes = RawText.Bytes(text);
         Span<byte> decoded = stackalloc byte[Characters / 2];
         var length = 0;
         error = bytes.Length == Characters ? Decode(bytes, decoded, out length) : "UUID must be 36 characters";

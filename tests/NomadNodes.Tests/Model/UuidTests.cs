@@ -110,6 +110,23 @@ public sealed class UuidTests
     }
 
     [Fact]
+    public void TryParseCanonical_ChecksEveryPosition()
+    {
+        const string Id = "01234567-89ab-cdef-0fed-cba987654321";
+        for (var at = 0; at < Id.Length; at++)
+        {
+            // The low byte of U+0130 is a digit.
+            foreach (var character in "09afAF/:@G`g-+ \0\u0130\udc80")
+            {
+                var text = Id[..at] + character + Id[(at + 1)..];
+                var isValid = Id[at] == '-' ? character == '-' : char.IsAsciiHexDigit(character);
+
+                Assert.Equal(isValid ? text.ToLowerInvariant() : null, UuidKey.TryParseCanonical(text, out var key) ? $"{key}" : null);
+            }
+        }
+    }
+
+    [Fact]
     public void FirstAndLast_BoundTheRange_IfPrefix()
     {
         Assert.True(UuidPrefix.TryParse("1234", out var prefix, out var error), error);
