@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text.RegularExpressions;
+using NomadNodes.Model;
 
 namespace NomadNodes.Http;
 
@@ -34,13 +35,12 @@ internal sealed partial class UrlSecrets(Func<string, bool> isSecret)
     }
 
     /// <summary>Sorts out most targets, which contain nothing like a secret, or an ID.</summary>
-    private bool CanHoldSecret(ReadOnlySpan<char> target)
-    {
-        if (target.Contains('%'))
-        {
-            return true;
-        }
+    private bool CanHoldSecret(string target) =>
+        CanSpellSecret(target)
+        || (target.Contains('%') && (!PercentText.IsValid(target) || CanSpellSecret(PercentText.Decode(target, plusIsSpace: false))));
 
+    private bool CanSpellSecret(ReadOnlySpan<char> target)
+    {
         for (var start = 0; start <= target.Length - ShortestPart;)
         {
             // A secret that begins in the next eight characters would include the eighth.
@@ -68,7 +68,7 @@ internal sealed partial class UrlSecrets(Func<string, bool> isSecret)
     private static bool IsOneText(ReadOnlySpan<char> digits) =>
         digits.Length < UuidLength
             ? digits[0] != '-' && digits[^1] != '-' && !digits.Contains("--", StringComparison.Ordinal)
-            : Guid.TryParseExact(digits, "D", out _);
+            : UuidKey.IsCanonical(digits);
 
     private bool HoldsSecret(string part) =>
         part.Contains('%')

@@ -1,0 +1,16 @@
+using NomadNodes.Http;
+
+namespace NomadNodes.Tests.Http;
+
+public sealed class UrlSecretsTests
+{
+    private readonly UrlSecrets _secrets = new(text => text == "22345678");
+
+    [Theory]
+    [InlineData("/?filter=Name%3D%3D%22web%22", "/?filter=Name%3D%3D%22web%22")]
+    [InlineData("/?filter=ID%3D%3D%2222345678%22", "/?filter=redacted")]
+    [InlineData("/?prefix=2234%35678", "/?prefix=redacted")]
+    [InlineData("/?prefix=2234%35678&malformed=%", "/?prefix=redacted&malformed=%")]
+    [InlineData("/?prefix=%22345678", "/?prefix=%redacted")]
+    public void Secret_IsHidden_InTheEscapedAndTheDecodedText(string target, string shown) => Assert.Equal(shown, _secrets.Hide(target));
+}
