@@ -9,19 +9,30 @@ using Microsoft.Extensions.Options;
 namespace NomadNodes.Hosting;
 
 /// <summary>
-/// Listens as Kestrel does, but closes a connection that is too many for the process before it accepts the next one. Kestrel's own limit
-/// lets connections wait to be closed, and each of them is an open file.
+/// Listens as Kestrel does, but closes a connection that is too many for the port or the process before it accepts the next one. Kestrel's
+/// own limit lets connections wait to be closed, and each of them is an open file.
 /// </summary>
-internal sealed class LimitedListenerFactory(IOptions<SocketTransportOptions> options, ILoggerFactory log) : IConnectionListenerFactory
+internal sealed partial class LimitedListenerFactory(IOptions<SocketTransportOptions> options, long maxConnections, ILoggerFactory log)
+    : IConnectionListenerFactory
 {
     private readonly SocketTransportFactory _sockets = new(options, log);
 
-    internal ConnectionCount Count { get; init; } = ConnectionLimit.Process;
+    internal ConnectionCount Process { get; init; } = ConnectionLimit.Process;
 
     public async ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
-        new LimitedListener(await _sockets.BindAsync(endpoint, cancellationToken), Count);
+        new LimitedListener(
+            await _sockets.BindAsync(endpoint, cancellationToken),
+            new ConnectionCount { Possible = maxConnections },
+            Process,
+            log.CreateLogger("http"));
 
-    private sealed class LimitedListener(IConnectionListener sockets, ConnectionCount count) : IConnectionListener
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "A new connection was closed, because {Limit} are open. Raise Http:Limits:MaxConnections for more.")]
+    private static partial void LogRejected(ILogger logger, long limit);
+
+    private sealed class LimitedListener(IConnectionListener sockets, ConnectionCount port, ConnectionCount process, ILogger log)
+        : IConnectionListener
     {
         public EndPoint EndPoint => sockets.EndPoint;
 
@@ -29,13 +40,22 @@ internal sealed class LimitedListenerFactory(IOptions<SocketTransportOptions> op
         {
             while (await sockets.AcceptAsync(cancellationToken) is { } socket)
             {
-                var connection = new CountedConnection(socket, count);
-                if (count.Add())
+                var connection = new CountedConnection(socket, port, process);
+                var (fitsPort, fitsProcess) = (port.Add(), process.Add());
+                if (fitsPort && fitsProcess)
                 {
                     return connection;
                 }
 
-                socket.Abort();
+                if (fitsProcess)
+                {
+                    LogRejected(log, port.Possible);
+                }
+                else
+                {
+                    socket.Abort();
+                }
+
                 await connection.DisposeAsync();
             }
 
@@ -48,7 +68,7 @@ internal sealed class LimitedListenerFactory(IOptions<SocketTransportOptions> op
     }
 
     /// <summary>Counts until its socket is closed.</summary>
-    private sealed class CountedConnection(ConnectionContext socket, ConnectionCount count) : ConnectionContext
+    private sealed class CountedConnection(ConnectionContext socket, ConnectionCount port, ConnectionCount process) : ConnectionContext
     {
         public override string ConnectionId
         {
@@ -101,7 +121,8 @@ internal sealed class LimitedListenerFactory(IOptions<SocketTransportOptions> op
             }
             finally
             {
-                count.Remove();
+                port.Remove();
+                process.Remove();
             }
         }
     }

@@ -39,10 +39,10 @@ internal sealed class WebServer : IAsyncDisposable
         var log = services.Log.Factory;
         var options = new KestrelServerOptions { ApplicationServices = tls is null ? services : services.Container };
         KestrelSetup.Configure(options, SettingsCheck.ParseAddress(http.Address)!, http.Port, http.MaxBodyBytes, tls);
-        options.Limits.MaxConcurrentConnections = ConnectionLimit.Of(http.MaxConnections, log.CreateLogger("http"));
+        var maxConnections = ConnectionLimit.Of(http.MaxConnections, log.CreateLogger("http"));
         var sockets = new SocketTransportOptions();
         KestrelSetup.Configure(sockets);
-        var kestrel = new KestrelServer(Options.Create(options), new LimitedListenerFactory(Options.Create(sockets), log), log);
+        var kestrel = new KestrelServer(Options.Create(options), new LimitedListenerFactory(Options.Create(sockets), maxConnections, log), log);
         // If this fails, Kestrel disposes itself.
         await kestrel.StartAsync(new Application(handler, services), CancellationToken.None);
         return new WebServer(kestrel);

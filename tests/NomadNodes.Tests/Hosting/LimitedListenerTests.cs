@@ -10,14 +10,17 @@ namespace NomadNodes.Tests.Hosting;
 
 public sealed class LimitedListenerTests
 {
-    private readonly ConnectionCount _count = new() { Possible = 2 };
+    private readonly ConnectionCount _count = new();
 
-    [Fact]
-    public async Task SurplusConnections_AreClosed_BeforeTheNextIsAccepted()
+    [Theory]
+    [InlineData(100, 2)]
+    [InlineData(2, 100)]
+    public async Task SurplusConnections_AreClosed_BeforeTheNextIsAccepted(long limitOfPort, long limitOfProcess)
     {
-        var factory = new LimitedListenerFactory(Options.Create(new SocketTransportOptions()), NullLoggerFactory.Instance)
+        _count.Possible = limitOfProcess;
+        var factory = new LimitedListenerFactory(Options.Create(new SocketTransportOptions()), limitOfPort, NullLoggerFactory.Instance)
         {
-            Count = _count,
+            Process = _count,
         };
         await using var listener = await factory.BindAsync(new IPEndPoint(IPAddress.Loopback, 0));
         var port = ((IPEndPoint)listener.EndPoint).Port;
