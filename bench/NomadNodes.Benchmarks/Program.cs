@@ -15,8 +15,9 @@ switch (args)
     case ["filters"]:
         FilterComparison.Run();
         return 0;
-    case [BareServer.Command, var port, .. var paths]:
-        await BareServer.RunAsync(int.Parse(port, System.Globalization.CultureInfo.InvariantCulture), paths);
+    case [BareServer.Command or BareServer.TunedCommand, var port, .. var paths]:
+        var isTuned = args[0] is BareServer.TunedCommand;
+        await BareServer.RunAsync(int.Parse(port, System.Globalization.CultureInfo.InvariantCulture), isTuned, paths);
         return 0;
     case ["table", .. var options] when TableOptions.Parse(options) is { } table:
         await SpeedTable.RunAsync(table);

@@ -19,14 +19,18 @@ internal static class BareServer
 {
     internal const string Command = "bare";
 
+    /// <summary>Starts it with the scheduling of our server, for figures that are meant as a limit.</summary>
+    internal const string TunedCommand = "bare-tuned";
+
     private const string List = "/v1/nodes";
 
     private static readonly ConcurrentDictionary<string, TaskCompletionSource> Changes = new();
 
     /// <summary>Runs the server until it gets a signal.</summary>
     /// <param name="port">The port.</param>
+    /// <param name="isTuned">Whether to schedule like our server, instead of by Kestrel's default.</param>
     /// <param name="paths">The file with the response, or nothing for an empty list. A directory for durable writes can follow.</param>
-    internal static async Task RunAsync(int port, string[] paths)
+    internal static async Task RunAsync(int port, bool isTuned, string[] paths)
     {
         var response = paths is [var path, ..] ? WireResponse.Load(path) : new WireResponse([], ["[]"u8.ToArray()]);
         using var writer = paths is [_, var directory] ? new BareWriter(directory) : null;
@@ -38,8 +42,7 @@ internal static class BareServer
         builder.Services.Configure<SocketTransportOptions>(options =>
         {
             KestrelSetup.Configure(options);
-            // Reads are compared with Kestrel's default. Writes are compared with the best case.
-            options.UnsafePreferInlineScheduling = writer is not null;
+            options.UnsafePreferInlineScheduling = isTuned;
         });
         await using var app = builder.Build();
         app.Run(writer is null ? context => SendAsync(context, response) : context => SaveAsync(context, writer, response));

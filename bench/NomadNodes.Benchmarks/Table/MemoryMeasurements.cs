@@ -19,7 +19,7 @@ internal static class MemoryMeasurements
         ];
         var (inMemory, ids, node) = await MeasureOursAsync(options, "", count);
         var (stored, _, _) = await MeasureOursAsync(options, scratch.Path, count);
-        await using var server = await ServerProcess.StartBareAsync(node);
+        await using var server = await ServerProcess.StartBareAsync(node, isTuned: true);
         string[] bare = [server.Memory, "", .. await LoadAsync(options, server, ids, count)];
         for (var i = 0; i < stages.Length; i++)
         {

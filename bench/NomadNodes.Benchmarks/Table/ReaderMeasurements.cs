@@ -22,7 +22,8 @@ internal static class ReaderMeasurements
         await using var ours = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty");
         await ours.ScaleAsync(count);
         var ids = await ours.ListNodeIdsAsync();
-        await using var bare = await ServerProcess.StartBareAsync(WireResponse.Fetch(ours.Port, Requests.Get($"/v1/node/{ids[0]}")));
+        var node = WireResponse.Fetch(ours.Port, Requests.Get($"/v1/node/{ids[0]}"));
+        await using var bare = await ServerProcess.StartBareAsync(node, isTuned: true);
         var (own, other) = (await WakeOneAsync(options, ours, ids), await WakeOneAsync(options, bare, ids));
         SpeedTable.Print(SpeedTable.Describe($"one write wakes its one reader, {count:N0} blocked"), own.Times, other.Times);
         SpeedTable.Print(SpeedTable.Describe($"memory with {count:N0} nodes and as many blocked readers"), own.Memory, other.Memory);
@@ -62,7 +63,7 @@ internal static class ReaderMeasurements
         await using var ours = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty");
         await ours.ScaleAsync(1);
         var id = (await ours.ListNodeIdsAsync())[0];
-        await using var bare = await ServerProcess.StartBareAsync(WireResponse.Fetch(ours.Port, Requests.Get("/v1/nodes")));
+        await using var bare = await ServerProcess.StartBareAsync(WireResponse.Fetch(ours.Port, Requests.Get("/v1/nodes")), isTuned: true);
         var (own, other) = (await WakeAllAsync(options, ours, id, count), await WakeAllAsync(options, bare, id, count));
         SpeedTable.Print(
             SpeedTable.Describe($"one write wakes {count:N0} list readers, the last"),

@@ -11,6 +11,9 @@ namespace NomadNodes.Benchmarks.Table;
 /// <summary>A server in a process of its own, so that the load does not compete with it for threads and memory.</summary>
 internal sealed class ServerProcess : IAsyncDisposable
 {
+    // System.GC.Gen0MaxBudget of our server, in hexadecimal digits.
+    private const string CollectorBudget = "800000";
+
     private readonly Process _process;
     private readonly HttpClient _client;
 
@@ -63,7 +66,7 @@ internal sealed class ServerProcess : IAsyncDisposable
         StartAsync(Path.Combine(options.Server, "nomadnodes"), port => [.. arguments, $"--Http:Port={port}"]);
 
     /// <summary>Starts a minimal handler on the same web server, which sends the response of a file.</summary>
-    internal static Task<ServerProcess> StartBareAsync(params string[] paths) =>
+    internal static Task<ServerProcess> StartBareAsync(bool isTuned = false, params string[] paths) =>
         StartAsync(
             Environment.ProcessPath!,
             port =>
@@ -71,18 +74,19 @@ internal sealed class ServerProcess : IAsyncDisposable
                 .. Environment.ProcessPath!.EndsWith("dotnet", StringComparison.Ordinal)
                     ? [typeof(ServerProcess).Assembly.Location]
                     : Array.Empty<string>(),
-                BareServer.Command,
+                isTuned ? BareServer.TunedCommand : BareServer.Command,
                 $"{port}",
                 .. paths,
-            ]);
+            ],
+            isTuned ? CollectorBudget : null);
 
     /// <summary>Starts a bare server that sends the same response. With a directory, it first saves a row for each request.</summary>
-    internal static async Task<ServerProcess> StartBareAsync(WireResponse response, string? directory = null)
+    internal static async Task<ServerProcess> StartBareAsync(WireResponse response, bool isTuned = false, string? directory = null)
     {
         using var scratch = new ScratchDirectory();
         var file = Path.Combine(scratch.Path, "response");
         response.Save(file);
-        return await StartBareAsync(directory is null ? [file] : [file, directory]);
+        return await StartBareAsync(isTuned, directory is null ? [file] : [file, directory]);
     }
 
     /// <summary>Waits until the server has handled all requests and compiled their code: until it no longer uses the processor.</summary>
@@ -122,12 +126,17 @@ internal sealed class ServerProcess : IAsyncDisposable
         _process.Dispose();
     }
 
-    private static async Task<ServerProcess> StartAsync(string program, Func<int, string[]> arguments)
+    private static async Task<ServerProcess> StartAsync(string program, Func<int, string[]> arguments, string? collectorBudget = null)
     {
         var port = FreePort();
+        var command = new ProcessStartInfo(program, arguments(port)) { RedirectStandardOutput = true, RedirectStandardError = true };
+        if (collectorBudget is not null)
+        {
+            command.Environment["DOTNET_GCgen0MaxBudget"] = collectorBudget;
+        }
+
         var start = Stopwatch.GetTimestamp();
-        var process =
-            Process.Start(new ProcessStartInfo(program, arguments(port)) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        var process = Process.Start(command)!;
         process.OutputDataReceived += (_, _) => { };
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();

@@ -28,8 +28,8 @@ internal static class WriteMeasurements
         var ids = await ours.ListNodeIdsAsync();
         await using var inMemory = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty");
         await inMemory.ScaleAsync(options.Nodes);
-        var sample = Requests.Eligibility(ids[0], isEligible: false);
-        await using var bare = await ServerProcess.StartBareAsync(WireResponse.Fetch(ours.Port, sample), $"{scratch.Path}/bare");
+        var sample = WireResponse.Fetch(ours.Port, Requests.Eligibility(ids[0], isEligible: false));
+        await using var bare = await ServerProcess.StartBareAsync(sample, isTuned: true, $"{scratch.Path}/bare");
         foreach (var connections in (int[])[1, 64])
         {
             byte[][] RequestsOf(int number) => Requests.ToggleEligibility(ids[number]);
