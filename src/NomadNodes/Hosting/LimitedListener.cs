@@ -28,7 +28,7 @@ internal sealed partial class LimitedListenerFactory(IOptions<SocketTransportOpt
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "A new connection was closed, because {Limit} are open. Raise Http:Limits:MaxConnections for more.")]
+        Message = "A new connection was closed, because the limit of {Limit} is reached. Raise Http:Limits:MaxConnections for more.")]
     private static partial void LogRejected(ILogger logger, long limit);
 
     private sealed class LimitedListener(IConnectionListener sockets, ConnectionCount port, ConnectionCount process, ILogger log)
@@ -47,13 +47,14 @@ internal sealed partial class LimitedListenerFactory(IOptions<SocketTransportOpt
                     return connection;
                 }
 
-                if (fitsProcess)
+                if (!fitsProcess)
                 {
-                    LogRejected(log, port.Possible);
+                    // Files are running out, and the setting would not help.
+                    socket.Abort();
                 }
                 else
                 {
-                    socket.Abort();
+                    LogRejected(log, port.Possible);
                 }
 
                 await connection.DisposeAsync();
@@ -67,7 +68,7 @@ internal sealed partial class LimitedListenerFactory(IOptions<SocketTransportOpt
         public ValueTask DisposeAsync() => sockets.DisposeAsync();
     }
 
-    /// <summary>Counts until its socket is closed.</summary>
+    /// <summary>Counts for the process until its socket is closed.</summary>
     private sealed class CountedConnection(ConnectionContext socket, ConnectionCount port, ConnectionCount process) : ConnectionContext
     {
         public override string ConnectionId
@@ -114,6 +115,8 @@ internal sealed partial class LimitedListenerFactory(IOptions<SocketTransportOpt
 
         public override async ValueTask DisposeAsync()
         {
+            // A client can connect again as soon as it sees the end.
+            port.Remove();
             try
             {
                 await socket.DisposeAsync();
@@ -121,7 +124,6 @@ internal sealed partial class LimitedListenerFactory(IOptions<SocketTransportOpt
             }
             finally
             {
-                port.Remove();
                 process.Remove();
             }
         }

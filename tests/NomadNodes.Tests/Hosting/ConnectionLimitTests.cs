@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using NomadNodes.Hosting;
+using NomadNodes.Settings;
 using NomadNodes.Tests.Http;
 using NomadNodes.Tests.Storage;
 
@@ -20,6 +22,22 @@ public sealed class ConnectionLimitTests
     [InlineData(100, 150, 1)]
     public void Connections_LeaveRoomForOtherFiles(long files, int open, long expected) =>
         Assert.Equal(expected, ConnectionLimit.Within(files, open));
+
+    [Fact]
+    public async Task ConnectionBeyondTheSetting_IsClosed_AndLogged()
+    {
+        var lines = new ConcurrentQueue<string>();
+        var settings = new ServerSettings { Http = new() { Port = 0, MaxConnections = 1 }, Data = new() { Directory = "" } };
+        await using var server = await ServerApp.StartAsync(settings, log: lines.Enqueue);
+        using var first = new HttpClient { BaseAddress = server.Address };
+        using var second = new HttpClient { BaseAddress = server.Address };
+        var regions = await first.GetStringAsync("/v1/regions");
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => second.GetStringAsync("/v1/regions"));
+
+        Assert.Equal(regions, await first.GetStringAsync("/v1/regions"));
+        Assert.Contains(lines, line => line.Contains("Raise Http:Limits:MaxConnections", StringComparison.Ordinal));
+    }
 
     [LinuxFact]
     public void LowerLimitOfTheProcess_IsUsed_AndLogged()
