@@ -34,12 +34,14 @@ internal sealed partial class UrlSecrets(Func<string, bool> isSecret)
         return shown.Contains('%') ? Part().Replace(shown, match => HoldsSecret(match.Value) ? Redacted : match.Value) : shown;
     }
 
-    /// <summary>Sorts out most targets, which contain nothing like a secret, or an ID.</summary>
+    /// <summary>
+    /// Rules out most targets, in their escaped and their decoded form. One with a malformed escape can only be decoded part by part.
+    /// </summary>
     private bool CanHoldSecret(string target) =>
-        CanSpellSecret(target)
-        || (target.Contains('%') && (!PercentText.IsValid(target) || CanSpellSecret(PercentText.Decode(target, plusIsSpace: false))));
+        HasSuspectDigits(target)
+        || (target.Contains('%') && (!PercentText.IsValid(target) || HasSuspectDigits(PercentText.Decode(target, plusIsSpace: false))));
 
-    private bool CanSpellSecret(ReadOnlySpan<char> target)
+    private bool HasSuspectDigits(ReadOnlySpan<char> target)
     {
         for (var start = 0; start <= target.Length - ShortestPart;)
         {

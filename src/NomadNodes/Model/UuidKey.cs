@@ -49,7 +49,7 @@ internal readonly record struct UuidKey(ulong High, ulong Low) : IComparable<Uui
     /// <summary>Gets whether a text is a UUID in the form 8-4-4-4-12, in any letter case.</summary>
     internal static bool IsCanonical(ReadOnlySpan<char> text) => TryParseCanonical(text, out _);
 
-    /// <summary>Parses only this form. <c>Guid.TryParseExact</c> also accepts spaces and signs.</summary>
+    /// <summary>Parses only the form 8-4-4-4-12. <c>Guid.TryParseExact</c> also accepts spaces and signs.</summary>
     internal static bool TryParseCanonical(ReadOnlySpan<char> text, out UuidKey key)
     {
         key = default;

@@ -4,7 +4,7 @@ namespace NomadNodes.Emulator;
 
 /// <summary>
 /// Stores the latest requests of a cluster, each as soon as it arrives. The cost of a request is one entry, one copy of its headers and
-/// one short lock. All other work happens when the journal is read. This type is thread-safe.
+/// two short locks. All other work happens when the journal is read. This type is thread-safe.
 /// </summary>
 /// <param name="capacity">The maximum number of requests, or 0 to disable the journal.</param>
 /// <param name="time">The real time.</param>
