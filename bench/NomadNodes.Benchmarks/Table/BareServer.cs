@@ -19,7 +19,7 @@ internal static class BareServer
 {
     internal const string Command = "bare";
 
-    /// <summary>Starts it with the scheduling of our server, for figures that are meant as a limit.</summary>
+    /// <summary>Starts it with the scheduling of our server, so that its times are a lower bound for ours.</summary>
     internal const string TunedCommand = "bare-tuned";
 
     private const string List = "/v1/nodes";

@@ -11,19 +11,13 @@ internal sealed record LoadRound(double Rate, double Megabytes, double P50, doub
 {
     /// <summary>Prints the rates of both servers. They take turns, so that whatever else the machine does slows down both alike.</summary>
     internal static void Compare(
-        TableOptions options,
-        string work,
-        ServerProcess ours,
-        ServerProcess bare,
-        Func<int, byte[][]> requestsOf,
-        int connections,
-        double warmUpSeconds)
+        TableOptions options, string work, ServerProcess ours, ServerProcess bare, Func<int, byte[][]> requestsOf, int connections)
     {
-        (LoadRound Ours, LoadRound Bare) Measure(double seconds) =>
-            (Run(ours.Port, requestsOf, connections, seconds), Run(bare.Port, requestsOf, connections, seconds));
+        LoadRound Measure(ServerProcess server) => Run(server.Port, requestsOf, connections, options.Seconds);
 
-        Measure(warmUpSeconds);
-        var rounds = Enumerable.Repeat(options.Seconds, options.Rounds).Select(Measure).ToList();
+        WarmUp(options, ours, requestsOf);
+        WarmUp(options, bare, requestsOf);
+        var rounds = Enumerable.Range(0, options.Rounds).Select(_ => (Ours: Measure(ours), Bare: Measure(bare))).ToList();
         var own = MedianOf(rounds.ConvertAll(round => round.Ours));
         SpeedTable.Print(
             work,
@@ -31,6 +25,10 @@ internal sealed record LoadRound(double Rate, double Megabytes, double P50, doub
             SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Bare.Rate)):N0}/s"),
             SpeedTable.Describe($"{SpeedTable.Median(rounds.Select(round => round.Ours.Rate / round.Bare.Rate)):P0}"));
     }
+
+    /// <summary>Sends load until the code is optimized. More connections would take the processor away from the compiler.</summary>
+    internal static void WarmUp(TableOptions options, ServerProcess server, Func<int, byte[][]> requestsOf) =>
+        Run(server.Port, requestsOf, connections: 2, options.WarmUpSeconds);
 
     /// <param name="port">The port of the server.</param>
     /// <param name="requestsOf">Gets the requests that a connection sends in turns.</param>

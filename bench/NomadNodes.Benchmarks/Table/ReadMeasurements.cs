@@ -48,6 +48,6 @@ internal static class ReadMeasurements
         }
 
         var work = SpeedTable.Describe($"{name}, {connections} connection{(connections == 1 ? "" : "s")}, {response.Length / 1e3:N1} KB");
-        LoadRound.Compare(options, work, ours, bare, _ => [request], connections, options.WarmUpSeconds);
+        LoadRound.Compare(options, work, ours, bare, _ => [request], connections);
     }
 }

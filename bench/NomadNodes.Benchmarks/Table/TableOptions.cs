@@ -11,12 +11,12 @@ internal sealed record TableOptions(string Server, bool IsShort, string Only)
     /// <summary>Gets the number of nodes in most measurements.</summary>
     internal int Nodes => IsShort ? 200 : 5_000;
 
-    internal int Rounds => IsShort ? 1 : 9;
+    internal int Rounds => IsShort ? 1 : 21;
 
-    internal double Seconds => IsShort ? 0.05 : 0.3;
+    internal double Seconds => IsShort ? 0.05 : 0.2;
 
-    /// <summary>Gets the time of load before the rounds, in which .NET optimizes the code.</summary>
-    internal double WarmUpSeconds => IsShort ? 0.05 : 2;
+    /// <summary>Gets the time of load before the rounds. .NET needs about five seconds to optimize the code.</summary>
+    internal double WarmUpSeconds => IsShort ? 0.05 : 7;
 
     /// <summary>Returns null if the arguments make no sense.</summary>
     internal static TableOptions? Parse(string[] args)

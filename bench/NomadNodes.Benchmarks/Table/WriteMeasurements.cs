@@ -34,9 +34,8 @@ internal static class WriteMeasurements
         {
             byte[][] RequestsOf(int number) => Requests.ToggleEligibility(ids[number]);
             var name = SpeedTable.Describe($"durable writes, {connections} connection{(connections == 1 ? "" : "s")}");
-            // Writes are slower than reads, so their code needs longer to be optimized.
-            LoadRound.Compare(options, name, ours, bare, RequestsOf, connections, 2 * options.WarmUpSeconds);
-            LoadRound.Run(inMemory.Port, RequestsOf, connections, options.WarmUpSeconds);
+            LoadRound.Compare(options, name, ours, bare, RequestsOf, connections);
+            LoadRound.WarmUp(options, inMemory, RequestsOf);
             LoadRound Measure(int port) => LoadRound.Run(port, RequestsOf, connections, options.Seconds);
             var unsaved = LoadRound.MedianOf([.. Enumerable.Repeat(inMemory.Port, options.Rounds).Select(Measure)]);
             SpeedTable.Print("the same in memory", SpeedTable.Describe($"{unsaved.Rate:N0}/s, p99 {unsaved.P99:0.0} ms"));
