@@ -26,7 +26,6 @@ public sealed class ServerApp : IAsyncDisposable
 
     private readonly CancellationTokenSource _stopping = new();
     private Task _warmUp = Task.CompletedTask;
-    private int _isDisposed;
 
     private ServerApp(
         WebServer web,
@@ -204,11 +203,6 @@ public sealed class ServerApp : IAsyncDisposable
 
     private async Task StopAsync()
     {
-        if (Interlocked.Exchange(ref _isDisposed, 1) == 1)
-        {
-            return;
-        }
-
         await _stopping.CancelAsync();
         _cluster.EndWaits();
         _clusters.EndWaits();

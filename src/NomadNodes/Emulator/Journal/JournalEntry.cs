@@ -75,14 +75,9 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
     }
 
     /// <summary>Completes the entry.</summary>
-    /// <param name="isLost">Whether the client has closed the connection.</param>
-    public void End(bool isLost)
+    public void End()
     {
         Interlocked.Exchange(ref _duration, journal.ElapsedSince(request.Started).Ticks);
-        if (isLost)
-        {
-            RecordNoResponse();
-        }
         // A response without a body begins only after this call, but its status is already final.
         Respond();
         journal.NotifyWaiters();

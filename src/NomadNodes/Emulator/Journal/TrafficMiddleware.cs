@@ -73,7 +73,7 @@ internal sealed class TrafficMiddleware(RequestDelegate next, Traffic traffic)
         }
         finally
         {
-            entry.End(isLost);
+            entry.End();
         }
     }
 }

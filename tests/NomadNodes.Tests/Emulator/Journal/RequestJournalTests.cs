@@ -43,7 +43,7 @@ public sealed class RequestJournalTests
         entry.Respond();
         var answered = (entry.Status, entry.Index, entry.Duration);
         _time.Advance(TimeSpan.FromMilliseconds(50));
-        entry.End(isLost: false);
+        entry.End();
 
         Assert.Equal((404, "12", null), answered);
         Assert.Equal(TimeSpan.FromMilliseconds(300), entry.Duration);
@@ -53,9 +53,10 @@ public sealed class RequestJournalTests
     [Fact]
     public void Request_HasNoAnswer_IfItIsLost()
     {
-        var (entry, _) = Begin("/v1/nodes");
+        var (entry, context) = Begin("/v1/nodes");
 
-        entry.End(isLost: true);
+        context.RequestAborted = new CancellationToken(canceled: true);
+        entry.End();
 
         Assert.Equal(JournalEntry.NoResponse, entry.Status);
         Assert.NotNull(entry.Duration);
@@ -64,10 +65,11 @@ public sealed class RequestJournalTests
     [Fact]
     public void Request_KeepsItsStatus_IfItIsLostWithinItsAnswer()
     {
-        var (entry, _) = Begin("/v1/nodes");
+        var (entry, context) = Begin("/v1/nodes");
         entry.Respond();
 
-        entry.End(isLost: true);
+        context.RequestAborted = new CancellationToken(canceled: true);
+        entry.End();
 
         Assert.Equal(200, entry.Status);
     }
@@ -211,7 +213,7 @@ public sealed class RequestJournalTests
         {
             for (var i = 0; i < 1000; i++)
             {
-                journal.Begin(Requests.Get("/v1/nodes"), "/v1/nodes", "")!.End(isLost: false);
+                journal.Begin(Requests.Get("/v1/nodes"), "/v1/nodes", "")!.End();
             }
         })));
 
@@ -238,7 +240,7 @@ public sealed class RequestJournalTests
         {
             for (var i = 0; i < times; i++)
             {
-                journal.Begin(context, Target, "")!.End(isLost: false);
+                journal.Begin(context, Target, "")!.End();
             }
         }
     }
