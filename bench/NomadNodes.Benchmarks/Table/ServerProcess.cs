@@ -11,9 +11,6 @@ namespace NomadNodes.Benchmarks.Table;
 /// <summary>A server in a process of its own, so that the load does not compete with it for threads and memory.</summary>
 internal sealed class ServerProcess : IAsyncDisposable
 {
-    // System.GC.Gen0MaxBudget of our server, in hexadecimal digits.
-    private const string CollectorBudget = "800000";
-
     private readonly Process _process;
     private readonly HttpClient _client;
 
@@ -77,8 +74,7 @@ internal sealed class ServerProcess : IAsyncDisposable
                 isTuned ? BareServer.TunedCommand : BareServer.Command,
                 $"{port}",
                 .. paths,
-            ],
-            isTuned ? CollectorBudget : null);
+            ]);
 
     /// <summary>Starts a bare server that sends the same response. With a directory, it first saves a row for each request.</summary>
     internal static async Task<ServerProcess> StartBareAsync(WireResponse response, bool isTuned = false, string? directory = null)
@@ -126,15 +122,10 @@ internal sealed class ServerProcess : IAsyncDisposable
         _process.Dispose();
     }
 
-    private static async Task<ServerProcess> StartAsync(string program, Func<int, string[]> arguments, string? collectorBudget = null)
+    private static async Task<ServerProcess> StartAsync(string program, Func<int, string[]> arguments)
     {
         var port = FreePort();
         var command = new ProcessStartInfo(program, arguments(port)) { RedirectStandardOutput = true, RedirectStandardError = true };
-        if (collectorBudget is not null)
-        {
-            command.Environment["DOTNET_GCgen0MaxBudget"] = collectorBudget;
-        }
-
         var start = Stopwatch.GetTimestamp();
         var process = Process.Start(command)!;
         process.OutputDataReceived += (_, _) => { };
