@@ -65,6 +65,7 @@ internal static partial class AgentCommand
         Print(AgentOutput.BeforeTheStart(plan));
         await using var app = await StartAsync(settings);
         using var memory = new IdleMemory(TimeProvider.System);
+        using var nativeHeap = new NativeHeap(TimeProvider.System);
         Print(AgentOutput.AfterTheStart(plan, app));
         var log = app.CreateLog("nomad");
         LogLeadership(log);

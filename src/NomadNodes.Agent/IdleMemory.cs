@@ -1,5 +1,4 @@
 using System.Numerics;
-using System.Runtime.InteropServices;
 
 namespace NomadNodes.Agent;
 
@@ -39,18 +38,12 @@ internal sealed class IdleMemory : IDisposable
         _timer = time.CreateTimer(static memory => ((IdleMemory)memory!).Check(), this, Interval, Interval);
     }
 
-    private delegate int MallocTrim(nuint padding);
-
     public void Dispose() => _timer.Dispose();
 
     private static void Collect()
     {
         GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
-        // glibc keeps what the compiler, zlib and SQLite have freed. Other C libraries do not have this function.
-        if (NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), "malloc_trim", out var trim))
-        {
-            Marshal.GetDelegateForFunctionPointer<MallocTrim>(trim)(padding: 0);
-        }
+        NativeHeap.Trim();
     }
 
     private void Check()

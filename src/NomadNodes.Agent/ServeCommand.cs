@@ -29,6 +29,7 @@ internal static class ServeCommand
             using var ready = new ReadyFile(readyPath);
             await using var app = await ServerApp.StartAsync(settings, SerilogOutput.Create, DashboardFiles.SendAsync);
             using var memory = new IdleMemory(TimeProvider.System);
+            using var nativeHeap = new NativeHeap(TimeProvider.System);
             Console.WriteLine(StartBanner.Of(app));
             ready.Write(app.Address);
             app.WarmUp();
