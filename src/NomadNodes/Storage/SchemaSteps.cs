@@ -163,10 +163,17 @@ internal sealed class SchemaUpgrade(SqliteConnection connection, string file, IR
 /// </summary>
 internal static class ProviderCheck
 {
+    private const string SkipSwitch = "NomadNodes.SkipProviderCheck";
+
     /// <summary>Runs the check.</summary>
     /// <exception cref="StorageException">The major versions are different.</exception>
     internal static void Run(string directory)
     {
+        if (AppContext.TryGetSwitch(SkipSwitch, out var isSkipped) && isSkipped)
+        {
+            return;
+        }
+
         // The assemblies are found by name, because using their types would fail before the versions can be compared.
         var core = VersionOf("Microsoft.EntityFrameworkCore");
         var provider = VersionOf("Microsoft.EntityFrameworkCore.Sqlite");
