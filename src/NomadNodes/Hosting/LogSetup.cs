@@ -17,7 +17,8 @@ internal static class LogSetup
     {
         var tap = new LogTap(TimeProvider.System);
         List<ILoggerProvider> providers = [tap];
-        var filters = new LoggerFilterOptions { MinLevel = LogLevel.Trace };
+        // Only JSON lines show scopes. Kestrel opens one for each connection, and every continuation would have to restore it.
+        var filters = new LoggerFilterOptions { MinLevel = LogLevel.Trace, CaptureScopes = settings.Json };
         AddRules(filters, tap, LogLevel.Trace);
         if (settings.Level != LogDetail.Off)
         {
