@@ -11,6 +11,9 @@ internal static class SqlitePragmas
 
     private const int BusyTimeoutMilliseconds = 5000;
 
+    // The state is in memory, so only writes look for pages. A quarter of the default holds those of a usual batch.
+    private const int CacheKilobytes = 512;
+
     /// <summary>
     /// Opens a separate connection without pooling. If the database is locked, SQLite itself waits, which is faster than the loop of the
     /// driver.
@@ -49,7 +52,7 @@ internal static class SqlitePragmas
             throw StorageFailures.ReadOnly(file, "it is read-only");
         }
 
-        connection.Run($"PRAGMA page_size = {PageSize}; PRAGMA wal_autocheckpoint = 0;");
+        connection.Run($"PRAGMA page_size = {PageSize}; PRAGMA cache_size = -{CacheKilobytes}; PRAGMA wal_autocheckpoint = 0;");
         var mode = connection.Read("PRAGMA journal_mode = WAL");
         if (mode != "wal")
         {
