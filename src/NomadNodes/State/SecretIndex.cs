@@ -48,13 +48,13 @@ internal sealed class SecretIndex
     }
 
     /// <summary>Gets the accessor ID of the token with a secret. Secrets are UUIDs, so letter case is ignored.</summary>
-    public UuidKey? Find(string secret) => _accessors.Count == 0 ? null : _accessors.Find(DigestOf(secret))?.Id;
+    public UuidKey? Find(ReadOnlySpan<char> secret) => _accessors.Count == 0 ? null : _accessors.Find(DigestOf(secret))?.Id;
 
-    private static UuidKey DigestOf(string secret)
+    private static UuidKey DigestOf(ReadOnlySpan<char> secret)
     {
         // A secret is a UUID. Longer texts cannot match, so the rest of them is not needed.
         Span<char> lower = stackalloc char[Math.Min(secret.Length, 64)];
-        secret.AsSpan(0, lower.Length).ToLowerInvariant(lower);
+        secret[..lower.Length].ToLowerInvariant(lower);
         Span<byte> digest = stackalloc byte[DigestBytes];
         SHA256.HashData(MemoryMarshal.AsBytes(lower), digest);
         return UuidKey.FromBytes(digest[..UuidKey.ByteCount]);
@@ -64,9 +64,7 @@ internal sealed class SecretIndex
     {
         public int Weight => 0;
 
-        public void CopyElement(Span<byte> destination)
-        {
-            // The index is never sent as a list.
-        }
+        // The index is never sent as a list.
+        public ReadOnlyMemory<byte> Element => default;
     }
 }

@@ -65,45 +65,42 @@ internal enum StateTable : byte
 }
 
 /// <summary>
-/// A stored version of a record with its JSON bytes. The list element is created at once, because every list needs it, and the full form
-/// when it is read. The record itself must not cache them, because a copy created by `with` would contain outdated bytes.
+/// A stored version of a record with its JSON bytes, which are created when they are read. The record itself must not cache them, because a
+/// copy created by `with` would contain outdated bytes.
 /// </summary>
-internal sealed class Row<T> : ITreeRow, IStoredObject
+internal sealed class Row<T>(T record, Func<T, byte[]> writeElement, Func<T, byte[]> writeFull) : ITreeRow, IStoredObject
     where T : class
 {
     internal const int ReadsBeforeCaching = 16;
 
-    private readonly Func<T, byte[]> _writeFull;
+    // One for the list of the table, and one for that of a secondary index.
+    internal const int ElementReadsBeforeCaching = 2;
+
+    private byte[]? _element;
     private byte[]? _full;
     private DeflatedBlock? _compressed;
-    private int _reads;
+    private byte _elementReads;
+    private byte _reads;
 
-    public Row(T record, byte[] element, Func<T, byte[]> writeFull)
-    {
-        Record = record;
-        Bytes = element;
-        _writeFull = writeFull;
-    }
+    public T Record { get; } = record;
 
-    public T Record { get; }
-
-    public ReadOnlyMemory<byte> Element => Bytes;
+    /// <summary>
+    /// Gets the list element. Leaves keep a copy, so a row keeps it only if it is needed again and again, as when its neighbors change.
+    /// </summary>
+    public ReadOnlyMemory<byte> Element =>
+        _element ?? (++_elementReads > ElementReadsBeforeCaching ? _element = writeElement(Record) : writeElement(Record));
 
     /// <summary>
     /// Gets the response of the endpoint for this object. It is larger than the record, and a watcher reads each version only once, so only
     /// rows that are read often keep it. Two readers can create it at the same time with the same content.
     /// </summary>
-    public ReadOnlyMemory<byte> Full => _full ?? (++_reads > ReadsBeforeCaching ? CachedFull : _writeFull(Record));
+    public ReadOnlyMemory<byte> Full => _full ?? (++_reads > ReadsBeforeCaching ? CachedFull : writeFull(Record));
 
     /// <summary>Gets the same and always keeps it, for results that blocked readers hold. Each would otherwise hold a copy.</summary>
-    public ReadOnlyMemory<byte> CachedFull => _full ??= _writeFull(Record);
+    public ReadOnlyMemory<byte> CachedFull => _full ??= writeFull(Record);
 
     /// <summary>Gets <see cref="Full"/> in its compressed form.</summary>
     public DeflatedBlock Compressed => _compressed ??= DeflatedBlock.Of(Full.Span);
 
-    public int Weight => Bytes.Length;
-
-    private byte[] Bytes { get; }
-
-    public void CopyElement(Span<byte> destination) => Bytes.CopyTo(destination);
+    public int Weight { get; } = writeElement(record).Length;
 }

@@ -52,7 +52,7 @@ internal sealed class TableSchema<TKey, T> : ITableSchema
     public Table<TKey, T> TableOf(SortedTree<TKey, Row<T>> rows, ulong index) =>
         new(rows, index) { SecondaryIndexes = [.. SecondaryIndexes.Select(secondary => secondary.Of(rows))] };
 
-    public Row<T> RowOf(T record) => new(record, WriteElement(record), WriteFull);
+    public Row<T> RowOf(T record) => new(record, WriteElement, WriteFull);
 
     /// <exception cref="JsonException">The document is damaged, or belongs to another key.</exception>
     /// <exception cref="FormatException">The record has no valid key.</exception>

@@ -5,9 +5,21 @@ namespace NomadNodes.Tests.State;
 public sealed class RowTests
 {
     [Fact]
+    public void Element_IsKept_OnlyIfItIsNeededAgain()
+    {
+        var row = new Row<string>("record", _ => [1, 2], _ => []);
+
+        var reads = Enumerable.Range(0, 300).Select(_ => row.Element).ToList();
+
+        Assert.Equal(2, row.Weight);
+        Assert.All(reads, element => Assert.Equal([1, 2], element.ToArray()));
+        Assert.Equal(Row<string>.ElementReadsBeforeCaching + 1, reads.Distinct().Count());
+    }
+
+    [Fact]
     public void CachedResponse_IsShared_FromTheFirstRead()
     {
-        var row = new Row<string>("record", [], _ => [1]);
+        var row = new Row<string>("record", _ => [], _ => [1]);
 
         Assert.True(row.CachedFull.Span.Overlaps(row.Full.Span));
     }
@@ -16,7 +28,7 @@ public sealed class RowTests
     public void Response_IsKept_OnlyAfterSeveralReads()
     {
         byte written = 0;
-        var row = new Row<string>("record", [], _ => [++written]);
+        var row = new Row<string>("record", _ => [], _ => [++written]);
 
         for (var read = 1; read < 100; read++)
         {

@@ -20,6 +20,10 @@ internal static class WholeList
 {
     public static ListPage Of<TKey, T>(SortedTree<TKey, Row<T>> rows)
         where TKey : struct, IComparable<TKey>
+        where T : class => rows.WholeList ??= Create(rows);
+
+    private static ListPage Create<TKey, T>(SortedTree<TKey, Row<T>> rows)
+        where TKey : struct, IComparable<TKey>
         where T : class
     {
         var leaves = new List<LeafList>();

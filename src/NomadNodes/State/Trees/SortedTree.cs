@@ -21,6 +21,9 @@ internal sealed class SortedTree<TKey, TRow>
 
     internal TreeNode<TKey, TRow> Root { get; }
 
+    /// <summary>Gets or sets the list of all rows, which the readers of this version share. It is null until one needs it.</summary>
+    internal ListPage? WholeList { get; set; }
+
     /// <summary>Creates a tree.</summary>
     /// <exception cref="ArgumentException">The keys are not in ascending order, or a key is a duplicate.</exception>
     public static SortedTree<TKey, TRow> FromSorted(IEnumerable<KeyValuePair<TKey, TRow>> rows) =>
@@ -134,8 +137,8 @@ internal interface ITreeRow
     /// <summary>Gets the length of the list element in bytes, which never changes. It is 0 for tables without lists.</summary>
     int Weight { get; }
 
-    /// <summary>Writes the list element to <paramref name="destination"/>, which has exactly the length <see cref="Weight"/>.</summary>
-    void CopyElement(Span<byte> destination);
+    /// <summary>Gets the list element.</summary>
+    ReadOnlyMemory<byte> Element { get; }
 }
 
 internal static class TreeLimits

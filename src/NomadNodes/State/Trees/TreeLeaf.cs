@@ -217,16 +217,18 @@ internal sealed class LeafList
     internal static LeafList Of<TRow>(ReadOnlySpan<TRow> rows)
         where TRow : class, ITreeRow
     {
+        var elements = new ReadOnlyMemory<byte>[rows.Length];
         var offsets = new int[rows.Length + 1];
         for (var i = 0; i < rows.Length; i++)
         {
-            offsets[i + 1] = offsets[i] + rows[i].Weight + 1;
+            elements[i] = rows[i].Element;
+            offsets[i + 1] = offsets[i] + elements[i].Length + 1;
         }
 
         var bytes = rows.IsEmpty ? [] : new byte[offsets[^1] - 1];
         for (var i = 0; i < rows.Length; i++)
         {
-            rows[i].CopyElement(bytes.AsSpan(offsets[i], rows[i].Weight));
+            elements[i].Span.CopyTo(bytes.AsSpan(offsets[i]));
             if (i > 0)
             {
                 bytes[offsets[i] - 1] = (byte)',';

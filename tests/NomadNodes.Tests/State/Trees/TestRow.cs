@@ -10,7 +10,5 @@ internal sealed class TestRow(int key, int version, int weight) : ITreeRow
 
     public int Weight { get; } = weight;
 
-    public string Element => $"{key}:{Version}".PadRight(Weight, '.')[..Weight];
-
-    public void CopyElement(Span<byte> destination) => Encoding.ASCII.GetBytes(Element, destination);
+    public ReadOnlyMemory<byte> Element => Encoding.ASCII.GetBytes($"{key}:{Version}".PadRight(Weight, '.')[..Weight]);
 }
