@@ -6,37 +6,19 @@ using NomadNodes.State;
 namespace NomadNodes.Http;
 
 /// <summary>What an endpoint returns: an error, or a body with the headers that Nomad sends beside it.</summary>
-internal sealed record Response
+/// <remarks>
+/// Lists and rows have small types of their own. One write can wake thousands of readers, and a garbage collection would delay them all.
+/// </remarks>
+internal abstract class Response
 {
-    private ApiError? Error { get; init; }
+    public static implicit operator Response(ApiError error) => new BodyResponse { Error = error };
 
-    /// <summary>The headers of a read. Nomad: a response for an object that was not found has them, too.</summary>
-    private QueryMeta? Meta { get; init; }
-
-    /// <summary>The only header of a write and of some errors of writes.</summary>
-    private ulong? Index { get; init; }
-
-    /// <summary>The compact JSON, or null for a response of status 200 without a body.</summary>
-    private ReadOnlyMemory<byte>? Body { get; init; }
-
-    private IStoredObject? Row { get; init; }
-
-    private IReadOnlyList<ReadOnlyMemory<byte>>? Elements { get; init; }
-
-    /// <summary>Nomad: some records write their own JSON, which is never indented.</summary>
-    private bool IsNeverPretty { get; init; }
-
-    private Func<HttpContext, Task>? Writer { get; init; }
-
-    public static implicit operator Response(ApiError error) => new() { Error = error };
-
-    public static implicit operator Response(ListResult list) =>
-        new() { Meta = new QueryMeta(list.Index, NextToken: list.Page.NextToken), Elements = list.Page.Pieces };
+    public static implicit operator Response(ListResult list) => new ListResponse(list);
 
     public static implicit operator Response(Outcome<ListResult> outcome) => outcome.Succeeded(out var list, out var error) ? list : error;
 
     /// <summary>Gets a response of status 200 without a body and a content type.</summary>
-    public static Response Empty { get; } = new();
+    public static Response Empty { get; } = new BodyResponse();
 
     /// <summary>Gets an error response of Nomad that has neither a text nor a content type.</summary>
     public static Response WithoutText(int status) => Custom(context =>
@@ -46,46 +28,46 @@ internal sealed record Response
     });
 
     /// <summary>Returns JSON with the header of a write.</summary>
-    public static Response Written(ulong index, ReadOnlyMemory<byte> body) => new() { Index = index, Body = body };
+    public static Response Written(ulong index, ReadOnlyMemory<byte> body) => new BodyResponse { Index = index, Body = body };
 
     /// <summary>Returns JSON without headers about the state.</summary>
-    public static Response Json(ReadOnlyMemory<byte> body) => new() { Body = body };
+    public static Response Json(ReadOnlyMemory<byte> body) => new BodyResponse { Body = body };
 
     /// <summary>Returns JSON with the headers of a read.</summary>
-    public static Response Read(ulong index, ReadOnlyMemory<byte> body) => new() { Meta = new QueryMeta(index), Body = body };
+    public static Response Read(ulong index, ReadOnlyMemory<byte> body) => new BodyResponse { Meta = new QueryMeta(index), Body = body };
 
     /// <summary>Returns an object, or an error if it does not exist.</summary>
     /// <param name="index">The index of the data.</param>
     /// <param name="body">The object, or null if it does not exist.</param>
     /// <param name="missing">The error to return in that case.</param>
     public static Response Find(ulong index, ReadOnlyMemory<byte>? body, ApiError missing) =>
-        new() { Meta = new QueryMeta(index), Body = body, Error = body is null ? missing : null };
+        new BodyResponse { Meta = new QueryMeta(index), Body = body, Error = body is null ? missing : null };
 
     public static Response Find(Outcome<RowResult> outcome, ApiError missing) =>
         !outcome.Succeeded(out var found, out var error) ? error
-        : found.Row is { } row ? new Response { Meta = new QueryMeta(found.Index), Row = row }
+        : found.Row is { } row ? new RowResponse(found.Index, row)
         : Find(found.Index, found.Json, missing);
 
     /// <summary>Returns the object of a write. Nomad: the response to a failed write has no index.</summary>
     public static Response Written<T>(Outcome<T> outcome, Func<T, ulong> indexOf)
         where T : IWireForm =>
         outcome.Succeeded(out var response, out var error)
-            ? new Response { Index = indexOf(response), Body = WireBytes.Of(response) }
+            ? new BodyResponse { Index = indexOf(response), Body = WireBytes.Of(response) }
             : error;
 
     /// <summary>Returns the same with the headers of a read. Nomad: a few writes have them, and say that no leader is known.</summary>
     public static Response WrittenWithMeta<T>(Outcome<T> outcome, Func<T, ulong> indexOf)
         where T : IWireForm =>
         outcome.Succeeded(out var response, out var error)
-            ? new Response { Meta = new QueryMeta(indexOf(response), KnownLeader: false), Body = WireBytes.Of(response) }
+            ? new BodyResponse { Meta = new QueryMeta(indexOf(response), KnownLeader: false), Body = WireBytes.Of(response) }
             : error;
 
     /// <summary>Returns the response to a write without an object. Nomad: it has status 200, no body and no content type.</summary>
     public static Response Written(Outcome<ulong> outcome) =>
-        outcome.Succeeded(out var index, out var error) ? new Response { Index = index } : error;
+        outcome.Succeeded(out var index, out var error) ? new BodyResponse { Index = index } : error;
 
     /// <summary>Returns an error with an index. Nomad: only a few failed writes have one.</summary>
-    public static Response Failed(ApiError error, ulong index) => new() { Index = index, Error = error };
+    public static Response Failed(ApiError error, ulong index) => new BodyResponse { Index = index, Error = error };
 
     /// <summary>Returns status 204. The response to a write has an index.</summary>
     public static Response NoContent(ulong? index = null) => Custom(context =>
@@ -107,39 +89,73 @@ internal sealed record Response
     });
 
     /// <summary>Returns a response that is not JSON or has no fixed length.</summary>
-    public static Response Custom(Func<HttpContext, Task> write) => new() { Writer = write };
+    public static Response Custom(Func<HttpContext, Task> write) => new CustomResponse(write);
 
     /// <summary>
     /// Returns the same response for records that write their own JSON. If the request asks for indented JSON, only a newline is added.
     /// </summary>
-    public Response NeverPretty() => this with { IsNeverPretty = true };
+    public virtual Response NeverPretty() => this;
 
-    public Task WriteAsync(HttpContext context, bool pretty)
+    public abstract Task WriteAsync(HttpContext context, bool pretty);
+
+    private static Task WriteWithNewlineAsync(HttpContext context, ReadOnlyMemory<byte> json) =>
+        ResponseWriter.WriteJsonAsync(context, (byte[])[.. json.Span, (byte)'\n'], pretty: false);
+
+    private sealed class CustomResponse(Func<HttpContext, Task> write) : Response
     {
-        if (Writer is not null)
-        {
-            return Writer(context);
-        }
+        public override Task WriteAsync(HttpContext context, bool pretty) => write(context);
+    }
 
-        Meta?.SetOn(context.Response);
-        if (Index is { } index)
+    private sealed class ListResponse(ListResult list) : Response
+    {
+        public override Task WriteAsync(HttpContext context, bool pretty)
         {
-            QueryMeta.SetIndex(context.Response, index);
+            new QueryMeta(list.Index, NextToken: list.Page.NextToken).SetOn(context.Response);
+            return ResponseWriter.WriteJsonListAsync(context, list.Page.Pieces, pretty);
         }
+    }
 
-        if (Error is not null)
+    private sealed class RowResponse(ulong index, IStoredObject row, bool isNeverPretty = false) : Response
+    {
+        public override Response NeverPretty() => new RowResponse(index, row, isNeverPretty: true);
+
+        public override Task WriteAsync(HttpContext context, bool pretty)
         {
-            return ResponseWriter.WriteErrorAsync(context, Error);
+            new QueryMeta(index).SetOn(context.Response);
+            return isNeverPretty && pretty
+                ? WriteWithNewlineAsync(context, row.Full)
+                : ResponseWriter.WriteObjectAsync(context, row, pretty);
         }
+    }
 
-        if (IsNeverPretty && pretty && (Row?.Full ?? Body) is { } compact)
+    private sealed class BodyResponse(bool isNeverPretty = false) : Response
+    {
+        public ApiError? Error { get; init; }
+
+        /// <summary>The headers of a read. Nomad: a response for an object that was not found has them, too.</summary>
+        public QueryMeta? Meta { get; init; }
+
+        /// <summary>The only header of a write and of some errors of writes.</summary>
+        public ulong? Index { get; init; }
+
+        /// <summary>The compact JSON, or null for a response of status 200 without a body.</summary>
+        public ReadOnlyMemory<byte>? Body { get; init; }
+
+        public override Response NeverPretty() =>
+            new BodyResponse(isNeverPretty: true) { Error = Error, Meta = Meta, Index = Index, Body = Body };
+
+        public override Task WriteAsync(HttpContext context, bool pretty)
         {
-            return ResponseWriter.WriteJsonAsync(context, (byte[])[.. compact.Span, (byte)'\n'], pretty: false);
-        }
+            Meta?.SetOn(context.Response);
+            if (Index is { } index)
+            {
+                QueryMeta.SetIndex(context.Response, index);
+            }
 
-        return Elements is not null ? ResponseWriter.WriteJsonListAsync(context, Elements, pretty)
-            : Row is not null ? ResponseWriter.WriteObjectAsync(context, Row, pretty)
-            : Body is { } body ? ResponseWriter.WriteJsonAsync(context, body, pretty)
-            : ResponseWriter.WriteEmptyAsync(context);
+            return Error is not null ? ResponseWriter.WriteErrorAsync(context, Error)
+                : Body is not { } body ? ResponseWriter.WriteEmptyAsync(context)
+                : isNeverPretty && pretty ? WriteWithNewlineAsync(context, body)
+                : ResponseWriter.WriteJsonAsync(context, body, pretty);
+        }
     }
 }
