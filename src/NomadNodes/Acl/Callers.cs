@@ -77,25 +77,25 @@ internal sealed class Callers(StateStore store, TimeProvider clock, Func<bool> i
 
     /// <summary>Gets whether a text is a secret of a token or node, or a part of one, and not an ID.</summary>
     /// <param name="uuid">A UUID, or hexadecimal digits with or without hyphens.</param>
-    public bool IsSecret(string uuid)
+    public bool IsSecret(ReadOnlySpan<char> uuid)
     {
         if (!UuidKey.TryParseCanonical(uuid, out var key))
         {
-            return _parts.Contain(uuid);
+            return _parts.Contain(uuid.ToString());
         }
 
-        if (AccessorOf(uuid) is not null)
+        var state = store.Current;
+        if (state.Acl.Secrets.Find(uuid) is not null)
         {
             return true;
         }
 
         // IDs are checked first, because most UUIDs are IDs and there is no index of the secrets of nodes.
-        var state = store.Current;
         return state.Nodes.Find(key) is null
             && state.Allocs.Find(key) is null
             && state.Evals.Find(key) is null
             && state.Deployments.Find(key) is null
-            && _nodes.Find(uuid) is not null;
+            && _nodes.Find(uuid.ToString()) is not null;
     }
 
     private Outcome<Caller> OfNode(string secret) => _nodes.Find(secret) is { } node ? Caller.Of(node) : AclErrors.PermissionDenied;

@@ -1,3 +1,4 @@
+using System.IO.Pipelines;
 using Microsoft.AspNetCore.Http;
 
 namespace NomadNodes.Http;
@@ -44,7 +45,34 @@ internal static class BodySender
             context.Response.ContentLength = body.Length;
         }
 
-        return body.Length == 0 ? Task.CompletedTask : SendPiecesAsync(context, body);
+        if (body.Length == 0)
+        {
+            return Task.CompletedTask;
+        }
+
+        // From then on, the writer lends the memory that it sends, so the pieces are copied only once.
+        var started = context.Response.StartAsync();
+        if (!started.IsCompletedSuccessfully || body.Length > WriteSize)
+        {
+            return SendPiecesAsync(context, started, body);
+        }
+
+        WriteAtOnce(context.Response.BodyWriter, body);
+        return Task.CompletedTask;
+    }
+
+    private static void WriteAtOnce<TBody>(PipeWriter writer, TBody body)
+        where TBody : IBody
+    {
+        var free = writer.GetSpan((int)body.Length);
+        for (var i = 0; i < body.Count; i++)
+        {
+            var piece = body[i].Span;
+            piece.CopyTo(free);
+            free = free[piece.Length..];
+        }
+
+        writer.Advance((int)body.Length);
     }
 
     private static async Task SendAndDisposeAsync(HttpContext context, PooledBuffer body, ContentCoding coding)
@@ -55,11 +83,10 @@ internal static class BodySender
         }
     }
 
-    private static async Task SendPiecesAsync<TBody>(HttpContext context, TBody body)
+    private static async Task SendPiecesAsync<TBody>(HttpContext context, Task started, TBody body)
         where TBody : IBody
     {
-        // From then on, the writer lends the memory that it sends, so the pieces are copied only once.
-        await context.Response.StartAsync();
+        await started;
         var writer = context.Response.BodyWriter;
         var size = (int)Math.Min(body.Length, WriteSize);
         var memory = writer.GetMemory(size);

@@ -104,22 +104,20 @@ internal sealed class EndpointMap(IEndpointRouteBuilder routes, Access access, s
         return _group.MapGet(pattern, handler).Describe(() => CommonDocs.OfRead(doc()));
     }
 
-    private async Task ReadAsync(HttpContext context, Func<ReadRequest, ValueTask<Response>> endpoint)
-    {
-        if (!ReadParameters.Bind(context).Succeeded(out var parameters, out var error))
-        {
-            await ResponseWriter.WriteErrorAsync(context, error);
-            return;
-        }
+    private Task ReadAsync(HttpContext context, Func<ReadRequest, ValueTask<Response>> endpoint) =>
+        ReadParameters.Bind(context).Succeeded(out var parameters, out var error)
+            ? SendAsync(context, endpoint(new ReadRequest(context, access, parameters)), parameters.Pretty)
+            : ResponseWriter.WriteErrorAsync(context, error);
 
-        var response = await endpoint(new ReadRequest(context, access, parameters));
-        await response.WriteAsync(context, parameters.Pretty);
-    }
-
-    private async Task WriteAsync(HttpContext context, Func<WriteRequest, ValueTask<Response>> endpoint)
+    private Task WriteAsync(HttpContext context, Func<WriteRequest, ValueTask<Response>> endpoint)
     {
         var parameters = WriteParameters.Bind(context);
-        var response = await endpoint(new WriteRequest(context, access, parameters));
-        await response.WriteAsync(context, parameters.Pretty);
+        return SendAsync(context, endpoint(new WriteRequest(context, access, parameters)), parameters.Pretty);
     }
+
+    private static Task SendAsync(HttpContext context, ValueTask<Response> response, bool pretty) =>
+        response.IsCompletedSuccessfully ? response.Result.WriteAsync(context, pretty) : SendLaterAsync(context, response, pretty);
+
+    private static async Task SendLaterAsync(HttpContext context, ValueTask<Response> response, bool pretty) =>
+        await (await response).WriteAsync(context, pretty);
 }

@@ -12,11 +12,26 @@ namespace NomadNodes.Http;
 /// </summary>
 internal sealed partial class ExceptionHandling(RequestDelegate next, ILogger<ExceptionHandling> logger, UrlSecrets secrets)
 {
-    public async Task InvokeAsync(HttpContext context)
+    public Task InvokeAsync(HttpContext context)
+    {
+        Task response;
+        try
+        {
+            response = next(context);
+        }
+        catch (Exception failure)
+        {
+            response = Task.FromException(failure);
+        }
+
+        return response.IsCompletedSuccessfully ? response : FollowAsync(context, response);
+    }
+
+    private async Task FollowAsync(HttpContext context, Task response)
     {
         try
         {
-            await next(context);
+            await response;
         }
         catch (Exception) when (context.RequestAborted.IsCancellationRequested)
         {

@@ -138,8 +138,6 @@ internal sealed class MuxSubtree(StringComparison comparison)
 /// </summary>
 internal sealed class MuxTable
 {
-    private static readonly string[] EmulatorPrefixes = ["/_emulator", "/openapi", "/swagger"];
-
     private readonly MuxNode _root = new(StringComparison.Ordinal);
 
     internal MuxTable(IEnumerable<Endpoint> endpoints)
@@ -193,18 +191,8 @@ internal sealed class MuxTable
     }
 
     /// <summary>Gets whether a path is an emulator path, which a real server does not have.</summary>
-    internal static bool IsEmulatorPath(ReadOnlySpan<char> path)
-    {
-        foreach (var prefix in EmulatorPrefixes)
-        {
-            if (path.StartsWith(prefix, StringComparison.Ordinal) && (path.Length == prefix.Length || path[prefix.Length] == '/'))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
+    internal static bool IsEmulatorPath(ReadOnlySpan<char> path) =>
+        path is ['/', .. var rest] && (rest.IndexOf('/') is >= 0 and var end ? rest[..end] : rest) is "_emulator" or "openapi" or "swagger";
 
     private static MuxMatch End(MuxNode node) => new(node.Exact, null, null, LacksSlash: node.Exact is null);
 

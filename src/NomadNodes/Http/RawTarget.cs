@@ -8,7 +8,8 @@ internal static class RawTarget
 {
     internal static string Of(HttpContext context)
     {
-        var target = context.Features.Get<IHttpRequestFeature>()!.RawTarget;
+        // Every request comes here several times, and a generic virtual call is slower than the indexer.
+        var target = ((IHttpRequestFeature)context.Features[typeof(IHttpRequestFeature)]!).RawTarget;
         if (target.StartsWith('/') || target == "*")
         {
             return target;

@@ -9,7 +9,7 @@ namespace NomadNodes.Http;
 /// <c>prefix=SECRET</c>, often with a part of it.
 /// </summary>
 /// <param name="isSecret">Whether a UUID is a secret of the cluster, or a shorter text a part of one.</param>
-internal sealed partial class UrlSecrets(Func<string, bool> isSecret)
+internal sealed partial class UrlSecrets(Func<ReadOnlySpan<char>, bool> isSecret)
 {
     private const string Redacted = "redacted";
     // As long as the short IDs that the nomad command shows. Fewer digits say little about a secret, and many names contain them.
@@ -55,7 +55,7 @@ internal sealed partial class UrlSecrets(Func<string, bool> isSecret)
             var rest = target[start..];
             var length = rest.IndexOfAnyExcept(DigitsAndHyphens);
             var digits = length < 0 ? rest : rest[..length];
-            if (digits.Length >= ShortestPart && (!IsOneText(digits) || isSecret(digits.ToString())))
+            if (digits.Length >= ShortestPart && (!IsOneText(digits) || isSecret(digits)))
             {
                 return true;
             }
@@ -70,7 +70,7 @@ internal sealed partial class UrlSecrets(Func<string, bool> isSecret)
     private static bool IsOneText(ReadOnlySpan<char> digits) =>
         digits.Length < UuidLength
             ? digits[0] != '-' && digits[^1] != '-' && !digits.Contains("--", StringComparison.Ordinal)
-            : UuidKey.IsCanonical(digits);
+            : UuidKey.HasCanonicalHyphens(digits) && digits.Count('-') == 4;
 
     private bool HoldsSecret(string part) =>
         part.Contains('%')

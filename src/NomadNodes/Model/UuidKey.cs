@@ -49,11 +49,15 @@ internal readonly record struct UuidKey(ulong High, ulong Low) : IComparable<Uui
     /// <summary>Gets whether a text is a UUID in the form 8-4-4-4-12, in any letter case.</summary>
     internal static bool IsCanonical(ReadOnlySpan<char> text) => TryParseCanonical(text, out _);
 
+    /// <summary>Gets whether a text has the length and the hyphens of the form 8-4-4-4-12, whatever is between them.</summary>
+    internal static bool HasCanonicalHyphens(ReadOnlySpan<char> text) =>
+        text.Length == CanonicalLength && (text[8], text[13], text[18], text[23]) is ('-', '-', '-', '-');
+
     /// <summary>Parses only the form 8-4-4-4-12. <c>Guid.TryParseExact</c> also accepts spaces and signs.</summary>
     internal static bool TryParseCanonical(ReadOnlySpan<char> text, out UuidKey key)
     {
         key = default;
-        if (text.Length != CanonicalLength || (text[8], text[13], text[18], text[23]) is not ('-', '-', '-', '-'))
+        if (!HasCanonicalHyphens(text))
         {
             return false;
         }

@@ -77,7 +77,7 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
     /// <summary>Completes the entry.</summary>
     public void End()
     {
-        Interlocked.Exchange(ref _duration, journal.ElapsedSince(request.Started).Ticks);
+        Volatile.Write(ref _duration, journal.ElapsedSince(request.Started).Ticks);
         // A response without a body begins only after this call, but its status is already final.
         Respond();
         journal.NotifyWaiters();
@@ -172,7 +172,7 @@ internal static class RequestHeaders
         for (var i = 0; i < copy.Length; i++)
         {
             var (name, values) = copy[i];
-            if (SecretNames.Name(name))
+            if (!IsCommon(name) && SecretNames.Name(name))
             {
                 copy[i] = new(Bounded(name), Shown(name, token));
             }
@@ -184,6 +184,9 @@ internal static class RequestHeaders
 
         return copy;
     }
+
+    // Saves the search for the words of secrets in the headers that nearly every request has.
+    private static bool IsCommon(string name) => name is "Host" or "User-Agent" or "Accept" or "Accept-Encoding";
 
     private static string Bounded(string name) => name.Length > LongestName ? name[..LongestName] : name;
 

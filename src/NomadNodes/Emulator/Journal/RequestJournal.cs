@@ -112,7 +112,15 @@ internal sealed class RequestJournal(int capacity, TimeProvider time)
     public TimeSpan ElapsedSince(long started) => time.GetElapsedTime(started);
 
     /// <summary>Wakes the waiting readers after a change.</summary>
-    public void NotifyWaiters() => Interlocked.Exchange(ref _change, null)?.SetResult();
+    public void NotifyWaiters()
+    {
+        // Either a new reader sees the change, or this sees the reader. Without readers, the processors write no shared memory.
+        Interlocked.MemoryBarrier();
+        if (HasWaiters)
+        {
+            Interlocked.Exchange(ref _change, null)?.SetResult();
+        }
+    }
 
     private void Add(JournalEntry entry)
     {
