@@ -48,6 +48,10 @@ internal abstract class Response
         : found.Row is { } row ? new RowResponse(found.Index, row)
         : Find(found.Index, found.Json, missing);
 
+    /// <summary>Returns the same for a query that can wait. An endpoint that does not await it keeps nothing of the request.</summary>
+    public static ValueTask<Response> FindAsync(ValueTask<RowResult> query, ApiError missing) =>
+        query.IsCompletedSuccessfully ? new(Find(query.Result, missing)) : FindLaterAsync(query, missing);
+
     /// <summary>Returns the object of a write. Nomad: the response to a failed write has no index.</summary>
     public static Response Written<T>(Outcome<T> outcome, Func<T, ulong> indexOf)
         where T : IWireForm =>
@@ -97,6 +101,8 @@ internal abstract class Response
     public virtual Response NeverPretty() => this;
 
     public abstract Task WriteAsync(HttpContext context, bool pretty);
+
+    private static async ValueTask<Response> FindLaterAsync(ValueTask<RowResult> query, ApiError missing) => Find(await query, missing);
 
     private static Task WriteWithNewlineAsync(HttpContext context, ReadOnlyMemory<byte> json) =>
         ResponseWriter.WriteJsonAsync(context, (byte[])[.. json.Span, (byte)'\n'], pretty: false);

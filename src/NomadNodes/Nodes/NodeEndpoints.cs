@@ -48,16 +48,16 @@ internal sealed class NodeEndpoints(NodeReads nodes, NodeWrites writes)
     }
 
     /// <summary>Nomad: an ID that is not a valid UUID is rejected before a missing permission.</summary>
-    private async ValueTask<Response> FindAsync(ReadRequest request)
+    private ValueTask<Response> FindAsync(ReadRequest request)
     {
         if (!request.Authenticate(out _, out var error)
             || !NodeReads.TryParseId(request.Id, out var id, out error)
             || !request.Require(Permission.NodeRead, out error))
         {
-            return error;
+            return new(error);
         }
 
-        return Response.Find(await nodes.FindAsync(id, request.Options, request.Aborted), NodeErrors.NotFound);
+        return Response.FindAsync(nodes.FindAsync(id, request.Options, request.Aborted), NodeErrors.NotFound);
     }
 
     private async ValueTask<Response> ListAllocationsAsync(ReadRequest request) =>
