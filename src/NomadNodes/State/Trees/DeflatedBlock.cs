@@ -4,8 +4,7 @@ using System.IO.Compression;
 namespace NomadNodes.State;
 
 /// <summary>
-/// Bytes in a compressed form that ends at a whole byte and refers to nothing before it. Blocks can therefore be joined to one stream
-/// without being compressed again.
+/// Bytes in a compressed form that ends at a whole byte, so that blocks can be joined to one stream without being compressed again.
 /// </summary>
 /// <param name="Bytes">The compressed bytes, without a header and an end.</param>
 /// <param name="Checksum">The CRC-32 of the original bytes.</param>
@@ -20,12 +19,21 @@ internal sealed record DeflatedBlock(ReadOnlyMemory<byte> Bytes, uint Checksum, 
 
     /// <summary>Compresses bytes.</summary>
     /// <param name="bytes">The bytes, at least one.</param>
-    public static DeflatedBlock Of(ReadOnlySpan<byte> bytes)
+    /// <param name="before">Bytes that the block can refer to. It is then valid only directly after them.</param>
+    public static DeflatedBlock Of(ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> before = default)
     {
         using var target = new MemoryStream(bytes.Length / 8);
+        var start = GzipHeaderSize;
         int end;
         using (var gzip = new GZipStream(target, CompressionLevel.Optimal, leaveOpen: true))
         {
+            if (!before.IsEmpty)
+            {
+                gzip.Write(before);
+                gzip.Flush();
+                start = (int)target.Length;
+            }
+
             gzip.Write(bytes);
             // Completes the block, so that the rest of the stream is only its end.
             gzip.Flush();
@@ -34,8 +42,8 @@ internal sealed record DeflatedBlock(ReadOnlyMemory<byte> Bytes, uint Checksum, 
 
         var whole = target.GetBuffer().AsSpan(0, (int)target.Length);
         return new DeflatedBlock(
-            whole[GzipHeaderSize..end].ToArray(),
-            BinaryPrimitives.ReadUInt32LittleEndian(whole[^GzipTrailerSize..]),
+            whole[start..end].ToArray(),
+            Crc32.OfRest(BinaryPrimitives.ReadUInt32LittleEndian(whole[^GzipTrailerSize..]), before, bytes.Length),
             bytes.Length);
     }
 }
@@ -53,5 +61,6 @@ internal interface ICompressedPieces
 {
     int Count { get; }
 
+    /// <summary>Gets a piece, which must follow the previous one and a comma.</summary>
     DeflatedBlock CompressedPiece(int at);
 }

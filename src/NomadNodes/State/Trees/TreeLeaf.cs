@@ -184,61 +184,6 @@ internal sealed class TreeLeaf<TKey, TRow> : TreeNode<TKey, TRow>
     }
 }
 
-/// <summary>The list elements of a leaf, joined with commas, and their positions.</summary>
-internal sealed class LeafList
-{
-    private readonly byte[] _bytes;
-    private readonly int[] _offsets;
-    private DeflatedBlock? _compressed;
-
-    private LeafList(byte[] bytes, int[] offsets)
-    {
-        _bytes = bytes;
-        _offsets = offsets;
-    }
-
-    /// <summary>Gets all elements with the commas between them.</summary>
-    public ReadOnlyMemory<byte> Bytes => _bytes;
-
-    /// <summary>
-    /// Gets the same bytes compressed. The first call compresses them, and all lists use the result until a row of the leaf changes.
-    /// </summary>
-    public DeflatedBlock Compressed => _compressed ??= DeflatedBlock.Of(_bytes);
-
-    /// <summary>
-    /// Gets the elements from <paramref name="start"/> to <paramref name="end"/> (exclusive) as a part of <see cref="Bytes"/>, without a
-    /// copy.
-    /// </summary>
-    public ReadOnlyMemory<byte> Slice(int start, int end)
-    {
-        return start == end ? default : _bytes.AsMemory(_offsets[start], _offsets[end] - 1 - _offsets[start]);
-    }
-
-    internal static LeafList Of<TRow>(ReadOnlySpan<TRow> rows)
-        where TRow : class, ITreeRow
-    {
-        var elements = new ReadOnlyMemory<byte>[rows.Length];
-        var offsets = new int[rows.Length + 1];
-        for (var i = 0; i < rows.Length; i++)
-        {
-            elements[i] = rows[i].Element;
-            offsets[i + 1] = offsets[i] + elements[i].Length + 1;
-        }
-
-        var bytes = rows.IsEmpty ? [] : new byte[offsets[^1] - 1];
-        for (var i = 0; i < rows.Length; i++)
-        {
-            elements[i].Span.CopyTo(bytes.AsSpan(offsets[i]));
-            if (i > 0)
-            {
-                bytes[offsets[i] - 1] = (byte)',';
-            }
-        }
-
-        return new LeafList(bytes, offsets);
-    }
-}
-
 /// <summary>
 /// Inserts and removes elements of a partially filled array. The array is changed in place if the caller owns it, and otherwise copied.
 /// </summary>

@@ -1,0 +1,51 @@
+using System.IO.Compression;
+using System.Text;
+using NomadNodes.Http;
+using NomadNodes.State;
+
+namespace NomadNodes.Tests.Http;
+
+public sealed class JoinedBlocksTests
+{
+    private readonly Random _random = new(1);
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(400)]
+    [InlineData(20_000)]
+    public void Leaves_CanBeJoinedInAnyOrder(int commonBytes)
+    {
+        var common = RandomText(commonBytes);
+        var leaves = Enumerable.Range(1, 4).Select(rows => LeafOf([.. Enumerable.Range(0, rows).Select(_ => common + RandomText(rows))]))
+            .ToArray();
+
+        for (var round = 0; round < 20; round++)
+        {
+            var list = new LeafPieces([.. _random.GetItems(leaves, _random.Next(1, 5))]);
+            var body = new JoinedBlocks(list, ContentCoding.Gzip);
+            using var sent = new MemoryStream([.. Enumerable.Range(0, body.Count).SelectMany(piece => body[piece].ToArray())]);
+            // The stream also verifies the checksum.
+            using var reader = new StreamReader(new GZipStream(sent, CompressionMode.Decompress));
+
+            Assert.Equal($"[{string.Join(',', list.Select(piece => Encoding.UTF8.GetString(piece.Span)))}]", reader.ReadToEnd());
+        }
+    }
+
+    [Fact]
+    public void Block_RefersToTheElementBeforeIt_AndIsKeptUntilThatChanges()
+    {
+        var common = RandomText(400);
+        var leaf = LeafOf(common + "3");
+
+        var block = leaf.CompressedAfter(LeafOf("1", common + "2"));
+
+        Assert.InRange(block.Bytes.Length, 1, leaf.Compressed.Bytes.Length / 10);
+        Assert.Same(block, leaf.CompressedAfter(LeafOf("changed", common + "2")));
+        Assert.NotSame(block, leaf.CompressedAfter(LeafOf("1", common + "changed")));
+    }
+
+    private static LeafList LeafOf(params string[] elements) =>
+        LeafList.Of<Row<string>>([.. elements.Select(text => new Row<string>(text, Encoding.UTF8.GetBytes, _ => []))]);
+
+    private string RandomText(int bytes) => _random.GetHexString(2 * bytes);
+}
