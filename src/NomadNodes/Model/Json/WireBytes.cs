@@ -9,7 +9,7 @@ internal interface IWireForm
     void WriteTo(GoWriter w);
 }
 
-/// <summary>Writes the JSON of a record to a new array, which rows store.</summary>
+/// <summary>Writes the JSON of a record to a new array.</summary>
 internal static class WireBytes
 {
     [ThreadStatic]
@@ -20,10 +20,13 @@ internal static class WireBytes
 
     public static byte[] Of<T>(T record, Action<GoWriter, T> write)
     {
-        var scratch = _scratch ??= new Scratch();
+        // It is put back only after success, so that neither a failed nor a nested call leaves bytes in another result.
+        var scratch = _scratch ?? new Scratch();
+        _scratch = null;
         scratch.Buffer.ResetWrittenCount();
         write(scratch.Writer, record);
         scratch.Writer.Flush();
+        _scratch = scratch;
         return scratch.Buffer.WrittenSpan.ToArray();
     }
 
