@@ -27,7 +27,12 @@ internal static class Precompiled
 
     private static Type[] Index<TGroup, TKey>()
         where TGroup : struct, IComparable<TGroup>
-        where TKey : struct, IComparable<TKey> => Tree<SecondaryKey<TGroup, TKey>>();
+        where TKey : struct, IComparable<TKey> =>
+    [
+        typeof(SecondaryIndex<TGroup, TKey, object>.Editor),
+        typeof(SecondaryIndex<TGroup, TKey, object>.IndexedRows),
+        .. Tree<SecondaryKey<TGroup, TKey>>(),
+    ];
 
     private static Type[] Tree<TKey>()
         where TKey : struct, IComparable<TKey> =>

@@ -53,7 +53,7 @@ internal sealed class SecondaryIndex<TGroup, TKey, T> : ISecondaryIndex<TKey, T>
 
     private TGroup? GroupOf(Row<T>? row) => row is null ? null : _groupOf(row.Record);
 
-    private sealed class IndexedRows(SecondaryIndex<TGroup, TKey, T> secondary, SortedTree<SecondaryKey<TGroup, TKey>, Row<T>> tree)
+    internal sealed class IndexedRows(SecondaryIndex<TGroup, TKey, T> secondary, SortedTree<SecondaryKey<TGroup, TKey>, Row<T>> tree)
         : IIndexedRows<TKey, T>
     {
         public ISecondaryIndex<TKey, T> Definition => secondary;
@@ -63,7 +63,7 @@ internal sealed class SecondaryIndex<TGroup, TKey, T> : ISecondaryIndex<TKey, T>
         public ISecondaryIndexEditor<TKey, T> Edit() => new Editor(secondary, this);
     }
 
-    private sealed class Editor(SecondaryIndex<TGroup, TKey, T> secondary, IndexedRows rows) : ISecondaryIndexEditor<TKey, T>
+    internal sealed class Editor(SecondaryIndex<TGroup, TKey, T> secondary, IndexedRows rows) : ISecondaryIndexEditor<TKey, T>
     {
         private readonly SortedTreeEditor<SecondaryKey<TGroup, TKey>, Row<T>> _tree = rows.Tree.Edit();
         private IndexedRows _rows = rows;
