@@ -10,16 +10,6 @@ internal sealed class JoinedBlocks : IBody
 
     private readonly List<ReadOnlyMemory<byte>> _pieces;
 
-    /// <param name="block">The whole body.</param>
-    /// <param name="coding">The coding. Deflate has no zlib wrapper.</param>
-    internal JoinedBlocks(DeflatedBlock block, ContentCoding coding)
-    {
-        _pieces = coding == ContentCoding.Gzip
-            ? [Compression.GzipHeader, block.Bytes, Compression.EmptyDeflate, new Crc32(block.Checksum, (uint)block.Length).ToTrailer()]
-            : [block.Bytes, Compression.EmptyDeflate];
-        Length = _pieces.Sum(static piece => (long)piece.Length);
-    }
-
     /// <param name="list">The elements of a JSON array. There is at least one.</param>
     /// <param name="coding">The coding. Deflate has no zlib wrapper.</param>
     internal JoinedBlocks(ICompressedPieces list, ContentCoding coding)
@@ -55,4 +45,25 @@ internal sealed class JoinedBlocks : IBody
     public ReadOnlyMemory<byte> this[int piece] => _pieces[piece];
 
     private static byte[] Stored(char character, bool isLast = false) => [isLast ? (byte)1 : (byte)0, 1, 0, 0xFE, 0xFF, (byte)character];
+}
+
+/// <summary>A body that was compressed before as one block.</summary>
+/// <param name="block">The whole body.</param>
+/// <param name="coding">The coding. Deflate has no zlib wrapper.</param>
+internal readonly struct SingleBlock(DeflatedBlock block, ContentCoding coding) : IBody
+{
+    private readonly byte[] _header = coding == ContentCoding.Gzip ? Compression.GzipHeader : [];
+    private readonly byte[] _trailer = coding == ContentCoding.Gzip ? new Crc32(block.Checksum, (uint)block.Length).ToTrailer() : [];
+
+    public long Length => _header.Length + block.Bytes.Length + Compression.EmptyDeflate.Length + _trailer.Length;
+
+    public int Count => 4;
+
+    public ReadOnlyMemory<byte> this[int piece] => piece switch
+    {
+        0 => _header,
+        1 => block.Bytes,
+        2 => Compression.EmptyDeflate,
+        _ => _trailer,
+    };
 }

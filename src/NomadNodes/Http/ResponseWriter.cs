@@ -55,7 +55,7 @@ internal static class ResponseWriter
     /// <summary>Writes the JSON of a row.</summary>
     internal static Task WriteObjectAsync(HttpContext context, IStoredObject row, bool pretty) =>
         !pretty && ContentCodings.WantedBy(context.Request) is not ContentCoding.None and var coding
-            ? WriteBlocksAsync(context, new JoinedBlocks(row.Compressed, coding), coding)
+            ? WriteBlocksAsync(context, new SingleBlock(row.Compressed, coding), coding)
             : WriteJsonAsync(context, row.Full, pretty);
 
     /// <summary>Writes a JSON array.</summary>
@@ -96,7 +96,8 @@ internal static class ResponseWriter
         return pretty ? WriteIndentedAsync(context, body) : BodySender.SendAsync(context, body);
     }
 
-    private static Task WriteBlocksAsync(HttpContext context, JoinedBlocks blocks, ContentCoding coding)
+    private static Task WriteBlocksAsync<TBody>(HttpContext context, TBody blocks, ContentCoding coding)
+        where TBody : IBody
     {
         context.Response.Headers.ContentType = Json;
         return BodySender.SendCompressedAsync(context, blocks, coding);
