@@ -4,8 +4,8 @@ using System.Runtime.InteropServices;
 namespace NomadNodes.Agent;
 
 /// <summary>
-/// Gives back the memory that the compiler has freed, which glibc would keep. Unlike a garbage collection, this stops no request, so it
-/// also happens under load.
+/// Gives back the memory that the JIT compiler has freed, which glibc would keep. Unlike a garbage collection, this does not pause the
+/// process, so it also happens under load.
 /// </summary>
 internal sealed class NativeHeap : IDisposable
 {

@@ -7,7 +7,8 @@ namespace NomadNodes.Http;
 
 /// <summary>What an endpoint returns: an error, or a body with the headers that Nomad sends beside it.</summary>
 /// <remarks>
-/// Lists and rows have small types of their own. One write can wake thousands of readers, and a garbage collection would delay them all.
+/// Lists and rows have small types of their own. The less each of thousands of woken readers allocates, the less likely a garbage
+/// collection delays the others.
 /// </remarks>
 internal abstract class Response
 {
@@ -48,7 +49,9 @@ internal abstract class Response
         : found.Row is { } row ? new RowResponse(found.Index, row)
         : Find(found.Index, found.Json, missing);
 
-    /// <summary>Returns the same for a query that can wait. An endpoint that does not await it keeps nothing of the request.</summary>
+    /// <summary>
+    /// Returns the object that a blocking query finds. An endpoint that awaited the query itself would keep its parameters in memory.
+    /// </summary>
     public static ValueTask<Response> FindAsync(ValueTask<RowResult> query, ApiError missing) =>
         query.IsCompletedSuccessfully ? new(Find(query.Result, missing)) : FindLaterAsync(query, missing);
 

@@ -114,7 +114,7 @@ internal sealed class RequestJournal(int capacity, TimeProvider time)
     /// <summary>Wakes the waiting readers after a change.</summary>
     public void NotifyWaiters()
     {
-        // Either a new reader sees the change, or this sees the reader. Without readers, the processors write no shared memory.
+        // Either a new reader sees the change, or this sees the reader. Without readers, the shared field is only read.
         Interlocked.MemoryBarrier();
         if (HasWaiters)
         {

@@ -150,7 +150,7 @@ internal sealed class PageRuns<TKey, T>(IElementWriter<T>? elements)
 
     private void Flush()
     {
-        // A single row has its own bytes, so the list of the leaf is not needed.
+        // A single row is not worth creating the list of its leaf.
         if (_leaf is not null)
         {
             _pieces.Add(_end - _start == 1 ? _leaf.Rows[_start].Element : _leaf.List().Slice(_start, _end));

@@ -61,6 +61,6 @@ internal interface ICompressedPieces
 {
     int Count { get; }
 
-    /// <summary>Gets a piece, which must follow the previous one and a comma.</summary>
+    /// <summary>Gets a piece. Each but the first is valid only after the previous one and a comma.</summary>
     DeflatedBlock CompressedPiece(int at);
 }

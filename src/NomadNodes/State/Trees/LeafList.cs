@@ -19,17 +19,15 @@ internal sealed class LeafList
     /// <summary>Gets all elements with the commas between them.</summary>
     public ReadOnlyMemory<byte> Bytes => _bytes;
 
-    /// <summary>
-    /// Gets the same bytes compressed. The first call compresses them, and all lists use the result until a row of the leaf changes.
-    /// </summary>
+    /// <summary>Gets the same bytes compressed, for the beginning of a list. The first call compresses them.</summary>
     public DeflatedBlock Compressed => _compressed ??= DeflatedBlock.Of(_bytes);
 
-    /// <summary>Gets the end of the last element.</summary>
+    /// <summary>Gets the last element, or the last bytes of a long one.</summary>
     private ReadOnlySpan<byte> Tail => _bytes.AsSpan(Math.Max(_offsets[^2], _bytes.Length - LongestTail));
 
     /// <summary>
     /// Gets the bytes compressed for the place after another leaf and a comma. They refer to its last element instead of repeating the
-    /// names of all members, so they are also compressed again if that element changes.
+    /// names of all members, so the result is kept until another element comes before the leaf.
     /// </summary>
     public DeflatedBlock CompressedAfter(LeafList previous)
     {
