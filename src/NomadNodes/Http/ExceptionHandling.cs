@@ -12,6 +12,7 @@ namespace NomadNodes.Http;
 /// </summary>
 internal sealed partial class ExceptionHandling(RequestDelegate next, ILogger<ExceptionHandling> logger, UrlSecrets secrets)
 {
+    // Not async, because most requests complete at once and need no state machine.
     public Task InvokeAsync(HttpContext context)
     {
         Task response;

@@ -100,15 +100,13 @@ internal abstract class Response
 
     /// <summary>
     /// Returns the same response for records that write their own JSON. If the request asks for indented JSON, only a newline is added.
+    /// It has no effect on lists and rows.
     /// </summary>
     public virtual Response NeverPretty() => this;
 
     public abstract Task WriteAsync(HttpContext context, bool pretty);
 
     private static async ValueTask<Response> FindLaterAsync(ValueTask<RowResult> query, ApiError missing) => Find(await query, missing);
-
-    private static Task WriteWithNewlineAsync(HttpContext context, ReadOnlyMemory<byte> json) =>
-        ResponseWriter.WriteJsonAsync(context, (byte[])[.. json.Span, (byte)'\n'], pretty: false);
 
     private sealed class CustomResponse(Func<HttpContext, Task> write) : Response
     {
@@ -124,16 +122,12 @@ internal abstract class Response
         }
     }
 
-    private sealed class RowResponse(ulong index, IStoredObject row, bool isNeverPretty = false) : Response
+    private sealed class RowResponse(ulong index, IStoredObject row) : Response
     {
-        public override Response NeverPretty() => new RowResponse(index, row, isNeverPretty: true);
-
         public override Task WriteAsync(HttpContext context, bool pretty)
         {
             new QueryMeta(index).SetOn(context.Response);
-            return isNeverPretty && pretty
-                ? WriteWithNewlineAsync(context, row.Full)
-                : ResponseWriter.WriteObjectAsync(context, row, pretty);
+            return ResponseWriter.WriteObjectAsync(context, row, pretty);
         }
     }
 
@@ -163,7 +157,7 @@ internal abstract class Response
 
             return Error is not null ? ResponseWriter.WriteErrorAsync(context, Error)
                 : Body is not { } body ? ResponseWriter.WriteEmptyAsync(context)
-                : isNeverPretty && pretty ? WriteWithNewlineAsync(context, body)
+                : isNeverPretty && pretty ? ResponseWriter.WriteJsonAsync(context, (byte[])[.. body.Span, (byte)'\n'], pretty: false)
                 : ResponseWriter.WriteJsonAsync(context, body, pretty);
         }
     }

@@ -4,7 +4,7 @@ using static System.Numerics.BitOperations;
 namespace NomadNodes.Model;
 
 /// <summary>
-/// SHA-256 (FIPS 180-4) for generated IDs, which every server needs. On Linux, the one of .NET loads OpenSSL, which takes 6 MB. Secrets
+/// SHA-256 (FIPS 180-4) for generated IDs, which every server needs. On Linux, .NET's loads OpenSSL, which takes several MB. Secrets
 /// are always hashed by .NET.
 /// </summary>
 internal static class Sha256

@@ -102,6 +102,6 @@ internal sealed class Row<T>(T record, Func<T, byte[]> writeElement, Func<T, byt
     /// <summary>Gets <see cref="Full"/> in its compressed form.</summary>
     public DeflatedBlock Compressed => _compressed ??= DeflatedBlock.Of(Full.Span);
 
-    // The bytes are dropped, because many versions are never listed.
+    // Only the length is kept, because many versions are never listed.
     public int Weight { get; } = writeElement(record).Length;
 }

@@ -11,7 +11,7 @@ internal static class SqlitePragmas
 
     private const int BusyTimeoutMilliseconds = 5000;
 
-    // The state is in memory, so only writes look for pages. A quarter of the default holds those of a usual batch.
+    // The state is in memory, so reads do not use the cache. Writes are about as fast as with the default of 2 MB.
     private const int CacheKilobytes = 512;
 
     /// <summary>

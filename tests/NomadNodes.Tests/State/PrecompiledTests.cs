@@ -7,7 +7,7 @@ public sealed class PrecompiledTests
     [Fact]
     public void Types_HaveTheKeysOfAllTablesAndIndexes()
     {
-        var named = Precompiled.Types().Select(types => types[^1].GenericTypeArguments[0]);
+        var named = Precompiled.Types().SelectMany(types => types).Where(type => !type.IsNested).Select(type => type.GenericTypeArguments[0]);
 
         Assert.Equal(Schemas.All.SelectMany(KeysOf).ToHashSet(), named.ToHashSet());
     }

@@ -20,7 +20,7 @@ internal static class WireBytes
 
     public static byte[] Of<T>(T record, Action<GoWriter, T> write)
     {
-        // It is put back only after success, so that neither a failed nor a nested call leaves bytes in another result.
+        // The buffer is put back only after success, so that neither a failed nor a nested call leaves bytes in another result.
         var scratch = _scratch ?? new Scratch();
         _scratch = null;
         scratch.Buffer.ResetWrittenCount();
@@ -49,7 +49,7 @@ internal static class HtmlEscape
     /// <summary>Writes a value with the characters escaped.</summary>
     public static void Write(GoWriter w, Action<GoWriter> write)
     {
-        // The shared buffer is in use by the caller.
+        // A nested call of WireBytes would allocate a larger buffer.
         var buffer = new ArrayBufferWriter<byte>(512);
         var unescaped = new GoWriter(buffer);
         write(unescaped);

@@ -26,8 +26,8 @@ internal sealed class LeafList
     private ReadOnlySpan<byte> Tail => _bytes.AsSpan(Math.Max(_offsets[^2], _bytes.Length - LongestTail));
 
     /// <summary>
-    /// Gets the bytes compressed for the place after another leaf and a comma. They refer to its last element instead of repeating the
-    /// names of all members, so the result is kept until another element comes before the leaf.
+    /// Gets the compressed bytes that follow another leaf and a comma. They are smaller, because they refer to that leaf's last element.
+    /// The result is kept until a different element precedes this leaf.
     /// </summary>
     public DeflatedBlock CompressedAfter(LeafList previous)
     {
