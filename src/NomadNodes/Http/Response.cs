@@ -52,8 +52,8 @@ internal abstract class Response
     /// <summary>
     /// Returns the object that a blocking query finds. An endpoint that awaited the query itself would keep its parameters in memory.
     /// </summary>
-    public static ValueTask<Response> FindAsync(ValueTask<RowResult> query, ApiError missing) =>
-        query.IsCompletedSuccessfully ? new(Find(query.Result, missing)) : FindLaterAsync(query, missing);
+    public static Response Find(ValueTask<RowResult> query, ApiError missing) =>
+        query.IsCompletedSuccessfully ? Find(query.Result, missing) : new PendingResponse(query.AsTask(), missing);
 
     /// <summary>Returns the object of a write. Nomad: the response to a failed write has no index.</summary>
     public static Response Written<T>(Outcome<T> outcome, Func<T, ulong> indexOf)
@@ -106,7 +106,11 @@ internal abstract class Response
 
     public abstract Task WriteAsync(HttpContext context, bool pretty);
 
-    private static async ValueTask<Response> FindLaterAsync(ValueTask<RowResult> query, ApiError missing) => Find(await query, missing);
+    private sealed class PendingResponse(Task<RowResult> query, ApiError missing) : Response
+    {
+        public override async Task WriteAsync(HttpContext context, bool pretty) =>
+            await Find(await query, missing).WriteAsync(context, pretty);
+    }
 
     private sealed class CustomResponse(Func<HttpContext, Task> write) : Response
     {

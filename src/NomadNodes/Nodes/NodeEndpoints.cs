@@ -12,7 +12,7 @@ internal sealed class NodeEndpoints(NodeReads nodes, NodeWrites writes)
     public void Map(EndpointMap map)
     {
         map.Read("/v1/nodes", ListAsync, () => NodeDocs.List);
-        map.Read("/v1/node/{id}", FindAsync, () => NodeDocs.Find);
+        map.Read("/v1/node/{id}", Find, () => NodeDocs.Find);
         map.Read("/v1/node/{id}/allocations", ListAllocationsAsync, () => NodeDocs.Allocations);
         map.Write("/v1/node/{id}/evaluate", request => UpdateAsync(request, writes.EvaluateAsync), () => NodeDocs.Evaluate);
         map.Write("/v1/node/{id}/drain", DrainAsync, () => NodeDocs.Drain);
@@ -48,16 +48,16 @@ internal sealed class NodeEndpoints(NodeReads nodes, NodeWrites writes)
     }
 
     /// <summary>Nomad: an ID that is not a valid UUID is rejected before a missing permission.</summary>
-    private ValueTask<Response> FindAsync(ReadRequest request)
+    private Response Find(ReadRequest request)
     {
         if (!request.Authenticate(out _, out var error)
             || !NodeReads.TryParseId(request.Id, out var id, out error)
             || !request.Require(Permission.NodeRead, out error))
         {
-            return new(error);
+            return error;
         }
 
-        return Response.FindAsync(nodes.FindAsync(id, request.Options, request.Aborted), NodeErrors.NotFound);
+        return Response.Find(nodes.FindAsync(id, request.Options, request.Aborted), NodeErrors.NotFound);
     }
 
     private async ValueTask<Response> ListAllocationsAsync(ReadRequest request) =>
