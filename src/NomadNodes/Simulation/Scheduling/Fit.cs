@@ -14,9 +14,11 @@ internal static class Fit
     internal static string? Exhausted(GroupResources resources, PlacementNode node) =>
         ExhaustedPorts(resources, node)
         ?? ExhaustedDevices(resources, node)
-        ?? (resources.Cores > node.Capacity.Cores.Count(core => !node.Usage.Cores.Contains(core)) ? "cores" : null)
+        ?? (resources.Cores > 0 && resources.Cores > FreeCores(node) ? "cores" : null)
         ?? (node.Usage.Allocs >= node.Capacity.MaxAllocs ? "max allocation exceeded" : null)
         ?? ExhaustedRoom(node.Usage.Used + resources.On(node.Capacity), node.Capacity.Room);
+
+    private static int FreeCores(PlacementNode node) => node.Capacity.Cores.Count(core => !node.Usage.Cores.Contains(core));
 
     private static string? ExhaustedRoom(Amount needed, Amount room)
     {

@@ -9,17 +9,17 @@ internal sealed class NodeCapacity
     private const int DefaultMinDynamicPort = 20_000;
     private const int DefaultMaxDynamicPort = 32_000;
 
+    private readonly Node _node;
+
     internal NodeCapacity(Node node)
     {
+        _node = node;
         var has = node.NodeResources;
-        var reserved = node.ReservedResources;
         Room = RoomOf(node);
-        Cores = [.. (has?.Cpu.ReservableCpuCores ?? []).Except(reserved?.Cpu.ReservedCpuCores ?? [])];
         MhzPerCore = has is { Cpu.TotalCpuCores: > 0 } ? has.Cpu.CpuShares / has.Cpu.TotalCpuCores : 0;
         MaxAllocs = node.NodeMaxAllocs > 0 ? node.NodeMaxAllocs : long.MaxValue;
         MinDynamicPort = has is { MinDynamicPort: > 0 } ? (int)Math.Min(has.MinDynamicPort, ushort.MaxValue) : DefaultMinDynamicPort;
         MaxDynamicPort = has is { MaxDynamicPort: > 0 } ? (int)Math.Min(has.MaxDynamicPort, ushort.MaxValue) : DefaultMaxDynamicPort;
-        HostPorts = Parse(reserved?.Networks.ReservedHostPorts ?? "");
     }
 
     internal Amount Room { get; }
@@ -31,7 +31,9 @@ internal sealed class NodeCapacity
             - new Amount(reserved?.Cpu.CpuShares ?? 0, reserved?.Memory.MemoryMB ?? 0, reserved?.Disk.DiskMB ?? 0);
     }
 
-    internal IReadOnlyList<ushort> Cores { get; }
+    /// <summary>Gets the cores that tasks can reserve. Like the ports, they are collected on first use: few jobs need them.</summary>
+    internal IReadOnlyList<ushort> Cores =>
+        field ??= [.. (_node.NodeResources?.Cpu.ReservableCpuCores ?? []).Except(_node.ReservedResources?.Cpu.ReservedCpuCores ?? [])];
 
     internal long MhzPerCore { get; }
 
@@ -43,7 +45,7 @@ internal sealed class NodeCapacity
     internal int MaxDynamicPort { get; }
 
     /// <summary>Gets the ports that are reserved for the host.</summary>
-    internal IReadOnlySet<int> HostPorts { get; }
+    internal IReadOnlySet<int> HostPorts => field ??= Parse(_node.ReservedResources?.Networks.ReservedHostPorts ?? "");
 
     /// <param name="text">Ports and port ranges, such as <c>22,80,1000-2000</c>. Other text is ignored.</param>
     private static HashSet<int> Parse(string text)

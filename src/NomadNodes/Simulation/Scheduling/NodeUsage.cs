@@ -7,20 +7,21 @@ namespace NomadNodes.Simulation;
 /// </summary>
 internal sealed class NodeUsage
 {
-    private readonly HashSet<int> _ports = [];
-    private readonly HashSet<int> _cores = [];
-    private readonly HashSet<string> _devices = [];
+    // An evaluation has a usage for every candidate node, and most of them need no set.
+    private HashSet<int>? _ports;
+    private HashSet<int>? _cores;
+    private HashSet<string>? _devices;
 
     internal Amount Used { get; private set; }
 
     internal int Allocs { get; private set; }
 
-    internal IReadOnlySet<int> Ports => _ports;
+    internal IReadOnlySet<int> Ports => _ports ??= [];
 
-    internal IReadOnlySet<int> Cores => _cores;
+    internal IReadOnlySet<int> Cores => _cores ??= [];
 
     /// <summary>Gets the IDs of the used device instances by <see cref="DeviceKey"/>.</summary>
-    internal IReadOnlySet<string> Devices => _devices;
+    internal IReadOnlySet<string> Devices => _devices ??= [];
 
     internal static string DeviceKey(string vendor, string type, string name, string id) => $"{vendor}/{type}/{name}/{id}";
 
@@ -28,14 +29,15 @@ internal sealed class NodeUsage
     {
         Used += Amount.Of(alloc);
         Allocs++;
-        ForEachResource(alloc, port => _ports.Add(port), core => _cores.Add(core), device => _devices.Add(device));
+        ForEachResource(
+            alloc, port => (_ports ??= []).Add(port), core => (_cores ??= []).Add(core), device => (_devices ??= []).Add(device));
     }
 
     internal void Remove(Allocation alloc)
     {
         Used -= Amount.Of(alloc);
         Allocs--;
-        ForEachResource(alloc, port => _ports.Remove(port), core => _cores.Remove(core), device => _devices.Remove(device));
+        ForEachResource(alloc, port => _ports?.Remove(port), core => _cores?.Remove(core), device => _devices?.Remove(device));
     }
 
     private static void ForEachResource(Allocation alloc, Action<int> port, Action<int> core, Action<string> device)

@@ -22,7 +22,7 @@ internal sealed class PlacementContext
         Presence = presence;
         FindNode = findNode;
         Feasibility = new JobFeasibility(job);
-        Nodes = Array.ConvertAll(candidates.Nodes, node => new PlacementNode(node, () => usage(node), _changes));
+        Nodes = Array.ConvertAll(candidates.Nodes, node => new PlacementNode(node, usage, _changes));
         foreach (var node in Nodes)
         {
             _byId[node.Node.ID] = node;
@@ -61,7 +61,7 @@ internal sealed record PlacementPool(string Name, long Nodes, IReadOnlyDictionar
 /// <param name="node">The stored node.</param>
 /// <param name="load">Calculates the usage of the node.</param>
 /// <param name="changes">Receives the node after each change of its usage.</param>
-internal sealed class PlacementNode(Node node, Func<NodeUsage> load, List<PlacementNode> changes)
+internal sealed class PlacementNode(Node node, Func<Node, NodeUsage> load, List<PlacementNode> changes)
 {
     private NodeUsage? _usage;
 
@@ -70,7 +70,7 @@ internal sealed class PlacementNode(Node node, Func<NodeUsage> load, List<Placem
     internal NodeCapacity Capacity => field ??= new NodeCapacity(node);
 
     /// <summary>Gets the used resources. They are calculated when they are first needed, and then updated.</summary>
-    internal NodeUsage Usage => _usage ??= load();
+    internal NodeUsage Usage => _usage ??= load(node);
 
     /// <summary>Adds an allocation that the plan places.</summary>
     internal void Place(Allocation alloc)
