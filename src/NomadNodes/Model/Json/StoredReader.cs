@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Text;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 
 namespace NomadNodes.Model;
@@ -251,6 +252,16 @@ internal ref struct StoredReader
 
     private static bool IsPlain(ReadOnlySpan<byte> text)
     {
+        for (; text.Length >= sizeof(ulong); text = text[sizeof(ulong)..])
+        {
+            // Subtracting 0x20 sets the highest bit of a control character. A byte that is not ASCII has it already.
+            var bytes = MemoryMarshal.Read<ulong>(text);
+            if (((bytes | (bytes - 0x2020_2020_2020_2020)) & 0x8080_8080_8080_8080) != 0)
+            {
+                return false;
+            }
+        }
+
         foreach (var character in text)
         {
             if (character is < 0x20 or > 0x7F)

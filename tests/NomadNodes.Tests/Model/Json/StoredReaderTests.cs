@@ -61,6 +61,20 @@ public sealed class StoredReaderTests
     }
 
     [Fact]
+    public void Read_NoticesAnUnusualCharacter_AtEveryPlaceOfAText()
+    {
+        const string Plain = "a plain text, ~ 3 words";
+        static Node? Read(string name) => StoredReader.Read(Encoding.UTF8.GetBytes($$"""{"Name":"{{name}}"}"""), Node.ReadStored);
+
+        Assert.All(Enumerable.Range(0, Plain.Length + 1), place =>
+        {
+            Assert.Equal(Plain.Insert(place, "é"), Read(Plain.Insert(place, "é"))!.Name);
+            Assert.Null(Read(Plain.Insert(place, "\0")));
+            Assert.Null(Read(Plain.Insert(place, "\u001f")));
+        });
+    }
+
+    [Fact]
     public void Read_ReturnsOneObject_ForWhatDocumentsHaveInCommon()
     {
         var cores = new Topology { Cores = [.. Enumerable.Range(0, 8).Select(i => new Core { ID = (ushort)i, MaxSpeed = 4321 })] };
