@@ -46,15 +46,17 @@ internal sealed class ClusterPipeline
 
     /// <summary>
     /// Handles a request that is not logged or counted, so that code is compiled and tables are created before the first client connects.
+    /// It reads only one page, because the whole list of a large cluster would delay the start and stay in memory.
     /// </summary>
-    public Task WarmUpAsync() => HandleQuietlyAsync(HttpMethods.Get, "/v1/nodes");
+    public Task WarmUpAsync() => HandleQuietlyAsync(HttpMethods.Get, "/v1/nodes", query: new QueryString("?per_page=100"));
 
     /// <summary>Handles a request that is not logged, counted or recorded, and discards the response.</summary>
-    public async Task HandleQuietlyAsync(string method, string path, ReadOnlyMemory<byte> body = default)
+    public async Task HandleQuietlyAsync(string method, string path, ReadOnlyMemory<byte> body = default, QueryString query = default)
     {
         var context = new DefaultHttpContext { RequestServices = _services };
         context.Request.Method = method;
         context.Request.Path = path;
+        context.Request.QueryString = query;
         context.Request.Body = new MemoryStream(body.ToArray());
         context.Request.ContentLength = body.Length;
         await _quietHandler.Value(context);
