@@ -11,7 +11,7 @@ internal sealed class HclJson
     private const int MaxDepth = 500;
 
     private readonly HclJsonScanner _scanner;
-    private HclToken _token;
+    private HclToken _token = HclToken.None;
     private bool _isOver;
     private int _depth;
     private string? _error;

@@ -12,7 +12,7 @@ internal sealed class HclParser
     private const int MaxDepth = 500;
 
     private readonly HclScanner _scanner;
-    private HclToken _token;
+    private HclToken _token = HclToken.None;
     private bool _isBuffered;
     private bool _isOver;
     private int _depth;

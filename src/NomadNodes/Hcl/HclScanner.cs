@@ -133,8 +133,12 @@ internal sealed class HclScanner
 /// <param name="Text">The original text with its quotes.</param>
 /// <param name="Position">The position of the first character.</param>
 /// <param name="Value">The value of a string, heredoc or name. For other tokens, it is the original text.</param>
-internal readonly record struct HclToken(HclTokenKind Kind, string Text, HclPosition Position, string Value)
+/// <remarks>It is a class, because a struct would need generic code that is compiled at each start.</remarks>
+internal sealed record HclToken(HclTokenKind Kind, string Text, HclPosition Position, string Value)
 {
+    /// <summary>Gets what a parser holds before it has read a token.</summary>
+    public static HclToken None { get; } = new(default, "", default, "");
+
     /// <summary>Gets the name of the type in error texts.</summary>
     public string KindName => NameOf(Kind);
 

@@ -42,8 +42,14 @@ internal static class SnapshotLoader
 
     public static Table<TKey, T> ToTable<TKey, T>(TableSchema<TKey, T> schema, StoredState stored, SharedJobs shared)
         where TKey : struct, IComparable<TKey>
-        where T : class =>
-        schema.TableOf(SortedTree<TKey, Row<T>>.FromSorted(ParseAll(schema, stored, shared)), IndexOf(stored, schema.StorageName));
+        where T : class
+    {
+        // Building a tree needs code that is compiled at the start for each type of key, and most tables are empty.
+        var rows = stored.Tables[schema.StorageName].Count == 0
+            ? SortedTree<TKey, Row<T>>.Empty
+            : SortedTree<TKey, Row<T>>.FromSorted(ParseAll(schema, stored, shared));
+        return schema.TableOf(rows, IndexOf(stored, schema.StorageName));
+    }
 
     private static ulong IndexOf(StoredState stored, string table) =>
         stored.TableIndexes.FirstOrDefault(index => index.Table == table).Index;

@@ -102,7 +102,9 @@ internal sealed class ParsedRows(string table, Func<string, StoredRow, object?>?
     internal IReadOnlyList<StoredRow> ToList()
     {
         EndPiece();
-        return [.. _pieces.SelectMany(piece => piece.GetAwaiter().GetResult())];
+        List<StoredRow> all = [];
+        _pieces.ForEach(piece => all.AddRange(piece.GetAwaiter().GetResult()));
+        return all;
     }
 
     public void Dispose()
