@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using NomadNodes.Agent.Dashboard;
 using NomadNodes.Agent.Logging;
 using NomadNodes.Agent.Nomad;
+using NomadNodes.Http;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Agent;
@@ -28,6 +29,7 @@ internal static partial class AgentCommand
             return Explain(line.Error);
         }
 
+        SocketThreads.Reserve();
         ServerApp.Preload();
         try
         {

@@ -1,5 +1,6 @@
 using NomadNodes.Agent.Dashboard;
 using NomadNodes.Agent.Logging;
+using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.Storage;
 
@@ -13,6 +14,7 @@ internal static class ServeCommand
 
     public static async Task<int> RunAsync(string[] args)
     {
+        SocketThreads.Reserve();
         ServerApp.Preload();
         var (readyPath, rest) = ReadyFile.Take(args);
         var (settings, errors) = SettingsSources.Read(rest);

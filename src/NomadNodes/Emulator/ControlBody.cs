@@ -8,6 +8,7 @@ using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Errors;
+using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
@@ -26,6 +27,7 @@ internal static class ControlBody
         {
             var buffer = new MemoryStream((int)Math.Min(context.Request.ContentLength ?? 0, MaxInitialBuffer));
             await context.Request.Body.CopyToAsync(buffer, context.RequestAborted);
+            await SocketThreads.LeaveAsync();
             return buffer.GetBuffer().AsMemory(0, (int)buffer.Length);
         }
         catch (BadHttpRequestException error) when (error.StatusCode == StatusCodes.Status413PayloadTooLarge)

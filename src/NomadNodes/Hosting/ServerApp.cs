@@ -146,7 +146,11 @@ public sealed class ServerApp : IAsyncDisposable
 
         var tls = TlsSetup.LoadOrNull(settings.Http.Tls);
         var serverLog = LogSetup.Create(settings.Log, createLogOutput);
-        var services = new ServerServices(serverLog);
+        var services = new ServerServices(serverLog)
+        {
+            // At these levels, each request writes a line, which can wait for a slow terminal.
+            UsesSocketThreads = SocketThreads.AreReserved && settings.Log.Level is not (LogDetail.Debug or LogDetail.Trace),
+        };
         var early = new EarlyRequests();
         Task<WebServer> Listen() => Task.Run(() => ListenAsync(settings.Http, tls, services, early.RespondAsync));
 

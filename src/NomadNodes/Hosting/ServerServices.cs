@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Agent;
+using NomadNodes.Http;
 
 namespace NomadNodes.Hosting;
 
@@ -12,6 +13,9 @@ internal sealed class ServerServices(ServerLog log) : IServiceProvider, IService
     private readonly Lazy<IServiceProvider> _container = new(() => BuildContainer(log.Factory));
 
     public ServerLog Log => log;
+
+    /// <summary>Gets whether series of quick reads are handled on <see cref="SocketThreads"/>.</summary>
+    public bool UsesSocketThreads { get; init; }
 
     /// <summary>Gets the services of ASP.NET Core. They are built on first use, because only TLS and Swagger need them.</summary>
     public IServiceProvider Container => _container.Value;

@@ -61,18 +61,23 @@ internal sealed class WebServer : IAsyncDisposable
         _kestrel.Dispose();
     }
 
-    private sealed class Application(RequestDelegate handler, ServerServices services) : IHttpApplication<DefaultHttpContext>
+    private sealed class Application(RequestDelegate handler, ServerServices services) : IHttpApplication<ConnectionScheduler>
     {
         // As in ASP.NET Core's own host, all requests of a connection use the same object.
-        public DefaultHttpContext CreateContext(IFeatureCollection contextFeatures)
+        public ConnectionScheduler CreateContext(IFeatureCollection contextFeatures)
         {
-            var connection = (IHostContextContainer<DefaultHttpContext>)contextFeatures;
-            connection.HostContext?.Initialize(contextFeatures);
-            return connection.HostContext ??= new DefaultHttpContext(contextFeatures) { ServiceScopeFactory = services };
+            var connection = (IHostContextContainer<ConnectionScheduler>)contextFeatures;
+            connection.HostContext?.Context.Initialize(contextFeatures);
+            return connection.HostContext ??= new(new DefaultHttpContext(contextFeatures) { ServiceScopeFactory = services });
         }
 
-        public Task ProcessRequestAsync(DefaultHttpContext context) => handler(context);
+        public Task ProcessRequestAsync(ConnectionScheduler connection) =>
+            services.UsesSocketThreads ? connection.RunAsync(handler) : handler(connection.Context);
 
-        public void DisposeContext(DefaultHttpContext context, Exception? exception) => context.Uninitialize();
+        public void DisposeContext(ConnectionScheduler connection, Exception? exception)
+        {
+            connection.EndRequest();
+            connection.Context.Uninitialize();
+        }
     }
 }

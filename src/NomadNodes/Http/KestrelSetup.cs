@@ -50,6 +50,7 @@ internal static class KestrelSetup
         options.Backlog = 4096;
         // The thread that receives a request also handles it and sends the response, so thousands of responses do not wait in buffers.
         // Until a handler first waits, its connection is not read: long work that must notice RequestAborted begins with Task.Yield.
+        // ConnectionScheduler makes one exception: it moves a request that arrives on a socket thread.
         options.UnsafePreferInlineScheduling = true;
     }
 

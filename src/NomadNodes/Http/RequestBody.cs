@@ -43,6 +43,7 @@ internal static class RequestBody
             reader.AdvanceTo(read.Buffer.End);
             if (read.IsCompleted)
             {
+                await SocketThreads.LeaveAsync();
                 return body;
             }
         }

@@ -49,6 +49,8 @@ internal sealed class AgentProcess : IDisposable
     /// <summary>Where it answers.</summary>
     internal Uri Address { get; private set; } = new("http://localhost:0");
 
+    internal int Id => _process.Id;
+
     /// <summary>Starts the program, and waits for nothing.</summary>
     internal static AgentProcess Launch(AgentDirectory directory, params string[] args) => new(directory, args);
 
