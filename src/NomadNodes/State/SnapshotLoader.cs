@@ -30,6 +30,7 @@ internal static class SnapshotLoader
                 ? FreshState.Tables[schema]
                 : table);
         SharedValues.Clear();
+        SampleMap.Clear();
         return new()
         {
             Index = stored.RaftIndex,

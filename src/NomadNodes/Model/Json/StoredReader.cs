@@ -130,9 +130,30 @@ internal ref struct StoredReader
         return value;
     }
 
-    public IReadOnlyDictionary<string, string>? TextMap() => Map(static (ref StoredReader reader) => reader.Text() ?? "");
+    public IReadOnlyDictionary<string, string>? TextMap()
+    {
+        var before = _rest;
+        var sample = SampleMap.Find(before);
+        if (sample is not null)
+        {
+            if (MapLike(sample) is { } similar)
+            {
+                return similar;
+            }
 
-    public IReadOnlyDictionary<string, T>? Map<T>(StoredRead<T> read)
+            _rest = before;
+        }
+
+        var map = Map(static (ref StoredReader reader) => reader.Text() ?? "");
+        if (map is not null)
+        {
+            SampleMap.Offer(before[..^_rest.Length], map);
+        }
+
+        return map;
+    }
+
+    public CompactMap<T>? Map<T>(StoredRead<T> read)
     {
         if (!BeginObject())
         {
@@ -194,6 +215,36 @@ internal ref struct StoredReader
     }
 
     private readonly bool IsText => _rest.StartsWith("\""u8);
+
+    /// <summary>Reads only the values that differ from those of a sample. Returns null if the map has other keys or another form.</summary>
+    private CompactMap<string>? MapLike(SampleMap sample)
+    {
+        var values = sample.CopyValues();
+        for (var (at, entry) = (0, 0); ; at = sample.Values[entry++].End)
+        {
+            var same = _rest.CommonPrefixLength(sample.Text.AsSpan(at));
+            if (at + same == sample.Text.Length)
+            {
+                _rest = _rest[same..];
+                EndValue(isKnown: true);
+                return sample.WithValues(values);
+            }
+
+            while (entry < values.Length && sample.Values[entry].End <= at + same)
+            {
+                entry++;
+            }
+
+            // The difference must come after the opening quote of a value.
+            if (entry == values.Length || sample.Values[entry].Start >= at + same)
+            {
+                return null;
+            }
+
+            _rest = _rest[(sample.Values[entry].Start - at)..];
+            values[entry] = ReadText();
+        }
+    }
 
     private bool Begin(ReadOnlySpan<byte> start)
     {

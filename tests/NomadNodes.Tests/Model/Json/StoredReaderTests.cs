@@ -61,6 +61,27 @@ public sealed class StoredReaderTests
     }
 
     [Fact]
+    public void Read_ReturnsEachMap_AmongSimilarOnes()
+    {
+        string[] texts = ["", "a", "ab", "b", "é", "\"", "\\", "\",\"", "}"];
+        var random = new Random(20);
+        for (var i = 0; i < 3000; i++)
+        {
+            // The maps begin alike. Most have the same keys, and a few other values.
+            var map = Enumerable.Range(0, random.Next(10) == 0 ? random.Next(10, 14) : 12).ToDictionary(
+                place => $"attribute.of.similar.maps.{place}{(random.Next(100) == 0 ? "x" : "")}",
+                _ => random.Next(5) == 0 ? texts[random.Next(texts.Length)] : "a");
+            var document = Schemas.Nodes.Serialize(new Node { Attributes = map, NodePool = "after" });
+
+            var read = StoredReader.Read(document, Node.ReadStored)!;
+
+            Assert.Equal([.. map], read.Attributes!.ToList());
+            Assert.Equal("after", read.NodePool);
+            Assert.Null(StoredReader.Read(document.AsMemory(0, random.Next(document.Length)), Node.ReadStored));
+        }
+    }
+
+    [Fact]
     public void Read_NoticesAnUnusualCharacter_AtEveryPlaceOfAText()
     {
         const string Plain = "a plain text, ~ 3 words";
