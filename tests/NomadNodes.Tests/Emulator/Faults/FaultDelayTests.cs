@@ -90,8 +90,10 @@ public sealed class FaultDelayTests : IAsyncLifetime
     {
         await _server.TellAsync("PUT", "/_emulator/faults", """{"Path": "/v1/event/stream", "Delay": "1h"}""");
         await _server.RegisterAsync();
+        var timers = _time.ArmedTimers;
         var stream = RawStream.OpenAsync(_server.Port, "?index=1");
         await PendingAsync();
+        await Soon.BecomesTrueAsync(() => _time.ArmedTimers > timers);
         Assert.False(stream.IsCompleted);
 
         _time.Advance(TimeSpan.FromHours(1));
