@@ -1,5 +1,4 @@
 using System.Buffers.Text;
-using System.Globalization;
 
 namespace NomadNodes.Model;
 
@@ -67,8 +66,31 @@ internal static class TimestampText
         return 6;
     }
 
+    // DateTime.TryParseExact interprets its format for each text, which shows when a large state is loaded.
     private static bool TryDateTime(ReadOnlySpan<char> text, out DateTime local)
-        => DateTime.TryParseExact(text, "yyyy-MM-dd'T'HH:mm:ss", CultureInfo.InvariantCulture, DateTimeStyles.None, out local);
+    {
+        local = default;
+        if ((text[4], text[7], text[10], text[13], text[16]) is not ('-', '-', 'T', ':', ':')
+            || !TryTwoDigits(text, 99, out var century)
+            || !TryTwoDigits(text[2..], 99, out var yearOfCentury)
+            || !TryTwoDigits(text[5..], 12, out var month)
+            || !TryTwoDigits(text[8..], 31, out var day)
+            || !TryTwoDigits(text[11..], 23, out var hour)
+            || !TryTwoDigits(text[14..], 59, out var minute)
+            || !TryTwoDigits(text[17..], 59, out var second))
+        {
+            return false;
+        }
+
+        var year = (100 * century) + yearOfCentury;
+        if (year == 0 || month == 0 || day == 0 || day > DateTime.DaysInMonth(year, month))
+        {
+            return false;
+        }
+
+        local = new DateTime(year, month, day, hour, minute, second);
+        return true;
+    }
 
     private static bool TryFraction(ref ReadOnlySpan<char> text, out int nanosecond)
     {

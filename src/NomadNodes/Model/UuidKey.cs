@@ -18,6 +18,7 @@ internal readonly record struct UuidKey(ulong High, ulong Low) : IComparable<Uui
     internal const int ByteCount = 16;
 
     private const int CanonicalLength = 36;
+    private const string HexDigits = "0123456789abcdef";
 
     static int IRadixKey<UuidKey>.Length => ByteCount;
 
@@ -107,7 +108,19 @@ internal readonly record struct UuidKey(ulong High, ulong Low) : IComparable<Uui
     internal static UuidKey FromHex(ReadOnlySpan<char> hex) => new(HexOf(hex[..16]), HexOf(hex[16..]));
 
     /// <summary>Gets 32 lower-case digits without hyphens, which watches and storage use.</summary>
-    internal string ToHex() => string.Create(CultureInfo.InvariantCulture, $"{High:x16}{Low:x16}");
+    internal string ToHex()
+    {
+        // This runs for each row that is loaded or saved, and a format string takes several times as long.
+        Span<char> digits = stackalloc char[2 * ByteCount];
+        for (var i = 0; i < ByteCount; i++)
+        {
+            var shift = 60 - (4 * i);
+            digits[i] = HexDigits[(int)(High >> shift) & 0xF];
+            digits[ByteCount + i] = HexDigits[(int)(Low >> shift) & 0xF];
+        }
+
+        return new string(digits);
+    }
 
     /// <summary>Gets the UUID in lower case with hyphens.</summary>
     public override string ToString()

@@ -1,3 +1,4 @@
+using System.Globalization;
 using NomadNodes.Model;
 
 namespace NomadNodes.Tests.Model;
@@ -41,6 +42,27 @@ public sealed class TimestampTests
     [InlineData("2026-01-02T03:04:05+5:300")]
     [InlineData("2026-01-02T03:04:05Zx")]
     public void TryParse_False_IfNot(string text) => Assert.False(Timestamp.TryParse(text, out _));
+
+    [Fact]
+    public void TryParse_AcceptsTheSameDatesAsDateTime()
+    {
+        const string Characters = "00112233456789-:T t+\0٣";
+        string[] valid = ["2024-02-29T23:59:59", "0001-01-01T00:00:00", "2100-10-31T10:30:50", "2000-02-28T20:00:00"];
+        var random = new Random(20);
+        for (var i = 0; i < 20_000; i++)
+        {
+            var text = valid[i % valid.Length].ToCharArray();
+            for (var changes = random.Next(1, 3); changes > 0; changes--)
+            {
+                text[random.Next(text.Length)] = Characters[random.Next(Characters.Length)];
+            }
+
+            var isDate = DateTime.TryParseExact(text, "yyyy-MM-dd'T'HH:mm:ss", CultureInfo.InvariantCulture, DateTimeStyles.None, out _);
+            var zoned = new string(text) + "Z";
+
+            Assert.Equal((zoned, isDate ? zoned : null), (zoned, Timestamp.TryParse(zoned, out var time) ? time.ToString() : null));
+        }
+    }
 
     [Fact]
     public void Default_IsGoZeroTime()

@@ -20,6 +20,13 @@ public sealed class UuidTests
     }
 
     [Theory]
+    [InlineData(ID)]
+    [InlineData("00000000-0000-0001-0000-00000000000a")]
+    [InlineData("01234567-89ab-cdef-fedc-ba9876543210")]
+    public void ToHex_HasAllDigits_InLowerCase(string id) =>
+        Assert.Equal(id.Replace("-", "", StringComparison.Ordinal), UuidKey.Of(id.ToUpperInvariant()).ToHex());
+
+    [Theory]
     [InlineData("", "UUID must be 36 characters")]
     [InlineData("05a1b2c3", "UUID must be 36 characters")]
     [InlineData("05a1b2c3-1111-4aaa-8bbb-0000000000010", "UUID must be 36 characters")]
