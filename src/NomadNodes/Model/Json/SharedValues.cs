@@ -16,8 +16,13 @@ internal static class SharedText
 
     public static string Of(ReadOnlySpan<byte> ascii)
     {
+        if (ascii.IsEmpty)
+        {
+            return "";
+        }
+
         // IDs are all different. They would only take the places of others.
-        if (ascii.Length is 0 or > LongestText or LengthOfID)
+        if (ascii.Length is > LongestText or LengthOfID)
         {
             return Encoding.ASCII.GetString(ascii);
         }
@@ -33,7 +38,8 @@ internal static class SharedText
 /// </summary>
 internal static class SharedValues
 {
-    // Texts of one kind begin alike for this length, so a place has several.
+    // Texts of one kind begin alike for this length, so a place has several. The end of a value is not known before it is read, so the
+    // place of a short one also depends on what follows it.
     private const int HashedLength = 256;
     private const int PerPlace = 8;
     private const int LongestText = 64 * 1024;
@@ -54,11 +60,12 @@ internal static class SharedValues
         return null;
     }
 
-    public static void Add(ReadOnlySpan<byte> text, object value)
+    /// <summary>Adds the value with which the text begins.</summary>
+    public static void Add(ReadOnlySpan<byte> text, int length, object value)
     {
-        if (text.Length is >= HashedLength and <= LongestText)
+        if (length <= LongestText)
         {
-            Place(text)[_next++ & (PerPlace - 1)] = new SharedValue(text.ToArray(), value);
+            Place(text)[_next++ & (PerPlace - 1)] = new SharedValue(text[..length].ToArray(), value);
         }
     }
 

@@ -1,5 +1,5 @@
-using System.Buffers;
 using System.Buffers.Text;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 
@@ -38,9 +38,9 @@ internal ref struct StoredReader
     }
 
     /// <summary>Begins an object. Returns false if the value is null.</summary>
-    public bool BeginObject() => Begin("{"u8);
+    public bool BeginObject() => Begin('{');
 
-    public void EndObject() => End("}"u8);
+    public void EndObject() => End('}');
 
     /// <summary>Moves to the value of a member if it is the next one.</summary>
     /// <param name="name">The name with its quotes and the colon.</param>
@@ -160,12 +160,12 @@ internal ref struct StoredReader
             return null;
         }
 
-        using var keys = new Gathered<string>();
-        using var values = new Gathered<T>();
+        var keys = new Gathered<string>();
+        var values = new Gathered<T>();
         while (!_isOther && IsText)
         {
             keys.Add(ReadText());
-            EndValue(Skip(":"u8), isName: true);
+            EndValue(Skip(':'), isName: true);
             values.Add(read(ref this)!);
         }
 
@@ -176,19 +176,19 @@ internal ref struct StoredReader
 
     public IReadOnlyList<T>? List<T>(StoredRead<T> read)
     {
-        if (!Begin("["u8))
+        if (!Begin('['))
         {
             return null;
         }
 
-        using var list = new Gathered<T>();
-        while (!_isOther && !_rest.StartsWith("]"u8))
+        var list = new Gathered<T>();
+        while (!_isOther && !IsAt(']'))
         {
             // The serializer leaves null elements out of some lists and not of others.
             list.Add(read(ref this) ?? Other<T>()!);
         }
 
-        End("]"u8);
+        End(']');
         return list.Items.ToArray();
     }
 
@@ -208,13 +208,13 @@ internal ref struct StoredReader
         var length = before.Length - _rest.Length;
         if (value is not null && !_isOther)
         {
-            SharedValues.Add(before[..(before[length - 1] == ',' ? length - 1 : length)], value);
+            SharedValues.Add(before, before[length - 1] == ',' ? length - 1 : length, value);
         }
 
         return value;
     }
 
-    private readonly bool IsText => _rest.StartsWith("\""u8);
+    private readonly bool IsText => IsAt('"');
 
     /// <summary>Reads only the values that differ from those of a sample. Returns null if the map has other keys or another form.</summary>
     private CompactMap<string>? MapLike(SampleMap sample)
@@ -246,7 +246,7 @@ internal ref struct StoredReader
         }
     }
 
-    private bool Begin(ReadOnlySpan<byte> start)
+    private bool Begin(char start)
     {
         if (Skip(start))
         {
@@ -257,7 +257,7 @@ internal ref struct StoredReader
         return false;
     }
 
-    private void End(ReadOnlySpan<byte> end) => EndValue(Skip(end));
+    private void End(char end) => EndValue(Skip(end));
 
     private void EndNumber(bool isNumber, int length)
     {
@@ -271,9 +271,23 @@ internal ref struct StoredReader
 
     /// <summary>Moves to what follows a value: the next one, or the end of what contains it.</summary>
     private void EndValue(bool isKnown, bool isName = false) =>
-        _isOther |= !isKnown || !(isName || Skip(","u8) || _rest.IsEmpty || _rest[0] is (byte)'}' or (byte)']');
+        _isOther |= !isKnown || !(isName || Skip(',') || _rest.IsEmpty || _rest[0] is (byte)'}' or (byte)']');
 
     private bool SkipNull() => Skip("null"u8);
+
+    private readonly bool IsAt(char sign) => !_rest.IsEmpty && _rest[0] == sign;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool Skip(char sign)
+    {
+        if (!IsAt(sign))
+        {
+            return false;
+        }
+
+        _rest = _rest[1..];
+        return true;
+    }
 
     private bool Skip(ReadOnlySpan<byte> text)
     {
@@ -337,36 +351,4 @@ internal ref struct StoredReader
         _isOther = true;
         return default;
     }
-}
-
-/// <summary>Gathers elements whose number is not known yet, without leaving arrays to the garbage collector.</summary>
-internal ref struct Gathered<T>
-{
-    private T[] _items;
-    private int _count;
-
-    public Gathered()
-    {
-        _items = ArrayPool<T>.Shared.Rent(32);
-    }
-
-    public readonly ReadOnlySpan<T> Items => _items.AsSpan(0, _count);
-
-    public void Add(T item)
-    {
-        if (_count == _items.Length)
-        {
-            var larger = ArrayPool<T>.Shared.Rent(2 * _count);
-            Items.CopyTo(larger);
-            Return();
-            _items = larger;
-        }
-
-        _items[_count++] = item;
-    }
-
-    public readonly void Dispose() => Return();
-
-    private readonly void Return() =>
-        ArrayPool<T>.Shared.Return(_items, clearArray: System.Runtime.CompilerServices.RuntimeHelpers.IsReferenceOrContainsReferences<T>());
 }

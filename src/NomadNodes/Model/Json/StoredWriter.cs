@@ -23,7 +23,7 @@ internal sealed class StoredWriter
     private static StoredWriter? _last;
 
     private readonly ArrayBufferWriter<byte> _other = new();
-    private readonly SharedValue?[] _shared = new SharedValue?[8];
+    private readonly SharedValue?[] _shared = new SharedValue?[16];
     private int _nextShared;
     private byte[] _bytes = new byte[8192];
     private int _length;

@@ -29,7 +29,7 @@ internal sealed partial record Node
 
     public NodeResources? NodeResources { get; init; }
 
-    public NodeReservedResources? ReservedResources { get; init; }
+    [SharedWhenLoaded] public NodeReservedResources? ReservedResources { get; init; }
 
     public IReadOnlyDictionary<string, string>? Links { get; init; }
 

@@ -3,6 +3,7 @@ namespace NomadNodes.Model;
 [NomadRecord("structs.NodeResources")]
 internal sealed partial record NodeResources
 {
+    [SharedWhenLoaded]
     public NodeCpuResources Cpu { get; init => field = value ?? NodeCpuResources.Empty; } = NodeCpuResources.Empty;
 
     [SharedWhenLoaded]

@@ -106,11 +106,39 @@ public sealed class StoredReaderTests
             NodeResources = new NodeResources { Processors = new NodeProcessorResources { Topology = cores } },
         }));
 
-        var nodes = documents.Select(document => StoredReader.Read(document, Node.ReadStored)!).ToList();
-
-        Assert.Same(nodes[0].NodeResources!.Processors, nodes[1].NodeResources!.Processors);
-        Assert.Same(nodes[0].Attributes!["os.name"], nodes[1].Attributes!["os.name"]);
+        AssertShared(() => documents.Select(document => StoredReader.Read(document, Node.ReadStored)!).ToList() is [var one, var other]
+            && ReferenceEquals(one.NodeResources!.Processors, other.NodeResources!.Processors)
+            && ReferenceEquals(one.Attributes!["os.name"], other.Attributes!["os.name"]));
     }
+
+    [Fact]
+    public void Read_ReturnsOneObject_ForAShortValue_AndNeverASimilarOne()
+    {
+        static NodeReservedResources Read(long memory)
+        {
+            var node = new Node { ReservedResources = new() { Memory = new() { MemoryMB = memory } } };
+            return StoredReader.Read(Schemas.Nodes.Serialize(node), Node.ReadStored)!.ReservedResources!;
+        }
+
+        AssertShared(() => ReferenceEquals(Read(12), Read(12)));
+        // The cache has fewer places than these values.
+        Assert.All(Enumerable.Range(0, 2000), memory => Assert.Equal(memory, Read(memory).Memory.MemoryMB));
+    }
+
+    [Fact]
+    public void Read_ReturnsListsAndMaps_OfEveryLength() => Assert.All(Enumerable.Range(0, 140), length =>
+    {
+        var texts = Enumerable.Range(0, length).Select(i => $"{length}.{i}").ToList();
+        var job = new Job { Datacenters = texts, Meta = texts.ToDictionary(text => text, text => text + "!") };
+
+        var read = StoredReader.Read(Schemas.Jobs.Serialize(job), Job.ReadStored)!;
+
+        Assert.Equal(texts, read.Datacenters);
+        Assert.Equal([.. job.Meta], read.Meta!.ToList());
+    });
+
+    // Servers of other tests empty the caches when they have loaded their state, so one of several tries must do.
+    private static void AssertShared(Func<bool> isShared) => Assert.Contains(Enumerable.Range(0, 20), _ => isShared());
 
     private static void AssertReads<TKey, T>(TableSchema<TKey, T> schema, StoredRead<T> read, Func<T, T>? simplify = null)
         where TKey : struct, IComparable<TKey>
