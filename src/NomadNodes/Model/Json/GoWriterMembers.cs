@@ -71,11 +71,21 @@ internal static class GoWriterCollections
 
     internal static void Map<T>(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, T>? map, Action<GoWriter, T> write)
     {
-        if (!w.TryBeginObject(name, map))
+        w.Name(name);
+        if (map is null)
         {
-            return;
+            w.Null();
         }
+        else
+        {
+            w.Entries(map, write);
+        }
+    }
 
+    /// <summary>Writes a map as a value.</summary>
+    internal static void Entries<T>(this GoWriter w, IReadOnlyDictionary<string, T> map, Action<GoWriter, T> write)
+    {
+        w.BeginObject();
         if (map is CompactMap<T> compact)
         {
             foreach (var (key, value) in compact)
@@ -94,7 +104,7 @@ internal static class GoWriterCollections
         }
         else
         {
-            foreach (var (key, value) in map!)
+            foreach (var (key, value) in map)
             {
                 w.Name(key);
                 write(w, value);
@@ -116,21 +126,6 @@ internal static class GoWriterCollections
         }
 
         return values is not null;
-    }
-
-    private static bool TryBeginObject(this GoWriter w, ReadOnlySpan<byte> name, object? map)
-    {
-        w.Name(name);
-        if (map is null)
-        {
-            w.Null();
-        }
-        else
-        {
-            w.BeginObject();
-        }
-
-        return map is not null;
     }
 }
 
