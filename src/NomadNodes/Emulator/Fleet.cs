@@ -47,24 +47,24 @@ internal sealed class Fleet(
         return numbers;
     }
 
-    private Outcome<FleetChange> Change(WriteTransaction write, int count, IEnumerable<Node> newNodes, List<UuidKey> surplus)
+    private Outcome<FleetChange> Change(WriteTransaction write, int count, IEnumerable<PreparedNode> newNodes, List<UuidKey> surplus)
     {
         var added = 0;
-        foreach (var node in newNodes)
+        foreach (var prepared in newNodes)
         {
             // Another request has added the node in the meantime.
-            if (write.Nodes.Find(UuidKey.Of(node.ID)) is not null)
+            if (write.Nodes.Find(prepared.Key) is not null)
             {
                 continue;
             }
 
-            if (NodeRegistration.Check(write, node) is { } error)
+            if (NodeRegistration.Check(write, prepared.Node) is { } error)
             {
                 write.Rollback();
                 return error;
             }
 
-            if (NodeRegistration.Register(write, node) is { } toEvaluate)
+            if (NodeRegistration.Register(write, prepared) is { } toEvaluate)
             {
                 evaluations.Create(write, toEvaluate, toEvaluate.ModifyIndex);
             }
@@ -100,10 +100,10 @@ internal sealed class Fleet(
     }
 
     // The secrets are generated in advance, so that their order does not depend on threads.
-    private Func<Node> FactoryOf(FleetPlan plan, int number, Guid secret) => () =>
+    private Func<PreparedNode> FactoryOf(FleetPlan plan, int number, Guid secret) => () =>
     {
         var pool = plan.Pools.Count == 0 ? plan.Template.NodePool : ChoosePool(plan.Pools, random.Fraction(FleetNames.IdOf(number), 0));
-        return FleetNames.Create(number, plan.Template with { NodePool = pool }, () => secret, release, integrations);
+        return new(FleetNames.Create(number, plan.Template with { NodePool = pool }, () => secret, release, integrations));
     };
 
     private static string ChoosePool(IReadOnlyList<KeyValuePair<string, double>> pools, double fraction)

@@ -29,15 +29,18 @@ internal static class NodeRegistration
     }
 
     /// <summary>Stores the node. Returns it if the registration requires evaluations of jobs.</summary>
-    public static Node? Register(WriteTransaction write, Node sent)
+    public static Node? Register(WriteTransaction write, Node sent) => Register(write, new PreparedNode(sent));
+
+    /// <inheritdoc cref="Register(WriteTransaction, Node)"/>
+    public static Node? Register(WriteTransaction write, PreparedNode prepared)
     {
         var index = write.NextIndex();
-        var known = write.Nodes.Find(UuidKey.Of(sent.ID));
-        var node = NodeCanonical.Registered(sent) with
+        var known = write.Nodes.Find(prepared.Key);
+        var node = prepared.Node with
         {
             StatusUpdatedAt = write.Now.UnixSeconds,
             ModifyIndex = index,
-            IdentitySigningKeyID = NodeIdentity.HasIdentity(sent) ? write.Identity.SigningKeyId : known?.IdentitySigningKeyID ?? "",
+            IdentitySigningKeyID = prepared.HasIdentity ? write.Identity.SigningKeyId : known?.IdentitySigningKeyID ?? "",
         };
         CreatePool(write, node.NodePool, index);
         var stored = known is null ? AsNew(node, index, write.Now) : AsKnown(node, known);
@@ -104,6 +107,16 @@ internal static class NodeRegistration
         write.NodePools.PutQuietly(pool);
         write.Events.NodePool(EventType.NodeRegistration, pool);
     }
+}
+
+/// <summary>The part of a registration that does not depend on the state, so that another thread than the writer's can do it.</summary>
+internal sealed class PreparedNode(Node sent)
+{
+    public UuidKey Key { get; } = UuidKey.Of(sent.ID);
+
+    public Node Node { get; } = NodeCanonical.Registered(sent);
+
+    public bool HasIdentity { get; } = NodeIdentity.HasIdentity(sent);
 }
 
 /// <summary>
