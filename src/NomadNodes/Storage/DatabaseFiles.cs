@@ -141,6 +141,15 @@ internal sealed class FileWatch : IDisposable
         return null;
     }
 
+    /// <summary>Syncs the files. They are open only for reading, which is enough on Linux.</summary>
+    public void Sync()
+    {
+        foreach (var (handle, _, _) in _files)
+        {
+            RandomAccess.FlushToDisk(handle);
+        }
+    }
+
     public void Dispose()
     {
         foreach (var (handle, _, _) in _files)

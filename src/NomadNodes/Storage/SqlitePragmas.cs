@@ -14,6 +14,10 @@ internal static class SqlitePragmas
     // The state is in memory, so reads do not use the cache. Writes are about as fast as with the default of 2 MB.
     private const int CacheKilobytes = 512;
 
+    // If a page changes again after a transaction has written it to the log, SQLite rewrites the checksums of all later ones. Keeping 4 MB
+    // of changed pages avoids that for some thousand rows. For SQLite, a multiple of 256 would mean no limit.
+    private const int PagesBeforeSpilling = 1000;
+
     /// <summary>
     /// Opens a separate connection without pooling. If the database is locked, SQLite itself waits, which is faster than the loop of the
     /// driver.
@@ -52,7 +56,9 @@ internal static class SqlitePragmas
             throw StorageFailures.ReadOnly(file, "it is read-only");
         }
 
-        connection.Run($"PRAGMA page_size = {PageSize}; PRAGMA cache_size = -{CacheKilobytes}; PRAGMA wal_autocheckpoint = 0;");
+        connection.Run(
+            $"PRAGMA page_size = {PageSize}; PRAGMA cache_size = -{CacheKilobytes}; PRAGMA cache_spill = {PagesBeforeSpilling}; "
+            + "PRAGMA wal_autocheckpoint = 0;");
         var mode = connection.Read("PRAGMA journal_mode = WAL");
         if (mode != "wal")
         {

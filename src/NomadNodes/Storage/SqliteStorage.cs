@@ -20,6 +20,7 @@ internal sealed class SqliteStorage : IStateStorage
     private readonly FileWatch _logWatch;
     private readonly LogMark _mark;
     private readonly Action<SqliteTransaction> _commit;
+    private readonly Action? _syncLog;
     private StorageException? _unknown;
     private bool _isSound;
 
@@ -36,6 +37,7 @@ internal sealed class SqliteStorage : IStateStorage
             Connection = Own(SqlitePragmas.Connect(_file, options.Synchronous));
             PrepareFile();
             _logWatch = Own(new FileWatch(WriteAheadLog.Of(_file)));
+            _syncLog = options.Synchronous is Durability.Full && OperatingSystem.IsLinux() ? _logWatch.Sync : null;
             _writer = Own(new BatchWriter(Connection));
             _checkpointer = Own(new Checkpointer(SqlitePragmas.Connect(_file, options.Synchronous), options.CheckpointBytes, log));
             _mark = new LogMark(Connection);
@@ -104,7 +106,7 @@ internal sealed class SqliteStorage : IStateStorage
             _isSound = true;
             _checkpointer.CompleteMove();
             using var transaction = Connection.BeginTransaction();
-            var logBytes = _writer.Write(batch);
+            var logBytes = _writer.Write(_syncLog is null ? batch : batch with { Rows = EarlySync.During(batch.Rows, _syncLog) });
             Commit(transaction);
             _checkpointer.Added(logBytes);
         }

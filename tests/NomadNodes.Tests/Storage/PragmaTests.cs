@@ -13,6 +13,7 @@ public sealed class PragmaTests : IDisposable
     [InlineData("wal_autocheckpoint", "0")]
     [InlineData("busy_timeout", "5000")]
     [InlineData("page_size", "4096")]
+    [InlineData("cache_spill", "1000")]
     [InlineData("encoding", "UTF-8")]
     public void Writer_HasThePragma_ByDefault(string pragma, string value)
     {
