@@ -8,10 +8,20 @@ internal sealed class ChangeSet(bool forStorage)
 {
     private const int RowsPerPiece = 16;
 
-    private readonly List<Func<RowChange>> _rows = [];
+    private readonly List<PendingRow> _rows = [];
 
-    /// <summary>Gets the rows. They are serialized in pieces, so that the documents of a large batch are never all in memory.</summary>
-    public IEnumerable<RowChange> Rows => ReadAhead.Of(_rows, RowsPerPiece);
+    /// <summary>
+    /// Gets the rows in the order of their keys, so that SQLite changes each page of an index only for a short time. They are serialized in
+    /// pieces, so that the documents of a large batch are never all in memory.
+    /// </summary>
+    public IEnumerable<RowChange> Rows
+    {
+        get
+        {
+            _rows.Sort(static (a, b) => a.Table == b.Table ? string.CompareOrdinal(a.Key, b.Key) : (int)a.Table - (int)b.Table);
+            return ReadAhead.Of(_rows.ConvertAll(static row => row.Serialize), RowsPerPiece);
+        }
+    }
 
     public List<TableIndex> TableIndexes { get; } = [];
 
@@ -25,12 +35,13 @@ internal sealed class ChangeSet(bool forStorage)
         where TKey : struct, IComparable<TKey>
         where T : class
     {
+        var text = schema.KeyText(key);
         if (forStorage)
         {
-            _rows.Add(() => row is null ? schema.ToRemoval(key) : schema.ToRowChange(row.Record));
+            _rows.Add(new(schema.Table, text, () => row is null ? schema.ToRemoval(key) : schema.ToRowChange(row.Record)));
         }
 
-        Watched.Add(new StateChange(schema.Table, schema.KeyText(key)));
+        Watched.Add(new StateChange(schema.Table, text));
     }
 
     /// <summary>Notifies the watches on a member of the row, for its old and its new value.</summary>
@@ -49,4 +60,6 @@ internal sealed class ChangeSet(bool forStorage)
             Watched.Add(new StateChange(table, now, member.Space));
         }
     }
+
+    private sealed record PendingRow(StateTable Table, string Key, Func<RowChange> Serialize);
 }

@@ -30,6 +30,18 @@ public sealed class SchedulingTablesTests : IDisposable
     }
 
     [Fact]
+    public void Rows_AreSaved_InTheOrderOfTheirKeys()
+    {
+        var write = Begin(FreshState.Create(ClusterIdentity.Create(Guid.NewGuid)));
+
+        Array.ForEach([0xB, 2, 0x10, 1], number => write.Put(number));
+
+        Assert.Equal(
+            Array.ConvertAll([1, 2, 0xB, 0x10], number => StateWrites.Key(number).ToHex()),
+            write.CollectChanges(forStorage: true).Rows.Select(row => row.Key));
+    }
+
+    [Fact]
     public async Task Records_AreTheSame_IfTheyAreLoadedAgain()
     {
         Snapshot before;
