@@ -6,8 +6,12 @@ namespace NomadNodes.Hosting;
 internal sealed class EarlyRequests
 {
     private readonly TaskCompletionSource<RequestDelegate> _handler = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _responded = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public Task RespondAsync(HttpContext context) => _handler.Task.IsCompleted ? _handler.Task.Result(context) : WaitAsync(context);
+    /// <summary>Gets a task that completes when the first request was handled.</summary>
+    public Task FirstResponse => _responded.Task;
+
+    public Task RespondAsync(HttpContext context) => _responded.Task.IsCompleted ? _handler.Task.Result(context) : WaitAsync(context);
 
     /// <summary>Passes the waiting requests and all later ones to a handler.</summary>
     public void Release(RequestDelegate handler) => _handler.SetResult(handler);
@@ -19,5 +23,9 @@ internal sealed class EarlyRequests
         return Task.CompletedTask;
     });
 
-    private async Task WaitAsync(HttpContext context) => await (await _handler.Task)(context);
+    private async Task WaitAsync(HttpContext context)
+    {
+        await (await _handler.Task)(context);
+        _responded.TrySetResult();
+    }
 }

@@ -20,6 +20,9 @@ internal static class FirstJob
         (HttpMethods.Post, "/v1/job/j/scale", """{"Count": 1, "Target": {"Group": "g"}}"""),
     ];
 
+    /// <summary>Gets how long the job waits for the first response of the server.</summary>
+    internal static TimeSpan LongestDelay => TimeSpan.FromMilliseconds(100);
+
     /// <param name="services">The services of the server.</param>
     /// <param name="settings">The settings of the server.</param>
     /// <param name="clusters">Creates the temporary cluster.</param>

@@ -58,6 +58,8 @@ public sealed class ServerApp : IAsyncDisposable
     /// <summary>Gets whether browsers find a dashboard.</summary>
     internal bool HasDashboard { get; private init; }
 
+    private Task FirstResponse { get; init; } = Task.CompletedTask;
+
     /// <summary>Creates a logger that writes to the log of the server.</summary>
     /// <param name="category">The log category.</param>
     public ILogger CreateLog(string category) => Services.Log.Factory.CreateLogger(category);
@@ -76,10 +78,18 @@ public sealed class ServerApp : IAsyncDisposable
     /// Compiles what the first job needs, in the background. Programs call this after the start. It would be too much for tests, which
     /// start many servers in one process.
     /// </summary>
-    internal void WarmUp() => _warmUp = Task.Run(RunFirstJobAsync);
+    internal void WarmUp() => _warmUp = RunFirstJobAsync(TimeProvider.System);
 
-    /// <summary>Returns the number of allocations that the job got on a temporary cluster.</summary>
-    internal Task<int> RunFirstJobAsync() => FirstJob.RunAsync(Services, Settings, _clusters, _stopping.Token);
+    /// <summary>
+    /// Runs a job on a temporary cluster, and returns the number of its allocations. The job begins when the first request was handled, so
+    /// that it does not take a core from that one, or after <see cref="FirstJob.LongestDelay"/>.
+    /// </summary>
+    internal async Task<int> RunFirstJobAsync(TimeProvider time)
+    {
+        await FirstResponse.WaitAsync(FirstJob.LongestDelay, time, _stopping.Token)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
+        return _stopping.IsCancellationRequested ? 0 : await FirstJob.RunAsync(Services, Settings, _clusters, _stopping.Token);
+    }
 
     internal ServerServices Services { get; }
 
@@ -172,6 +182,7 @@ public sealed class ServerApp : IAsyncDisposable
             var server = new ServerApp(await listening, cluster, clusters, pipeline, services, settings)
             {
                 HasDashboard = dashboard is not null && settings.Control.Access is not ControlAccess.Off,
+                FirstResponse = early.FirstResponse,
             };
             clusters.SetAddress(server.Address);
             await cluster.OnListeningAsync(server.Address);

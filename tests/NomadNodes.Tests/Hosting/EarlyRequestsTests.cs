@@ -23,6 +23,21 @@ public sealed class EarlyRequestsTests
         Assert.Null(error.StatusCode);
     }
 
+    [Fact]
+    public async Task FirstResponse_Completes_WhenARequestWasHandled()
+    {
+        var early = new EarlyRequests();
+        var handled = new TaskCompletionSource();
+        early.Release(_ => handled.Task);
+
+        var response = early.RespondAsync(new DefaultHttpContext());
+        Assert.False(early.FirstResponse.IsCompleted);
+        handled.SetResult();
+        await response;
+
+        Assert.True(early.FirstResponse.IsCompleted);
+    }
+
     private static async Task<string> SendEarlyAsync(Action<EarlyRequests> endStart)
     {
         var early = new EarlyRequests();
