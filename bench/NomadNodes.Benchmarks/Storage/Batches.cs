@@ -20,7 +20,7 @@ internal static class Batches
         return new StorageBatch(index, changes, [new TableIndex(StateTables.Nodes, index)], new Dictionary<string, string>());
     }
 
-    private static string Key(int number)
+    internal static string Key(int number)
     {
         var bytes = new byte[16];
         new Random(number).NextBytes(bytes);

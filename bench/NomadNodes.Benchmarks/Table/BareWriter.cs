@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using Microsoft.Extensions.Logging.Abstractions;
 using NomadNodes.Benchmarks.Storage;
 using NomadNodes.Storage;
@@ -14,6 +15,9 @@ internal sealed class BareWriter : IDisposable
     // A generated node with ten events.
     private const int NodeBytes = 5700;
 
+    // The average of generated nodes after their registration.
+    private const int NewNodeBytes = 4400;
+
     private readonly BlockingCollection<(string Key, TaskCompletionSource Saved)> _waiting = [];
     private readonly byte[][] _documents = [Batches.Document(0, NodeBytes), Batches.Document(1, NodeBytes)];
     private readonly Dictionary<string, int> _versions = [];
@@ -25,6 +29,20 @@ internal sealed class BareWriter : IDisposable
         _storage = SqliteStorage.Open(new SqliteStorageOptions(directory), NullLogger.Instance);
         _thread = new Thread(Run);
         _thread.Start();
+    }
+
+    /// <summary>Saves finished documents of new nodes in a new directory, in one transaction.</summary>
+    internal static double SecondsToSave(string directory, int nodes)
+    {
+        using var storage = SqliteStorage.Open(new SqliteStorageOptions(directory), NullLogger.Instance);
+        // The first write of a server also marks the database.
+        storage.Save(new StorageBatch(1, [], [], new Dictionary<string, string>()));
+        var document = Batches.Document(0, NewNodeBytes);
+        var keys = Enumerable.Range(0, nodes).Select(Batches.Key).Order(StringComparer.Ordinal);
+        RowChange[] rows = [.. keys.Select(key => new RowChange(StateTables.Nodes, key, 2, 2, document))];
+        var start = Stopwatch.GetTimestamp();
+        storage.Save(new StorageBatch(2, rows, [new TableIndex(StateTables.Nodes, 2)], new Dictionary<string, string>()));
+        return Stopwatch.GetElapsedTime(start).TotalSeconds;
     }
 
     internal Task SaveAsync(string key)

@@ -10,6 +10,8 @@ internal static class WriteMeasurements
     {
         using var scratch = new ScratchDirectory();
         await using var ours = await ServerProcess.StartOursAsync(options, $"--Data:Directory={scratch.Path}", "--Seed=empty");
+        // This changes nothing. It keeps the start of the HTTP client and its serializer out of the first measurement.
+        await ours.ScaleAsync(0);
         var registrations = new List<double>();
         for (var i = 0; i < (options.IsShort ? 1 : 5); i++)
         {
@@ -20,10 +22,15 @@ internal static class WriteMeasurements
             await ours.ScaleAsync(0);
         }
 
+        await ours.WaitUntilIdleAsync();
+        var saving = SpeedTable.Median(
+            Enumerable.Range(0, registrations.Count).Select(i => BareWriter.SecondsToSave($"{scratch.Path}/fleet-{i}", options.Nodes)));
         SpeedTable.Print(
             SpeedTable.Describe($"register {options.Nodes:N0} nodes, first and later"),
             SpeedTable.Describe(
-                $"{registrations[0]:0.00} s, {SpeedTable.Median(registrations.Skip(1).DefaultIfEmpty(registrations[0])):0.00} s"));
+                $"{registrations[0]:0.00} s, {SpeedTable.Median(registrations.Skip(1).DefaultIfEmpty(registrations[0])):0.00} s"),
+            SpeedTable.Describe($"{saving:0.00} s"),
+            SpeedTable.Describe($"{registrations[0] / saving:0.0} times at first"));
         await ours.ScaleAsync(options.Nodes);
         var ids = await ours.ListNodeIdsAsync();
         await using var inMemory = await ServerProcess.StartOursAsync(options, "--Data:Directory=", "--Seed=empty");
