@@ -34,6 +34,7 @@ internal static class ClockControl
             return;
         }
 
+        await store.WaitForWritesAsync();
         await RespondAsync(
             context, store, driver, await driver.ChangeAsync(request.ParsedMode, request.Scale, request.ParsedNow, context.RequestAborted));
     }
@@ -45,6 +46,7 @@ internal static class ClockControl
             return;
         }
 
+        await store.WaitForWritesAsync();
         // Without a limit, and with nothing due, the clock stays where it is.
         var by = request.By is not null ? request.ParsedBy
             : driver.Clock.NextDue is { } next ? next - driver.Clock.GetUtcNow() : TimeSpan.Zero;

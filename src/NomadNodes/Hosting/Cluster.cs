@@ -118,8 +118,7 @@ internal sealed class Cluster : IAsyncDisposable
 
         try
         {
-            // Passes the writer's queue first: a request may have queued a write without waiting for it.
-            await Store.WriteAsync(static _ => 0);
+            await Store.WaitForWritesAsync();
             await _simulation.SettleAsync(cancellation);
         }
         catch (Exception error) when (error is not OutOfMemoryException)

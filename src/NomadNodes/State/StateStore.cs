@@ -93,6 +93,9 @@ internal sealed class StateStore : IDisposable
         return pending.Completion;
     }
 
+    /// <summary>Waits for the writes that are already queued. Some requests, such as that for a garbage collection, do not.</summary>
+    public Task WaitForWritesAsync() => WriteAsync(static _ => 0);
+
     /// <summary>Replaces the whole state. All blocking queries run again, and all event streams end.</summary>
     /// <exception cref="StorageException">The new state could not be saved, and nothing has changed.</exception>
     public Task<Snapshot> ReplaceAsync(

@@ -1,6 +1,8 @@
 using System.Net;
 using System.Text.Json;
 using NomadNodes.Settings;
+using NomadNodes.Tests.State;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -26,6 +28,34 @@ public sealed class ClockTests : IAsyncLifetime
             start,
             (await _server.TellAsync("GET", "/_emulator")).GetProperty("Clock").GetRawText(),
             StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("POST", "/_emulator/clock/advance", """{"By": "0s"}""")]
+    [InlineData("PUT", "/_emulator/clock", """{"Scale": 1}""")]
+    public async Task Change_ComesAfterWrites_ThatNoRequestWaitsFor(string method, string path, string body)
+    {
+        // With a manual clock, every request waits for them.
+        var server = await ControlServer.StartAsync(settings => settings);
+        using var writer = new ManualResetEventSlim();
+        try
+        {
+            var write = server.App.Cluster.Store.WriteAsync(transaction => writer.Wait(Soon.TooLong) ? transaction.Put(1) : 0);
+            var change = server.TellAsync(method, path, body);
+            // The change has time to overtake the write.
+            for (var i = 0; i < 50 && !change.IsCompleted; i++)
+            {
+                await server.TellAsync("GET", "/_emulator/clock");
+            }
+
+            writer.Set();
+
+            Assert.Equal(await write, (await change).GetProperty("Index").GetUInt64());
+        }
+        finally
+        {
+            await server.DisposeAsync();
+        }
     }
 
     [Fact]
