@@ -66,7 +66,7 @@ internal static class TimestampText
         return 6;
     }
 
-    // DateTime.TryParseExact interprets its format for each text, which shows when a large state is loaded.
+    // DateTime.TryParseExact would interpret its format again for each time in a stored state.
     private static bool TryDateTime(ReadOnlySpan<char> text, out DateTime local)
     {
         local = default;

@@ -110,7 +110,7 @@ internal readonly record struct UuidKey(ulong High, ulong Low) : IComparable<Uui
     /// <summary>Gets 32 lower-case digits without hyphens, which watches and storage use.</summary>
     internal string ToHex()
     {
-        // This runs for each row that is loaded or saved, and a format string takes several times as long.
+        // Without a format string, because this runs for each row that is loaded or saved.
         Span<char> digits = stackalloc char[2 * ByteCount];
         for (var i = 0; i < ByteCount; i++)
         {

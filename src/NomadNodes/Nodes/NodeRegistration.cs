@@ -109,7 +109,7 @@ internal static class NodeRegistration
     }
 }
 
-/// <summary>The part of a registration that does not depend on the state, so that another thread than the writer's can do it.</summary>
+/// <summary>The part of a registration that does not depend on the state. Any thread can create it.</summary>
 internal sealed class PreparedNode(Node sent)
 {
     public UuidKey Key { get; } = UuidKey.Of(sent.ID);

@@ -93,7 +93,7 @@ internal sealed class StateStore : IDisposable
         return pending.Completion;
     }
 
-    /// <summary>Waits for the writes that are already queued. Some requests, such as that for a garbage collection, do not.</summary>
+    /// <summary>Waits for all queued writes. A request, such as one for a garbage collection, can end before its write.</summary>
     public Task WaitForWritesAsync() => WriteAsync(static _ => 0);
 
     /// <summary>Replaces the whole state. All blocking queries run again, and all event streams end.</summary>

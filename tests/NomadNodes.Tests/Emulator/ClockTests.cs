@@ -35,7 +35,7 @@ public sealed class ClockTests : IAsyncLifetime
     [InlineData("PUT", "/_emulator/clock", """{"Scale": 1}""")]
     public async Task Change_ComesAfterWrites_ThatNoRequestWaitsFor(string method, string path, string body)
     {
-        // With a manual clock, every request waits for them.
+        // The clock must run. With a manual one, each response to a write waits for the queue anyway.
         var server = await ControlServer.StartAsync(settings => settings);
         using var writer = new ManualResetEventSlim();
         try

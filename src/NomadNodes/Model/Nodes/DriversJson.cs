@@ -1,7 +1,7 @@
 namespace NomadNodes.Model;
 
 /// <summary>
-/// Writes the drivers of a node, which are more than half of its list element. Many nodes have the same immutable map, so the JSON of a
+/// Writes the drivers of a node, which are a large part of its list element. Many nodes have the same immutable map, so the JSON of a
 /// map that comes twice in a row is kept.
 /// </summary>
 internal static class DriversJson
