@@ -13,27 +13,27 @@ internal sealed class EmulatorDriver(RawClient client, CancellationToken stop)
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
     private static readonly Dictionary<string, string> Headers = new() { ["Content-Type"] = "application/json" };
 
-    public Task ResetAsync(bool acl) => TellAsync(
+    public Task ResetAsync(bool acl) => ControlAsync(
         "POST", "/reset", JsonSerializer.Serialize(new { Seed = "empty", Simulation = "manual", Edition = "community", Acl = acl }));
 
-    public Task RegisterAsync(string node) => TellAsync("PUT", "/nodes", node);
+    public Task RegisterAsync(string node) => ControlAsync("PUT", "/nodes", node);
 
     public Task StatusAsync(string node, string status) =>
-        TellAsync("PUT", $"/node/{node}/status", JsonSerializer.Serialize(new { Status = status }));
+        ControlAsync("PUT", $"/node/{node}/status", JsonSerializer.Serialize(new { Status = status }));
 
-    public Task EventsAsync(string node, string events) => TellAsync("PUT", $"/node/{node}/events", events);
+    public Task EventsAsync(string node, string events) => ControlAsync("PUT", $"/node/{node}/events", events);
 
-    public Task ExpireAsync(string node) => TellAsync("PUT", $"/node/{node}/expire", "{}");
+    public Task ExpireAsync(string node) => ControlAsync("PUT", $"/node/{node}/expire", "{}");
 
-    public Task ClientAsync(string node, string action) => TellAsync("PUT", $"/node/{node}/client", action);
+    public Task ClientAsync(string node, string action) => ControlAsync("PUT", $"/node/{node}/client", action);
 
     public Task AdvanceAsync(TimeSpan time) =>
-        TellAsync(
+        ControlAsync(
             "POST",
             "/clock/advance",
             JsonSerializer.Serialize(new { By = string.Create(CultureInfo.InvariantCulture, $"{time.TotalMilliseconds}ms") }));
 
-    private async Task TellAsync(string method, string path, string document)
+    private async Task ControlAsync(string method, string path, string document)
     {
         var response = await client.SendAsync(new RawRequest(method, Control + path, Headers, document), Patience, stop);
         if (response.Status >= 300)

@@ -35,7 +35,7 @@ public sealed class AclServer : IAsyncLifetime
     public async Task InitializeAsync()
     {
         await StartAsync();
-        await TellAsync("PUT", "/v1/acl/bootstrap", $$"""{"BootstrapSecret": "{{Boss}}"}""");
+        await ControlAsync("PUT", "/v1/acl/bootstrap", $$"""{"BootstrapSecret": "{{Boss}}"}""");
     }
 
     public async Task DisposeAsync()
@@ -70,7 +70,7 @@ public sealed class AclServer : IAsyncLifetime
     }
 
     /// <summary>A call that must succeed.</summary>
-    internal async Task<JsonElement> TellAsync(string method, string path, string? body = null, string? token = Boss)
+    internal async Task<JsonElement> ControlAsync(string method, string path, string? body = null, string? token = Boss)
     {
         var (status, text) = await SendAsync(method, path, body, token);
         Assert.True(status == HttpStatusCode.OK, $"{method} {path}: {status} {text}");
@@ -80,13 +80,13 @@ public sealed class AclServer : IAsyncLifetime
     /// <summary>The secret of a new token with one policy of these rules.</summary>
     internal async Task<string> AllowAsync(string rules, string name = "p")
     {
-        await TellAsync("PUT", "/v1/acl/policy/" + name, JsonSerializer.Serialize(new { Name = name, Rules = rules }));
-        var token = await TellAsync("PUT", "/v1/acl/token", $$"""{"Type": "client", "Policies": ["{{name}}"]}""");
+        await ControlAsync("PUT", "/v1/acl/policy/" + name, JsonSerializer.Serialize(new { Name = name, Rules = rules }));
+        var token = await ControlAsync("PUT", "/v1/acl/token", $$"""{"Type": "client", "Policies": ["{{name}}"]}""");
         return token.GetProperty("SecretID").GetString()!;
     }
 
     internal Task RegisterNodeAsync(string id = NodeId, string secret = NodeSecret, string pool = "default") =>
-        TellAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{id}}", "SecretID": "{{secret}}", "Name": "web", "NodePool": "{{pool}}"}""");
+        ControlAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{id}}", "SecretID": "{{secret}}", "Name": "web", "NodePool": "{{pool}}"}""");
 
     private async Task StartAsync()
     {

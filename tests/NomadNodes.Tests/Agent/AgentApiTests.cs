@@ -14,7 +14,7 @@ public sealed class AgentApiTests
     {
         await using var own = await DedicatedServer.StartAsync(Named);
 
-        var response = await own.Server.TellAsync("GET", "/v1/agent/schedulers");
+        var response = await own.Server.ControlAsync("GET", "/v1/agent/schedulers");
 
         Assert.Equal(["schedulers", "server_id"], Names(response));
         Assert.Equal("server-1.global", response.GetProperty("server_id").GetString());
@@ -25,7 +25,7 @@ public sealed class AgentApiTests
             worker.GetProperty("enabled_schedulers").EnumerateArray().Select(one => one.GetString()));
         Assert.True(Guid.TryParse(worker.GetProperty("id").GetString(), out _));
         Assert.Equal(response.GetRawText(), (await own.Server.SendAsync("GET", "/v1/agent/schedulers")).Text);
-        Assert.Equal(1, (await own.Server.TellAsync("GET", "/v1/agent/schedulers/config")).GetProperty("num_schedulers").GetInt32());
+        Assert.Equal(1, (await own.Server.ControlAsync("GET", "/v1/agent/schedulers/config")).GetProperty("num_schedulers").GetInt32());
     }
 
     [Theory]
@@ -95,7 +95,7 @@ public sealed class AgentApiTests
         await server.InitializeAsync();
         var token = await server.AllowAsync("agent { policy = \"read\" }");
 
-        var response = await server.TellAsync("GET", "/v1/agent/host", token: token);
+        var response = await server.ControlAsync("GET", "/v1/agent/host", token: token);
 
         Assert.Equal(server.App.ServerId, response.GetProperty("AgentID").GetString());
         Assert.Equal("{}", response.GetProperty("HostData").GetProperty("Environment").GetRawText());

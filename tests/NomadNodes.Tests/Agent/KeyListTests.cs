@@ -7,8 +7,8 @@ public sealed class KeyListTests : ControlTest
     [Fact]
     public async Task List_DescribesTheKeyThatSignsTokens()
     {
-        var key = Assert.Single((await Server.TellAsync("GET", "/v1/operator/keyring/keys")).EnumerateArray());
-        var set = await Server.TellAsync("GET", "/.well-known/jwks.json");
+        var key = Assert.Single((await Server.ControlAsync("GET", "/v1/operator/keyring/keys")).EnumerateArray());
+        var set = await Server.ControlAsync("GET", "/.well-known/jwks.json");
 
         Assert.Equal(("active", "aes256-gcm"), (key.GetProperty("State").GetString(), key.GetProperty("Algorithm").GetString()));
         Assert.Equal(set.GetProperty("keys")[0].GetProperty("kid").GetString(), key.GetProperty("KeyID").GetString());

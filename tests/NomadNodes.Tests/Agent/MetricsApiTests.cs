@@ -78,17 +78,17 @@ public sealed class MetricsApiTests
         await using var own = await StartAsync(
             new TelemetrySettings { PrometheusMetrics = true, PublishNodeMetrics = true, PublishAllocationMetrics = true });
         await PlaceAsync(own.Server);
-        var name = (await own.Server.TellAsync("GET", "/v1/node/" + Node)).GetProperty("Name").GetString();
+        var name = (await own.Server.ControlAsync("GET", "/v1/node/" + Node)).GetProperty("Name").GetString();
         var labels =
             $"host=\"{name}\",datacenter=\"dc1\",node_class=\"none\",node_id=\"{Node}\",node_pool=\"default\",node_scheduling_eligibility=\"eligible\",node_status=\"ready\"";
-        var alloc = (await own.Server.TellAsync("GET", "/v1/allocations"))[0].GetProperty("ID").GetString();
+        var alloc = (await own.Server.ControlAsync("GET", "/v1/allocations"))[0].GetProperty("ID").GetString();
 
         var figures = await ReadAsync(own.Server);
 
         Assert.Equal(200, figures[$"nomad_client_allocated_cpu{{{labels}}}"]);
         Assert.Equal(128, figures[$"nomad_client_allocated_memory{{{labels}}}"]);
         Assert.Equal(2, figures[$"nomad_client_allocations_running{{{labels}}}"]);
-        var stats = await own.Server.TellAsync("GET", "/v1/client/stats?node_id=" + Node);
+        var stats = await own.Server.ControlAsync("GET", "/v1/client/stats?node_id=" + Node);
         Assert.Equal(stats.GetProperty("Memory").GetProperty("Total").GetDouble(), figures[$"nomad_client_host_memory_total{{{labels}}}"]);
         Assert.Equal(
             100,
@@ -99,7 +99,7 @@ public sealed class MetricsApiTests
     public async Task Figures_OfANodeThatIsDown_AreNot()
     {
         await using var own = await StartAsync(new TelemetrySettings { PrometheusMetrics = true, PublishNodeMetrics = true });
-        await own.Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "down"}""");
+        await own.Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "down"}""");
 
         Assert.DoesNotContain((await ReadAsync(own.Server)).Keys, key => key.StartsWith("nomad_client", StringComparison.Ordinal));
     }
@@ -110,7 +110,7 @@ public sealed class MetricsApiTests
         await using var own = await StartAsync();
         await PlaceAsync(own.Server);
 
-        var answer = await own.Server.TellAsync("GET", "/v1/metrics?format=json");
+        var answer = await own.Server.ControlAsync("GET", "/v1/metrics?format=json");
 
         Assert.Equal(
             ["Counters", "Gauges", "Points", "PrecisionGauges", "Samples", "Timestamp"],
@@ -128,11 +128,11 @@ public sealed class MetricsApiTests
     public async Task Evaluations_AreCounted_ByWhatTheyWaitFor()
     {
         await using var own = await StartAsync();
-        await own.Server.TellAsync("PUT", "/v1/jobs", WebJob);
-        await own.Server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
+        await own.Server.ControlAsync("PUT", "/v1/jobs", WebJob);
+        await own.Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
 
         Assert.Equal(1, (await ReadAsync(own.Server))["nomad_nomad_blocked_evals_total_blocked"]);
-        await own.Server.TellAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
+        await own.Server.ControlAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
         Assert.Equal(0, (await ReadAsync(own.Server))["nomad_nomad_blocked_evals_total_blocked"]);
     }
 
@@ -145,12 +145,12 @@ public sealed class MetricsApiTests
 
     private static async Task PlaceAsync(ControlServer server)
     {
-        await server.TellAsync(
+        await server.ControlAsync(
             "PUT",
             "/_emulator/nodes",
             $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
-        await server.TellAsync("PUT", "/v1/jobs", WebJob);
-        await server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
+        await server.ControlAsync("PUT", "/v1/jobs", WebJob);
+        await server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
     }
 
     /// <summary>By name and labels, without the host's.</summary>

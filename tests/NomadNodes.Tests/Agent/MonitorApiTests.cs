@@ -75,7 +75,7 @@ public sealed class MonitorApiTests : IAsyncLifetime
 
         await _server.RestartAsync();
 
-        Assert.Equal("", await reading.WaitAsync(Soon.TooLong));
+        Assert.Equal("", await reading.WaitAsync(Timeouts.Long));
     }
 
     [Theory]
@@ -117,7 +117,7 @@ public sealed class MonitorApiTests : IAsyncLifetime
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/v1/agent/monitor" + query);
         request.Headers.Add("X-Nomad-Token", AclServer.Boss);
-        var response = await _server.Client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead).WaitAsync(Soon.TooLong);
+        var response = await _server.Client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead).WaitAsync(Timeouts.Long);
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         return response;
     }
@@ -130,7 +130,7 @@ public sealed class MonitorApiTests : IAsyncLifetime
         var buffer = new byte[4096];
         while (!text.ToString().Contains(until, StringComparison.Ordinal))
         {
-            var count = await stream.ReadAsync(buffer).AsTask().WaitAsync(Soon.TooLong);
+            var count = await stream.ReadAsync(buffer).AsTask().WaitAsync(Timeouts.Long);
             Assert.NotEqual(0, count);
             text.Append(Encoding.UTF8.GetString(buffer, 0, count));
         }

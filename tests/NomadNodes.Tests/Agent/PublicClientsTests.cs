@@ -53,12 +53,12 @@ public sealed class PublicClientsTests : IAsyncLifetime
     [Fact]
     public async Task SchedulerWorkers_AreReportedAsConfigured()
     {
-        await Server.TellAsync("PUT", "/v1/agent/schedulers/config", """{"num_schedulers": 2, "enabled_schedulers": ["_core", "batch"]}""");
+        await Server.ControlAsync("PUT", "/v1/agent/schedulers/config", """{"num_schedulers": 2, "enabled_schedulers": ["_core", "batch"]}""");
 
-        Assert.Equal(2, (await Server.TellAsync("GET", "/v1/agent/schedulers/config")).GetProperty("num_schedulers").GetInt32());
+        Assert.Equal(2, (await Server.ControlAsync("GET", "/v1/agent/schedulers/config")).GetProperty("num_schedulers").GetInt32());
         Assert.Equal(
             2,
-            (await Server.TellAsync("GET", "/v1/agent/schedulers"))
+            (await Server.ControlAsync("GET", "/v1/agent/schedulers"))
                 .GetProperty("schedulers")
                 .EnumerateArray()
                 .Select(worker => worker.GetProperty("id").GetString())
@@ -71,7 +71,7 @@ public sealed class PublicClientsTests : IAsyncLifetime
     {
         await RegisterAsync(100);
 
-        var sample = (await Server.TellAsync("GET", "/v1/metrics")).GetProperty("Samples")[0];
+        var sample = (await Server.ControlAsync("GET", "/v1/metrics")).GetProperty("Samples")[0];
 
         Assert.Equal("nomad.raft.fsm.apply", sample.GetProperty("Name").GetString());
         Assert.True(sample.GetProperty("Count").GetInt64() > 0);
@@ -97,18 +97,18 @@ public sealed class PublicClientsTests : IAsyncLifetime
     {
         await RegisterAsync(100);
 
-        var eval = (await Server.TellAsync("DELETE", "/v1/job/web" + query)).GetProperty("EvalID").GetString();
+        var eval = (await Server.ControlAsync("DELETE", "/v1/job/web" + query)).GetProperty("EvalID").GetString();
 
-        Assert.Equal(priority, (await Server.TellAsync("GET", "/v1/evaluation/" + eval)).GetProperty("Priority").GetInt32());
+        Assert.Equal(priority, (await Server.ControlAsync("GET", "/v1/evaluation/" + eval)).GetProperty("Priority").GetInt32());
     }
 
-    private async Task RegisterAsync(int cpu, string more = "") => await Server.TellAsync(
+    private async Task RegisterAsync(int cpu, string more = "") => await Server.ControlAsync(
         "PUT",
         "/v1/jobs",
         $$$"""{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Resources": {"CPU": {{{cpu}}}}}]}]}{{{more}}}}""");
 
     private async Task<int> CpuAsync() =>
-        (await Server.TellAsync("GET", "/v1/job/web"))
+        (await Server.ControlAsync("GET", "/v1/job/web"))
             .GetProperty("TaskGroups")[0]
             .GetProperty("Tasks")[0]
             .GetProperty("Resources")

@@ -53,7 +53,7 @@ public sealed class ClusterPortTests : ClusterServer
         using var removed = await client.DeleteAsync(new Uri(address + "/_emulator/clusters/one"));
 
         Assert.Equal("""{"Name":"one"}""", await removed.Content.ReadAsStringAsync());
-        Assert.Equal("""{"Clusters":[]}""", (await Server.TellAsync("GET", "/_emulator/clusters")).GetRawText());
+        Assert.Equal("""{"Clusters":[]}""", (await Server.ControlAsync("GET", "/_emulator/clusters")).GetRawText());
     }
 
     [Fact]
@@ -68,7 +68,7 @@ public sealed class ClusterPortTests : ClusterServer
 
         Assert.StartsWith($"Port: the server cannot listen on {port}: ", Assert.Single(inUse), StringComparison.Ordinal);
         Assert.Equal(["Port: 70000 is not between 0 (any free port) and 65535."], wrong);
-        Assert.Equal("""{"Clusters":[]}""", (await Server.TellAsync("GET", "/_emulator/clusters")).GetRawText());
+        Assert.Equal("""{"Clusters":[]}""", (await Server.ControlAsync("GET", "/_emulator/clusters")).GetRawText());
     }
 
     private async Task<string> StartAsync(string name, int nodes)

@@ -16,9 +16,9 @@ public sealed class ClusterRemovalTests : ClusterServer
         var waiting = AskAsync(A, "GET", "/v1/nodes?index=100&wait=300s");
         using var stream = RawStreamOf(A);
         await Until.HoldsAsync(() => ClusterOf("a")!.Blocking.Runs > 0);
-        await TellAsync(A, "GET", "/_emulator/requests/wait?path=/v1/event/stream&status=200&timeout=60s");
+        await ControlAsync(A, "GET", "/_emulator/requests/wait?path=/v1/event/stream&status=200&timeout=60s");
 
-        await Server.TellAsync("DELETE", "/_emulator/clusters/a");
+        await Server.ControlAsync("DELETE", "/_emulator/clusters/a");
 
         Assert.Equal((HttpStatusCode.OK, "[]"), await waiting);
         Assert.Contains("200", (await stream).StatusLine);
@@ -31,19 +31,19 @@ public sealed class ClusterRemovalTests : ClusterServer
     public async Task Remove_EndsDelaysWaitsForRequestsAndLogs()
     {
         await MakeAsync("a");
-        await TellAsync(A, "PUT", "/_emulator/faults", """{"Path": "/v1/regions", "Delay": "300s"}""");
+        await ControlAsync(A, "PUT", "/_emulator/faults", """{"Path": "/v1/regions", "Delay": "300s"}""");
         var delayed = AskAsync(A, "GET", "/v1/regions");
         var counting = AskAsync(A, "GET", "/_emulator/requests/wait?count=100&timeout=300s");
         var listening = AskAsync(A, "GET", "/v1/agent/monitor?plain=true");
         var cluster = ClusterOf("a")!;
-        await TellAsync(A, "GET", "/_emulator/requests/wait?count=2&timeout=60s");
+        await ControlAsync(A, "GET", "/_emulator/requests/wait?count=2&timeout=60s");
         await Until.HoldsAsync(() => cluster.Traffic.Journal.HasWaiters);
 
-        await Server.TellAsync("DELETE", "/_emulator/clusters/a");
+        await Server.ControlAsync("DELETE", "/_emulator/clusters/a");
 
         // However each of them is answered, or cut off: none goes on.
         await Task.WhenAll(((Task[])[delayed, counting, listening]).Select(task => task.ContinueWith(_ => { }, TaskScheduler.Default)))
-            .WaitAsync(Soon.TooLong);
+            .WaitAsync(Timeouts.Long);
     }
 
     [Fact]
@@ -85,7 +85,7 @@ public sealed class ClusterRemovalTests : ClusterServer
     {
         var server = new NomadNodes.Tests.Emulator.ControlServer();
         await server.InitializeAsync();
-        await server.TellAsync("POST", "/_emulator/clusters/a");
+        await server.ControlAsync("POST", "/_emulator/clusters/a");
         server.Client.DefaultRequestHeaders.Host = A;
         var waiting = server.SendAsync("GET", "/v1/nodes?index=100&wait=300s");
         var cluster = server.App.Clusters.Find("a")!.Cluster;
@@ -106,12 +106,12 @@ public sealed class ClusterRemovalTests : ClusterServer
         await Task.WhenAll(names.Select(async name =>
         {
             await MakeAsync(name);
-            await TellAsync($"{name}.localhost", "PUT", "/_emulator/nodes", $$"""{"Name": "node-of-{{name}}"}""");
+            await ControlAsync($"{name}.localhost", "PUT", "/_emulator/nodes", $$"""{"Name": "node-of-{{name}}"}""");
             Assert.Contains($"node-of-{name}\"", (await AskAsync($"{name}.localhost", "GET", "/v1/nodes")).Text);
-            await Server.TellAsync("DELETE", $"/_emulator/clusters/{name}");
+            await Server.ControlAsync("DELETE", $"/_emulator/clusters/{name}");
         }));
 
-        Assert.Equal("""{"Clusters":[]}""", (await Server.TellAsync("GET", "/_emulator/clusters")).GetRawText());
+        Assert.Equal("""{"Clusters":[]}""", (await Server.ControlAsync("GET", "/_emulator/clusters")).GetRawText());
     }
 
     // By itself, so that nothing of it is left on a stack.
@@ -119,10 +119,10 @@ public sealed class ClusterRemovalTests : ClusterServer
     private async Task<WeakReference> MakeAndRemoveAsync()
     {
         await MakeAsync("a");
-        await TellAsync(A, "PUT", "/_emulator/nodes", """{"Name": "web"}""");
+        await ControlAsync(A, "PUT", "/_emulator/nodes", """{"Name": "web"}""");
         await AskAsync(A, "GET", "/_emulator/state");
         var cluster = new WeakReference(ClusterOf("a"));
-        await Server.TellAsync("DELETE", "/_emulator/clusters/a");
+        await Server.ControlAsync("DELETE", "/_emulator/clusters/a");
         return cluster;
     }
 

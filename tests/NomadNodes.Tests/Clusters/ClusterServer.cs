@@ -14,7 +14,7 @@ public abstract class ClusterServer : IAsyncLifetime
 
     public Task DisposeAsync() => Server.DisposeAsync();
 
-    internal Task<JsonElement> MakeAsync(string name, string? body = null) => Server.TellAsync("POST", $"/_emulator/clusters/{name}", body);
+    internal Task<JsonElement> MakeAsync(string name, string? body = null) => Server.ControlAsync("POST", $"/_emulator/clusters/{name}", body);
 
     /// <param name="host">The Host header with or without a port, or null for the server's address.</param>
     /// <param name="header">The value of X-Emulator-Cluster, or null.</param>
@@ -37,7 +37,7 @@ public abstract class ClusterServer : IAsyncLifetime
         return (response.StatusCode, await response.Content.ReadAsStringAsync());
     }
 
-    internal async Task<JsonElement> TellAsync(string host, string method, string path, string? body = null)
+    internal async Task<JsonElement> ControlAsync(string host, string method, string path, string? body = null)
     {
         var (status, text) = await AskAsync(host, method, path, body);
         Assert.True(status == HttpStatusCode.OK, $"{host} {method} {path}: {status} {text}");

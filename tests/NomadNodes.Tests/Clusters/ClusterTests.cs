@@ -15,7 +15,7 @@ public sealed class ClusterTests : ClusterServer
         Assert.Equal(
             $$"""{"Name":"suite-1","Host":"suite-1.localhost:{{Server.Port}}","Address":"http://suite-1.localhost:{{Server.Port}}"}""",
             made.GetRawText());
-        Assert.Equal($$"""{"Clusters":[{{made.GetRawText()}}]}""", (await Server.TellAsync("GET", "/_emulator/clusters")).GetRawText());
+        Assert.Equal($$"""{"Clusters":[{{made.GetRawText()}}]}""", (await Server.ControlAsync("GET", "/_emulator/clusters")).GetRawText());
     }
 
     [Fact]
@@ -23,8 +23,8 @@ public sealed class ClusterTests : ClusterServer
     {
         await MakeAsync("a");
         await MakeAsync("b");
-        await TellAsync(A, "PUT", "/_emulator/nodes", """{"Name": "only-in-a"}""");
-        await TellAsync(A, "PUT", "/_emulator/snapshots/kept");
+        await ControlAsync(A, "PUT", "/_emulator/nodes", """{"Name": "only-in-a"}""");
+        await ControlAsync(A, "PUT", "/_emulator/snapshots/kept");
 
         Assert.Contains("only-in-a", (await AskAsync(A, "GET", "/v1/nodes")).Text);
         Assert.Equal("[]", (await AskAsync("b.localhost", "GET", "/v1/nodes")).Text);
@@ -42,27 +42,27 @@ public sealed class ClusterTests : ClusterServer
 
         Assert.Equal(
             """{"Count":2,"Unknown":{"GET /v1/nope":1}}""",
-            (await TellAsync(A, "GET", "/_emulator")).GetProperty("Requests").GetRawText());
-        Assert.Equal("""{"Count":0,"Unknown":{}}""", (await Server.TellAsync("GET", "/_emulator")).GetProperty("Requests").GetRawText());
+            (await ControlAsync(A, "GET", "/_emulator")).GetProperty("Requests").GetRawText());
+        Assert.Equal("""{"Count":0,"Unknown":{}}""", (await Server.ControlAsync("GET", "/_emulator")).GetProperty("Requests").GetRawText());
     }
 
     [Fact]
     public async Task FaultsAndJournal_AreOfOneClusterAlone()
     {
         await MakeAsync("a");
-        await TellAsync(A, "PUT", "/_emulator/faults", """{"Status": 503, "Text": "only in a"}""");
+        await ControlAsync(A, "PUT", "/_emulator/faults", """{"Status": 503, "Text": "only in a"}""");
 
         Assert.Equal((HttpStatusCode.ServiceUnavailable, "only in a"), await AskAsync(A, "GET", "/v1/nodes"));
         Assert.Equal((HttpStatusCode.OK, "[]"), await AskAsync(null, "GET", "/v1/nodes"));
         Assert.Equal(
             "/v1/nodes",
-            Assert.Single((await TellAsync(A, "GET", "/_emulator/requests")).GetProperty("Requests").EnumerateArray())
+            Assert.Single((await ControlAsync(A, "GET", "/_emulator/requests")).GetProperty("Requests").EnumerateArray())
                 .GetProperty("Path")
                 .GetString());
         Assert.Equal("""{"Faults":[]}""", (await AskAsync(null, "GET", "/_emulator/faults")).Text);
         Assert.Equal(
             200,
-            Assert.Single((await Server.TellAsync("GET", "/_emulator/requests")).GetProperty("Requests").EnumerateArray())
+            Assert.Single((await Server.ControlAsync("GET", "/_emulator/requests")).GetProperty("Requests").EnumerateArray())
                 .GetProperty("Status")
                 .GetInt32());
     }
@@ -78,7 +78,7 @@ public sealed class ClusterTests : ClusterServer
     {
         await MakeAsync("a");
         await MakeAsync("b");
-        await TellAsync(A, "PUT", "/_emulator/nodes", """{"Name": "only-in-a"}""");
+        await ControlAsync(A, "PUT", "/_emulator/nodes", """{"Name": "only-in-a"}""");
 
         Assert.Contains("only-in-a", (await AskAsync(host, "GET", "/v1/nodes", header: header)).Text);
     }
@@ -134,7 +134,7 @@ public sealed class ClusterTests : ClusterServer
             "a",
             """{"Seed": "demo", "Simulation": "manual", "Edition": "community", "Acl": true, "Clock": {"Mode": "manual", "Scale": 2, "Now": "2030-05-01T00:00:00Z"}}""");
 
-        var status = await TellAsync(A, "GET", "/_emulator");
+        var status = await ControlAsync(A, "GET", "/_emulator");
 
         Assert.Equal(
             ("manual", "community", true),
@@ -151,10 +151,10 @@ public sealed class ClusterTests : ClusterServer
     [Fact]
     public async Task Make_IsAsTheServerWasStarted_IfTheBodySaysNothing()
     {
-        await Server.TellAsync("POST", "/_emulator/reset", """{"Edition": "community", "Seed": "demo"}""");
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Edition": "community", "Seed": "demo"}""");
         await MakeAsync("a");
 
-        var status = await TellAsync(A, "GET", "/_emulator");
+        var status = await ControlAsync(A, "GET", "/_emulator");
 
         Assert.Equal("enterprise", status.GetProperty("Edition").GetString());
         Assert.Equal(0, status.GetProperty("Counts").GetProperty("Nodes").GetInt32());
@@ -165,12 +165,12 @@ public sealed class ClusterTests : ClusterServer
     {
         await Server.RegisterAsync();
         await MakeAsync("a", """{"Seed": "demo"}""");
-        var demo = (await TellAsync(A, "GET", "/v1/nodes")).GetArrayLength();
-        await TellAsync(A, "PUT", "/_emulator/nodes", """{"Name": "one-more"}""");
+        var demo = (await ControlAsync(A, "GET", "/v1/nodes")).GetArrayLength();
+        await ControlAsync(A, "PUT", "/_emulator/nodes", """{"Name": "one-more"}""");
 
-        await TellAsync(A, "POST", "/_emulator/reset");
+        await ControlAsync(A, "POST", "/_emulator/reset");
 
-        Assert.Equal(demo, (await TellAsync(A, "GET", "/v1/nodes")).GetArrayLength());
+        Assert.Equal(demo, (await ControlAsync(A, "GET", "/v1/nodes")).GetArrayLength());
         Assert.Equal(1, Server.App.NodeCount);
     }
 
@@ -188,11 +188,11 @@ public sealed class ClusterTests : ClusterServer
     public async Task Make_IsRefused_IfThereAreTooMany()
     {
         var server = await ControlServer.StartAsync(settings => settings with { Control = new() { MaxClusters = 1 } });
-        await server.TellAsync("POST", "/_emulator/clusters/a");
+        await server.ControlAsync("POST", "/_emulator/clusters/a");
         var errors = await server.FaultsAsync(HttpStatusCode.Conflict, "POST", "/_emulator/clusters/b");
-        await server.TellAsync("DELETE", "/_emulator/clusters/a");
+        await server.ControlAsync("DELETE", "/_emulator/clusters/a");
 
-        await server.TellAsync("POST", "/_emulator/clusters/b");
+        await server.ControlAsync("POST", "/_emulator/clusters/b");
 
         Assert.Equal(
             [
@@ -225,7 +225,7 @@ public sealed class ClusterTests : ClusterServer
     public async Task Make_IsRefused_IfItDoesNotFit(string name, string? body, string error)
     {
         Assert.Equal([error], await Server.FaultsAsync(HttpStatusCode.BadRequest, "POST", $"/_emulator/clusters/{name}", body));
-        Assert.Equal("""{"Clusters":[]}""", (await Server.TellAsync("GET", "/_emulator/clusters")).GetRawText());
+        Assert.Equal("""{"Clusters":[]}""", (await Server.ControlAsync("GET", "/_emulator/clusters")).GetRawText());
     }
 
     [Fact]
@@ -233,7 +233,7 @@ public sealed class ClusterTests : ClusterServer
     {
         var server = await ControlServer.StartAsync(settings => settings with { Control = new() { Token = "s3cret" } });
         server.Client.DefaultRequestHeaders.Add("X-Emulator-Token", "s3cret");
-        await server.TellAsync("POST", "/_emulator/clusters/a");
+        await server.ControlAsync("POST", "/_emulator/clusters/a");
         server.Client.DefaultRequestHeaders.Remove("X-Emulator-Token");
         server.Client.DefaultRequestHeaders.Host = "a.localhost";
 
@@ -266,5 +266,5 @@ public sealed class ClusterTests : ClusterServer
     }
 
     private async Task<string> IdentityAsync(string host) =>
-        (await TellAsync(host, "GET", "/_emulator/state")).GetProperty("Identity").GetRawText();
+        (await ControlAsync(host, "GET", "/_emulator/state")).GetProperty("Identity").GetRawText();
 }

@@ -36,6 +36,6 @@ public sealed class BodyLimitTests : IAsyncLifetime
     {
         var body = "{}".PadRight(1000);
 
-        Assert.Equal(8, (await _server.TellAsync("PUT", "/_emulator/nodes", body)).GetProperty("Index").GetInt32());
+        Assert.Equal(8, (await _server.ControlAsync("PUT", "/_emulator/nodes", body)).GetProperty("Index").GetInt32());
     }
 }

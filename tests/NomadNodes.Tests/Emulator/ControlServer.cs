@@ -75,7 +75,7 @@ public sealed class ControlServer : IAsyncLifetime
     }
 
     /// <summary>A call that must succeed.</summary>
-    internal async Task<JsonElement> TellAsync(string method, string path, string? body = null)
+    internal async Task<JsonElement> ControlAsync(string method, string path, string? body = null)
     {
         var (status, text) = await SendAsync(method, path, body);
         Assert.True(status == HttpStatusCode.OK, $"{method} {path}: {status} {text}");
@@ -93,9 +93,9 @@ public sealed class ControlServer : IAsyncLifetime
     }
 
     internal Task<JsonElement> RegisterAsync(string id = NodeId, string more = "") =>
-        TellAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{id}}", "SecretID": "{{id}}", "Name": "web"{{more}}}""");
+        ControlAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{id}}", "SecretID": "{{id}}", "Name": "web"{{more}}}""");
 
-    internal Task<JsonElement> ReadNodeAsync(string id = NodeId) => TellAsync("GET", $"/v1/node/{id}");
+    internal Task<JsonElement> ReadNodeAsync(string id = NodeId) => ControlAsync("GET", $"/v1/node/{id}");
 
     private static HttpClient ClientOf(Uri address) => new() { BaseAddress = address };
 }

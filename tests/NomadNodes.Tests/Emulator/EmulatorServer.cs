@@ -21,7 +21,7 @@ internal sealed class EmulatorServer : IAsyncDisposable
     public Task<(HttpStatusCode Status, string Text)> SendAsync(string method, string path, string? body = null) =>
         _server.SendAsync(method, path, body);
 
-    public Task<JsonElement> TellAsync(string method, string path, string? body = null) => _server.TellAsync(method, path, body);
+    public Task<JsonElement> ControlAsync(string method, string path, string? body = null) => _server.ControlAsync(method, path, body);
 
     public Task<string[]> FaultsAsync(HttpStatusCode expected, string method, string path, string? body = null) =>
         _server.FaultsAsync(expected, method, path, body);

@@ -17,20 +17,20 @@ public sealed class ExpireTests : IAsyncLifetime
     [Fact]
     public async Task Response_ComesAfterTheAllocationsAreLost()
     {
-        await _server.TellAsync("POST", "/_emulator/nodes/scale", $$"""{"Count": {{Nodes}}}""");
-        await _server.TellAsync(
+        await _server.ControlAsync("POST", "/_emulator/nodes/scale", $$"""{"Count": {{Nodes}}}""");
+        await _server.ControlAsync(
             "PUT",
             "/v1/jobs",
             """{"Job": {"ID": "web", "Type": "system", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "i"}}]}]}}""");
-        await _server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
-        var placed = (await _server.TellAsync("GET", "/v1/job/web/allocations")).EnumerateArray().ToList();
+        await _server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
+        var placed = (await _server.ControlAsync("GET", "/v1/job/web/allocations")).EnumerateArray().ToList();
         Assert.Equal(Nodes, placed.Count);
 
         foreach (var allocation in placed)
         {
-            await _server.TellAsync("PUT", $"/_emulator/node/{Text(allocation, "NodeID")}/expire");
+            await _server.ControlAsync("PUT", $"/_emulator/node/{Text(allocation, "NodeID")}/expire");
 
-            Assert.Equal("lost", Text(await _server.TellAsync("GET", $"/v1/allocation/{Text(allocation, "ID")}"), "ClientStatus"));
+            Assert.Equal("lost", Text(await _server.ControlAsync("GET", $"/v1/allocation/{Text(allocation, "ID")}"), "ClientStatus"));
         }
     }
 

@@ -20,12 +20,12 @@ public sealed class ExtremeNodeTests : ControlTest
     [MemberData(nameof(Nodes))]
     public async Task Node_CanBeReadInEveryForm(string body)
     {
-        var made = await Server.TellAsync("PUT", "/_emulator/nodes", body);
+        var made = await Server.ControlAsync("PUT", "/_emulator/nodes", body);
         var id = made.GetProperty("Nodes")[0].GetProperty("ID").GetString()!;
 
         Assert.Equal(8, made.GetProperty("Index").GetInt32());
         Assert.Equal(id, (await Server.ReadNodeAsync(id)).GetProperty("ID").GetString());
-        Assert.Equal(1, (await Server.TellAsync("GET", "/v1/nodes?resources=true&os=true&pretty")).GetArrayLength());
-        Assert.Equal(1, (await Server.TellAsync("GET", "/_emulator/state")).GetProperty("Nodes").GetArrayLength());
+        Assert.Equal(1, (await Server.ControlAsync("GET", "/v1/nodes?resources=true&os=true&pretty")).GetArrayLength());
+        Assert.Equal(1, (await Server.ControlAsync("GET", "/_emulator/state")).GetProperty("Nodes").GetArrayLength());
     }
 }

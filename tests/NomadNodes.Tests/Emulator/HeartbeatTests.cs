@@ -34,7 +34,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     [InlineData("disconnected")]
     public async Task Node_StaysAsItWasToldToBe_IfItBeats(string status)
     {
-        await _server.TellAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/status", $$"""{"Status": "{{status}}"}""");
+        await _server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/status", $$"""{"Status": "{{status}}"}""");
 
         await AdvanceAsync("23h");
 
@@ -70,7 +70,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
         Assert.Equal(("ready", 3), await NodeAsync());
         var node = await _server.ReadNodeAsync();
         Assert.Equal("Node reregistered by heartbeat", node.GetProperty("Events")[2].GetProperty("Message").GetString());
-        var agent = await _server.TellAsync("GET", $"/_emulator/node/{ControlServer.NodeId}");
+        var agent = await _server.ControlAsync("GET", $"/_emulator/node/{ControlServer.NodeId}");
         Assert.Equal("2026-01-01T00:01:00+00:00", agent.GetProperty("LastHeartbeat").GetString());
     }
 
@@ -91,7 +91,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     {
         await SilenceAsync(true);
         await AdvanceAsync("19s");
-        await _server.TellAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/status", """{"Status": "ready"}""");
+        await _server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/status", """{"Status": "ready"}""");
 
         await AdvanceAsync("19s");
         Assert.Equal("ready", (await NodeAsync()).Status);
@@ -102,7 +102,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     [Fact]
     public async Task ExpiredNode_BeatsAgain_InItsTime()
     {
-        await _server.TellAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/expire");
+        await _server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/expire");
 
         await AdvanceAsync("9s");
         Assert.Equal("down", (await NodeAsync()).Status);
@@ -113,7 +113,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     [Fact]
     public async Task Nothing_Happens_InTheManualSimulation()
     {
-        await _server.TellAsync("POST", "/_emulator/reset", """{"Simulation": "manual"}""");
+        await _server.ControlAsync("POST", "/_emulator/reset", """{"Simulation": "manual"}""");
         await _server.RegisterAsync(more: ", \"Status\": \"ready\"");
         await SilenceAsync(true);
 
@@ -128,7 +128,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     public async Task Silence_IsForgotten_IfTheNodeIsRemoved(string method, string path)
     {
         await SilenceAsync(true);
-        await _server.TellAsync(method, path);
+        await _server.ControlAsync(method, path);
         Assert.Equal(0, _server.App.Cluster.Services.Nodes.AgentStates.Count);
 
         await _server.RegisterAsync(more: ", \"Status\": \"ready\"");
@@ -140,7 +140,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     [Fact]
     public async Task ManyNodes_GetMoreTime()
     {
-        await _server.TellAsync("POST", "/_emulator/nodes/scale", """{"Count": 2000}""");
+        await _server.ControlAsync("POST", "/_emulator/nodes/scale", """{"Count": 2000}""");
         await SilenceAsync(true);
 
         await AdvanceAsync("50s");
@@ -149,10 +149,10 @@ public sealed class HeartbeatTests : IAsyncLifetime
         Assert.Equal("down", (await NodeAsync()).Status);
     }
 
-    private Task<JsonElement> AdvanceAsync(string by) => _server.TellAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
+    private Task<JsonElement> AdvanceAsync(string by) => _server.ControlAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
 
     private Task<JsonElement> SilenceAsync(bool silent) =>
-        _server.TellAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/silence", $$"""{"Silent": {{(silent ? "true" : "false")}}}""");
+        _server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/silence", $$"""{"Silent": {{(silent ? "true" : "false")}}}""");
 
     private async Task<(string Status, int Events)> NodeAsync()
     {

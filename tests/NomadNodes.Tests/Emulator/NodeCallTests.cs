@@ -26,14 +26,14 @@ public sealed class NodeCallTests : IAsyncLifetime
     [Fact]
     public async Task Status_IsWritten_AndAnswersItsIndex()
     {
-        Assert.Equal("""{"Index":9}""", (await _server.TellAsync("PUT", $"{Node}/status", """{"Status": "down"}""")).GetRawText());
+        Assert.Equal("""{"Index":9}""", (await _server.ControlAsync("PUT", $"{Node}/status", """{"Status": "down"}""")).GetRawText());
         Assert.Equal("down", (await _server.ReadNodeAsync()).GetProperty("Status").GetString());
     }
 
     [Fact]
     public async Task Status_AnswersIndex0_IfItIsTheSame()
     {
-        Assert.Equal("""{"Index":0}""", (await _server.TellAsync("PUT", $"{Node}/status", """{"Status": "ready"}""")).GetRawText());
+        Assert.Equal("""{"Index":0}""", (await _server.ControlAsync("PUT", $"{Node}/status", """{"Status": "ready"}""")).GetRawText());
         Assert.Equal(8ul, _server.Index);
     }
 
@@ -42,7 +42,7 @@ public sealed class NodeCallTests : IAsyncLifetime
     {
         _clock.Advance(TimeSpan.FromSeconds(5));
 
-        await _server.TellAsync(
+        await _server.ControlAsync(
             "PUT",
             $"{Node}/events",
             """[{"Message": "a", "Subsystem": "Driver"}, {"Message": "b", "Timestamp": "2020-02-02T02:02:02Z"}]""");
@@ -55,9 +55,9 @@ public sealed class NodeCallTests : IAsyncLifetime
     [Fact]
     public async Task Heartbeat_MakesTheNodeReady()
     {
-        await _server.TellAsync("PUT", $"{Node}/status", """{"Status": "down"}""");
+        await _server.ControlAsync("PUT", $"{Node}/status", """{"Status": "down"}""");
 
-        Assert.Equal("""{"Index":10}""", (await _server.TellAsync("PUT", $"{Node}/heartbeat", "{}")).GetRawText());
+        Assert.Equal("""{"Index":10}""", (await _server.ControlAsync("PUT", $"{Node}/heartbeat", "{}")).GetRawText());
         Assert.Equal("ready", (await _server.ReadNodeAsync()).GetProperty("Status").GetString());
     }
 
@@ -66,8 +66,8 @@ public sealed class NodeCallTests : IAsyncLifetime
     {
         _clock.Advance(TimeSpan.FromSeconds(7));
 
-        Assert.Equal("""{"Index":0}""", (await _server.TellAsync("PUT", $"{Node}/heartbeat")).GetRawText());
-        Assert.Equal("2026-01-01T00:00:07+00:00", (await _server.TellAsync("GET", Node)).GetProperty("LastHeartbeat").GetString());
+        Assert.Equal("""{"Index":0}""", (await _server.ControlAsync("PUT", $"{Node}/heartbeat")).GetRawText());
+        Assert.Equal("2026-01-01T00:00:07+00:00", (await _server.ControlAsync("GET", Node)).GetProperty("LastHeartbeat").GetString());
     }
 
     [Fact]
@@ -75,16 +75,16 @@ public sealed class NodeCallTests : IAsyncLifetime
     {
         Assert.Equal(
             $$"""{"ID":"{{ControlServer.NodeId}}","Name":"web","Status":"ready","Silent":false,"Reachable":true,"LastHeartbeat":null}""",
-            (await _server.TellAsync("GET", Node)).GetRawText());
+            (await _server.ControlAsync("GET", Node)).GetRawText());
     }
 
     [Fact]
     public async Task Silence_RefusesHeartbeats_UntilItEnds()
     {
-        var silent = await _server.TellAsync("PUT", $"{Node}/silence", """{"Silent": true}""");
+        var silent = await _server.ControlAsync("PUT", $"{Node}/silence", """{"Silent": true}""");
         var errors = await _server.FaultsAsync(HttpStatusCode.Conflict, "PUT", $"{Node}/heartbeat");
-        var heard = await _server.TellAsync("PUT", $"{Node}/silence", """{"Silent": false}""");
-        await _server.TellAsync("PUT", $"{Node}/heartbeat");
+        var heard = await _server.ControlAsync("PUT", $"{Node}/silence", """{"Silent": false}""");
+        await _server.ControlAsync("PUT", $"{Node}/heartbeat");
 
         Assert.True(silent.GetProperty("Silent").GetBoolean());
         Assert.Equal(["The node is silent: its agent sends no heartbeats until {\"Silent\": false}."], errors);
@@ -97,11 +97,11 @@ public sealed class NodeCallTests : IAsyncLifetime
     {
         await _server.RegisterAsync(ControlServer.OtherId);
 
-        var cut = await _server.TellAsync("PUT", $"{Node}/reachable", """{"Reachable": false}""");
+        var cut = await _server.ControlAsync("PUT", $"{Node}/reachable", """{"Reachable": false}""");
 
         Assert.False(cut.GetProperty("Reachable").GetBoolean());
         Assert.False(cut.GetProperty("Silent").GetBoolean());
-        Assert.True((await _server.TellAsync("GET", $"/_emulator/node/{ControlServer.OtherId}")).GetProperty("Reachable").GetBoolean());
+        Assert.True((await _server.ControlAsync("GET", $"/_emulator/node/{ControlServer.OtherId}")).GetProperty("Reachable").GetBoolean());
     }
 
     [Fact]
@@ -109,7 +109,7 @@ public sealed class NodeCallTests : IAsyncLifetime
     {
         _clock.Advance(TimeSpan.FromSeconds(3));
 
-        Assert.Equal("""{"Index":9}""", (await _server.TellAsync("PUT", $"{Node}/expire", "{}")).GetRawText());
+        Assert.Equal("""{"Index":9}""", (await _server.ControlAsync("PUT", $"{Node}/expire", "{}")).GetRawText());
 
         var node = await _server.ReadNodeAsync();
         Assert.Equal("down", node.GetProperty("Status").GetString());
@@ -126,9 +126,9 @@ public sealed class NodeCallTests : IAsyncLifetime
     [Fact]
     public async Task Expire_WritesNothing_IfTheNodeIsDown()
     {
-        await _server.TellAsync("PUT", $"{Node}/expire");
+        await _server.ControlAsync("PUT", $"{Node}/expire");
 
-        Assert.Equal("""{"Index":0}""", (await _server.TellAsync("PUT", $"{Node}/expire")).GetRawText());
+        Assert.Equal("""{"Index":0}""", (await _server.ControlAsync("PUT", $"{Node}/expire")).GetRawText());
         Assert.Equal(2, (await _server.ReadNodeAsync()).GetProperty("Events").GetArrayLength());
     }
 
@@ -138,9 +138,9 @@ public sealed class NodeCallTests : IAsyncLifetime
     public async Task Expire_MarksTheIndex_WhereTheNodeStoppedToAnswer(string before, int marked)
     {
         await _server.RegisterAsync(ControlServer.OtherId);
-        await _server.TellAsync("PUT", $"{Node}/status", $$"""{"Status": "{{before}}"}""");
+        await _server.ControlAsync("PUT", $"{Node}/status", $$"""{"Status": "{{before}}"}""");
 
-        await _server.TellAsync("PUT", $"{Node}/expire");
+        await _server.ControlAsync("PUT", $"{Node}/expire");
 
         Assert.Equal(marked, (await _server.ReadNodeAsync()).GetProperty("LastMissedHeartbeatIndex").GetInt32());
     }
@@ -148,8 +148,8 @@ public sealed class NodeCallTests : IAsyncLifetime
     [Fact]
     public async Task Heartbeat_BringsAnExpiredNodeBack()
     {
-        await _server.TellAsync("PUT", $"{Node}/expire");
-        await _server.TellAsync("PUT", $"{Node}/heartbeat");
+        await _server.ControlAsync("PUT", $"{Node}/expire");
+        await _server.ControlAsync("PUT", $"{Node}/heartbeat");
 
         var node = await _server.ReadNodeAsync();
         Assert.Equal("ready", node.GetProperty("Status").GetString());
@@ -162,17 +162,17 @@ public sealed class NodeCallTests : IAsyncLifetime
     [Fact]
     public async Task Delete_RemovesTheNode_AndForgetsItsAgent()
     {
-        await _server.TellAsync("PUT", $"{Node}/silence", """{"Silent": true}""");
+        await _server.ControlAsync("PUT", $"{Node}/silence", """{"Silent": true}""");
 
-        Assert.Equal("""{"Index":9}""", (await _server.TellAsync("DELETE", Node)).GetRawText());
+        Assert.Equal("""{"Index":9}""", (await _server.ControlAsync("DELETE", Node)).GetRawText());
         Assert.Equal(HttpStatusCode.NotFound, (await _server.SendAsync("GET", $"/v1/node/{ControlServer.NodeId}")).Status);
         await _server.RegisterAsync();
-        Assert.False((await _server.TellAsync("GET", Node)).GetProperty("Silent").GetBoolean());
+        Assert.False((await _server.ControlAsync("GET", Node)).GetProperty("Silent").GetBoolean());
     }
 
     [Fact]
     public async Task Node_MayBeNamedInAnyCase() =>
         Assert.Equal(
             JsonValueKind.Object,
-            (await _server.TellAsync("GET", "/_emulator/node/" + ControlServer.NodeId.ToUpperInvariant())).ValueKind);
+            (await _server.ControlAsync("GET", "/_emulator/node/" + ControlServer.NodeId.ToUpperInvariant())).ValueKind);
 }

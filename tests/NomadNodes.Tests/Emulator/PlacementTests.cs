@@ -19,7 +19,7 @@ public sealed class PlacementTests : ControlTest
         await Server.RegisterAsync();
         var before = Server.Index;
 
-        var response = await Server.TellAsync("PUT", Path, One($$""" "Job": {{Web}}, "ClientStatus": "running", "Healthy": true """));
+        var response = await Server.ControlAsync("PUT", Path, One($$""" "Job": {{Web}}, "ClientStatus": "running", "Healthy": true """));
 
         Assert.Equal(before + 1, response.GetProperty("Index").GetUInt64());
         var placed = Assert.Single(response.GetProperty("Allocations").EnumerateArray());
@@ -31,7 +31,7 @@ public sealed class PlacementTests : ControlTest
                 Text(alloc, "ClientStatus"), Text(alloc, "DesiredStatus"), Text(alloc, "Namespace")));
         Assert.True(alloc.GetProperty("DeploymentStatus").GetProperty("Healthy").GetBoolean());
         Assert.Equal("running", Text(alloc.GetProperty("TaskStates").GetProperty("side"), "State"));
-        Assert.Equal("complete", Text(await Server.TellAsync("GET", $"/v1/evaluation/{Text(alloc, "EvalID")}"), "Status"));
+        Assert.Equal("complete", Text(await Server.ControlAsync("GET", $"/v1/evaluation/{Text(alloc, "EvalID")}"), "Status"));
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public sealed class PlacementTests : ControlTest
     {
         await Server.RegisterAsync();
 
-        var response = await Server.TellAsync("PUT", Path, $"[{One($""" "Job": {Web} """)}, {One(""" "JobID": "web" """)}]");
+        var response = await Server.ControlAsync("PUT", Path, $"[{One($""" "Job": {Web} """)}, {One(""" "JobID": "web" """)}]");
 
         var allocs = new List<JsonElement>();
         foreach (var placed in response.GetProperty("Allocations").EnumerateArray())
@@ -73,26 +73,26 @@ public sealed class PlacementTests : ControlTest
     public async Task Placement_MovesTheJobsStatusAndSummary(string[] statuses, string job, string summary)
     {
         ArgumentNullException.ThrowIfNull(statuses);
-        await Server.TellAsync("POST", "/_emulator/reset", """{"Simulation": "manual"}""");
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Simulation": "manual"}""");
         await Server.RegisterAsync();
 
-        await Server.TellAsync(
+        await Server.ControlAsync(
             "PUT",
             Path,
             $"[{string.Join(',', statuses.Select((status, i) => One($""" {(i == 0 ? $"\"Job\": {Web}" : "\"JobID\": \"web\"")}, "ClientStatus": "{status}" """)))}]");
 
-        Assert.Equal(job, Text(await Server.TellAsync("GET", "/v1/job/web"), "Status"));
-        Assert.Equal(summary, (await Server.TellAsync("GET", "/v1/job/web/summary")).GetProperty("Summary").GetProperty("g").GetRawText());
+        Assert.Equal(job, Text(await Server.ControlAsync("GET", "/v1/job/web"), "Status"));
+        Assert.Equal(summary, (await Server.ControlAsync("GET", "/v1/job/web/summary")).GetProperty("Summary").GetProperty("g").GetRawText());
     }
 
     [Fact]
     public async Task Placement_TakesTheLowestFreeName_IfOthersAreOver()
     {
-        await Server.TellAsync("POST", "/_emulator/reset", """{"Simulation": "manual"}""");
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Simulation": "manual"}""");
         await Server.RegisterAsync();
-        await Server.TellAsync("PUT", Path, $"[{One($""" "Job": {Web}, "ClientStatus": "failed" """)}, {One(""" "JobID": "web" """)}]");
+        await Server.ControlAsync("PUT", Path, $"[{One($""" "Job": {Web}, "ClientStatus": "failed" """)}, {One(""" "JobID": "web" """)}]");
 
-        var response = await Server.TellAsync(
+        var response = await Server.ControlAsync(
             "PUT", Path, $"[{One(""" "JobID": "web" """)}, {One(""" "JobID": "web", "Name": "web.g[9]" """)}]");
 
         Assert.Equal(["web.g[0]", "web.g[9]"], response.GetProperty("Allocations").EnumerateArray().Select(alloc => Text(alloc, "Name")));
@@ -104,7 +104,7 @@ public sealed class PlacementTests : ControlTest
         const string Given = "5eed00aa-0000-4000-8000-000000000001";
         await Server.RegisterAsync();
 
-        var response = await Server.TellAsync(
+        var response = await Server.ControlAsync(
             "PUT",
             Path,
             One($$""" "ID": "{{Given}}", "Job": {{Web}}, "EvalID": "{{Given}}", "DesiredStatus": "stop", "ClientStatus": "complete", "CreateTime": 17 """));
@@ -126,13 +126,13 @@ public sealed class PlacementTests : ControlTest
         });
         await server.Server.RegisterAsync(more: ", \"Status\": \"ready\"");
 
-        var response = await server.Server.TellAsync("PUT", Path, One($""" "Job": {Web} """));
-        await server.Server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
+        var response = await server.Server.ControlAsync("PUT", Path, One($""" "Job": {Web} """));
+        await server.Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
 
         Assert.Equal(
             "running",
             Text(
-                await server.Server.TellAsync("GET", $"/v1/allocation/{Text(response.GetProperty("Allocations")[0], "ID")}"),
+                await server.Server.ControlAsync("GET", $"/v1/allocation/{Text(response.GetProperty("Allocations")[0], "ID")}"),
                 "ClientStatus"));
     }
 
@@ -140,5 +140,5 @@ public sealed class PlacementTests : ControlTest
 
     private static string? Text(JsonElement value, string member) => value.GetProperty(member).GetString();
 
-    private Task<JsonElement> ReadAsync(JsonElement placed) => Server.TellAsync("GET", $"/v1/allocation/{Text(placed, "ID")}");
+    private Task<JsonElement> ReadAsync(JsonElement placed) => Server.ControlAsync("GET", $"/v1/allocation/{Text(placed, "ID")}");
 }

@@ -72,7 +72,7 @@ public sealed class PlacementValidationTests : ControlTest
     public async Task Placement_ChangesNothing_AndSaysAllThatIsWrong(string body, string[] errors)
     {
         await Server.RegisterAsync();
-        await Server.TellAsync(
+        await Server.ControlAsync(
             "PUT",
             Path,
             $$"""{{{Node}}, "ID": "{{There}}", "Job": {{TwoGroups}}, "TaskGroup": "a", "ClientStatus": "complete"}""");

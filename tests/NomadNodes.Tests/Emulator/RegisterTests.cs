@@ -17,7 +17,7 @@ public sealed class RegisterTests : ControlTest
     [Fact]
     public async Task Register_MakesUpWhatIsLeftOut()
     {
-        var made = (await Server.TellAsync("PUT", "/_emulator/nodes", "{}")).GetProperty("Nodes")[0];
+        var made = (await Server.ControlAsync("PUT", "/_emulator/nodes", "{}")).GetProperty("Nodes")[0];
         var id = made.GetProperty("ID").GetString()!;
 
         var node = await Server.ReadNodeAsync(id);
@@ -43,7 +43,7 @@ public sealed class RegisterTests : ControlTest
     {
         await Server.RegisterAsync();
 
-        var again = await Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{ControlServer.NodeId}}", "Name": "new"}""");
+        var again = await Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{ControlServer.NodeId}}", "Name": "new"}""");
 
         Assert.Equal(ControlServer.NodeId, again.GetProperty("Nodes")[0].GetProperty("SecretID").GetString());
         Assert.Equal("new", (await Server.ReadNodeAsync()).GetProperty("Name").GetString());
@@ -52,7 +52,7 @@ public sealed class RegisterTests : ControlTest
     [Fact]
     public async Task RegisterList_GivesEachNodeAnIndex_InItsOrder()
     {
-        var response = await Server.TellAsync(
+        var response = await Server.ControlAsync(
             "PUT",
             "/_emulator/nodes",
             $$"""[{"ID": "{{ControlServer.OtherId}}"}, {"ID": "{{ControlServer.NodeId}}"}]""");
@@ -68,7 +68,7 @@ public sealed class RegisterTests : ControlTest
     [Fact]
     public async Task RegisterList_MayBeEmpty()
     {
-        Assert.Equal("""{"Index":7,"Nodes":[]}""", (await Server.TellAsync("PUT", "/_emulator/nodes", "[]")).GetRawText());
+        Assert.Equal("""{"Index":7,"Nodes":[]}""", (await Server.ControlAsync("PUT", "/_emulator/nodes", "[]")).GetRawText());
     }
 
     [Fact]
@@ -91,10 +91,10 @@ public sealed class RegisterTests : ControlTest
     public async Task RegisterWithFill_MakesAPlausibleMachine_TheSameEveryTime()
     {
         var body = $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}", "SecretID": "x", "NodeClass": "gpu"}], "Fill": true}""";
-        await Server.TellAsync("PUT", "/_emulator/nodes", body);
+        await Server.ControlAsync("PUT", "/_emulator/nodes", body);
         var first = await Server.ReadNodeAsync();
-        await Server.TellAsync("POST", "/_emulator/reset");
-        await Server.TellAsync("PUT", "/_emulator/nodes", body);
+        await Server.ControlAsync("POST", "/_emulator/reset");
+        await Server.ControlAsync("PUT", "/_emulator/nodes", body);
         var second = await Server.ReadNodeAsync();
 
         Assert.Equal("gpu", first.GetProperty("NodeClass").GetString());
@@ -106,7 +106,7 @@ public sealed class RegisterTests : ControlTest
     [Fact]
     public async Task RegisterWithoutFill_LeavesAbsentFieldsAbsent()
     {
-        await Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}"}], "Fill": false}""");
+        await Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}"}], "Fill": false}""");
 
         Assert.Equal(JsonValueKind.Null, (await Server.ReadNodeAsync()).GetProperty("NodeResources").ValueKind);
     }

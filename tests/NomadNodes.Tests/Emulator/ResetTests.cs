@@ -12,19 +12,19 @@ public sealed class ResetTests : ControlTest
     {
         await Server.RegisterAsync(more: ", \"NodePool\": \"gpu\"");
 
-        var response = await Server.TellAsync("POST", "/_emulator/reset", body);
+        var response = await Server.ControlAsync("POST", "/_emulator/reset", body);
 
         Assert.Equal("""{"Index":7}""", response.GetRawText());
-        Assert.Equal("[]", (await Server.TellAsync("GET", "/v1/nodes")).GetRawText());
+        Assert.Equal("[]", (await Server.ControlAsync("GET", "/v1/nodes")).GetRawText());
     }
 
     [Fact]
     public async Task Reset_TakesOtherSeed_UntilTheNextOne()
     {
-        await Server.TellAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
         var demo = Server.App.NodeCount;
 
-        await Server.TellAsync("POST", "/_emulator/reset");
+        await Server.ControlAsync("POST", "/_emulator/reset");
 
         Assert.True(demo > 0);
         Assert.Equal(0, Server.App.NodeCount);
@@ -36,24 +36,24 @@ public sealed class ResetTests : ControlTest
     [InlineData("""{"edition": "community"}""", "Edition", "community", "enterprise")]
     public async Task Reset_OverridesAMode_UntilTheNextOne(string body, string mode, string then, string later)
     {
-        await Server.TellAsync("POST", "/_emulator/reset", body);
-        var overridden = await Server.TellAsync("GET", "/_emulator");
-        await Server.TellAsync("POST", "/_emulator/reset");
+        await Server.ControlAsync("POST", "/_emulator/reset", body);
+        var overridden = await Server.ControlAsync("GET", "/_emulator");
+        await Server.ControlAsync("POST", "/_emulator/reset");
 
         Assert.Equal(then, overridden.GetProperty(mode).GetString());
-        Assert.Equal(later, (await Server.TellAsync("GET", "/_emulator")).GetProperty(mode).GetString());
+        Assert.Equal(later, (await Server.ControlAsync("GET", "/_emulator")).GetProperty(mode).GetString());
     }
 
     [Fact]
     public async Task Reset_ForgetsHowAgentsBehave()
     {
         await Server.RegisterAsync();
-        await Server.TellAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/silence", """{"Silent": true}""");
+        await Server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/silence", """{"Silent": true}""");
 
-        await Server.TellAsync("POST", "/_emulator/reset");
+        await Server.ControlAsync("POST", "/_emulator/reset");
         await Server.RegisterAsync();
 
-        Assert.False((await Server.TellAsync("GET", $"/_emulator/node/{ControlServer.NodeId}")).GetProperty("Silent").GetBoolean());
+        Assert.False((await Server.ControlAsync("GET", $"/_emulator/node/{ControlServer.NodeId}")).GetProperty("Silent").GetBoolean());
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed class ResetTests : ControlTest
         await Server.RegisterAsync();
         var reader = await BlockedReader.StartAsync(Server, "/v1/nodes", Server.Index);
 
-        await Server.TellAsync("POST", "/_emulator/reset");
+        await Server.ControlAsync("POST", "/_emulator/reset");
 
         Assert.Equal("[]", await reader.Response);
     }
@@ -101,11 +101,11 @@ public sealed class ResetTests : ControlTest
     [Fact]
     public async Task Reset_KeepsTheServersIdentity()
     {
-        var before = (await Server.TellAsync("GET", "/_emulator/state")).GetProperty("Identity").GetRawText();
+        var before = (await Server.ControlAsync("GET", "/_emulator/state")).GetProperty("Identity").GetRawText();
 
-        await Server.TellAsync("POST", "/_emulator/reset");
+        await Server.ControlAsync("POST", "/_emulator/reset");
 
-        var after = await Server.TellAsync("GET", "/_emulator/state");
+        var after = await Server.ControlAsync("GET", "/_emulator/state");
         Assert.Equal(before, after.GetProperty("Identity").GetRawText());
         Assert.Equal(JsonValueKind.Object, after.ValueKind);
     }

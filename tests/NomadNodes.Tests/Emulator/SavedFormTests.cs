@@ -39,7 +39,7 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
 
         Assert.True(status is HttpStatusCode.OK, answer);
         Assert.DoesNotContain("Warnings", answer, StringComparison.Ordinal);
-        var node = Assert.Single((await server.TellAsync("GET", "/v1/nodes")).EnumerateArray());
+        var node = Assert.Single((await server.ControlAsync("GET", "/v1/nodes")).EnumerateArray());
         Assert.Equal(
             ("Zoë", "gpu", "ready"),
             (node.GetProperty("Name").GetString(), node.GetProperty("NodePool").GetString(), node.GetProperty("Status").GetString()));
@@ -58,8 +58,8 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
         await server.RegisterAsync("5eed0009-0000-4000-8000-000000000001");
         var method = path.EndsWith("scale", StringComparison.Ordinal) ? "POST" : "PUT";
 
-        await server.TellAsync(method, path, body);
-        await server.TellAsync("DELETE", "/_emulator/faults");
+        await server.ControlAsync(method, path, body);
+        await server.ControlAsync("DELETE", "/_emulator/faults");
     }
 
     [Theory]
@@ -121,7 +121,7 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
         "PUT", "/_emulator/clock", """{"Mode": "real", "Mode": "real"}""", "Mode: is a duplicate member. Only one of them was used.")]
     public async Task MisspelledAndDuplicateMembers_AreWarnings(string method, string path, string body, string warning)
     {
-        var answer = await server.TellAsync(method, path, body);
+        var answer = await server.ControlAsync(method, path, body);
 
         Assert.Equal([warning], WarningsOf(answer));
     }

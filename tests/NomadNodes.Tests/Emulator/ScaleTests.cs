@@ -33,13 +33,13 @@ public sealed class ScaleTests : ControlTest
     [Fact]
     public async Task Scale_LeavesOtherNodesAlone_AndFillsGaps()
     {
-        await Server.TellAsync("PUT", "/_emulator/nodes", """{"Name": "fleet-00002"}""");
+        await Server.ControlAsync("PUT", "/_emulator/nodes", """{"Name": "fleet-00002"}""");
         await ScaleAsync("""{"Count": 3}""");
         var first = (await NodesAsync())
             .Single(node => node.GetProperty("Name").GetString() == "fleet-00001")
             .GetProperty("ID")
             .GetString();
-        await Server.TellAsync("DELETE", $"/_emulator/node/{first}");
+        await Server.ControlAsync("DELETE", $"/_emulator/node/{first}");
 
         var filled = await ScaleAsync("""{"Count": 3}""");
         Assert.Equal(1, filled.GetProperty("Added").GetInt32());
@@ -100,9 +100,9 @@ public sealed class ScaleTests : ControlTest
         Assert.Equal(7UL, Server.Index);
     }
 
-    private Task<JsonElement> ScaleAsync(string body) => Server.TellAsync("POST", "/_emulator/nodes/scale", body);
+    private Task<JsonElement> ScaleAsync(string body) => Server.ControlAsync("POST", "/_emulator/nodes/scale", body);
 
-    private async Task<List<JsonElement>> NodesAsync() => [.. (await Server.TellAsync("GET", "/v1/nodes")).EnumerateArray()];
+    private async Task<List<JsonElement>> NodesAsync() => [.. (await Server.ControlAsync("GET", "/v1/nodes")).EnumerateArray()];
 
     private async Task<IEnumerable<string?>> NamesAsync() =>
         (await NodesAsync()).Select(node => node.GetProperty("Name").GetString()).Order();

@@ -9,38 +9,38 @@ public sealed class SeedJobsTests : ControlTest
     [Fact]
     public async Task Job_IsThereAsItRuns_IfTheSeedHasItsAllocations()
     {
-        await Server.TellAsync("PUT", "/_emulator/state", $$"""
+        await Server.ControlAsync("PUT", "/_emulator/state", $$"""
             {"Nodes": [{{Node}}], "Jobs": [{"ID": "web", "TaskGroups": {{Group}}}], "Allocs": [{"NodeID": "{{ControlServer.NodeId}}", "JobID": "web", "ClientStatus": "running"}]}
             """);
 
-        var job = await Server.TellAsync("GET", "/v1/job/web");
+        var job = await Server.ControlAsync("GET", "/v1/job/web");
         Assert.Equal(("running", 50), (job.GetProperty("Status").GetString(), job.GetProperty("Priority").GetInt32()));
         Assert.Equal(
             "web.g[0]",
-            Assert.Single((await Server.TellAsync("GET", $"/v1/node/{ControlServer.NodeId}/allocations")).EnumerateArray())
+            Assert.Single((await Server.ControlAsync("GET", $"/v1/node/{ControlServer.NodeId}/allocations")).EnumerateArray())
                 .GetProperty("Name")
                 .GetString());
         Assert.Equal(
             "complete",
-            Assert.Single((await Server.TellAsync("GET", "/v1/job/web/evaluations")).EnumerateArray()).GetProperty("Status").GetString());
+            Assert.Single((await Server.ControlAsync("GET", "/v1/job/web/evaluations")).EnumerateArray()).GetProperty("Status").GetString());
     }
 
     [Fact]
     public async Task Job_IsScheduled_IfTheSeedHasNoAllocationsOfIt()
     {
-        await Server.TellAsync("PUT", "/_emulator/state", $$"""{"Nodes": [{{Node}}], "Jobs": [{"ID": "web", "TaskGroups": {{Group}}}]}""");
+        await Server.ControlAsync("PUT", "/_emulator/state", $$"""{"Nodes": [{{Node}}], "Jobs": [{"ID": "web", "TaskGroups": {{Group}}}]}""");
 
-        await Server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
+        await Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
 
-        Assert.Single((await Server.TellAsync("GET", "/v1/job/web/allocations")).EnumerateArray());
+        Assert.Single((await Server.ControlAsync("GET", "/v1/job/web/allocations")).EnumerateArray());
     }
 
     [Fact]
     public async Task Demo_IsTheSameEveryTime_ButForTimes()
     {
-        await Server.TellAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
         var first = await IdsAsync();
-        await Server.TellAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
 
         Assert.Equal(first, await IdsAsync());
         Assert.True(first.Length > 10);
@@ -48,7 +48,7 @@ public sealed class SeedJobsTests : ControlTest
 
     private async Task<string[]> IdsAsync()
     {
-        var allocs = await Server.TellAsync("GET", "/v1/allocations?namespace=*");
+        var allocs = await Server.ControlAsync("GET", "/v1/allocations?namespace=*");
         return
         [
             .. allocs.EnumerateArray().Select(alloc =>

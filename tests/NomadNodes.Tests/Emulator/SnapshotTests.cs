@@ -14,11 +14,11 @@ public sealed class SnapshotTests : ControlTest
     {
         await Server.RegisterAsync(more: ", \"NodePool\": \"gpu\"");
         var state = await ReadStateAsync();
-        await Server.TellAsync("PUT", Snapshot);
+        await Server.ControlAsync("PUT", Snapshot);
         await Server.RegisterAsync(ControlServer.OtherId);
-        await Server.TellAsync("DELETE", $"/_emulator/node/{ControlServer.NodeId}");
+        await Server.ControlAsync("DELETE", $"/_emulator/node/{ControlServer.NodeId}");
 
-        var response = await Server.TellAsync("POST", $"{Snapshot}/restore");
+        var response = await Server.ControlAsync("POST", $"{Snapshot}/restore");
 
         Assert.Equal("""{"Index":8}""", response.GetRawText());
         Assert.Equal(state, await ReadStateAsync());
@@ -29,21 +29,21 @@ public sealed class SnapshotTests : ControlTest
     {
         await Server.RegisterAsync();
 
-        Assert.Equal("""{"Name":"before","Index":8}""", (await Server.TellAsync("PUT", Snapshot)).GetRawText());
+        Assert.Equal("""{"Name":"before","Index":8}""", (await Server.ControlAsync("PUT", Snapshot)).GetRawText());
         Assert.Equal(8ul, Server.Index);
     }
 
     [Fact]
     public async Task Keep_ReplacesTheOneOfThatName()
     {
-        await Server.TellAsync("PUT", Snapshot);
+        await Server.ControlAsync("PUT", Snapshot);
         await Server.RegisterAsync();
 
-        await Server.TellAsync("PUT", Snapshot);
+        await Server.ControlAsync("PUT", Snapshot);
 
         Assert.Equal(
             """{"Snapshots":[{"Name":"before","Index":8}]}""",
-            (await Server.TellAsync("GET", "/_emulator/snapshots")).GetRawText());
+            (await Server.ControlAsync("GET", "/_emulator/snapshots")).GetRawText());
     }
 
     [Fact]
@@ -51,12 +51,12 @@ public sealed class SnapshotTests : ControlTest
     {
         await Server.RegisterAsync();
         var state = await ReadStateAsync();
-        await Server.TellAsync("PUT", Snapshot);
-        await Server.TellAsync("POST", "/_emulator/reset");
+        await Server.ControlAsync("PUT", Snapshot);
+        await Server.ControlAsync("POST", "/_emulator/reset");
         var (_, document) = await Server.SendAsync("GET", Snapshot);
         var other = await ControlServer.StartAsync(settings => settings);
 
-        await other.TellAsync("PUT", "/_emulator/state", document);
+        await other.ControlAsync("PUT", "/_emulator/state", document);
 
         Assert.Equal(state, document);
         Assert.Equal(state, (await other.SendAsync("GET", "/_emulator/state")).Text);
@@ -67,40 +67,40 @@ public sealed class SnapshotTests : ControlTest
     public async Task Show_TellsSecrets_IfItIsAsked()
     {
         await Server.RegisterAsync();
-        await Server.TellAsync("PUT", Snapshot);
+        await Server.ControlAsync("PUT", Snapshot);
 
         string SecretIn(JsonElement state) => state.GetProperty("Nodes")[0].GetProperty("SecretID").GetString()!;
-        Assert.Equal(ControlServer.NodeId, SecretIn(await Server.TellAsync("GET", Snapshot + "?secrets=true")));
-        Assert.Equal("", SecretIn(await Server.TellAsync("GET", Snapshot)));
+        Assert.Equal(ControlServer.NodeId, SecretIn(await Server.ControlAsync("GET", Snapshot + "?secrets=true")));
+        Assert.Equal("", SecretIn(await Server.ControlAsync("GET", Snapshot)));
     }
 
     [Fact]
     public async Task Snapshots_OutliveAReset_AndCanBeForgotten()
     {
-        await Server.TellAsync("PUT", "/_emulator/snapshots/b");
-        await Server.TellAsync("PUT", "/_emulator/snapshots/a.1_x-y");
-        await Server.TellAsync("POST", "/_emulator/reset");
-        var kept = await Server.TellAsync("GET", "/_emulator/snapshots");
+        await Server.ControlAsync("PUT", "/_emulator/snapshots/b");
+        await Server.ControlAsync("PUT", "/_emulator/snapshots/a.1_x-y");
+        await Server.ControlAsync("POST", "/_emulator/reset");
+        var kept = await Server.ControlAsync("GET", "/_emulator/snapshots");
 
-        var response = await Server.TellAsync("DELETE", "/_emulator/snapshots/b");
+        var response = await Server.ControlAsync("DELETE", "/_emulator/snapshots/b");
 
         Assert.Equal("""{"Snapshots":[{"Name":"a.1_x-y","Index":7},{"Name":"b","Index":7}]}""", kept.GetRawText());
         Assert.Equal("""{"Index":7}""", response.GetRawText());
         Assert.Equal(
             """{"Snapshots":[{"Name":"a.1_x-y","Index":7}]}""",
-            (await Server.TellAsync("GET", "/_emulator/snapshots")).GetRawText());
+            (await Server.ControlAsync("GET", "/_emulator/snapshots")).GetRawText());
     }
 
     [Fact]
     public async Task Restore_LeavesReadersWaiting_IfItsIndexIsNotAboveTheirs()
     {
         await Server.RegisterAsync();
-        await Server.TellAsync("PUT", Snapshot);
+        await Server.ControlAsync("PUT", Snapshot);
         await Server.RegisterAsync(ControlServer.OtherId);
         var reader = await BlockedReader.StartAsync(Server, "/v1/nodes", 9);
         var runs = Server.App.Cluster.Blocking.Runs;
 
-        await Server.TellAsync("POST", $"{Snapshot}/restore");
+        await Server.ControlAsync("POST", $"{Snapshot}/restore");
         await BlockedReader.WaitForRunsAsync(Server, runs + 1);
         var waitedOn = !reader.Response.IsCompleted;
         await Server.RegisterAsync(ControlServer.OtherId);
@@ -115,11 +115,11 @@ public sealed class SnapshotTests : ControlTest
     public async Task Restore_AnswersReaders_IfItsIndexIsAboveTheirs()
     {
         await Server.RegisterAsync();
-        await Server.TellAsync("PUT", Snapshot);
-        await Server.TellAsync("POST", "/_emulator/reset");
+        await Server.ControlAsync("PUT", Snapshot);
+        await Server.ControlAsync("POST", "/_emulator/reset");
         var reader = await BlockedReader.StartAsync(Server, "/v1/nodes", 7);
 
-        await Server.TellAsync("POST", $"{Snapshot}/restore");
+        await Server.ControlAsync("POST", $"{Snapshot}/restore");
 
         Assert.Contains(ControlServer.NodeId, await reader.Response);
     }
@@ -128,29 +128,29 @@ public sealed class SnapshotTests : ControlTest
     public async Task Restore_BringsBackHowAgentsBehaved()
     {
         await Server.RegisterAsync();
-        await Server.TellAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/reachable", """{"Reachable": false}""");
-        await Server.TellAsync("PUT", Snapshot);
-        await Server.TellAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/reachable", """{"Reachable": true}""");
+        await Server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/reachable", """{"Reachable": false}""");
+        await Server.ControlAsync("PUT", Snapshot);
+        await Server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/reachable", """{"Reachable": true}""");
         await Server.RegisterAsync(ControlServer.OtherId);
-        await Server.TellAsync("PUT", $"/_emulator/node/{ControlServer.OtherId}/silence", """{"Silent": true}""");
+        await Server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.OtherId}/silence", """{"Silent": true}""");
 
-        await Server.TellAsync("POST", $"{Snapshot}/restore");
+        await Server.ControlAsync("POST", $"{Snapshot}/restore");
         await Server.RegisterAsync(ControlServer.OtherId);
 
-        Assert.False((await Server.TellAsync("GET", $"/_emulator/node/{ControlServer.NodeId}")).GetProperty("Reachable").GetBoolean());
-        Assert.False((await Server.TellAsync("GET", $"/_emulator/node/{ControlServer.OtherId}")).GetProperty("Silent").GetBoolean());
+        Assert.False((await Server.ControlAsync("GET", $"/_emulator/node/{ControlServer.NodeId}")).GetProperty("Reachable").GetBoolean());
+        Assert.False((await Server.ControlAsync("GET", $"/_emulator/node/{ControlServer.OtherId}")).GetProperty("Silent").GetBoolean());
     }
 
     [Fact]
     public async Task Restore_BringsBackWhatAResetHadChosen()
     {
-        await Server.TellAsync("POST", "/_emulator/reset", """{"Edition": "community", "Acl": true}""");
-        await Server.TellAsync("PUT", Snapshot);
-        await Server.TellAsync("POST", "/_emulator/reset");
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Edition": "community", "Acl": true}""");
+        await Server.ControlAsync("PUT", Snapshot);
+        await Server.ControlAsync("POST", "/_emulator/reset");
 
-        await Server.TellAsync("POST", $"{Snapshot}/restore");
+        await Server.ControlAsync("POST", $"{Snapshot}/restore");
 
-        var status = await Server.TellAsync("GET", "/_emulator");
+        var status = await Server.ControlAsync("GET", "/_emulator");
         Assert.Equal(("community", true), (status.GetProperty("Edition").GetString(), status.GetProperty("Acl").GetBoolean()));
         Assert.Equal(HttpStatusCode.Forbidden, (await Server.SendAsync("GET", "/v1/nodes")).Status);
     }
@@ -162,16 +162,16 @@ public sealed class SnapshotTests : ControlTest
         ServerSettings Stored(ServerSettings settings) => settings with { Data = new DataSettings { Directory = directory.Path } };
         var first = await ControlServer.StartAsync(Stored);
         await first.RegisterAsync();
-        await first.TellAsync("PUT", Snapshot);
-        await first.TellAsync("POST", "/_emulator/reset");
-        await first.TellAsync("POST", $"{Snapshot}/restore");
+        await first.ControlAsync("PUT", Snapshot);
+        await first.ControlAsync("POST", "/_emulator/reset");
+        await first.ControlAsync("POST", $"{Snapshot}/restore");
         var state = (await first.SendAsync("GET", "/_emulator/state")).Text;
         await first.DisposeAsync();
 
         var second = await ControlServer.StartAsync(Stored);
 
         Assert.Equal(state, (await second.SendAsync("GET", "/_emulator/state")).Text);
-        Assert.Equal("""{"Snapshots":[]}""", (await second.TellAsync("GET", "/_emulator/snapshots")).GetRawText());
+        Assert.Equal("""{"Snapshots":[]}""", (await second.ControlAsync("GET", "/_emulator/snapshots")).GetRawText());
         await second.DisposeAsync();
     }
 
@@ -179,10 +179,10 @@ public sealed class SnapshotTests : ControlTest
     public async Task Keep_IsRefused_IfThereAreTooMany()
     {
         var server = await ControlServer.StartAsync(settings => settings with { Control = new ControlSettings { MaxSnapshots = 1 } });
-        await server.TellAsync("PUT", Snapshot);
+        await server.ControlAsync("PUT", Snapshot);
 
         var errors = await server.FaultsAsync(HttpStatusCode.Conflict, "PUT", "/_emulator/snapshots/another");
-        await server.TellAsync("PUT", Snapshot);
+        await server.ControlAsync("PUT", Snapshot);
 
         Assert.Equal(
             [
@@ -200,7 +200,7 @@ public sealed class SnapshotTests : ControlTest
     public async Task Call_IsRefused_IfThereIsNoSuchSnapshot(string method, string path)
     {
         var none = await Server.FaultsAsync(HttpStatusCode.NotFound, method, path);
-        await Server.TellAsync("PUT", Snapshot);
+        await Server.ControlAsync("PUT", Snapshot);
 
         Assert.Equal(["The snapshot 'x' does not exist. There are no snapshots."], none);
         Assert.Equal(

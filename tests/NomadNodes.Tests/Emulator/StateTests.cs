@@ -23,7 +23,7 @@ public sealed class StateTests : IAsyncLifetime
     {
         await _server.RegisterAsync(more: ", \"NodePool\": \"gpu\"");
 
-        var state = await _server.TellAsync("GET", State + "?secrets=true");
+        var state = await _server.ControlAsync("GET", State + "?secrets=true");
 
         Assert.Equal(
             [
@@ -44,7 +44,7 @@ public sealed class StateTests : IAsyncLifetime
     [Fact]
     public async Task Export_HasNoSecrets_UnlessTheyAreAskedFor()
     {
-        await _server.TellAsync(
+        await _server.ControlAsync(
             "PUT",
             "/_emulator/nodes",
             $$"""{"ID": "{{ControlServer.NodeId}}", "SecretID": "{{ControlServer.OtherId}}"}""");
@@ -63,9 +63,9 @@ public sealed class StateTests : IAsyncLifetime
     {
         await MakeRichStateAsync();
         var exported = (await _server.SendAsync("GET", State + query)).Text;
-        await _server.TellAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
+        await _server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
 
-        var index = (await _server.TellAsync("PUT", State, exported)).GetProperty("Index").GetUInt64();
+        var index = (await _server.ControlAsync("PUT", State, exported)).GetProperty("Index").GetUInt64();
 
         Assert.Equal(exported, (await _server.SendAsync("GET", State + query)).Text);
         Assert.Equal(_server.Index, index);
@@ -76,9 +76,9 @@ public sealed class StateTests : IAsyncLifetime
     {
         var exported = await MakeRichStateAsync();
         var before = await ReadAllAsync();
-        await _server.TellAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
+        await _server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
 
-        await _server.TellAsync("PUT", State, exported);
+        await _server.ControlAsync("PUT", State, exported);
 
         Assert.Equal(before, await ReadAllAsync());
     }
@@ -94,7 +94,7 @@ public sealed class StateTests : IAsyncLifetime
             Simulation = new SimulationSettings { Mode = SimulationMode.Manual },
         };
         var other = await ControlServer.StartAsync(Stored);
-        await other.TellAsync("PUT", State, exported);
+        await other.ControlAsync("PUT", State, exported);
         await other.DisposeAsync();
 
         var restarted = await ControlServer.StartAsync(Stored);
@@ -110,7 +110,7 @@ public sealed class StateTests : IAsyncLifetime
         var exported = (await _server.SendAsync("GET", State)).Text;
         await _server.RegisterAsync(ControlServer.OtherId, ", \"NodePool\": \"gpu\"");
 
-        await _server.TellAsync("PUT", State, exported);
+        await _server.ControlAsync("PUT", State, exported);
 
         Assert.Equal(HttpStatusCode.NotFound, (await _server.SendAsync("GET", $"/v1/node/{ControlServer.OtherId}")).Status);
         Assert.Equal(9, (await _server.RegisterAsync(ControlServer.OtherId)).GetProperty("Index").GetInt32());
@@ -121,21 +121,21 @@ public sealed class StateTests : IAsyncLifetime
     {
         await _server.RegisterAsync();
         var exported = (await _server.SendAsync("GET", State)).Text;
-        await _server.TellAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/reachable", """{"Reachable": false}""");
+        await _server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/reachable", """{"Reachable": false}""");
 
-        await _server.TellAsync("PUT", State, exported);
+        await _server.ControlAsync("PUT", State, exported);
 
-        Assert.True((await _server.TellAsync("GET", $"/_emulator/node/{ControlServer.NodeId}")).GetProperty("Reachable").GetBoolean());
+        Assert.True((await _server.ControlAsync("GET", $"/_emulator/node/{ControlServer.NodeId}")).GetProperty("Reachable").GetBoolean());
     }
 
     [Fact]
     public async Task ImportOfASeed_IsWhatAResetToItIs()
     {
-        await _server.TellAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        await _server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
         var reset = (await _server.SendAsync("GET", State)).Text;
-        await _server.TellAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
+        await _server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
 
-        await _server.TellAsync("PUT", State, await File.ReadAllTextAsync(Repository.PathOf("src", "NomadNodes", "Seeds", "demo.json")));
+        await _server.ControlAsync("PUT", State, await File.ReadAllTextAsync(Repository.PathOf("src", "NomadNodes", "Seeds", "demo.json")));
 
         Assert.Equal(reset, (await _server.SendAsync("GET", State)).Text);
     }
@@ -145,7 +145,7 @@ public sealed class StateTests : IAsyncLifetime
     {
         var before = (await _server.SendAsync("GET", State)).Text;
 
-        var placed = await _server.TellAsync("PUT", "/_emulator/allocations", "[]");
+        var placed = await _server.ControlAsync("PUT", "/_emulator/allocations", "[]");
 
         Assert.Empty(placed.GetProperty("Allocations").EnumerateArray());
         Assert.Equal(before, (await _server.SendAsync("GET", State)).Text);
@@ -154,9 +154,9 @@ public sealed class StateTests : IAsyncLifetime
     [Fact]
     public async Task ImportOfASeed_MakesUpWhatItLeavesOut()
     {
-        await _server.TellAsync("PUT", State, """{"Nodes": [{"Name": "a"}, {"Name": "b", "NodePool": "gpu"}]}""");
+        await _server.ControlAsync("PUT", State, """{"Nodes": [{"Name": "a"}, {"Name": "b", "NodePool": "gpu"}]}""");
 
-        var nodes = (await _server.TellAsync("GET", State + "?secrets=true")).GetProperty("Nodes").EnumerateArray().ToList();
+        var nodes = (await _server.ControlAsync("GET", State + "?secrets=true")).GetProperty("Nodes").EnumerateArray().ToList();
         Assert.Equal(["a", "b"], nodes.Select(node => node.GetProperty("Name").GetString()).Order());
         Assert.All(nodes, node => Assert.NotEmpty(node.GetProperty("SecretID").GetString()!));
         Assert.Equal(9ul, _server.Index);
@@ -167,7 +167,7 @@ public sealed class StateTests : IAsyncLifetime
     {
         await _server.RegisterAsync();
 
-        Assert.Equal("""{"Index":7}""", (await _server.TellAsync("PUT", State, "{}")).GetRawText());
+        Assert.Equal("""{"Index":7}""", (await _server.ControlAsync("PUT", State, "{}")).GetRawText());
         Assert.Equal(0, _server.App.NodeCount);
     }
 
@@ -180,7 +180,7 @@ public sealed class StateTests : IAsyncLifetime
         var reader = await BlockedReader.StartAsync(_server, "/v1/nodes", 9);
         var runs = _server.App.Cluster.Blocking.Runs;
 
-        await _server.TellAsync("PUT", State, exported);
+        await _server.ControlAsync("PUT", State, exported);
         await BlockedReader.WaitForRunsAsync(_server, runs + 1);
         await _server.RegisterAsync(ControlServer.OtherId, ", \"NodeClass\": \"index-9-again\"");
         await BlockedReader.WaitForRunsAsync(_server, runs + 2);
@@ -197,26 +197,26 @@ public sealed class StateTests : IAsyncLifetime
         await _server.RegisterAsync();
         await _server.RegisterAsync(ControlServer.OtherId);
         var exported = (await _server.SendAsync("GET", State)).Text;
-        await _server.TellAsync("POST", "/_emulator/reset");
+        await _server.ControlAsync("POST", "/_emulator/reset");
         var reader = await BlockedReader.StartAsync(_server, "/v1/nodes", 8);
 
-        await _server.TellAsync("PUT", State, exported);
+        await _server.ControlAsync("PUT", State, exported);
 
         Assert.Equal(2, JsonSerializer.Deserialize<JsonElement>(await reader.Response).GetArrayLength());
     }
 
     private async Task<string> MakeRichStateAsync()
     {
-        await _server.TellAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
-        await _server.TellAsync(
+        await _server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        await _server.ControlAsync(
             "PUT",
             "/_emulator/nodes",
             $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}", "Meta": {"ü<&>": "\ud83d\ude00\u0000\u2028"} }], "Fill": true}""");
-        await _server.TellAsync(
+        await _server.ControlAsync(
             "PUT",
             $"/_emulator/node/{ControlServer.NodeId}/events",
             """[{"Message": "m", "Details": {"z": "1", "a": "2"}}]""");
-        await _server.TellAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/expire");
+        await _server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/expire");
         await _server.App.Cluster.Store.WriteAsync(write => write.PutWeb());
         return (await _server.SendAsync("GET", State)).Text;
     }

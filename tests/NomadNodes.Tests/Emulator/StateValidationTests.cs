@@ -253,7 +253,7 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
     {
         await using var other = new Started(await ControlServer.StartAsync(settings => settings));
 
-        Assert.Equal("""{"Index":20}""", (await other.Server.TellAsync("PUT", "/_emulator/state", Whole)).GetRawText());
+        Assert.Equal("""{"Index":20}""", (await other.Server.ControlAsync("PUT", "/_emulator/state", Whole)).GetRawText());
         Assert.Equal(12, (await other.Server.ReadNodeAsync()).GetProperty("ModifyIndex").GetInt32());
     }
 

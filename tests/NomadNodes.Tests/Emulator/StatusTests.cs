@@ -10,7 +10,7 @@ public sealed class StatusTests : ControlTest
     [InlineData("/_emulator/")]
     public async Task Status_SaysWhatThisIs(string path)
     {
-        var status = await Server.TellAsync("GET", path);
+        var status = await Server.ControlAsync("GET", path);
 
         Assert.Equal("enterprise", status.GetProperty("Edition").GetString());
         Assert.Equal("auto", status.GetProperty("Simulation").GetString());
@@ -24,7 +24,7 @@ public sealed class StatusTests : ControlTest
     {
         await Server.RegisterAsync(more: ", \"NodePool\": \"gpu\"");
 
-        var counts = (await Server.TellAsync("GET", "/_emulator")).GetProperty("Counts");
+        var counts = (await Server.ControlAsync("GET", "/_emulator")).GetProperty("Counts");
 
         Assert.Equal("""{"Nodes":1,"NodePools":3}""", counts.GetRawText());
     }
@@ -63,7 +63,7 @@ public sealed class StatusTests : ControlTest
     [Fact]
     public async Task Status_LinksToWhatAnswers()
     {
-        var links = (await Server.TellAsync("GET", "/_emulator"))
+        var links = (await Server.ControlAsync("GET", "/_emulator"))
             .GetProperty("Links")
             .EnumerateArray()
             .Select(link => link.GetString()!)
@@ -78,7 +78,7 @@ public sealed class StatusTests : ControlTest
 
     [Fact]
     public async Task Health_IsOk() =>
-        Assert.Equal("""{"Status":"ok"}""", (await Server.TellAsync("GET", "/_emulator/health")).GetRawText());
+        Assert.Equal("""{"Status":"ok"}""", (await Server.ControlAsync("GET", "/_emulator/health")).GetRawText());
 
     [Fact]
     public async Task Answers_AreJson()

@@ -17,7 +17,7 @@ public sealed class FirstJobTests
 
         _time.Advance(FirstJob.LongestDelay);
 
-        Assert.Equal(1, await job.WaitAsync(Soon.TooLong));
+        Assert.Equal(1, await job.WaitAsync(Timeouts.Long));
         Assert.Same(before, app.Cluster.Store.Current);
     }
 
@@ -31,7 +31,7 @@ public sealed class FirstJobTests
 
         await client.GetStringAsync("/v1/status/leader");
 
-        Assert.Equal(1, await job.WaitAsync(Soon.TooLong));
+        Assert.Equal(1, await job.WaitAsync(Timeouts.Long));
     }
 
     [Fact]
@@ -42,7 +42,7 @@ public sealed class FirstJobTests
 
         await app.DisposeAsync();
 
-        Assert.Equal(0, await job.WaitAsync(Soon.TooLong));
+        Assert.Equal(0, await job.WaitAsync(Timeouts.Long));
     }
 
     private static Task<ServerApp> StartAsync() => ServerApp.StartAsync(

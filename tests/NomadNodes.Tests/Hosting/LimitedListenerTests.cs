@@ -39,7 +39,7 @@ public sealed class LimitedListenerTests
 
         await left.DisposeAsync();
         // The client can see the end of the surplus connection before the listener has counted it.
-        await Soon.BecomesTrueAsync(() => _count.Open == 1);
+        await Timeouts.WaitUntilAsync(() => _count.Open == 1);
         using var last = await ConnectAsync(port);
         await using var accepted = await next;
         Assert.NotNull(accepted);

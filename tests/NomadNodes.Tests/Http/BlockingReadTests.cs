@@ -42,7 +42,7 @@ public sealed class BlockingReadTests : IAsyncLifetime
         await _server.Agents.AddEventsAsync(BlockingServer.Key(1), [new NodeEvent { Message = "an event" }]);
 
         Assert.Equal(index + 1, (await list).Index);
-        await Soon.BecomesTrueAsync(() => _server.Runs == runs + 2);
+        await Timeouts.WaitUntilAsync(() => _server.Runs == runs + 2);
         Assert.False(node.IsCompleted);
         await _server.Agents.ReportStatusAsync(BlockingServer.Key(1), NodeStatus.Down);
         Assert.Contains("an event", (await node).Body, StringComparison.Ordinal);
@@ -203,7 +203,7 @@ public sealed class BlockingReadTests : IAsyncLifetime
         await abort.CancelAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => gone);
-        await Soon.BecomesTrueAsync(() => _server.Waiting == 1);
+        await Timeouts.WaitUntilAsync(() => _server.Waiting == 1);
         var runs = _server.Runs;
         await _server.RegisterAsync(1);
         Assert.Equal(index + 1, (await stays).Index);

@@ -25,7 +25,7 @@ public sealed class JobActionsApiTests : IAsyncLifetime
     [Fact]
     public async Task Evaluate_MovesTheIndexOfAllocations()
     {
-        var index = (await Server.TellAsync("PUT", "/v1/job/web/evaluate")).GetProperty("Index").GetRawText();
+        var index = (await Server.ControlAsync("PUT", "/v1/job/web/evaluate")).GetProperty("Index").GetRawText();
 
         using var list = await Server.Client.GetAsync(new Uri("/v1/allocations", UriKind.Relative));
 
@@ -59,21 +59,21 @@ public sealed class JobActionsApiTests : IAsyncLifetime
     [Fact]
     public async Task Evaluate_CreatesAnEvaluation()
     {
-        var id = (await Server.TellAsync("PUT", "/v1/job/web/evaluate")).GetProperty("EvalID").GetString();
+        var id = (await Server.ControlAsync("PUT", "/v1/job/web/evaluate")).GetProperty("EvalID").GetString();
 
-        Assert.Equal("job-register", (await Server.TellAsync("GET", "/v1/evaluation/" + id)).GetProperty("TriggeredBy").GetString());
+        Assert.Equal("job-register", (await Server.ControlAsync("GET", "/v1/evaluation/" + id)).GetProperty("TriggeredBy").GetString());
     }
 
     [Fact]
     public async Task Stable_MovesTheModifyIndexOnly()
     {
-        var before = await Server.TellAsync("GET", "/v1/job/web");
+        var before = await Server.ControlAsync("GET", "/v1/job/web");
 
-        var index = (await Server.TellAsync("PUT", "/v1/job/web/stable", """{"JobID": "web", "Stable": true}"""))
+        var index = (await Server.ControlAsync("PUT", "/v1/job/web/stable", """{"JobID": "web", "Stable": true}"""))
             .GetProperty("Index")
             .GetUInt64();
 
-        var after = await Server.TellAsync("GET", "/v1/job/web");
+        var after = await Server.ControlAsync("GET", "/v1/job/web");
         Assert.True(after.GetProperty("Stable").GetBoolean());
         Assert.Equal(
             (index, before.GetProperty("JobModifyIndex").GetUInt64()),
@@ -84,14 +84,14 @@ public sealed class JobActionsApiTests : IAsyncLifetime
     public async Task Plan_StoresNothing()
     {
         // The scheduler finishes the evaluation of the registration.
-        await Server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
+        await Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
         var index = Server.Index;
 
-        var plan = await Server.TellAsync("PUT", "/v1/job/web/plan", Job("web", ", \"Priority\": 70"));
+        var plan = await Server.ControlAsync("PUT", "/v1/job/web/plan", Job("web", ", \"Priority\": 70"));
 
         Assert.Equal(1, plan.GetProperty("Annotations").GetProperty("DesiredTGUpdates").GetProperty("g").GetProperty("Place").GetInt32());
         Assert.Equal(index, Server.Index);
-        Assert.Equal(50, (await Server.TellAsync("GET", "/v1/job/web")).GetProperty("Priority").GetInt32());
+        Assert.Equal(50, (await Server.ControlAsync("GET", "/v1/job/web")).GetProperty("Priority").GetInt32());
     }
 
     [Fact]

@@ -26,7 +26,7 @@ public sealed class JobChecksApiTests
     {
         await using var own = await DedicatedServer.StartAsync();
 
-        var verdict = await own.Server.TellAsync("PUT", "/v1/validate/job", body);
+        var verdict = await own.Server.ControlAsync("PUT", "/v1/validate/job", body);
 
         Assert.Equal(
             ["DriverConfigValidated", "ValidationErrors", "Error", "Warnings"],
@@ -72,9 +72,9 @@ public sealed class JobChecksApiTests
         using var empty = await own.Server.Client.GetAsync("/v1/jobs/statuses");
         Assert.Equal(("0", "[]"), (empty.Headers.GetValues("X-Nomad-Index").Single(), await empty.Content.ReadAsStringAsync()));
         await PlaceAsync(own.Server);
-        await own.Server.TellAsync("PUT", "/v1/jobs", Web.Replace("\"web\"", "\"later\"", StringComparison.Ordinal));
+        await own.Server.ControlAsync("PUT", "/v1/jobs", Web.Replace("\"web\"", "\"later\"", StringComparison.Ordinal));
 
-        var jobs = (await own.Server.TellAsync("GET", "/v1/jobs/statuses")).EnumerateArray().ToList();
+        var jobs = (await own.Server.ControlAsync("GET", "/v1/jobs/statuses")).EnumerateArray().ToList();
 
         Assert.Equal(["later", "web"], jobs.Select(job => job.GetProperty("ID").GetString()));
         Assert.Equal(2, jobs[1].GetProperty("GroupCountSum").GetInt32());
@@ -84,9 +84,9 @@ public sealed class JobChecksApiTests
                 ' ',
                 jobs[1].GetProperty("Allocs").EnumerateArray().Select(alloc => alloc.GetProperty("ClientStatus").GetString())));
         Assert.Equal(
-            (await own.Server.TellAsync("GET", "/v1/job/web/deployment")).GetProperty("ID").GetString(),
+            (await own.Server.ControlAsync("GET", "/v1/job/web/deployment")).GetProperty("ID").GetString(),
             jobs[1].GetProperty("LatestDeployment").GetProperty("ID").GetString());
-        Assert.Equal("web", (await own.Server.TellAsync("GET", "/v1/jobs/statuses?reverse=true"))[0].GetProperty("ID").GetString());
+        Assert.Equal("web", (await own.Server.ControlAsync("GET", "/v1/jobs/statuses?reverse=true"))[0].GetProperty("ID").GetString());
         Assert.Equal("[]", (await own.Server.SendAsync("GET", "/v1/jobs/statuses?namespace=x")).Text);
     }
 
@@ -95,8 +95,8 @@ public sealed class JobChecksApiTests
     {
         await using var own = await StartAsync();
         await PlaceAsync(own.Server);
-        await own.Server.TellAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
-        var id = (await own.Server.TellAsync("GET", "/v1/evaluations?filter=TriggeredBy+%3D%3D+%22job-register%22"))[0]
+        await own.Server.ControlAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
+        var id = (await own.Server.ControlAsync("GET", "/v1/evaluations?filter=TriggeredBy+%3D%3D+%22job-register%22"))[0]
             .GetProperty("ID")
             .GetString();
         Assert.Equal(
@@ -105,16 +105,16 @@ public sealed class JobChecksApiTests
         Assert.Equal(
             (HttpStatusCode.NotFound, "eval not found"),
             await own.Server.SendAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{Unknown}}"]}"""));
-        await own.Server.TellAsync("DELETE", "/v1/job/web");
-        await own.Server.TellAsync("PUT", "/v1/operator/scheduler/configuration", "{}");
-        await own.Server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "60s"}""");
-        await own.Server.TellAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
-        var before = (await own.Server.TellAsync("GET", "/v1/evaluations")).GetArrayLength();
+        await own.Server.ControlAsync("DELETE", "/v1/job/web");
+        await own.Server.ControlAsync("PUT", "/v1/operator/scheduler/configuration", "{}");
+        await own.Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "60s"}""");
+        await own.Server.ControlAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
+        var before = (await own.Server.ControlAsync("GET", "/v1/evaluations")).GetArrayLength();
 
-        var byId = await own.Server.TellAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{id}}"]}""");
+        var byId = await own.Server.ControlAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{id}}"]}""");
         Assert.Equal((1, own.Server.Index), (byId.GetProperty("Count").GetInt32(), byId.GetProperty("Index").GetUInt64()));
-        Assert.Equal(before - 1, (await own.Server.TellAsync("GET", "/v1/evaluations")).GetArrayLength());
-        var byFilter = await own.Server.TellAsync("DELETE", "/v1/evaluations", """{"Filter": "JobID == \"web\""}""");
+        Assert.Equal(before - 1, (await own.Server.ControlAsync("GET", "/v1/evaluations")).GetArrayLength());
+        var byFilter = await own.Server.ControlAsync("DELETE", "/v1/evaluations", """{"Filter": "JobID == \"web\""}""");
 
         Assert.Equal(before - 1, byFilter.GetProperty("Count").GetInt32());
         Assert.Equal("[]", (await own.Server.SendAsync("GET", "/v1/evaluations")).Text);
@@ -128,16 +128,16 @@ public sealed class JobChecksApiTests
     {
         await using var own = await StartAsync();
         await PlaceAsync(own.Server);
-        var id = (await own.Server.TellAsync("GET", "/v1/allocations"))[0].GetProperty("ID").GetString();
+        var id = (await own.Server.ControlAsync("GET", "/v1/allocations"))[0].GetProperty("ID").GetString();
 
-        var folders = await own.Server.TellAsync("GET", $"/v1/client/fs/ls/{id}?path=/");
+        var folders = await own.Server.ControlAsync("GET", $"/v1/client/fs/ls/{id}?path=/");
 
         Assert.Equal(["alloc", "t"], folders.EnumerateArray().Select(folder => folder.GetProperty("Name").GetString()));
         Assert.Equal(
             (HttpStatusCode.NotFound, "stat /alloc/x: no such file or directory"),
             await own.Server.SendAsync("GET", $"/v1/client/fs/stat/{id}?path=/alloc/x"));
         Assert.Equal((HttpStatusCode.OK, ""), await own.Server.SendAsync("GET", $"/v1/client/fs/logs/{id}?task=t&type=stderr"));
-        await own.Server.TellAsync("PUT", $"/_emulator/node/{Node}/reachable", """{"Reachable": false}""");
+        await own.Server.ControlAsync("PUT", $"/_emulator/node/{Node}/reachable", """{"Reachable": false}""");
         Assert.Equal((HttpStatusCode.NotFound, "No path to node"), await own.Server.SendAsync("GET", $"/v1/client/fs/ls/{id}"));
     }
 
@@ -146,11 +146,11 @@ public sealed class JobChecksApiTests
 
     private static async Task PlaceAsync(ControlServer server)
     {
-        await server.TellAsync(
+        await server.ControlAsync(
             "PUT",
             "/_emulator/nodes",
             $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
-        await server.TellAsync("PUT", "/v1/jobs", Web);
-        await server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
+        await server.ControlAsync("PUT", "/v1/jobs", Web);
+        await server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
     }
 }

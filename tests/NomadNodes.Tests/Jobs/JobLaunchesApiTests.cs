@@ -15,7 +15,7 @@ public sealed class JobLaunchesApiTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         _dedicated = await DedicatedServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
-        await Server.TellAsync(
+        await Server.ControlAsync(
             "PUT",
             "/_emulator/nodes",
             $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
@@ -27,18 +27,18 @@ public sealed class JobLaunchesApiTests : IAsyncLifetime
     public async Task DispatchedJob_Runs_AndIsCollectedWhenItIsDead()
     {
         await RegisterAsync("enc", "\"ParameterizedJob\": {}");
-        var id = (await Server.TellAsync("PUT", "/v1/job/enc/dispatch", "{}")).GetProperty("DispatchedJobID").GetString();
+        var id = (await Server.ControlAsync("PUT", "/v1/job/enc/dispatch", "{}")).GetProperty("DispatchedJobID").GetString();
 
         await AdvanceAsync("2s");
-        Assert.Equal("running", (await Server.TellAsync("GET", "/v1/job/" + id)).GetProperty("Status").GetString());
+        Assert.Equal("running", (await Server.ControlAsync("GET", "/v1/job/" + id)).GetProperty("Status").GetString());
         await AdvanceAsync("10m");
-        Assert.Equal("dead", (await Server.TellAsync("GET", "/v1/job/" + id)).GetProperty("Status").GetString());
+        Assert.Equal("dead", (await Server.ControlAsync("GET", "/v1/job/" + id)).GetProperty("Status").GetString());
         await Server.SendAsync("PUT", "/v1/system/gc");
         await AdvanceAsync("1s");
 
         Assert.Equal(
             ["enc"],
-            (await Server.TellAsync("GET", "/v1/jobs")).EnumerateArray().Select(job => job.GetProperty("ID").GetString()));
+            (await Server.ControlAsync("GET", "/v1/jobs")).EnumerateArray().Select(job => job.GetProperty("ID").GetString()));
     }
 
     [Theory]
@@ -58,22 +58,22 @@ public sealed class JobLaunchesApiTests : IAsyncLifetime
     {
         await RegisterAsync("beat", "\"Periodic\": {\"Specs\": [\"@yearly\"], \"ProhibitOverlap\": true}");
 
-        await Server.TellAsync("PUT", "/v1/job/beat/periodic/force");
-        await Server.TellAsync("PUT", "/v1/job/beat/periodic/force");
+        await Server.ControlAsync("PUT", "/v1/job/beat/periodic/force");
+        await Server.ControlAsync("PUT", "/v1/job/beat/periodic/force");
 
         Assert.Equal(
             3,
-            (await Server.TellAsync("GET", "/v1/jobs"))
+            (await Server.ControlAsync("GET", "/v1/jobs"))
                 .EnumerateArray()
                 .Select(job => job.GetProperty("ID").GetString())
                 .Distinct()
                 .Count());
     }
 
-    private Task<JsonElement> RegisterAsync(string id, string members) => Server.TellAsync(
+    private Task<JsonElement> RegisterAsync(string id, string members) => Server.ControlAsync(
         "PUT",
         "/v1/jobs",
         $$$"""{"Job": {"ID": "{{{id}}}", "Type": "batch", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x", "run_for": "1m"}}]}], {{{members}}}}}""");
 
-    private Task<JsonElement> AdvanceAsync(string by) => Server.TellAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
+    private Task<JsonElement> AdvanceAsync(string by) => Server.ControlAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
 }

@@ -15,7 +15,7 @@ public sealed class JobSummaryRepairTests : IAsyncLifetime
     {
         await _server.InitializeAsync();
         await _server.RegisterAsync(more: """, "Status": "ready" """);
-        await _server.TellAsync("PUT", "/_emulator/allocations", $$$"""
+        await _server.ControlAsync("PUT", "/_emulator/allocations", $$$"""
             {"NodeID": "{{{ControlServer.NodeId}}}", "ClientStatus": "running", "Job": {"ID": "web", "Meta": {"a": "b"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"size": "any"}}]}]}}
             """);
     }
@@ -30,7 +30,7 @@ public sealed class JobSummaryRepairTests : IAsyncLifetime
         var counts = state["JobSummaries"]![0]!["Summary"]!["g"]!;
         (counts["Running"], counts["Lost"], counts["Complete"]) = (7, 3, 2);
         state["JobSummaries"]![0]!["Children"] = new JsonObject { ["Dead"] = 4 };
-        await _server.TellAsync("PUT", "/_emulator/state", state.ToJsonString());
+        await _server.ControlAsync("PUT", "/_emulator/state", state.ToJsonString());
         var wrong = await SummaryAsync();
 
         Assert.Equal(HttpStatusCode.OK, (await _server.SendAsync("PUT", "/v1/system/reconcile/summaries")).Status);
@@ -53,14 +53,14 @@ public sealed class JobSummaryRepairTests : IAsyncLifetime
         var errors = await _server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", state);
 
         Assert.Contains("has the wrong type or is out of range.", Assert.Single(errors), StringComparison.Ordinal);
-        await _server.TellAsync("GET", "/v1/job/web");
+        await _server.ControlAsync("GET", "/v1/job/web");
     }
 
-    private async Task<JsonNode> ExportAsync() => JsonNode.Parse((await _server.TellAsync("GET", "/_emulator/state")).GetRawText())!;
+    private async Task<JsonNode> ExportAsync() => JsonNode.Parse((await _server.ControlAsync("GET", "/_emulator/state")).GetRawText())!;
 
     private async Task<string> SummaryAsync()
     {
-        var summary = await _server.TellAsync("GET", "/v1/job/web/summary");
+        var summary = await _server.ControlAsync("GET", "/v1/job/web/summary");
         return summary.GetProperty("Summary").GetRawText() + summary.GetProperty("Children").GetRawText();
     }
 }

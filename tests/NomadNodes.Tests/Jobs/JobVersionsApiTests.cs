@@ -12,23 +12,23 @@ public sealed class JobVersionsApiTests
         await using var own = await DedicatedServer.StartAsync();
         for (var i = 0; i < 8; i++)
         {
-            await own.Server.TellAsync(
+            await own.Server.ControlAsync(
                 "PUT",
                 "/v1/jobs",
                 $$$"""{"Job": {"ID": "web", "Meta": {"i": "{{{i}}}"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]}}""");
         }
 
-        var response = await own.Server.TellAsync("GET", "/v1/job/web/versions?diffs=false");
+        var response = await own.Server.ControlAsync("GET", "/v1/job/web/versions?diffs=false");
 
         Assert.Equal(
             [7UL, 6, 5, 4, 3, 2],
             response.GetProperty("Versions").EnumerateArray().Select(job => job.GetProperty("Version").GetUInt64()));
         Assert.Equal(["7", "6", "5", "4", "3", "2"], Marks(response));
         Assert.Equal(JsonValueKind.Null, response.GetProperty("Diffs").ValueKind);
-        var document = await own.Server.TellAsync("GET", "/_emulator/state");
-        await own.Server.TellAsync("POST", "/_emulator/reset");
-        await own.Server.TellAsync("PUT", "/_emulator/state", document.GetRawText());
-        Assert.Equal(Marks(response), Marks(await own.Server.TellAsync("GET", "/v1/job/web/versions")));
+        var document = await own.Server.ControlAsync("GET", "/_emulator/state");
+        await own.Server.ControlAsync("POST", "/_emulator/reset");
+        await own.Server.ControlAsync("PUT", "/_emulator/state", document.GetRawText());
+        Assert.Equal(Marks(response), Marks(await own.Server.ControlAsync("GET", "/v1/job/web/versions")));
     }
 
     [Fact]
@@ -47,7 +47,7 @@ public sealed class JobVersionsApiTests
         await RegisterAsync(own, 0);
         Assert.Equal(
             "good/one",
-            (await own.Server.TellAsync("POST", "/v1/job/web/versions/good%2Fone/tag", """{"Version": 0}"""))
+            (await own.Server.ControlAsync("POST", "/v1/job/web/versions/good%2Fone/tag", """{"Version": 0}"""))
                 .GetProperty("Name")
                 .GetString());
         for (var i = 1; i < 9; i++)
@@ -55,7 +55,7 @@ public sealed class JobVersionsApiTests
             await RegisterAsync(own, i);
         }
 
-        var response = await own.Server.TellAsync("GET", "/v1/job/web/versions?diffs=true&diff_tag=good/one");
+        var response = await own.Server.ControlAsync("GET", "/v1/job/web/versions?diffs=true&diff_tag=good/one");
 
         Assert.Equal(["8", "7", "6", "5", "4", "3", "0"], Marks(response));
         Assert.Equal(
@@ -71,10 +71,10 @@ public sealed class JobVersionsApiTests
         await RegisterAsync(own, 0);
         await RegisterAsync(own, 1);
 
-        await own.Server.TellAsync("POST", "/v1/job/web/revert", """{"JobID": "web", "JobVersion": 0}""");
+        await own.Server.ControlAsync("POST", "/v1/job/web/revert", """{"JobID": "web", "JobVersion": 0}""");
 
-        Assert.Equal("source 0", (await own.Server.TellAsync("GET", "/v1/job/web/submission?version=2")).GetProperty("Source").GetString());
-        Assert.Equal(["0", "1", "0"], Marks(await own.Server.TellAsync("GET", "/v1/job/web/versions")));
+        Assert.Equal("source 0", (await own.Server.ControlAsync("GET", "/v1/job/web/submission?version=2")).GetProperty("Source").GetString());
+        Assert.Equal(["0", "1", "0"], Marks(await own.Server.ControlAsync("GET", "/v1/job/web/versions")));
     }
 
     [Theory]
@@ -97,7 +97,7 @@ public sealed class JobVersionsApiTests
             await own.Server.SendAsync("PUT", "/v1/deployment/allocation-health/11111111-2222-3333-4444-555555555555", body));
     }
 
-    private static Task<JsonElement> RegisterAsync(DedicatedServer own, int number) => own.Server.TellAsync(
+    private static Task<JsonElement> RegisterAsync(DedicatedServer own, int number) => own.Server.ControlAsync(
         "PUT",
         "/v1/jobs",
         $$$"""{"Job": {"ID": "web", "Meta": {"i": "{{{number}}}"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]}, "Submission": {"Source": "source {{{number}}}"}}""");

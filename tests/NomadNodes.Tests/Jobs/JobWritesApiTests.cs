@@ -78,9 +78,9 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
     public async Task Job_IsRegisteredStoppedAndPurged()
     {
         await using var own = await DedicatedServer.StartAsync();
-        var registered = await own.Server.TellAsync("PUT", "/v1/job/a%2Fb", Body("", "a/b"));
-        var stopped = await own.Server.TellAsync("DELETE", "/v1/job/a%2Fb");
-        var purged = await own.Server.TellAsync("DELETE", "/v1/job/a%2Fb?purge=true");
+        var registered = await own.Server.ControlAsync("PUT", "/v1/job/a%2Fb", Body("", "a/b"));
+        var stopped = await own.Server.ControlAsync("DELETE", "/v1/job/a%2Fb");
+        var purged = await own.Server.ControlAsync("DELETE", "/v1/job/a%2Fb?purge=true");
 
         Assert.Equal(
             $$"""{"EvalID":"{{Id(registered)}}","EvalCreateIndex":8,"JobModifyIndex":8,"Warnings":"","Index":8,"LastContact":0,"KnownLeader":false,"NextToken":""}""",

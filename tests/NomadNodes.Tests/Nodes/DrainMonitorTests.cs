@@ -41,7 +41,7 @@ public sealed class DrainMonitorTests
         var index = await DrainAsync(server, spec);
         var loops = Task.WhenAll(WatchNodeAsync(server, index), WatchAllocationsAsync(server, left));
 
-        await loops.WaitAsync(Soon.TooLong);
+        await loops.WaitAsync(Timeouts.Long);
         var node = await server.ReadNodeAsync(Drained);
         Assert.Equal("complete", node.GetProperty("LastDrain").GetProperty("Status").GetString());
         Assert.Equal(left, await LiveJobsAsync(server));
@@ -72,7 +72,7 @@ public sealed class DrainMonitorTests
             ("every", "system", 1, ""),
         })
         {
-            await server.TellAsync("PUT", "/v1/jobs", $$"""
+            await server.ControlAsync("PUT", "/v1/jobs", $$"""
                 {"Job": {"ID": "{{id}}", "Type": "{{type}}", "TaskGroups": [{"Name": "g", "Count": {{count}},{{migrate}}
                  "Tasks": [{"Name": "t", "Driver": "mock_driver", "Resources": {"CPU": 100, "MemoryMB": 32} }]}]} }
                 """);
@@ -89,7 +89,7 @@ public sealed class DrainMonitorTests
 
     private static async Task<ulong> DrainAsync(ControlServer server, string spec)
     {
-        var answer = await server.TellAsync("PUT", $"/v1/node/{Drained}/drain", $$"""{"DrainSpec": {{spec}}}""");
+        var answer = await server.ControlAsync("PUT", $"/v1/node/{Drained}/drain", $$"""{"DrainSpec": {{spec}}}""");
         return answer.GetProperty("Index").GetUInt64();
     }
 

@@ -47,7 +47,7 @@ public sealed class FollowingReadersTests : IDisposable
         var plans = Enumerable.Range(0, nodes).Select(i => (Node: i, Seed: random.Next())).ToList();
         all.AddRange(plans.Select(plan => Task.Run(() => WriteAsync(plan.Node, new Random(plan.Seed), writes))));
 
-        await Task.WhenAll(all).WaitAsync(Soon.TooLong);
+        await Task.WhenAll(all).WaitAsync(Timeouts.Long);
         Assert.Equal(0, _blocking.Waiting);
     }
 

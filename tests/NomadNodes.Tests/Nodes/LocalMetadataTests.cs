@@ -16,12 +16,12 @@ public sealed class LocalMetadataTests : IDisposable
     public async Task Metadata_ThatWasSetAtRunTime_SurvivesARestart()
     {
         var first = await StartAsync("rack=r1", "team=a");
-        await first.TellAsync("POST", "/v1/client/metadata", """{"Meta": {"rack": "r2", "team": null, "new": "x"}}""");
+        await first.ControlAsync("POST", "/v1/client/metadata", """{"Meta": {"rack": "r2", "team": null, "new": "x"}}""");
         await first.DisposeAsync();
 
         var second = await StartAsync("rack=r1", "team=a", "later=b");
-        var answer = await second.TellAsync("GET", "/v1/client/metadata");
-        var node = (await second.TellAsync("GET", "/v1/nodes?meta=true"))[0].GetProperty("ID").GetString()!;
+        var answer = await second.ControlAsync("GET", "/v1/client/metadata");
+        var node = (await second.ControlAsync("GET", "/v1/nodes?meta=true"))[0].GetProperty("ID").GetString()!;
         var meta = (await second.ReadNodeAsync(node)).GetProperty("Meta");
         await second.DisposeAsync();
 
@@ -41,7 +41,7 @@ public sealed class LocalMetadataTests : IDisposable
             Data = new DataSettings { Directory = _directory.Path, Synchronous = Durability.Off },
         });
         // Ends when the node has registered.
-        await server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
+        await server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
         return server;
     }
 }

@@ -14,14 +14,14 @@ public sealed class NodeClientsApiTests
     public async Task Stats_AreThoseOfTheMachine()
     {
         await using var own = await DedicatedServer.StartAsync();
-        await own.Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready"}], "Fill": true}""");
-        var megabytes = (await own.Server.TellAsync("GET", $"/v1/node/{Node}"))
+        await own.Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready"}], "Fill": true}""");
+        var megabytes = (await own.Server.ControlAsync("GET", $"/v1/node/{Node}"))
             .GetProperty("NodeResources")
             .GetProperty("Memory")
             .GetProperty("MemoryMB")
             .GetInt64();
 
-        var stats = await own.Server.TellAsync("GET", $"/v1/client/stats?node_id={Node}");
+        var stats = await own.Server.ControlAsync("GET", $"/v1/client/stats?node_id={Node}");
 
         Assert.Equal(
             ["Memory", "CPU", "DiskStats", "AllocDirStats", "DeviceStats", "Uptime", "Timestamp", "CPUTicksConsumed"],
@@ -39,10 +39,10 @@ public sealed class NodeClientsApiTests
     public async Task Client_IsOutOfReach_IfItIsToldToBe(string what)
     {
         await using var own = await DedicatedServer.StartAsync();
-        await own.Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "ready"}""");
+        await own.Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "ready"}""");
         Assert.Equal(HttpStatusCode.OK, (await own.Server.SendAsync("GET", $"/v1/client/{what}?node_id={Node}")).Status);
 
-        await own.Server.TellAsync("PUT", $"/_emulator/node/{Node}/reachable", """{"Reachable": false}""");
+        await own.Server.ControlAsync("PUT", $"/_emulator/node/{Node}/reachable", """{"Reachable": false}""");
 
         Assert.Equal((HttpStatusCode.NotFound, "No path to node"), await own.Server.SendAsync("GET", $"/v1/client/{what}?node_id={Node}"));
     }
@@ -51,12 +51,12 @@ public sealed class NodeClientsApiTests
     public async Task Metadata_IsChanged_AndShownByTheNode()
     {
         await using var own = await DedicatedServer.StartAsync();
-        await own.Server.TellAsync(
+        await own.Server.ControlAsync(
             "PUT",
             "/_emulator/nodes",
             $$$"""{"ID": "{{{Node}}}", "Status": "ready", "Meta": {"rack": "r1", "row": "1"}}""");
 
-        var changed = await own.Server.TellAsync(
+        var changed = await own.Server.ControlAsync(
             "POST",
             $"/v1/client/metadata?node_id={Node}",
             """{"Meta": {"rack": null, "a.b": "c", "none": null}}""");
@@ -64,7 +64,7 @@ public sealed class NodeClientsApiTests
         Assert.Equal(
             """{"Meta":{"a.b":"c","row":"1"},"Dynamic":{"rack":null,"a.b":"c"},"Static":{"rack":"r1","row":"1"}}""",
             changed.GetRawText());
-        Assert.Equal("""{"a.b":"c","row":"1"}""", (await own.Server.TellAsync("GET", $"/v1/node/{Node}")).GetProperty("Meta").GetRawText());
+        Assert.Equal("""{"a.b":"c","row":"1"}""", (await own.Server.ControlAsync("GET", $"/v1/node/{Node}")).GetProperty("Meta").GetRawText());
         Assert.Equal(changed.GetRawText(), (await own.Server.SendAsync("GET", $"/v1/client/metadata?node_id={Node}")).Text);
     }
 
@@ -76,7 +76,7 @@ public sealed class NodeClientsApiTests
     public async Task Metadata_IsRefused_IfItIsNoneOrItsKeysAre(string body, string text)
     {
         await using var own = await DedicatedServer.StartAsync();
-        await own.Server.TellAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "ready"}""");
+        await own.Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "ready"}""");
 
         Assert.Equal((HttpStatusCode.BadRequest, text), await own.Server.SendAsync("POST", $"/v1/client/metadata?node_id={Node}", body));
     }
@@ -89,8 +89,8 @@ public sealed class NodeClientsApiTests
             Client = new ClientSettings { Enabled = true, Meta = ["rack=r1"] },
             Clock = new ClockSettings { Mode = ClockMode.Manual },
         });
-        await own.Server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
-        var id = (await own.Server.TellAsync("GET", "/v1/nodes"))[0].GetProperty("ID").GetString();
+        await own.Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
+        var id = (await own.Server.ControlAsync("GET", "/v1/nodes"))[0].GetProperty("ID").GetString();
 
         foreach (var what in new[] { "stats", "metadata", "identity", "gc" })
         {
@@ -99,7 +99,7 @@ public sealed class NodeClientsApiTests
                 await own.Server.SendAsync("GET", $"/v1/client/{what}"));
         }
 
-        var changed = await own.Server.TellAsync("POST", "/v1/client/metadata", """{"Meta": {"rack": "r2"}}""");
+        var changed = await own.Server.ControlAsync("POST", "/v1/client/metadata", """{"Meta": {"rack": "r2"}}""");
         Assert.Equal("r2", changed.GetProperty("Meta").GetProperty("rack").GetString());
         Assert.Equal((HttpStatusCode.OK, "{}"), await own.Server.SendAsync("PUT", "/v1/client/identity/renew"));
         Assert.Equal("Unknown node " + Node, (await own.Server.SendAsync("GET", $"/v1/client/stats?node_id={Node}")).Text);
@@ -128,7 +128,7 @@ public sealed class NodeClientsApiTests
         await own.Server.SendAsync("GET", "/v1/nope");
         await own.Server.SendAsync("GET", "/v1/nodes");
 
-        var requests = (await own.Server.TellAsync("GET", "/_emulator")).GetProperty("Requests");
+        var requests = (await own.Server.ControlAsync("GET", "/_emulator")).GetProperty("Requests");
 
         Assert.Equal("""{"Count":3,"Unknown":{"GET /v1/nope":2}}""", requests.GetRawText());
     }
@@ -144,7 +144,7 @@ public sealed class NodeClientsApiTests
 
         Assert.Equal((HttpStatusCode.NotFound, ""), await own.Server.SendAsync(method, path, "{}"));
 
-        var unknown = (await own.Server.TellAsync("GET", "/_emulator")).GetProperty("Requests").GetProperty("Unknown");
+        var unknown = (await own.Server.ControlAsync("GET", "/_emulator")).GetProperty("Requests").GetProperty("Unknown");
         Assert.Equal($$"""{"{{method}} {{path}}":1}""", unknown.GetRawText());
     }
 }

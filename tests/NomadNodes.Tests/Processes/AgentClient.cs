@@ -29,7 +29,7 @@ internal static class AgentClient
     internal static async Task<JsonElement> FirstReadyNodeAsync(this HttpClient client)
     {
         var index = 0UL;
-        using var patience = new CancellationTokenSource(Soon.TooLong);
+        using var patience = new CancellationTokenSource(Timeouts.Long);
         while (true)
         {
             using var response = await client.GetAsync($"/v1/nodes?index={index}", patience.Token);

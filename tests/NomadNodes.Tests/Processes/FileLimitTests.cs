@@ -27,7 +27,7 @@ public sealed class FileLimitTests : IDisposable
         await Task.WhenAll(clients.Select((client, i) => ConnectAsync(client, ports[i % 2])));
         clients.ForEach(client => client.Dispose());
 
-        await Soon.BecomesTrueAsync(() => IsAnswered(agent.Address.Port));
+        await Timeouts.WaitUntilAsync(() => IsAnswered(agent.Address.Port));
         agent.Terminate();
         Assert.Equal(0, (await agent.EndAsync()).Code);
     }

@@ -83,7 +83,7 @@ public sealed class NomadAgentTests : IDisposable
         await stream.ReadLineAsync();
 
         agent.Signal("INT");
-        await stream.ReadToEndAsync().WaitAsync(Soon.TooLong);
+        await stream.ReadToEndAsync().WaitAsync(Timeouts.Long);
         var (code, _, errors) = await agent.EndAsync();
 
         Assert.Equal((1, ""), (code, errors));
@@ -94,7 +94,7 @@ public sealed class NomadAgentTests : IDisposable
     {
         var path = Path.Combine(_directory.Path, "ready");
         using var agent = await AgentProcess.StartUntilAsync(_directory, Started, "agent", "-dev", "-ready-file", path, "--Http:Port", "0");
-        await Soon.BecomesTrueAsync(() => File.Exists(path));
+        await Timeouts.WaitUntilAsync(() => File.Exists(path));
         using var client = new HttpClient { BaseAddress = new Uri(File.ReadAllText(path).TrimEnd('\n')) };
 
         await client.FirstReadyNodeAsync();

@@ -35,7 +35,7 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
         using var stream = await OpenStreamAsync(client);
         var drain = await DrainStatusesAsync(stream);
         agent.Signal("INT");
-        await stream.ReadToEndAsync().WaitAsync(Soon.TooLong);
+        await stream.ReadToEndAsync().WaitAsync(Timeouts.Long);
         var (code, output, errors) = await agent.EndAsync();
 
         Assert.True(node.RootElement.GetProperty("StatusUpdatedAt").GetInt64() > before, "The node is as old as the suite's own start.");
@@ -144,7 +144,7 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
     /// <summary>What the last drain was said to be in each event that knows of one, until it is complete.</summary>
     private static async Task<IReadOnlyList<string>> DrainStatusesAsync(StreamReader stream)
     {
-        using var patience = new CancellationTokenSource(Soon.TooLong);
+        using var patience = new CancellationTokenSource(Timeouts.Long);
         var statuses = new List<string>();
         while (!statuses.Contains("complete"))
         {

@@ -20,7 +20,7 @@ internal static class SuiteProbes
     /// <summary>Asks until the answer is a success and what is wanted.</summary>
     internal static async Task WaitUntilAsync(this HttpClient client, string path, Func<JsonElement, bool> isWanted)
     {
-        using var patience = new CancellationTokenSource(Soon.TooLong);
+        using var patience = new CancellationTokenSource(Timeouts.Long);
         using var timer = new PeriodicTimer(Pause);
         while (!await client.IsAsync(path, isWanted, patience.Token))
         {

@@ -25,7 +25,7 @@ internal static class SampleRun
 
         start.Environment["NO_PROXY"] = start.Environment["no_proxy"] = "127.0.0.1";
         using var process = Process.Start(start)!;
-        using var patience = new CancellationTokenSource(Soon.TooLong);
+        using var patience = new CancellationTokenSource(Timeouts.Long);
         var output = await process.StandardOutput.ReadToEndAsync(patience.Token);
         await process.WaitForExitAsync(patience.Token);
         return (process.ExitCode, output);

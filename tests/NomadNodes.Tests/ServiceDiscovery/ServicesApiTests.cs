@@ -17,16 +17,16 @@ public sealed class ServicesApiTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         _dedicated = await DedicatedServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
-        await Server.TellAsync(
+        await Server.ControlAsync(
             "PUT",
             "/_emulator/nodes",
             $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
-        await Server.TellAsync("PUT", "/v1/jobs", """
+        await Server.ControlAsync("PUT", "/v1/jobs", """
             {"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Networks": [{"DynamicPorts": [{"Label": "http"}]}],
               "Services": [{"Name": "web", "Provider": "nomad", "PortLabel": "http", "Tags": ["a"]}],
               "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}, "Services": [{"Name": "admin", "Provider": "nomad", "PortLabel": "http"}]}]}]}}
             """);
-        await Server.TellAsync("PUT", "/v1/jobs", """
+        await Server.ControlAsync("PUT", "/v1/jobs", """
             {"Job": {"ID": "other", "TaskGroups": [{"Name": "g", "Services": [{"Name": "other", "Provider": "consul"}], "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}
             """);
         await AdvanceAsync();
@@ -37,23 +37,23 @@ public sealed class ServicesApiTests : IAsyncLifetime
     [Fact]
     public async Task Services_AreRegistered_WhileTheAllocationRuns()
     {
-        var alloc = (await Server.TellAsync("GET", "/v1/job/web/allocations"))[0].GetProperty("ID").GetString();
+        var alloc = (await Server.ControlAsync("GET", "/v1/job/web/allocations"))[0].GetProperty("ID").GetString();
 
         Assert.Equal(
             ["admin", "web"],
-            (await Server.TellAsync("GET", "/v1/services"))[0]
+            (await Server.ControlAsync("GET", "/v1/services"))[0]
                 .GetProperty("Services")
                 .EnumerateArray()
                 .Select(service => service.GetProperty("ServiceName").GetString()));
-        var web = (await Server.TellAsync("GET", "/v1/service/web"))[0];
+        var web = (await Server.ControlAsync("GET", "/v1/service/web"))[0];
         Assert.Equal($"_nomad-task-{alloc}-group-g-web-http", web.GetProperty("ID").GetString());
         Assert.InRange(web.GetProperty("Port").GetInt32(), 20_000, 32_000);
         Assert.Equal(
             $"_nomad-task-{alloc}-t-admin-http",
-            (await Server.TellAsync("GET", "/v1/service/admin"))[0].GetProperty("ID").GetString());
-        Assert.Equal(2, (await Server.TellAsync("GET", $"/v1/allocation/{alloc}/services")).GetArrayLength());
+            (await Server.ControlAsync("GET", "/v1/service/admin"))[0].GetProperty("ID").GetString());
+        Assert.Equal(2, (await Server.ControlAsync("GET", $"/v1/allocation/{alloc}/services")).GetArrayLength());
 
-        await Server.TellAsync("DELETE", "/v1/job/web");
+        await Server.ControlAsync("DELETE", "/v1/job/web");
         await AdvanceAsync();
 
         Assert.Equal("[]", (await Server.SendAsync("GET", "/v1/services")).Text);
@@ -62,7 +62,7 @@ public sealed class ServicesApiTests : IAsyncLifetime
     [Fact]
     public async Task Services_AreGone_IfTheNodeIsDown()
     {
-        await Server.TellAsync("PUT", $"/_emulator/node/{Node}/status", """{"Status": "down"}""");
+        await Server.ControlAsync("PUT", $"/_emulator/node/{Node}/status", """{"Status": "down"}""");
         await AdvanceAsync();
 
         Assert.Equal("[]", (await Server.SendAsync("GET", "/v1/service/web")).Text);
@@ -73,12 +73,12 @@ public sealed class ServicesApiTests : IAsyncLifetime
     {
         var before = (await Server.SendAsync("GET", "/v1/job/web/services")).Text;
         var document = (await Server.SendAsync("GET", "/_emulator/state?secrets=true")).Text;
-        await Server.TellAsync("POST", "/_emulator/reset");
+        await Server.ControlAsync("POST", "/_emulator/reset");
 
-        await Server.TellAsync("PUT", "/_emulator/state", document);
+        await Server.ControlAsync("PUT", "/_emulator/state", document);
 
         Assert.Equal(before, (await Server.SendAsync("GET", "/v1/job/web/services")).Text);
     }
 
-    private Task<JsonElement> AdvanceAsync() => Server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "30s"}""");
+    private Task<JsonElement> AdvanceAsync() => Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "30s"}""");
 }

@@ -47,7 +47,7 @@ internal sealed class History(StateStore store, ClusterServices services, ClockD
 
     public async Task AdvanceAsync(TimeSpan by)
     {
-        var outcome = await clock.AdvanceAsync(by, default).WaitAsync(Soon.TooLong);
+        var outcome = await clock.AdvanceAsync(by, default).WaitAsync(Timeouts.Long);
         Assert.Null(outcome.Error);
     }
 

@@ -53,7 +53,7 @@ public sealed class SameHistoryTests : IAsyncLifetime
     {
         // So many that the collection would take longer than the response.
         var nodes = Enumerable.Range(0, 1_000).Select(i => $$"""{"Name": "node-{{i}}", "Status": "down"}""");
-        await _server.TellAsync("PUT", "/_emulator/nodes", $"[{string.Join(',', nodes)}]");
+        await _server.ControlAsync("PUT", "/_emulator/nodes", $"[{string.Join(',', nodes)}]");
         Assert.Equal(1_000, _server.App.NodeCount);
 
         await _server.SendAsync("PUT", "/v1/system/gc");
@@ -82,7 +82,7 @@ public sealed class SameHistoryTests : IAsyncLifetime
 
     private async Task<HttpClient> ClientOfAsync(string cluster)
     {
-        await _server.TellAsync("POST", $"/_emulator/clusters/{cluster}", "{}");
+        await _server.ControlAsync("POST", $"/_emulator/clusters/{cluster}", "{}");
         var client = new HttpClient { BaseAddress = _server.App.Address };
         client.DefaultRequestHeaders.Add("X-Emulator-Cluster", cluster);
         return client;

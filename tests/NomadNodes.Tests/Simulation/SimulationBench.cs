@@ -60,11 +60,11 @@ internal sealed class SimulationBench : IAsyncLifetime
     /// <summary>Advances the clock and completes all work that is due.</summary>
     public async Task AdvanceAsync(TimeSpan by)
     {
-        var outcome = await Driver.AdvanceAsync(by, default).WaitAsync(Soon.TooLong);
+        var outcome = await Driver.AdvanceAsync(by, default).WaitAsync(Timeouts.Long);
         Assert.Null(outcome.Error);
     }
 
-    public Task SettleAsync() => Loop.SettleAsync(default).WaitAsync(Soon.TooLong);
+    public Task SettleAsync() => Loop.SettleAsync(default).WaitAsync(Timeouts.Long);
 
     public async Task DisposeAsync()
     {

@@ -244,14 +244,14 @@ public sealed class SimulationHostTests
             return StepResult.Idle;
         });
         await using var bench = await StartAsync(part);
-        await inside.Task.WaitAsync(Soon.TooLong);
+        await inside.Task.WaitAsync(Timeouts.Long);
 
         var reset = bench.Services.Emulator.Resets.ResetAsync(new());
         await bench.Store.PutAsync(1);
         Assert.False(reset.IsCompleted);
         goOn.SetResult();
 
-        Assert.Equal(StateWrites.Fresh, await reset.WaitAsync(Soon.TooLong));
+        Assert.Equal(StateWrites.Fresh, await reset.WaitAsync(Timeouts.Long));
     }
 
     [Fact]
@@ -271,9 +271,9 @@ public sealed class SimulationHostTests
             return StepResult.Idle;
         }));
         await bench.Store.PutAsync(1);
-        await inside.Task.WaitAsync(Soon.TooLong);
+        await inside.Task.WaitAsync(Timeouts.Long);
 
-        await bench.Services.Emulator.Resets.ResetAsync(new()).WaitAsync(Soon.TooLong);
+        await bench.Services.Emulator.Resets.ResetAsync(new()).WaitAsync(Timeouts.Long);
         await bench.SettleAsync();
 
         Assert.Equal([1, 0], seen.SkipWhile(count => count == 0).Distinct());
@@ -289,9 +289,9 @@ public sealed class SimulationHostTests
             await Task.Delay(Timeout.Infinite, context.Cancellation);
             return StepResult.Idle;
         }));
-        await inside.Task.WaitAsync(Soon.TooLong);
+        await inside.Task.WaitAsync(Timeouts.Long);
 
-        await bench.DisposeAsync().WaitAsync(Soon.TooLong);
+        await bench.DisposeAsync().WaitAsync(Timeouts.Long);
     }
 
     private static async Task<SimulationBench> StartAsync(params ISimulationComponent[] parts)

@@ -21,8 +21,8 @@ public sealed class ClosedStoreTests : IDisposable
         Assert.False(closed.IsCompleted);
         _storage.Release();
 
-        await closed.WaitAsync(Soon.TooLong);
-        Assert.Equal(Enumerable.Range(8, 10).Select(i => (ulong)i), await Task.WhenAll(writes).WaitAsync(Soon.TooLong));
+        await closed.WaitAsync(Timeouts.Long);
+        Assert.Equal(Enumerable.Range(8, 10).Select(i => (ulong)i), await Task.WhenAll(writes).WaitAsync(Timeouts.Long));
         Assert.Equal(2, _storage.SavedAtDispose);
         Assert.Equal(10, _storage.Saved.Sum(batch => batch.Rows.Count()));
     }
@@ -48,7 +48,7 @@ public sealed class ClosedStoreTests : IDisposable
         var outcome = reader.WaitAsync().AsTask();
         _store.Dispose();
 
-        Assert.Equal(WaitOutcome.Stopped, await outcome.WaitAsync(Soon.TooLong));
+        Assert.Equal(WaitOutcome.Stopped, await outcome.WaitAsync(Timeouts.Long));
     }
 
     [Fact]

@@ -43,7 +43,7 @@ public sealed class GroupCommitTests : IDisposable
         _storage.Release();
         await Task.WhenAll(writes);
         Assert.Equal(Writes, _store.Current.Nodes.Count);
-        Assert.Equal(WaitOutcome.Signalled, await woken.WaitAsync(Soon.TooLong));
+        Assert.Equal(WaitOutcome.Signalled, await woken.WaitAsync(Timeouts.Long));
     }
 
     [Fact]

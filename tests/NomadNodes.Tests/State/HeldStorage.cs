@@ -28,7 +28,7 @@ internal sealed class HeldStorage : IStateStorage
     {
         var before = Volatile.Read(ref _started);
         _gate.Reset();
-        return Soon.BecomesTrueAsync(() => Volatile.Read(ref _started) > before);
+        return Timeouts.WaitUntilAsync(() => Volatile.Read(ref _started) > before);
     }
 
     public void Release() => _gate.Set();
@@ -36,7 +36,7 @@ internal sealed class HeldStorage : IStateStorage
     public void Save(StorageBatch batch)
     {
         Interlocked.Increment(ref _started);
-        if (!_gate.Wait(Soon.TooLong))
+        if (!_gate.Wait(Timeouts.Long))
         {
             throw new TimeoutException("Nobody released the storage.");
         }

@@ -83,7 +83,7 @@ public sealed class ReplacementTests : IDisposable
 
         await _store.ReplaceAsync(Fresh);
 
-        Assert.Equal([WaitOutcome.Released], (await Task.WhenAll(readers).WaitAsync(Soon.TooLong)).Distinct());
+        Assert.Equal([WaitOutcome.Released], (await Task.WhenAll(readers).WaitAsync(Timeouts.Long)).Distinct());
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public sealed class ReplacementTests : IDisposable
         Assert.False(reader.IsCompleted);
         _storage.Failure = null;
         Assert.Equal(state.Index + 1, await _store.PutAsync(2));
-        Assert.Equal(WaitOutcome.Signalled, await reader.WaitAsync(Soon.TooLong));
+        Assert.Equal(WaitOutcome.Signalled, await reader.WaitAsync(Timeouts.Long));
     }
 
     [Fact]

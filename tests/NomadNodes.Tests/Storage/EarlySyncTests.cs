@@ -29,7 +29,7 @@ public sealed class EarlySyncTests
         var synced = 0;
         using var rows = EarlySync.During(Rows(10), () =>
         {
-            disk.Wait(Soon.TooLong);
+            disk.Wait(Timeouts.Long);
             Interlocked.Increment(ref synced);
         }).GetEnumerator();
 

@@ -17,7 +17,7 @@ internal sealed class BlockingServer : IAsyncDisposable
     {
         _app = app;
         Clock = clock;
-        _client = new HttpClient { BaseAddress = app.Address, Timeout = Soon.TooLong };
+        _client = new HttpClient { BaseAddress = app.Address, Timeout = Timeouts.Long };
     }
 
     public ManualTimeProvider Clock { get; }
@@ -64,7 +64,7 @@ internal sealed class BlockingServer : IAsyncDisposable
     {
         var waiting = Waiting;
         var answer = GetAsync(target, abort);
-        await Soon.BecomesTrueAsync(() => Waiting == waiting + 1 || answer.IsCompleted);
+        await Timeouts.WaitUntilAsync(() => Waiting == waiting + 1 || answer.IsCompleted);
         Assert.False(answer.IsCompleted, $"{target} did not wait.");
         return answer;
     }

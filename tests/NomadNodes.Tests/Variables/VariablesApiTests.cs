@@ -17,7 +17,7 @@ public sealed class VariablesApiTests : IAsyncLifetime
     [InlineData("", "{\"Namespace\": \"dev\", \"Items\": {\"k\": \"v\"}}", "dev")]
     [InlineData("?namespace=prod", "{\"Namespace\": \"dev\", \"Items\": {\"k\": \"v\"}}", "prod")]
     public async Task Put_TakesTheNamespaceOfTheQuery_ElseOfTheBody(string query, string body, string ns) =>
-        Assert.Equal(ns, (await _dedicated.Server.TellAsync("PUT", "/v1/var/a" + query, body)).GetProperty("Namespace").GetString());
+        Assert.Equal(ns, (await _dedicated.Server.ControlAsync("PUT", "/v1/var/a" + query, body)).GetProperty("Namespace").GetString());
 
     [Theory]
     [InlineData("nomad", 400)]
@@ -48,7 +48,7 @@ public sealed class VariablesApiTests : IAsyncLifetime
         await PutAsync("a/one");
         await PutAsync("b/two");
 
-        var listed = await _dedicated.Server.TellAsync("GET", "/v1/vars?filter=" + Uri.EscapeDataString(filter));
+        var listed = await _dedicated.Server.ControlAsync("GET", "/v1/vars?filter=" + Uri.EscapeDataString(filter));
 
         Assert.Equal(paths, string.Join(' ', listed.EnumerateArray().Select(variable => variable.GetProperty("Path").GetString())));
     }
@@ -59,9 +59,9 @@ public sealed class VariablesApiTests : IAsyncLifetime
         await PutAsync("app/db");
 
         var found =
-            (await _dedicated.Server.TellAsync("PUT", "/v1/search", """{"Prefix": "app", "Context": "vars"}""")).GetProperty("Matches");
+            (await _dedicated.Server.ControlAsync("PUT", "/v1/search", """{"Prefix": "app", "Context": "vars"}""")).GetProperty("Matches");
         var fuzzy =
-            (await _dedicated.Server.TellAsync("PUT", "/v1/search/fuzzy", """{"Text": "db", "Context": "vars"}""")).GetProperty("Matches");
+            (await _dedicated.Server.ControlAsync("PUT", "/v1/search/fuzzy", """{"Text": "db", "Context": "vars"}""")).GetProperty("Matches");
 
         Assert.Equal("""{"vars":["app/db"]}""", found.GetRawText());
         Assert.Equal("""{"vars":[{"ID":"app/db","Scope":["default","app/db"]}]}""", fuzzy.GetRawText());
@@ -71,7 +71,7 @@ public sealed class VariablesApiTests : IAsyncLifetime
     public async Task Namespace_WithVariables_CannotBeDeleted()
     {
         await _dedicated.Server.SendAsync("PUT", "/v1/namespace", """{"Name": "dev"}""");
-        await _dedicated.Server.TellAsync("PUT", "/v1/var/a?namespace=dev", """{"Items": {"k": "v"}}""");
+        await _dedicated.Server.ControlAsync("PUT", "/v1/var/a?namespace=dev", """{"Items": {"k": "v"}}""");
 
         var (status, text) = await _dedicated.Server.SendAsync("DELETE", "/v1/namespace/dev");
 
@@ -88,25 +88,25 @@ public sealed class VariablesApiTests : IAsyncLifetime
     public async Task State_ContainsVariables_AndTheirItemsOnRequest(string query, string items)
     {
         await PutAsync("a", "a");
-        var state = await _dedicated.Server.TellAsync("GET", "/_emulator/state" + query);
+        var state = await _dedicated.Server.ControlAsync("GET", "/_emulator/state" + query);
         await PutAsync("a", "b");
 
-        await _dedicated.Server.TellAsync("PUT", "/_emulator/state", state.GetRawText());
+        await _dedicated.Server.ControlAsync("PUT", "/_emulator/state", state.GetRawText());
 
-        var variable = await _dedicated.Server.TellAsync("GET", "/v1/var/a");
+        var variable = await _dedicated.Server.ControlAsync("GET", "/v1/var/a");
         Assert.Equal(("8", items), (variable.GetProperty("ModifyIndex").GetRawText(), variable.GetProperty("Items").GetRawText()));
     }
 
     [Fact]
     public async Task Seed_CanContainVariables()
     {
-        await _dedicated.Server.TellAsync(
+        await _dedicated.Server.ControlAsync(
             "PUT",
             "/_emulator/state",
             """{"Variables": [{"Path": "a", "Items": {"k": "v"}}, {"Namespace": "dev", "Path": "a", "Items": {"k": "w"}}]}""");
 
-        Assert.Equal("""{"k":"v"}""", (await _dedicated.Server.TellAsync("GET", "/v1/var/a")).GetProperty("Items").GetRawText());
-        Assert.Equal(2, (await _dedicated.Server.TellAsync("GET", "/v1/vars?namespace=*")).GetArrayLength());
+        Assert.Equal("""{"k":"v"}""", (await _dedicated.Server.ControlAsync("GET", "/v1/var/a")).GetProperty("Items").GetRawText());
+        Assert.Equal(2, (await _dedicated.Server.ControlAsync("GET", "/v1/vars?namespace=*")).GetArrayLength());
     }
 
     [Theory]
@@ -127,5 +127,5 @@ public sealed class VariablesApiTests : IAsyncLifetime
     }
 
     private async Task PutAsync(string path, string value = "v") =>
-        await _dedicated.Server.TellAsync("PUT", "/v1/var/" + path, $$$"""{"Items": {"k": "{{{value}}}"}}""");
+        await _dedicated.Server.ControlAsync("PUT", "/v1/var/" + path, $$$"""{"Items": {"k": "{{{value}}}"}}""");
 }

@@ -121,7 +121,7 @@ public sealed partial class LogTapTests : IDisposable
 
     private static async Task<string> NextAsync(LogListener listener)
     {
-        using var patience = new CancellationTokenSource(Soon.TooLong);
+        using var patience = new CancellationTokenSource(Timeouts.Long);
         return Encoding.UTF8.GetString((await listener.NextAsync(patience.Token))!)
             .Replace(Environment.NewLine, "\n", StringComparison.Ordinal);
     }

@@ -24,7 +24,7 @@ internal sealed class BackgroundCommands : IAsyncDisposable
     /// <summary>Waits until each command has printed the text of the page. Some commands never end.</summary>
     internal async Task PrintWhatThePageShowsAsync()
     {
-        using var patience = new CancellationTokenSource(Soon.TooLong);
+        using var patience = new CancellationTokenSource(Timeouts.Long);
         foreach (var (block, process) in _started.Skip(_checked).Where(started => started.Block.Output is not null))
         {
             var output = new StringBuilder();

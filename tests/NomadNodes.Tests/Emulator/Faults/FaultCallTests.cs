@@ -55,12 +55,12 @@ public sealed class FaultCallTests : FaultTest
     public async Task Rules_AreAdded_AndRemovedOneByOne_OrAll()
     {
         await PutAsync("""{"Name": "a", "Drop": true}""");
-        await Server.TellAsync("POST", "/_emulator/faults", """{"Name": "b", "Drop": true}""");
-        await Server.TellAsync("POST", "/_emulator/faults", """[{"Name": "c", "Drop": true}]""");
-        var removed = await Server.TellAsync("DELETE", "/_emulator/faults/b");
+        await Server.ControlAsync("POST", "/_emulator/faults", """{"Name": "b", "Drop": true}""");
+        await Server.ControlAsync("POST", "/_emulator/faults", """[{"Name": "c", "Drop": true}]""");
+        var removed = await Server.ControlAsync("DELETE", "/_emulator/faults/b");
 
         Assert.Equal(["a", "c"], removed.GetProperty("Faults").EnumerateArray().Select(rule => rule.GetProperty("Name").GetString()));
-        Assert.Equal("""{"Faults":[]}""", (await Server.TellAsync("DELETE", "/_emulator/faults")).GetRawText());
+        Assert.Equal("""{"Faults":[]}""", (await Server.ControlAsync("DELETE", "/_emulator/faults")).GetRawText());
         Assert.Empty(await RulesAsync());
     }
 
@@ -83,7 +83,7 @@ public sealed class FaultCallTests : FaultTest
     {
         await PutAsync("""{"Drop": true}""");
 
-        await Server.TellAsync("POST", "/_emulator/reset");
+        await Server.ControlAsync("POST", "/_emulator/reset");
 
         Assert.Empty(await RulesAsync());
         Assert.Equal(HttpStatusCode.OK, (await Server.SendAsync("GET", "/v1/nodes")).Status);
@@ -99,8 +99,8 @@ public sealed class FaultCallTests : FaultTest
     public async Task Rule_MeansAToken_ByItsAccessor()
     {
         await using var server = await EmulatorServer.StartAsync(settings => settings with { Acl = new AclSettings { Enabled = true } });
-        var boss = await server.TellAsync("PUT", "/v1/acl/bootstrap");
-        await server.TellAsync(
+        var boss = await server.ControlAsync("PUT", "/v1/acl/bootstrap");
+        await server.ControlAsync(
             "PUT",
             "/_emulator/faults",
             $$"""{"Token": "{{boss.GetProperty("AccessorID").GetString()}}", "Status": 503}""");
@@ -117,7 +117,7 @@ public sealed class FaultCallTests : FaultTest
     {
         await using var server =
             await EmulatorServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 0 } });
-        await server.TellAsync("PUT", "/_emulator/faults", """[{"Method": "PUT", "Status": 503, "Text": "busy"}, {"Truncate": 2}]""");
+        await server.ControlAsync("PUT", "/_emulator/faults", """[{"Method": "PUT", "Status": 503, "Text": "busy"}, {"Truncate": 2}]""");
 
         Assert.Equal((HttpStatusCode.ServiceUnavailable, "busy"), await server.SendAsync("PUT", "/v1/node/pools", "{}"));
         Assert.Equal("[\"", (await WholeConnection.ReadAsync(server.Port, "GET /v1/regions")).Body);
@@ -143,7 +143,7 @@ public sealed class FaultCallTests : FaultTest
     {
         await using var server =
             await EmulatorServer.StartAsync(settings => settings with { Simulation = settings.Simulation with { Seed = seed } });
-        await server.TellAsync("PUT", "/_emulator/faults", """{"Probability": 0.5, "Status": 503}""");
+        await server.ControlAsync("PUT", "/_emulator/faults", """{"Probability": 0.5, "Status": 503}""");
         var draws = new List<string>();
         for (var i = 0; i < 40; i++)
         {

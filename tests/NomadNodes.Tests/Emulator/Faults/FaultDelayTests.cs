@@ -22,7 +22,7 @@ public sealed class FaultDelayTests : IAsyncLifetime
 
         _time.Advance(TimeSpan.FromHours(1));
 
-        Assert.Equal("[]", await response.WaitAsync(Soon.TooLong));
+        Assert.Equal("[]", await response.WaitAsync(Timeouts.Long));
     }
 
     [Fact]
@@ -32,7 +32,7 @@ public sealed class FaultDelayTests : IAsyncLifetime
 
         _time.Advance(TimeSpan.FromHours(1));
 
-        Assert.Equal("late", await response.WaitAsync(Soon.TooLong));
+        Assert.Equal("late", await response.WaitAsync(Timeouts.Long));
     }
 
     [Fact]
@@ -40,11 +40,11 @@ public sealed class FaultDelayTests : IAsyncLifetime
     {
         var response = await DelayedAsync("""{"Delay": "1h"}""");
 
-        await _server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "2h"}""");
+        await _server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "2h"}""");
 
         Assert.False(response.IsCompleted);
         _time.Advance(TimeSpan.FromHours(1));
-        Assert.Equal("[]", await response.WaitAsync(Soon.TooLong));
+        Assert.Equal("[]", await response.WaitAsync(Timeouts.Long));
     }
 
     [Theory]
@@ -55,9 +55,9 @@ public sealed class FaultDelayTests : IAsyncLifetime
     {
         var response = await DelayedAsync("""{"Name": "slow", "Delay": "1h"}""");
 
-        await _server.TellAsync(method, path);
+        await _server.ControlAsync(method, path);
 
-        Assert.Equal("[]", await response.WaitAsync(Soon.TooLong));
+        Assert.Equal("[]", await response.WaitAsync(Timeouts.Long));
     }
 
     [Fact]
@@ -65,40 +65,40 @@ public sealed class FaultDelayTests : IAsyncLifetime
     {
         var response = await DelayedAsync("""{"Delay": "1h"}""");
 
-        await _server.App.DisposeAsync().AsTask().WaitAsync(Soon.TooLong);
+        await _server.App.DisposeAsync().AsTask().WaitAsync(Timeouts.Long);
 
-        Assert.Equal("[]", await response.WaitAsync(Soon.TooLong));
+        Assert.Equal("[]", await response.WaitAsync(Timeouts.Long));
     }
 
     [Fact]
     public async Task Request_IsOver_IfItsClientGoesAwayMeanwhile()
     {
-        await _server.TellAsync("PUT", "/_emulator/faults", """{"Delay": "1h"}""");
+        await _server.ControlAsync("PUT", "/_emulator/faults", """{"Delay": "1h"}""");
         using var gone = new CancellationTokenSource();
         var response = _server.Client.GetAsync("/v1/nodes", gone.Token);
-        await _server.TellAsync("GET", "/_emulator/requests/wait?pending=true");
+        await _server.ControlAsync("GET", "/_emulator/requests/wait?pending=true");
 
         await gone.CancelAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => response);
-        var over = (await _server.TellAsync("GET", "/_emulator/requests/wait?status=0")).GetProperty("Requests")[0];
+        var over = (await _server.ControlAsync("GET", "/_emulator/requests/wait?status=0")).GetProperty("Requests")[0];
         Assert.Equal("/v1/nodes", over.GetProperty("Path").GetString());
     }
 
     [Fact]
     public async Task EventStream_BeginsLate()
     {
-        await _server.TellAsync("PUT", "/_emulator/faults", """{"Path": "/v1/event/stream", "Delay": "1h"}""");
+        await _server.ControlAsync("PUT", "/_emulator/faults", """{"Path": "/v1/event/stream", "Delay": "1h"}""");
         await _server.RegisterAsync();
         var timers = _time.ArmedTimers;
         var stream = RawStream.OpenAsync(_server.Port, "?index=1");
         await PendingAsync();
-        await Soon.BecomesTrueAsync(() => _time.ArmedTimers > timers);
+        await Timeouts.WaitUntilAsync(() => _time.ArmedTimers > timers);
         Assert.False(stream.IsCompleted);
 
         _time.Advance(TimeSpan.FromHours(1));
 
-        using var open = await stream.WaitAsync(Soon.TooLong);
+        using var open = await stream.WaitAsync(Timeouts.Long);
         Assert.Equal("HTTP/1.1 200 OK", open.Head[0]);
     }
 
@@ -121,14 +121,14 @@ public sealed class FaultDelayTests : IAsyncLifetime
 
     private async Task<Task<string>> DelayedAsync(string rule)
     {
-        await _server.TellAsync("PUT", "/_emulator/faults", rule);
+        await _server.ControlAsync("PUT", "/_emulator/faults", rule);
         var timers = _time.ArmedTimers;
         var response = _server.Client.GetStringAsync("/v1/nodes");
         await PendingAsync();
-        await Soon.BecomesTrueAsync(() => _time.ArmedTimers > timers);
+        await Timeouts.WaitUntilAsync(() => _time.ArmedTimers > timers);
         Assert.False(response.IsCompleted);
         return response;
     }
 
-    private Task<JsonElement> PendingAsync() => _server.TellAsync("GET", "/_emulator/requests/wait?pending=true");
+    private Task<JsonElement> PendingAsync() => _server.ControlAsync("GET", "/_emulator/requests/wait?pending=true");
 }

@@ -139,7 +139,7 @@ public sealed class FaultResponseTests : FaultTest
         await Server.RegisterAsync();
         await PutAsync("""{"IndexOffset": -3}""");
         var client = Server.Client.GetAsync($"/v1/nodes?index={Server.Index}&wait=300s");
-        await Server.TellAsync("GET", "/_emulator/requests/wait?path=/v1/nodes&pending=true");
+        await Server.ControlAsync("GET", "/_emulator/requests/wait?path=/v1/nodes&pending=true");
 
         await Server.RegisterAsync(ControlServer.OtherId);
 

@@ -110,7 +110,7 @@ public sealed class FaultRulesTests
 
         _time.Advance(TimeSpan.FromMilliseconds(1));
 
-        Assert.True(await delay.WaitAsync(Soon.TooLong));
+        Assert.True(await delay.WaitAsync(Timeouts.Long));
     }
 
     [Theory]
@@ -145,7 +145,7 @@ public sealed class FaultRulesTests
             _rules.End();
         }
 
-        Assert.True(await delay.WaitAsync(Soon.TooLong));
+        Assert.True(await delay.WaitAsync(Timeouts.Long));
     }
 
     [Fact]
@@ -156,7 +156,7 @@ public sealed class FaultRulesTests
 
         await gone.CancelAsync();
 
-        Assert.False(await delay.WaitAsync(Soon.TooLong));
+        Assert.False(await delay.WaitAsync(Timeouts.Long));
     }
 
     [Fact]

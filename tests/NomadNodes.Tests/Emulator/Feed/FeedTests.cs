@@ -25,9 +25,9 @@ public sealed class FeedTests : ControlTest
         using var feed = await FeedReader.OpenAsync(Server.Client);
         await feed.ReadAsync(line => line.TryGetProperty("Nodes", out _));
 
-        await Server.TellAsync("PUT", $"/_emulator/node/{ControlServer.OtherId}/silence", """{"Silent": true}""");
+        await Server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.OtherId}/silence", """{"Silent": true}""");
         var changed = await feed.ReadAsync(line => line.TryGetProperty("Nodes", out _));
-        await Server.TellAsync("DELETE", $"/_emulator/node/{ControlServer.NodeId}");
+        await Server.ControlAsync("DELETE", $"/_emulator/node/{ControlServer.NodeId}");
         var removed = await feed.ReadAsync(line => line.TryGetProperty("RemovedNodes", out _));
 
         var node = Assert.Single(changed.GetProperty("Nodes").EnumerateArray());
@@ -40,7 +40,7 @@ public sealed class FeedTests : ControlTest
     public async Task Feed_ShowsRequestsAndFaultRules()
     {
         using var feed = await FeedReader.OpenAsync(Server.Client);
-        await Server.TellAsync("POST", "/_emulator/faults", """{"Name": "busy", "Path": "/v1/nodes", "Status": 503}""");
+        await Server.ControlAsync("POST", "/_emulator/faults", """{"Name": "busy", "Path": "/v1/nodes", "Status": 503}""");
         using var response = await Server.Client.GetAsync(new Uri("/v1/nodes?x=1", UriKind.Relative));
 
         var line = await feed.ReadAsync(line =>

@@ -6,10 +6,10 @@ namespace NomadNodes.Tests.Emulator;
 public abstract class JournalTest : ControlTest
 {
     internal async Task<JsonElement[]> JournalAsync(string query = "") =>
-        RequestsOf(await Server.TellAsync("GET", "/_emulator/requests" + query));
+        RequestsOf(await Server.ControlAsync("GET", "/_emulator/requests" + query));
 
     internal async Task<JsonElement[]> WaitAsync(string query) =>
-        RequestsOf(await Server.TellAsync("GET", "/_emulator/requests/wait" + query));
+        RequestsOf(await Server.ControlAsync("GET", "/_emulator/requests/wait" + query));
 
     internal static JsonElement[] RequestsOf(JsonElement response) => [.. response.GetProperty("Requests").EnumerateArray()];
 }

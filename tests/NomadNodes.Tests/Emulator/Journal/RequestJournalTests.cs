@@ -140,7 +140,7 @@ public sealed class RequestJournalTests
 
         Begin("/2");
 
-        Assert.Equal(2, (await wait.WaitAsync(Soon.TooLong)).Entries.Count);
+        Assert.Equal(2, (await wait.WaitAsync(Timeouts.Long)).Entries.Count);
     }
 
     [Fact]
@@ -152,7 +152,7 @@ public sealed class RequestJournalTests
 
         entry.Respond();
 
-        Assert.Single((await wait.WaitAsync(Soon.TooLong)).Entries);
+        Assert.Single((await wait.WaitAsync(Timeouts.Long)).Entries);
     }
 
     [Fact]
@@ -164,7 +164,7 @@ public sealed class RequestJournalTests
 
         entry.Take("""{"a": 1}"""u8.ToArray());
 
-        Assert.Single((await wait.WaitAsync(Soon.TooLong)).Entries);
+        Assert.Single((await wait.WaitAsync(Timeouts.Long)).Entries);
     }
 
     [Fact]
@@ -177,7 +177,7 @@ public sealed class RequestJournalTests
 
         _time.Advance(TimeSpan.FromSeconds(1));
 
-        var page = await wait.WaitAsync(Soon.TooLong);
+        var page = await wait.WaitAsync(Timeouts.Long);
         Assert.Equal((1, false), (page.Entries.Count, page.IsEnded));
     }
 
@@ -188,8 +188,8 @@ public sealed class RequestJournalTests
 
         _journal.End();
 
-        Assert.True((await wait.WaitAsync(Soon.TooLong)).IsEnded);
-        Assert.True((await _journal.WaitAsync(All, 1, Long, default).WaitAsync(Soon.TooLong)).IsEnded);
+        Assert.True((await wait.WaitAsync(Timeouts.Long)).IsEnded);
+        Assert.True((await _journal.WaitAsync(All, 1, Long, default).WaitAsync(Timeouts.Long)).IsEnded);
     }
 
     [Fact]
@@ -200,7 +200,7 @@ public sealed class RequestJournalTests
 
         await gone.CancelAsync();
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => wait.WaitAsync(Soon.TooLong));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => wait.WaitAsync(Timeouts.Long));
     }
 
     [Fact]
@@ -217,7 +217,7 @@ public sealed class RequestJournalTests
             }
         })));
 
-        var page = await wait.WaitAsync(Soon.TooLong);
+        var page = await wait.WaitAsync(Timeouts.Long);
         Assert.Equal(Enumerable.Range(1, 8000).Select(number => (long)number), page.Entries.Select(entry => entry.Sequence));
     }
 

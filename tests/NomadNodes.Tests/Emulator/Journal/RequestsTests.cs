@@ -213,7 +213,7 @@ public sealed class RequestsTests : JournalTest
             await server.SendAsync("GET", path);
         }
 
-        var journal = await server.TellAsync("GET", "/_emulator/requests");
+        var journal = await server.ControlAsync("GET", "/_emulator/requests");
 
         Assert.Equal(["/v1/b", "/v1/c"], RequestsOf(journal).Select(request => request.GetProperty("Path").GetString()));
         Assert.Equal((3, 1), (journal.GetProperty("Last").GetInt32(), journal.GetProperty("Dropped").GetInt32()));
@@ -226,9 +226,9 @@ public sealed class RequestsTests : JournalTest
     {
         await Server.SendAsync("GET", "/v1/nodes");
 
-        await Server.TellAsync(method, path);
+        await Server.ControlAsync(method, path);
 
-        Assert.Equal("""{"Requests":[],"Last":1,"Dropped":0}""", (await Server.TellAsync("GET", "/_emulator/requests")).GetRawText());
+        Assert.Equal("""{"Requests":[],"Last":1,"Dropped":0}""", (await Server.ControlAsync("GET", "/_emulator/requests")).GetRawText());
     }
 
     [Theory]

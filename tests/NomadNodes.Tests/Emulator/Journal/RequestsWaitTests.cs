@@ -23,7 +23,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
         await _server.SendAsync("GET", "/v1/nodes");
         await _server.SendAsync("GET", "/v1/nodes");
 
-        var response = await _server.TellAsync("GET", "/_emulator/requests/wait?count=2&path=/v1/nodes");
+        var response = await _server.ControlAsync("GET", "/_emulator/requests/wait?count=2&path=/v1/nodes");
 
         Assert.Equal(2, response.GetProperty("Requests").GetArrayLength());
     }
@@ -40,7 +40,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
 
         Assert.Equal(
             [1, 3],
-            (await wait.WaitAsync(Soon.TooLong))
+            (await wait.WaitAsync(Timeouts.Long))
                 .GetProperty("Requests")
                 .EnumerateArray()
                 .Select(request => request.GetProperty("Sequence").GetInt32()));
@@ -51,12 +51,12 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     {
         using var gone = new CancellationTokenSource();
         var response = _server.Client.GetAsync("/v1/nodes?index=1000", gone.Token);
-        await _server.TellAsync("GET", "/_emulator/requests/wait?pending=true");
+        await _server.ControlAsync("GET", "/_emulator/requests/wait?pending=true");
 
         await gone.CancelAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => response);
-        var ended = (await _server.TellAsync("GET", "/_emulator/requests/wait?pending=false")).GetProperty("Requests")[0];
+        var ended = (await _server.ControlAsync("GET", "/_emulator/requests/wait?pending=false")).GetProperty("Requests")[0];
         Assert.Equal(0, ended.GetProperty("Status").GetInt32());
         Assert.Equal(JsonValueKind.Null, ended.GetProperty("Index").ValueKind);
     }
@@ -69,8 +69,8 @@ public sealed class RequestsWaitTests : IAsyncLifetime
 
         await BlockedReader.StartAsync(_server, "/v1/nodes", _server.Index);
 
-        Assert.Equal(1, (await wait.WaitAsync(Soon.TooLong)).GetProperty("Requests").GetArrayLength());
-        await _server.TellAsync("POST", "/_emulator/reset");
+        Assert.Equal(1, (await wait.WaitAsync(Timeouts.Long)).GetProperty("Requests").GetArrayLength());
+        await _server.ControlAsync("POST", "/_emulator/reset");
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
         var wait = FaultsAsync(HttpStatusCode.RequestTimeout, "?count=3&timeout=5s");
 
         // Whenever the wait has begun.
-        await Soon.BecomesTrueAsync(() =>
+        await Timeouts.WaitUntilAsync(() =>
         {
             _time.Advance(TimeSpan.FromSeconds(5));
             return wait.IsCompleted;
@@ -122,21 +122,21 @@ public sealed class RequestsWaitTests : IAsyncLifetime
         var wait = FaultsAsync(HttpStatusCode.ServiceUnavailable, "?timeout=1h");
         await WaitersAsync();
 
-        await _server.App.DisposeAsync().AsTask().WaitAsync(Soon.TooLong);
+        await _server.App.DisposeAsync().AsTask().WaitAsync(Timeouts.Long);
 
-        Assert.Equal(["The server is stopping."], await wait.WaitAsync(Soon.TooLong));
+        Assert.Equal(["The server is stopping."], await wait.WaitAsync(Timeouts.Long));
     }
 
     [Fact]
     public async Task Wait_GoesOn_OverAReset()
     {
         var wait = await WaitAsync("?path=/v1/nodes");
-        await _server.TellAsync("POST", "/_emulator/reset");
+        await _server.ControlAsync("POST", "/_emulator/reset");
         Assert.False(wait.IsCompleted);
 
         await _server.SendAsync("GET", "/v1/nodes");
 
-        Assert.Equal(1, (await wait.WaitAsync(Soon.TooLong)).GetProperty("Requests").GetArrayLength());
+        Assert.Equal(1, (await wait.WaitAsync(Timeouts.Long)).GetProperty("Requests").GetArrayLength());
     }
 
     [Theory]
@@ -177,7 +177,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
         Assert.Equal(
             ["This request has no parameters, because it always deletes all recorded requests."],
             await _server.FaultsAsync(HttpStatusCode.BadRequest, "DELETE", "/_emulator/requests?method=PUT"));
-        Assert.Equal(1, (await _server.TellAsync("GET", "/_emulator/requests")).GetProperty("Requests").GetArrayLength());
+        Assert.Equal(1, (await _server.ControlAsync("GET", "/_emulator/requests")).GetProperty("Requests").GetArrayLength());
     }
 
     private Task<string[]> FaultsAsync(HttpStatusCode expected, string query) =>
@@ -186,10 +186,10 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     /// <summary>A wait that has begun.</summary>
     private async Task<Task<JsonElement>> WaitAsync(string query)
     {
-        var wait = _server.TellAsync("GET", "/_emulator/requests/wait" + query);
+        var wait = _server.ControlAsync("GET", "/_emulator/requests/wait" + query);
         await WaitersAsync();
         return wait;
     }
 
-    private Task WaitersAsync() => Soon.BecomesTrueAsync(() => _server.App.Cluster.Traffic.Journal.HasWaiters);
+    private Task WaitersAsync() => Timeouts.WaitUntilAsync(() => _server.App.Cluster.Traffic.Journal.HasWaiters);
 }

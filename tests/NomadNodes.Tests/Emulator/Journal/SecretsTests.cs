@@ -24,7 +24,7 @@ public sealed class SecretsTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         await _server.InitializeAsync();
-        _boss = await _server.TellAsync("PUT", "/v1/acl/bootstrap");
+        _boss = await _server.ControlAsync("PUT", "/v1/acl/bootstrap");
     }
 
     public Task DisposeAsync() => _server.DisposeAsync();
@@ -49,7 +49,7 @@ public sealed class SecretsTests : IAsyncLifetime
     {
         await SendAsync(Request("GET", $"/v1/unknown/{Secret}"));
 
-        var unknown = (await _server.TellAsync("GET", "/_emulator")).GetProperty("Requests").GetProperty("Unknown");
+        var unknown = (await _server.ControlAsync("GET", "/_emulator")).GetProperty("Requests").GetProperty("Unknown");
 
         Assert.Equal("GET /v1/unknown/redacted", Assert.Single(unknown.EnumerateObject()).Name);
     }
@@ -117,7 +117,7 @@ public sealed class SecretsTests : IAsyncLifetime
             },
             log: log.Enqueue);
         await server.InitializeAsync();
-        var secret = (await server.TellAsync("PUT", "/v1/acl/bootstrap")).GetProperty("SecretID").GetString()!;
+        var secret = (await server.ControlAsync("PUT", "/v1/acl/bootstrap")).GetProperty("SecretID").GetString()!;
 
         await server.SendAsync("GET", $"/v1/acl/token/{secret}");
         await server.SendAsync("PUT", $"/v1/acl/token/{secret}", new string(' ', 2048));

@@ -14,12 +14,12 @@ public sealed class WatcherCallTests : ControlTest
         await Server.RegisterAsync();
         var reader = await BlockedReader.StartAsync(Server, "/v1/nodes?token=5eed0009-0000-4000-8000-000000000009", Server.Index);
 
-        var response = await Server.TellAsync("GET", $"{Path}?path=/v1/*&timeout=30s");
+        var response = await Server.ControlAsync("GET", $"{Path}?path=/v1/*&timeout=30s");
 
         Assert.Equal(
             $$"""{"Watchers":[{"Path":"/v1/nodes","Query":"token=redacted&index={{Server.Index}}&wait=300s"}]}""",
             response.GetRawText());
-        await Server.TellAsync("POST", "/_emulator/reset");
+        await Server.ControlAsync("POST", "/_emulator/reset");
         await reader.Response;
     }
 
@@ -55,6 +55,6 @@ public sealed class WatcherCallTests : ControlTest
 
         await server.DisposeAsync();
 
-        await Soon.BecomesTrueAsync(() => wait.IsCompleted);
+        await Timeouts.WaitUntilAsync(() => wait.IsCompleted);
     }
 }

@@ -13,7 +13,7 @@ public sealed class RehearseTests
         await using var server = await StartAsync(nodes: 2);
         var before = server.Index;
 
-        var report = await server.TellAsync("POST", "/_emulator/rehearse", """{"Filter": "Name == \"fleet-00001\""}""");
+        var report = await server.ControlAsync("POST", "/_emulator/rehearse", """{"Filter": "Name == \"fleet-00001\""}""");
 
         Assert.Equal(before, server.Index);
         Assert.True(report.GetProperty("Finished").GetBoolean());
@@ -30,7 +30,7 @@ public sealed class RehearseTests
     {
         await using var server = await StartAsync(nodes: 1);
 
-        var report = await server.TellAsync("POST", "/_emulator/rehearse", """{"Filter": "NodePool == default"}""");
+        var report = await server.ControlAsync("POST", "/_emulator/rehearse", """{"Filter": "NodePool == default"}""");
 
         var job = Assert.Single(report.GetProperty("Jobs").EnumerateArray());
         Assert.Equal(
@@ -60,9 +60,9 @@ public sealed class RehearseTests
     private static async Task<ControlServer> StartAsync(int nodes)
     {
         var server = await ControlServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
-        await server.TellAsync("POST", "/_emulator/nodes/scale", $$"""{"Count": {{nodes}}}""");
+        await server.ControlAsync("POST", "/_emulator/nodes/scale", $$"""{"Count": {{nodes}}}""");
         using var response = await server.Client.PutAsync(new Uri("/v1/jobs", UriKind.Relative), new StringContent(Web));
-        await server.TellAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
+        await server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
         return server;
     }
 }

@@ -11,7 +11,7 @@ public sealed class DemoSeedTests : IAsyncLifetime
     [Fact]
     public async Task JobWithVaultConsulAndABridge_FindsANode()
     {
-        var plan = await _server.TellAsync("PUT", "/v1/job/api/plan", """
+        var plan = await _server.ControlAsync("PUT", "/v1/job/api/plan", """
             {"Job": {"ID": "api", "Name": "api", "Datacenters": ["*"], "TaskGroups": [{
                 "Name": "g", "Networks": [{"Mode": "bridge"}], "Services": [{"Name": "api"}],
                 "Tasks": [{"Name": "t", "Driver": "docker", "Vault": {"Role": "api"}}]}]}}

@@ -20,27 +20,27 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
     public async Task StubsOfNodes_KeepAddressVersionAndDrain()
     {
         await _source.RegisterAsync(more: """, "Status": "ready", "HTTPAddr": "10.0.0.7:4646", "Attributes": {"nomad.version": "1.9.3"}""");
-        await _source.TellAsync("PUT", $"/v1/node/{ControlServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
-        var stubs = await _source.TellAsync("GET", "/v1/nodes");
+        await _source.ControlAsync("PUT", $"/v1/node/{ControlServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
+        var stubs = await _source.ControlAsync("GET", "/v1/nodes");
 
         await ImportAsync($$"""{"Nodes": {{stubs.GetRawText()}}}""");
 
         Assert.Equal(
             Picked(stubs[0], "Address", "Version", "Drain", "SchedulingEligibility"),
-            Picked((await _server.TellAsync("GET", "/v1/nodes"))[0], "Address", "Version", "Drain", "SchedulingEligibility"));
+            Picked((await _server.ControlAsync("GET", "/v1/nodes"))[0], "Address", "Version", "Drain", "SchedulingEligibility"));
     }
 
     [Fact]
     public async Task Nodes_KeepDrainAndEvents()
     {
         await _source.RegisterAsync(more: """, "Status": "ready" """);
-        await _source.TellAsync("PUT", $"/v1/node/{ControlServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
+        await _source.ControlAsync("PUT", $"/v1/node/{ControlServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
         var node = await _source.ReadNodeAsync();
 
         await ImportAsync($$"""{"Nodes": [{{node.GetRawText()}}]}""");
         var seeded = await _server.ReadNodeAsync();
-        await _server.TellAsync("POST", "/_emulator/reset");
-        var answer = await _server.TellAsync("PUT", "/_emulator/nodes", node.GetRawText());
+        await _server.ControlAsync("POST", "/_emulator/reset");
+        var answer = await _server.ControlAsync("PUT", "/_emulator/nodes", node.GetRawText());
 
         Assert.Equal(Picked(node, "DrainStrategy", "LastDrain", "Events"), Picked(seeded, "DrainStrategy", "LastDrain", "Events"));
         Assert.Equal(
@@ -60,7 +60,7 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
             }]}
             """);
 
-        var id = (await _server.TellAsync("GET", "/v1/nodes"))[0].GetProperty("ID").GetString()!;
+        var id = (await _server.ControlAsync("GET", "/v1/nodes"))[0].GetProperty("ID").GetString()!;
         var node = await _server.ReadNodeAsync(id);
         var (size, reserved) = (node.GetProperty("NodeResources"), node.GetProperty("ReservedResources"));
         Assert.Equal(
@@ -81,10 +81,10 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
     public async Task AllocationsOfANode_ArePlaced_AsTheServerShowedThem()
     {
         await PlaceAtTheSourceAsync();
-        var allocs = await _source.TellAsync("GET", $"/v1/node/{ControlServer.NodeId}/allocations");
+        var allocs = await _source.ControlAsync("GET", $"/v1/node/{ControlServer.NodeId}/allocations");
         await _server.RegisterAsync(more: """, "Status": "ready" """);
 
-        var answer = await _server.TellAsync("PUT", "/_emulator/allocations", allocs.GetRawText());
+        var answer = await _server.ControlAsync("PUT", "/_emulator/allocations", allocs.GetRawText());
 
         Assert.False(answer.TryGetProperty("Warnings", out _), answer.GetRawText());
         Assert.Equal(await AllocationsAsync(_source), await AllocationsAsync(_server));
@@ -101,10 +101,10 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
         await PlaceAtTheSourceAsync();
         var parts = new Dictionary<char, string>
         {
-            ['N'] = (await _source.TellAsync("GET", "/v1/nodes")).GetRawText(),
-            ['J'] = (await _source.TellAsync("GET", "/v1/job/web")).GetRawText(),
-            ['L'] = (await _source.TellAsync("GET", "/v1/job/web/allocations")).GetRawText(),
-            ['A'] = (await _source.TellAsync("GET", $"/v1/node/{ControlServer.NodeId}/allocations")).GetRawText(),
+            ['N'] = (await _source.ControlAsync("GET", "/v1/nodes")).GetRawText(),
+            ['J'] = (await _source.ControlAsync("GET", "/v1/job/web")).GetRawText(),
+            ['L'] = (await _source.ControlAsync("GET", "/v1/job/web/allocations")).GetRawText(),
+            ['A'] = (await _source.ControlAsync("GET", $"/v1/node/{ControlServer.NodeId}/allocations")).GetRawText(),
         };
 
         await ImportAsync(
@@ -122,7 +122,7 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
 
     private static async Task<IEnumerable<string>> AllocationsAsync(ControlServer server) =>
     [
-        .. (await server.TellAsync("GET", "/v1/allocations"))
+        .. (await server.ControlAsync("GET", "/v1/allocations"))
             .EnumerateArray()
             .Select(alloc => Picked(alloc, "ID", "Name", "JobID", "NodeID", "TaskGroup", "ClientStatus", "DesiredStatus"))
             .Order(StringComparer.Ordinal),
@@ -131,7 +131,7 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
     private async Task PlaceAtTheSourceAsync()
     {
         await _source.RegisterAsync(more: """, "Status": "ready" """);
-        await _source.TellAsync(
+        await _source.ControlAsync(
             "PUT",
             "/_emulator/allocations",
             $$"""[{"NodeID": "{{ControlServer.NodeId}}", "ClientStatus": "running", "Job": {{Job}}}, {"NodeID": "{{ControlServer.NodeId}}", "JobID": "web", "ClientStatus": "failed"}]""");
@@ -139,7 +139,7 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
 
     private async Task ImportAsync(string seed)
     {
-        var answer = await _server.TellAsync("PUT", "/_emulator/state", seed);
+        var answer = await _server.ControlAsync("PUT", "/_emulator/state", seed);
         Assert.False(answer.TryGetProperty("Warnings", out _), answer.GetRawText());
     }
 }

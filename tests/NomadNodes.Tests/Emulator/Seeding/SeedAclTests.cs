@@ -95,7 +95,7 @@ public sealed class SeedAclTests : ControlTest
     [Fact]
     public async Task AuthMethods_AndBindingRules_AreStored()
     {
-        await Server.TellAsync("PUT", "/_emulator/state", """
+        await Server.ControlAsync("PUT", "/_emulator/state", """
             {"ACL": {
               "AuthMethods": [{"Name": "ci", "Type": "JWT", "TokenLocality": "local", "MaxTokenTTL": 3600000000000, "Config": {}}],
               "BindingRules": [{"AuthMethod": "ci", "BindType": "management"}]
@@ -109,8 +109,8 @@ public sealed class SeedAclTests : ControlTest
 
     private async Task SeedAsync()
     {
-        await Server.TellAsync("POST", "/_emulator/reset", """{"Acl": true}""");
-        await Server.TellAsync("PUT", "/_emulator/state", Seed);
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Acl": true}""");
+        await Server.ControlAsync("PUT", "/_emulator/state", Seed);
     }
 
     private async Task<HttpStatusCode> StatusAsync(string method, string path, string? token)

@@ -22,10 +22,10 @@ public sealed class SeedFileTests : IDisposable
         var file = Write("mine.json", OneNode);
         var server = await ControlServer.StartAsync(settings => settings with { Seed = file });
         var started = await NamesAsync(server);
-        await server.TellAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
+        await server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
         var emptied = await NamesAsync(server);
 
-        await server.TellAsync("POST", "/_emulator/reset");
+        await server.ControlAsync("POST", "/_emulator/reset");
 
         Assert.Equal(["from-the-file"], started);
         Assert.Empty(emptied);
@@ -43,7 +43,7 @@ public sealed class SeedFileTests : IDisposable
         var file = Write("old.json", $$"""{"Jobs": [{{Job}}]}""");
         await using var server = await ControlServer.StartAsync(settings => settings with { Seed = file });
 
-        var group = (await server.TellAsync("GET", "/v1/job/old")).GetProperty("TaskGroups")[0];
+        var group = (await server.ControlAsync("GET", "/v1/job/old")).GetProperty("TaskGroups")[0];
 
         Assert.Equal(JsonValueKind.Null, group.GetProperty("Update").ValueKind);
         Assert.Equal("x y", group.GetProperty("Tasks")[0].GetProperty("Services")[0].GetProperty("Name").GetString());
@@ -60,7 +60,7 @@ public sealed class SeedFileTests : IDisposable
         var server = await ControlServer.StartAsync(settings => settings with { Seed = file });
         Write("mine.json", """{"Nodes": [{"Name": "changed"}]}""");
 
-        await server.TellAsync("POST", "/_emulator/reset");
+        await server.ControlAsync("POST", "/_emulator/reset");
 
         Assert.Equal(["changed"], await NamesAsync(server));
         await server.DisposeAsync();
@@ -76,8 +76,8 @@ public sealed class SeedFileTests : IDisposable
             settings with { Seed = "one", Seeds = new SeedSettings { Directory = _folder.Path } });
         var started = await NamesAsync(server);
 
-        await server.TellAsync("POST", "/_emulator/reset", """{"Seed": "two"}""");
-        await server.TellAsync("POST", "/_emulator/clusters/x", """{"Seed": "two"}""");
+        await server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "two"}""");
+        await server.ControlAsync("POST", "/_emulator/clusters/x", """{"Seed": "two"}""");
 
         Assert.Equal(["from-the-file"], started);
         Assert.Equal(["a", "b"], await NamesAsync(server));
@@ -157,7 +157,7 @@ public sealed class SeedFileTests : IDisposable
         var second = await ControlServer.StartAsync(settings => settings with { Seed = file });
         var started = (await second.SendAsync("GET", "/_emulator/state")).Text;
         await second.RegisterAsync(ControlServer.OtherId);
-        await second.TellAsync("POST", "/_emulator/reset");
+        await second.ControlAsync("POST", "/_emulator/reset");
 
         Assert.Equal(state, started);
         Assert.Equal(state, (await second.SendAsync("GET", "/_emulator/state")).Text);
@@ -165,7 +165,7 @@ public sealed class SeedFileTests : IDisposable
     }
 
     private static async Task<IEnumerable<string?>> NamesAsync(ControlServer server) =>
-        [.. (await server.TellAsync("GET", "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("Name").GetString()).Order()];
+        [.. (await server.ControlAsync("GET", "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("Name").GetString()).Order()];
 
     private string Write(string name, string text)
     {

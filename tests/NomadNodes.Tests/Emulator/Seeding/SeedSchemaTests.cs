@@ -49,10 +49,10 @@ public sealed class SeedSchemaTests : ControlTest
     [Fact]
     public async Task ExportedState_Fits()
     {
-        await Server.TellAsync("POST", "/_emulator/reset", """{"Seed": "demo", "Acl": true}""");
-        await Server.TellAsync("PUT", "/v1/acl/bootstrap");
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo", "Acl": true}""");
+        await Server.ControlAsync("PUT", "/v1/acl/bootstrap");
 
-        Assert.Empty(Schema.Validate(await Server.TellAsync("GET", "/_emulator/state")));
+        Assert.Empty(Schema.Validate(await Server.ControlAsync("GET", "/_emulator/state")));
     }
 
     [Theory]
@@ -63,7 +63,7 @@ public sealed class SeedSchemaTests : ControlTest
     public async Task WhatFits_IsTaken(string seed)
     {
         Assert.Empty(Schema.Validate(JsonSerializer.Deserialize<JsonElement>(seed)));
-        await Server.TellAsync("PUT", "/_emulator/state", seed);
+        await Server.ControlAsync("PUT", "/_emulator/state", seed);
     }
 
     [Theory]

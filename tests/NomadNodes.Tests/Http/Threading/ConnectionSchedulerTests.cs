@@ -86,7 +86,7 @@ public sealed class ConnectionSchedulerTests
         const int Requests = 300;
         await using var server = await ThreadServer.StartAsync();
         using var connection = new RawHttp(server.Client.BaseAddress!.Port);
-        await Soon.BecomesTrueAsync(() => connection.Send($"GET {Node}").Text == Socket);
+        await Timeouts.WaitUntilAsync(() => connection.Send($"GET {Node}").Text == Socket);
 
         connection.SendText(string.Concat(Enumerable.Repeat($"GET {Node} HTTP/1.1\r\nHost: localhost\r\n\r\n", Requests)));
 

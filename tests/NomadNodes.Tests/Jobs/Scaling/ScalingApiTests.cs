@@ -14,10 +14,10 @@ public sealed class ScalingApiTests
         await using var own = await DedicatedServer.StartAsync();
         foreach (var id in "hcafdbge")
         {
-            await own.Server.TellAsync("PUT", "/v1/jobs", Web.Replace("web", $"{id}", StringComparison.Ordinal));
+            await own.Server.ControlAsync("PUT", "/v1/jobs", Web.Replace("web", $"{id}", StringComparison.Ordinal));
         }
 
-        var policies = (await own.Server.TellAsync("GET", "/v1/scaling/policies")).EnumerateArray();
+        var policies = (await own.Server.ControlAsync("GET", "/v1/scaling/policies")).EnumerateArray();
 
         Assert.Equal("abcdefgh", string.Concat(policies.Select(policy => policy.GetProperty("Target").GetProperty("Job").GetString())));
     }
@@ -26,12 +26,12 @@ public sealed class ScalingApiTests
     public async Task Policy_StaysTheSame_IfTheJobIsSentAgain()
     {
         await using var own = await DedicatedServer.StartAsync();
-        await own.Server.TellAsync("PUT", "/v1/jobs", Web);
+        await own.Server.ControlAsync("PUT", "/v1/jobs", Web);
         var policy = await PolicyAsync(own.Server);
 
-        await own.Server.TellAsync("PUT", "/v1/jobs", Web);
+        await own.Server.ControlAsync("PUT", "/v1/jobs", Web);
 
-        Assert.Equal(0UL, (await own.Server.TellAsync("GET", "/v1/job/web")).GetProperty("Version").GetUInt64());
+        Assert.Equal(0UL, (await own.Server.ControlAsync("GET", "/v1/job/web")).GetProperty("Version").GetUInt64());
         Assert.Equal(policy, await PolicyAsync(own.Server));
     }
 
@@ -39,17 +39,17 @@ public sealed class ScalingApiTests
     public async Task PolicyAndEvents_ArePartOfTheExportedState()
     {
         await using var own = await DedicatedServer.StartAsync();
-        await own.Server.TellAsync("PUT", "/v1/jobs", Web);
-        await own.Server.TellAsync(
+        await own.Server.ControlAsync("PUT", "/v1/jobs", Web);
+        await own.Server.ControlAsync(
             "POST",
             "/v1/job/web/scale",
             """{"Target": {"Group": "g"}, "Count": 3, "Message": "more", "Meta": {"load": 7}}""");
         var before = ((await own.Server.SendAsync("GET", "/v1/job/web/scale")).Text, await PolicyAsync(own.Server));
         var document = (await own.Server.SendAsync("GET", "/_emulator/state?secrets=true")).Text;
-        await own.Server.TellAsync("POST", "/_emulator/reset");
+        await own.Server.ControlAsync("POST", "/_emulator/reset");
         Assert.Equal("[]", (await own.Server.SendAsync("GET", "/v1/scaling/policies")).Text);
 
-        await own.Server.TellAsync("PUT", "/_emulator/state", document);
+        await own.Server.ControlAsync("PUT", "/_emulator/state", document);
 
         Assert.Equal(before, ((await own.Server.SendAsync("GET", "/v1/job/web/scale")).Text, await PolicyAsync(own.Server)));
     }
@@ -58,13 +58,13 @@ public sealed class ScalingApiTests
     public async Task Events_AreTheLastTwenty()
     {
         await using var own = await DedicatedServer.StartAsync();
-        await own.Server.TellAsync("PUT", "/v1/jobs", Web);
+        await own.Server.ControlAsync("PUT", "/v1/jobs", Web);
         for (var i = 0; i < 22; i++)
         {
-            await own.Server.TellAsync("POST", "/v1/job/web/scale", $$$"""{"Target": {"Group": "g"}, "Message": "{{{i}}}"}""");
+            await own.Server.ControlAsync("POST", "/v1/job/web/scale", $$$"""{"Target": {"Group": "g"}, "Message": "{{{i}}}"}""");
         }
 
-        var events = (await own.Server.TellAsync("GET", "/v1/job/web/scale"))
+        var events = (await own.Server.ControlAsync("GET", "/v1/job/web/scale"))
             .GetProperty("TaskGroups")
             .GetProperty("g")
             .GetProperty("Events");
@@ -78,7 +78,7 @@ public sealed class ScalingApiTests
     public async Task Scale_IsRefused_OutsideThePolicy()
     {
         await using var own = await DedicatedServer.StartAsync();
-        await own.Server.TellAsync("PUT", "/v1/jobs", Web);
+        await own.Server.ControlAsync("PUT", "/v1/jobs", Web);
         Assert.Equal(
             (HttpStatusCode.BadRequest, "group count was greater than scaling policy maximum: 6 > 5"),
             await own.Server.SendAsync("PUT", "/v1/job/web/scale", """{"Target": {"Group": "g"}, "Count": 6}"""));
@@ -86,7 +86,7 @@ public sealed class ScalingApiTests
 
     private static async Task<string> PolicyAsync(ControlServer server)
     {
-        var stub = (await server.TellAsync("GET", "/v1/scaling/policies")).EnumerateArray().Single();
+        var stub = (await server.ControlAsync("GET", "/v1/scaling/policies")).EnumerateArray().Single();
         return (await server.SendAsync("GET", "/v1/scaling/policy/" + stub.GetProperty("ID").GetString())).Text;
     }
 }

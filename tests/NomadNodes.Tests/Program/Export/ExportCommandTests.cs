@@ -50,7 +50,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
             Assert.Equal(await ReadAsync(_server, list), await ReadAsync(copy, list));
         }
 
-        foreach (var node in (await _server.TellAsync("GET", "/v1/nodes"))
+        foreach (var node in (await _server.ControlAsync("GET", "/v1/nodes"))
             .EnumerateArray()
             .Select(node => node.GetProperty("ID").GetString()))
         {
@@ -67,12 +67,12 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Export_HoldsNoSecrets()
     {
-        await _server.TellAsync("PUT", "/v1/jobs", """
+        await _server.ControlAsync("PUT", "/v1/jobs", """
             {"Job": {"ID": "keeper", "Meta": {"owner": "team", "db_password": "hunter-meta"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker",
               "Env": {"PLAIN": "hunter-env"}, "Templates": [{"EmbeddedTmpl": "hunter-template", "DestPath": "local/x"}],
               "Config": {"image": "nginx", "auth": {"username": "hunter-user", "password": "hunter-auth"}}}]}]}}
             """);
-        var secrets = (await _server.TellAsync("GET", "/_emulator/state?secrets=true"))
+        var secrets = (await _server.ControlAsync("GET", "/_emulator/state?secrets=true"))
             .GetProperty("Nodes")
             .EnumerateArray()
             .Select(node => node.GetProperty("SecretID").GetString()!);
@@ -90,7 +90,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task KeepValues_LeavesJobsAsTheyAre()
     {
-        await _server.TellAsync(
+        await _server.ControlAsync(
             "PUT",
             "/v1/jobs",
             """{"Job": {"ID": "keeper", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Env": {"PLAIN": "hunter"}}]}]}}""");
@@ -114,11 +114,11 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task JobsThatAreOver_AreLeftOut()
     {
-        await _server.TellAsync(
+        await _server.ControlAsync(
             "PUT",
             "/v1/jobs",
             """{"Job": {"ID": "over", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}""");
-        await _server.TellAsync("DELETE", "/v1/job/over");
+        await _server.ControlAsync("DELETE", "/v1/job/over");
 
         var (_, output, summary) = await ExportAsync("--from", _server.App.Address.ToString());
 
@@ -129,8 +129,8 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Export_SaysThatItNeedsAToken_AndTakesOne()
     {
-        await _server.TellAsync("POST", "/_emulator/reset", """{"Acl": true}""");
-        await _server.TellAsync(
+        await _server.ControlAsync("POST", "/_emulator/reset", """{"Acl": true}""");
+        await _server.ControlAsync(
             "PUT",
             "/_emulator/state",
             $$$"""{"Nodes": [{"Name": "web"}], "ACL": {"Tokens": [{"Type": "management", "SecretID": "{{{Root}}}"}]}}""");
@@ -242,7 +242,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     }
 
     private static async Task<string> ReadAsync(ControlServer server, string path) =>
-        Cores().Replace(Without(await server.TellAsync("GET", path)), "");
+        Cores().Replace(Without(await server.ControlAsync("GET", path)), "");
 
     // Nomad fills them in with the next write of a node that was registered without a topology: a copy of the node is such a write.
     [GeneratedRegex("""\"ReservableCpuCores\":(null|\[[0-9,]*\])""")]
@@ -261,7 +261,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
 
     private static async Task<IEnumerable<string>> NamesAsync(ControlServer server, string path, params string[] members) =>
     [
-        .. (await server.TellAsync("GET", path))
+        .. (await server.ControlAsync("GET", path))
             .EnumerateArray()
             .Select(one => string.Join(' ', members.Select(member => one.GetProperty(member).ToString())))
             .Order(StringComparer.Ordinal),

@@ -18,7 +18,7 @@ public sealed class ExportHabitsTests : ControlTest
     [Fact]
     public async Task WrongAddress_IsAnError()
     {
-        await Server.TellAsync("PUT", "/_emulator/faults", """{"Path": "/v1/*", "Status": 404, "Text": "no such page"}""");
+        await Server.ControlAsync("PUT", "/_emulator/faults", """{"Path": "/v1/*", "Status": 404, "Text": "no such page"}""");
 
         var (code, output, errors) = await ExportAsync([], "--from", Address);
 
@@ -29,8 +29,8 @@ public sealed class ExportHabitsTests : ControlTest
     [Fact]
     public async Task WhatTheTokenCannotRead_IsNamed()
     {
-        await Server.TellAsync("POST", "/_emulator/reset", """{"Acl": true}""");
-        await Server.TellAsync("PUT", "/_emulator/state", $$$"""
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Acl": true}""");
+        await Server.ControlAsync("PUT", "/_emulator/state", $$$"""
             {
               "NodePools": [{"Name": "gpu"}], "Nodes": [{"Name": "n", "NodePool": "gpu"}], "Namespaces": [{"Name": "open"}, {"Name": "half"}],
               "Jobs": [{"ID": "web", "Namespace": "half", "Type": "service", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}],
@@ -64,7 +64,7 @@ public sealed class ExportHabitsTests : ControlTest
         await source.RegisterAsync(more: """, "Status": "ready" """);
         await source.SendAsync("PUT", "/v1/namespace", """{"Name": "default", "Meta": {"owner": "team"}}""");
         // The first one has ended and is not exported. Its ports are those that the copy would choose by itself.
-        await source.TellAsync("PUT", "/_emulator/allocations", $$$"""
+        await source.ControlAsync("PUT", "/_emulator/allocations", $$$"""
             [
               {"NodeID": "{{{ControlServer.NodeId}}}", "ClientStatus": "complete", "Job": {"ID": "web", "Region": "europe", "TaskGroups": [{"Name": "g", "Networks": [{"DynamicPorts": [{"Label": "http"}, {"Label": "admin"}]}], "Tasks": [{"Name": "t", "Driver": "docker"}]}]}},
               {"NodeID": "{{{ControlServer.NodeId}}}", "ClientStatus": "unknown", "JobID": "web"}
@@ -77,9 +77,9 @@ public sealed class ExportHabitsTests : ControlTest
 
         Assert.True(code == 0, errors);
         Assert.EndsWith("Start the server with --Agent:Region europe, the region of this cluster.", errors, StringComparison.Ordinal);
-        Assert.Equal("team", (await copy.TellAsync("GET", "/v1/namespace/default")).GetProperty("Meta").GetProperty("owner").GetString());
-        Assert.Equal("unknown", (await copy.TellAsync("GET", "/v1/allocations"))[0].GetProperty("ClientStatus").GetString());
-        Assert.Equal("europe", (await copy.TellAsync("GET", "/v1/job/web")).GetProperty("Region").GetString());
+        Assert.Equal("team", (await copy.ControlAsync("GET", "/v1/namespace/default")).GetProperty("Meta").GetProperty("owner").GetString());
+        Assert.Equal("unknown", (await copy.ControlAsync("GET", "/v1/allocations"))[0].GetProperty("ClientStatus").GetString());
+        Assert.Equal("europe", (await copy.ControlAsync("GET", "/v1/job/web")).GetProperty("Region").GetString());
         Assert.Equal(ports, await PortsAsync(copy));
         await copy.DisposeAsync();
         await source.DisposeAsync();
@@ -129,7 +129,7 @@ public sealed class ExportHabitsTests : ControlTest
     public async Task Redirect_ToAnotherHost_GetsNoToken()
     {
         var other = await ControlServer.StartAsync(settings => settings);
-        await Server.TellAsync(
+        await Server.ControlAsync(
             "PUT",
             "/_emulator/faults",
             $$$"""{"Path": "/v1/nodes", "Status": 307, "Headers": {"Location": "{{{other.App.Address}}}v1/nodes"}}""");
@@ -138,7 +138,7 @@ public sealed class ExportHabitsTests : ControlTest
             new() { ["NOMAD_HTTP_AUTH"] = "me:hunter" }, "--from", Address, "--token", Limited, "--nodes-only");
 
         Assert.True(code == 0, errors);
-        var sent = await other.TellAsync("GET", "/_emulator/requests");
+        var sent = await other.ControlAsync("GET", "/_emulator/requests");
         Assert.Contains("/v1/nodes", sent.GetRawText(), StringComparison.Ordinal);
         Assert.DoesNotContain("X-Nomad-Token", sent.GetRawText(), StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain("Authorization", sent.GetRawText(), StringComparison.OrdinalIgnoreCase);
@@ -186,7 +186,7 @@ public sealed class ExportHabitsTests : ControlTest
 
         await ExportAsync(new() { ["NOMAD_HTTP_AUTH"] = variable }, "--from", from, "--nodes-only");
 
-        Assert.Contains("Authorization", (await Server.TellAsync("GET", "/_emulator/requests")).GetRawText(), StringComparison.Ordinal);
+        Assert.Contains("Authorization", (await Server.ControlAsync("GET", "/_emulator/requests")).GetRawText(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -219,8 +219,8 @@ public sealed class ExportHabitsTests : ControlTest
 
     private static async Task<string> PortsAsync(ControlServer server)
     {
-        var id = (await server.TellAsync("GET", "/v1/allocations?filter=ClientStatus+==+%22unknown%22"))[0].GetProperty("ID").GetString();
-        return (await server.TellAsync("GET", $"/v1/allocation/{id}"))
+        var id = (await server.ControlAsync("GET", "/v1/allocations?filter=ClientStatus+==+%22unknown%22"))[0].GetProperty("ID").GetString();
+        return (await server.ControlAsync("GET", $"/v1/allocation/{id}"))
             .GetProperty("AllocatedResources")
             .GetProperty("Shared")
             .GetProperty("Ports")

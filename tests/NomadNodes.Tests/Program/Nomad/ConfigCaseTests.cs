@@ -92,7 +92,7 @@ public sealed partial class ConfigCaseTests : IDisposable
 
     private static async Task AssertShownAsync(HttpClient client, ConfigQuestion question)
     {
-        var end = DateTime.UtcNow + Support.Soon.TooLong;
+        var end = DateTime.UtcNow + Support.Timeouts.Long;
         var expected = JsonNode.Parse(question.Is.GetRawText());
         JsonNode? shown;
         bool mayChange;

@@ -16,14 +16,14 @@ public sealed class ClientDelayTests
             Clock = new ClockSettings { Mode = ClockMode.Manual },
             Simulation = new SimulationSettings { StartDelay = TimeSpan.FromSeconds(10), BatchDuration = TimeSpan.FromSeconds(40) },
         });
-        await server.TellAsync("POST", "/_emulator/nodes/scale", """{"Count": 1}""");
-        await server.TellAsync("PUT", "/v1/jobs", Nightly);
+        await server.ControlAsync("POST", "/_emulator/nodes/scale", """{"Count": 1}""");
+        await server.ControlAsync("PUT", "/v1/jobs", Nightly);
 
         List<string?> statuses = [];
         foreach (var by in new[] { "9s", "2s", "38s", "2s" })
         {
-            await server.TellAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
-            statuses.Add((await server.TellAsync("GET", "/v1/job/nightly/allocations"))[0].GetProperty("ClientStatus").GetString());
+            await server.ControlAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
+            statuses.Add((await server.ControlAsync("GET", "/v1/job/nightly/allocations"))[0].GetProperty("ClientStatus").GetString());
         }
 
         Assert.Equal(["pending", "running", "running", "complete"], statuses);

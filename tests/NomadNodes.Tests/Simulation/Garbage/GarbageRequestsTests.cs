@@ -44,7 +44,7 @@ public sealed class GarbageRequestsTests : IDisposable
 
         _requests.Begin();
 
-        await Soon.BecomesTrueAsync(() => _store.Current.Nodes.Count == 1);
+        await Timeouts.WaitUntilAsync(() => _store.Current.Nodes.Count == 1);
         Assert.Equal(["up"], _store.Current.Names());
     }
 
@@ -55,7 +55,7 @@ public sealed class GarbageRequestsTests : IDisposable
 
         _requests.Begin();
 
-        await Soon.BecomesTrueAsync(() => _log.Entries.Count > 0);
+        await Timeouts.WaitUntilAsync(() => _log.Entries.Count > 0);
         Assert.Equal(LogLevel.Error, _log.Entries[0].Level);
     }
 }
