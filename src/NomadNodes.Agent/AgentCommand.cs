@@ -1,12 +1,12 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
-using NomadNodes.Agent.Dashboard;
-using NomadNodes.Agent.Logging;
-using NomadNodes.Agent.Nomad;
+using NomadNodes.Cli.Dashboard;
+using NomadNodes.Cli.Logging;
+using NomadNodes.Cli.Nomad;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Agent;
+namespace NomadNodes.Cli;
 
 /// <summary>
 /// Runs <c>nomadnodes agent</c>, which accepts the flags and configuration files of <c>nomad agent</c> and can replace it.
@@ -67,7 +67,6 @@ internal static partial class AgentCommand
         Print(AgentOutput.BeforeTheStart(plan));
         await using var app = await StartAsync(settings);
         using var memory = new IdleMemory(TimeProvider.System);
-        using var nativeHeap = new NativeHeap(TimeProvider.System);
         Print(AgentOutput.AfterTheStart(plan, app));
         var log = app.CreateLog("nomad");
         LogLeadership(log);

@@ -1,4 +1,4 @@
-namespace NomadNodes.Agent;
+namespace NomadNodes.Cli;
 
 /// <summary>Removes credentials from addresses that a message repeats.</summary>
 internal static class Credentials

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace NomadNodes.Agent;
+namespace NomadNodes.Cli;
 
 /// <summary>
 /// Restores the default effect of SIGINT. Shells start background commands of a script with this signal ignored, and .NET does not change

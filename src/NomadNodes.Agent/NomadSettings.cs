@@ -1,4 +1,4 @@
-namespace NomadNodes.Agent;
+namespace NomadNodes.Cli;
 
 /// <summary>The settings from the configuration of <c>nomadnodes agent</c>.</summary>
 /// <param name="Defaults">The defaults of the command. Environment variables take precedence over them.</param>

@@ -3,7 +3,7 @@ using System.Net.Security;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Agent;
+namespace NomadNodes.Cli;
 
 /// <summary>
 /// <c>nomadnodes probe</c>: whether a server responds, for health checks where there is no curl. Exit code 0 for a success, 1 for anything

@@ -1,6 +1,6 @@
-using NomadNodes.Agent;
-using NomadNodes.Agent.Export;
-using NomadNodes.Agent.Rehearse;
+using NomadNodes.Cli;
+using NomadNodes.Cli.Export;
+using NomadNodes.Cli.Rehearse;
 
 InterruptSignal.Restore();
 return args switch

@@ -1,9 +1,9 @@
-using NomadNodes.Agent.Export;
-using NomadNodes.Agent.Rehearse;
+using NomadNodes.Cli.Export;
+using NomadNodes.Cli.Rehearse;
 using NomadNodes.Hosting;
 using NomadNodes.Model;
 
-namespace NomadNodes.Agent;
+namespace NomadNodes.Cli;
 
 /// <summary>Writes the texts that describe the program, and returns their exit codes.</summary>
 internal static class ProgramTexts

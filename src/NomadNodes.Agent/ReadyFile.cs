@@ -1,4 +1,4 @@
-namespace NomadNodes.Agent;
+namespace NomadNodes.Cli;
 
 /// <summary>
 /// A file with the address of the server, for scripts that start a server on a free port with <c>-ready-file PATH</c>. It contains the

@@ -1,10 +1,10 @@
-using NomadNodes.Agent.Dashboard;
-using NomadNodes.Agent.Logging;
+using NomadNodes.Cli.Dashboard;
+using NomadNodes.Cli.Logging;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.Storage;
 
-namespace NomadNodes.Agent;
+namespace NomadNodes.Cli;
 
 /// <summary>Runs the server until the process receives a signal to stop.</summary>
 internal static class ServeCommand
@@ -31,7 +31,6 @@ internal static class ServeCommand
             using var ready = new ReadyFile(readyPath);
             await using var app = await ServerApp.StartAsync(settings, SerilogOutput.Create, DashboardFiles.SendAsync);
             using var memory = new IdleMemory(TimeProvider.System);
-            using var nativeHeap = new NativeHeap(TimeProvider.System);
             Console.WriteLine(StartBanner.Of(app));
             ready.Write(app.Address);
             app.WarmUp();

@@ -1,8 +1,7 @@
-using System.Runtime.CompilerServices;
-using NomadNodes.Agent.Nomad;
+using NomadNodes.Cli.Nomad;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Agent;
+namespace NomadNodes.Cli;
 
 /// <summary>
 /// Reads the settings from all sources. Later sources take precedence over earlier ones: appsettings.json next to the executable, the
@@ -39,13 +38,9 @@ internal static class SettingsSources
 
         try
         {
-            var builder = new ConfigurationBuilder();
-            if (IsEdited(Path.Combine(folder, FileName)))
-            {
-                AddFile(builder, folder);
-            }
-
-            var configuration = builder
+            var configuration = new ConfigurationBuilder()
+                .SetBasePath(folder)
+                .AddJsonFile(FileName, optional: true, reloadOnChange: false)
                 .AddInMemoryCollection(nomad?.Defaults)
                 .AddEnvironmentVariables(environmentPrefix)
                 .AddInMemoryCollection(nomad?.Values)
@@ -60,20 +55,6 @@ internal static class SettingsSources
             return (new ServerSettings(), [Describe(exception)]);
         }
     }
-
-    // The file as it is shipped only repeats the defaults, and parsing it would slow down the start.
-    private static bool IsEdited(string path)
-    {
-        using var shipped = typeof(SettingsSources).Assembly.GetManifestResourceStream(FileName)!;
-        var bytes = new byte[shipped.Length];
-        shipped.ReadExactly(bytes);
-        return File.Exists(path) && !File.ReadAllBytes(path).AsSpan().SequenceEqual(bytes);
-    }
-
-    // Separate, so that the assemblies of the provider are loaded only for an edited file.
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private static void AddFile(ConfigurationBuilder builder, string folder) =>
-        builder.SetBasePath(folder).AddJsonFile(FileName, optional: true, reloadOnChange: false);
 
     // The outer exception names the file, and the inner ones contain the position and the reason.
     private static string Describe(Exception error) =>

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace NomadNodes.Agent;
+namespace NomadNodes.Cli;
 
 /// <summary>
 /// Waits for SIGINT or SIGTERM. The signal then no longer ends the process at once, so that the server can stop properly.

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.Reflection;
 
-namespace NomadNodes.Agent.Dashboard;
+namespace NomadNodes.Cli.Dashboard;
 
 /// <summary>Sends the files of the dashboard, which are resources of this program.</summary>
 internal static class DashboardFiles

@@ -1,7 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 
-namespace NomadNodes.Agent.Export;
+namespace NomadNodes.Cli.Export;
 
 /// <summary>
 /// Runs <c>nomadnodes export --from URL</c>, which reads a cluster over its public API and writes a seed. The exit code is 0, or 1 with the

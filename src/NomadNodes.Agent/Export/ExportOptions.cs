@@ -1,6 +1,6 @@
 using NomadNodes.Model;
 
-namespace NomadNodes.Agent.Export;
+namespace NomadNodes.Cli.Export;
 
 /// <summary>The options of an export.</summary>
 internal sealed record ExportOptions

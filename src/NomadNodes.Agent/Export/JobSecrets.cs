@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
-namespace NomadNodes.Agent.Export;
+namespace NomadNodes.Cli.Export;
 
 /// <summary>
 /// Replaces values in jobs that can be secret: the values of environment variables, the texts of templates, the headers and options of

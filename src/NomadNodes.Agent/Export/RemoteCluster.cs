@@ -7,7 +7,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace NomadNodes.Agent.Export;
+namespace NomadNodes.Cli.Export;
 
 /// <summary>A client that only reads the public API of a cluster.</summary>
 internal sealed class RemoteCluster : IDisposable

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace NomadNodes.Agent.Export;
+namespace NomadNodes.Cli.Export;
 
 /// <summary>
 /// Reads a cluster and creates a seed. The seed contains what clients sent to the cluster. It does not contain values that the cluster

@@ -1,10 +1,11 @@
 using System.Globalization;
+using NomadNodes.Agent;
 using Serilog.Core;
 using Serilog.Events;
 using Serilog.Formatting;
 using Serilog.Formatting.Display;
 
-namespace NomadNodes.Agent.Logging;
+namespace NomadNodes.Cli.Logging;
 
 /// <summary>Formats log lines like a Nomad agent: <c>    2026-11-22T01:45:24.937Z [INFO]  nomad: cluster leadership acquired</c>.</summary>
 internal sealed class NomadLogFormatter : ITextFormatter

@@ -6,7 +6,7 @@ using Serilog.Events;
 using Serilog.Extensions.Logging;
 using Serilog.Formatting.Json;
 
-namespace NomadNodes.Agent.Logging;
+namespace NomadNodes.Cli.Logging;
 
 /// <summary>Writes the program's log to standard output through Serilog.</summary>
 internal static class SerilogOutput

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>Validates the addresses on which an agent listens and those that it advertises.</summary>
 internal static class AgentAddresses

@@ -1,7 +1,7 @@
 using System.Globalization;
 using NomadNodes.Model;
 
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>
 /// The command line of <c>nomad agent</c>, parsed like Go's flag package: flags have one or two dashes, and a value follows after a space

@@ -1,4 +1,4 @@
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>The flags of <c>nomad agent</c>.</summary>
 internal static class AgentFlags

@@ -1,7 +1,7 @@
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>Writes the output of an agent during its start. Nomad: scripts wait for the last line.</summary>
 internal static class AgentOutput

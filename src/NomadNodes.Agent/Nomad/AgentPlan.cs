@@ -1,4 +1,4 @@
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>The configuration of an agent from its command line and files.</summary>
 internal sealed class AgentPlan

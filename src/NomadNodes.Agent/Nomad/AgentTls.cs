@@ -1,4 +1,4 @@
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>Checks the TLS files in a configuration.</summary>
 internal static class AgentTls

@@ -1,7 +1,7 @@
 using NomadNodes.Hcl;
 using NomadNodes.Model;
 
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>
 /// Decodes a configuration file like HCL's own decoder: names are not case-sensitive, and values are converted to the right type if

@@ -1,6 +1,6 @@
 using NomadNodes.Hcl;
 
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>Reads the configuration files of an agent, which can be HCL or JSON. The content decides, not the file name.</summary>
 internal static class ConfigFiles

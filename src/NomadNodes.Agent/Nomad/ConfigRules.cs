@@ -3,7 +3,7 @@ using NomadNodes.Model;
 using NomadNodes.NodePools;
 using NomadNodes.Nodes;
 
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>Nomad's validation of the combined configuration before an agent starts. It includes blocks that are not in use.</summary>
 internal static class ConfigRules

@@ -1,6 +1,6 @@
-using static NomadNodes.Agent.Nomad.ConfigKind;
+using static NomadNodes.Cli.Nomad.ConfigKind;
 
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>
 /// The schema of an agent's configuration by block. <c>name=Member</c> contains the name in <c>/v1/agent/self</c> if it differs. A question

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using NomadNodes.Model;
 
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>Converts a configuration to the form of <c>/v1/agent/self</c>.</summary>
 internal static class ConfigShown

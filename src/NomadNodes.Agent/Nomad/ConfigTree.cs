@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using NomadNodes.Model;
 
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>
 /// The values of a configuration, in nested blocks with the names of <see cref="ConfigSchema"/>. If a value occurs twice, the later one is

@@ -3,7 +3,7 @@ using NomadNodes.Filtering;
 using NomadNodes.Hcl;
 using NomadNodes.Model;
 
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>Converts single values like HCL's decoder. Each method returns the text of the value and reports the first error.</summary>
 internal static class ConfigValue

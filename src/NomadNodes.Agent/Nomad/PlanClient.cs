@@ -1,7 +1,7 @@
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>Converts the client block of a configuration to settings.</summary>
 internal static class PlanClient

@@ -1,7 +1,7 @@
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>Converts the configuration of an agent to settings of NomadNodes.</summary>
 internal static class PlanSettings

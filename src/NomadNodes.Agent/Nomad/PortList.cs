@@ -1,6 +1,6 @@
 using NomadNodes.Model;
 
-namespace NomadNodes.Agent.Nomad;
+namespace NomadNodes.Cli.Nomad;
 
 /// <summary>Validates a list of ports and port ranges, such as <c>22,8000-8002</c>.</summary>
 internal static class PortList

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Agent.Rehearse;
+namespace NomadNodes.Cli.Rehearse;
 
 /// <summary>
 /// <c>nomadnodes rehearse --seed FILE --drain FILTER</c>: shows what draining nodes of a saved cluster would do to its jobs. Exit code 0 if

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging;
-using NomadNodes.Agent.Logging;
+using NomadNodes.Cli.Logging;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Settings;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Microsoft.Extensions.Time.Testing;
-using NomadNodes.Agent;
+using NomadNodes.Cli;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Program;

@@ -1,4 +1,4 @@
-using NomadNodes.Agent.Logging;
+using NomadNodes.Cli.Logging;
 using Serilog.Core;
 using Serilog.Events;
 using Serilog.Parsing;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using NomadNodes.Agent;
+using NomadNodes.Cli;
 using NomadNodes.Emulator;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;

@@ -1,4 +1,4 @@
-using NomadNodes.Agent;
+using NomadNodes.Cli;
 
 namespace NomadNodes.Tests.Program;
 

@@ -1,4 +1,4 @@
-using NomadNodes.Agent;
+using NomadNodes.Cli;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using NomadNodes.Agent.Export;
+using NomadNodes.Cli.Export;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Http;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using NomadNodes.Agent.Export;
+using NomadNodes.Cli.Export;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Http;

@@ -1,4 +1,4 @@
-using NomadNodes.Agent.Export;
+using NomadNodes.Cli.Export;
 
 namespace NomadNodes.Tests.Program.Export;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using NomadNodes.Agent.Export;
+using NomadNodes.Cli.Export;
 
 namespace NomadNodes.Tests.Program.Export;
 

@@ -1,4 +1,4 @@
-using NomadNodes.Agent.Nomad;
+using NomadNodes.Cli.Nomad;
 
 namespace NomadNodes.Tests.Program.Nomad;
 

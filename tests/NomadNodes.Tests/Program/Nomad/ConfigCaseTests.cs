@@ -3,8 +3,8 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using NomadNodes.Agent;
-using NomadNodes.Agent.Nomad;
+using NomadNodes.Cli;
+using NomadNodes.Cli.Nomad;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Processes;
 

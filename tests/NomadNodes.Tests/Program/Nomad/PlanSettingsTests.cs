@@ -1,5 +1,5 @@
-using NomadNodes.Agent;
-using NomadNodes.Agent.Nomad;
+using NomadNodes.Cli;
+using NomadNodes.Cli.Nomad;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Tests.Program.Nomad;
