@@ -124,23 +124,28 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
 
         try
         {
-            var released = false;
-            while (query.IndexOf(response) <= index && !released)
+            var isLastRun = false;
+            while (query.IndexOf(response) <= index && !isLastRun)
             {
                 if (!WatchesMoved(query, waiter))
                 {
                     var next = waiter.WaitAsync();
                     NotifyRested();
-                    var outcome = await next;
-                    if (outcome is WaitOutcome.Deadline or WaitOutcome.Stopped)
+                    if (next.IsCompleted)
+                    {
+                        // A write arrived during the run. Without this, constant writes would let readers occupy all threads.
+                        await Task.Yield();
+                    }
+
+                    if (await next is WaitOutcome.Deadline or WaitOutcome.Stopped)
                     {
                         return response;
                     }
 
-                    released = outcome is WaitOutcome.Released;
                     watches.Rearm(waiter);
                 }
 
+                isLastRun = waiter.HasEnded;
                 response = Run(query);
             }
 
@@ -251,7 +256,7 @@ internal enum WaitOutcome
     /// <summary>The wait time has passed. The last result is returned.</summary>
     Deadline = 1,
 
-    /// <summary>A watched key has changed. The query runs again, and can wait again.</summary>
+    /// <summary>A watched key has changed. The query runs again, and can wait again unless the wait time has passed.</summary>
     Signalled = 2,
 
     /// <summary>The state was reset. The query runs again, and its result is returned, whatever the index is.</summary>

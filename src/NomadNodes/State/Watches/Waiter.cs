@@ -26,6 +26,9 @@ internal sealed class Waiter : IValueTaskSource<WaitOutcome>
     /// <summary>Gets whether the reader is waiting and no outcome has occurred.</summary>
     internal bool IsResting => Volatile.Read(ref _state) == Awaited;
 
+    /// <summary>Gets whether an outcome other than a signal has occurred. The reader must not wait again.</summary>
+    internal bool HasEnded => (Volatile.Read(ref _state) & Outcomes & ~(int)WaitOutcome.Signalled) != 0;
+
     /// <summary>Gets or sets the first watch of the waiter (see <see cref="WatchLink.Sibling"/>).</summary>
     internal WatchLink? Links { get; set; }
 

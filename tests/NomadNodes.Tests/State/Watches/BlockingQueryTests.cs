@@ -108,6 +108,31 @@ public sealed class BlockingQueryTests
         Assert.Equal(1UL, await response.WaitAsync(Watch.TooLong));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task RunAsync_EndsAfterTheWait_IfAWriteArrivesDuringEachRun(bool keysChange)
+    {
+        var runs = 0;
+        var query = new TestQuery(
+            () => WatchKey.Prefix(StateTable.Nodes, keysChange && runs % 2 == 0 ? "" : "a"),
+            () =>
+            {
+                if (++runs < 100)
+                {
+                    _store.Write("a");
+                    _clock.Advance(TimeSpan.FromSeconds(10));
+                }
+
+                return _store.Index;
+            });
+
+        var response = await Start(query, 1_000, TimeSpan.FromSeconds(16)).WaitAsync(Watch.TooLong);
+
+        // The wait begins after the first run and ends during the third one. The fourth run sees the last write before that.
+        Assert.Equal((4, _store.Index), (runs, response));
+    }
+
     [Fact]
     public async Task RunAsync_GivesTheLastAnswer_IfTheClientIsGone()
     {
