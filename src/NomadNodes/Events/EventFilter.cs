@@ -14,6 +14,13 @@ internal sealed class EventFilter(TopicSelection topics, string namespaceName, F
 {
     private const string AnyNamespace = "*";
 
+    /// <summary>Gets the topics of the request.</summary>
+    public IReadOnlyCollection<string> Topics => topics.Topics;
+
+    /// <summary>Gets whether the request asks for an event, regardless of permissions. Any thread can call this method.</summary>
+    public bool IsRequested(ClusterEvent one) =>
+        (one.Namespace.Length == 0 || namespaceName is AnyNamespace || one.Namespace == namespaceName) && topics.TimesSent(one) > 0;
+
     /// <summary>
     /// Returns the line to send, or an empty text if no event is selected. If all events of the batch are selected, nothing is allocated.
     /// </summary>

@@ -12,10 +12,11 @@ internal sealed class EventStream(EventFollower follower, EventFilter? filter, E
     public bool IsSilent => filter is null;
 
     /// <summary>
-    /// Returns the next line with its newline. The first line comes at once. The result is empty if the stream has ended because the server
-    /// is stopping, the state was reset, the client has closed the connection or reads too slowly, or it has lost its permission.
+    /// Sends lines until the stream ends because the server is stopping, the state was reset, the client has closed the connection or reads
+    /// too slowly, or it has lost its permission. The first line is sent at once.
     /// </summary>
-    public async ValueTask<ReadOnlyMemory<byte>> NextLineAsync()
+    /// <param name="write">Writes a line with its newline. It returns false if the client has closed the connection.</param>
+    public async Task SendAsync(Func<ReadOnlyMemory<byte>, ValueTask<bool>> write)
     {
         while (await follower.NextAsync() is { } batch)
         {
@@ -27,21 +28,29 @@ internal sealed class EventStream(EventFollower follower, EventFilter? filter, E
             await StreamTurns.Next;
             if (access?.IsAuthorized() == false)
             {
-                return default;
+                return;
             }
 
             var line = filter.LineOf(batch);
-            if (!line.IsEmpty)
+            if (!line.IsEmpty && !await ReportIfBlocked(write(line)))
             {
-                return line;
+                return;
             }
         }
-
-        return default;
     }
 
     /// <summary>Ends the wait for the next line after the client has closed the connection.</summary>
     public void End() => follower.End();
 
     public void Dispose() => follower.Dispose();
+
+    private ValueTask<bool> ReportIfBlocked(ValueTask<bool> write)
+    {
+        if (!write.IsCompleted)
+        {
+            follower.OnWriteBlocked();
+        }
+
+        return write;
+    }
 }

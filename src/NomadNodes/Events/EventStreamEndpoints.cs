@@ -36,13 +36,7 @@ internal sealed class EventStreamEndpoints(EventStreams events)
         }
 
         await using var gone = context.RequestAborted.UnsafeRegister(static stream => ((EventStream)stream!).End(), stream);
-        while (await stream.NextLineAsync() is { IsEmpty: false } line)
-        {
-            if (!await lines.WriteAsync(line))
-            {
-                return;
-            }
-        }
+        await stream.SendAsync(lines.WriteAsync);
     }
 }
 

@@ -12,11 +12,13 @@ internal sealed class EventStreams(StateStore store, Callers callers)
     public EventStream Open(EventStreamRequest request, Action cutOff)
     {
         var access = new EventAccess(callers, request, [.. Tables.RecordsOf(store.Current.Namespaces).Select(ns => ns.Name)]);
-        var isDenied = !request.IsRegionKnown || !access.IsAuthorized();
-        var follower = store.Events.Follow(request.Index, cutOff);
-        return isDenied
-            ? new EventStream(follower, null)
-            : new EventStream(follower, new EventFilter(request.Topics, request.Namespace, access.CanSee), access);
+        if (!request.IsRegionKnown || !access.IsAuthorized())
+        {
+            return new EventStream(store.Events.Follow(request.Index, cutOff, StreamSelector.None), null);
+        }
+
+        var filter = new EventFilter(request.Topics, request.Namespace, access.CanSee);
+        return new EventStream(store.Events.Follow(request.Index, cutOff, new StreamSelector(filter, callers.IsEnabled)), filter, access);
     }
 }
 

@@ -44,9 +44,8 @@ public sealed class StreamTurnsTests
             new EventFilter(topics, "default"),
             new EventAccess(callers, new EventStreamRequest(true, 0, topics, "default"), []));
 
-        var line = await Task.Run(async () => await stream.NextLineAsync());
+        await Task.Run(() => stream.SendAsync(_ => ValueTask.FromResult(false)));
 
-        Assert.False(line.IsEmpty);
         Assert.NotNull(seen);
         Assert.NotSame(TaskScheduler.Default, seen);
     }

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace NomadNodes.State;
 
 /// <summary>
@@ -29,22 +31,25 @@ internal sealed class EventLog : IDisposable
             return;
         }
 
+        var events = 0;
         foreach (var batch in batches)
         {
             _ring.Append(batch);
+            events += batch.Events.Count;
         }
 
-        _followers.WakeAll();
+        _followers.Wake(events);
     }
 
     /// <summary>Begins a stream. It misses no batch between the stored ones and new ones, and contains none twice.</summary>
     /// <param name="index">The index to begin with (<see cref="EventRing.FindStart"/>).</param>
     /// <param name="cutOff">Closes the connection of a client that no longer reads.</param>
-    public EventFollower Follow(ulong index, Action cutOff)
+    /// <param name="selector">Selects the batches to read. Null selects all batches.</param>
+    public EventFollower Follow(ulong index, Action cutOff, IEventSelector? selector = null)
     {
         // The order is important: a reset first removes the batches and then ends the streams, so that no stream continues with old
         // batches.
-        var follower = _followers.Add(cutOff);
+        var follower = _followers.Add(selector, cutOff);
         follower.StartAfter(_ring.FindStart(index));
         return follower;
     }
@@ -68,14 +73,20 @@ internal sealed class EventLog : IDisposable
 /// <param name="capacity">The maximum number of batches.</param>
 internal sealed class EventRing(int capacity)
 {
+    private readonly ConcurrentDictionary<string, long> _newestOfTopic = new(StringComparer.Ordinal);
     private volatile EventNode _beforeOldest = new(null, 0);
-    private EventNode? _newest;
+    private volatile EventNode? _newest;
     private int _count;
 
     public void Append(EventBatch batch)
     {
         var last = _newest ?? _beforeOldest;
         var node = new EventNode(batch, last.Sequence + 1);
+        foreach (var one in batch.Events)
+        {
+            _newestOfTopic[one.Topic] = node.Sequence;
+        }
+
         last.Next = node;
         _newest = node;
         if (_count < capacity)
@@ -96,8 +107,27 @@ internal sealed class EventRing(int capacity)
         _count = 0;
     }
 
-    /// <summary>Gets whether the buffer no longer contains the batch after the given one.</summary>
-    public bool HasLeft(EventNode node) => node.Sequence < _beforeOldest.Sequence;
+    /// <summary>Gets how many batches a batch is older than the oldest one in the buffer, or 0 if the buffer contains it.</summary>
+    public long DistanceTo(EventNode node) => Math.Max(0, _beforeOldest.Sequence + 1 - node.Sequence);
+
+    /// <summary>
+    /// Returns the newest node if no batch after the position has one of the topics, and otherwise the position. The cost does not depend
+    /// on the number of batches.
+    /// </summary>
+    public EventNode SkipOtherTopics(EventNode position, ReadOnlySpan<string> topics)
+    {
+        // The newest node must be read first, because the writer records the topics of a batch before it adds the batch.
+        var newest = _newest;
+        foreach (var topic in topics)
+        {
+            if (topic is EventTopic.All || (_newestOfTopic.TryGetValue(topic, out var sequence) && sequence > position.Sequence))
+            {
+                return position;
+            }
+        }
+
+        return newest?.Sequence > position.Sequence ? newest : position;
+    }
 
     /// <summary>
     /// Finds the node before the first batch to read. Nomad: this is the first batch that has at least the index. If all batches have a

@@ -75,6 +75,7 @@ public sealed class EventLogTests : IDisposable
     {
         using var slow = await StartedAsync(0);
         using var quick = await StartedAsync(0);
+        slow.OnWriteBlocked();
         Append(1, 2, 3, 4, 5);
         Assert.Equal([1, 2, 3, 4, 5], await TakeAsync(quick, 5));
         _time.Advance(TimeSpan.FromSeconds(3));
@@ -88,14 +89,42 @@ public sealed class EventLogTests : IDisposable
     }
 
     [Fact]
+    public async Task Follower_Continues_IfOnlyTheServerIsLate()
+    {
+        using var follower = await StartedAsync(0);
+        Append(1, 2, 3, 4, 5, 6);
+        Assert.Equal([1], await TakeAsync(follower, 1));
+        _time.Advance(TimeSpan.FromSeconds(50));
+
+        Assert.Equal(0, _cutOffs);
+        Assert.Same(EventBatch.Heartbeat, await NextAsync(follower));
+        Assert.Equal([2, 3, 4, 5, 6], await TakeAsync(follower, 5));
+    }
+
+    [Fact]
+    public async Task Follower_Ends_IfItKeepsAMillionBatchesInMemory()
+    {
+        using var follower = await StartedAsync(0);
+        _log.Append([.. Enumerable.Repeat(Sample.Batch(1), 1_000_003)]);
+        _time.Advance(FollowerPulse.TickInterval);
+        Assert.False(follower.IsOver);
+
+        Append(2);
+        _time.Advance(FollowerPulse.TickInterval);
+        Assert.True(follower.IsOver);
+    }
+
+    [Fact]
     public async Task Follower_GoesOn_IfItCatchesUpInTime()
     {
         using var follower = await StartedAsync(0);
+        follower.OnWriteBlocked();
         Append([.. Enumerable.Range(1, 1000).Select(i => (ulong)i)]);
         _time.Advance(TimeSpan.FromSeconds(2));
         Assert.Equal(1000, (await TakeAsync(follower, 1000)).Count);
         _time.Advance(TimeSpan.FromSeconds(2));
 
+        follower.OnWriteBlocked();
         Append(1001, 1002, 1003, 1004);
         _time.Advance(TimeSpan.FromSeconds(2));
         Assert.Equal([1001, 1002, 1003, 1004], await TakeAsync(follower, 4));
@@ -108,9 +137,11 @@ public sealed class EventLogTests : IDisposable
         using var moving = _log.Follow(0, () => Assert.Fail("A stream that moves was cut off."));
         Append(1);
         Assert.Equal(1UL, (await NextAsync(stuck))!.Index);
+        stuck.OnWriteBlocked();
         for (var seconds = 0; seconds < 40; seconds += 5)
         {
             Assert.NotNull(await NextAsync(moving));
+            moving.OnWriteBlocked();
             Append(2);
             _time.Advance(TimeSpan.FromSeconds(5));
             Assert.Equal(0, _cutOffs);

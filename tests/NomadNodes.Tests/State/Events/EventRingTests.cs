@@ -37,17 +37,16 @@ public sealed class EventRingTests
     public void Append_LetsGoOfTheOldest_IfTheRingIsFull()
     {
         var ring = Ring(3, 1, 2, 3);
-        var before = ring.FindStart(1);
-        var one = before.Next!;
-        Assert.False(ring.HasLeft(before));
+        var one = ring.FindStart(1).Next!;
+        Assert.Equal(0, ring.DistanceTo(one));
 
         ring.Append(Sample.Batch(4));
-        Assert.True(ring.HasLeft(before));
-        Assert.False(ring.HasLeft(one));
+        Assert.Equal(1, ring.DistanceTo(one));
+        Assert.Equal(0, ring.DistanceTo(one.Next!));
         Assert.Equal([2, 3, 4], From(ring, 0));
 
         ring.Append(Sample.Batch(5));
-        Assert.True(ring.HasLeft(one));
+        Assert.Equal(2, ring.DistanceTo(one));
         Assert.Equal([3, 4, 5], From(ring, 0));
     }
 
@@ -60,7 +59,7 @@ public sealed class EventRingTests
         ring.Append(Sample.Batch(1));
 
         Assert.Null(last.Next);
-        Assert.True(ring.HasLeft(last));
+        Assert.NotEqual(0, ring.DistanceTo(last));
         Assert.Equal([1], From(ring, 0));
     }
 
