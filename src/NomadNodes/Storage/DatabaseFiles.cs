@@ -115,56 +115,32 @@ internal sealed partial class LogMark(SqliteConnection connection)
 }
 
 /// <summary>
-/// Notices that files of the data directory were deleted, moved or replaced while they are open. Writes to them would succeed, and be lost.
+/// Notices that a file of the data directory was deleted, moved or replaced while it is open. Writes to it would succeed, and be lost.
 /// Elsewhere than on Linux, it sees only that a file is missing; Windows does not allow that for open files.
 /// </summary>
 internal sealed class FileWatch : IDisposable
 {
-    private readonly (SafeFileHandle Handle, string Path, string? Place)[] _files;
+    private readonly string _path;
+    private readonly SafeFileHandle? _handle;
+    private readonly string? _place;
 
-    /// <param name="files">
-    /// Existing files. Closing one of them can release SQLite's locks, so the watch must end after all connections.
-    /// </param>
-    public FileWatch(params string[] files) => _files = [.. files.Select(Open)];
-
-    /// <summary>Gets the first file that is not in its place any more, or null.</summary>
-    public string? FindMissing()
+    /// <param name="path">An existing file. Closing it can release SQLite's locks, so the watch must end after all connections.</param>
+    public FileWatch(string path)
     {
-        foreach (var (handle, path, place) in _files)
+        _path = path;
+        // .NET calls flock for each file that it opens. On macOS, that lock would conflict with those of SQLite.
+        if (OperatingSystem.IsLinux())
         {
-            if (place is null ? !File.Exists(path) : PlaceOf(handle) != place)
-            {
-                return path;
-            }
-        }
-
-        return null;
-    }
-
-    /// <summary>Syncs the files. They are open only for reading, which is enough on Linux.</summary>
-    public void Sync()
-    {
-        foreach (var (handle, _, _) in _files)
-        {
-            RandomAccess.FlushToDisk(handle);
+            _handle = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+            _place = PlaceOf(_handle);
         }
     }
 
-    public void Dispose()
-    {
-        foreach (var (handle, _, _) in _files)
-        {
-            handle.Dispose();
-        }
-    }
+    /// <summary>Gets whether the file has left its place.</summary>
+    public bool IsMissing => _handle is null || _place is null ? !File.Exists(_path) : PlaceOf(_handle) != _place;
 
-    private static (SafeFileHandle Handle, string Path, string? Place) Open(string path)
-    {
-        var handle = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-        return (handle, path, PlaceOf(handle));
-    }
+    public void Dispose() => _handle?.Dispose();
 
     /// <summary>Linux names the present path of an open file, and appends a note to that of a deleted one.</summary>
-    private static string? PlaceOf(SafeFileHandle handle) =>
-        OperatingSystem.IsLinux() ? new FileInfo($"/proc/self/fd/{handle.DangerousGetHandle()}").LinkTarget : null;
+    private static string? PlaceOf(SafeFileHandle handle) => new FileInfo($"/proc/self/fd/{handle.DangerousGetHandle()}").LinkTarget;
 }

@@ -36,6 +36,8 @@ internal static class SqlitePragmas
         {
             connection.Open();
             connection.Run($"PRAGMA busy_timeout = {BusyTimeoutMilliseconds}; PRAGMA synchronous = {(int)synchronous};");
+            // On macOS, fsync leaves the data in the cache of the drive. Other systems ignore these settings.
+            connection.Run("PRAGMA fullfsync = ON; PRAGMA checkpoint_fullfsync = ON;");
             return connection;
         }
         catch

@@ -20,7 +20,6 @@ internal sealed class SqliteStorage : IStateStorage
     private readonly FileWatch _logWatch;
     private readonly LogMark _mark;
     private readonly Action<SqliteTransaction> _commit;
-    private readonly Action? _syncLog;
     private StorageException? _unknown;
     private bool _isSound;
 
@@ -37,7 +36,6 @@ internal sealed class SqliteStorage : IStateStorage
             Connection = Own(SqlitePragmas.Connect(_file, options.Synchronous));
             PrepareFile();
             _logWatch = Own(new FileWatch(WriteAheadLog.Of(_file)));
-            _syncLog = options.Synchronous is Durability.Full && OperatingSystem.IsLinux() ? _logWatch.Sync : null;
             _writer = Own(new BatchWriter(Connection));
             _checkpointer = Own(new Checkpointer(SqlitePragmas.Connect(_file, options.Synchronous), options.CheckpointBytes, log));
             _mark = new LogMark(Connection);
@@ -88,7 +86,7 @@ internal sealed class SqliteStorage : IStateStorage
             throw StorageFailures.Stopped(_file, _unknown);
         }
 
-        if (_watch.FindMissing() is not null)
+        if (_watch.IsMissing)
         {
             throw StorageFailures.Gone(_file);
         }
@@ -96,7 +94,7 @@ internal sealed class SqliteStorage : IStateStorage
         try
         {
             // A log that disappears after this is noticed by the next write, which still saves its content.
-            if (_logWatch.FindMissing() is not null)
+            if (_logWatch.IsMissing)
             {
                 MoveLostLog();
                 throw StorageFailures.LogGone(_file);
@@ -106,7 +104,7 @@ internal sealed class SqliteStorage : IStateStorage
             _isSound = true;
             _checkpointer.CompleteMove();
             using var transaction = Connection.BeginTransaction();
-            var logBytes = _writer.Write(_syncLog is null ? batch : batch with { Rows = EarlySync.During(batch.Rows, _syncLog) });
+            var logBytes = _writer.Write(batch);
             Commit(transaction);
             _checkpointer.Added(logBytes);
         }
@@ -152,7 +150,7 @@ internal sealed class SqliteStorage : IStateStorage
             throw _unknown = StorageFailures.Unknown(_file, e);
         }
 
-        if (_watch.FindMissing() is not null)
+        if (_watch.IsMissing)
         {
             throw _unknown = StorageFailures.Gone(_file, isUnknown: true);
         }

@@ -10,6 +10,8 @@ public sealed class PragmaTests : IDisposable
     [Theory]
     [InlineData("journal_mode", "wal")]
     [InlineData("synchronous", "2")]
+    [InlineData("fullfsync", "1")]
+    [InlineData("checkpoint_fullfsync", "1")]
     [InlineData("wal_autocheckpoint", "0")]
     [InlineData("busy_timeout", "5000")]
     [InlineData("page_size", "4096")]
@@ -46,6 +48,17 @@ public sealed class PragmaTests : IDisposable
 
         Assert.Equal("wal", storage.Connection.Read("PRAGMA journal_mode"));
         Assert.Equal(["a 1 1 {}"], storage.Load().Tables[StateTables.Nodes].Describe());
+    }
+
+    /// <summary>Earlier versions can lose commits if one connection resets the log while another one begins a checkpoint.</summary>
+    [Fact]
+    public void Sqlite_HasTheFixOfTheWalResetBug()
+    {
+        using var storage = _directory.Open();
+
+        var version = Version.Parse(storage.Connection.ServerVersion);
+
+        Assert.True(version >= new Version(3, 51, 3), $"SQLite has the version {version}.");
     }
 
     public void Dispose() => _directory.Dispose();
