@@ -37,6 +37,9 @@ internal static class NewDatabase
             File.Delete(rest);
         }
 
+        // SQLite gives the log and its index the permissions of the database.
+        OwnerOnly.OpenFile(draft, FileMode.CreateNew, FileShare.None).Dispose();
+
         // Closing the only connection moves the log into the file.
         using (var connection = SqlitePragmas.Connect(draft, synchronous))
         {

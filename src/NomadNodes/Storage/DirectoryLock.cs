@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 
 namespace NomadNodes.Storage;
 
@@ -28,7 +29,7 @@ internal sealed class DirectoryLock : IDisposable
     {
         try
         {
-            Directory.CreateDirectory(directory);
+            OwnerOnly.CreateDirectory(directory);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
         {
@@ -39,7 +40,8 @@ internal sealed class DirectoryLock : IDisposable
         try
         {
             var processIdPath = Path.Combine(directory, ProcessIdFile);
-            File.WriteAllText(processIdPath, Environment.ProcessId.ToString(CultureInfo.InvariantCulture));
+            using var file = OwnerOnly.OpenFile(processIdPath, FileMode.Create, FileShare.Read);
+            file.Write(Encoding.ASCII.GetBytes(Environment.ProcessId.ToString(CultureInfo.InvariantCulture)));
             return new DirectoryLock(held, processIdPath);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -74,7 +76,7 @@ internal sealed class DirectoryLock : IDisposable
     {
         try
         {
-            return new FileStream(Path.Combine(directory, LockFile), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+            return OwnerOnly.OpenFile(Path.Combine(directory, LockFile), FileMode.OpenOrCreate, FileShare.None);
         }
         catch (IOException e) when (IsHeldByAnother(e))
         {
