@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
@@ -19,8 +20,20 @@ internal static class StatusControl
                     context,
                     Describe(cluster.Store.Current, cluster.Emulator.Resets.Mode, clock, clock.Clock.GetUtcNow() - startedAt, counters)))
             .Describe(() => StatusControlDocs.Status);
-        control.MapGet("/health", context => ControlJson.WriteAsync(context, new { Status = "ok" }))
+        control.MapGet("/health", context => HealthAsync(context, cluster.Store))
             .Describe(() => StatusControlDocs.Health);
+    }
+
+    private static async Task HealthAsync(HttpContext context, StateStore store)
+    {
+        if (await store.FindWriteFailureAsync() is { } failure)
+        {
+            var body = new { Status = "failing", Errors = new[] { failure.Message } };
+            await ControlJson.WriteAsync(context, body, StatusCodes.Status503ServiceUnavailable);
+            return;
+        }
+
+        await ControlJson.WriteAsync(context, new { Status = "ok" });
     }
 
     private static object Describe(Snapshot state, ClusterMode mode, ClockDriver clock, TimeSpan uptime, RequestCounters counters) => new
@@ -60,6 +73,13 @@ internal static class StatusControlDocs
     public static readonly EndpointDoc Health = new("Check that the server is ready")
     {
         Parameters = [ControlDocs.Token],
-        Responses = [ControlDocs.Response("It is ready.", """{"Status": "ok"}"""), ControlDocs.Rejected],
+        Responses =
+        [
+            ControlDocs.Response("It is ready.", """{"Status": "ok"}"""),
+            ControlDocs.Rejected,
+            ControlDocs.Response(
+                "Writes cannot be saved.",
+                """{"Status": "failing", "Errors": ["The disk that holds '/data/nomadnodes.db' is full."]}""") with { Status = 503 },
+        ],
     };
 }

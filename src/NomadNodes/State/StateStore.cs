@@ -18,6 +18,7 @@ internal sealed class StateStore : IDisposable
     private readonly Thread _writer;
     private volatile Snapshot _current;
     private volatile ICommitObserver? _observer;
+    private volatile bool _lastSaveFailed;
 
     private StateStore(IStateStorage storage, Snapshot snapshot, WatchRegistry watches, EventLog events, TimeProvider clock)
     {
@@ -95,6 +96,31 @@ internal sealed class StateStore : IDisposable
 
     /// <summary>Waits for all queued writes. A request, such as one for a garbage collection, can end before its write.</summary>
     public Task WaitForWritesAsync() => WriteAsync(static _ => 0);
+
+    /// <summary>
+    /// Returns why writes cannot be saved, or null if they can. After a failed save, it tries the storage again, so that the result does
+    /// not depend on a client that writes.
+    /// </summary>
+    public async Task<StorageException?> FindWriteFailureAsync()
+    {
+        try
+        {
+            if (_lastSaveFailed)
+            {
+                await WriteAsync(_ =>
+                {
+                    _storage.VerifyWritable();
+                    return _lastSaveFailed = false;
+                });
+            }
+
+            return null;
+        }
+        catch (StorageException failure)
+        {
+            return failure;
+        }
+    }
 
     /// <summary>Replaces the whole state. All blocking queries run again, and all event streams end.</summary>
     /// <exception cref="StorageException">The new state could not be saved, and nothing has changed.</exception>
@@ -193,10 +219,24 @@ internal sealed class StateStore : IDisposable
         var saved = new SavedBatch(transaction.ToSnapshot(), changes, transaction.Events.ToBatches());
         if (!_storage.KeepsNothing)
         {
-            _storage.Save(new StorageBatch(transaction.Index, changes.Rows, changes.TableIndexes, WholeState.NoMeta));
+            Save(new StorageBatch(transaction.Index, changes.Rows, changes.TableIndexes, WholeState.NoMeta));
         }
 
         return saved;
+    }
+
+    private void Save(StorageBatch batch)
+    {
+        try
+        {
+            _storage.Save(batch);
+            _lastSaveFailed = false;
+        }
+        catch (StorageException)
+        {
+            _lastSaveFailed = true;
+            throw;
+        }
     }
 
     /// <summary>Publishes a saved batch. The batch cannot be undone, so this method must not throw.</summary>
@@ -216,7 +256,7 @@ internal sealed class StateStore : IDisposable
             var next = replacement.Make(_current, _clock);
             if (!_storage.KeepsNothing)
             {
-                _storage.Save(WholeState.ToBatch(_current, next));
+                Save(WholeState.ToBatch(_current, next));
             }
 
             _current = next;

@@ -23,6 +23,12 @@ internal interface IStateStorage : IDisposable
     /// </summary>
     /// <exception cref="StorageException">The batch could not be saved. The message contains the reason and a solution.</exception>
     void Save(StorageBatch batch);
+
+    /// <summary>Makes a durable write that does not change the state, to find out whether batches can be saved.</summary>
+    /// <exception cref="StorageException">The write failed.</exception>
+    void VerifyWritable()
+    {
+    }
 }
 
 /// <summary>A storage that does not save anything, for servers without a data directory.</summary>

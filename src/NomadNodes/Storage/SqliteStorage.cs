@@ -10,6 +10,9 @@ internal sealed class SqliteStorage : IStateStorage
 {
     internal const string DatabaseFile = "nomadnodes.db";
 
+    // More than an ordinary write, so that the last free pages of a full disk are not enough.
+    private const int TrialBytes = 256 << 10;
+
     private readonly Stack<IDisposable> _owned = new();
     private readonly string _file;
     private readonly BatchWriter _writer;
@@ -79,7 +82,34 @@ internal sealed class SqliteStorage : IStateStorage
         }
     }
 
-    public void Save(StorageBatch batch)
+    public void Save(StorageBatch batch) => InTransaction(() => _writer.Write(batch));
+
+    public void VerifyWritable() => InTransaction(() =>
+    {
+        Connection.Run(
+            $"""
+            INSERT INTO "{MetaRow.Table}" VALUES ('trial', zeroblob({TrialBytes}));
+            DELETE FROM "{MetaRow.Table}" WHERE "Key" = 'trial';
+            """);
+        return TrialBytes;
+    });
+
+    public void Dispose()
+    {
+        // A database that could not be read stays as it is.
+        if (_isSound && _unknown is null)
+        {
+            _mark.Clear();
+        }
+
+        while (_owned.TryPop(out var newest))
+        {
+            newest.Dispose();
+        }
+    }
+
+    /// <param name="write">Writes in the transaction, and returns the estimated number of bytes that it adds to the log.</param>
+    private void InTransaction(Func<long> write)
     {
         if (_unknown is not null)
         {
@@ -104,27 +134,13 @@ internal sealed class SqliteStorage : IStateStorage
             _isSound = true;
             _checkpointer.CompleteMove();
             using var transaction = Connection.BeginTransaction();
-            var logBytes = _writer.Write(batch);
+            var logBytes = write();
             Commit(transaction);
             _checkpointer.Added(logBytes);
         }
         catch (SqliteException e)
         {
             throw StorageFailures.Sqlite(_file, e);
-        }
-    }
-
-    public void Dispose()
-    {
-        // A database that could not be read stays as it is.
-        if (_isSound && _unknown is null)
-        {
-            _mark.Clear();
-        }
-
-        while (_owned.TryPop(out var newest))
-        {
-            newest.Dispose();
         }
     }
 

@@ -32,5 +32,27 @@ public sealed class FailedCallTests : IDisposable
         await server.DisposeAsync();
     }
 
+    [LinuxFact]
+    public async Task Health_ReportsFailingWrites_UntilTheCauseIsGone()
+    {
+        var (data, aside) = (Path.Combine(_directory.Path, "data"), Path.Combine(_directory.Path, "aside"));
+        var server = await ControlServer.StartAsync(settings => settings with { Data = new DataSettings { Directory = data } });
+        var index = server.Index;
+        Directory.Move(data, aside);
+        await server.SendAsync("PUT", "/v1/node/pool/x", """{"Name": "x"}""");
+
+        var (status, text) = await server.SendAsync("GET", "/_emulator/health");
+
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, status);
+        Assert.StartsWith("""{"Status":"failing","Errors":["The database """, text, StringComparison.Ordinal);
+        Assert.Contains("was deleted, moved or replaced", text, StringComparison.Ordinal);
+
+        Directory.Move(aside, data);
+
+        Assert.Equal((HttpStatusCode.OK, """{"Status":"ok"}"""), await server.SendAsync("GET", "/_emulator/health"));
+        Assert.Equal(index, server.Index);
+        await server.DisposeAsync();
+    }
+
     public void Dispose() => _directory.Dispose();
 }

@@ -18,9 +18,12 @@ public sealed class FailedSaveTests : IDisposable
 
             AssertFails(storage, "is full. Make room: the next write is tried afresh");
             AssertFails(storage, "is full. Make room: the next write is tried afresh");
+            Assert.Contains("is full", Assert.Throws<StorageException>(storage.VerifyWritable).Message, StringComparison.Ordinal);
             Assert.Equal(["a 1 1 {}"], storage.Load().Tables[StateTables.Nodes].Describe());
 
             storage.Connection.Read("PRAGMA max_page_count = 1000000");
+            storage.VerifyWritable();
+            Assert.Empty(storage.Load().Meta);
             storage.Save(Batch.Of(2, Batch.Node("b", 2)));
         }
 
