@@ -1,6 +1,5 @@
 using NomadNodes.Cli.Export;
 using NomadNodes.Cli.Rehearse;
-using NomadNodes.Hosting;
 using NomadNodes.Model;
 
 namespace NomadNodes.Cli;

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.State;

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using NomadNodes.Authentication;
 using NomadNodes.Model;
 
 namespace NomadNodes.Acl;

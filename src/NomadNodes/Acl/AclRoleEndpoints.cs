@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;

@@ -1,3 +1,4 @@
+using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.State;

@@ -1,4 +1,5 @@
-using NomadNodes.Acl;
+using NomadNodes.Authentication;
+using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Nodes;

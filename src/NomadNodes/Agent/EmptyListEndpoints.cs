@@ -1,6 +1,7 @@
-using NomadNodes.Acl;
+using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Http;
+using NomadNodes.Model;
 using NomadNodes.Nodes;
 
 namespace NomadNodes.Agent;

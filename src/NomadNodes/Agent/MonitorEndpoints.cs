@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Acl;
 using NomadNodes.Http;
+using NomadNodes.Model;
 using NomadNodes.Nodes;
 
 namespace NomadNodes.Agent;
@@ -79,7 +79,7 @@ internal static class MonitorDocs
             CommonDocs.Error("log_json is not a boolean", MonitorErrors.BadLogJson("strconv.ParseBool: parsing \"x\": invalid syntax")),
             CommonDocs.Error("plain is not a boolean", MonitorErrors.BadPlain("strconv.ParseBool: parsing \"x\": invalid syntax")),
             CommonDocs.Error("Both a node and a server are specified", MonitorErrors.TwoTargets),
-            CommonDocs.Error("The node does not exist", ClientErrors.UnknownNode(400, Examples.NodeId)),
+            CommonDocs.Error("The node does not exist", ClientErrors.UnknownNode(400, NodeExamples.NodeId)),
             CommonDocs.Error("The server does not exist", MonitorErrors.UnknownServer("x")),
         ],
     };

@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Acl;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;

@@ -1,8 +1,9 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
-using NomadNodes.Acl;
+using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Http;
+using NomadNodes.Model;
 
 namespace NomadNodes.Agent;
 

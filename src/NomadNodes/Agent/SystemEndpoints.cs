@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Acl;
 using NomadNodes.Http;
 using NomadNodes.Jobs;
+using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 

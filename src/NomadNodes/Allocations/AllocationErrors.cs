@@ -1,5 +1,6 @@
 using NomadNodes.Errors;
 using NomadNodes.Filtering;
+using NomadNodes.Nodes;
 
 namespace NomadNodes.Allocations;
 
@@ -17,5 +18,5 @@ internal static class AllocationErrors
     /// <summary>Nomad: a write has another text than a read.</summary>
     public static readonly ApiError NotFoundOnStop = new(404, "allocation not found");
 
-    public static ApiError LookupFailed(string reason) => new(500, "alloc lookup failed: index error: " + reason);
+    public static ApiError LookupFailed(string reason) => ClientErrors.AllocationLookupFailed(reason);
 }

@@ -1,7 +1,6 @@
 using NomadNodes.Jobs;
 using NomadNodes.Model;
-using NomadNodes.ServiceDiscovery;
-using NomadNodes.Simulation;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 
 namespace NomadNodes.Allocations;

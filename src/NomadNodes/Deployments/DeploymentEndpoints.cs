@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using NomadNodes.Acl;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Jobs;

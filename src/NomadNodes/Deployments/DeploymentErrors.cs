@@ -1,6 +1,5 @@
 using NomadNodes.Errors;
 using NomadNodes.Filtering;
-using NomadNodes.Http;
 
 namespace NomadNodes.Deployments;
 

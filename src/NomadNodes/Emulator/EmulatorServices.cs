@@ -1,4 +1,6 @@
+using NomadNodes.Model;
 using NomadNodes.Nodes;
+using NomadNodes.Scheduling;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;

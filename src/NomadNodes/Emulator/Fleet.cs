@@ -2,8 +2,8 @@ using System.Globalization;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
+using NomadNodes.Scheduling;
 using NomadNodes.Settings;
-using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;

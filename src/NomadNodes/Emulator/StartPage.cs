@@ -2,7 +2,6 @@ using System.Net.Http.Headers;
 using System.Text;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Hosting;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 

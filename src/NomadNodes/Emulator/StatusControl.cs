@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
+using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 

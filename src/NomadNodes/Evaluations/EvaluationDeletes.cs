@@ -1,4 +1,3 @@
-using NomadNodes.Acl;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.State;

@@ -1,4 +1,3 @@
-using NomadNodes.Acl;
 using NomadNodes.Allocations;
 using NomadNodes.Http;
 using NomadNodes.Jobs;

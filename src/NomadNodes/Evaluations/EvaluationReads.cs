@@ -1,4 +1,4 @@
-using NomadNodes.Acl;
+using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Filtering;
 using NomadNodes.Model;

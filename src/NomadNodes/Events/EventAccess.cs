@@ -1,4 +1,5 @@
-using NomadNodes.Acl;
+using NomadNodes.Authentication;
+using NomadNodes.Model;
 using NomadNodes.State;
 
 namespace NomadNodes.Events;

@@ -1,4 +1,4 @@
-using NomadNodes.Hosting;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 
 namespace NomadNodes;

@@ -1,7 +1,8 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
-using NomadNodes.Acl;
+using NomadNodes.Authentication;
 using NomadNodes.Errors;
+using NomadNodes.Model;
 
 namespace NomadNodes.Http;
 

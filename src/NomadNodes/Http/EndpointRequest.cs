@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Acl;
+using NomadNodes.Authentication;
 using NomadNodes.Emulator;
 using NomadNodes.Errors;
 using NomadNodes.Model;

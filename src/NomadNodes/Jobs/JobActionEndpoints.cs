@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Http.Features;
-using NomadNodes.Acl;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
@@ -93,7 +92,7 @@ internal static class JobActionDocs
             Required: false),
         Responses =
         [
-            ResponseDoc.Written("The new evaluation.", Examples.JobRegisterResponse),
+            ResponseDoc.Written("The new evaluation.", JobExamples.RegisterResponse),
             CommonDocs.Error("JobID is missing in the body", JobErrors.NoEvaluatedId),
             CommonDocs.Error("The body contains another JobID", JobErrors.EvaluatedMismatch),
             CommonDocs.Error("The job does not exist", JobErrors.MissingOnEvaluate),

@@ -7,6 +7,8 @@ namespace NomadNodes.Jobs;
 /// <summary>Examples for the API document: a job and the objects that the scheduler creates for it.</summary>
 internal static class JobExamples
 {
+    public const string NodeId = "f7476465-4d6e-c0de-26d0-e383c49be941";
+
     public const string JobId = "web";
     public const string AllocationId = "5456bd7a-9fc0-c0dd-6131-cbee77f57577";
     public const string EvaluationId = "5456bd7a-9fc0-c0dd-6131-cbee77f57578";
@@ -58,7 +60,7 @@ internal static class JobExamples
         Namespace = Namespace,
         EvalID = EvaluationId,
         Name = "web.cache[0]",
-        NodeID = Examples.NodeId,
+        NodeID = NodeId,
         NodeName = "nomad-4",
         JobID = JobId,
         Job = SampleJob,
@@ -127,6 +129,12 @@ internal static class JobExamples
             static w => AllocListStub.Write(w, SampleAllocation, AllocListFields.Resources | AllocListFields.TaskStates),
             typeof(AllocListStub),
             "AllocationListStub").AsList();
+
+    public static Example RegisterResponse { get; } =
+        Text(new JobRegisterResponse("6def11bb-dc42-fe67-cd72-bb0134f0ee8d", 42, 42, "", 42));
+
+    public static Example DeregisterResponse { get; } =
+        Text(new JobDeregisterResponse("6def11bb-dc42-fe67-cd72-bb0134f0ee8d", 42, 42, 42));
 
     private static Example Text(IWireForm record) => Text(record.WriteTo, record.GetType());
 

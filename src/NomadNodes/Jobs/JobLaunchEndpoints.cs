@@ -1,5 +1,5 @@
-using NomadNodes.Acl;
 using NomadNodes.Http;
+using NomadNodes.Model;
 using NomadNodes.State;
 
 namespace NomadNodes.Jobs;

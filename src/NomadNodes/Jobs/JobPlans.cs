@@ -1,7 +1,7 @@
-using NomadNodes.Acl;
+using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Model;
-using NomadNodes.Simulation;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 
 namespace NomadNodes.Jobs;

@@ -1,6 +1,6 @@
 using NomadNodes.Http;
 using NomadNodes.Model;
-using NomadNodes.Simulation;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 
 namespace NomadNodes.Jobs;

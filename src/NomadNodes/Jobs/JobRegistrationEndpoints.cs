@@ -1,4 +1,4 @@
-using NomadNodes.Acl;
+using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
@@ -210,7 +210,7 @@ internal static class JobRegistrationDocs
         ],
         Responses =
         [
-            ResponseDoc.Written("Done.", Examples.JobDeregisterResponse),
+            ResponseDoc.Written("Done.", JobExamples.DeregisterResponse),
             CommonDocs.Error("purge is not a boolean", JobErrors.BadParameter("Failed to parse value of \"purge\" (x) as a bool: …")),
         ],
     };
@@ -279,7 +279,7 @@ internal static class JobRegistrationDocs
 
     private static IReadOnlyList<ResponseDoc> Responses =>
     [
-        ResponseDoc.Written("Done.", Examples.JobRegisterResponse),
+        ResponseDoc.Written("Done.", JobExamples.RegisterResponse),
         CommonDocs.Error("The job is missing", JobErrors.NoJob),
         CommonDocs.Error("The ID of the job is missing", JobErrors.NoId),
         CommonDocs.Error("The job is not valid", JobErrors.Invalid([JobStructure.MissingGroups])),

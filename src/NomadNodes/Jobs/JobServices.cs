@@ -1,4 +1,4 @@
-using NomadNodes.Simulation;
+using NomadNodes.Model;
 using NomadNodes.State;
 
 namespace NomadNodes.Jobs;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using NomadNodes.Acl;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.State;

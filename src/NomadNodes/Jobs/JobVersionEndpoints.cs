@@ -1,4 +1,3 @@
-using NomadNodes.Acl;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
@@ -194,7 +193,7 @@ internal static class JobVersionDocs
             new Example("""{"JobID": "web", "JobVersion": 0, "EnforcePriorVersion": 1}""", typeof(JobRevertRequest))),
         Responses =
         [
-            ResponseDoc.Read("Done.", Examples.JobRegisterResponse),
+            ResponseDoc.Read("Done.", JobExamples.RegisterResponse),
             CommonDocs.Error("JobID is missing in the body", JobErrors.NoStableId),
             CommonDocs.Error("The body contains another JobID", JobErrors.OtherId),
             CommonDocs.Error("The job does not exist", VersionErrors.NoJob("web")),

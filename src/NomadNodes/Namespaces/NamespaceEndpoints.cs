@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Acl;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;

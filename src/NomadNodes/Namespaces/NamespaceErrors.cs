@@ -1,6 +1,5 @@
 using NomadNodes.Errors;
 using NomadNodes.Filtering;
-using NomadNodes.Http;
 using NomadNodes.Model;
 
 namespace NomadNodes.Namespaces;

@@ -1,4 +1,3 @@
-using NomadNodes.Acl;
 using NomadNodes.Http;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
@@ -107,7 +106,7 @@ internal static class NodePoolDocs
         Description = "All node pools, ordered by name. The index is the index of the table, at least 1. "
             + "A pool that the registration of a node creates does not change it.",
         Parameters = [ParameterDoc.Text("prefix", "The beginning of the pool name.", "prod"), .. CommonDocs.Page],
-        Responses = [ResponseDoc.Read("The pools.", Examples.PoolList, HeaderDoc.NextToken), .. CommonDocs.PageErrors],
+        Responses = [ResponseDoc.Read("The pools.", NodeExamples.PoolList, HeaderDoc.NextToken), .. CommonDocs.PageErrors],
     };
 
     public static readonly EndpointDoc Find = new("Read a node pool")
@@ -115,7 +114,7 @@ internal static class NodePoolDocs
         Parameters = [Name],
         Responses =
         [
-            ResponseDoc.Read("The pool.", Examples.Pool),
+            ResponseDoc.Read("The pool.", NodeExamples.Pool),
             CommonDocs.Error("The pool does not exist", NodePoolErrors.NotFound) with { Headers = HeaderDoc.ReadMeta },
         ],
     };
@@ -127,7 +126,7 @@ internal static class NodePoolDocs
         Parameters = [Name, .. NodeDocs.Fields, .. CommonDocs.Page],
         Responses =
         [
-            ResponseDoc.Read("The nodes.", Examples.NodeList, HeaderDoc.NextToken),
+            ResponseDoc.Read("The nodes.", NodeExamples.NodeList, HeaderDoc.NextToken),
             CommonDocs.Error("The request has a prefix", NodePoolErrors.PrefixNotAllowed),
             CommonDocs.Error(
                 "resources or os is not a boolean",

@@ -25,6 +25,8 @@ internal static class ClientErrors
 
     public static ApiError UnknownAllocation(string id) => new(404, $"Unknown allocation {GoText.Quote(id)}");
 
+    public static ApiError AllocationLookupFailed(string reason) => new(500, "alloc lookup failed: index error: " + reason);
+
     public static ApiError MetaKeyInvalid(string key) =>
         new(400, $"{GoText.Quote(key)} is invalid; metadata keys must be valid dotted hcl identifiers");
 }

@@ -1,7 +1,7 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
 using NomadNodes.Settings;
-using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Nodes;

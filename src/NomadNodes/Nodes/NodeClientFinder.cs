@@ -1,4 +1,3 @@
-using NomadNodes.Allocations;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.State;
@@ -37,7 +36,7 @@ internal sealed class NodeClientFinder(StateStore store, NodeAgentStates agents,
     {
         if (!UuidKey.TryParse(id, out var key, out var reason))
         {
-            return AllocationErrors.LookupFailed(reason);
+            return ClientErrors.AllocationLookupFailed(reason);
         }
 
         if (key is not { } known || store.Current.Allocs.Find(known)?.Record is not { } alloc)

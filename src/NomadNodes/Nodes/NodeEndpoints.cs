@@ -1,4 +1,3 @@
-using NomadNodes.Acl;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Jobs;
@@ -146,7 +145,7 @@ internal static class NodeDocs
         ],
         Responses =
         [
-            ResponseDoc.Read("The nodes.", Examples.NodeList, HeaderDoc.NextToken),
+            ResponseDoc.Read("The nodes.", NodeExamples.NodeList, HeaderDoc.NextToken),
             CommonDocs.Error(
                 "resources or os is not a boolean",
                 NodeErrors.BadListField("Failed to parse value of \"os\" (x) as a bool: …")),
@@ -161,7 +160,7 @@ internal static class NodeDocs
         Parameters = [Id],
         Responses =
         [
-            ResponseDoc.Read("The node.", Examples.Node),
+            ResponseDoc.Read("The node.", NodeExamples.Node),
             CommonDocs.Error("The node does not exist", NodeErrors.NotFound) with { Headers = HeaderDoc.ReadMeta },
             .. LookupErrors,
         ],
@@ -179,7 +178,7 @@ internal static class NodeDocs
         ],
     };
 
-    public static ParameterDoc Id => ParameterDoc.Path("id", "The full ID of the node, in any letter case.", Examples.NodeId);
+    public static ParameterDoc Id => ParameterDoc.Path("id", "The full ID of the node, in any letter case.", NodeExamples.NodeId);
 
     public static IReadOnlyList<ResponseDoc> LookupErrors =>
     [
@@ -196,7 +195,7 @@ internal static class NodeDocs
             new Example("""{"Eligibility": "ineligible"}""", typeof(EligibilityRequest))),
         Responses =
         [
-            ResponseDoc.Written("The eligibility was set. NodeModifyIndex is always 0.", Examples.EligibilityResponse),
+            ResponseDoc.Written("The eligibility was set. NodeModifyIndex is always 0.", NodeExamples.EligibilityResponse),
             CommonDocs.Error("The value is not valid", NodeErrors.InvalidEligibility("foo")),
             CommonDocs.Error("The node is draining", NodeErrors.EligibleWhileDraining),
             CommonDocs.Error("The body contains a NodeEvent", NodeErrors.EventNotAllowed),
@@ -216,7 +215,7 @@ internal static class NodeDocs
             new Example(
                 """{"DrainSpec": {"Deadline": 3600000000000, "IgnoreSystemJobs": false}, "MarkEligible": false, "Meta": {"message": "maintenance"}}""",
                 typeof(DrainRequest))),
-        Responses = [ResponseDoc.Written("Done.", Examples.DrainResponse), .. WriteErrors, .. CommonDocs.BodyErrors],
+        Responses = [ResponseDoc.Written("Done.", NodeExamples.DrainResponse), .. WriteErrors, .. CommonDocs.BodyErrors],
     };
 
     public static readonly EndpointDoc Evaluate = new("Evaluate a node")
@@ -224,14 +223,14 @@ internal static class NodeDocs
         Description = "Creates evaluations for the jobs that concern the node. Without such jobs, nothing is written, and the index is 0. "
             + "The body is not read.",
         Parameters = [Id],
-        Responses = [ResponseDoc.Written("Done.", Examples.EvaluateResponse), .. WriteErrors],
+        Responses = [ResponseDoc.Written("Done.", NodeExamples.EvaluateResponse), .. WriteErrors],
     };
 
     public static readonly EndpointDoc Purge = new("Purge a node")
     {
         Description = "Removes the node. The body is not read.",
         Parameters = [Id],
-        Responses = [ResponseDoc.Written("Done.", Examples.PurgeResponse), .. WriteErrors],
+        Responses = [ResponseDoc.Written("Done.", NodeExamples.PurgeResponse), .. WriteErrors],
     };
 
     private static IReadOnlyList<ResponseDoc> WriteErrors =>

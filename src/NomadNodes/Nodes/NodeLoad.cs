@@ -1,5 +1,4 @@
 using NomadNodes.Model;
-using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Nodes;

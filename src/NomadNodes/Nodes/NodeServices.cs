@@ -1,6 +1,5 @@
-using NomadNodes.Agent;
+using NomadNodes.Scheduling;
 using NomadNodes.Settings;
-using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Nodes;

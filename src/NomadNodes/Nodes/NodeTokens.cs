@@ -1,4 +1,3 @@
-using NomadNodes.Agent;
 using NomadNodes.Model;
 using NomadNodes.State;
 

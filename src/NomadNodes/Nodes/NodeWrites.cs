@@ -1,7 +1,7 @@
-using NomadNodes.Agent;
 using NomadNodes.Errors;
 using NomadNodes.Model;
-using NomadNodes.Simulation;
+using NomadNodes.Scheduling;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Nodes;

@@ -1,5 +1,5 @@
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Acl;
+using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Jobs;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using NomadNodes.Acl;
+using NomadNodes.Authentication;
 using NomadNodes.Tests.Model;
 
 namespace NomadNodes.Tests.Acl;

@@ -2,7 +2,7 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using NomadNodes.Agent;
+using NomadNodes.Nodes;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;

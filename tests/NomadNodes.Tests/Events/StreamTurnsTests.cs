@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Time.Testing;
-using NomadNodes.Acl;
+using NomadNodes.Authentication;
 using NomadNodes.Events;
 using NomadNodes.State;
 using NomadNodes.Storage;

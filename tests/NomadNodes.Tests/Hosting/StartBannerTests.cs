@@ -1,5 +1,5 @@
 using NomadNodes.Emulator;
-using NomadNodes.Hosting;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Storage;
 

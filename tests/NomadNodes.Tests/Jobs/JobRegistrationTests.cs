@@ -1,5 +1,4 @@
 using NomadNodes.Errors;
-using NomadNodes.Http;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.State;

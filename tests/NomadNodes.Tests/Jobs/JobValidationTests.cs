@@ -1,4 +1,4 @@
-using NomadNodes.Http;
+using NomadNodes.Errors;
 using NomadNodes.Jobs;
 using NomadNodes.Settings;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using NomadNodes.Http;
+using NomadNodes.Errors;
 using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
 

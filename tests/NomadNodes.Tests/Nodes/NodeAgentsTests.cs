@@ -2,7 +2,7 @@ using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
-using NomadNodes.Simulation;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
-using NomadNodes.Simulation;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;

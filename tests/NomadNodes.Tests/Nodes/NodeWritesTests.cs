@@ -1,9 +1,9 @@
 using Microsoft.Extensions.Time.Testing;
-using NomadNodes.Agent;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
-using NomadNodes.Simulation;
+using NomadNodes.Scheduling;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;

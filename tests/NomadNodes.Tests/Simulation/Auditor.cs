@@ -1,5 +1,6 @@
 using System.Globalization;
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 

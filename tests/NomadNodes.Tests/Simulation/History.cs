@@ -4,6 +4,7 @@ using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Simulation;
 using NomadNodes.State;
+using NomadNodes.Tests.Scheduling;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Simulation;

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
+using NomadNodes.Tests.Scheduling;
 
 namespace NomadNodes.Tests.Simulation;
 

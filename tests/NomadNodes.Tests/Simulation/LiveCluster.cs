@@ -5,6 +5,7 @@ using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 using NomadNodes.Tests.Jobs;
+using NomadNodes.Tests.Scheduling;
 
 namespace NomadNodes.Tests.Simulation;
 

@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Tests.Scheduling;
 
 namespace NomadNodes.Tests.Simulation;
 

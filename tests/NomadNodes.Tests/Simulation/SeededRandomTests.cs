@@ -1,5 +1,4 @@
 using NomadNodes.Model;
-using NomadNodes.Simulation;
 using NomadNodes.Tests.State;
 
 namespace NomadNodes.Tests.Simulation;

@@ -1,5 +1,5 @@
 using NomadNodes.Model;
-using NomadNodes.Simulation;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 
 namespace NomadNodes.Tests.Simulation;

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using NomadNodes.Hosting;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;

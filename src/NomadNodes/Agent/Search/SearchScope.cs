@@ -1,4 +1,4 @@
-using NomadNodes.Acl;
+using NomadNodes.Model;
 using NomadNodes.State;
 
 namespace NomadNodes.Agent;

@@ -3,6 +3,7 @@ using System.Text.Json;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;

@@ -1,5 +1,5 @@
 using NomadNodes.Model;
-using NomadNodes.Simulation;
+using NomadNodes.Scheduling;
 
 namespace NomadNodes.Jobs;
 

@@ -2,8 +2,8 @@ using NomadNodes.Errors;
 using NomadNodes.Filtering;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
 using NomadNodes.Settings;
-using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Jobs;

@@ -1,7 +1,7 @@
+using NomadNodes.Errors;
 using NomadNodes.Filtering;
-using NomadNodes.Http;
 using NomadNodes.Model;
-using NomadNodes.Simulation;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 
 namespace NomadNodes.Jobs;

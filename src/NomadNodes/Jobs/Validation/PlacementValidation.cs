@@ -1,7 +1,7 @@
 using System.Globalization;
 using NomadNodes.Filtering;
 using NomadNodes.Model;
-using NomadNodes.Simulation;
+using NomadNodes.Scheduling;
 
 namespace NomadNodes.Jobs;
 

@@ -1,4 +1,4 @@
-using NomadNodes.Http;
+using NomadNodes.Errors;
 
 namespace NomadNodes.Jobs;
 

@@ -1,4 +1,3 @@
-using NomadNodes.Emulator;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Simulation;

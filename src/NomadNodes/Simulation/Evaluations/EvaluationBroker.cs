@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 
 namespace NomadNodes.Simulation;

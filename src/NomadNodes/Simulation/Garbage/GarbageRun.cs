@@ -1,5 +1,6 @@
 using NomadNodes.Jobs;
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 
 namespace NomadNodes.Simulation;

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 
 namespace NomadNodes.Simulation;

@@ -1,4 +1,4 @@
-using NomadNodes.Acl;
+using NomadNodes.Model;
 
 namespace NomadNodes.State;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using NomadNodes.Acl;
 using NomadNodes.Agent;
+using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.State;

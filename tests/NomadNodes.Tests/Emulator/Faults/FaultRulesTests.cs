@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Emulator;
-using NomadNodes.Simulation;
+using NomadNodes.Model;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;

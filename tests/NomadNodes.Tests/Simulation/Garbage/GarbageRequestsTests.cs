@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 using NomadNodes.Storage;

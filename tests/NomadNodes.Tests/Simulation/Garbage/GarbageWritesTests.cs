@@ -2,6 +2,7 @@ using NomadNodes.Allocations;
 using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
+using NomadNodes.Tests.Scheduling;
 
 namespace NomadNodes.Tests.Simulation;
 

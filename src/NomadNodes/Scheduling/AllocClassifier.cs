@@ -1,0 +1,199 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>Decides what an evaluation of a service or batch job does with each existing allocation.</summary>
+/// <remarks>
+/// <paramref name="evalId"/>: the ID of the evaluation. Allocations that wait for it as their follow-up evaluation are processed now.
+/// </remarks>
+internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?> findNode, Timestamp now)
+{
+    /// <summary>Nomad: replacements that are due within one second are created at once.</summary>
+    internal const long RescheduleWindow = 1_000_000_000;
+
+    private readonly bool _isBatch = job.Type == JobType.Batch;
+
+    internal AllocAction Classify(Allocation alloc, TaskGroup group)
+    {
+        var node = findNode(alloc.NodeID);
+        if (alloc.IsServerTerminal)
+        {
+            return Stopped(alloc, node);
+        }
+
+        if (alloc.IsClientTerminal)
+        {
+            return Finished(alloc, group);
+        }
+
+        if (alloc.ClientStatus == AllocClientStatus.Unknown)
+        {
+            return Unknown(alloc, group, node);
+        }
+
+        if (node is null)
+        {
+            return AllocAction.Lost;
+        }
+
+        // Nomad: if a node is down, only allocations that are not replaced in the meantime wait for it.
+        if (node.Status == NodeStatus.Disconnected || (node.Status == NodeStatus.Down && !group.ReplacesDisconnected))
+        {
+            return group.LostAfter > 0 && alloc.ClientStatus == AllocClientStatus.Running ? AllocAction.Disconnect : AllocAction.Lost;
+        }
+
+        if (node.Status == NodeStatus.Down)
+        {
+            return AllocAction.Lost;
+        }
+
+        return alloc.IsMigrating ? AllocAction.Migrate : AllocAction.Kept;
+    }
+
+    internal static bool IsGone([System.Diagnostics.CodeAnalysis.NotNullWhen(false)] Node? node) =>
+        node is null or { Status: NodeStatus.Down };
+
+    internal static bool IsCurrent(Allocation alloc, Job job) =>
+        alloc.Job is { } own && own.Version == job.Version && own.CreateIndex == job.CreateIndex;
+
+    private AllocAction Stopped(Allocation alloc, Node? node)
+    {
+        if (!alloc.IsClientTerminal && IsGone(node))
+        {
+            return IsNeverReplaced(alloc) ? AllocAction.FulfilledAndLost : AllocAction.LostWhileStopping;
+        }
+
+        if (WaitsForReplacement(alloc))
+        {
+            return AllocAction.Delayed;
+        }
+
+        var done = alloc.ClientStatus == AllocClientStatus.Complete
+            && alloc.TaskStates is { } tasks
+            && tasks.Values.All(task => task is { State: "dead", Failed: false });
+        return IsNeverReplaced(alloc) || (_isBatch && done && alloc.NextAllocation.Length == 0 && IsCurrent(alloc, job))
+            ? AllocAction.Fulfilled
+            : AllocAction.Past;
+    }
+
+    /// <summary>Nomad: allocations of a batch job that the deadline of a drain has stopped are never replaced.</summary>
+    private bool IsNeverReplaced(Allocation alloc) =>
+        _isBatch && alloc.DesiredTransition.MigrateDisablePlacement == true && IsCurrent(alloc, job);
+
+    /// <summary>Gets whether the client can still run the allocation. A later evaluation replaces it.</summary>
+    private bool WaitsForReplacement(Allocation alloc) =>
+        alloc.ClientStatus == AllocClientStatus.Lost
+        && alloc.NextAllocation.Length == 0
+        && alloc.FollowupEvalID.Length > 0
+        && alloc.FollowupEvalID != evalId
+        && alloc.Group is { StopsAfter: > 0 } group
+        && !IsSoon(Timestamp.FromUnixNanoseconds(alloc.ModifyTime).AddNanoseconds(group.StopsAfter));
+
+    private AllocAction Finished(Allocation alloc, TaskGroup group)
+    {
+        if (_isBatch && !IsCurrent(alloc, job))
+        {
+            return AllocAction.Superseded;
+        }
+
+        return alloc.ClientStatus switch
+        {
+            AllocClientStatus.Complete => _isBatch ? AllocAction.Fulfilled : AllocAction.Past,
+            AllocClientStatus.Failed => Failed(alloc, group),
+            _ => AllocAction.Past,
+        };
+    }
+
+    private AllocAction Failed(Allocation alloc, TaskGroup group)
+    {
+        if (alloc.NextAllocation.Length > 0)
+        {
+            return AllocAction.Past;
+        }
+
+        if (alloc.DesiredTransition.ForceReschedule == true)
+        {
+            return AllocAction.RescheduleNow;
+        }
+
+        return Reschedule(alloc, group, Rescheduling.FailedAt(alloc));
+    }
+
+    private AllocAction Reschedule(Allocation alloc, TaskGroup group, long failedAt)
+    {
+        if (Rescheduling.Next(alloc, alloc.Group?.ReschedulePolicy ?? group.ReschedulePolicy, failedAt) is not { } due)
+        {
+            return AllocAction.Kept;
+        }
+
+        if (alloc.FollowupEvalID == evalId || IsSoon(due))
+        {
+            return AllocAction.RescheduleNow;
+        }
+
+        return alloc.FollowupEvalID.Length == 0 ? AllocAction.RescheduleLater : AllocAction.Kept;
+    }
+
+    private bool IsSoon(Timestamp due) => due <= now.AddNanoseconds(RescheduleWindow);
+
+    private AllocAction Unknown(Allocation alloc, TaskGroup group, Node? node)
+    {
+        if (node is null || alloc.IsUnknownForTooLong(group, now))
+        {
+            return AllocAction.Lost;
+        }
+
+        if (alloc.IsMigrating)
+        {
+            return AllocAction.Migrate;
+        }
+
+        if (node.Status == NodeStatus.Down && group.ReplacesDisconnected)
+        {
+            return AllocAction.Lost;
+        }
+
+        if (alloc.NextAllocation.Length > 0)
+        {
+            return AllocAction.Superseded;
+        }
+
+        if (!group.ReplacesDisconnected || node.Status is not (NodeStatus.Disconnected or NodeStatus.Down))
+        {
+            return AllocAction.Kept;
+        }
+
+        var action = Reschedule(alloc, group, alloc.UnknownSince?.ToUnixNanoseconds() ?? alloc.ModifyTime);
+        return action == AllocAction.RescheduleNow ? action : AllocAction.Kept;
+    }
+}
+
+/// <summary>Specifies what an evaluation does with an existing allocation.</summary>
+internal enum AllocAction
+{
+    /// <summary>The allocation is ignored.</summary>
+    Past,
+
+    /// <summary>The allocation has been replaced, but is counted among the ignored ones.</summary>
+    Superseded,
+
+    /// <summary>The batch allocation has completed successfully and is not replaced.</summary>
+    Fulfilled,
+
+    /// <summary>Like <see cref="Fulfilled"/>, but the node became unavailable before its client had stopped the allocation.</summary>
+    FulfilledAndLost,
+
+    /// <summary>The allocation is lost. It is not replaced until its client can no longer run it.</summary>
+    Delayed,
+
+    Kept,
+    Migrate,
+    Lost,
+
+    /// <summary>The allocation should stop, but its node became unavailable before that.</summary>
+    LostWhileStopping,
+
+    Disconnect,
+    RescheduleNow,
+    RescheduleLater,
+}

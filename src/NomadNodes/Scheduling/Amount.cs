@@ -1,0 +1,71 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>An amount of resources: CPU in MHz, memory in MB and disk space in MB.</summary>
+internal readonly record struct Amount(long Cpu, long Memory, long Disk)
+{
+    public static Amount operator +(Amount left, Amount right) =>
+        new(Sum(left.Cpu, right.Cpu), Sum(left.Memory, right.Memory), Sum(left.Disk, right.Disk));
+
+    public static Amount operator -(Amount left, Amount right) =>
+        new(left.Cpu - right.Cpu, left.Memory - right.Memory, left.Disk - right.Disk);
+
+    /// <summary>Gets the maximum resources that an allocation uses at one time.</summary>
+    internal static Amount Of(Allocation alloc)
+    {
+        if (alloc.AllocatedResources is not { } held)
+        {
+            return alloc.Resources is { } sum ? new Amount(sum.CPU, sum.MemoryMB, sum.DiskMB) : default;
+        }
+
+        var phases = new PhaseSum();
+        foreach (var (name, task) in held.Tasks ?? EmptyTasks)
+        {
+            phases.Add(held.TaskLifecycles?.GetValueOrDefault(name), new Amount(task.Cpu.CpuShares, task.Memory.MemoryMB, 0));
+        }
+
+        return phases.Total() + new Amount(0, 0, held.Shared.DiskMB);
+    }
+
+    internal static Amount Max(Amount left, Amount right) =>
+        new(Math.Max(left.Cpu, right.Cpu), Math.Max(left.Memory, right.Memory), Math.Max(left.Disk, right.Disk));
+
+    private static readonly Dictionary<string, AllocatedTaskResources> EmptyTasks = [];
+
+    // A sum of two large numbers that became negative would fit everywhere.
+    private static long Sum(long left, long right) => left > 0 && right > long.MaxValue - left ? long.MaxValue : left + right;
+}
+
+/// <summary>
+/// The maximum resources of tasks that do not all run at the same time. Prestart tasks run before the main tasks, poststop tasks run after
+/// them, and sidecars run all the time.
+/// </summary>
+internal struct PhaseSum
+{
+    private Amount _before;
+    private Amount _main;
+    private Amount _after;
+    private Amount _sidecars;
+
+    internal void Add(TaskLifecycleConfig? lifecycle, Amount amount)
+    {
+        switch (lifecycle)
+        {
+            case { Sidecar: true }:
+                _sidecars += amount;
+                break;
+            case { Hook: "prestart" }:
+                _before += amount;
+                break;
+            case { Hook: "poststop" }:
+                _after += amount;
+                break;
+            default:
+                _main += amount;
+                break;
+        }
+    }
+
+    internal readonly Amount Total() => _sidecars + Amount.Max(_before, Amount.Max(_main, _after));
+}

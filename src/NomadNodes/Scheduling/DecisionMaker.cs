@@ -1,0 +1,135 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>Creates the result of an evaluation.</summary>
+internal static class DecisionMaker
+{
+    private const int ServiceAttempts = 5;
+
+    private const int BatchAttempts = 2;
+
+    internal static SchedulingDecision Make(EvaluationRun run)
+    {
+        var isRefused = run.Plan.RemoveRejected(run.FindNode) && run.Eval.Status != EvalStatus.Blocked;
+        var plan = run.Plan.Build(run.Eval.ID);
+        if (isRefused)
+        {
+            return GiveUp(run, plan);
+        }
+
+        // Nomad: the blocked evaluations of a system job wait for free resources on their nodes, and not for other nodes.
+        var isSystem = run.Eval.Type is JobType.System or JobType.Sysbatch;
+        if (isSystem ? run.FullNodes.Count == 0 : run.Failures.Count == 0)
+        {
+            return Succeed(run, plan);
+        }
+
+        if (run.Eval.Status == EvalStatus.Blocked)
+        {
+            return new SchedulingDecision { CreatedEvals = FollowUps(run), Plan = plan, Reblocked = WithClassResults(run, run.Eval) };
+        }
+
+        var blocked = BlockedEvals(run);
+        return new SchedulingDecision
+        {
+            CreatedEvals = [.. FollowUps(run), .. blocked],
+            Plan = plan,
+            Completed = Complete(run) with { BlockedEval = isSystem ? "" : blocked[0].ID, FailedTGAllocs = run.Failures },
+        };
+    }
+
+    private static SchedulingDecision Succeed(EvaluationRun run, Plan? plan) => new()
+    {
+        CreatedEvals = FollowUps(run),
+        Plan = plan,
+        Completed = Complete(run) with { FailedTGAllocs = run.Failures.Count > 0 ? run.Failures : null },
+        CanceledEvals =
+        [
+            .. from blocked in run.State.BlockedEvals(run.Eval.Namespace, run.Eval.JobID)
+               where blocked.ID != run.Eval.ID
+               select blocked with { Status = EvalStatus.Canceled, StatusDescription = Descriptions.EvalSuccessful(run.Eval.ID) },
+        ],
+    };
+
+    /// <summary>
+    /// Nomad: a rejected plan is created again several times. Then the evaluation fails, and another one waits for a change.
+    /// </summary>
+    private static SchedulingDecision GiveUp(EvaluationRun run, Plan? plan)
+    {
+        var attempts = run.Eval.Type == JobType.Batch ? BatchAttempts : ServiceAttempts;
+        List<Evaluation> created = [.. FollowUps(run)];
+        if (run.Failures.Count > 0)
+        {
+            created.AddRange(BlockedEvals(run));
+        }
+
+        var last = FollowUps(run);
+        for (var attempt = 1; attempt < attempts && last.Count > 0; attempt++)
+        {
+            last = run.FollowUps!.Repeat();
+            created.AddRange(last);
+        }
+
+        var blocked = Block(run, "") with { TriggeredBy = EvalTrigger.MaxPlanAttempts, StatusDescription = Descriptions.EvalConflicts };
+        created.Add(blocked);
+        return new SchedulingDecision
+        {
+            CreatedEvals = created,
+            Plan = plan,
+            Completed = Complete(run) with
+            {
+                Status = EvalStatus.Failed,
+                StatusDescription = Descriptions.EvalAttempts(attempts),
+                NextEval = last is [.., var next] ? next.ID : run.Eval.NextEval,
+                BlockedEval = blocked.ID,
+                FailedTGAllocs = run.Failures.Count > 0 ? run.Failures : null,
+            },
+        };
+    }
+
+    private static IReadOnlyList<Evaluation> FollowUps(EvaluationRun run) => run.FollowUps?.Created ?? [];
+
+    private static Evaluation Complete(EvaluationRun run) => run.Eval with
+    {
+        Status = EvalStatus.Complete,
+        StatusDescription = "",
+        FailedTGAllocs = null,
+        // Nomad: the evaluation contains the ID of the job's latest deployment, even if it has ended.
+        DeploymentID = run.Deployment?.ID ?? run.LatestDeployment?.ID ?? run.Eval.DeploymentID,
+        NextEval = FollowUps(run) is [.., var last] ? last.ID : run.Eval.NextEval,
+        PlanAnnotations = new PlanAnnotations
+        {
+            DesiredTGUpdates = run.Changes.ToDictionary(entry => entry.Key, entry => entry.Value.ToUpdates()),
+        },
+        QueuedAllocations = run.Job is null ? null : run.Queued,
+        SnapshotIndex = run.State.Index,
+    };
+
+    /// <summary>Creates one blocked evaluation for the job. Nomad: a system job has one for each node without free resources.</summary>
+    private static List<Evaluation> BlockedEvals(EvaluationRun run) =>
+        run.FullNodes.Count == 0 ? [Block(run, "")] : run.FullNodes.ConvertAll(node => Block(run, node));
+
+    private static Evaluation Block(EvaluationRun run, string nodeId) => WithClassResults(run, new Evaluation
+    {
+        ID = run.Inputs.NewIdText(),
+        Namespace = run.Eval.Namespace,
+        Priority = run.Eval.Priority,
+        Type = run.Eval.Type,
+        TriggeredBy = EvalTrigger.QueuedAllocs,
+        JobID = run.Eval.JobID,
+        JobModifyIndex = run.Eval.JobModifyIndex,
+        NodeID = nodeId,
+        Status = EvalStatus.Blocked,
+        StatusDescription = Descriptions.EvalBlocked,
+        PreviousEval = run.Eval.ID,
+    });
+
+    private static Evaluation WithClassResults(EvaluationRun run, Evaluation blocked) => blocked with
+    {
+        FailedTGAllocs = run.Failures,
+        ClassEligibility = run.Context.Feasibility.Classes(),
+        EscapedComputedClass = run.Context.Feasibility.Escapes,
+        SnapshotIndex = run.State.Index,
+    };
+}

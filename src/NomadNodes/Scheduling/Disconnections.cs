@@ -1,0 +1,142 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>Creates the follow-up evaluations for failed allocations that are replaced later, and for disconnected ones.</summary>
+internal static class Disconnections
+{
+    internal static void Handle(EvaluationRun run, TaskGroup group, GroupAllocs allocs, ChangeCounts changes)
+    {
+        if (allocs.Disconnecting.Count == 0 && allocs.RescheduleLater.Count == 0)
+        {
+            return;
+        }
+
+        var timeouts = run.FollowUps!.Add(
+            EvalTrigger.MaxDisconnectTimeout,
+            Descriptions.EvalDisconnectTimeout,
+            allocs.Disconnecting.Select(alloc => (alloc.ID, run.Now.AddNanoseconds(group.LostAfter))));
+
+        var later = allocs.RescheduleLater.Select(alloc => (alloc.ID, Due(alloc, group, Rescheduling.FailedAt(alloc))))
+            .Concat(
+                group.ReplacesDisconnected ? allocs.Disconnecting.Select(alloc => (alloc.ID, Due(alloc, group, run.NowNanoseconds))) : []);
+        var reschedules = run.FollowUps.Add(
+            EvalTrigger.AllocReschedule,
+            Descriptions.EvalReschedule,
+            later.Where(entry => entry.Item2 is not null).Select(entry => (entry.ID, entry.Item2!.Value)));
+
+        foreach (var alloc in allocs.RescheduleLater)
+        {
+            run.Plan.Update(alloc with { FollowupEvalID = reschedules[alloc.ID] }, UpdateReason.FollowUp);
+        }
+
+        foreach (var alloc in allocs.Disconnecting)
+        {
+            run.Plan.Update(Unknown(run, alloc, reschedules.GetValueOrDefault(alloc.ID) ?? timeouts[alloc.ID]), UpdateReason.Unknown);
+        }
+
+        changes.RescheduleLater += reschedules.Count;
+        changes.Disconnect += allocs.Disconnecting.Count;
+        changes.Ignore += allocs.Disconnecting.Count;
+    }
+
+    internal static Allocation Unknown(EvaluationRun run, Allocation alloc, string followUp) => alloc with
+    {
+        ClientStatus = AllocClientStatus.Unknown,
+        ClientDescription = Descriptions.AllocUnknown,
+        AllocStates = [.. alloc.AllocStates ?? [], new AllocState { Value = AllocClientStatus.Unknown, Time = run.Now }],
+        FollowupEvalID = followUp,
+    };
+
+    private static Timestamp? Due(Allocation alloc, TaskGroup group, long failedAt) =>
+        Rescheduling.Next(alloc, alloc.Group?.ReschedulePolicy ?? group.ReschedulePolicy, failedAt);
+}
+
+/// <summary>The settings of a group for allocations on disconnected nodes.</summary>
+internal static class Disconnection
+{
+    /// <summary>The value of AllocState.Field for the client status.</summary>
+    private const ulong ClientStatusField = 0;
+
+    extension(TaskGroup group)
+    {
+        /// <summary>Gets the nanoseconds until the allocation is lost. With 0, it is lost at once.</summary>
+        internal long LostAfter => group.Disconnect?.LostAfter ?? group.MaxClientDisconnect ?? 0;
+
+        /// <summary>
+        /// Gets the nanoseconds until a disconnected client stops the allocation, or 0 if it does not. Nomad: a lost allocation is replaced
+        /// after this time.
+        /// </summary>
+        internal long StopsAfter => group.Disconnect?.StopOnClientAfter ?? group.StopAfterClientDisconnect ?? 0;
+
+        internal bool ReplacesDisconnected => group.Disconnect?.Replace ?? true;
+
+        internal string Reconciles => group.Disconnect?.Reconcile is { Length: > 0 } strategy ? strategy : "best_score";
+    }
+
+    extension(Allocation alloc)
+    {
+        /// <summary>Gets whether the allocation has been unknown for longer than its group allows.</summary>
+        internal bool IsUnknownForTooLong(TaskGroup group, Timestamp now) =>
+            now >= (alloc.UnknownSince ?? Timestamp.FromUnixNanoseconds(alloc.ModifyTime)).AddNanoseconds(group.LostAfter);
+
+        /// <summary>Gets whether the allocation runs on a node that has come back, and this is not recorded yet.</summary>
+        internal bool IsBack =>
+            alloc.ClientStatus == AllocClientStatus.Running
+            && (alloc.AllocStates ?? []).LastOrDefault(state => state.Field == ClientStatusField) is { Value: AllocClientStatus.Unknown };
+
+        internal bool WasUnknown =>
+            (alloc.AllocStates ?? []).Any(state => state is { Field: ClientStatusField, Value: AllocClientStatus.Unknown });
+    }
+}
+
+/// <summary>
+/// Decides which allocation stays if a node comes back and the allocation has already been replaced. The group can configure this.
+/// </summary>
+internal static class Reconnection
+{
+    internal static List<Allocation> ToStop(TaskGroup group, IReadOnlyList<Allocation> remaining)
+    {
+        var losers = new List<Allocation>();
+        foreach (var original in remaining)
+        {
+            if (!original.WasUnknown || original.ClientStatus == AllocClientStatus.Unknown)
+            {
+                continue;
+            }
+
+            if (remaining.FirstOrDefault(alloc => alloc.PreviousAllocation == original.ID) is not { } replacement)
+            {
+                continue;
+            }
+
+            losers.Add(KeepsOriginal(group.Reconciles, original, replacement) ? replacement : original);
+        }
+
+        return losers;
+    }
+
+    private static bool KeepsOriginal(string strategy, Allocation original, Allocation replacement)
+    {
+        if (original.Job?.Version < replacement.Job?.Version)
+        {
+            return false;
+        }
+
+        return strategy switch
+        {
+            "keep_original" => true,
+            "keep_replacement" => false,
+            "longest_running" => StartedAt(original) <= StartedAt(replacement),
+            _ => Score(original) >= Score(replacement),
+        };
+    }
+
+    private static long StartedAt(Allocation alloc) => (alloc.TaskStates?.Values ?? [])
+        .Where(task => !task.StartedAt.IsZero)
+        .Select(task => task.StartedAt.ToUnixNanoseconds())
+        .DefaultIfEmpty(alloc.CreateTime)
+        .Max();
+
+    private static double Score(Allocation alloc) => alloc.Metrics?.ScoreMetaData is [var best, ..] ? best.NormScore : 0;
+}

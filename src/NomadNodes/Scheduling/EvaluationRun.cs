@@ -1,0 +1,169 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>The data of an evaluation while it is processed.</summary>
+internal sealed class EvaluationRun
+{
+    private readonly Dictionary<string, Node?> _nodes = [];
+    private readonly JobPresence _presence = new();
+
+    internal EvaluationRun(Evaluation eval, ISchedulerState state, Timestamp now, SchedulerInputs inputs)
+    {
+        (Eval, State, Now, Inputs) = (eval, state, now, inputs);
+        Job = state.FindJob(eval.Namespace, eval.JobID);
+        Allocs = state.AllocsOfJob(eval.Namespace, eval.JobID);
+        foreach (var alloc in Allocs)
+        {
+            if (!alloc.IsTerminal)
+            {
+                _presence.Add(alloc.TaskGroup, alloc.NodeID);
+            }
+        }
+
+        if (Job is not { } job)
+        {
+            return;
+        }
+
+        FollowUps = new FollowUps(eval, job, state.Index, inputs);
+        foreach (var group in job.TaskGroups ?? [])
+        {
+            Queued[group.Name] = 0;
+        }
+    }
+
+    internal Evaluation Eval { get; }
+
+    internal ISchedulerState State { get; }
+
+    internal Timestamp Now { get; }
+
+    internal long NowNanoseconds => Now.ToUnixNanoseconds();
+
+    internal SchedulerInputs Inputs { get; }
+
+    /// <summary>Gets the job, or null if it was purged.</summary>
+    internal Job? Job { get; }
+
+    internal bool IsStopped => Job is null or { Stop: true };
+
+    internal IReadOnlyList<Allocation> Allocs { get; }
+
+    internal PlanBuilder Plan { get; } = new();
+
+    internal FollowUps? FollowUps { get; }
+
+    /// <summary>Gets the IDs of the nodes without free resources for a system job.</summary>
+    internal List<string> FullNodes { get; } = [];
+
+    internal SortedDictionary<string, ChangeCounts> Changes { get; } = new(StringComparer.Ordinal);
+
+    internal SortedDictionary<string, AllocMetric> Failures { get; } = new(StringComparer.Ordinal);
+
+    internal SortedDictionary<string, long> Queued { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Gets or sets the latest deployment of the job, which can have ended.</summary>
+    internal Deployment? LatestDeployment { get; set; }
+
+    /// <summary>Gets or sets the deployment of the job version, or null.</summary>
+    internal Deployment? Deployment { get; set; }
+
+    /// <summary>Gets the placement context. It is created when it is first used.</summary>
+    internal PlacementContext Context => field ??= MakeContext(Job ?? throw new InvalidOperationException("A purged job places nothing."));
+
+    internal bool HasContext { get; private set; }
+
+    /// <summary>
+    /// Nomad: an evaluation that places allocations reports only the groups of these allocations. Other evaluations report all groups.
+    /// </summary>
+    internal void ReportQueued(IReadOnlyCollection<string> placing)
+    {
+        if (placing.Count == 0)
+        {
+            return;
+        }
+
+        foreach (var group in Queued.Keys.Where(name => !placing.Contains(name)).ToList())
+        {
+            Queued.Remove(group);
+        }
+    }
+
+    internal Node? FindNode(string id)
+    {
+        if (!_nodes.TryGetValue(id, out var node))
+        {
+            _nodes.Add(id, node = State.FindNode(id));
+        }
+
+        return node;
+    }
+
+    internal ChangeCounts ChangesOf(string group)
+    {
+        if (!Changes.TryGetValue(group, out var changes))
+        {
+            Changes.Add(group, changes = new ChangeCounts());
+        }
+
+        return changes;
+    }
+
+    internal void Stop(Allocation alloc, string description, UpdateReason reason = UpdateReason.Stop)
+    {
+        Plan.Stop(alloc, description, reason);
+        if (!alloc.IsTerminal)
+        {
+            _presence.Remove(alloc.TaskGroup, alloc.NodeID);
+        }
+
+        if (HasContext && !alloc.IsClientTerminal)
+        {
+            Context.Candidate(alloc.NodeID)?.Free(alloc);
+        }
+    }
+
+    internal void UndoStop(Allocation alloc)
+    {
+        Plan.Undo(alloc);
+        if (!alloc.IsTerminal)
+        {
+            _presence.Add(alloc.TaskGroup, alloc.NodeID);
+        }
+
+        if (!alloc.IsClientTerminal)
+        {
+            Context.Candidate(alloc.NodeID)?.Restore(alloc);
+        }
+    }
+
+    internal void Place(Allocation alloc, PlacementNode node, Allocation? previous)
+    {
+        Plan.Place(alloc, previous);
+        _presence.Add(alloc.TaskGroup, alloc.NodeID);
+        node.Place(alloc);
+    }
+
+    private PlacementContext MakeContext(Job job)
+    {
+        HasContext = true;
+        var candidates = new CandidateNodes(job, State.Nodes, Inputs.Random);
+        var configuration = State.Configuration.Within(State.FindPool(job.NodePool));
+        return new PlacementContext(job, candidates, configuration, _presence, FindNode, UsageOf);
+    }
+
+    private NodeUsage UsageOf(Node node)
+    {
+        var usage = new NodeUsage();
+        foreach (var alloc in State.AllocsOnNode(node.ID))
+        {
+            if (!alloc.IsClientTerminal && !Plan.Ends(alloc.ID))
+            {
+                usage.Add(alloc);
+            }
+        }
+
+        return usage;
+    }
+}

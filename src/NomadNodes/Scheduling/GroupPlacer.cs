@@ -1,0 +1,207 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>
+/// Selects the nodes for the allocations of a group, one after another. Conditions that cannot change between two selections are evaluated
+/// once, and the score of a node is calculated again only after its usage has changed (<see cref="RankedNodes"/>).
+/// </summary>
+internal sealed class GroupPlacer
+{
+    private readonly PlacementContext _context;
+    private readonly TaskGroup _group;
+    private readonly Job? _version;
+    private readonly GroupFeasibility _feasibility;
+    private readonly AffinityScore _affinity;
+    private readonly SpreadScore _spread;
+    private readonly DistinctRules _distinct;
+
+    private readonly List<PlacementNode> _infeasible = [];
+    private RankedNodes? _feasible;
+    private MetricsBuilder? _filtered;
+    private bool _isFilteredFinal;
+
+    /// <param name="context">The placement context of the evaluation.</param>
+    /// <param name="group">The group of this version.</param>
+    /// <param name="version">
+    /// The version of the job to place, or null for the latest one. Nodes must match its constraints instead of the latest ones.
+    /// </param>
+    internal GroupPlacer(PlacementContext context, TaskGroup group, Job? version = null)
+    {
+        (_context, _group, _version) = (context, group, version);
+        var job = version ?? context.Job;
+        var feasibility = version is null ? context.Feasibility : new JobFeasibility(version);
+        _feasibility = feasibility.Group(group);
+        Resources = new GroupResources(group, feasibility.Operands);
+        _affinity = new AffinityScore(job, group, feasibility.Operands);
+        _spread = new SpreadScore(job, group, context.Presence, context.FindNode);
+        _distinct = new DistinctRules(job, group, context.Presence, context.FindNode);
+    }
+
+    internal GroupResources Resources { get; }
+
+    /// <param name="avoided">The IDs of nodes on which the allocation has failed.</param>
+    internal Selection Select(IReadOnlySet<string> avoided)
+    {
+        var metrics = Filtered().Copy();
+        _feasible!.Update(_distinct.BrokenProperty, _spread.Standing, _spread.Of);
+        metrics.Add(_feasible.Counts);
+        var best = new BestScores();
+        foreach (var node in _feasible.Best(BestScores.Kept, avoided))
+        {
+            best.Offer(node.Node, node.Score with { Penalty = avoided.Contains(node.Id) ? -1 : 0, Spread = node.Spread }, node.Position);
+        }
+
+        return best.Best is { } chosen
+            ? new Selection(chosen, metrics.Placed(_context.Pool, best.ToMeta()))
+            : new Selection(null, metrics.Failed(_context.Pool, _group));
+    }
+
+    /// <summary>
+    /// Checks a single node for a system job. If the metric contains no filtered and at least one exhausted node, the node is full.
+    /// </summary>
+    internal Selection SelectOn(PlacementNode node)
+    {
+        var metrics = new MetricsBuilder();
+        if ((_feasibility.Infeasible(node.Node) ?? _distinct.Broken(node.Node)) is { } reason)
+        {
+            metrics.Filter(node.Node, reason);
+            return new Selection(null, metrics.Failed(_context.Pool, _group));
+        }
+
+        if (Fit.Exhausted(Resources, node) is { } dimension)
+        {
+            metrics.Exhaust(node.Node, dimension);
+            return new Selection(null, metrics.Failed(_context.Pool, _group));
+        }
+
+        metrics.Evaluate();
+        var score = new NodeScore { Binpack = Binpack(node) };
+        return new Selection(node, metrics.Placed(_context.Pool, [score.ToBinpackMeta(node.Node.ID)]));
+    }
+
+    /// <summary>Gets the reason why the node does not match, regardless of its allocations, or null if it does.</summary>
+    internal AllocMetric? Filter(PlacementNode node)
+    {
+        if (_feasibility.Infeasible(node.Node) is not { } reason)
+        {
+            return null;
+        }
+
+        var metrics = new MetricsBuilder();
+        metrics.Filter(node.Node, reason);
+        return metrics.Failed(_context.Pool, _group);
+    }
+
+    /// <summary>Gets whether an allocation may stay on its node.</summary>
+    internal bool IsFeasible(Node node) => _feasibility.Infeasible(node) is null;
+
+    /// <summary>
+    /// Gets the nodes that do not match. After the first selection, the results of all classes are known, and the metrics contain them.
+    /// </summary>
+    private MetricsBuilder Filtered()
+    {
+        if (_filtered is null)
+        {
+            _filtered = new MetricsBuilder();
+            var feasible = new List<PlacementNode>();
+            foreach (var node in _context.Nodes.Where(node => _version?.Reaches(node.Node) != false))
+            {
+                if (_feasibility.Infeasible(node.Node) is not { } reason)
+                {
+                    feasible.Add(node);
+                    continue;
+                }
+
+                _infeasible.Add(node);
+                _filtered.Filter(node.Node, reason);
+            }
+
+            _feasible = new RankedNodes(feasible, [.. _spread.Properties, .. _distinct.Properties], _context.Changes, Score);
+        }
+        else if (!_isFilteredFinal)
+        {
+            _isFilteredFinal = true;
+            _filtered = new MetricsBuilder();
+            foreach (var node in _infeasible)
+            {
+                _filtered.Filter(node.Node, _feasibility.Infeasible(node.Node) ?? JobFeasibility.ClassIneligible);
+            }
+        }
+
+        return _filtered;
+    }
+
+    private void Score(RankedNode ranked)
+    {
+        var node = ranked.Node;
+        ranked.Broken = _distinct.BrokenHost(node.Node);
+        ranked.Exhausted = ranked.Broken is null ? Fit.Exhausted(Resources, node) : null;
+        if (!ranked.HasRoom)
+        {
+            return;
+        }
+
+        var others = _context.Presence.OnNode(node.Node.ID, _group.Name);
+        ranked.Score.AntiAffinity = others > 0 && _group.Count > 0 ? -(others + 1.0) / _group.Count : 0;
+        ranked.Score.Binpack = Binpack(node);
+        ranked.Score.Affinity = _affinity.Of(node.Node);
+    }
+
+    private double Binpack(PlacementNode node) =>
+        BinpackScore.Of(node.Usage.Used + Resources.On(node.Capacity), node.Capacity.Room, _context.Configuration.SpreadsLoad);
+}
+
+/// <summary>The placers of an evaluation, one for each group and version.</summary>
+internal sealed class GroupPlacers(EvaluationRun run)
+{
+    private readonly Dictionary<(string Group, ulong? Version), GroupPlacer> _placers = [];
+
+    /// <param name="group">The group of this version.</param>
+    /// <param name="version">An older version of the job, or null for the latest one.</param>
+    internal GroupPlacer Of(TaskGroup group, Job? version = null)
+    {
+        var key = (group.Name, version?.Version);
+        if (!_placers.TryGetValue(key, out var placer))
+        {
+            _placers.Add(key, placer = new GroupPlacer(run.Context, group, version));
+        }
+
+        return placer;
+    }
+}
+
+/// <summary>The nodes with the highest scores. If scores are equal, the first node has precedence.</summary>
+internal sealed class BestScores
+{
+    /// <summary>Nomad reports five.</summary>
+    internal const int Kept = 5;
+
+    private readonly List<(PlacementNode Node, NodeScore Score, double Norm, int Position)> _best = new(Kept + 1);
+
+    internal PlacementNode? Best => _best.Count > 0 ? _best[0].Node : null;
+
+    /// <param name="node">The node, which must not be added twice.</param>
+    /// <param name="score">The score of the node.</param>
+    /// <param name="position">Decides between equal scores.</param>
+    internal void Offer(PlacementNode node, in NodeScore score, int position)
+    {
+        var norm = score.Norm;
+        var at = _best.Count;
+        while (at > 0 && (_best[at - 1].Norm < norm || (_best[at - 1].Norm == norm && _best[at - 1].Position > position)))
+        {
+            at--;
+        }
+
+        _best.Insert(at, (node, score, norm, position));
+        if (_best.Count > Kept)
+        {
+            _best.RemoveAt(Kept);
+        }
+    }
+
+    internal List<NodeScoreMeta> ToMeta() => _best.ConvertAll(entry => entry.Score.ToMeta(entry.Node.Node.ID));
+}
+
+/// <remarks><paramref name="Node"/>: the selected node, or null if no node matches.</remarks>
+internal readonly record struct Selection(PlacementNode? Node, AllocMetric Metrics);

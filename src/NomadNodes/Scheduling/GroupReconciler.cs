@@ -1,0 +1,388 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>
+/// Compares the required with the existing allocations of a group in a service or batch job. It stops surplus allocations and requests
+/// missing ones.
+/// </summary>
+/// <remarks><paramref name="mayStay"/>: whether the latest version of the job may run on the node of the allocation.</remarks>
+internal sealed class GroupReconciler(
+    EvaluationRun run, TaskGroup group, GroupAllocs allocs, DeploymentPlan deployments, Func<Allocation, bool> mayStay)
+{
+    // A stored or imported job can have any count. The limit is necessary because each request needs memory, even if no node has free
+    // resources.
+    private const int MaxPlacements = 1_000_000;
+
+    private readonly Job _job = run.Job!;
+    private readonly ChangeCounts _changes = run.ChangesOf(group.Name);
+    private readonly List<Allocation> _outdated = [];
+    private readonly List<PlacementRequest> _requests = [];
+
+    /// <summary>Gets the allocations that receive the new version without a restart.</summary>
+    internal List<Allocation> InPlace { get; } = [];
+
+    internal string Name => group.Name;
+
+    /// <summary>Gets whether the group does not change, so that its deployment can be complete.</summary>
+    internal bool IsSettled =>
+        _requests.Count == 0
+        && _outdated.Count == 0
+        && InPlace.Count == 0
+        && allocs.Lost.Count == 0
+        && allocs.Migrating.Count == 0
+        && allocs.RescheduleLater.Count == 0;
+
+    /// <summary>Gets the allocations to place, in this order.</summary>
+    internal IReadOnlyList<PlacementRequest> Requests => _requests;
+
+    /// <param name="isFirstOfVersion">Whether the group has no allocation of the job's version yet.</param>
+    internal void Reconcile(bool isFirstOfVersion)
+    {
+        _changes.Ignore += allocs.Of(AllocAction.Superseded).Count + allocs.Of(AllocAction.Fulfilled).Count
+            + allocs.Of(AllocAction.FulfilledAndLost).Count;
+        foreach (var alloc in allocs.Of(AllocAction.LostWhileStopping).Concat(allocs.Of(AllocAction.FulfilledAndLost)))
+        {
+            run.Stop(alloc, Descriptions.AllocLost, UpdateReason.Lost);
+        }
+
+        StopStaleCanaries();
+        StopReconnected();
+        StopSurplus();
+        var canaries = TakeCanaries();
+        var filled = allocs.Counted.Count();
+        var names = new NameIndex(_job.ID, group.Name);
+        foreach (var alloc in allocs.Counted)
+        {
+            names.Use(alloc.Name);
+        }
+
+        SortByVersion();
+        Disconnections.Handle(run, group, allocs, _changes);
+        var missing = Math.Max(0, Bounded(group.Count) - filled);
+        var placed = allocs.RescheduleNow.Count + (deployments.IsHalted ? Math.Min(missing, allocs.Lost.Count) : missing);
+        Update(canaries, names, isFirstOfVersion, placed);
+        Replace(filled, names, IsInCanaryPhase(canaries));
+    }
+
+    private void StopStaleCanaries()
+    {
+        foreach (var alloc in allocs.Kept.ToList())
+        {
+            if (!CanaryRules.IsStale(alloc, deployments, run.State))
+            {
+                continue;
+            }
+
+            Stop(alloc);
+        }
+    }
+
+    private void StopReconnected()
+    {
+        foreach (var alloc in Reconnection.ToStop(group, allocs.Kept))
+        {
+            Stop(alloc, Descriptions.AllocReconnected);
+        }
+    }
+
+    private void StopSurplus()
+    {
+        var canaries = CanaryRules.Of(allocs.Kept, deployments, group);
+        var surplus = allocs.Counted.Count() - canaries.Count - Bounded(group.Count);
+        foreach (var alloc in Surplus.Choose(_job, allocs.Migrating, allocs.Stoppable.Except(canaries), surplus))
+        {
+            Stop(alloc);
+        }
+    }
+
+    private void Stop(Allocation alloc, string description = Descriptions.AllocNotNeeded)
+    {
+        allocs.Remove(alloc);
+        run.Stop(alloc, description);
+        _changes.Stop++;
+    }
+
+    /// <summary>Canaries that wait for their promotion are added to the count of the group.</summary>
+    private List<Allocation> TakeCanaries()
+    {
+        var canaries = CanaryRules.Of(allocs.Kept, deployments, group);
+        foreach (var canary in canaries)
+        {
+            allocs.Remove(canary);
+        }
+
+        _changes.Ignore += canaries.Count;
+        return canaries;
+    }
+
+    private void SortByVersion()
+    {
+        foreach (var alloc in allocs.Kept)
+        {
+            if (AllocClassifier.IsCurrent(alloc, _job))
+            {
+                _changes.Ignore++;
+                Reconnect(alloc);
+            }
+            else if (CanUpdateInPlace(alloc))
+            {
+                InPlace.Add(alloc);
+            }
+            else
+            {
+                _outdated.Add(alloc);
+            }
+        }
+
+        // A failed allocation cannot be updated in place. If a new version replaces it, the replacement does not wait for the reschedule
+        // delay.
+        foreach (var alloc in allocs.RescheduleLater.ToList())
+        {
+            if (AllocClassifier.IsCurrent(alloc, _job) || CanUpdateInPlace(alloc))
+            {
+                _changes.Ignore++;
+                continue;
+            }
+
+            allocs.RescheduleLater.Remove(alloc);
+            _outdated.Add(alloc);
+        }
+
+        _changes.InPlaceUpdate += InPlace.Count;
+    }
+
+    /// <summary>Nomad: the reconnection is recorded when the node is ready again, and not when its client reports the allocation.</summary>
+    private void Reconnect(Allocation alloc)
+    {
+        if (!alloc.IsBack || run.FindNode(alloc.NodeID) is not { Status: NodeStatus.Ready })
+        {
+            return;
+        }
+
+        run.Plan.Update(
+            alloc with { AllocStates = [.. alloc.AllocStates ?? [], new AllocState { Value = alloc.ClientStatus, Time = run.Now }] },
+            UpdateReason.Reconnected);
+        _changes.Reconnect++;
+    }
+
+    private bool CanUpdateInPlace(Allocation alloc) =>
+        alloc.Job is { } old && !SpecChanges.NeedReplacement(old, _job, group.Name) && mayStay(alloc);
+
+    private bool IsInCanaryPhase(List<Allocation> canaries) =>
+        (_outdated.Count > 0 || canaries.Count > 0) && group.Update is { Canary: > 0 } && DeploymentPlan.HasRollingUpdate(_job, group)
+        && deployments.StateOf(group.Name) is not { Promoted: true };
+
+    private void Update(List<Allocation> canaries, NameIndex names, bool isFirstOfVersion, int placed)
+    {
+        var inCanaryPhase = IsInCanaryPhase(canaries);
+        if (DeploymentPlan.HasRollingUpdate(_job, group) && (isFirstOfVersion || _outdated.Count > 0 || InPlace.Count > 0))
+        {
+            deployments.AddGroup(group, group.Count, inCanaryPhase ? group.Update!.Canary : 0);
+        }
+
+        var replaced = inCanaryPhase ? 0 : Math.Min(_outdated.Count, Math.Max(0, RollingLimit() - placed));
+        if (inCanaryPhase)
+        {
+            RequestCanaries(canaries.Count, names);
+        }
+
+        foreach (var alloc in _outdated.Take(replaced))
+        {
+            _requests.Add(new PlacementRequest(alloc.Name, group) { Previous = alloc, ReplacesPrevious = true });
+        }
+
+        _changes.DestructiveUpdate += replaced;
+        _changes.Ignore += _outdated.Count - replaced;
+    }
+
+    private void RequestCanaries(int placed, NameIndex names)
+    {
+        if (deployments.IsHalted)
+        {
+            return;
+        }
+
+        for (var i = placed; i < Bounded(group.Update!.Canary); i++)
+        {
+            var name = i < _outdated.Count ? _outdated[i].Name : names.TakeFree();
+            _requests.Add(new PlacementRequest(name, group) { IsCanary = true });
+            _changes.Canary++;
+        }
+    }
+
+    /// <summary>
+    /// Nomad: the limit includes new allocations. Allocations of the deployment that are not healthy yet are subtracted. After an unhealthy
+    /// one, no further allocation is updated.
+    /// </summary>
+    private int RollingLimit()
+    {
+        if (!DeploymentPlan.HasRollingUpdate(_job, group))
+        {
+            return int.MaxValue;
+        }
+
+        if (deployments.IsHalted)
+        {
+            return 0;
+        }
+
+        var limit = Bounded(group.Update!.MaxParallel);
+        foreach (var alloc in allocs.Kept)
+        {
+            if (deployments.CurrentId is null || alloc.DeploymentID != deployments.CurrentId)
+            {
+                continue;
+            }
+
+            if (alloc.DeploymentStatus?.Healthy == false)
+            {
+                return 0;
+            }
+
+            if (alloc.DeploymentStatus?.Healthy is null)
+            {
+                limit--;
+            }
+        }
+
+        return Math.Max(0, limit);
+    }
+
+    private void Replace(int filled, NameIndex names, bool isInCanaryPhase)
+    {
+        var requests = new List<PlacementRequest>();
+        foreach (var alloc in allocs.RescheduleNow)
+        {
+            requests.Add(Reschedule(alloc));
+        }
+
+        var delays = group.StopsAfter > 0
+            ? run.FollowUps!.Add(
+                EvalTrigger.AllocFailure,
+                Descriptions.EvalReschedule,
+                allocs.Lost.Select(alloc => (alloc.ID, run.Now.AddNanoseconds(group.StopsAfter))))
+            : [];
+        foreach (var alloc in allocs.Lost)
+        {
+            run.Stop(
+                delays.TryGetValue(alloc.ID, out var later) ? alloc with { FollowupEvalID = later } : alloc,
+                Descriptions.AllocLost,
+                UpdateReason.Lost);
+            _changes.Stop++;
+            if (filled >= group.Count)
+            {
+                continue;
+            }
+
+            filled++;
+            names.Use(alloc.Name);
+            if (group.StopsAfter > 0)
+            {
+                continue;
+            }
+
+            requests.Add(ReplacementOf(alloc, isInCanaryPhase));
+            _changes.Place++;
+        }
+
+        foreach (var alloc in allocs.Migrating)
+        {
+            run.Stop(alloc, Descriptions.AllocMigrating, UpdateReason.Migrate);
+            _changes.Migrate++;
+            if (alloc.DesiredTransition.MigrateDisablePlacement != true)
+            {
+                requests.Add(ReplacementOf(alloc, isInCanaryPhase));
+            }
+        }
+
+        // Nomad: while canaries wait for their promotion, a higher count places nothing but canaries.
+        for (; filled < Bounded(group.Count) && !deployments.IsHalted && !isInCanaryPhase; filled++)
+        {
+            requests.Add(new PlacementRequest(names.TakeFree(), group));
+            _changes.Place++;
+        }
+
+        _requests.AddRange(requests.OrderBy(request => NameIndex.Of(request.Name)));
+    }
+
+    private static int Bounded(long number) => (int)Math.Clamp(number, 0, MaxPlacements);
+
+    private PlacementRequest ReplacementOf(Allocation previous, bool withOldJob)
+    {
+        var old = withOldJob && !AllocClassifier.IsCurrent(previous, _job) ? previous.Job : null;
+        return new PlacementRequest(previous.Name, old?.FindGroup(group.Name) ?? group) { Previous = previous, OldJob = old };
+    }
+
+    private PlacementRequest Reschedule(Allocation alloc)
+    {
+        _changes.RescheduleNow++;
+        _changes.Place++;
+        if (alloc.ClientStatus == AllocClientStatus.Unknown)
+        {
+            _changes.Ignore++;
+        }
+        else
+        {
+            _changes.Stop++;
+        }
+
+        return new PlacementRequest(alloc.Name, group) { Previous = alloc, IsReschedule = true };
+    }
+}
+
+internal static class CanaryRules
+{
+    /// <summary>Gets the canaries of the current deployment that wait for their promotion.</summary>
+    internal static List<Allocation> Of(IEnumerable<Allocation> allocs, DeploymentPlan deployments, TaskGroup group)
+    {
+        if (deployments.CurrentId is not { } current || deployments.StateOf(group.Name) is not { Promoted: false, DesiredCanaries: > 0 })
+        {
+            return [];
+        }
+
+        return [.. allocs.Where(alloc => alloc.DeploymentStatus is { Canary: true } && alloc.DeploymentID == current)];
+    }
+
+    /// <summary>Gets whether the allocation is a canary that was never promoted and whose deployment has failed or was replaced.</summary>
+    internal static bool IsStale(Allocation alloc, DeploymentPlan deployments, ISchedulerState state)
+    {
+        if (alloc.DeploymentStatus is not { Canary: true })
+        {
+            return false;
+        }
+
+        if (alloc.DeploymentID == deployments.CurrentId)
+        {
+            return deployments.HasFailed;
+        }
+
+        var latest = state.LatestDeployment(alloc.Namespace, alloc.JobID);
+        return latest?.ID != alloc.DeploymentID || latest.TaskGroups?.GetValueOrDefault(alloc.TaskGroup) is { Promoted: false };
+    }
+}
+
+/// <summary>Selects the allocations to stop if a group has too many.</summary>
+internal static class Surplus
+{
+    /// <summary>
+    /// Nomad: allocations that must leave their node anyway come first, then older versions whose name also has a newer one, and then those
+    /// with the highest index in their name.
+    /// </summary>
+    internal static List<Allocation> Choose(Job job, IEnumerable<Allocation> migrating, IEnumerable<Allocation> others, int count)
+    {
+        if (count <= 0)
+        {
+            return [];
+        }
+
+        var staying = others.ToList();
+        var newNames = staying.Where(alloc => AllocClassifier.IsCurrent(alloc, job)).Select(alloc => alloc.Name).ToHashSet();
+        var ordered = staying
+            .OrderByDescending(alloc => !AllocClassifier.IsCurrent(alloc, job) && newNames.Contains(alloc.Name))
+            .ThenByDescending(alloc => NameIndex.Of(alloc.Name))
+            .ThenBy(alloc => alloc.CreateIndex)
+            .ThenBy(alloc => alloc.ID, StringComparer.Ordinal);
+        return [.. migrating.Concat(ordered).Take(count)];
+    }
+}

@@ -1,0 +1,78 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>The requirements of a group for a node besides its resources: volumes, a network mode, host networks and devices.</summary>
+internal sealed class HostRequirements
+{
+    private const string MissingVolumes = "missing compatible host volumes";
+    private const string MissingNetwork = "missing network";
+    private const string MissingDevices = "missing devices";
+
+    private const string DefaultNetwork = "default";
+
+    private readonly List<GroupVolume> _volumes = [];
+    private readonly string? _missingCsiVolumes;
+    private readonly List<Port> _ports = [];
+    private readonly List<DeviceRequest> _devices;
+    private readonly string _networkMode;
+
+    internal HostRequirements(TaskGroup group, OperandCache operands)
+    {
+        _networkMode = group.Networks is [var network, ..] ? network.Mode : "";
+        _devices = [.. DeviceRequest.Of(group, operands)];
+        foreach (var requested in group.Networks ?? [])
+        {
+            _ports.AddRange(
+                (requested.ReservedPorts ?? [])
+                    .Concat(requested.DynamicPorts ?? [])
+                    .Where(port => port.HostNetwork is not ("" or DefaultNetwork)));
+        }
+
+        var volumes = (group.Volumes ?? new Dictionary<string, GroupVolume>()).Values;
+        _volumes.AddRange(volumes.Where(volume => volume.Type == GroupVolume.Host));
+        // This server has no CSI volumes.
+        var csi = volumes.Where(volume => volume.Type == GroupVolume.Csi).Select(volume => volume.Source).ToList();
+        _missingCsiVolumes = csi.Count > 0 ? $"missing CSI volume(s) {string.Join(", ", csi)}" : null;
+    }
+
+    internal string? Missing(Node node)
+    {
+        if (_volumes.Exists(volume => !HasVolume(node, volume)))
+        {
+            return MissingVolumes;
+        }
+
+        if (_missingCsiVolumes is not null)
+        {
+            return _missingCsiVolumes;
+        }
+
+        if (_devices.Exists(device =>
+            device.Count > device.Matching(node).Sum(found => found.Instances?.Count(instance => instance.Healthy) ?? 0)))
+        {
+            return MissingDevices;
+        }
+
+        if (!HasNetwork(node))
+        {
+            return MissingNetwork;
+        }
+
+        return _ports.Find(port => !HasHostNetwork(node, port.HostNetwork)) is { } port
+            ? $"missing host network \"{port.HostNetwork}\" for port \"{port.Label}\""
+            : null;
+    }
+
+    private static bool HasVolume(Node node, GroupVolume requested) =>
+        node.HostVolumes?.GetValueOrDefault(requested.Source) is { } volume && (requested.ReadOnly || !volume.ReadOnly);
+
+    private static bool HasHostNetwork(Node node, string name) =>
+        (node.NodeResources?.NodeNetworks ?? []).Any(network => network.Addresses?.Any(address => address.Alias == name) == true);
+
+    /// <summary>Each node has the network of the host. Other network modes must be reported by the client.</summary>
+    private bool HasNetwork(Node node) =>
+        _networkMode is "" or "none" or "host"
+        || (node.NodeResources?.Networks ?? []).Any(network => network.Mode == _networkMode)
+        || (node.NodeResources?.NodeNetworks ?? []).Any(network => network.Mode == _networkMode);
+}

@@ -1,0 +1,145 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>Checks the constraints of a job, and stores the results for computed classes of the job and its groups.</summary>
+internal sealed class JobFeasibility
+{
+    internal const string ClassIneligible = "computed class ineligible";
+
+    private readonly ConstraintSet _constraints;
+    private readonly ClassMemo _memo;
+    private readonly Dictionary<string, GroupFeasibility> _groups = [];
+
+    internal JobFeasibility(Job job)
+    {
+        Job = job;
+        _constraints = new ConstraintSet(job.Constraints ?? [], Operands);
+        _memo = new ClassMemo(_constraints.Escapes);
+    }
+
+    internal Job Job { get; }
+
+    internal OperandCache Operands { get; } = new();
+
+    internal bool Escapes => _memo.Escapes || _groups.Values.Any(group => group.Memo.Escapes);
+
+    internal GroupFeasibility Group(TaskGroup group)
+    {
+        if (!_groups.TryGetValue(group.Name, out var known))
+        {
+            _groups.Add(group.Name, known = new GroupFeasibility(this, group));
+        }
+
+        return known;
+    }
+
+    /// <summary>Gets the reason why the node does not match the job, in the form of the metrics, or null if it does.</summary>
+    internal string? Infeasible(Node node)
+    {
+        if (_memo.IsEligible(node.ComputedClass) is { } known)
+        {
+            return known ? null : ClassIneligible;
+        }
+
+        var unmet = _constraints.Unmet(node);
+        _memo.Remember(node.ComputedClass, unmet is null);
+        return unmet;
+    }
+
+    /// <summary>Gets whether any group can run on nodes of each class, or null if no result is known.</summary>
+    internal IReadOnlyDictionary<string, bool>? Classes()
+    {
+        var classes = new SortedDictionary<string, bool>(StringComparer.Ordinal);
+        foreach (var (name, eligible) in _groups.Values.SelectMany(group => group.Memo.Classes))
+        {
+            classes[name] = eligible || classes.GetValueOrDefault(name);
+        }
+
+        foreach (var (name, eligible) in _memo.Classes)
+        {
+            if (!eligible)
+            {
+                classes[name] = false;
+            }
+        }
+
+        return classes.Count > 0 ? classes : null;
+    }
+}
+
+/// <summary>Checks whether a node matches a group, regardless of its allocations.</summary>
+internal sealed class GroupFeasibility
+{
+    private readonly JobFeasibility _job;
+    private readonly HashSet<string> _drivers;
+    private readonly ConstraintSet _constraints;
+    private readonly HostRequirements _host;
+
+    internal GroupFeasibility(JobFeasibility job, TaskGroup group)
+    {
+        _job = job;
+        var tasks = group.Tasks ?? [];
+        _drivers = [.. tasks.Select(task => task.Driver)];
+        _constraints = new ConstraintSet([.. group.Constraints ?? [], .. tasks.SelectMany(task => task.Constraints ?? [])], job.Operands);
+        _host = new HostRequirements(group, job.Operands);
+        Memo = new ClassMemo(_constraints.Escapes);
+    }
+
+    internal ClassMemo Memo { get; }
+
+    /// <summary>Gets the reason why the node does not match, in the form of the metrics, or null if it does.</summary>
+    internal string? Infeasible(Node node)
+    {
+        if (_job.Infeasible(node) is { } reason)
+        {
+            return reason;
+        }
+
+        switch (Memo.IsEligible(node.ComputedClass))
+        {
+            case false:
+                return JobFeasibility.ClassIneligible;
+            case true:
+                // The health of drivers, volumes and devices is not part of the computed class, so it is checked for each node.
+                return Drivers.Missing(_drivers, node) ?? _host.Missing(node);
+        }
+
+        var unmet = Drivers.Missing(_drivers, node) ?? _constraints.Unmet(node) ?? _host.Missing(node);
+        if (unmet != Drivers.MissingText || _job.Job.Type is not (JobType.System or JobType.Sysbatch))
+        {
+            // Nomad: a node whose driver is not healthy does not keep a system job from other nodes of its class.
+            Memo.Remember(node.ComputedClass, unmet is null);
+        }
+
+        return unmet;
+    }
+}
+
+/// <summary>
+/// The results of a set of checks for each computed class. Nomad: all nodes of a class give the same result, so only the first one is
+/// checked. This does not apply if a constraint refers to a <c>unique</c> value.
+/// </summary>
+internal sealed class ClassMemo(bool escapes)
+{
+    private readonly Dictionary<string, bool> _classes = [];
+
+    /// <summary>
+    /// Gets whether a constraint refers to a value that differs between nodes of a class, so that the results must not be reused. Nomad:
+    /// the results for eligible classes are still reported.
+    /// </summary>
+    internal bool Escapes => escapes;
+
+    internal IReadOnlyDictionary<string, bool> Classes => _classes;
+
+    /// <summary>Gets the result for a class, or null if it is not known.</summary>
+    internal bool? IsEligible(string computedClass) => !escapes && _classes.TryGetValue(computedClass, out var eligible) ? eligible : null;
+
+    internal void Remember(string computedClass, bool eligible)
+    {
+        if ((!escapes || eligible) && computedClass.Length > 0)
+        {
+            _classes[computedClass] = eligible;
+        }
+    }
+}

@@ -1,0 +1,81 @@
+using System.Globalization;
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>The resources of a node that allocations can use, without those that are reserved for the host.</summary>
+internal sealed class NodeCapacity
+{
+    private const int DefaultMinDynamicPort = 20_000;
+    private const int DefaultMaxDynamicPort = 32_000;
+
+    private readonly Node _node;
+
+    internal NodeCapacity(Node node)
+    {
+        _node = node;
+        var has = node.NodeResources;
+        Room = RoomOf(node);
+        MhzPerCore = has is { Cpu.TotalCpuCores: > 0 } ? has.Cpu.CpuShares / has.Cpu.TotalCpuCores : 0;
+        MaxAllocs = node.NodeMaxAllocs > 0 ? node.NodeMaxAllocs : long.MaxValue;
+        MinDynamicPort = has is { MinDynamicPort: > 0 } ? (int)Math.Min(has.MinDynamicPort, ushort.MaxValue) : DefaultMinDynamicPort;
+        MaxDynamicPort = has is { MaxDynamicPort: > 0 } ? (int)Math.Min(has.MaxDynamicPort, ushort.MaxValue) : DefaultMaxDynamicPort;
+    }
+
+    internal Amount Room { get; }
+
+    internal static Amount RoomOf(Node node)
+    {
+        var (has, reserved) = (node.NodeResources, node.ReservedResources);
+        return new Amount(has?.Cpu.CpuShares ?? 0, has?.Memory.MemoryMB ?? 0, has?.Disk.DiskMB ?? 0)
+            - new Amount(reserved?.Cpu.CpuShares ?? 0, reserved?.Memory.MemoryMB ?? 0, reserved?.Disk.DiskMB ?? 0);
+    }
+
+    /// <summary>Gets the cores that tasks can reserve. Like the ports, they are collected on first use: few jobs need them.</summary>
+    internal IReadOnlyList<ushort> Cores =>
+        field ??= [.. (_node.NodeResources?.Cpu.ReservableCpuCores ?? []).Except(_node.ReservedResources?.Cpu.ReservedCpuCores ?? [])];
+
+    internal long MhzPerCore { get; }
+
+    internal long MaxAllocs { get; }
+
+    internal int MinDynamicPort { get; }
+
+    /// <summary>Gets the highest dynamic port, which can also be assigned.</summary>
+    internal int MaxDynamicPort { get; }
+
+    /// <summary>Gets the ports that are reserved for the host.</summary>
+    internal IReadOnlySet<int> HostPorts => field ??= Parse(_node.ReservedResources?.Networks.ReservedHostPorts ?? "");
+
+    /// <param name="text">Ports and port ranges, such as <c>22,80,1000-2000</c>. Other text is ignored.</param>
+    private static HashSet<int> Parse(string text)
+    {
+        var ranges = new List<(int First, int Last)>();
+        foreach (var part in text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+        {
+            var ends = part.Split('-');
+            if (!TryPort(ends[0], out var first) || !TryPort(ends[^1], out var last))
+            {
+                continue;
+            }
+
+            ranges.Add((first, last));
+        }
+
+        // The set contains each port once.
+        var ports = new HashSet<int>();
+        var next = 0;
+        foreach (var (first, last) in ranges.OrderBy(range => range.First))
+        {
+            for (next = Math.Max(next, first); next <= last; next++)
+            {
+                ports.Add(next);
+            }
+        }
+
+        return ports;
+    }
+
+    private static bool TryPort(string text, out int port) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out port) && port <= ushort.MaxValue;
+}

@@ -1,0 +1,85 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>Places the missing allocations of a service or batch job, one after another.</summary>
+internal sealed class Placements(EvaluationRun run, GroupPlacers placers, DeploymentPlan deployments)
+{
+    private const string NoPlacement = "no placement";
+
+    private static readonly HashSet<string> NoNodes = [];
+
+    internal void Place(IEnumerable<PlacementRequest> requests)
+    {
+        foreach (var request in requests)
+        {
+            run.Inputs.Cancellation.ThrowIfCancellationRequested();
+            Place(request);
+        }
+    }
+
+    private void Place(PlacementRequest request)
+    {
+        var group = request.Group.Name;
+        if (run.Failures.TryGetValue(group, out var failure))
+        {
+            // If one allocation of the group cannot be placed, the next one cannot be placed either.
+            run.Failures[group] = MetricsBuilder.Coalesce(failure, request.Group);
+            run.Queued[group]++;
+            return;
+        }
+
+        var placer = placers.Of(request.Group, request.OldJob);
+        if (request is { ReplacesPrevious: true, Previous: { } replaced })
+        {
+            run.Stop(replaced, Descriptions.AllocUpdating);
+        }
+
+        var selection = placer.Select(Avoided(request));
+        if (selection.Node is { } node)
+        {
+            if (request is { IsReschedule: true, Previous: { IsClientTerminal: true } failed })
+            {
+                // Nomad: the stopped allocation has no description.
+                run.Stop(failed, "");
+            }
+
+            var alloc = AllocationMaker.Make(run, request, placer.Resources, node, selection.Metrics);
+            run.Place(alloc, node, request.Previous);
+            deployments.Count(alloc);
+            return;
+        }
+
+        if (request is { ReplacesPrevious: true, Previous: { } kept })
+        {
+            run.UndoStop(kept);
+        }
+
+        if (request is { IsReschedule: true, Previous: { } waiting }
+            && (waiting.IsClientTerminal || waiting.RescheduleTracker?.LastReschedule != NoPlacement))
+        {
+            // Nomad: the allocation does not change, but the attempt is recorded.
+            var tracker = waiting.RescheduleTracker ?? new RescheduleTracker { Events = [] };
+            run.Plan.Update(waiting with { RescheduleTracker = tracker with { LastReschedule = NoPlacement } }, UpdateReason.Unplaced);
+        }
+
+        run.Failures[group] = selection.Metrics;
+        run.Queued[group]++;
+    }
+
+    private static HashSet<string> Avoided(PlacementRequest request)
+    {
+        if (request is not { IsReschedule: true, Previous: { } previous })
+        {
+            return NoNodes;
+        }
+
+        var nodes = new HashSet<string> { previous.NodeID };
+        foreach (var past in previous.RescheduleTracker?.Events ?? [])
+        {
+            nodes.Add(past.PrevNodeID);
+        }
+
+        return nodes;
+    }
+}

@@ -1,0 +1,97 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>Collects the changes of an evaluation. Each allocation occurs only once.</summary>
+internal sealed class PlanBuilder
+{
+    private readonly Dictionary<string, PlannedUpdate> _updates = [];
+    private readonly List<Allocation> _placed = [];
+
+    internal IReadOnlyList<Allocation> Placed => _placed;
+
+    internal List<Deployment> UpdatedDeployments { get; } = [];
+
+    internal Deployment? CreatedDeployment { get; set; }
+
+    /// <summary>Gets whether the plan ends the allocation, so that its resources are free for other allocations of the plan.</summary>
+    internal bool Ends(string allocId) =>
+        _updates.GetValueOrDefault(allocId)?.Reason is UpdateReason.Stop or UpdateReason.Migrate or UpdateReason.Lost;
+
+    internal void Stop(Allocation alloc, string description, UpdateReason reason = UpdateReason.Stop) => Update(
+        alloc with
+        {
+            DesiredStatus = AllocDesiredStatus.Stop,
+            DesiredDescription = description,
+            ClientStatus = reason == UpdateReason.Lost ? AllocClientStatus.Lost : alloc.ClientStatus,
+            // Nomad: if a plan stops an allocation, the record of its disconnection is removed.
+            AllocStates = null,
+        },
+        reason);
+
+    internal void Update(Allocation alloc, UpdateReason reason) => _updates[alloc.ID] = new PlannedUpdate(alloc, reason);
+
+    internal void Undo(Allocation alloc) => _updates.Remove(alloc.ID);
+
+    internal void Place(Allocation alloc, Allocation? previous)
+    {
+        _placed.Add(alloc);
+        if (previous is null)
+        {
+            return;
+        }
+
+        var (before, reason) = _updates.TryGetValue(previous.ID, out var known)
+            ? (known.Allocation, known.Reason)
+            : (previous, UpdateReason.Linked);
+        Update(before with { NextAllocation = alloc.ID }, reason);
+    }
+
+    /// <summary>
+    /// Removes the changes that the servers would reject, and returns whether there were any. Nomad: an allocation that has ended and waits
+    /// for its replacement counts as a new one on its node, which must therefore be eligible.
+    /// </summary>
+    internal bool RemoveRejected(Func<string, Node?> findNode)
+    {
+        List<string> refused =
+        [
+            .. from update in _updates.Values
+               where update.Reason is UpdateReason.FollowUp or UpdateReason.Unplaced && update.Allocation.IsClientTerminal
+               where findNode(update.Allocation.NodeID) is not { } node || !CandidateNodes.IsUsable(node)
+               select update.Allocation.ID,
+        ];
+        refused.ForEach(id => _updates.Remove(id));
+        return refused.Count > 0;
+    }
+
+    /// <summary>Returns null if nothing changes.</summary>
+    internal Plan? Build(string evalId)
+    {
+        var plan = new Plan
+        {
+            EvalID = evalId,
+            Placed = _placed,
+            Updated = [.. _updates.Values],
+            CreatedDeployment = CreatedDeployment,
+            UpdatedDeployments = UpdatedDeployments,
+        };
+        return plan.IsEmpty ? null : plan;
+    }
+}
+
+/// <summary>Assigns the latest version of the job to an allocation without a restart.</summary>
+internal static class InPlaceUpdate
+{
+    internal static void Apply(EvaluationRun run, Allocation alloc, DeploymentPlan deployments)
+    {
+        var updated = alloc with { Job = run.Job, EvalID = run.Eval.ID };
+        if (run.Deployment is { } deployment && deployments.StateOf(alloc.TaskGroup) is not null && alloc.DeploymentID != deployment.ID)
+        {
+            // The deployment evaluates the health of the allocation again.
+            updated = updated with { DeploymentID = deployment.ID, DeploymentStatus = null };
+            deployments.Count(updated);
+        }
+
+        run.Plan.Update(updated, UpdateReason.InPlace);
+    }
+}

@@ -1,0 +1,118 @@
+using NomadNodes.Model;
+using NomadNodes.State;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>
+/// Processes evaluations. The scheduler changes nothing itself, and the same state, time and inputs always give the same result.
+/// </summary>
+internal static class Scheduler
+{
+    internal static SchedulingDecision Process(Evaluation eval, Snapshot state, ulong? takenAt, Timestamp now, SchedulerInputs inputs) =>
+        Process(eval, new SnapshotState(state, SchedulerConfiguration.Of(state.Scheduling), takenAt), now, inputs);
+
+    /// <remarks><paramref name="eval"/>: a pending evaluation, or a blocked one after a relevant change.</remarks>
+    internal static SchedulingDecision Process(Evaluation eval, ISchedulerState state, Timestamp now, SchedulerInputs inputs)
+    {
+        var run = new EvaluationRun(eval, state, now, inputs);
+
+        var deployments = new DeploymentPlan(run);
+        if (run.IsStopped || run.Job is not { } job)
+        {
+            JobStop.All(run);
+        }
+        else
+        {
+            JobStop.RemovedGroups(run);
+            // The type of the evaluation is used. Nomad: a job is always stopped by an evaluation of the type service.
+            if (eval.Type is JobType.System or JobType.Sysbatch)
+            {
+                SystemScheduler.Run(run, job, deployments);
+            }
+            else
+            {
+                GenericScheduler.Run(run, job, deployments);
+            }
+        }
+
+        return DecisionMaker.Make(run);
+    }
+}
+
+/// <summary>Schedules service and batch jobs, for which each group has a number of allocations on any nodes.</summary>
+internal static class GenericScheduler
+{
+    internal static void Run(EvaluationRun run, Job job, DeploymentPlan deployments)
+    {
+        var placers = new GroupPlacers(run);
+        var groups = (job.TaskGroups ?? []).Select(group => Reconcile(run, job, group, deployments, placers)).ToList();
+        deployments.Begin();
+        foreach (var alloc in groups.SelectMany(group => group.InPlace))
+        {
+            InPlaceUpdate.Apply(run, alloc, deployments);
+        }
+
+        new Placements(run, placers, deployments).Place(groups.SelectMany(group => group.Requests));
+        run.ReportQueued([.. groups.Where(group => group.Requests.Count > 0).Select(group => group.Name)]);
+        deployments.Finish(isSettled: groups.TrueForAll(group => group.IsSettled));
+    }
+
+    private static GroupReconciler Reconcile(EvaluationRun run, Job job, TaskGroup group, DeploymentPlan deployments, GroupPlacers placers)
+    {
+        var classifier = new AllocClassifier(job, run.Eval.ID, run.FindNode, run.Now);
+        var own = run.Allocs.Where(alloc => alloc.TaskGroup == group.Name).ToList();
+        var reconciler = new GroupReconciler(
+            run, group, new GroupAllocs(own, group, classifier), deployments, alloc => MayStay(run, group, alloc, placers));
+        reconciler.Reconcile(isFirstOfVersion: !own.Exists(alloc => AllocClassifier.IsCurrent(alloc, job)));
+        return reconciler;
+    }
+
+    /// <summary>
+    /// Allocations can stay on a node that is not eligible for new ones, but not on a node that no longer matches the job.
+    /// </summary>
+    private static bool MayStay(EvaluationRun run, TaskGroup group, Allocation alloc, GroupPlacers placers) =>
+        run.FindNode(alloc.NodeID) is { } node && run.Job!.Reaches(node) && placers.Of(group).IsFeasible(node);
+}
+
+/// <summary>Schedules system and sysbatch jobs, which have one allocation of each group on every matching node.</summary>
+internal static class SystemScheduler
+{
+    internal static void Run(EvaluationRun run, Job job, DeploymentPlan deployments)
+    {
+        var placers = new GroupPlacers(run);
+        var groups = (job.TaskGroups ?? []).Select(group => new SystemGroup(run, job, group, placers.Of(group), deployments)).ToList();
+        foreach (var group in groups)
+        {
+            group.Reconcile();
+        }
+
+        deployments.Begin();
+        foreach (var group in groups)
+        {
+            group.Apply();
+        }
+
+        run.ReportQueued([.. groups.Where(group => group.IsPlacing).Select(group => group.Name)]);
+        deployments.Finish(
+            isSettled: groups.TrueForAll(group => group.IsSettled),
+            groups.ToDictionary(group => group.Name, group => group.Total));
+    }
+}
+
+/// <summary>The inputs of the scheduler besides the state and the time.</summary>
+/// <param name="NewId">Generates the IDs of allocations, evaluations and deployments.</param>
+/// <param name="Random">Shuffles the nodes, which decides between equal ones, and selects dynamic ports.</param>
+/// <param name="SigningKeyId">The ID of the key that signs the identities of new allocations.</param>
+internal sealed record SchedulerInputs(Func<Guid> NewId, Random Random, string SigningKeyId)
+{
+    /// <summary>Gets a token that ends the decision with an exception.</summary>
+    internal CancellationToken Cancellation { get; init; }
+
+    /// <summary>
+    /// Creates inputs that depend only on the evaluation and the state, so that the same requests always have the same results.
+    /// </summary>
+    internal static SchedulerInputs Of(Snapshot state, UuidKey eval, SeededRandom random) =>
+        new(random.NewId, new Random((int)(random.Fraction(eval, (long)state.Index) * int.MaxValue)), state.Identity.SigningKeyId);
+
+    internal string NewIdText() => NewId().ToString("D");
+}

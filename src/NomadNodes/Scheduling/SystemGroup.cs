@@ -1,0 +1,353 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>Schedules a group of a system or sysbatch job.</summary>
+internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, GroupPlacer placer, DeploymentPlan deployments)
+{
+    private readonly string _name = NameIndex.Name(job.ID, group.Name, 0);
+    private readonly List<Allocation> _inPlace = [];
+    private readonly List<(PlacementNode Node, Allocation? Previous, bool Replaces)> _requested = [];
+    private readonly List<(PlacementNode Node, Allocation Previous)> _awaitingCanaries = [];
+    private int _canaries;
+    private readonly List<AllocMetric> _filtered = [];
+    private long? _rollingLeft;
+
+    /// <summary>Counts are reported only for groups with changes.</summary>
+    private ChangeCounts Changes => run.ChangesOf(group.Name);
+
+    internal string Name => group.Name;
+
+    /// <summary>Gets the number of allocations that the group should have: one on each matching node.</summary>
+    internal long Total { get; private set; }
+
+    /// <summary>Gets whether the group does not change, except for allocations that leave their node.</summary>
+    internal bool IsSettled => _inPlace.Count == 0 && _requested.Count == 0 && _awaitingCanaries.Count == 0;
+
+    internal bool IsPlacing => _requested.Count > 0;
+
+    private bool IsSysbatch => job.Type == JobType.Sysbatch;
+
+    internal void Reconcile()
+    {
+        var perNode = run.Allocs.Where(alloc => alloc.TaskGroup == group.Name).ToLookup(alloc => alloc.NodeID);
+        foreach (var onNode in perNode)
+        {
+            if (run.Context.Candidate(onNode.Key) is null)
+            {
+                CheckOtherNode(onNode, run.FindNode(onNode.Key));
+            }
+        }
+
+        foreach (var node in run.Context.Nodes)
+        {
+            run.Inputs.Cancellation.ThrowIfCancellationRequested();
+            Check(node, [.. perNode[node.Node.ID]]);
+        }
+
+        var desiredCanaries = PlaceCanaries();
+        if (DeploymentPlan.HasRollingUpdate(job, group) && (IsRolledOut() || IsNowhere()))
+        {
+            deployments.AddGroup(group, Total, desiredCanaries);
+        }
+    }
+
+    internal void Apply()
+    {
+        foreach (var alloc in _inPlace)
+        {
+            InPlaceUpdate.Apply(run, alloc, deployments);
+        }
+
+        for (var i = 0; i < _requested.Count; i++)
+        {
+            run.Inputs.Cancellation.ThrowIfCancellationRequested();
+            Place(_requested[i].Node, _requested[i].Previous, _requested[i].Replaces, isCanary: i < _canaries);
+        }
+
+        // Nomad: this is reported only if no node matches. There is then no blocked evaluation.
+        if (_filtered.Count > 0 && Total == 0)
+        {
+            run.Failures[group.Name] = MetricsBuilder.Merge(_filtered);
+            run.ChangesOf(group.Name);
+        }
+    }
+
+    private bool IsNowhere() => Total == 0 && !run.Allocs.Any(alloc => alloc.TaskGroup == group.Name && !alloc.IsTerminal);
+
+    /// <summary>
+    /// Nomad: the canaries of a system job replace allocations on a percentage of its nodes. Returns the number of canaries.
+    /// </summary>
+    private long PlaceCanaries()
+    {
+        if (_awaitingCanaries.Count == 0)
+        {
+            return 0;
+        }
+
+        var desired = (Total * Math.Min(group.Update!.Canary, 100) + 99) / 100;
+        var placed = run.Allocs.Count(alloc =>
+            alloc.TaskGroup == group.Name
+            && !alloc.IsTerminal
+            && alloc.DeploymentStatus is { Canary: true }
+            && alloc.DeploymentID == deployments.CurrentId);
+        _canaries = deployments.IsHalted ? 0 : (int)Math.Clamp(Math.Min(desired - placed, RollingLimit()), 0, _awaitingCanaries.Count);
+        _requested.InsertRange(0, _awaitingCanaries.Take(_canaries).Select(one => (one.Node, (Allocation?)one.Previous, true)));
+        Changes.DestructiveUpdate += _awaitingCanaries.Count;
+        Changes.Canary += _canaries;
+        return desired;
+    }
+
+    private bool IsRolledOut() =>
+        _inPlace.Count > 0 || _requested.Exists(wanted => wanted.Replaces)
+        || (_requested.Count > 0 && !run.Allocs.Any(alloc => alloc.TaskGroup == group.Name && AllocClassifier.IsCurrent(alloc, job)));
+
+    /// <summary>
+    /// Handles the allocations on a node that is not a candidate. They stay, unless they should stop or the job no longer includes the
+    /// node.
+    /// </summary>
+    private void CheckOtherNode(IEnumerable<Allocation> allocs, Node? node)
+    {
+        foreach (var alloc in allocs)
+        {
+            if (alloc.IsClientTerminal)
+            {
+                continue;
+            }
+
+            if (AllocClassifier.IsGone(node))
+            {
+                CheckUnavailableNode(alloc, node);
+            }
+            else if (alloc.IsServerTerminal)
+            {
+                continue;
+            }
+            else if (node.Status == NodeStatus.Disconnected)
+            {
+                Disconnect(alloc);
+            }
+            else if (alloc.ClientStatus == AllocClientStatus.Unknown && alloc.IsUnknownForTooLong(group, run.Now))
+            {
+                run.Stop(alloc, Descriptions.AllocLost, UpdateReason.Lost);
+            }
+            else if (alloc.IsMigrating)
+            {
+                Migrate(alloc);
+            }
+            else if (!job.Reaches(node) || !AllocClassifier.IsCurrent(alloc, job))
+            {
+                // Nomad: an allocation of an older version must stop if the new version cannot run on the node.
+                Stop(alloc);
+            }
+            else
+            {
+                Ignore();
+            }
+        }
+    }
+
+    /// <summary>
+    /// Nomad: an allocation of a system job counts as placed as long as it exists. An allocation of a sysbatch job counts only when it is
+    /// new.
+    /// </summary>
+    private void Ignore()
+    {
+        Changes.Ignore++;
+        Changes.Place += IsSysbatch ? 0 : 1;
+    }
+
+    private void CheckUnavailableNode(Allocation alloc, Node? node)
+    {
+        var stillMayReturn = node is not null
+            && !group.ReplacesDisconnected
+            && alloc.ClientStatus == AllocClientStatus.Unknown
+            && !alloc.IsUnknownForTooLong(group, run.Now);
+        if (!stillMayReturn)
+        {
+            run.Stop(alloc, Descriptions.AllocLost, UpdateReason.Lost);
+        }
+    }
+
+    private void Disconnect(Allocation alloc)
+    {
+        if (alloc.ClientStatus == AllocClientStatus.Unknown && (group.LostAfter == 0 || !alloc.IsUnknownForTooLong(group, run.Now)))
+        {
+            Changes.Ignore++;
+            return;
+        }
+
+        if (alloc.ClientStatus != AllocClientStatus.Running)
+        {
+            run.Stop(alloc, Descriptions.AllocLost, UpdateReason.Lost);
+            return;
+        }
+
+        // Nomad: the allocation becomes unknown even without a disconnect block. There is then no follow-up evaluation.
+        var followUp = "";
+        if (group.LostAfter > 0)
+        {
+            var due = run.Now.AddNanoseconds(group.LostAfter);
+            followUp =
+                run.FollowUps!.Add(EvalTrigger.MaxDisconnectTimeout, Descriptions.EvalDisconnectTimeout, [(alloc.ID, due)])[alloc.ID];
+        }
+
+        run.Plan.Update(Disconnections.Unknown(run, alloc, followUp), UpdateReason.Unknown);
+        Changes.Disconnect++;
+    }
+
+    private void Migrate(Allocation alloc)
+    {
+        run.Stop(alloc, Descriptions.AllocNodeTainted, UpdateReason.Migrate);
+        Changes.Migrate++;
+    }
+
+    private void Stop(Allocation alloc)
+    {
+        run.Stop(alloc, Descriptions.AllocNotNeeded);
+        Changes.Stop++;
+    }
+
+    private void Check(PlacementNode node, List<Allocation> allocs)
+    {
+        foreach (var marked in allocs.FindAll(alloc => alloc is { IsTerminal: false, IsMigrating: true }))
+        {
+            Migrate(marked);
+        }
+
+        var live = allocs.Find(alloc => !alloc.IsTerminal && !alloc.IsMigrating);
+        var last = allocs.Where(alloc => alloc.IsTerminal).MaxBy(alloc => alloc.CreateIndex);
+        if (live is not null)
+        {
+            Keep(node, live);
+        }
+        else if (last is not null && IsDone(last))
+        {
+            Ignore();
+        }
+        else
+        {
+            RequestPlacement(node, last);
+        }
+    }
+
+    private void RequestPlacement(PlacementNode node, Allocation? last)
+    {
+        if (placer.Filter(node) is { } filtered)
+        {
+            _filtered.Add(filtered);
+            return;
+        }
+
+        _requested.Add((node, last, Replaces: false));
+        Total++;
+    }
+
+    /// <summary>
+    /// Nomad: a sysbatch job runs only once on each node, even if it fails. During a deployment, this also applies to system jobs, because
+    /// each new allocation would continue the deployment without an end.
+    /// </summary>
+    private bool IsDone(Allocation last) =>
+        (IsSysbatch || run.Eval.TriggeredBy == EvalTrigger.DeploymentWatcher)
+        && last.ClientStatus is AllocClientStatus.Complete or AllocClientStatus.Failed
+        && !last.IsServerTerminal
+        && AllocClassifier.IsCurrent(last, job);
+
+    private void Keep(PlacementNode node, Allocation alloc)
+    {
+        if (!placer.IsFeasible(node.Node))
+        {
+            Stop(alloc);
+            return;
+        }
+
+        Total++;
+        if (AllocClassifier.IsCurrent(alloc, job))
+        {
+            Ignore();
+        }
+        else
+        {
+            Follow(node, alloc);
+        }
+    }
+
+    private void Follow(PlacementNode node, Allocation alloc)
+    {
+        if (alloc.Job is { } old && !SpecChanges.NeedReplacement(old, job, group.Name))
+        {
+            _inPlace.Add(alloc);
+            Changes.InPlaceUpdate++;
+            Changes.Place += IsSysbatch ? 0 : 1;
+        }
+        else if (DeploymentPlan.HasRollingUpdate(job, group)
+            && group.Update!.Canary > 0
+            && deployments.StateOf(group.Name) is not { Promoted: true })
+        {
+            _awaitingCanaries.Add((node, alloc));
+        }
+        else if (deployments.IsHalted || (_rollingLeft ??= RollingLimit()) <= 0)
+        {
+            Ignore();
+        }
+        else
+        {
+            _rollingLeft--;
+            _requested.Add((node, alloc, Replaces: true));
+            Changes.DestructiveUpdate++;
+        }
+    }
+
+    /// <summary>Nomad: allocations of the deployment that are not healthy yet are subtracted from the limit.</summary>
+    private long RollingLimit() => DeploymentPlan.HasRollingUpdate(job, group)
+        ? group.Update!.MaxParallel
+            - run.Allocs.Count(alloc =>
+                alloc.TaskGroup == group.Name
+                && !alloc.IsTerminal
+                && alloc.DeploymentID == deployments.CurrentId
+                && alloc.DeploymentStatus?.Healthy is null)
+        : long.MaxValue;
+
+    private void Place(PlacementNode node, Allocation? previous, bool replaces, bool isCanary)
+    {
+        if (replaces)
+        {
+            run.Stop(previous!, Descriptions.AllocUpdating);
+        }
+
+        var selection = placer.SelectOn(node);
+        if (selection.Node is null)
+        {
+            if (replaces)
+            {
+                run.UndoStop(previous!);
+            }
+
+            if (selection.Metrics.NodesExhausted > 0)
+            {
+                Fail(node, selection.Metrics);
+            }
+
+            return;
+        }
+
+        var request = new PlacementRequest(_name, group) { IsCanary = isCanary };
+        var alloc = AllocationMaker.Make(run, request with { Previous = previous }, placer.Resources, node, selection.Metrics);
+        run.Place(alloc, node, previous);
+        deployments.Count(alloc);
+        Changes.Place++;
+    }
+
+    private void Fail(PlacementNode node, AllocMetric metrics)
+    {
+        run.Failures[group.Name] = run.Failures.TryGetValue(group.Name, out var known)
+            ? MetricsBuilder.Coalesce(known, group)
+            : metrics with { NodePool = job.NodePool };
+        Changes.Place += IsSysbatch ? 1 : 0;
+        run.Queued[group.Name]++;
+        if (!run.FullNodes.Contains(node.Node.ID))
+        {
+            run.FullNodes.Add(node.Node.ID);
+        }
+    }
+}
