@@ -18,9 +18,13 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
     private readonly KeyedPriorityQueue<UuidKey, DateTimeOffset> _ends = new();
     private readonly MoveBatch _moves = new();
 
-    // Nomad: the drainer watches the jobs that had live allocations on a node when its drain began. It no longer checks a job that was
-    // stopped or purged. The remaining allocations of such a job keep the drain open until the deadline, or until another job moves.
+    // Nomad: the drainer watches the jobs that had live allocations on a node when its drain began. If the last allocation on the node
+    // belongs to another job, or is removed because its job is purged, the drain stays open until its deadline.
     private readonly HashSet<JobKey> _watched = [];
+
+    // Nomad: the drainer misses the end of an allocation while a move of its job is being collected. Here, that applies only to stopped
+    // jobs. These allocations have ended in this way, and the move will change them once more.
+    private readonly HashSet<UuidKey> _missedEnds = [];
 
     public string Name => "drainer";
 
@@ -42,11 +46,14 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         _ends.Clear();
         _moves.Clear();
         _watched.Clear();
+        _missedEnds.Clear();
         for (var at = snapshot.Nodes.Rows.First(); at.IsValid; at.MoveNext())
         {
             if (at.Row.Record.DrainStrategy is not null)
             {
                 _changedNodes.Add(at.Key);
+                // The allocations that are stopping may have been live when the drain began.
+                _watched.UnionWith(snapshot.AllocsOnNode(at.Key).Where(alloc => !alloc.IsClientTerminal).Select(JobOf));
             }
         }
     }
@@ -77,6 +84,11 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         {
             CheckAllocs(context);
         }
+        else
+        {
+            _watched.Clear();
+            _missedEnds.Clear();
+        }
 
         _changedAllocs.ClearAndShrink();
     }
@@ -89,9 +101,7 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
             return;
         }
 
-        if (_draining.TryGetValue(id, out var known)
-            && known.DrainSpec == strategy.DrainSpec
-            && known.ForceDeadline == strategy.ForceDeadline)
+        if (_draining.GetValueOrDefault(id) == strategy)
         {
             return;
         }
@@ -118,7 +128,7 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
             _ends.Set(id, DueTime.After(context.Now, idleDelay));
         }
 
-        foreach (var job in allocs.Where(alloc => !alloc.IsTerminal).Select(alloc => new JobKey(alloc.Namespace, alloc.JobID)).Distinct())
+        foreach (var job in allocs.Where(alloc => !alloc.IsTerminal).Select(JobOf).Distinct())
         {
             _watched.Add(job);
             CheckJob(context, job);
@@ -133,17 +143,26 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         HashSet<JobKey> jobs = [];
         foreach (var id in _changedAllocs)
         {
-            if (context.Snapshot.Allocs.Find(id)?.Record is not { Job.Type: JobType.Service or JobType.Batch } alloc
-                || !IsWatched(context, new JobKey(alloc.Namespace, alloc.JobID)))
+            if (context.Snapshot.Allocs.Find(id)?.Record is not { Job.Type: JobType.Service or JobType.Batch } alloc)
             {
                 continue;
             }
 
-            jobs.Add(new JobKey(alloc.Namespace, alloc.JobID));
-            var node = UuidKey.Of(alloc.NodeID);
-            if (alloc.IsClientTerminal && _draining.ContainsKey(node))
+            var (job, node) = (JobOf(alloc), UuidKey.Of(alloc.NodeID));
+            var isOnDrainingNode = _draining.ContainsKey(node);
+            if (isOnDrainingNode && !alloc.IsTerminal)
             {
-                nodes.Add(node);
+                // An allocation can arrive after the drain began: from a test, or between a cancellation and the next drain.
+                _watched.Add(job);
+            }
+
+            if (_watched.Contains(job))
+            {
+                jobs.Add(job);
+                if (isOnDrainingNode && alloc.IsClientTerminal && NoticeEnd(context, id, job))
+                {
+                    nodes.Add(node);
+                }
             }
         }
 
@@ -161,14 +180,20 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         }
     }
 
-    private bool IsWatched(SimulationContext context, JobKey key)
+    /// <summary>Returns whether the change of an allocation that has ended makes the drainer check its node.</summary>
+    private bool NoticeEnd(SimulationContext context, UuidKey alloc, JobKey job)
     {
-        if (context.Snapshot.Jobs.Find(key)?.Record is not { Stop: false })
+        if (!_moves.Contains(job) || context.Snapshot.Jobs.Find(job)?.Record is not { Stop: true })
         {
-            _watched.Remove(key);
+            return !_missedEnds.Remove(alloc);
         }
 
-        return _watched.Contains(key);
+        if (_moves.Contains(alloc))
+        {
+            _missedEnds.Add(alloc);
+        }
+
+        return false;
     }
 
     private void CheckJob(SimulationContext context, JobKey key)
@@ -176,6 +201,7 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         if (context.Snapshot.Jobs.Find(key)?.Record is { Type: JobType.Service, Stop: false } job)
         {
             _moves.Add(
+                key,
                 DrainPlanner.Movable(
                     job, [.. context.Snapshot.AllocsOfJob(key)], node => _draining.ContainsKey(UuidKey.Of(node)), _moves.Contains),
                 context.Now);
@@ -212,6 +238,10 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         if (context.Snapshot.Nodes.Find(id)?.Record is { } node && DrainPlanner.IsDone(allocs))
         {
             await context.Services.Nodes.Drains.WriteAsync(DrainPlanner.Last(node, allocs), [new DrainEnd(id, _draining[id])]);
+
+            // The write has no effect if the drain was cancelled in the meantime. An equal drain may have begun since.
+            Forget(id);
+            _changedNodes.Add(id);
         }
 
         _ends.Remove(id);
@@ -225,6 +255,8 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         _ends.Remove(id);
     }
 
+    private static JobKey JobOf(Allocation alloc) => new(alloc.Namespace, alloc.JobID);
+
     private static DateTimeOffset? Earliest(DateTimeOffset? one, DateTimeOffset? other) => one is null || other < one ? other ?? one : one;
 }
 
@@ -237,6 +269,7 @@ internal sealed class MoveBatch
     public static readonly TimeSpan Window = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<UuidKey, DrainMark> _marks = [];
+    private readonly HashSet<JobKey> _jobs = [];
     private readonly HashSet<UuidKey> _nodes = [];
 
     /// <summary>Gets the time of the write, or null if the batch is empty.</summary>
@@ -251,11 +284,15 @@ internal sealed class MoveBatch
 
     public bool Contains(UuidKey alloc) => _marks.ContainsKey(alloc);
 
-    public void Add(IReadOnlyList<DrainMark> marks, DateTimeOffset now)
+    /// <summary>Gets whether allocations of the job move for another reason than a deadline.</summary>
+    public bool Contains(JobKey job) => _jobs.Contains(job);
+
+    public void Add(JobKey job, IReadOnlyList<DrainMark> marks, DateTimeOffset now)
     {
         foreach (var mark in marks)
         {
             _marks[mark.AllocId] = mark;
+            _jobs.Add(job);
             Due ??= now + Window;
         }
     }
@@ -263,7 +300,11 @@ internal sealed class MoveBatch
     /// <summary>Adds the allocations of a node whose deadline has passed.</summary>
     public void Force(UuidKey node, IReadOnlyList<DrainMark> marks, DateTimeOffset now)
     {
-        Add(marks, now);
+        foreach (var mark in marks)
+        {
+            _marks[mark.AllocId] = mark;
+        }
+
         _nodes.Add(node);
         Due ??= now + Window;
     }
@@ -271,6 +312,7 @@ internal sealed class MoveBatch
     public void Clear()
     {
         _marks.Clear();
+        _jobs.Clear();
         _nodes.Clear();
         Due = null;
     }

@@ -85,6 +85,23 @@ public sealed class DrainerTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task SecondDrain_Ends_IfTheDrainerHasMissedTheCancellationOfTheFirst()
+    {
+        await PutAsync(1, Gentle);
+        await _bench.AdvanceAsync(Instant);
+
+        // One write stands for requests that arrive while the loop runs another component.
+        await Store.WriteAsync(write =>
+        {
+            Put(write, 1, null);
+            return Put(write, 1, Gentle with { StartedAt = write.Now });
+        });
+        await _bench.AdvanceAsync(Delay);
+
+        Assert.False(IsDraining(1));
+    }
+
+    [Fact]
     public async Task Nothing_IsWritten_IfTheDrainIsCancelledOrTheNodePurged()
     {
         await PutAsync(1, Gentle);

@@ -13,18 +13,25 @@ public sealed class InvariantTests
     {
         var simulation = new SimulationSettings { Seed = seed, Jitter = 0.5 };
         var auditor = new Auditor();
+        var drains = new DrainAuditor();
         var bench = new SimulationBench(
             new ServerSettings { Simulation = simulation },
-            [.. SimulationComponents.All(simulation, localClient: null), auditor]);
+            [.. SimulationComponents.All(simulation, localClient: null), auditor, drains]);
         await bench.InitializeAsync();
         var history = new History(bench.Store, bench.Services, bench.Driver, seed);
 
-        await history.PlayAsync(250, () => SettledState.Check(bench.Store.Current, bench.Clock.GetUtcNow(), auditor));
+        await history.PlayAsync(250, Check);
         await history.EndAsync();
 
-        SettledState.Check(bench.Store.Current, bench.Clock.GetUtcNow(), auditor);
+        Check();
         SettledState.CheckEnd(bench.Store.Current);
         Assert.InRange(auditor.Placements, 50, int.MaxValue);
         await bench.DisposeAsync();
+
+        void Check()
+        {
+            SettledState.Check(bench.Store.Current, bench.Clock.GetUtcNow(), auditor);
+            Assert.Empty(drains.OverdueDrains(bench.Store.Current));
+        }
     }
 }

@@ -1,0 +1,54 @@
+using NomadNodes.Model;
+using NomadNodes.State;
+
+namespace NomadNodes.Tests.Simulation;
+
+public sealed class StoppedJobDrainTests
+{
+    private static readonly DrainSpec NoDeadline = new(0, IgnoreSystemJobs: false);
+
+    [Theory]
+    [InlineData("service")]
+    [InlineData("batch")]
+    public async Task Drain_Completes_IfTheJobThatItWaitsForIsStopped(string type)
+    {
+        await using var cluster = await StartWaitingDrainAsync(type);
+
+        await cluster.Bench.Services.Jobs.Writes.DeregisterAsync("default", "web", purge: false);
+        await cluster.AdvanceAsync(10);
+
+        Assert.Equal(DrainStatus.Complete, cluster.FindNode(1)!.LastDrain!.Status);
+    }
+
+    [Fact]
+    public async Task Drain_Completes_IfTheStateIsLoadedWhileTheJobStops()
+    {
+        await using var cluster = await StartWaitingDrainAsync("batch");
+
+        await cluster.Bench.Store.ReplaceAsync(static (state, clock) =>
+        {
+            var write = new WriteTransaction(state, clock);
+            var index = write.NextIndex();
+            foreach (var stopping in Tables.RecordsOf(state.Allocs))
+            {
+                write.Allocs.Put(stopping with { DesiredStatus = AllocDesiredStatus.Stop, ModifyIndex = index }, index);
+            }
+
+            return write.ToSnapshot();
+        });
+        await cluster.AdvanceAsync(10);
+
+        Assert.Equal(DrainStatus.Complete, cluster.FindNode(1)!.LastDrain!.Status);
+    }
+
+    private static async Task<LiveCluster> StartWaitingDrainAsync(string type)
+    {
+        var cluster = await LiveCluster.StartAsync(nodes: 1);
+        await cluster.RegisterAsync("\"Count\":3", $"\"Type\":\"{type}\"", "\"Config\":{\"run_for\":\"10h\"}");
+        await cluster.AdvanceAsync(15);
+        await cluster.DrainAsync(1, NoDeadline);
+        await cluster.AdvanceAsync(5);
+        Assert.NotNull(cluster.FindNode(1)!.DrainStrategy);
+        return cluster;
+    }
+}
