@@ -1,3 +1,5 @@
+using NomadNodes.Model;
+
 namespace NomadNodes.Nodes;
 
 /// <summary>The two layers of a client's metadata.</summary>
@@ -25,6 +27,22 @@ internal sealed record ClientMetadata(IReadOnlyDictionary<string, string> Static
 
             return merged;
         }
+    }
+
+    /// <summary>Gets the layers that a node stores.</summary>
+    public static ClientMetadata Of(Node node)
+    {
+        var dynamic = node.DynamicMeta ?? [];
+        var visible = node.Meta?.Where(pair => !dynamic.ContainsKey(pair.Key)) ?? [];
+        var hidden = node.HiddenMeta?.Where(pair => dynamic.ContainsKey(pair.Key)) ?? [];
+        return new ClientMetadata(visible.Concat(hidden).ToDictionary(StringComparer.Ordinal), dynamic);
+    }
+
+    /// <summary>Returns the node with the effective values, and with what <see cref="Of"/> needs to separate the layers again.</summary>
+    public Node ApplyTo(Node node)
+    {
+        var hidden = Static.Where(pair => Dynamic.ContainsKey(pair.Key)).ToDictionary(StringComparer.Ordinal);
+        return node with { Meta = Merged, DynamicMeta = new(Dynamic), HiddenMeta = hidden.Count == 0 ? null : hidden };
     }
 
     /// <summary>Nomad: null removes a value that was set at run time. The null is stored only if it hides a static value.</summary>

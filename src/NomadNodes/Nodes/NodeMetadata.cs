@@ -23,7 +23,7 @@ internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents)
             var layers = LayersOf(known).With(changes);
             agents.SetMetadata(key, layers);
             var index = write.NextIndex();
-            var changed = known with { Meta = layers.Merged, DynamicMeta = new(layers.Dynamic), ModifyIndex = index };
+            var changed = layers.ApplyTo(known) with { ModifyIndex = index };
             NodeChange.Put(write, changed with { ComputedClass = ComputedClass.Of(changed) }, EventType.NodeRegistration);
             return Bytes(layers);
         });
@@ -41,7 +41,7 @@ internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents)
         }
 
         var layers = new ClientMetadata(configured.Meta ?? new Dictionary<string, string>(), dynamic);
-        return (configured with { Meta = layers.Merged, DynamicMeta = dynamic }, layers);
+        return (layers.ApplyTo(configured), layers);
     }
 
     /// <summary>Returns null if the changes can be applied.</summary>
@@ -95,15 +95,5 @@ internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents)
         w.EndObject();
     });
 
-    private ClientMetadata LayersOf(Node node) => agents.Of(UuidKey.Of(node.ID)).Metadata
-        ?? FromStored(node);
-
-    /// <summary>Gets the metadata after a restart. Static values that a dynamic value has replaced are lost.</summary>
-    private static ClientMetadata FromStored(Node node)
-    {
-        var dynamic = node.DynamicMeta ?? [];
-        return new ClientMetadata(
-            (node.Meta ?? new Dictionary<string, string>()).Where(pair => !dynamic.ContainsKey(pair.Key)).ToDictionary(),
-            dynamic);
-    }
+    private ClientMetadata LayersOf(Node node) => agents.Of(UuidKey.Of(node.ID)).Metadata ?? ClientMetadata.Of(node);
 }

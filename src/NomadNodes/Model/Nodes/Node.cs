@@ -43,6 +43,10 @@ internal sealed partial record Node
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal Dictionary<string, string?>? DynamicMeta { get; init; }
 
+    /// <summary>Gets the values of the configuration that <see cref="DynamicMeta"/> hides. They are not part of responses.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyDictionary<string, string>? HiddenMeta { get; init; }
+
     public string NodeClass { get; init => field = value ?? ""; } = "";
 
     public string NodePool { get; init => field = value ?? ""; } = "";

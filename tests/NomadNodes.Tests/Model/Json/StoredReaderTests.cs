@@ -15,7 +15,7 @@ public sealed class StoredReaderTests
     public void EveryMember_OfEveryRecord_IsWrittenAndRead()
     {
         // Metadata that was set at run time is rare, so the reader leaves it to the serializer.
-        AssertReads(Schemas.Nodes, Node.ReadStored, node => node with { DynamicMeta = null });
+        AssertReads(Schemas.Nodes, Node.ReadStored, node => node with { DynamicMeta = null, HiddenMeta = null });
         AssertReads(Schemas.NodePools, NodePool.ReadStored);
         AssertReads(Schemas.Jobs, Job.ReadStored);
         AssertReads(Schemas.JobSummaries, JobSummary.ReadStored);
