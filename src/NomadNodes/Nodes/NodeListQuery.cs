@@ -36,19 +36,9 @@ internal sealed class NodeListQuery(StateStore store, NodeListRequest request, U
 
     private bool IsWholeTable => prefix.Length == 0 && filter.IsNone && _elements is null && request.Options.IsWhole;
 
-    private bool IsLargeScan(Table<UuidKey, Node> nodes) =>
-        prefix.Length == 0 && request.Options.IsWhole && nodes.Count >= HalvedScan.MinRows;
-
     private Outcome<ListResult> Page(Table<UuidKey, Node> nodes)
     {
-        if (IsLargeScan(nodes))
-        {
-            return HalvedScan.Run(nodes.Rows, () => NewPage(filter.Fork())).Succeeded(out var list, out var failed)
-                ? new ListResult(nodes.Index, list)
-                : failed;
-        }
-
-        var page = NewPage(filter);
+        var page = new Paginator<UuidKey, Node>(request.Options, static node => node.ID, filter, _elements);
         for (var at = nodes.Rows.LowerBound(Start()); at.IsValid; at.MoveToNextLeaf())
         {
             var end = EndOfPrefix(at.Leaf, at.Index);
@@ -60,8 +50,6 @@ internal sealed class NodeListQuery(StateStore store, NodeListRequest request, U
 
         return page.Error is { } error ? error : new ListResult(nodes.Index, page.ToPage());
     }
-
-    private Paginator<UuidKey, Node> NewPage(RowFilter<Node> rows) => new(request.Options, static node => node.ID, rows, _elements);
 
     // The keys with the prefix are adjacent. If the last key of a leaf has the prefix, the other keys need no check.
     private int EndOfPrefix(TreeLeaf<UuidKey, Row<Node>> leaf, int start)

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Runtime.CompilerServices;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.State;
@@ -16,9 +15,7 @@ internal sealed class NodeReads(StateStore store, BlockingQuery blocking)
             return new(NodeErrors.LookupFailed(reason));
         }
 
-        // The filter type is created on first use, which the first response after a start should not wait for.
-        var parsed = request.Filter.Length == 0 ? default(RowFilter<Node>) : ParseFilter(request.Filter);
-        return parsed.Succeeded(out var filter, out var error)
+        return RowFilter<Node>.Create(request.Filter, NodeFilterType.Instance).Succeeded(out var filter, out var error)
             ? blocking.RunAsync(new NodeListQuery(store, request, prefix, filter), options, aborted)
             : new(error);
     }
@@ -48,8 +45,4 @@ internal sealed class NodeReads(StateStore store, BlockingQuery blocking)
 
         return await blocking.RunAsync(new NodeAllocationsQuery(store, id.ToLowerInvariant(), options), options, aborted);
     }
-
-    // If this were inlined, the caller could create the filter type for a request without a filter.
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private static Outcome<RowFilter<Node>> ParseFilter(string text) => RowFilter<Node>.Create(text, NodeFilterType.Instance);
 }

@@ -31,19 +31,6 @@ public sealed class JoinedBlocksTests
         }
     }
 
-    [Fact]
-    public void Block_RefersToTheElementBeforeIt_AndIsKeptUntilThatChanges()
-    {
-        var common = RandomText(400);
-        var leaf = LeafOf(common + "3");
-
-        var block = leaf.CompressedAfter(LeafOf("1", common + "2"));
-
-        Assert.InRange(block.Bytes.Length, 1, leaf.Compressed.Bytes.Length / 10);
-        Assert.Same(block, leaf.CompressedAfter(LeafOf("changed", common + "2")));
-        Assert.NotSame(block, leaf.CompressedAfter(LeafOf("1", common + "changed")));
-    }
-
     private static LeafList LeafOf(params string[] elements) =>
         LeafList.Of<Row<string>>([.. elements.Select(text => new Row<string>(text, Encoding.UTF8.GetBytes, _ => []))]);
 

@@ -43,7 +43,7 @@ internal sealed class LeafPieces(List<LeafList> leaves) : IReadOnlyList<ReadOnly
 
     public ReadOnlyMemory<byte> this[int index] => leaves[index].Bytes;
 
-    public DeflatedBlock CompressedPiece(int at) => at == 0 ? leaves[at].Compressed : leaves[at].CompressedAfter(leaves[at - 1]);
+    public DeflatedBlock CompressedPiece(int at) => leaves[at].Compressed;
 
     public IEnumerator<ReadOnlyMemory<byte>> GetEnumerator() => leaves.Select(leaf => leaf.Bytes).GetEnumerator();
 

@@ -8,19 +8,10 @@ namespace NomadNodes.State;
 /// <summary>The filter of a request, compiled for the records of a table. With the default value, all records match.</summary>
 internal readonly struct RowFilter<T>
 {
-    private readonly FilterExpression? _expression;
-    private readonly FilterType<T>? _type;
     private readonly FilterPredicate<T>? _predicate;
     private readonly Func<T, bool>? _select;
 
-    private RowFilter(FilterExpression? expression, FilterType<T>? type, Func<T, bool>? select)
-    {
-        (_expression, _type, _select) = (expression, type, select);
-        if (expression is not null && type is not null)
-        {
-            _predicate = expression.Compile(type);
-        }
-    }
+    private RowFilter(FilterPredicate<T>? predicate, Func<T, bool>? select) => (_predicate, _select) = (predicate, select);
 
     public bool IsNone => _predicate is null && _select is null;
 
@@ -38,21 +29,15 @@ internal readonly struct RowFilter<T>
         }
 
         return Filter.TryParse(RawText.Bytes(text), out var expression, out var error)
-            ? new RowFilter<T>(expression, type, null)
+            ? new RowFilter<T>(expression.Compile(type), null)
             : ListErrors.FilterUnreadable(error);
     }
-
-    /// <summary>
-    /// Returns the same filter for another thread. Threads that share a filter would wait for its buffers or allocate new ones for each
-    /// record.
-    /// </summary>
-    public RowFilter<T> Fork() => _expression is null || _type is null ? this : new(_expression, _type, _select);
 
     /// <summary>
     /// Adds a condition, such as the permissions of the caller. Nomad: the filter is evaluated first, so its error is returned even for an
     /// element that the caller may not read.
     /// </summary>
-    public RowFilter<T> And(Func<T, bool> select) => new(_expression, _type, select);
+    public RowFilter<T> And(Func<T, bool> select) => new(_predicate, select);
 
     /// <summary>
     /// Evaluates the filter for several records, which takes less time than one after another. Returns the number of evaluated records. It

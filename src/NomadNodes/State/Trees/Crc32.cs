@@ -18,18 +18,6 @@ internal readonly record struct Crc32(uint Value, uint Length)
 
     internal Crc32 Add(char character) => new(~ShiftByte(~Value ^ character), Length + 1);
 
-    /// <summary>Gets the checksum of what follows some bytes, from the checksum of both together.</summary>
-    internal static uint OfRest(uint checksumOfBoth, ReadOnlySpan<byte> first, int lengthOfRest)
-    {
-        var checksum = Start;
-        foreach (var value in first)
-        {
-            checksum = checksum.Add((char)value);
-        }
-
-        return checksumOfBoth ^ Multiply(ShiftOf(lengthOfRest), checksum.Value);
-    }
-
     /// <summary>
     /// Gets the factor that makes room for a number of bytes after a checksum: x to the power of eight times this number.
     /// </summary>

@@ -17,23 +17,13 @@ internal sealed record DeflatedBlock(ReadOnlyMemory<byte> Bytes, uint Checksum, 
     /// <summary>Gets the factor for the checksum of what comes before the block.</summary>
     public uint Shift { get; } = Crc32.ShiftOf(Length);
 
-    /// <summary>Compresses bytes.</summary>
-    /// <param name="bytes">The bytes, at least one.</param>
-    /// <param name="before">Bytes that the block can refer to. It is then valid only directly after them.</param>
-    public static DeflatedBlock Of(ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> before = default)
+    /// <summary>Compresses at least one byte.</summary>
+    public static DeflatedBlock Of(ReadOnlySpan<byte> bytes)
     {
         using var target = new MemoryStream(bytes.Length / 8);
-        var start = GzipHeaderSize;
         int end;
         using (var gzip = new GZipStream(target, CompressionLevel.Optimal, leaveOpen: true))
         {
-            if (!before.IsEmpty)
-            {
-                gzip.Write(before);
-                gzip.Flush();
-                start = (int)target.Length;
-            }
-
             gzip.Write(bytes);
             // Completes the block, so that the rest of the stream is only its end.
             gzip.Flush();
@@ -42,9 +32,7 @@ internal sealed record DeflatedBlock(ReadOnlyMemory<byte> Bytes, uint Checksum, 
 
         var whole = target.GetBuffer().AsSpan(0, (int)target.Length);
         return new DeflatedBlock(
-            whole[start..end].ToArray(),
-            Crc32.OfRest(BinaryPrimitives.ReadUInt32LittleEndian(whole[^GzipTrailerSize..]), before, bytes.Length),
-            bytes.Length);
+            whole[GzipHeaderSize..end].ToArray(), BinaryPrimitives.ReadUInt32LittleEndian(whole[^GzipTrailerSize..]), bytes.Length);
     }
 }
 
@@ -61,6 +49,5 @@ internal interface ICompressedPieces
 {
     int Count { get; }
 
-    /// <summary>Gets a piece. Each but the first is valid only after the previous one and a comma.</summary>
     DeflatedBlock CompressedPiece(int at);
 }

@@ -3,12 +3,9 @@ namespace NomadNodes.State;
 /// <summary>The list elements of a leaf, joined with commas, and their positions.</summary>
 internal sealed class LeafList
 {
-    private const int LongestTail = 4096;
-
     private readonly byte[] _bytes;
     private readonly int[] _offsets;
     private DeflatedBlock? _compressed;
-    private FollowingBlock? _following;
 
     private LeafList(byte[] bytes, int[] offsets)
     {
@@ -19,28 +16,8 @@ internal sealed class LeafList
     /// <summary>Gets all elements with the commas between them.</summary>
     public ReadOnlyMemory<byte> Bytes => _bytes;
 
-    /// <summary>Gets the same bytes compressed, for the beginning of a list. The first call compresses them.</summary>
+    /// <summary>Gets the same bytes compressed. The first call compresses them.</summary>
     public DeflatedBlock Compressed => _compressed ??= DeflatedBlock.Of(_bytes);
-
-    /// <summary>Gets the last element, or the last bytes of a long one.</summary>
-    private ReadOnlySpan<byte> Tail => _bytes.AsSpan(Math.Max(_offsets[^2], _bytes.Length - LongestTail));
-
-    /// <summary>
-    /// Gets the compressed bytes that follow another leaf and a comma. They are smaller, because they refer to that leaf's last element.
-    /// The result is kept until a different element precedes this leaf.
-    /// </summary>
-    public DeflatedBlock CompressedAfter(LeafList previous)
-    {
-        var tail = previous.Tail;
-        if (_following is not { } following || !tail.SequenceEqual(following.Before.AsSpan(..^1)))
-        {
-            // A copy, because a reference would keep an old version of the other leaf alive.
-            byte[] before = [.. tail, (byte)','];
-            _following = following = new FollowingBlock(before, DeflatedBlock.Of(_bytes, before));
-        }
-
-        return following.Block;
-    }
 
     /// <summary>
     /// Gets the elements from <paramref name="start"/> to <paramref name="end"/> (exclusive) as a part of <see cref="Bytes"/>, without a
@@ -74,6 +51,4 @@ internal sealed class LeafList
 
         return new LeafList(bytes, offsets);
     }
-
-    private sealed record FollowingBlock(byte[] Before, DeflatedBlock Block);
 }

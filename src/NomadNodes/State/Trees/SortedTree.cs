@@ -58,12 +58,6 @@ internal sealed class SortedTree<TKey, TRow>
         return at >= 0 ? new(this, leaf, at) : AtEndOf(LeafBefore(key));
     }
 
-    /// <summary>
-    /// Gets a key at the border of two leaves, with about the same number of rows on both sides. If there is only one leaf, it is the
-    /// default key.
-    /// </summary>
-    public TKey Middle() => Root is TreeInner<TKey, TRow> inner ? inner.Separators[inner.Count / 2] : default;
-
     internal TreeCursor<TKey, TRow> AtStartOf(TreeLeaf<TKey, TRow>? leaf) => new(this, leaf is { Count: > 0 } ? leaf : null, 0);
 
     internal TreeCursor<TKey, TRow> AtEndOf(TreeLeaf<TKey, TRow>? leaf) =>
