@@ -11,7 +11,7 @@ namespace NomadNodes.NodePools;
 /// </summary>
 internal sealed class NodePoolNodesQuery(StateStore store, string pool, NodeListRequest request) : IBlockingQuery<Outcome<ListResult>>
 {
-    private readonly NodeElements? _elements = request.Fields == NodeListFields.None ? null : new NodeElements(request.Fields);
+    private readonly NodeElements? _elements = NodeElements.For(request.Fields);
 
     public void Watch(ref WatchSet keys)
     {

@@ -10,7 +10,7 @@ namespace NomadNodes.Nodes;
 internal sealed class NodeListQuery(StateStore store, NodeListRequest request, UuidPrefix prefix, RowFilter<Node> filter)
     : IBlockingQuery<Outcome<ListResult>>
 {
-    private readonly NodeElements? _elements = request.Fields == NodeListFields.None ? null : new NodeElements(request.Fields);
+    private readonly NodeElements? _elements = NodeElements.For(request.Fields);
 
     public void Watch(ref WatchSet keys)
     {
@@ -82,8 +82,27 @@ internal sealed class NodeListQuery(StateStore store, NodeListRequest request, U
 internal sealed record NodeListRequest(string Prefix, string Filter, NodeListFields Fields, ListOptions Options);
 
 /// <summary>Writes the stubs of nodes, with members that are included only on request.</summary>
-internal sealed class NodeElements(NodeListFields fields) : IElementWriter<Node>
+internal sealed class NodeElements : IElementWriter<Node>
 {
+    private static readonly NodeElements Resources = new(NodeListFields.Resources);
+    private static readonly NodeElements OS = new(NodeListFields.OS);
+    private static readonly NodeElements Both = new(NodeListFields.Resources | NodeListFields.OS);
+
+    private readonly NodeListFields _fields;
+
+    private NodeElements(NodeListFields fields) => _fields = fields;
+
+    public bool IsCached => true;
+
+    /// <summary>Gets the writer for the members, or null if the stored elements have them all.</summary>
+    public static NodeElements? For(NodeListFields fields) => fields switch
+    {
+        NodeListFields.None => null,
+        NodeListFields.Resources => Resources,
+        NodeListFields.OS => OS,
+        _ => Both,
+    };
+
     public ReadOnlyMemory<byte> Write(Node record) =>
-        WireBytes.Of((record, fields), static (w, one) => NodeStub.Write(w, one.record, one.fields));
+        WireBytes.Of((record, _fields), static (w, one) => NodeStub.Write(w, one.record, one._fields));
 }

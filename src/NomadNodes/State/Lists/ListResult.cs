@@ -63,5 +63,10 @@ internal readonly record struct RowResult(ulong Index, ReadOnlyMemory<byte>? Jso
 /// <summary>Writes list elements that differ from the stored ones.</summary>
 internal interface IElementWriter<in T>
 {
+    /// <summary>
+    /// Gets whether leaves keep the elements of this writer. It must then be shared by all requests, and depend only on the record.
+    /// </summary>
+    bool IsCached => false;
+
     ReadOnlyMemory<byte> Write(T record);
 }

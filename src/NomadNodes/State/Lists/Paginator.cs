@@ -124,7 +124,7 @@ internal sealed class PageRuns<TKey, T>(IElementWriter<T>? elements)
 
     public void Add(TreeLeaf<TKey, Row<T>> leaf, int at)
     {
-        if (elements is not null)
+        if (elements is { IsCached: false })
         {
             _pieces.Add(elements.Write(leaf.Rows[at].Record));
             return;
@@ -150,16 +150,28 @@ internal sealed class PageRuns<TKey, T>(IElementWriter<T>? elements)
 
     private void Flush()
     {
-        // A single row is not worth creating the list of its leaf.
-        if (_leaf is not null)
+        if (_leaf is null)
         {
-            _pieces.Add(_end - _start == 1 ? _leaf.Rows[_start].Element : _leaf.List().Slice(_start, _end));
+            return;
+        }
+
+        if (_end - _start == 1 && _leaf.Count > 1)
+        {
+            // A single row is not worth creating the list of its leaf.
+            _pieces.Add(ElementOf(_leaf.Rows[_start]));
+        }
+        else
+        {
+            var list = elements is null ? _leaf.List() : _leaf.List(elements, ElementOf);
+            _pieces.Add(list.Slice(_start, _end));
             if (_end - _start == _leaf.Count)
             {
-                (_wholeLeaves ??= []).Add(_leaf.List());
+                (_wholeLeaves ??= []).Add(list);
             }
         }
 
         _leaf = null;
     }
+
+    private ReadOnlyMemory<byte> ElementOf(Row<T> row) => elements?.Write(row.Record) ?? row.Element;
 }

@@ -29,13 +29,15 @@ internal sealed class LeafList
     }
 
     internal static LeafList Of<TRow>(ReadOnlySpan<TRow> rows)
-        where TRow : class, ITreeRow
+        where TRow : class, ITreeRow => Of(rows, static row => row.Element);
+
+    internal static LeafList Of<TRow>(ReadOnlySpan<TRow> rows, Func<TRow, ReadOnlyMemory<byte>> elementOf)
     {
         var elements = new ReadOnlyMemory<byte>[rows.Length];
         var offsets = new int[rows.Length + 1];
         for (var i = 0; i < rows.Length; i++)
         {
-            elements[i] = rows[i].Element;
+            elements[i] = elementOf(rows[i]);
             offsets[i + 1] = offsets[i] + elements[i].Length + 1;
         }
 

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace NomadNodes.State;
 
 /// <summary>Rows in key order. The bytes of their list elements are created when they are first needed.</summary>
@@ -10,6 +12,7 @@ internal sealed class TreeLeaf<TKey, TRow> : TreeNode<TKey, TRow>
     private int _count;
     private bool _ownsKeys;
     private LeafList? _list;
+    private ImmutableDictionary<object, LeafList> _otherLists = ImmutableDictionary<object, LeafList>.Empty;
     private object? _column;
 
     internal TreeLeaf(object? owner, TKey[] keys, TRow[] rows, int count, bool ownsKeys = true)
@@ -58,6 +61,12 @@ internal sealed class TreeLeaf<TKey, TRow> : TreeNode<TKey, TRow>
         list = LeafList.Of(Rows);
         return Interlocked.CompareExchange(ref _list, list, null) ?? list;
     }
+
+    /// <summary>Gets the list elements in another form, which the first call for this form creates.</summary>
+    /// <param name="form">Identifies the form.</param>
+    /// <param name="elementOf">Writes the element of a row.</param>
+    public LeafList List(object form, Func<TRow, ReadOnlyMemory<byte>> elementOf) =>
+        _otherLists.GetValueOrDefault(form) ?? ImmutableInterlocked.GetOrAdd(ref _otherLists, form, LeafList.Of(Rows, elementOf));
 
     /// <summary>
     /// Gets one value of each row in adjacent memory, which the first call creates. A scan that needs only this value does not wait for the

@@ -74,6 +74,32 @@ public sealed class NodePageTests : IDisposable
     }
 
     [Fact]
+    public async Task ListsWithMoreMembers_AreWrittenOnce_AndThenOnlyWhereNodesChange()
+    {
+        await StoreAsync(new Random(1), 700);
+        var (os, resources) = (Pieces(NodeListFields.OS), Pieces(NodeListFields.Resources));
+        Assert.Empty(os.Intersect(resources));
+        Assert.Equal(os, Pieces(NodeListFields.OS));
+
+        await _store.WriteAsync(write =>
+        {
+            var index = write.NextIndex();
+            write.Nodes.Put(Rows().First() with { Name = "renamed", ModifyIndex = index }, index);
+            return index;
+        });
+
+        var changed = Assert.Single(Pieces(NodeListFields.Resources).Except(resources));
+        Assert.Contains("renamed", Encoding.UTF8.GetString(changed.Span), StringComparison.Ordinal);
+
+        // Pieces are equal if they are the same memory.
+        IReadOnlyList<ReadOnlyMemory<byte>> Pieces(NodeListFields fields)
+        {
+            Assert.True(Query("", new ListOptions(0, "", false), null, fields).Run().Succeeded(out var list, out _));
+            return list.Page.Pieces;
+        }
+    }
+
+    [Fact]
     public void Page_IsEmpty_IfThePrefixIsLongerThanAnId()
     {
         var response = Query(new string('a', 34), default, null, NodeListFields.None).Run();
