@@ -1,4 +1,3 @@
-using System.Text;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 
@@ -7,9 +6,6 @@ namespace NomadNodes.NodePools;
 /// <summary>Validates node pools and creates them from requests.</summary>
 internal static class NodePoolRules
 {
-    // The length in bytes of UTF-8.
-    private const int LongestDescription = 256;
-
     /// <summary>
     /// Creates a node pool from a request. Nomad: the TTL is read after the rest of the body was validated. A missing TTL, 0 and an empty
     /// text mean 24 hours.
@@ -44,27 +40,21 @@ internal static class NodePoolRules
             return NodePoolErrors.Unlicensed;
         }
 
-        var errors = new List<string>();
-        if (!NodePoolName.IsValid(pool.Name))
+        var violations = NodePoolValidator.ViolationsOf(pool);
+        return violations switch
         {
-            errors.Add(NodePoolErrors.InvalidName(pool.Name));
-        }
-
-        if (Encoding.UTF8.GetByteCount(pool.Description) > LongestDescription)
-        {
-            errors.Add(NodePoolErrors.LongDescription(LongestDescription));
-        }
-
-        if (pool.SchedulerConfiguration is { SchedulerAlgorithm: not ("" or "binpack" or "spread") and var algorithm })
-        {
-            errors.Add(NodePoolErrors.InvalidAlgorithm(algorithm));
-        }
-
-        if (errors.Count > 0)
-        {
-            return NodePoolErrors.Invalid(pool.Name, errors);
-        }
-
-        return pool.IsBuiltIn ? NodePoolErrors.BuiltInModified(pool.Name) : null;
+            [] => null,
+            [NodePoolViolation.BuiltIn] => NodePoolErrors.BuiltInModified(pool.Name),
+            _ => NodePoolErrors.Invalid(pool.Name, [.. violations.Select(violation => TextOf(violation, pool)).OfType<string>()]),
+        };
     }
+
+    // Nomad: that a node pool is built in is reported only if it is otherwise valid.
+    private static string? TextOf(NodePoolViolation violation, NodePool pool) => violation switch
+    {
+        NodePoolViolation.InvalidName => NodePoolErrors.InvalidName(pool.Name),
+        NodePoolViolation.LongDescription => NodePoolErrors.LongDescription(NodePoolValidator.MaxDescriptionBytes),
+        NodePoolViolation.InvalidAlgorithm => NodePoolErrors.InvalidAlgorithm(pool.SchedulerConfiguration!.SchedulerAlgorithm),
+        _ => null,
+    };
 }

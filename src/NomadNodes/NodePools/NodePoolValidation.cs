@@ -1,5 +1,3 @@
-using System.Text;
-using FluentValidation;
 using NomadNodes.Model;
 
 namespace NomadNodes.NodePools;
@@ -7,11 +5,8 @@ namespace NomadNodes.NodePools;
 /// <summary>Validates the node pools of a document. Each error contains the position of the node pool.</summary>
 internal static class NodePoolValidation
 {
-    private static readonly SentValidator Sent = new();
-    private static readonly StoredValidator Stored = new();
-
     /// <summary>Validates the node pools of a seed.</summary>
-    public static IReadOnlyList<string> ValidateSent(IReadOnlyList<NodePool> pools) => Validate(pools, Sent);
+    public static IReadOnlyList<string> ValidateSent(IReadOnlyList<NodePool> pools) => Validate(pools, isStored: false);
 
     /// <summary>Validates the node pools of an exported state, which must contain the built-in ones.</summary>
     public static IReadOnlyList<string> ValidateStored(IReadOnlyList<NodePool> pools)
@@ -19,18 +14,18 @@ internal static class NodePoolValidation
         var missing = NodePool.BuiltIn.Where(one => pools.All(pool => pool.Name != one.Name));
         return
         [
-            .. Validate(pools, Stored),
+            .. Validate(pools, isStored: true),
             .. missing.Select(one => $"NodePools: '{one.Name}' is missing. Every exported state contains it."),
         ];
     }
 
-    private static List<string> Validate(IReadOnlyList<NodePool> pools, IValidator<NodePool> rules)
+    private static List<string> Validate(IReadOnlyList<NodePool> pools, bool isStored)
     {
         var errors = new List<string>();
         var names = new HashSet<string>(StringComparer.Ordinal);
         for (var i = 0; i < pools.Count; i++)
         {
-            errors.AddRange(rules.Validate(pools[i]).Errors.Select(error => $"NodePools[{i}].{error.ErrorMessage}"));
+            errors.AddRange(ErrorsOf(pools[i], isStored).Select(error => $"NodePools[{i}].{error}"));
             if (!names.Add(pools[i].Name))
             {
                 errors.Add($"NodePools[{i}].Name: '{pools[i].Name}' is a duplicate.");
@@ -40,28 +35,23 @@ internal static class NodePoolValidation
         return errors;
     }
 
-    private class PoolValidator : AbstractValidator<NodePool>
+    private static List<string> ErrorsOf(NodePool pool, bool isStored)
     {
-        private const int MaxDescriptionBytes = 256;
-
-        protected PoolValidator()
+        var errors = NodePoolValidator.ViolationsOf(pool).Select(violation => TextOf(violation, pool, isStored)).OfType<string>().ToList();
+        if (isStored && (pool.CreateIndex == 0 || pool.CreateIndex > pool.ModifyIndex))
         {
-            RuleFor(pool => pool.Name).Must(NodePoolName.IsValid)
-                .WithMessage("Name: '{PropertyValue}' is not a valid node pool name. Use 1 to 128 letters, digits, - and _.");
-            RuleFor(pool => pool.Description).Must(text => Encoding.UTF8.GetByteCount(text) <= MaxDescriptionBytes)
-                .WithMessage($"Description: is longer than {MaxDescriptionBytes} bytes.");
+            errors.Add($"CreateIndex: {pool.CreateIndex} is not between 1 and the ModifyIndex.");
         }
+
+        return errors;
     }
 
-    private sealed class SentValidator : PoolValidator
+    // A document can name any scheduler algorithm.
+    private static string? TextOf(NodePoolViolation violation, NodePool pool, bool isStored) => violation switch
     {
-        public SentValidator() => RuleFor(pool => pool.IsBuiltIn).Equal(false)
-            .WithMessage(pool => $"Name: '{pool.Name}' is built in and cannot be changed.");
-    }
-
-    private sealed class StoredValidator : PoolValidator
-    {
-        public StoredValidator() => RuleFor(pool => pool.CreateIndex).Must((pool, create) => create > 0 && create <= pool.ModifyIndex)
-            .WithMessage("CreateIndex: {PropertyValue} is not between 1 and the ModifyIndex.");
-    }
+        NodePoolViolation.InvalidName => $"Name: '{pool.Name}' is not a valid node pool name. Use 1 to 128 letters, digits, - and _.",
+        NodePoolViolation.LongDescription => $"Description: is longer than {NodePoolValidator.MaxDescriptionBytes} bytes.",
+        NodePoolViolation.BuiltIn when !isStored => $"Name: '{pool.Name}' is built in and cannot be changed.",
+        _ => null,
+    };
 }
