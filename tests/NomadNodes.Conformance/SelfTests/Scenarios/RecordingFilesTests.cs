@@ -22,21 +22,15 @@ public sealed class RecordingFilesTests
         Assert.Equal(RecordingFiles.All.Count, RecordingFiles.All.Select(recording => recording.Name).Distinct().Count());
     }
 
-    /// <summary>
-    /// The originals are beside the checkout where the recordings are made; elsewhere there is nothing to compare with. The repository may
-    /// have recordings of its own.
-    /// </summary>
-    [Fact]
-    public void Recordings_EqualTheirOriginals_IfThoseAreBesideTheCheckout()
+    /// <summary>The repository can have more recordings than the folder of the originals.</summary>
+    [OriginalsFact]
+    public void Recordings_EqualTheirOriginals()
     {
-        var originals = Path.Combine(RecordingFiles.RepositoryRoot, "..", "shared", "conformance");
-        if (!Directory.Exists(originals))
-        {
-            return;
-        }
-
         var copies = Contents(RecordingFiles.Folder);
-        Assert.All(Contents(originals), original => Assert.Equal(original.Value, copies.GetValueOrDefault(original.Key)));
+        var originals = Contents(OriginalsFactAttribute.Folder);
+
+        Assert.NotEmpty(originals);
+        Assert.All(originals, original => Assert.Equal(original.Value, copies.GetValueOrDefault(original.Key)));
     }
 
     private static Dictionary<string, string> Contents(string folder) => RecordingFiles.Files(folder).ToDictionary(
