@@ -4,6 +4,7 @@ using NomadNodes.Cli.Dashboard;
 using NomadNodes.Cli.Logging;
 using NomadNodes.Cli.Nomad;
 using NomadNodes.Http;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Cli;
@@ -42,7 +43,7 @@ internal static partial class AgentCommand
         }
         catch (Exception error) when (ServeCommand.IsUserError(error))
         {
-            return Reject($"Error starting agent: {error.Message}");
+            return Reject($"Error starting agent: {ServeCommand.Describe(error)}");
         }
     }
 
@@ -52,10 +53,12 @@ internal static partial class AgentCommand
     /// <exception cref="AgentConfigException">The configuration is not valid.</exception>
     internal static (AgentPlan Plan, ServerSettings Settings) Prepare(AgentCommandLine line, TextWriter errors)
     {
-        var plan = AgentPlan.Make(line, warning => errors.WriteLine($"==> WARNING: {warning}"));
+        void Warn(string warning) => errors.WriteLine($"==> WARNING: {PrintableText.Escape(warning)}");
+
+        var plan = AgentPlan.Make(line, Warn);
         var (settings, invalid) = SettingsSources.Read([.. line.Settings], PlanSettings.Of(plan, Environment.MachineName));
         return invalid.Count > 0
-            ? throw new AgentConfigException(new SettingsException(invalid).Message)
+            ? throw new AgentConfigException(new SettingsException(invalid).Message.Split(Environment.NewLine))
             : (plan, settings with { AgentFile = PlanSettings.FileSettingsOf(plan.Tree) });
     }
 
@@ -103,11 +106,13 @@ internal static partial class AgentCommand
             };
             var address = AdvertisedAddresses.Join(null, settings.Http.Address, settings.Http.Port);
             throw new AgentConfigException(
-                $"Error starting http server: 1 error occurred:\n\t* failed to start HTTP listener: listen tcp {address}: bind: {reason}");
+                "Error starting http server: 1 error occurred:",
+                $"\t* failed to start HTTP listener: listen tcp {address}: bind: {reason}");
         }
     }
 
-    private static void Print(IEnumerable<string> lines) => Console.Write(string.Concat(lines.Select(line => line + "\n")));
+    private static void Print(IEnumerable<string> lines) =>
+        Console.Write(string.Concat(lines.Select(line => PrintableText.Escape(line) + "\n")));
 
     private static int Reject(string error)
     {
@@ -121,7 +126,7 @@ internal static partial class AgentCommand
         var writer = error is null ? Console.Out : Console.Error;
         if (error is not null)
         {
-            writer.WriteLine(error);
+            writer.WriteLine(PrintableText.Escape(error));
         }
 
         writer.WriteLine($"""

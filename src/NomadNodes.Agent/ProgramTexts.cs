@@ -45,7 +45,7 @@ internal static class ProgramTexts
         var advice = Suggestion.Nearest(command, Commands) is { } nearest
             ? $"Did you mean nomadnodes {nearest}?"
             : "This program is a server. To send requests to it, use the commands of HashiCorp's nomad program.";
-        Console.Error.WriteLine($"The command '{Credentials.HideIn(command)}' does not exist. {advice}");
+        Console.Error.WriteLine($"The command '{PrintableText.Escape(Credentials.HideIn(command))}' does not exist. {advice}");
         Console.Out.Write(Usage);
         return NoSuchCommand;
     }

@@ -1,6 +1,7 @@
 using NomadNodes.Cli.Dashboard;
 using NomadNodes.Cli.Logging;
 using NomadNodes.Http;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Storage;
 
@@ -41,7 +42,7 @@ internal static class ServeCommand
         }
         catch (Exception error) when (IsUserError(error))
         {
-            await Console.Error.WriteLineAsync(error.Message);
+            await Console.Error.WriteLineAsync(Describe(error));
             return Failure;
         }
     }
@@ -51,4 +52,7 @@ internal static class ServeCommand
     /// </summary>
     internal static bool IsUserError(Exception error) =>
         error is StorageException or SettingsException or IOException or UnauthorizedAccessException;
+
+    /// <summary>Gets the message of a user error for a terminal. That of the settings has several lines, which are escaped.</summary>
+    internal static string Describe(Exception error) => error is SettingsException ? error.Message : PrintableText.Escape(error.Message);
 }

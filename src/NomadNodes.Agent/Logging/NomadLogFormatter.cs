@@ -7,10 +7,13 @@ using Serilog.Formatting.Display;
 
 namespace NomadNodes.Cli.Logging;
 
-/// <summary>Formats log lines like a Nomad agent: <c>    2026-11-22T01:45:24.937Z [INFO]  nomad: cluster leadership acquired</c>.</summary>
+/// <summary>
+/// Formats log lines like a Nomad agent: <c>    2026-11-22T01:45:24.937Z [INFO]  nomad: cluster leadership acquired</c>. The logger needs
+/// the <see cref="EscapingEnricher"/>.
+/// </summary>
 internal sealed class NomadLogFormatter : ITextFormatter
 {
-    private static readonly MessageTemplateTextFormatter Rest = new("{Message:lj}{NewLine}{Exception}", CultureInfo.InvariantCulture);
+    private static readonly MessageTemplateTextFormatter Rest = new(EscapingEnricher.MessageAndException, CultureInfo.InvariantCulture);
 
     public void Format(LogEvent logEvent, TextWriter output)
     {

@@ -4,14 +4,13 @@ using NomadNodes.Settings;
 using Serilog;
 using Serilog.Events;
 using Serilog.Extensions.Logging;
-using Serilog.Formatting.Json;
 
 namespace NomadNodes.Cli.Logging;
 
 /// <summary>Writes the program's log to standard output through Serilog.</summary>
 internal static class SerilogOutput
 {
-    private const string LineTemplate = "{UtcTimestamp:yyyy-MM-ddTHH:mm:ss.fffZ} [{Level:u4}] {Message:lj}{NewLine}{Exception}";
+    internal const string LineTemplate = "{UtcTimestamp:yyyy-MM-ddTHH:mm:ss.fffZ} [{Level:u4}] " + EscapingEnricher.MessageAndException;
 
     /// <summary>Creates a provider with a separate logger, because all servers of a process share Serilog's static logger.</summary>
     public static ILoggerProvider Create(LogSettings settings)
@@ -23,9 +22,10 @@ internal static class SerilogOutput
             .Filter.ByExcluding(static line => line.Exception is CutOffException);
         logger = settings switch
         {
-            { Json: true } => logger.WriteTo.Console(new JsonFormatter(renderMessage: true)),
-            { Form: LogForm.Nomad } => logger.WriteTo.Console(new NomadLogFormatter()),
-            _ => logger.WriteTo.Console(outputTemplate: LineTemplate, formatProvider: CultureInfo.InvariantCulture),
+            { Json: true } => logger.WriteTo.Console(new JsonLogFormatter()),
+            { Form: LogForm.Nomad } => logger.Enrich.With<EscapingEnricher>().WriteTo.Console(new NomadLogFormatter()),
+            _ => logger.Enrich.With<EscapingEnricher>()
+                .WriteTo.Console(outputTemplate: LineTemplate, formatProvider: CultureInfo.InvariantCulture),
         };
         return new SerilogLoggerProvider(logger.CreateLogger(), dispose: true);
     }

@@ -1,4 +1,5 @@
 using NomadNodes.Hcl;
+using NomadNodes.Model;
 
 namespace NomadNodes.Cli.Nomad;
 
@@ -76,4 +77,8 @@ internal static class ConfigFiles
 }
 
 /// <summary>The exception that is thrown when the configuration is not valid. The message is the text of a Nomad agent.</summary>
-internal sealed class AgentConfigException(string message) : Exception(message);
+/// <param name="lines">The lines of the message. They are escaped, except for tabs that indent them.</param>
+internal sealed class AgentConfigException(params string[] lines) : Exception(string.Join('\n', lines.Select(Escape)))
+{
+    private static string Escape(string line) => line.StartsWith('\t') ? "\t" + Escape(line[1..]) : PrintableText.Escape(line);
+}

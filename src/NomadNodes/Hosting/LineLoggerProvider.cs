@@ -2,6 +2,7 @@ using System.Globalization;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Agent;
 using NomadNodes.Http;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Hosting;
@@ -72,8 +73,8 @@ internal static class PlainLogLine
     {
         var line = string.Create(
             CultureInfo.InvariantCulture,
-            $"{entry.At.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'} [{MarkOf(entry.Level)}] {entry.Message}");
-        return entry.Error is null ? line : $"{line}{Environment.NewLine}{entry.Error}";
+            $"{entry.At.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'} [{MarkOf(entry.Level)}] {PrintableText.Escape(entry.Message)}");
+        return entry.Error is null ? line : $"{line}{Environment.NewLine}{PrintableText.Of(entry.Error)}";
     }
 
     private static string MarkOf(LogLevel level) => level switch

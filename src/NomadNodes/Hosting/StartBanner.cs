@@ -20,7 +20,7 @@ public static class StartBanner
                 : $"  browser  {app.Address} has links to the API description and the documentation",
             $"  edition  {settings.Edition.ToString().ToLowerInvariant()}, ACLs {(settings.Acl.Enabled ? "on" : "off")}",
         };
-        return string.Join(Environment.NewLine, lines);
+        return string.Join(Environment.NewLine, lines.Select(PrintableText.Escape));
     }
 
     private static string DescribeData(ServerApp app)

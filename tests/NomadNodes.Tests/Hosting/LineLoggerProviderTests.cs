@@ -9,13 +9,14 @@ using Serilog.Events;
 using Serilog.Extensions.Logging;
 using Serilog.Formatting;
 using Serilog.Formatting.Display;
-using Serilog.Formatting.Json;
 
 namespace NomadNodes.Tests.Hosting;
 
 /// <summary>The library's log lines, against those that Serilog writes for the same entries.</summary>
 public sealed partial class LineLoggerProviderTests
 {
+    private const string Forged = "a\r\nforged\u001b[2J\u009b\u007f\u2028";
+
     public static TheoryData<bool, LogForm> Forms() =>
         new() { { false, LogForm.Plain }, { false, LogForm.Nomad }, { true, LogForm.Plain } };
 
@@ -23,12 +24,12 @@ public sealed partial class LineLoggerProviderTests
     [MemberData(nameof(Forms))]
     public void Lines_AreThoseOfSerilog(bool json, LogForm form)
     {
-        var sink = new FormattedLines(json ? new JsonFormatter(renderMessage: true) : form is LogForm.Nomad
+        var sink = new FormattedLines(json ? new JsonLogFormatter() : form is LogForm.Nomad
             ? new NomadLogFormatter()
-            : new MessageTemplateTextFormatter("{UtcTimestamp:yyyy-MM-ddTHH:mm:ss.fffZ} [{Level:u4}] {Message:lj}{NewLine}{Exception}"));
-        using var serilog = new SerilogLoggerProvider(
-            new Serilog.LoggerConfiguration().MinimumLevel.Verbose().WriteTo.Sink(sink).CreateLogger(),
-            dispose: true);
+            : new MessageTemplateTextFormatter(SerilogOutput.LineTemplate));
+        var logger = new Serilog.LoggerConfiguration().MinimumLevel.Verbose().WriteTo.Sink(sink);
+        using var serilog =
+            new SerilogLoggerProvider((json ? logger : logger.Enrich.With<EscapingEnricher>()).CreateLogger(), dispose: true);
         var expected = sink.Lines;
         LogSomeOfEverything(serilog);
 
@@ -38,6 +39,20 @@ public sealed partial class LineLoggerProviderTests
 
         Assert.NotEmpty(expected);
         Assert.Equal(expected.Select(line => WithoutTime(line, json)), lines.Select(line => WithoutTime(line, json)));
+    }
+
+    [Theory]
+    [MemberData(nameof(Forms))]
+    public void TextOfUsers_IsEscaped_InMessagesAndExceptions(bool json, LogForm form)
+    {
+        var lines = new List<string>();
+        using var provider = new LineLoggerProvider(new LogSettings { Json = json, Form = form }, lines.Add);
+
+        LogFailure(provider.CreateLogger("nomad"), Forged, new AggregateException(new IOException(Forged), new FormatException(Forged)));
+
+        var entry = Assert.Single(lines);
+        Assert.Contains(@"a\r\nforged\u001b[2J\u009b\u007f\u2028", entry, StringComparison.OrdinalIgnoreCase);
+        Assert.DoesNotMatch(@"\nforged|[\u001b\u009b\u007f\u2028]", entry);
     }
 
     [Fact]
@@ -57,6 +72,7 @@ public sealed partial class LineLoggerProviderTests
         using var scope = log.BeginScope(new Dictionary<string, object?> { ["ConnectionId"] = "0HN" });
         LogRequest(log, "GET", "/v1/node/\"ü\"", 200, 1.2345, 42);
         LogFailure(log, "drainer", new IOException("the disk is full"));
+        LogFailure(log, Forged, new IOException(Forged, new FormatException(Forged)));
         foreach (var level in new[] { LogLevel.Trace, LogLevel.Information, LogLevel.Warning, LogLevel.Critical })
         {
             LogLeadership(log, level);

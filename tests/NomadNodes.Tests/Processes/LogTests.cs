@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using NomadNodes.Tests.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
@@ -41,6 +42,35 @@ public sealed class LogTests : IDisposable
 
     [LinuxFact]
     public async Task AnswerThatARuleCutsOff_IsNoFailure() => Assert.Empty(await LinesAsync([], CutAsync));
+
+    [ToolsTheory("env", "kill")]
+    [InlineData("--Log:Form", "plain")]
+    [InlineData("--Log:Form", "nomad")]
+    [InlineData("--Log:Json", "true")]
+    public async Task TextOfUsers_IsEscaped(params string[] args)
+    {
+        var lines = await LinesAsync(args, async client =>
+        {
+            using var node = new StringContent("""{"a\nforged\u001b\u009b": 1}""");
+            using var response = await client.PutAsync(new Uri("/_emulator/nodes", UriKind.Relative), node);
+        });
+
+        Assert.Contains(@"a\nforged\u001b\u009b", Assert.Single(lines), StringComparison.OrdinalIgnoreCase);
+    }
+
+    [ToolsTheory("env", "kill")]
+    [InlineData("a\nforged\u001b")]
+    [InlineData("--Seed", "a\nforged\u001b")]
+    [InlineData("-ready-file", "a\nforged\u001b/ready")]
+    [InlineData("agent", "-a\nforged\u001b")]
+    [InlineData("agent", "-dev", "-config", "a\nforged\u001b")]
+    public async Task TextOfUsers_IsEscaped_IfTheStartFails(params string[] args)
+    {
+        var (_, _, errors) = await AgentProcess.RunAsync(_directory, args);
+
+        Assert.Contains(@"a\nforged\u001b", errors, StringComparison.Ordinal);
+        Assert.DoesNotContain('\u001b', errors);
+    }
 
     public void Dispose() => _directory.Dispose();
 

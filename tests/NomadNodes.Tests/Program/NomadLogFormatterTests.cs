@@ -43,9 +43,9 @@ public sealed class NomadLogFormatterTests
         }
 
         using var writer = new StringWriter { NewLine = "\n" };
-        new NomadLogFormatter().Format(
-            new LogEvent(Time, level, error, new MessageTemplateParser().Parse("took {Method}"), properties),
-            writer);
+        var entry = new LogEvent(Time, level, error, new MessageTemplateParser().Parse("took {Method}"), properties);
+        new EscapingEnricher().Enrich(entry, propertyFactory: null!);
+        new NomadLogFormatter().Format(entry, writer);
         return writer.ToString().ReplaceLineEndings("\n");
     }
 }

@@ -1,3 +1,4 @@
+using System.Text;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Model;
 
@@ -26,17 +27,22 @@ internal sealed record LogEntry(
     {
         using var line = new StringWriter { NewLine = "\n" };
         NomadLogLine.WriteHead(line, At, Level, Category);
-        line.WriteLine(Message);
+        line.WriteLine(PrintableText.Escape(Message));
         if (Error is not null)
         {
-            line.WriteLine(Error);
+            line.WriteLine(PrintableText.Of(Error));
         }
 
         return line.ToString();
     }
 
     /// <summary>Formats the entry as a line of JSON with a newline. Nomad: the standard members begin with an at sign.</summary>
-    public byte[] ToJson() => [.. WireBytes.Of(this, static (w, entry) => entry.WriteTo(w)), (byte)'\n'];
+    public byte[] ToJson()
+    {
+        // JSON allows some control characters in strings.
+        var line = Encoding.UTF8.GetString(WireBytes.Of(this, static (w, entry) => entry.WriteTo(w)));
+        return Encoding.UTF8.GetBytes(PrintableText.Escape(line) + "\n");
+    }
 
     private void WriteTo(GoWriter w)
     {

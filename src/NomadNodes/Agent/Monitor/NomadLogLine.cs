@@ -6,7 +6,7 @@ namespace NomadNodes.Agent;
 /// <summary>Formats the beginning of a log line like a Nomad agent: <c>2026-11-22T01:45:24.937Z [INFO]  nomad: </c>.</summary>
 internal static class NomadLogLine
 {
-    // The log categories of this project begin with this text, followed by the room.
+    // The log categories of this project begin with this text, followed by the folder.
     private const string OwnPrefix = "NomadNodes.";
 
     /// <summary>Writes the beginning of a line.</summary>
@@ -35,7 +35,7 @@ internal static class NomadLogLine
             return category;
         }
 
-        // Each type in the room Hosting is a separate component.
+        // Each type in the folder Hosting is a separate component.
         var names = category[OwnPrefix.Length..].Split('.');
         return (names is ["Hosting", var type, ..] ? type : names[0]).ToLowerInvariant();
     }

@@ -38,6 +38,20 @@ public sealed partial class LogTapTests : IDisposable
         Assert.Equal(expected, string.Join(' ', heard));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task TextOfUsers_IsEscaped_InMessagesAndExceptions(bool asJson)
+    {
+        const string Forged = "a\nforged\u001b\u009b";
+        using var listener = _tap.Listen(LogLevel.Trace, asJson);
+
+        _logger.Log(LogLevel.Error, default, Forged, new IOException(Forged), static (text, _) => text);
+
+        var entry = await NextAsync(listener);
+        Assert.Equal(2, entry.Split(@"a\nforged\u001b\u009b").Length - 1);
+    }
+
     [Fact]
     public void Nothing_IsSaid_WhileNobodyListens()
     {
