@@ -57,9 +57,17 @@ internal static partial class AgentCommand
 
         var plan = AgentPlan.Make(line, Warn);
         var (settings, invalid) = SettingsSources.Read([.. line.Settings], PlanSettings.Of(plan, Environment.MachineName));
-        return invalid.Count > 0
-            ? throw new AgentConfigException(new SettingsException(invalid).Message.Split(Environment.NewLine))
-            : (plan, settings with { AgentFile = PlanSettings.FileSettingsOf(plan.Tree) });
+        if (invalid.Count > 0)
+        {
+            throw new AgentConfigException(new SettingsException(invalid).Message.Split(Environment.NewLine));
+        }
+
+        if (StartBanner.FindWarning(settings) is { } openControl)
+        {
+            Warn(openControl);
+        }
+
+        return (plan, settings with { AgentFile = PlanSettings.FileSettingsOf(plan.Tree) });
     }
 
     private static async Task<int> RunAsync(AgentPlan plan, ServerSettings settings)

@@ -20,8 +20,19 @@ public static class StartBanner
                 : $"  browser  {app.Address} has links to the API description and the documentation",
             $"  edition  {settings.Edition.ToString().ToLowerInvariant()}, ACLs {(settings.Acl.Enabled ? "on" : "off")}",
         };
+        if (FindWarning(settings) is { } warning)
+        {
+            lines.Add($"  WARNING  {warning}");
+        }
+
         return string.Join(Environment.NewLine, lines.Select(PrintableText.Escape));
     }
+
+    /// <summary>Returns a warning if the settings make a cluster look protected although it is not, or null.</summary>
+    internal static string? FindWarning(ServerSettings settings) =>
+        settings is { Acl.Enabled: true, Control: { Access: ControlAccess.Any, Token: "" } }
+            ? "ACLs do not apply to /_emulator, so every client can read the management token there. Set Control:Token to prevent that."
+            : null;
 
     private static string DescribeData(ServerApp app)
     {

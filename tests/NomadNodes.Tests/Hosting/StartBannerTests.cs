@@ -49,6 +49,19 @@ public sealed class StartBannerTests
         Assert.DoesNotContain("secret", banner, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(true, ControlAccess.Any, "", true)]
+    [InlineData(true, ControlAccess.Any, "secret", false)]
+    [InlineData(true, ControlAccess.Loopback, "", false)]
+    [InlineData(false, ControlAccess.Any, "", false)]
+    public async Task Banner_Warns_IfTheControlApiBypassesAcls(bool acl, ControlAccess access, string token, bool warns)
+    {
+        await using var app = await ServerApp.StartAsync(
+            InMemory with { Acl = new AclSettings { Enabled = acl }, Control = new ControlSettings { Access = access, Token = token } });
+
+        Assert.Equal(warns, Lines(app)[^1].Contains("Set Control:Token", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Banner_SaysWhereTheNodesComeFrom()
     {
