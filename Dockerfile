@@ -5,7 +5,8 @@ COPY . .
 RUN build/image-steps.sh /image
 
 # It has no shell and no package manager: the program checks its own health (nomadnodes probe), and folders with an owner come from the build stage. The user 1654 has no privileges.
-FROM mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled
+# Only the variant "extra" has the time zones, which periodic jobs need.
+FROM mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled-extra
 COPY --from=build /image/app /app
 COPY --from=build --chown=1654:1654 /image/data /data
 COPY --from=build /image/seeds /seeds

@@ -47,7 +47,7 @@ internal sealed class CronSchedule
     /// </summary>
     public static DateTimeOffset? Next(PeriodicConfig periodic, DateTimeOffset after)
     {
-        if (!TimeZoneInfo.TryFindSystemTimeZoneById(periodic.TimeZone.Length > 0 ? periodic.TimeZone : "UTC", out var zone))
+        if (TimeZones.Find(periodic.TimeZone) is not { } zone)
         {
             return null;
         }

@@ -54,7 +54,7 @@ internal static class LaunchValidation
         errors.AddIf(specs.Count == 0, "Must specify a spec");
         errors.AddIf(periodic.Spec.Length > 0 && specs.Count > 1, "Only cron or crons may be used");
         errors.AddIf(
-            !HasTimeZone(periodic.TimeZone),
+            !TimeZones.IsValid(periodic.TimeZone),
             $"Invalid time zone {GoText.Quote(periodic.TimeZone)}: unknown time zone {periodic.TimeZone}");
         if (periodic.SpecType != "cron")
         {
@@ -72,9 +72,4 @@ internal static class LaunchValidation
 
         return errors;
     }
-
-    /// <summary>Go knows the names of the IANA database only; .NET also knows those of Windows.</summary>
-    private static bool HasTimeZone(string name) =>
-        name is "" or "UTC" or "Local"
-        || (TimeZoneInfo.TryFindSystemTimeZoneById(name, out _) && !TimeZoneInfo.TryConvertWindowsIdToIanaId(name, out _));
 }
