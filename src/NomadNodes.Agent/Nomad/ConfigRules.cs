@@ -51,6 +51,11 @@ internal static class ConfigRules
             return $"job_default_priority cannot be {usual}. Must be between {LowestDefaultPriority} and {highest}";
         }
 
+        if (tree.Text("server", "job_max_source_size") is { } size && !GoByteSize.TryParse(size, out _, out var sizeError))
+        {
+            return $"failed to parse max job source bytes: {sizeError}";
+        }
+
         foreach (var name in Intervals)
         {
             if (tree.Text("server", name) is { } text && !GoDuration.TryParse(text, out _, out var error))

@@ -167,7 +167,7 @@ internal static class ConfigSchema
             "root_key_gc_interval",
             "root_key_gc_threshold",
             "root_key_rotation_threshold",
-            "job_max_source_size",
+            "job_max_source_size?",
             "raft_snapshot_interval"),
         Keys(Texts, "enabled_schedulers", "start_join", "retry_join"),
         Blocks(Scheduler, "default_scheduler_config"),

@@ -50,7 +50,10 @@ internal static class PlanSettings
                 var most => most.Value,
             },
             tree.NumberOrNull("server", "job_max_priority") ?? JobLimits.Default.MaxPriority,
-            tree.NumberOrNull("server", "job_default_priority") ?? JobLimits.Default.DefaultPriority),
+            tree.NumberOrNull("server", "job_default_priority") ?? JobLimits.Default.DefaultPriority,
+            tree.Text("server", "job_max_source_size") is { } size && GoByteSize.TryParse(size, out var bytes, out _)
+                ? bytes
+                : JobLimits.Default.MaxSourceBytes),
         Advertised = AgentAddresses.Advertised(tree),
         Client = PlanClient.Of(tree),
     };

@@ -1,3 +1,4 @@
+using System.Text;
 using NomadNodes.Model;
 
 namespace NomadNodes.Jobs;
@@ -21,6 +22,9 @@ internal sealed record JobRegistrationRequest(Job Job, ulong? EnforcedIndex = nu
 
     /// <summary>Gets the source text of the job, or null if the client did not send it.</summary>
     public JobSubmission? Submission { get; init; }
+
+    /// <summary>Gets the warning if the source text was discarded, or null.</summary>
+    public string? SubmissionWarning { get; private init; }
 
     /// <summary>Gets the number of the new version. Nomad: it counts only if it is higher than the next one.</summary>
     public ulong Version { get; init; }
@@ -46,4 +50,17 @@ internal sealed record JobRegistrationRequest(Job Job, ulong? EnforcedIndex = nu
         Submission = body.Submission?.ToRecord(),
         Version = body.Job!.Version,
     };
+
+    /// <summary>Discards a source text that is too large. Nomad: the variables count, including the names of flags.</summary>
+    public JobRegistrationRequest LimitSubmission(ulong maxBytes)
+    {
+        if (Submission is not { } sent)
+        {
+            return this;
+        }
+
+        string[] texts = [sent.Source, sent.Variables, .. sent.VariableFlags?.Keys ?? [], .. sent.VariableFlags?.Values ?? []];
+        var bytes = (ulong)texts.Sum(text => (long)Encoding.UTF8.GetByteCount(text));
+        return bytes <= maxBytes ? this : this with { Submission = null, SubmissionWarning = JobWarnings.OfLargeSource(bytes, maxBytes) };
+    }
 }

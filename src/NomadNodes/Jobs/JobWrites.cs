@@ -1,5 +1,6 @@
 using NomadNodes.Authentication;
 using NomadNodes.Errors;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Jobs;
@@ -10,7 +11,9 @@ namespace NomadNodes.Jobs;
 internal sealed class JobWrites(StateStore store, Func<Guid> newId, ServerCapabilities? capabilities = null)
 {
     /// <summary>Gets the priority of a job without one.</summary>
-    public long DefaultPriority => (capabilities ?? ServerCapabilities.Default).Limits.DefaultPriority;
+    public long DefaultPriority => Limits.DefaultPriority;
+
+    private JobLimits Limits => (capabilities ?? ServerCapabilities.Default).Limits;
 
     public Task<Outcome<JobRegisterResponse>> RegisterAsync(JobRegistrationRequest registration) =>
         store.WriteAsync<Outcome<JobRegisterResponse>>(write =>
@@ -34,7 +37,7 @@ internal sealed class JobWrites(StateStore store, Func<Guid> newId, ServerCapabi
             return (JobRegistrationRules.CheckIndex(registration.EnforcedIndex, known)
                 ?? JobRegistrationRules.CheckKind(registration.Job, known)) is { } conflict
                 ? conflict
-                : JobRegistration.Register(write, registration, known, NewId());
+                : JobRegistration.Register(write, registration.LimitSubmission(Limits.MaxSourceBytes), known, NewId());
         });
 
     /// <summary>

@@ -36,9 +36,10 @@ internal sealed record AgentFileSettings
 /// <param name="MaxCount">The maximum number of allocations in all groups of a job.</param>
 /// <param name="MaxPriority">The maximum priority.</param>
 /// <param name="DefaultPriority">The priority of a job without one.</param>
-internal sealed record JobLimits(long MaxCount, long MaxPriority, long DefaultPriority)
+/// <param name="MaxSourceBytes">The maximum size of the source text that is stored with a job.</param>
+internal sealed record JobLimits(long MaxCount, long MaxPriority, long DefaultPriority, ulong MaxSourceBytes)
 {
-    public static readonly JobLimits Default = new(50_000, 100, 50);
+    public static readonly JobLimits Default = new(50_000, 100, 50, 1_000_000);
 }
 
 /// <summary>

@@ -20,7 +20,8 @@ internal static class JobWarnings
         SchedulerConfiguration.Of(write.Scheduling).Within(write.NodePools.Find(new TextKey(job.NodePool))).MemoryOversubscription;
 
     /// <summary>Returns all warnings as one text; empty if there are none.</summary>
-    public static string Of(WriteTransaction write, Job job)
+    /// <param name="submissionWarning">The warning about the source text of the job, or null.</param>
+    public static string Of(WriteTransaction write, Job job, string? submissionWarning = null)
     {
         var groups = job.TaskGroups ?? [];
         List<string> warnings = [.. groups.Select(OfGroup).OfType<string>(), .. groups.SelectMany(ShutdownDelays)];
@@ -42,10 +43,18 @@ internal static class JobWarnings
                 + "Update the Scheduler Configuration to allow oversubscription.")));
         }
 
+        if (submissionWarning is not null)
+        {
+            warnings.Add(submissionWarning);
+        }
+
         return warnings.Count == 0
             ? ""
             : $"{warnings.Count} warning{(warnings.Count == 1 ? "" : "s")}:\n\n* {string.Join("\n* ", warnings)}";
     }
+
+    public static string OfLargeSource(ulong bytes, ulong maxBytes) =>
+        $"job source size of {GoByteSize.Format(bytes)} exceeds maximum of {GoByteSize.Format(maxBytes)} and will be discarded";
 
     private static string? OfGroup(TaskGroup group)
     {
