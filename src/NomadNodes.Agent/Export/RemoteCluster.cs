@@ -6,6 +6,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using NomadNodes.Http;
 
 namespace NomadNodes.Cli.Export;
 
@@ -222,7 +223,7 @@ internal sealed class RemoteCluster : IDisposable
     {
         if (options.ClientCertFile.Length > 0)
         {
-            handler.SslOptions.ClientCertificates = [X509Certificate2.CreateFromPemFile(options.ClientCertFile, options.ClientKeyFile)];
+            handler.SslOptions.ClientCertificates = [PemCertificate.Load(options.ClientCertFile, options.ClientKeyFile)];
         }
 
         var roots = FindRoots(options);

@@ -21,10 +21,7 @@ internal static class TlsSetup
         var chain = Read("Http:Tls:CertFile", settings.CertFile, Certificates);
         var options = new HttpsConnectionAdapterOptions
         {
-            ServerCertificate = Read(
-                "Http:Tls:KeyFile",
-                settings.KeyFile,
-                key => X509Certificate2.CreateFromPemFile(settings.CertFile, key)),
+            ServerCertificate = Read("Http:Tls:KeyFile", settings.KeyFile, key => PemCertificate.Load(settings.CertFile, key)),
             ServerCertificateChain = chain,
             SslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
         };
