@@ -1,3 +1,4 @@
+# Needs Docker 25 or later, for --start-interval.
 # The image's own steps are in build/image-steps.sh, which CI runs too, where no container engine is.
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source

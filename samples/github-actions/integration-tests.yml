@@ -19,10 +19,12 @@ jobs:
 
       - uses: actions/setup-dotnet@v4
         with:
-          dotnet-version: 10.0.x
+          global-json-file: nomadnodes/global.json
 
+      # dotnet reads global.json from the working directory, and that of your project can name an older SDK.
       - name: Build the server
-        run: dotnet publish nomadnodes/src/NomadNodes.Agent -c Release -o server
+        working-directory: nomadnodes
+        run: dotnet publish src/NomadNodes.Agent -c Release -o ../server
 
       # The file is there as soon as the server answers.
       - name: Start the server

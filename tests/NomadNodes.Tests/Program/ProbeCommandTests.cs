@@ -32,6 +32,7 @@ public sealed class ProbeCommandTests : IAsyncLifetime
 
         Assert.Contains("""CMD ["/app/nomadnodes", "probe"]""", dockerfile, StringComparison.Ordinal);
         Assert.Matches("HEALTHCHECK .*--start-interval=[0-9]+ms", dockerfile);
+        Assert.Contains("Docker 25 or later", dockerfile, StringComparison.Ordinal);
     }
 
     [Theory]

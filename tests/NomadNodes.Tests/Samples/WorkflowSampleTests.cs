@@ -13,8 +13,8 @@ public sealed class WorkflowSampleTests : IDisposable
     private const string Build = "Build the server";
     private const string Stop = "Stop the server";
 
-    private static readonly IReadOnlyDictionary<string, string> Steps =
-        WorkflowSteps.Read(Repository.PathOf("samples", "github-actions", "integration-tests.yml"));
+    private static readonly string Workflow = Repository.PathOf("samples", "github-actions", "integration-tests.yml");
+    private static readonly IReadOnlyDictionary<string, string> Steps = WorkflowSteps.Read(Workflow);
 
     private readonly DirectoryInfo _workspace = Directory.CreateTempSubdirectory("nomadnodes-workflow-");
     private readonly int _port = FreePorts.Take(1)[0];
@@ -52,8 +52,14 @@ public sealed class WorkflowSampleTests : IDisposable
 
     /// <summary>The fixture has already executed this step.</summary>
     [Fact]
-    public void Server_IsBuiltAsEverywhere() =>
-        Assert.Equal("dotnet publish nomadnodes/src/NomadNodes.Agent -c Release -o server", Steps[Build]);
+    public void Server_IsBuiltInItsCheckout_WithItsOwnSdk()
+    {
+        var workflow = File.ReadAllText(Workflow);
+
+        Assert.Equal("dotnet publish src/NomadNodes.Agent -c Release -o ../server", Steps[Build]);
+        Assert.Matches($@"- name: {Build}\s+working-directory: nomadnodes\s", workflow);
+        Assert.Contains("global-json-file: nomadnodes/global.json", workflow, StringComparison.Ordinal);
+    }
 
     public void Dispose() => _workspace.Delete(recursive: true);
 
