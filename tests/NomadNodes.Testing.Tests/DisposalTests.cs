@@ -1,3 +1,4 @@
+using System.Net;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Tests.Support;
 
@@ -42,14 +43,15 @@ public sealed class DisposalTests
     public async Task DisposeAsync_EndsBlockedQueriesOfClients()
     {
         var nomad = await NomadServer.StartAsync();
-        using var client = nomad.CreateClient();
+        using var client = new HttpClient { BaseAddress = nomad.Address };
         var index = (await nomad.State.StatusAsync()).Index;
         var blocked = client.GetAsync(new Uri($"/v1/nodes?index={index}", UriKind.Relative), HttpCompletionOption.ResponseContentRead);
+        await nomad.Requests.WaitForWatchersAsync("/v1/nodes");
 
         await nomad.DisposeAsync();
 
-        // Answered or cut off, whichever came first; over at any rate.
-        await Task.WhenAny(blocked).WaitAsync(Patience.TooLong);
+        using var response = await blocked.WaitAsync(Patience.TooLong);
+        Assert.Equal((HttpStatusCode.OK, "[]"), (response.StatusCode, await response.Content.ReadAsStringAsync()));
     }
 
     [Fact]

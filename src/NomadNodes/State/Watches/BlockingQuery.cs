@@ -34,6 +34,9 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
     /// <summary>Gets the number of query runs.</summary>
     public long Runs => Volatile.Read(ref _runs);
 
+    /// <summary>Gets whether <see cref="WaitForReadersAsync"/> has begun to wait since the last reader did.</summary>
+    public bool IsWaitingForReaders => Volatile.Read(ref _rested) is not null;
+
     /// <summary>Runs a query with the options of a request. See the other overload.</summary>
     public ValueTask<TResult> RunAsync<TResult>(IBlockingQuery<TResult> query, in ReadOptions options, CancellationToken aborted) =>
         RunAsync(query, options.Index, options.Wait, aborted, options.Target);

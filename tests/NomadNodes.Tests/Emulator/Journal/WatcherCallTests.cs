@@ -49,12 +49,15 @@ public sealed class WatcherCallTests : ControlTest
     [Fact]
     public async Task Wait_Ends_WhenTheServerStops()
     {
-        await using var server = await EmulatorServer.StartAsync(settings => settings);
-        var wait = server.SendAsync("GET", $"{Path}?path=/v1/nodes");
-        await server.SendAsync("GET", "/v1/regions");
+        var server = await ControlServer.StartAsync(settings => settings);
+        using var client = new HttpClient { BaseAddress = server.App.Address };
+        var wait = client.GetAsync(new Uri($"{Path}?path=/v1/nodes&timeout=1h", UriKind.Relative));
+        await Timeouts.WaitUntilAsync(() => server.App.Cluster.Blocking.IsWaitingForReaders);
 
         await server.DisposeAsync();
 
-        await Timeouts.WaitUntilAsync(() => wait.IsCompleted);
+        using var response = await wait.WaitAsync(Timeouts.Long);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, response.StatusCode);
+        Assert.Contains("The server is stopping.", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 }
