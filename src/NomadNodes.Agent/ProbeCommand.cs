@@ -1,3 +1,4 @@
+using System.CommandLine;
 using System.Net;
 using System.Net.Security;
 using NomadNodes.Http;
@@ -19,27 +20,51 @@ internal static class ProbeCommand
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    public static Task<int> RunAsync(string[] args)
-    {
-        var (settings, errors) = SettingsSources.Read([.. args.Where(arg => !IsUrl(arg))]);
-        return RunAsync(args, settings, errors, Console.Error);
-    }
+    public static Task<int> RunAsync(string[] args) => RunAsync(args, SettingsSources.Read, Console.Out, Console.Error);
 
     /// <param name="args">The arguments after the name of the command.</param>
-    /// <param name="settings">The settings of the server, including the control token.</param>
-    /// <param name="settingErrors">The validation errors of the settings.</param>
-    /// <param name="errors">Receives one line if the probe fails.</param>
-    public static async Task<int> RunAsync(string[] args, ServerSettings settings, IReadOnlyList<string> settingErrors, TextWriter errors)
+    /// <param name="readSettings">Reads the settings of the server, including the control token, and their validation errors.</param>
+    /// <param name="output">Receives the help.</param>
+    /// <param name="errors">Receives the reason if the probe fails.</param>
+    public static Task<int> RunAsync(
+        string[] args, Func<string[], (ServerSettings, IReadOnlyList<string>)> readSettings, TextWriter output, TextWriter errors)
     {
-        if (await FindErrorAsync(args, settings, settingErrors) is not { } error)
+        // The names of settings are not options of the parser, because it would split them at the colon.
+        var target = new Argument<string[]>("URL | --Key value")
         {
-            return 0;
+            Description = "The URL to request, or settings of the server such as --Http:Port 4700. Environment variables are read, too",
+        };
+        var command = new Command(Name, "Checks that a server responds. The exit code is 0 for a 2xx response, or else 1.") { target };
+        command.SetAction((parsed, _) =>
+        {
+            var words = parsed.GetValue(target) ?? [];
+            var (settings, settingErrors) = readSettings([.. words.Where(word => !IsUrl(word))]);
+            return ProbeAsync(words, settings, settingErrors, errors);
+        });
+        return CommandLine.RunAsync(command, args, output, errors);
+    }
+
+    private static async Task<int> ProbeAsync(
+        string[] args, ServerSettings settings, IReadOnlyList<string> settingErrors, TextWriter errors)
+    {
+        try
+        {
+            if (await FindErrorAsync(args, settings, settingErrors) is not { } error)
+            {
+                return 0;
+            }
+
+            await errors.WriteEscapedLineAsync(error);
+        }
+        catch (SettingsException error)
+        {
+            await errors.WriteLineAsync(error.Message);
         }
 
-        await errors.WriteLineAsync(error);
         return 1;
     }
 
+    /// <exception cref="SettingsException">The settings are needed and are not valid.</exception>
     private static async Task<string?> FindErrorAsync(string[] args, ServerSettings settings, IReadOnlyList<string> settingErrors)
     {
         if (args is [var url] && IsUrl(url))
@@ -54,7 +79,7 @@ internal static class ProbeCommand
 
         if (settingErrors.Count > 0)
         {
-            return new SettingsException(settingErrors).Message;
+            throw new SettingsException(settingErrors);
         }
 
         if (settings.Http.Port == 0)
@@ -62,14 +87,7 @@ internal static class ProbeCommand
             return $"Http:Port is 0, so the server's port is not known. {Usage}";
         }
 
-        try
-        {
-            return await FindErrorAsync(ProbeTarget.UrlOf(settings), ProbeTarget.CreateHandler(settings.Http.Tls), settings.Control.Token);
-        }
-        catch (SettingsException error)
-        {
-            return error.Message;
-        }
+        return await FindErrorAsync(ProbeTarget.UrlOf(settings), ProbeTarget.CreateHandler(settings.Http.Tls), settings.Control.Token);
     }
 
     private static bool IsUrl(string text) => Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https";
@@ -93,7 +111,7 @@ internal static class ProbeCommand
             return response.IsSuccessStatusCode
                 ? null
                 : $"{Credentials.HideIn(url.ToString())} responded with {(int)response.StatusCode}: "
-                    + $"{await response.Content.ReadAsStringAsync()}";
+                    + (await response.Content.ReadAsStringAsync()).TrimEnd();
         }
         catch (Exception error) when (error is HttpRequestException or TaskCanceledException)
         {

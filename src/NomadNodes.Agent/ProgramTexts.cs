@@ -23,7 +23,7 @@ internal static class ProgramTexts
                nomadnodes rehearse --seed FILE --drain FILTER
                                                   show what draining nodes would do to the jobs of a saved cluster
                nomadnodes version                 print the version of Nomad that the server responds like
-               nomadnodes help                    print this text
+               nomadnodes help                    print this text; nomadnodes COMMAND --help lists the options of a command
 
         """;
 

@@ -27,11 +27,18 @@ internal static class ExportCommand
     /// </param>
     /// <param name="output">Receives the seed, unless it is written to a file.</param>
     /// <param name="errors">Receives a summary of the export, or the error.</param>
-    public static async Task<int> RunAsync(string[] args, Func<string, string?> environment, TextWriter output, TextWriter errors)
+    public static Task<int> RunAsync(string[] args, Func<string, string?> environment, TextWriter output, TextWriter errors)
+    {
+        var command = new ExportCommandLine();
+        command.SetAction((parsed, _) => ExportAsync(() => command.Read(parsed, environment), output, errors));
+        return CommandLine.RunAsync(command, args, output, errors);
+    }
+
+    private static async Task<int> ExportAsync(Func<ExportOptions> readOptions, TextWriter output, TextWriter errors)
     {
         try
         {
-            var options = ExportOptions.Parse(args, environment);
+            var options = readOptions();
             using var cluster = new RemoteCluster(options);
             var seed = await new SeedReader(cluster, options).ReadAsync();
             var text = seed.Document.ToJsonString(Indented) + "\n";
@@ -44,12 +51,12 @@ internal static class ExportCommand
                 await File.WriteAllTextAsync(options.Output, text);
             }
 
-            await errors.WriteLineAsync(seed.Summary);
+            await errors.WriteEscapedLineAsync(seed.Summary);
             return 0;
         }
         catch (Exception error) when (error is ExportException or IOException or UnauthorizedAccessException)
         {
-            await errors.WriteLineAsync(error.Message);
+            await errors.WriteEscapedLineAsync(error.Message);
             return 1;
         }
     }

@@ -1,4 +1,6 @@
+using System.CommandLine;
 using System.Text.Json;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Cli.Rehearse;
@@ -13,71 +15,51 @@ internal static class RehearseCommand
 
     private const int Unplaced = 2;
 
-    private const string Usage =
-        """Usage: nomadnodes rehearse --seed cluster.json --drain 'NodeClass == "old"' [--deadline 1h] [--ignore-system] [--json]""";
+    private const string About = """
+        Shows what draining nodes would do to the jobs of a saved cluster.
+        The exit code is 0 if every allocation found a place, 2 if not, and 1 if there is no report.
+        """;
 
     private static readonly string[] Headings = ["JOB", "GROUP", "BEFORE", "LOWEST", "AFTER", "TIME BELOW", ""];
     private static readonly string[] Members = ["JobID", "TaskGroup", "Before", "Lowest", "After", "TimeBelow", "Unplaced"];
-    private static readonly string[] ValueOptions = ["--seed", "--drain", "--deadline"];
-    private static readonly string[] Switches = ["--ignore-system", "--json"];
 
     public static Task<int> RunAsync(string[] args) => RunAsync(args, Console.Out, Console.Error);
 
     /// <param name="args">The arguments after the name of the command.</param>
     /// <param name="output">Receives the report.</param>
     /// <param name="errors">Receives the error if there is no report.</param>
-    public static async Task<int> RunAsync(string[] args, TextWriter output, TextWriter errors)
+    public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter errors)
     {
-        var options = new Dictionary<string, string>();
-        if (Parse(args, options) is { } mistake)
+        var seed = CommandLine.Text("--seed", "FILE", "A seed file, such as the output of nomadnodes export, or demo", isRequired: true);
+        var drain = CommandLine.Text("--drain", "FILTER", "The nodes to drain, such as 'NodeClass == \"old\"'", isRequired: true);
+        var deadline = CommandLine.Text("--deadline", "DURATION", "The deadline of the drains; 1h by default");
+        var ignoreSystem = CommandLine.Switch("--ignore-system", "Leave system jobs running");
+        var json = CommandLine.Switch("--json", "Print the whole report as JSON");
+        var command = new Command(Name, About) { seed, drain, deadline, ignoreSystem, json };
+        command.SetAction(async (parsed, _) =>
         {
-            await errors.WriteLineAsync($"{mistake}\n{Usage}");
-            return 1;
-        }
-
-        try
-        {
-            return await RehearseAsync(options, output, errors);
-        }
-        catch (SettingsException error)
-        {
-            await errors.WriteLineAsync(error.Message);
-            return 1;
-        }
+            var rehearsal = new Rehearsal(parsed.GetRequiredValue(drain), parsed.GetValue(deadline), parsed.GetValue(ignoreSystem));
+            try
+            {
+                return await RehearseAsync(parsed.GetRequiredValue(seed), rehearsal, parsed.GetValue(json), output, errors);
+            }
+            catch (SettingsException error)
+            {
+                await errors.WriteLineAsync(error.Message);
+                return 1;
+            }
+        });
+        return CommandLine.RunAsync(command, args, output, errors);
     }
 
-    private static string? Parse(string[] args, Dictionary<string, string> options)
-    {
-        for (var i = 0; i < args.Length; i++)
-        {
-            if (Switches.Contains(args[i]))
-            {
-                options[args[i]] = "true";
-            }
-            else if (!ValueOptions.Contains(args[i]))
-            {
-                return $"The option '{args[i]}' does not exist.";
-            }
-            else if (i + 1 == args.Length)
-            {
-                return $"{args[i]} needs a value.";
-            }
-            else
-            {
-                options[args[i]] = args[++i];
-            }
-        }
-
-        return options.ContainsKey("--seed") && options.ContainsKey("--drain") ? null : "--seed and --drain are required.";
-    }
-
-    private static async Task<int> RehearseAsync(Dictionary<string, string> options, TextWriter output, TextWriter errors)
+    private static async Task<int> RehearseAsync(string seed, Rehearsal rehearsal, bool asJson, TextWriter output, TextWriter errors)
     {
         var settings = new ServerSettings
         {
             Http = new HttpSettings { Port = 0 },
             Data = new DataSettings { Directory = "" },
-            Seed = Path.GetFullPath(options["--seed"]),
+            // A file takes precedence over a built-in seed with the same name.
+            Seed = File.Exists(seed) ? Path.GetFullPath(seed) : seed,
             Clock = new ClockSettings { Mode = ClockMode.Manual },
             Log = new LogSettings { Level = LogDetail.Off },
         };
@@ -86,24 +68,20 @@ internal static class RehearseCommand
         using var client = new HttpClient(handler) { BaseAddress = server.Address, Timeout = Timeout.InfiniteTimeSpan };
         // Jobs without allocations are placed first.
         using var settled = await client.PostAsJsonAsync(new Uri("/_emulator/clock/advance", UriKind.Relative), new { By = "1m" });
-        using var response = await client.PostAsJsonAsync(
-            new Uri("/_emulator/rehearse", UriKind.Relative),
-            new
-            {
-                Filter = options["--drain"],
-                Deadline = options.GetValueOrDefault("--deadline"),
-                IgnoreSystemJobs = options.ContainsKey("--ignore-system"),
-            });
+        using var response = await client.PostAsJsonAsync(new Uri("/_emulator/rehearse", UriKind.Relative), rehearsal);
         var text = await response.Content.ReadAsStringAsync();
         using var document = JsonDocument.Parse(text);
         if (!response.IsSuccessStatusCode)
         {
-            await errors.WriteLineAsync(
-                string.Join('\n', document.RootElement.GetProperty("Errors").EnumerateArray().Select(error => error.GetString())));
+            foreach (var error in document.RootElement.GetProperty("Errors").EnumerateArray())
+            {
+                await errors.WriteEscapedLineAsync(error.ToString());
+            }
+
             return 1;
         }
 
-        await output.WriteLineAsync(options.ContainsKey("--json") ? text : Describe(document.RootElement));
+        await output.WriteLineAsync(asJson ? text : Describe(document.RootElement));
         return document.RootElement.GetProperty("Jobs").EnumerateArray().Any(IsShort) ? Unplaced : 0;
     }
 
@@ -118,10 +96,13 @@ internal static class RehearseCommand
                 + $"{report.GetProperty("Duration")}{(report.GetProperty("Finished").GetBoolean() ? "" : " (not finished)")}",
         };
         var rows = new List<string[]> { Headings };
-        rows.AddRange(
-            report.GetProperty("Jobs").EnumerateArray().Select(job => Members.Select(name => job.GetProperty(name).ToString()).ToArray()));
+        rows.AddRange(report.GetProperty("Jobs").EnumerateArray()
+            .Select(job => Members.Select(name => PrintableText.Escape(job.GetProperty(name).ToString())).ToArray()));
         var widths = Enumerable.Range(0, Headings.Length).Select(column => rows.Max(row => row[column].Length)).ToArray();
         lines.AddRange(rows.Select(row => string.Join("  ", row.Select((cell, column) => cell.PadRight(widths[column]))).TrimEnd()));
         return string.Join(Environment.NewLine, lines);
     }
+
+    /// <summary>The body of POST /_emulator/rehearse.</summary>
+    private sealed record Rehearsal(string Filter, string? Deadline, bool IgnoreSystemJobs);
 }

@@ -185,13 +185,40 @@ public sealed class ProbeCommandTests : IAsyncLifetime
             errors);
     }
 
+    [Theory]
+    [InlineData("--Http:Port", "1", "--Data:Directory", "")]
+    [InlineData("--http:port=1", "--Control:Token", "@a:b=c")]
+    public async Task Settings_AreReadAsTheyWereWritten(params string[] args)
+    {
+        string[] read = [];
+
+        (ServerSettings, IReadOnlyList<string>) Read(string[] words)
+        {
+            read = words;
+            return (new ServerSettings(), ["Ends the probe before its request."]);
+        }
+
+        await ProbeCommand.RunAsync(args, Read, TextWriter.Null, TextWriter.Null);
+
+        Assert.Equal(args, read);
+    }
+
+    [Fact]
+    public async Task ResponseOfTheServer_IsEscaped()
+    {
+        var (_, errors) = await ProbeAsync(null, $"{_server.App.Address}v1/agent/monitor?log_level=a%0Ab");
+
+        Assert.EndsWith(@"a\nb", errors, StringComparison.Ordinal);
+        Assert.DoesNotContain('\n', errors);
+    }
+
     private static Task<(int Code, string Errors)> ProbeAsync(string? token, params string[] args) =>
         RunAsync(new ServerSettings { Control = new ControlSettings { Token = token ?? "" } }, args);
 
     private static async Task<(int Code, string Errors)> RunAsync(ServerSettings settings, params string[] args)
     {
         using var errors = new StringWriter();
-        var code = await ProbeCommand.RunAsync(args, settings, [], errors);
+        var code = await ProbeCommand.RunAsync(args, _ => (settings, []), TextWriter.Null, errors);
         return (code, errors.ToString().TrimEnd());
     }
 }

@@ -217,11 +217,11 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     [Theory]
     [InlineData("--from", "nonsense", "--from: 'nonsense' is not a valid URL")]
     [InlineData("--from", "ftp://x", "--from: 'ftp://x' is not a valid URL")]
-    [InlineData("--from", null, "--from: the value is missing. Write --from VALUE.")]
-    [InlineData("--form", "http://x", "--form: is not a flag of nomadnodes export. Did you mean --from?")]
-    [InlineData("http://x", null, "http://x: is not a flag of nomadnodes export.")]
-    [InlineData("--help", null, "Usage: nomadnodes export")]
-    [InlineData(null, null, "Usage: nomadnodes export")]
+    [InlineData("--from", null, "Required argument missing for option: '--from'.")]
+    [InlineData("--form", "http://x", "--form: is not an option of nomadnodes export. Did you mean --from?")]
+    [InlineData("http://x", null, "http://x: is not an option of nomadnodes export.")]
+    [InlineData("--nodes-only=true", null, "--nodes-only: is a switch and has no value. Write --nodes-only.")]
+    [InlineData(null, null, "--from or NOMAD_ADDR is required.")]
     public async Task Export_Fails_IfItIsNotToldWhatToDo(string? first, string? second, string error)
     {
         var (code, output, errors) = await ExportAsync([.. new[] { first, second }.OfType<string>()]);

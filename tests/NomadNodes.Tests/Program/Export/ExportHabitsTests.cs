@@ -120,7 +120,7 @@ public sealed class ExportHabitsTests : ControlTest
     [InlineData("http://nomad.example:4646", true)]
     public void ThisMachine_IsNeverReachedThroughAProxy(string from, bool expected)
     {
-        using var handler = RemoteCluster.CreateHandler(ExportOptions.Parse(["--from", from], _ => null));
+        using var handler = RemoteCluster.CreateHandler(new ExportOptions { From = new Uri(from) });
 
         Assert.Equal(expected, handler.UseProxy);
     }

@@ -12,7 +12,9 @@ public sealed class ExportOptionsTests
     [InlineData(null, false)]
     public void SkipVerify_IsReadAsGoReadsABool(string? text, bool expected)
     {
-        var options = ExportOptions.Parse(["--from", "https://127.0.0.1:1"], name => name == "NOMAD_SKIP_VERIFY" ? text : null);
+        var command = new ExportCommandLine();
+
+        var options = command.Read(command.Parse("--from https://nomad.example"), name => name == "NOMAD_SKIP_VERIFY" ? text : null);
 
         Assert.Equal(expected, options.SkipVerify);
     }

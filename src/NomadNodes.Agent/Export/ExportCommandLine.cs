@@ -1,0 +1,85 @@
+using System.CommandLine;
+using NomadNodes.Model;
+
+namespace NomadNodes.Cli.Export;
+
+/// <summary>The command line of <c>nomadnodes export</c>.</summary>
+internal sealed class ExportCommandLine : Command
+{
+    private const string About = """
+        Saves the nodes, node pools, namespaces and jobs of a cluster as a seed.
+        Start a server with it: nomadnodes --Seed FILE
+
+        These variables work as with the nomad command: NOMAD_CACERT, NOMAD_CAPATH,
+        NOMAD_CLIENT_CERT, NOMAD_CLIENT_KEY, NOMAD_TLS_SERVER_NAME, NOMAD_SKIP_VERIFY
+        and NOMAD_HTTP_AUTH.
+        """;
+
+    private readonly Option<string> _from =
+        CommandLine.Text("--from", "URL", "The cluster's address, such as http://nomad.example:4646 (or NOMAD_ADDR)");
+    private readonly Option<string> _token =
+        CommandLine.Text("--token", "SECRET", "An ACL token that can read nodes, node pools and namespaces (or NOMAD_TOKEN)");
+    private readonly Option<string> _region =
+        CommandLine.Text("--region", "NAME", "A region other than that of the server (or NOMAD_REGION)");
+    private readonly Option<string> _output = CommandLine.Text("--output", "FILE", "Write to this file instead of standard output");
+    private readonly Option<bool> _allocations =
+        CommandLine.Switch("--allocations", "Include the allocations; without them, the scheduler places the jobs again");
+    private readonly Option<bool> _nodesOnly = CommandLine.Switch("--nodes-only", "Include only nodes and node pools");
+    private readonly Option<bool> _keepValues =
+        CommandLine.Switch("--keep-values", "Keep values of jobs that can be secret: environment variables, templates, credentials");
+
+    public ExportCommandLine()
+        : base(ExportCommand.Name, About)
+    {
+        foreach (var option in new Option[] { _from, _token, _region, _output, _allocations, _nodesOnly, _keepValues })
+        {
+            Add(option);
+        }
+    }
+
+    /// <summary>Combines the arguments with Nomad's environment variables.</summary>
+    /// <exception cref="ExportException">The address is missing or not valid.</exception>
+    public ExportOptions Read(ParseResult args, Func<string, string?> environment)
+    {
+        var from = args.GetValue(_from);
+        var url = ReadAddress(from is null ? "NOMAD_ADDR" : _from.Name, from ?? environment("NOMAD_ADDR") ?? "");
+        return new ExportOptions
+        {
+            From = new Uri(url.GetComponents(UriComponents.SchemeAndServer, UriFormat.UriEscaped)),
+            // Go: the credentials in the address are used if there are no others.
+            HttpAuth = environment("NOMAD_HTTP_AUTH") is { Length: > 0 } auth ? auth : Uri.UnescapeDataString(url.UserInfo),
+            Token = args.GetValue(_token) ?? environment("NOMAD_TOKEN") ?? "",
+            Region = args.GetValue(_region) ?? environment("NOMAD_REGION") ?? "",
+            Output = args.GetValue(_output) ?? "",
+            Allocations = args.GetValue(_allocations),
+            NodesOnly = args.GetValue(_nodesOnly),
+            KeepValues = args.GetValue(_keepValues),
+            CaFile = environment("NOMAD_CACERT") ?? "",
+            CaDirectory = environment("NOMAD_CAPATH") ?? "",
+            TlsServerName = environment("NOMAD_TLS_SERVER_NAME") ?? "",
+            ClientCertFile = environment("NOMAD_CLIENT_CERT") ?? "",
+            ClientKeyFile = environment("NOMAD_CLIENT_KEY") ?? "",
+            SkipVerify = GoBool.IsTrue(environment("NOMAD_SKIP_VERIFY")),
+        };
+    }
+
+    private static Uri ReadAddress(string source, string text)
+    {
+        if (text.Length == 0)
+        {
+            throw new ExportException("--from or NOMAD_ADDR is required. Run nomadnodes export --help to list the options.");
+        }
+
+        if (Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https" && !HasMisplacedCredentials(url))
+        {
+            return url;
+        }
+
+        throw new ExportException(
+            $"{source}: '{Credentials.HideIn(text)}' is not a valid URL. Use a form such as http://localhost:4646."
+            + (text.Contains('@', StringComparison.Ordinal) ? " In a password, write / as %2F, ? as %3F and # as %23." : ""));
+    }
+
+    /// <summary>In <c>http://me:12/34@host</c>, the host is <c>me</c>, and the port a part of the password.</summary>
+    private static bool HasMisplacedCredentials(Uri url) => (url.PathAndQuery + url.Fragment).Contains('@', StringComparison.Ordinal);
+}
