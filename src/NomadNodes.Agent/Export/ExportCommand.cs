@@ -18,28 +18,31 @@ internal static class ExportCommand
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    public static Task<int> RunAsync(string[] args) => RunAsync(args, Environment.GetEnvironmentVariable, Console.Out, Console.Error);
+    public static Task<int> RunAsync(string[] args) =>
+        RunAsync(args, Environment.GetEnvironmentVariable, TimeProvider.System, Console.Out, Console.Error);
 
     /// <summary>Runs the command.</summary>
     /// <param name="args">The arguments after the name of the command.</param>
     /// <param name="environment">
     /// Reads Nomad's environment variables, such as NOMAD_ADDR, NOMAD_TOKEN, NOMAD_REGION and NOMAD_CACERT.
     /// </param>
+    /// <param name="time">Measures the pauses before retries.</param>
     /// <param name="output">Receives the seed, unless it is written to a file.</param>
     /// <param name="errors">Receives a summary of the export, or the error.</param>
-    public static Task<int> RunAsync(string[] args, Func<string, string?> environment, TextWriter output, TextWriter errors)
+    public static Task<int> RunAsync(
+        string[] args, Func<string, string?> environment, TimeProvider time, TextWriter output, TextWriter errors)
     {
         var command = new ExportCommandLine();
-        command.SetAction((parsed, _) => ExportAsync(() => command.Read(parsed, environment), output, errors));
+        command.SetAction((parsed, _) => ExportAsync(() => command.Read(parsed, environment), time, output, errors));
         return CommandLine.RunAsync(command, args, output, errors);
     }
 
-    private static async Task<int> ExportAsync(Func<ExportOptions> readOptions, TextWriter output, TextWriter errors)
+    private static async Task<int> ExportAsync(Func<ExportOptions> readOptions, TimeProvider time, TextWriter output, TextWriter errors)
     {
         try
         {
             var options = readOptions();
-            using var cluster = new RemoteCluster(options);
+            using var cluster = new RemoteCluster(options, time);
             var seed = await new SeedReader(cluster, options).ReadAsync();
             var text = seed.Document.ToJsonString(Indented) + "\n";
             if (options.Output.Length == 0)

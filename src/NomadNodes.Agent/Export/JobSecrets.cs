@@ -24,43 +24,55 @@ internal sealed partial class JobSecrets(bool keeps)
     {
         if (!keeps)
         {
-            Visit(job, isSecret: false);
+            Visit(job, Scope.Job);
         }
     }
 
-    private void Visit(JsonNode? node, bool isSecret)
+    private void Visit(JsonNode? node, Scope scope)
     {
         switch (node)
         {
             case JsonObject members:
                 foreach (var (name, value) in members.ToList())
                 {
-                    RedactValue(value, isSecret || HasSecretName(name), other => members[name] = other);
+                    RedactValue(value, ScopeOf(name, scope), other => members[name] = other);
                 }
 
                 break;
             case JsonArray list:
                 for (var i = 0; i < list.Count; i++)
                 {
-                    RedactValue(list[i], isSecret, other => list[i] = other);
+                    RedactValue(list[i], scope, other => list[i] = other);
                 }
 
                 break;
         }
     }
 
-    private void RedactValue(JsonNode? value, bool isSecret, Action<JsonNode> replace)
+    private void RedactValue(JsonNode? value, Scope scope, Action<JsonNode> replace)
     {
         if (value is not JsonValue scalar)
         {
-            Visit(value, isSecret);
+            Visit(value, scope);
         }
-        else if (isSecret && scalar.TryGetValue<string>(out var text) && text.Length > 0)
+        else if (scope is Scope.Secret && scalar.TryGetValue<string>(out var text) && text.Length > 0)
         {
             Redacted++;
             replace(Replacement);
         }
     }
+
+    private static Scope ScopeOf(string name, Scope outer) => (outer, name) switch
+    {
+        (Scope.Secret, _) => Scope.Secret,
+        (Scope.Labels, _) => Scope.Job,
+        (Scope.Job, "Config") => Scope.Config,
+        (Scope.Job, "Policy") => Scope.Policy,
+        (Scope.Job, "Volumes" or "TaggedAddresses" or "EnvoyGatewayBindAddresses") or (Scope.Policy, "check") => Scope.Labels,
+        // These blocks say where a secret is. Their Env and Config can contain one.
+        (Scope.Job, "Secrets") => Scope.Job,
+        _ => HasSecretName(name) ? Scope.Secret : outer,
+    };
 
     private static bool HasSecretName(string name) => SecretMembers.Contains(name) || Credential().IsMatch(name);
 
@@ -68,4 +80,23 @@ internal sealed partial class JobSecrets(bool keeps)
         "password|passwd|secret|token|credential|private_?key|access_?key|api_?key|authorization|cookie",
         RegexOptions.IgnoreCase)]
     private static partial Regex Credential();
+
+    /// <summary>The meaning of the names in an object.</summary>
+    private enum Scope
+    {
+        /// <summary>Nomad's members, or the keys of metadata.</summary>
+        Job,
+
+        /// <summary>Names that the user has given to blocks, such as volumes. They say nothing about the values.</summary>
+        Labels,
+
+        /// <summary>The options of a driver or provider, which can have any form.</summary>
+        Config,
+
+        /// <summary>The options of a scaling policy.</summary>
+        Policy,
+
+        /// <summary>Names inside a secret value.</summary>
+        Secret,
+    }
 }

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
+using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
@@ -16,18 +17,25 @@ internal sealed class RemoteCluster : IDisposable
     // Go's clients follow as many.
     private const int MaxRedirects = 10;
 
+    private const int MaxRetries = 4;
+
+    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
+
     private readonly ExportOptions _options;
+    private readonly TimeProvider _time;
     private readonly HttpClient _client;
 
+    /// <param name="time">Measures the pauses before retries.</param>
     /// <exception cref="ExportException">A certificate or the token cannot be used.</exception>
-    public RemoteCluster(ExportOptions options)
+    public RemoteCluster(ExportOptions options, TimeProvider time)
     {
         if (options.Token.AsSpan().ContainsAnyExceptInRange(' ', '~'))
         {
             throw new ExportException("--token: contains characters that an HTTP header cannot have. Use the token's SecretID.");
         }
 
-        _options = options;
+        (_options, _time) = (options, time);
         _client = new HttpClient(CreateHandler(options));
     }
 
@@ -105,7 +113,12 @@ internal sealed class RemoteCluster : IDisposable
     /// </summary>
     internal static SocketsHttpHandler CreateHandler(ExportOptions options)
     {
-        var handler = new SocketsHttpHandler { UseProxy = !options.From.IsLoopback, AllowAutoRedirect = false };
+        var handler = new SocketsHttpHandler
+        {
+            UseProxy = !options.From.IsLoopback,
+            AllowAutoRedirect = false,
+            AutomaticDecompression = DecompressionMethods.GZip,
+        };
         try
         {
             SetCertificates(handler, options);
@@ -134,7 +147,7 @@ internal sealed class RemoteCluster : IDisposable
             : $"{path}{(path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}region={Uri.EscapeDataString(_options.Region)}";
         try
         {
-            using var response = await SendAsync(new Uri(_options.From, url));
+            using var response = await SendWithRetriesAsync(new Uri(_options.From, url));
             var text = await response.Content.ReadAsStringAsync();
             return response.StatusCode switch
             {
@@ -148,9 +161,27 @@ internal sealed class RemoteCluster : IDisposable
         {
             throw new ExportException($"{_options.From} does not respond: {error.GetBaseException().Message}{HintAt(error)}");
         }
-        catch (JsonException error)
+        catch (Exception error) when (error is JsonException or InvalidDataException)
         {
             throw new ExportException($"GET {url} did not return JSON. Is {_options.From} the address of a Nomad server? {error.Message}");
+        }
+    }
+
+    /// <summary>Repeats a request after 429 and 5xx. The pause doubles each time, unless the response has a Retry-After.</summary>
+    private async Task<HttpResponseMessage> SendWithRetriesAsync(Uri url)
+    {
+        for (var retries = 0; ; retries++)
+        {
+            var response = await SendAsync(url);
+            if ((int)response.StatusCode is not (429 or >= 500) || retries == MaxRetries)
+            {
+                return response;
+            }
+
+            var requested = response.Headers.RetryAfter;
+            var pause = requested?.Delta ?? (requested?.Date - _time.GetUtcNow()) ?? FirstPause * (1 << retries);
+            response.Dispose();
+            await Task.Delay(TimeSpan.FromTicks(Math.Clamp(pause.Ticks, 0, LongestPause.Ticks)), _time);
         }
     }
 
@@ -203,10 +234,18 @@ internal sealed class RemoteCluster : IDisposable
         : throw new ExportException(
             $"GET {response.Path} did not return a list, but {(int)response.Status}. Is {_options.From} the address of a Nomad server?");
 
-    private static string HintAt(Exception error) =>
-        error.GetBaseException() is AuthenticationException || error.InnerException is AuthenticationException
-            ? " Set NOMAD_CACERT to the file of the certificate authority that signed the server's certificate."
-            : "";
+    private static string HintAt(Exception error)
+    {
+        if ((error.InnerException as AuthenticationException ?? error.GetBaseException()) is not AuthenticationException tls)
+        {
+            return "";
+        }
+
+        // The exception has no property for the reason.
+        return tls.Message.EndsWith(nameof(SslPolicyErrors.RemoteCertificateNameMismatch), StringComparison.Ordinal)
+            ? " Set NOMAD_TLS_SERVER_NAME to a name in the server's certificate, such as server.global.nomad."
+            : " Set NOMAD_CACERT to the file of the certificate authority that signed the server's certificate.";
+    }
 
     /// <summary>Go's clients use the directory only where there is no file.</summary>
     private static string[] FindRoots(ExportOptions options)

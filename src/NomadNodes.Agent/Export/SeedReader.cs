@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using NomadNodes.Model;
 
 namespace NomadNodes.Cli.Export;
 
@@ -69,7 +70,7 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
         };
         if (options.NodesOnly)
         {
-            return new ExportedSeed(seed, await SummarizeAsync(seed));
+            return await CompleteAsync(seed);
         }
 
         var namespaces = await cluster.ReadAllowedListAsync("/v1/namespaces", isInEveryVersion: false) ?? [];
@@ -87,7 +88,21 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
             _secrets.Redact(job!.AsObject());
         }
 
-        return new ExportedSeed(seed, await SummarizeAsync(seed));
+        return await CompleteAsync(seed);
+    }
+
+    private async Task<ExportedSeed> CompleteAsync(JsonObject seed)
+    {
+        // Other versions and editions of Nomad have members that a server would warn about when it reads the seed.
+        var unsupported = new SortedSet<string>(StringComparer.Ordinal);
+        MemberCheck.RemoveUnknown(seed, ModelJson.Default.StateDocument, (name, value) =>
+        {
+            if (!IsEmpty(value))
+            {
+                unsupported.Add(name);
+            }
+        });
+        return new ExportedSeed(seed, await SummarizeAsync(seed, unsupported));
     }
 
     private static bool IsChanged(JsonObject ns) => Text(ns, "Name") != DefaultNamespace
@@ -99,7 +114,7 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
         null => true,
         JsonObject members => members.All(member => IsEmpty(member.Value)),
         JsonArray list => list.Count == 0,
-        _ => value.ToString().Length == 0,
+        _ => value.ToJsonString() is "\"\"" or "0" or "false",
     };
 
     private static string Text(JsonObject record, string member) =>
@@ -227,7 +242,7 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
         return [.. read.OfType<JsonObject>()];
     }
 
-    private async Task<string> SummarizeAsync(JsonObject seed)
+    private async Task<string> SummarizeAsync(JsonObject seed, SortedSet<string> unsupported)
     {
         var read = string.Join(", ", seed.Select(member => $"{member.Value!.AsArray().Count} {member.Key}"));
         var jobs = _leftOut > 0 ? $", {_leftOut} jobs that have ended or were started by other jobs" : "";
@@ -235,8 +250,9 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
             ? $" {_secrets.Redacted} values in jobs that may be secret were replaced with '{JobSecrets.Replacement}' "
                 + "(--keep-values keeps them)."
             : "";
+        var members = unsupported.Count > 0 ? $" Left out because NomadNodes does not support them: {string.Join(", ", unsupported)}." : "";
         return $"Exported from {cluster.Address}: {read}. Not included: node secrets, ACL tokens, variables, drains, "
-            + $"history{jobs}.{redacted}{await DescribeForbiddenAsync()}{await DescribeRegionAsync(seed)}";
+            + $"history{jobs}.{redacted}{members}{await DescribeForbiddenAsync()}{await DescribeRegionAsync(seed)}";
     }
 
     private async Task<string> DescribeForbiddenAsync()

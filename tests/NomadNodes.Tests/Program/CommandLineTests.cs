@@ -47,7 +47,7 @@ public sealed class CommandLineTests
 
         var code = await (command switch
         {
-            "export" => ExportCommand.RunAsync([flag], _ => null, output, errors),
+            "export" => ExportCommand.RunAsync([flag], _ => null, TimeProvider.System, output, errors),
             "rehearse" => RehearseCommand.RunAsync([flag], output, errors),
             _ => ProbeCommand.RunAsync([flag], _ => (new ServerSettings(), ["Is not reported."]), output, errors),
         });

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 
 namespace NomadNodes.Model;
@@ -43,6 +44,35 @@ internal static class MemberCheck
         foreach (var warning in found.Warnings)
         {
             errors.Warn(warning, () => warning);
+        }
+    }
+
+    /// <summary>Removes the members that <see cref="Find"/> would report as unknown.</summary>
+    /// <param name="removed">Receives the name of each member as <c>Record.Member</c>, and its value.</param>
+    public static void RemoveUnknown(JsonNode? node, JsonTypeInfo type, Action<string, JsonNode?> removed)
+    {
+        if (type.Kind is JsonTypeInfoKind.Object && node is JsonObject record)
+        {
+            var members = MembersOf(type);
+            foreach (var (name, value) in record.ToList())
+            {
+                if (!members.Known.TryGetValue(name, out var known) && !type.IsReadElsewhere(name))
+                {
+                    record.Remove(name);
+                    removed($"{type.Type.Name}.{name}", value);
+                }
+                else if (known.Type is { } memberType)
+                {
+                    RemoveUnknown(value, memberType, removed);
+                }
+            }
+        }
+        else if (type.Kind is JsonTypeInfoKind.Enumerable or JsonTypeInfoKind.Dictionary)
+        {
+            foreach (var element in (node as JsonObject)?.Select(entry => entry.Value) ?? node as JsonArray ?? [])
+            {
+                RemoveUnknown(element, ElementOf(type), removed);
+            }
         }
     }
 

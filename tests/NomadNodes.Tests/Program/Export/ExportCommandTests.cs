@@ -237,7 +237,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     {
         using var output = new StringWriter();
         using var errors = new StringWriter();
-        var code = await ExportCommand.RunAsync(args, environment.GetValueOrDefault, output, errors);
+        var code = await ExportCommand.RunAsync(args, environment.GetValueOrDefault, new InstantTimers(), output, errors);
         return (code, output.ToString(), errors.ToString());
     }
 

@@ -4,6 +4,7 @@ using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Http;
 using NomadNodes.Tests.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Program.Export;
 
@@ -83,6 +84,50 @@ public sealed class ExportHabitsTests : ControlTest
         Assert.Equal(ports, await PortsAsync(copy));
         await copy.DisposeAsync();
         await source.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task TokenWithTheDocumentedPolicy_ExportsEverything()
+    {
+        var manual = await File.ReadAllTextAsync(Repository.PathOf("docs", "control-api.md"));
+        var rules = manual.Split("### nomadnodes export")[1].Split("```hcl")[1].Split("```")[0];
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Acl": true}""");
+        await Server.ControlAsync("PUT", "/_emulator/state", $$$"""
+            {
+              "NodePools": [{"Name": "gpu"}], "Nodes": [{"Name": "n", "NodePool": "gpu"}], "Namespaces": [{"Name": "prod"}],
+              "Jobs": [{"ID": "web", "Namespace": "prod", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}],
+              "ACL": {
+                "Policies": [{"Name": "export", "Rules": {{{JsonSerializer.Serialize(rules)}}}}],
+                "Tokens": [{"Type": "client", "Policies": ["export"], "SecretID": "{{{Limited}}}"}]
+              }
+            }
+            """);
+
+        var (_, _, errors) = await ExportAsync([], "--from", Address, "--token", Limited, "--allocations");
+
+        Assert.Contains("1 NodePools, 1 Nodes, 1 Namespaces, 0 Allocs, 1 Jobs", errors, StringComparison.Ordinal);
+        Assert.DoesNotContain("cannot read", errors, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Seed_CausesNoWarnings_AndTheSummaryNamesUnsupportedValues()
+    {
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        var namespaces = JsonSerializer.Serialize("""[{"Name": "prod", "Quota": "small", "VaultConfiguration": null, "New\n": 1}]""");
+        await Server.ControlAsync("PUT", "/_emulator/faults", $$"""{"Path": "/v1/namespaces", "Status": 200, "Text": {{namespaces}}}""");
+
+        var (_, seed, errors) = await ExportAsync([], "--from", Address, "--allocations");
+
+        Assert.Contains(@"does not support them: Namespace.New\n, Namespace.Quota.", errors, StringComparison.Ordinal);
+        Assert.False((await Server.ControlAsync("PUT", "/_emulator/state", seed)).TryGetProperty("Warnings", out _));
+    }
+
+    [Fact]
+    public async Task Gzip_IsRequested()
+    {
+        await ExportAsync([], "--from", Address, "--nodes-only");
+
+        Assert.Contains("gzip", (await Server.ControlAsync("GET", "/_emulator/requests")).GetRawText(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -208,6 +253,7 @@ public sealed class ExportHabitsTests : ControlTest
         var other = await ExportAsync(new() { ["NOMAD_CAPATH"] = folder.Path }, "--from", byName);
 
         Assert.Equal((0, 0, 1), (known.Code, named.Code, other.Code));
+        Assert.Contains("Set NOMAD_TLS_SERVER_NAME", other.Errors, StringComparison.Ordinal);
         await server.DisposeAsync();
     }
 
@@ -232,7 +278,7 @@ public sealed class ExportHabitsTests : ControlTest
     {
         using var output = new StringWriter();
         using var errors = new StringWriter();
-        var code = await ExportCommand.RunAsync(args, environment.GetValueOrDefault, output, errors);
+        var code = await ExportCommand.RunAsync(args, environment.GetValueOrDefault, new InstantTimers(), output, errors);
         return (code, output.ToString(), errors.ToString().TrimEnd());
     }
 }

@@ -12,6 +12,9 @@ public sealed class JobSecretsTests
     [InlineData("""{"Meta":{"session_cookie":"x"}}""")]
     [InlineData("""{"Services":[{"Checks":[{"Header":{"X-Any":["x"]}}]}]}""")]
     [InlineData("""{"Artifacts":[{"GetterHeaders":{"X-Any":"x"}}]}""")]
+    [InlineData("""{"Config":{"Volumes":{"credentials":{"user":"u"}}}}""")]
+    [InlineData("""{"Secrets":[{"Name":"db","Provider":"vault","Config":{"token":"x"}}]}""")]
+    [InlineData("""{"Scaling":{"Policy":{"check":[{"token-rate":[{"query":"q","api_key":"x"}]}]}}}""")]
     public void Redact_TakesTheValueOut(string job)
     {
         var (text, count) = Redacted(job, keeps: false);
@@ -22,6 +25,9 @@ public sealed class JobSecretsTests
 
     [Theory]
     [InlineData("""{"Name":"web","Services":[{"Checks":[{"Path":"/health"}]}]}""", false)]
+    [InlineData("""{"Volumes":{"secrets":{"Name":"secrets","Type":"host","Source":"certs"},"env":{"Type":"host"}}}""", false)]
+    [InlineData("""{"Services":[{"TaggedAddresses":{"token_lan":"10.0.0.1"}}]}""", false)]
+    [InlineData("""{"Proxy":{"EnvoyGatewayBindAddresses":{"auth":{"Address":"0.0.0.0"}}}}""", false)]
     [InlineData("""{"Env":{"A":"b"}}""", true)]
     public void Redact_LeavesTheJob_IfThereIsNothingToHide(string job, bool keeps) => Assert.Equal((job, 0), Redacted(job, keeps));
 
