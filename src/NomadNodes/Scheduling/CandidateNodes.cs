@@ -2,31 +2,26 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Scheduling;
 
-/// <summary>The nodes in the datacenters and the node pool of a job, before constraints are evaluated.</summary>
+/// <summary>The usable nodes in the datacenters and the node pool of a job, before constraints are evaluated.</summary>
 internal sealed class CandidateNodes
 {
     private readonly Dictionary<string, long> _perDatacenter = [];
+    private readonly Dictionary<string, int> _indexes = [];
 
-    /// <remarks><paramref name="random"/>: shuffles the nodes, because the first one of several equal nodes is selected.</remarks>
-    internal CandidateNodes(Job job, IEnumerable<Node> nodes, Random random)
+    /// <param name="job">The job.</param>
+    /// <param name="nodes">All nodes, ordered by ID.</param>
+    internal CandidateNodes(Job job, IEnumerable<KnownNode> nodes)
     {
-        var ready = new List<Node>();
-        foreach (var node in nodes)
+        Nodes = [.. nodes.Where(known => IsCandidate(job, known.Node))];
+        for (var i = 0; i < Nodes.Length; i++)
         {
-            if (!IsCandidate(job, node))
-            {
-                continue;
-            }
-
-            ready.Add(node);
+            var node = Nodes[i].Node;
+            _indexes[node.ID] = i;
             _perDatacenter[node.Datacenter] = _perDatacenter.GetValueOrDefault(node.Datacenter) + 1;
         }
-
-        Nodes = [.. ready];
-        random.Shuffle(Nodes);
     }
 
-    internal Node[] Nodes { get; }
+    internal KnownNode[] Nodes { get; }
 
     internal IReadOnlyDictionary<string, long> PerDatacenter => _perDatacenter;
 
@@ -35,4 +30,18 @@ internal sealed class CandidateNodes
     /// <summary>Nomad: a usable node is ready, eligible and not draining.</summary>
     internal static bool IsUsable(Node node) =>
         node is { Status: NodeStatus.Ready, DrainStrategy: null, SchedulingEligibility: NodeEligibility.Eligible };
+
+    /// <summary>Gets the index of a node in <see cref="Nodes"/>, or null if it is not a candidate.</summary>
+    internal int? IndexOf(string nodeId) => _indexes.TryGetValue(nodeId, out var index) ? index : null;
+}
+
+/// <summary>A stored node with the values that are the same for all evaluations.</summary>
+internal sealed class KnownNode(Node node)
+{
+    internal Node Node => node;
+
+    internal NodeCapacity Capacity => field ??= new NodeCapacity(node);
+
+    /// <summary>Gets or sets the usage by the stored allocations, or null if it is not known. Plans must not change it.</summary>
+    internal NodeUsage? Usage { get; set; }
 }

@@ -148,9 +148,14 @@ internal sealed class EvaluationRun
     private PlacementContext MakeContext(Job job)
     {
         HasContext = true;
-        var candidates = new CandidateNodes(job, State.Nodes, Inputs.Random);
         var configuration = State.Configuration.Within(State.FindPool(job.NodePool));
-        return new PlacementContext(job, candidates, configuration, _presence, FindNode, UsageOf);
+        var context = new PlacementContext(job, State.CandidatesFor(job), Inputs.Random, configuration, _presence, FindNode, UsageOf);
+        foreach (var alloc in Allocs)
+        {
+            context.Candidate(alloc.NodeID)?.Involve();
+        }
+
+        return context;
     }
 
     private NodeUsage UsageOf(Node node)

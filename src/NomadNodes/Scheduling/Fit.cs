@@ -13,7 +13,7 @@ internal static class Fit
     /// </summary>
     internal static string? Exhausted(GroupResources resources, PlacementNode node) =>
         ExhaustedPorts(resources, node)
-        ?? ExhaustedDevices(resources, node)
+        ?? (resources.Devices.Count > 0 ? ExhaustedDevices(resources, node) : null)
         ?? (resources.Cores > 0 && resources.Cores > FreeCores(node) ? "cores" : null)
         ?? (node.Usage.Allocs >= node.Capacity.MaxAllocs ? "max allocation exceeded" : null)
         ?? ExhaustedRoom(node.Usage.Used + resources.On(node.Capacity), node.Capacity.Room);
@@ -77,11 +77,6 @@ internal static class Fit
 
     private static string? ExhaustedDevices(GroupResources resources, PlacementNode node)
     {
-        if (resources.Devices.Count == 0)
-        {
-            return null;
-        }
-
         var taken = new HashSet<string>(node.Usage.Devices);
         return resources.Devices.All(request => DeviceOffer.Take(request, node.Node, taken) is not null)
             ? null

@@ -47,9 +47,10 @@ internal sealed class GroupPlacer
         _feasible!.Update(_distinct.BrokenProperty, _spread.Standing, _spread.Of);
         metrics.Add(_feasible.Counts);
         var best = new BestScores();
-        foreach (var node in _feasible.Best(BestScores.Kept, avoided))
+        var penalized = avoided.Select(_context.Candidate).OfType<PlacementNode>().ToHashSet();
+        foreach (var node in _feasible.Best(BestScores.Kept, penalized))
         {
-            best.Offer(node.Node, node.Score with { Penalty = avoided.Contains(node.Id) ? -1 : 0, Spread = node.Spread }, node.Position);
+            best.Offer(node.Node, node.Score with { Penalty = penalized.Contains(node.Node) ? -1 : 0, Spread = node.Spread });
         }
 
         return best.Best is { } chosen
@@ -104,8 +105,8 @@ internal sealed class GroupPlacer
         if (_filtered is null)
         {
             _filtered = new MetricsBuilder();
-            var feasible = new List<PlacementNode>();
-            foreach (var node in _context.Nodes.Where(node => _version?.Reaches(node.Node) != false))
+            var feasible = new List<PlacementNode>(_context.Nodes.Length);
+            foreach (var node in _version is null ? _context.Nodes : Array.FindAll(_context.Nodes, node => _version.Reaches(node.Node)))
             {
                 if (_feasibility.Infeasible(node.Node) is not { } reason)
                 {
@@ -135,14 +136,14 @@ internal sealed class GroupPlacer
     private void Score(RankedNode ranked)
     {
         var node = ranked.Node;
-        ranked.Broken = _distinct.BrokenHost(node.Node);
+        ranked.Broken = node.IsInvolved ? _distinct.BrokenHost(node.Node) : null;
         ranked.Exhausted = ranked.Broken is null ? Fit.Exhausted(Resources, node) : null;
         if (!ranked.HasRoom)
         {
             return;
         }
 
-        var others = _context.Presence.OnNode(node.Node.ID, _group.Name);
+        var others = node.IsInvolved ? _context.Presence.OnNode(node.Node.ID, _group.Name) : 0;
         ranked.Score.AntiAffinity = others > 0 && _group.Count > 0 ? -(others + 1.0) / _group.Count : 0;
         ranked.Score.Binpack = Binpack(node);
         ranked.Score.Affinity = _affinity.Of(node.Node);
@@ -177,23 +178,22 @@ internal sealed class BestScores
     /// <summary>Nomad reports five.</summary>
     internal const int Kept = 5;
 
-    private readonly List<(PlacementNode Node, NodeScore Score, double Norm, int Position)> _best = new(Kept + 1);
+    private readonly List<(PlacementNode Node, NodeScore Score, double Norm)> _best = new(Kept + 1);
 
     internal PlacementNode? Best => _best.Count > 0 ? _best[0].Node : null;
 
     /// <param name="node">The node, which must not be added twice.</param>
     /// <param name="score">The score of the node.</param>
-    /// <param name="position">Decides between equal scores.</param>
-    internal void Offer(PlacementNode node, in NodeScore score, int position)
+    internal void Offer(PlacementNode node, in NodeScore score)
     {
         var norm = score.Norm;
         var at = _best.Count;
-        while (at > 0 && (_best[at - 1].Norm < norm || (_best[at - 1].Norm == norm && _best[at - 1].Position > position)))
+        while (at > 0 && (_best[at - 1].Norm < norm || (_best[at - 1].Norm == norm && _best[at - 1].Node.Position > node.Position)))
         {
             at--;
         }
 
-        _best.Insert(at, (node, score, norm, position));
+        _best.Insert(at, (node, score, norm));
         if (_best.Count > Kept)
         {
             _best.RemoveAt(Kept);

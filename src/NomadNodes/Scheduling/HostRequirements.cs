@@ -36,7 +36,13 @@ internal sealed class HostRequirements
         _missingCsiVolumes = csi.Count > 0 ? $"missing CSI volume(s) {string.Join(", ", csi)}" : null;
     }
 
-    internal string? Missing(Node node)
+    // Most groups require nothing, and each evaluation asks for every node.
+    internal string? Missing(Node node) =>
+        _volumes.Count + _devices.Count + _ports.Count == 0 && _missingCsiVolumes is null && UsesHostNetwork ? null : FindMissing(node);
+
+    private bool UsesHostNetwork => _networkMode is "" or "none" or "host";
+
+    private string? FindMissing(Node node)
     {
         if (_volumes.Exists(volume => !HasVolume(node, volume)))
         {
@@ -72,7 +78,7 @@ internal sealed class HostRequirements
 
     /// <summary>Each node has the network of the host. Other network modes must be reported by the client.</summary>
     private bool HasNetwork(Node node) =>
-        _networkMode is "" or "none" or "host"
+        UsesHostNetwork
         || (node.NodeResources?.Networks ?? []).Any(network => network.Mode == _networkMode)
         || (node.NodeResources?.NodeNetworks ?? []).Any(network => network.Mode == _networkMode);
 }

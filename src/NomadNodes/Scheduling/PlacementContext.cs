@@ -5,13 +5,18 @@ namespace NomadNodes.Scheduling;
 /// <summary>The data that the placements of all groups in an evaluation share.</summary>
 internal sealed class PlacementContext
 {
-    private readonly Dictionary<string, PlacementNode> _byId = [];
+    private readonly CandidateNodes _candidates;
+    private readonly PlacementNode[] _byIndex;
     private readonly List<PlacementNode> _changes = [];
 
-    /// <remarks><paramref name="usage"/>: gets the used resources of a node, without the allocations that the plan stops.</remarks>
+    /// <remarks>
+    /// <paramref name="random"/>: shuffles the nodes, because the first one of several equal nodes is selected. <paramref name="usage"/>:
+    /// gets the used resources of a node, without the allocations that the plan stops.
+    /// </remarks>
     internal PlacementContext(
         Job job,
         CandidateNodes candidates,
+        Random random,
         SchedulerConfiguration configuration,
         JobPresence presence,
         Func<string, Node?> findNode,
@@ -22,10 +27,13 @@ internal sealed class PlacementContext
         Presence = presence;
         FindNode = findNode;
         Feasibility = new JobFeasibility(job);
-        Nodes = Array.ConvertAll(candidates.Nodes, node => new PlacementNode(node, usage, _changes));
-        foreach (var node in Nodes)
+        _candidates = candidates;
+        var order = Enumerable.Range(0, candidates.Nodes.Length).ToArray();
+        random.Shuffle(order);
+        (Nodes, _byIndex) = (new PlacementNode[order.Length], new PlacementNode[order.Length]);
+        for (var position = 0; position < order.Length; position++)
         {
-            _byId[node.Node.ID] = node;
+            Nodes[position] = _byIndex[order[position]] = new PlacementNode(candidates.Nodes[order[position]], position, usage, _changes);
         }
 
         var poolName = job.Type is JobType.System or JobType.Sysbatch ? "" : job.NodePool;
@@ -50,7 +58,7 @@ internal sealed class PlacementContext
     internal PlacementPool Pool { get; }
 
     /// <summary>Returns null if the node is not a candidate.</summary>
-    internal PlacementNode? Candidate(string nodeId) => _byId.GetValueOrDefault(nodeId);
+    internal PlacementNode? Candidate(string nodeId) => _candidates.IndexOf(nodeId) is { } index ? _byIndex[index] : null;
 }
 
 /// <summary>The counts of the candidate nodes in the metrics.</summary>
@@ -58,23 +66,33 @@ internal sealed class PlacementContext
 internal sealed record PlacementPool(string Name, long Nodes, IReadOnlyDictionary<string, long> PerDatacenter);
 
 /// <summary>A node with its usage after the changes of the plan.</summary>
-/// <param name="node">The stored node.</param>
+/// <param name="known">The stored node.</param>
+/// <param name="position">The position among the shuffled candidates.</param>
 /// <param name="load">Calculates the usage of the node.</param>
 /// <param name="changes">Receives the node after each change of its usage.</param>
-internal sealed class PlacementNode(Node node, Func<Node, NodeUsage> load, List<PlacementNode> changes)
+internal sealed class PlacementNode(KnownNode known, int position, Func<Node, NodeUsage> load, List<PlacementNode> changes)
 {
     private NodeUsage? _usage;
 
-    internal Node Node => node;
+    internal Node Node => known.Node;
 
-    internal NodeCapacity Capacity => field ??= new NodeCapacity(node);
+    internal int Position => position;
+
+    internal NodeCapacity Capacity => known.Capacity;
+
+    /// <summary>Gets whether the job has allocations on the node. A plan does not affect other nodes.</summary>
+    internal bool IsInvolved { get; private set; }
 
     /// <summary>Gets the used resources. They are calculated when they are first needed, and then updated.</summary>
-    internal NodeUsage Usage => _usage ??= load(node);
+    internal NodeUsage Usage => IsInvolved ? _usage ??= load(Node) : known.Usage ??= load(Node);
+
+    /// <summary>Records that the job has an allocation on the node.</summary>
+    internal void Involve() => IsInvolved = true;
 
     /// <summary>Adds an allocation that the plan places.</summary>
     internal void Place(Allocation alloc)
     {
+        Involve();
         Usage.Add(alloc);
         changes.Add(this);
     }

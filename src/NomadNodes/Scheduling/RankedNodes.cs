@@ -11,7 +11,7 @@ internal sealed class RankedNodes
     /// <summary>Moving at most so many nodes to another order is faster than an order for each combination of values.</summary>
     private const int FewPeers = 32;
 
-    private readonly Dictionary<string, RankedNode> _byId = [];
+    private readonly RankedNode?[] _byPosition;
     private readonly PeersByValue[] _properties;
     private readonly List<NodeOrder> _orders = [];
     private readonly Dictionary<string, NodeOrder> _byStanding = [];
@@ -21,35 +21,26 @@ internal sealed class RankedNodes
     private readonly MetricsBuilder _counts = new();
     private int _seen;
 
-    /// <param name="nodes">The nodes. If scores are equal, the first node has precedence.</param>
+    /// <param name="nodes">The nodes in the order of their positions. If scores are equal, the first node has precedence.</param>
     /// <param name="properties">The properties whose values are counted on all nodes of the job, such as <c>${meta.rack}</c>.</param>
     /// <param name="changes">A list that receives a node after each change of its usage.</param>
     /// <param name="score">Calculates the values of a node that depend on its usage.</param>
     internal RankedNodes(
-        IEnumerable<PlacementNode> nodes,
+        IReadOnlyList<PlacementNode> nodes,
         IEnumerable<PropertyCounts> properties,
         IReadOnlyList<PlacementNode> changes,
         Action<RankedNode> score)
     {
         (_changes, _score, _seen) = (changes, score, changes.Count);
         _properties = [.. properties.Select(property => new PeersByValue(property))];
+        _byPosition = new RankedNode?[nodes.Count == 0 ? 0 : nodes[^1].Position + 1];
         var all = new Dictionary<string, NodePeers>();
+        NodePeers? peers = null;
         foreach (var node in nodes)
         {
-            var values = Array.ConvertAll(_properties, property => property.On(node.Node));
-            var key = string.Concat(values.Select(value => value is null ? "-" : $"{value.Length}={value}"));
-            if (!all.TryGetValue(key, out var peers))
-            {
-                all.Add(key, peers = new NodePeers(node.Node));
-                _affected.Add(peers);
-                for (var i = 0; i < values.Length; i++)
-                {
-                    _properties[i].Add(values[i], peers);
-                }
-            }
-
-            var ranked = new RankedNode(node, _byId.Count, peers);
-            _byId.Add(ranked.Id, ranked);
+            // Without properties, all nodes are peers.
+            peers = peers is not null && _properties.Length == 0 ? peers : PeersOf(node.Node, all);
+            var ranked = _byPosition[node.Position] = new RankedNode(node, peers);
             peers.All.Add(ranked);
             score(ranked);
             ranked.Count(_counts);
@@ -67,9 +58,9 @@ internal sealed class RankedNodes
     {
         for (; _seen < _changes.Count; _seen++)
         {
-            if (_byId.TryGetValue(_changes[_seen].Node.ID, out var node))
+            if (Find(_changes[_seen]) is { } node)
             {
-                node.Peers.Order?.Remove(node);
+                node.LeaveOrder();
                 node.Count(_counts, -1);
                 _score(node);
                 node.Count(_counts);
@@ -98,13 +89,28 @@ internal sealed class RankedNodes
     /// <summary>
     /// Gets the nodes that can have the highest score, in no particular order. Avoided nodes have a lower score than their rank.
     /// </summary>
-    internal IEnumerable<RankedNode> Best(int count, IReadOnlySet<string> avoided) =>
+    internal IEnumerable<RankedNode> Best(int count, IReadOnlySet<PlacementNode> avoided) =>
         _orders.SelectMany(order => order.Best(count, avoided))
-            .Concat(
-                avoided
-                    .Select(id => _byId.GetValueOrDefault(id))
-                    .OfType<RankedNode>()
-                    .Where(node => node.HasRoom && node.Peers.Broken is null));
+            .Concat(avoided.Select(Find).OfType<RankedNode>().Where(node => node.HasRoom && node.Peers.Broken is null));
+
+    private RankedNode? Find(PlacementNode node) => node.Position < _byPosition.Length ? _byPosition[node.Position] : null;
+
+    private NodePeers PeersOf(Node node, Dictionary<string, NodePeers> all)
+    {
+        var values = Array.ConvertAll(_properties, property => property.On(node));
+        var key = string.Concat(values.Select(value => value is null ? "-" : $"{value.Length}={value}"));
+        if (!all.TryGetValue(key, out var peers))
+        {
+            all.Add(key, peers = new NodePeers(node));
+            _affected.Add(peers);
+            for (var i = 0; i < values.Length; i++)
+            {
+                _properties[i].Add(values[i], peers);
+            }
+        }
+
+        return peers;
+    }
 
     private void SetBroken(NodePeers peers, string? rule)
     {
@@ -202,7 +208,7 @@ internal sealed class NodePeers(Node example)
 
         foreach (var node in All)
         {
-            Order?.Remove(node);
+            node.LeaveOrder();
             order?.Add(node);
         }
 
@@ -213,11 +219,26 @@ internal sealed class NodePeers(Node example)
 /// <summary>Nodes with the same spread score, sorted by the other scores.</summary>
 internal sealed class NodeOrder
 {
-    // One set for each number of scores, because an additional score changes the mean of few scores more than the mean of many.
-    private readonly SortedSet<RankedNode>?[] _nodes = new SortedSet<RankedNode>?[NodeScore.MaxScores + 1];
+    // One heap for each number of scores, because an additional score changes the mean of few scores more than the mean of many. Most
+    // evaluations need only the first few nodes, so sorting all of them would be wasted.
+    private readonly PriorityQueue<RankedNode, NodeRank>?[] _heaps = new PriorityQueue<RankedNode, NodeRank>?[NodeScore.MaxScores + 1];
 
     /// <summary>Gets any of the nodes, or null if there is none.</summary>
-    internal Node? Example => Array.Find(_nodes, static nodes => nodes is { Count: > 0 })?.Min?.Node.Node;
+    internal Node? Example
+    {
+        get
+        {
+            foreach (var heap in _heaps)
+            {
+                if (heap is not null && DropRemoved(heap))
+                {
+                    return heap.Peek().Node.Node;
+                }
+            }
+
+            return null;
+        }
+    }
 
     internal double Spread { get; set; }
 
@@ -225,42 +246,68 @@ internal sealed class NodeOrder
     {
         if (node.HasRoom)
         {
-            (node.Rank, node.Scores) = (node.Score.Norm, node.Score.Count);
-            (_nodes[node.Scores] ??= new SortedSet<RankedNode>(Comparer<RankedNode>.Create(Compare))).Add(node);
+            (_heaps[node.Score.Count] ??= new()).Enqueue(node, new NodeRank(node.Score.Norm, node.Position, node.Removals));
         }
     }
 
-    internal void Remove(RankedNode node) => _nodes[node.Scores]?.Remove(node);
+    internal List<RankedNode> Best(int count, IReadOnlySet<PlacementNode> avoided)
+    {
+        List<RankedNode> best = [];
+        List<(RankedNode, NodeRank)> taken = [];
+        foreach (var heap in _heaps.OfType<PriorityQueue<RankedNode, NodeRank>>())
+        {
+            var end = best.Count + count;
+            while (best.Count < end && DropRemoved(heap) && heap.TryDequeue(out var node, out var rank))
+            {
+                taken.Add((node, rank));
+                if (!avoided.Contains(node.Node))
+                {
+                    best.Add(node);
+                }
+            }
 
-    internal IEnumerable<RankedNode> Best(int count, IReadOnlySet<string> avoided) =>
-        _nodes.OfType<SortedSet<RankedNode>>().SelectMany(nodes => nodes.Where(node => !avoided.Contains(node.Id)).Take(count));
+            heap.EnqueueRange(taken);
+            taken.Clear();
+        }
 
-    private static int Compare(RankedNode left, RankedNode right) =>
-        left.Rank != right.Rank ? right.Rank.CompareTo(left.Rank) : left.Position.CompareTo(right.Position);
+        return best;
+    }
+
+    /// <summary>Drops the entries of removed nodes from the top of a heap. Returns false if the heap is empty.</summary>
+    private static bool DropRemoved(PriorityQueue<RankedNode, NodeRank> heap)
+    {
+        while (heap.TryPeek(out var node, out var rank) && rank.Removals != node.Removals)
+        {
+            heap.Dequeue();
+        }
+
+        return heap.Count > 0;
+    }
+
+    /// <summary>The highest score comes first, and among equal scores the lowest position.</summary>
+    private readonly record struct NodeRank(double Score, int Position, int Removals) : IComparable<NodeRank>
+    {
+        public int CompareTo(NodeRank other) => Score != other.Score ? other.Score.CompareTo(Score) : Position.CompareTo(other.Position);
+    }
 }
 
 /// <summary>A node that is feasible for a group, with its score.</summary>
-internal sealed class RankedNode(PlacementNode node, int position, NodePeers peers)
+internal sealed class RankedNode(PlacementNode node, NodePeers peers)
 {
     /// <summary>The score without the parts that depend on other nodes and on the allocation.</summary>
     internal NodeScore Score;
 
     internal PlacementNode Node => node;
 
-    internal string Id => node.Node.ID;
-
-    internal int Position => position;
+    internal int Position => node.Position;
 
     internal NodePeers Peers => peers;
 
     /// <summary>Gets the score that depends on the other nodes.</summary>
     internal double Spread => peers.Order?.Spread ?? 0;
 
-    /// <summary>Gets or sets the score in the order of its nodes.</summary>
-    internal double Rank { get; set; }
-
-    /// <summary>Gets or sets the number of scores whose mean is the rank.</summary>
-    internal int Scores { get; set; }
+    /// <summary>Gets how often the node has left an order. Entries that were added before the last time are outdated.</summary>
+    internal int Removals { get; private set; }
 
     /// <summary>Gets or sets the broken rule that depends only on this node, such as distinct_hosts, or null.</summary>
     internal string? Broken { get; set; }
@@ -269,6 +316,9 @@ internal sealed class RankedNode(PlacementNode node, int position, NodePeers pee
     internal string? Exhausted { get; set; }
 
     internal bool HasRoom => Broken is null && Exhausted is null;
+
+    /// <summary>Removes the node from its <see cref="NodeOrder"/>, whose entry stays in a heap until it reaches the top.</summary>
+    internal void LeaveOrder() => Removals++;
 
     /// <summary>Adds the node to the metrics.</summary>
     internal void Count(MetricsBuilder metrics, int by = 1)

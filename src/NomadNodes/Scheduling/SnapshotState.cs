@@ -7,22 +7,14 @@ namespace NomadNodes.Scheduling;
 /// <remarks>
 /// <paramref name="takenAt"/>: the index at which the evaluation was taken from the queue, if it is lower than the index of the snapshot.
 /// </remarks>
-internal sealed class SnapshotState(Snapshot snapshot, SchedulerConfiguration configuration, ulong? takenAt = null) : ISchedulerState
+internal sealed class SnapshotState(Snapshot snapshot, SchedulerConfiguration configuration, ulong? takenAt, CandidateCache candidates)
+    : ISchedulerState
 {
     public ulong Index => takenAt ?? snapshot.Index;
 
     public SchedulerConfiguration Configuration => configuration;
 
-    public IEnumerable<Node> Nodes
-    {
-        get
-        {
-            for (var at = snapshot.Nodes.Rows.First(); at.IsValid; at.MoveNext())
-            {
-                yield return at.Row.Record;
-            }
-        }
-    }
+    public CandidateNodes CandidatesFor(Job job) => candidates.For(job, snapshot);
 
     public Node? FindNode(string id) => UuidKey.OfOrNull(id) is { } key ? snapshot.Nodes.Find(key)?.Record : null;
 
@@ -72,8 +64,7 @@ internal interface ISchedulerState
 
     SchedulerConfiguration Configuration { get; }
 
-    /// <summary>Gets all nodes, ordered by ID.</summary>
-    IEnumerable<Node> Nodes { get; }
+    CandidateNodes CandidatesFor(Job job);
 
     Node? FindNode(string id);
 

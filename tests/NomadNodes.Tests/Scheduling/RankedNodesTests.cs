@@ -7,7 +7,7 @@ public sealed class RankedNodesTests
 {
     private const int Racks = 4;
 
-    private static readonly HashSet<string> None = [];
+    private static readonly HashSet<PlacementNode> None = [];
 
     private readonly List<PlacementNode> _changes = [];
     private readonly List<string> _scored = [];
@@ -20,7 +20,7 @@ public sealed class RankedNodesTests
         _nodes =
         [
             .. Enumerable.Range(0, 1_000)
-                .Select(i => new PlacementNode(Make.Node(i, rack: $"r{i % Racks}"), _ => new NodeUsage(), _changes)),
+                .Select(i => new PlacementNode(new KnownNode(Make.Node(i, rack: $"r{i % Racks}")), i, _ => new NodeUsage(), _changes)),
         ];
         _ranked = Rank("${meta.rack}");
         _scored.Clear();
@@ -83,7 +83,7 @@ public sealed class RankedNodesTests
 
     private RankedNodes Rank(string property) => new(_nodes, [_presence.Count(property, null, id => id)], _changes, node =>
     {
-        _scored.Add(node.Id);
+        _scored.Add(node.Node.Node.ID);
         node.Score.Binpack = node.Position / 1_000.0;
     });
 }

@@ -31,6 +31,8 @@ internal sealed class World : ISchedulerState
 
     public IEnumerable<Node> Nodes => _nodes.Values;
 
+    public CandidateNodes CandidatesFor(Job job) => new(job, Nodes.Select(node => new KnownNode(node)));
+
     public IReadOnlyCollection<Allocation> Allocs => _allocs.Values;
 
     public IReadOnlyList<Allocation> Live => [.. _allocs.Values.Where(alloc => !alloc.IsTerminal)];

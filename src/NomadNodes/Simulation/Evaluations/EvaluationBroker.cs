@@ -28,6 +28,7 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
     private readonly KeyedPriorityQueue<UuidKey, DateTimeOffset> _delayed = new();
     private readonly BlockedEvaluations _blocked = new();
     private readonly UsableNodes _usable = new();
+    private CandidateCache _candidates = new();
     private Snapshot? _latest;
 
     public string Name => "scheduler";
@@ -55,6 +56,7 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
         _blocked.Clear();
         _latest = snapshot;
         _usable.Reset(snapshot);
+        _candidates = new CandidateCache();
         for (var at = snapshot.Evals.Rows.First(); at.IsValid; at.MoveNext())
         {
             _changedEvals.Add(at.Key);
@@ -229,7 +231,7 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
 
         SchedulingDecision Decide(Snapshot state, Evaluation current)
         {
-            var decision = Scheduler.Process(current, state, TakenAt(current), now, inputs);
+            var decision = Scheduler.Process(current, state, TakenAt(current), now, inputs, _candidates);
             if (decision.Reblocked is { } reblocked)
             {
                 _blocked.Put(id, reblocked);

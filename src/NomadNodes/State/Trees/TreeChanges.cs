@@ -9,7 +9,8 @@ internal readonly record struct TreeChange<TKey, TRow>(TKey Key, TRow? Before, T
 internal static class TreeChanges
 {
     /// <summary>
-    /// Returns the rows that differ. Leaves that both versions share are skipped, so a small change of a large table takes little time.
+    /// Returns the rows that differ, in key order. Leaves that both versions share are skipped, so a small change of a large table takes
+    /// little time.
     /// </summary>
     public static List<TreeChange<TKey, TRow>> Between<TKey, TRow>(SortedTree<TKey, TRow> before, SortedTree<TKey, TRow> after)
         where TKey : struct, IComparable<TKey>
@@ -21,42 +22,35 @@ internal static class TreeChanges
             return changes;
         }
 
-        var onlyBefore = new HashSet<TreeLeaf<TKey, TRow>>(LeavesOf(before));
-        var onlyAfter = LeavesOf(after).Where(leaf => !onlyBefore.Remove(leaf)).ToList();
-        var old = onlyBefore.SelectMany(RowsOf).ToDictionary();
-        foreach (var (key, row) in onlyAfter.SelectMany(RowsOf))
+        var (old, current) = (before.First(), after.First());
+        while (old.IsValid || current.IsValid)
         {
-            if (!old.Remove(key, out var known))
+            if (ReferenceEquals(old.Leaf, current.Leaf))
             {
-                changes.Add(new(key, null, row));
+                old.MoveToNextLeaf();
+                current.MoveToNextLeaf();
+                continue;
             }
-            else if (!ReferenceEquals(known, row))
+
+            var order = !old.IsValid ? 1 : !current.IsValid ? -1 : old.Key.CompareTo(current.Key);
+            var change = new TreeChange<TKey, TRow>(
+                order <= 0 ? old.Key : current.Key, order <= 0 ? old.Row : null, order >= 0 ? current.Row : null);
+            if (!ReferenceEquals(change.Before, change.After))
             {
-                changes.Add(new(key, known, row));
+                changes.Add(change);
+            }
+
+            if (order <= 0)
+            {
+                old.MoveNext();
+            }
+
+            if (order >= 0)
+            {
+                current.MoveNext();
             }
         }
 
-        changes.AddRange(old.Select(removed => new TreeChange<TKey, TRow>(removed.Key, removed.Value, null)));
         return changes;
-    }
-
-    private static IEnumerable<TreeLeaf<TKey, TRow>> LeavesOf<TKey, TRow>(SortedTree<TKey, TRow> tree)
-        where TKey : struct, IComparable<TKey>
-        where TRow : class, ITreeRow
-    {
-        for (var at = tree.First(); at.IsValid; at.MoveToNextLeaf())
-        {
-            yield return at.Leaf;
-        }
-    }
-
-    private static IEnumerable<KeyValuePair<TKey, TRow>> RowsOf<TKey, TRow>(TreeLeaf<TKey, TRow> leaf)
-        where TKey : struct, IComparable<TKey>
-        where TRow : class, ITreeRow
-    {
-        for (var i = 0; i < leaf.Count; i++)
-        {
-            yield return new(leaf.Keys[i], leaf.Rows[i]);
-        }
     }
 }
