@@ -66,6 +66,7 @@ internal sealed class ClusterServices : IDisposable
         Evaluations = new EvaluationReads(store, blocking);
         EvaluationDeletes = new EvaluationDeletes(store);
         EvaluationWrites = new EvaluationWrites(store);
+        DrainWrites = new DrainWrites(store, random.NewId);
         Deployments = new DeploymentServices(store, blocking, random.NewId);
         Garbage = new GarbageWrites(store, evaluations);
         GarbageRequests = new GarbageRequests(Garbage, logs.CreateLogger<GarbageRequests>());
@@ -123,6 +124,9 @@ internal sealed class ClusterServices : IDisposable
 
     /// <summary>Gets the service that stores the decisions of the scheduler.</summary>
     public EvaluationWrites EvaluationWrites { get; }
+
+    /// <summary>Gets the service with which the simulation moves allocations and ends drains.</summary>
+    public DrainWrites DrainWrites { get; }
 
     public DeploymentServices Deployments { get; }
 

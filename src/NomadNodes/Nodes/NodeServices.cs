@@ -17,7 +17,6 @@ internal sealed class NodeServices
     {
         Reads = new NodeReads(store, blocking);
         Writes = new NodeWrites(store, evaluations, ServerFacts.From(settings));
-        Drains = new DrainWrites(store, newId);
         AgentStates = new NodeAgentStates(clock);
         Agents = new NodeAgents(store, AgentStates, evaluations, newId, settings.Integrations, settings.Agent.Release);
     }
@@ -25,9 +24,6 @@ internal sealed class NodeServices
     public NodeReads Reads { get; }
 
     public NodeWrites Writes { get; }
-
-    /// <summary>Gets the service with which the simulation moves allocations and ends drains.</summary>
-    public DrainWrites Drains { get; }
 
     public NodeAgentStates AgentStates { get; }
 

@@ -1,10 +1,10 @@
 using NomadNodes.Model;
-using NomadNodes.Nodes;
+using NomadNodes.Simulation;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;
 
-namespace NomadNodes.Tests.Nodes;
+namespace NomadNodes.Tests.Simulation;
 
 public sealed class DrainWritesTests : IDisposable
 {
@@ -23,7 +23,7 @@ public sealed class DrainWritesTests : IDisposable
     {
         var index = await PutNodeAsync(Strategy);
 
-        Assert.Equal(index + 1, await _drains.WriteAsync([], [new DrainEnd(StateWrites.Key(1), Strategy with { })]));
+        Assert.Equal(index + 1, await _drains.WriteAsync([], [DrainEnd.WhenDone(StateWrites.Key(1), Strategy with { })]));
         Assert.Null(Node.DrainStrategy);
         Assert.Null(Node.Events![^1].Details);
     }
@@ -33,7 +33,7 @@ public sealed class DrainWritesTests : IDisposable
     {
         await PutNodeAsync(Strategy);
 
-        await _drains.WriteAsync([], [new DrainEnd(StateWrites.Key(1), null)]);
+        await _drains.WriteAsync([], [DrainEnd.AtDeadline(StateWrites.Key(1))]);
 
         Assert.Equal("true", Node.Events![^1].Details!["deadline_reached"]);
     }
@@ -43,8 +43,8 @@ public sealed class DrainWritesTests : IDisposable
     {
         var index = await PutNodeAsync(Strategy);
 
-        Assert.Equal(0UL, await _drains.WriteAsync([], [new DrainEnd(StateWrites.Key(1), Strategy with { Deadline = 6 })]));
-        Assert.Equal(0UL, await _drains.WriteAsync([], [new DrainEnd(StateWrites.Key(2), Strategy)]));
+        Assert.Equal(0UL, await _drains.WriteAsync([], [DrainEnd.WhenDone(StateWrites.Key(1), Strategy with { Deadline = 6 })]));
+        Assert.Equal(0UL, await _drains.WriteAsync([], [DrainEnd.WhenDone(StateWrites.Key(2), Strategy)]));
         Assert.Equal(index, _store.Current.Index);
     }
 
@@ -91,7 +91,7 @@ public sealed class DrainWritesTests : IDisposable
     {
         var index = await PutNodeAsync(null);
 
-        Assert.Equal(index + 1, await _drains.WriteAsync([], [new DrainEnd(StateWrites.Key(1), null)]));
+        Assert.Equal(index + 1, await _drains.WriteAsync([], [DrainEnd.AtDeadline(StateWrites.Key(1))]));
         Assert.Equal(("Node drain complete", "true"), (Node.Events![^1].Message, Node.Events[^1].Details!["deadline_reached"]));
         Assert.Null(Node.LastDrain);
     }
@@ -103,7 +103,7 @@ public sealed class DrainWritesTests : IDisposable
         await PutAllocsAsync(Alloc(11, Web));
         var before = _store.Current.Index;
 
-        Assert.Equal(before + 2, await _drains.WriteAsync([Mark(11)], [new DrainEnd(StateWrites.Key(1), null)]));
+        Assert.Equal(before + 2, await _drains.WriteAsync([Mark(11)], [DrainEnd.AtDeadline(StateWrites.Key(1))]));
         Assert.Equal((before + 1, before + 2), (Find(11).ModifyIndex, Node.ModifyIndex));
     }
 

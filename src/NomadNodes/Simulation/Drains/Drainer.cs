@@ -1,5 +1,4 @@
 using NomadNodes.Model;
-using NomadNodes.Nodes;
 using NomadNodes.State;
 
 namespace NomadNodes.Simulation;
@@ -227,7 +226,7 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
 
     private async ValueTask<StepResult> MoveAsync(SimulationContext context)
     {
-        await context.Services.Nodes.Drains.WriteAsync([.. _moves.Marks], [.. _moves.Nodes.Select(node => new DrainEnd(node, null))]);
+        await context.Services.DrainWrites.WriteAsync([.. _moves.Marks], [.. _moves.Nodes.Select(DrainEnd.AtDeadline)]);
         _moves.Clear();
         return StepResult.Acted;
     }
@@ -237,7 +236,7 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         var allocs = context.Snapshot.AllocsOnNode(id);
         if (context.Snapshot.Nodes.Find(id)?.Record is { } node && DrainPlanner.IsDone(allocs))
         {
-            await context.Services.Nodes.Drains.WriteAsync(DrainPlanner.Last(node, allocs), [new DrainEnd(id, _draining[id])]);
+            await context.Services.DrainWrites.WriteAsync(DrainPlanner.Last(node, allocs), [DrainEnd.WhenDone(id, _draining[id])]);
 
             // The write has no effect if the drain was cancelled in the meantime. An equal drain may have begun since.
             Forget(id);
@@ -258,62 +257,4 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
     private static JobKey JobOf(Allocation alloc) => new(alloc.Namespace, alloc.JobID);
 
     private static DateTimeOffset? Earliest(DateTimeOffset? one, DateTimeOffset? other) => one is null || other < one ? other ?? one : one;
-}
-
-/// <summary>
-/// The allocations that are moved in one write. Nomad: they are collected for one second after the first one. They are moved even if their
-/// drain is cancelled or changed during this time.
-/// </summary>
-internal sealed class MoveBatch
-{
-    public static readonly TimeSpan Window = TimeSpan.FromSeconds(1);
-
-    private readonly Dictionary<UuidKey, DrainMark> _marks = [];
-    private readonly HashSet<JobKey> _jobs = [];
-    private readonly HashSet<UuidKey> _nodes = [];
-
-    /// <summary>Gets the time of the write, or null if the batch is empty.</summary>
-    public DateTimeOffset? Due { get; private set; }
-
-    public IReadOnlyCollection<DrainMark> Marks => _marks.Values;
-
-    /// <summary>Gets the nodes whose deadline has passed. Their drains are completed.</summary>
-    public IReadOnlyCollection<UuidKey> Nodes => _nodes;
-
-    public bool IsDue(DateTimeOffset now) => Due <= now;
-
-    public bool Contains(UuidKey alloc) => _marks.ContainsKey(alloc);
-
-    /// <summary>Gets whether allocations of the job move for another reason than a deadline.</summary>
-    public bool Contains(JobKey job) => _jobs.Contains(job);
-
-    public void Add(JobKey job, IReadOnlyList<DrainMark> marks, DateTimeOffset now)
-    {
-        foreach (var mark in marks)
-        {
-            _marks[mark.AllocId] = mark;
-            _jobs.Add(job);
-            Due ??= now + Window;
-        }
-    }
-
-    /// <summary>Adds the allocations of a node whose deadline has passed.</summary>
-    public void Force(UuidKey node, IReadOnlyList<DrainMark> marks, DateTimeOffset now)
-    {
-        foreach (var mark in marks)
-        {
-            _marks[mark.AllocId] = mark;
-        }
-
-        _nodes.Add(node);
-        Due ??= now + Window;
-    }
-
-    public void Clear()
-    {
-        _marks.Clear();
-        _jobs.Clear();
-        _nodes.Clear();
-        Due = null;
-    }
 }
