@@ -30,8 +30,6 @@ internal static partial class AgentCommand
             return Explain(line.Error);
         }
 
-        SocketThreads.Reserve();
-        ServerApp.Preload();
         try
         {
             var (plan, settings) = Prepare(line, Console.Error);
@@ -82,7 +80,6 @@ internal static partial class AgentCommand
         var log = app.CreateLog("nomad");
         LogLeadership(log);
         ready.Write(app.Address);
-        app.WarmUp();
         var signal = await stop.Received;
         ready.Dispose();
         Console.WriteLine($"==> Caught signal: {(signal is PosixSignal.SIGINT ? "interrupt" : "terminated")}");

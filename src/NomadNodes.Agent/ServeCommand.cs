@@ -15,8 +15,6 @@ internal static class ServeCommand
 
     public static async Task<int> RunAsync(string[] args)
     {
-        SocketThreads.Reserve();
-        ServerApp.Preload();
         var (readyPath, rest) = ReadyFile.Take(args);
         var (settings, errors) = SettingsSources.Read(rest);
         if (errors.Count > 0)
@@ -34,7 +32,6 @@ internal static class ServeCommand
             using var memory = new IdleMemory(TimeProvider.System);
             Console.WriteLine(StartBanner.Of(app));
             ready.Write(app.Address);
-            app.WarmUp();
             await stop.Received;
             ready.Dispose();
             Console.WriteLine("Stopping.");

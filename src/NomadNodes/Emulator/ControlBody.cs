@@ -27,7 +27,6 @@ internal static class ControlBody
         {
             var buffer = new MemoryStream((int)Math.Min(context.Request.ContentLength ?? 0, MaxInitialBuffer));
             await context.Request.Body.CopyToAsync(buffer, context.RequestAborted);
-            await SocketThreads.LeaveAsync();
             return buffer.GetBuffer().AsMemory(0, (int)buffer.Length);
         }
         catch (BadHttpRequestException error) when (error.StatusCode == StatusCodes.Status413PayloadTooLarge)

@@ -12,7 +12,6 @@ internal sealed class ClusterPipeline
     private readonly ServerServices _services;
     private readonly EndpointRoutes _routes;
     private readonly RequestCounters _counters;
-    private readonly Lazy<RequestDelegate> _quietHandler;
 
     /// <param name="services">The services of the server.</param>
     /// <param name="settings">The validated settings.</param>
@@ -31,7 +30,6 @@ internal sealed class ClusterPipeline
         _services = services;
         _routes = new EndpointRoutes(services);
         _counters = new RequestCounters(cluster.Traffic.Secrets);
-        _quietHandler = new Lazy<RequestDelegate>(BuildQuietHandler);
         Map(cluster, clusters, dashboard);
         var app = new ApplicationBuilder(services);
         Use(app, settings, cluster, name, dashboard is not null);
@@ -43,32 +41,6 @@ internal sealed class ClusterPipeline
 
     /// <summary>Gets all endpoints.</summary>
     public IReadOnlyList<Endpoint> Endpoints => _routes.All;
-
-    /// <summary>
-    /// Handles a request that is not logged or counted, so that code is compiled and tables are created before the first client connects.
-    /// It reads only one page, because the whole list of a large cluster would delay the start and stay in memory.
-    /// </summary>
-    public Task WarmUpAsync() => HandleQuietlyAsync(HttpMethods.Get, "/v1/nodes", query: new QueryString("?per_page=100"));
-
-    /// <summary>Handles a request that is not logged, counted or recorded, and discards the response.</summary>
-    public async Task HandleQuietlyAsync(string method, string path, ReadOnlyMemory<byte> body = default, QueryString query = default)
-    {
-        var context = new DefaultHttpContext { RequestServices = _services };
-        context.Request.Method = method;
-        context.Request.Path = path;
-        context.Request.QueryString = query;
-        context.Request.Body = new MemoryStream(body.ToArray());
-        context.Request.ContentLength = body.Length;
-        await _quietHandler.Value(context);
-    }
-
-    private RequestDelegate BuildQuietHandler()
-    {
-        var app = new ApplicationBuilder(_services);
-        app.UseNomadHttp(_routes, new RequestCounters(), ResponseHeaders.None);
-        app.RunEndpoint();
-        return app.Build();
-    }
 
     // The order is important: the request log comes first, so that it contains the final result.
     private void Use(ApplicationBuilder app, ServerSettings settings, Cluster cluster, string name, bool hasDashboard)
@@ -83,7 +55,7 @@ internal sealed class ClusterPipeline
         app.UseApiPage(() => _services.Container);
         if (cluster.Follower is { } follower)
         {
-            app.Use(next => context => follower.CatchUpAsync(context.RequestAborted) is { IsCompletedSuccessfully: false } catchingUp
+            app.Use(next => context => follower.CatchUpAsync(CancellationToken.None) is { IsCompletedSuccessfully: false } catchingUp
                 ? RunAfterAsync(catchingUp, next, context)
                 : next(context));
         }

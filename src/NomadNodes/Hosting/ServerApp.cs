@@ -24,9 +24,6 @@ public sealed class ServerApp : IAsyncDisposable
     private readonly ClusterPipeline _pipeline;
     private readonly Lazy<Task> _stop;
 
-    private readonly CancellationTokenSource _stopping = new();
-    private Task _warmUp = Task.CompletedTask;
-
     private ServerApp(
         WebServer web,
         Cluster cluster,
@@ -58,38 +55,9 @@ public sealed class ServerApp : IAsyncDisposable
     /// <summary>Gets whether browsers find a dashboard.</summary>
     internal bool HasDashboard { get; private init; }
 
-    private Task FirstResponse { get; init; } = Task.CompletedTask;
-
     /// <summary>Creates a logger that writes to the log of the server.</summary>
     /// <param name="category">The log category.</param>
     public ILogger CreateLog(string category) => Services.Log.Factory.CreateLogger(category);
-
-    /// <summary>
-    /// Loads code that every start needs, in the background. Programs call this first, because reading the settings uses only one
-    /// core. An error here happens again in the start, which reports it.
-    /// </summary>
-    internal static void Preload() => Task.Run(static () =>
-    {
-        using var log = LogSetup.Create(new LogSettings(), static _ => NullLoggerProvider.Instance);
-        _ = FreshState.Create(ClusterIdentity.Create(Guid.NewGuid));
-    });
-
-    /// <summary>
-    /// Compiles what the first job needs, in the background. Programs call this after the start. It would be too much for tests, which
-    /// start many servers in one process.
-    /// </summary>
-    internal void WarmUp() => _warmUp = RunFirstJobAsync(TimeProvider.System);
-
-    /// <summary>
-    /// Runs a job on a temporary cluster, and returns the number of its allocations. The job begins when the first request was handled, so
-    /// that it does not take a core from that one, or after <see cref="FirstJob.LongestDelay"/>.
-    /// </summary>
-    internal async Task<int> RunFirstJobAsync(TimeProvider time)
-    {
-        await FirstResponse.WaitAsync(FirstJob.LongestDelay, time, _stopping.Token)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
-        return _stopping.IsCancellationRequested ? 0 : await FirstJob.RunAsync(Services, Settings, _clusters, _stopping.Token);
-    }
 
     internal ServerServices Services { get; }
 
@@ -156,17 +124,8 @@ public sealed class ServerApp : IAsyncDisposable
 
         var tls = TlsSetup.LoadOrNull(settings.Http.Tls);
         var serverLog = LogSetup.Create(settings.Log, createLogOutput);
-        var services = new ServerServices(serverLog)
-        {
-            // At these levels, each request writes a line, which can wait for a slow terminal.
-            UsesSocketThreads = SocketThreads.AreReserved && settings.Log.Level is not (LogDetail.Debug or LogDetail.Trace),
-        };
-        var early = new EarlyRequests();
-        Task<WebServer> Listen() => Task.Run(() => ListenAsync(settings.Http, tls, services, early.RespondAsync));
-
-        // Scripts wait for the port, so it stays closed while files are loaded, which can take long or fail.
-        var listening = settings.Data.Directory.Length == 0 && SeedFiles.IsBuiltIn(settings.Seed) ? Listen() : null;
-        var warmingUp = Task.CompletedTask;
+        var services = new ServerServices(serverLog);
+        WebServer? web = null;
         Cluster? cluster = null;
         try
         {
@@ -175,34 +134,28 @@ public sealed class ServerApp : IAsyncDisposable
             seeds.WarnOfHiddenFiles(name: null, hidden);
             SeedCatalog.LogWarnings(hidden, serverLog.Factory);
             cluster = await Cluster.OpenAsync(settings, time, streamTime, seeds, serverLog.Factory, followed);
-            listening ??= Listen();
             var clusters = new ClusterDirectory(services, settings, seeds, time, streamTime, tls, followed, dashboard);
             var pipeline = new ClusterPipeline(services, settings, cluster, clusters, dashboard);
-            warmingUp = Task.Run(pipeline.WarmUpAsync);
-            var server = new ServerApp(await listening, cluster, clusters, pipeline, services, settings)
+            web = await ListenAsync(settings.Http, tls, services, new ClusterHosts(pipeline.Handler, clusters, settings.Control).RespondAsync);
+            var server = new ServerApp(web, cluster, clusters, pipeline, services, settings)
             {
                 HasDashboard = dashboard is not null && settings.Control.Access is not ControlAccess.Off,
-                FirstResponse = early.FirstResponse,
             };
             clusters.SetAddress(server.Address);
             await cluster.OnListeningAsync(server.Address);
             cluster.Services.Agent.Self.ListenForMembers(serverLog.Factory.CreateLogger("serf"));
-            early.Release(new ClusterHosts(pipeline.Handler, clusters, settings.Control).RespondAsync);
-            await warmingUp;
             return server;
         }
         catch
         {
-            early.Abort();
-            await warmingUp.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (cluster is not null)
             {
                 await cluster.DisposeAsync();
             }
 
-            if (listening is not null && (await Task.WhenAny(listening)).IsCompletedSuccessfully)
+            if (web is not null)
             {
-                await listening.Result.DisposeAsync();
+                await web.DisposeAsync();
             }
 
             services.Dispose();
@@ -218,12 +171,8 @@ public sealed class ServerApp : IAsyncDisposable
 
     private async Task StopAsync()
     {
-        await _stopping.CancelAsync();
         _cluster.EndWaits();
         _clusters.EndWaits();
-        // Whatever went wrong there, users have not lost anything.
-        await _warmUp.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _stopping.Dispose();
         try
         {
             await _web.DisposeAsync();

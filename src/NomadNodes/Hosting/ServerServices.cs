@@ -14,9 +14,6 @@ internal sealed class ServerServices(ServerLog log) : IServiceProvider, IService
 
     public ServerLog Log => log;
 
-    /// <summary>Gets whether series of quick reads are handled on <see cref="SocketThreads"/>.</summary>
-    public bool UsesSocketThreads { get; init; }
-
     /// <summary>Gets the services of ASP.NET Core. They are built on first use, because only TLS and Swagger need them.</summary>
     public IServiceProvider Container => _container.Value;
 

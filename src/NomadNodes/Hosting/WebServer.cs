@@ -1,6 +1,5 @@
 using System.Net;
 using Microsoft.AspNetCore.Hosting.Server;
-using Microsoft.AspNetCore.Hosting.Server.Abstractions;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -61,23 +60,16 @@ internal sealed class WebServer : IAsyncDisposable
         _kestrel.Dispose();
     }
 
-    private sealed class Application(RequestDelegate handler, ServerServices services) : IHttpApplication<ConnectionScheduler>
+    private sealed class Application(RequestDelegate handler, ServerServices services) : IHttpApplication<HttpContext>
     {
-        // As in ASP.NET Core's own host, all requests of a connection use the same object.
-        public ConnectionScheduler CreateContext(IFeatureCollection contextFeatures)
-        {
-            var connection = (IHostContextContainer<ConnectionScheduler>)contextFeatures;
-            connection.HostContext?.Context.Initialize(contextFeatures);
-            return connection.HostContext ??= new(new DefaultHttpContext(contextFeatures) { ServiceScopeFactory = services });
-        }
+        public HttpContext CreateContext(IFeatureCollection contextFeatures) =>
+            new DefaultHttpContext(contextFeatures) { ServiceScopeFactory = services };
 
-        public Task ProcessRequestAsync(ConnectionScheduler connection) =>
-            services.UsesSocketThreads ? connection.RunAsync(handler) : handler(connection.Context);
+        public Task ProcessRequestAsync(HttpContext context) => handler(context);
 
-        public void DisposeContext(ConnectionScheduler connection, Exception? exception)
+        public void DisposeContext(HttpContext context, Exception? exception)
         {
-            connection.EndRequest();
-            connection.Context.Uninitialize();
+            // A context has nothing to release.
         }
     }
 }

@@ -48,10 +48,6 @@ internal static class KestrelSetup
     {
         // Allows a burst of connections, for example if all clients of a fleet reconnect at once.
         options.Backlog = 4096;
-        // The thread that receives a request also handles it and sends the response, so thousands of responses do not wait in buffers.
-        // Until a handler first waits, its connection is not read: long work that must notice RequestAborted begins with Task.Yield.
-        // ConnectionScheduler makes one exception: it moves a request that arrives on a socket thread.
-        options.UnsafePreferInlineScheduling = true;
     }
 
     private static void Configure(KestrelServerLimits limits, long? maxBodySize)

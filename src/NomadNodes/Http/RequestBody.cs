@@ -43,7 +43,6 @@ internal static class RequestBody
             reader.AdvanceTo(read.Buffer.End);
             if (read.IsCompleted)
             {
-                await SocketThreads.LeaveAsync();
                 return body;
             }
         }

@@ -147,8 +147,6 @@ internal sealed class JobRegistrationEndpoints(JobWrites jobs, JobPlans plans, s
         {
             IsAuthorized = request.Allows(Permission.OneInNamespace(ns, NamespaceCapability.SubmitJob | NamespaceCapability.PlanJob)),
         };
-        // A plan can take long. Without this, the web server would not notice that the client has left.
-        await Task.Yield();
         return Response.Written(plans.Plan(registration, body.Diff, request.Aborted), static response => response.JobModifyIndex);
     }
 

@@ -62,28 +62,6 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
     }
 
     [LinuxFact]
-    public async Task SeriesOfReads_HasASocketThreadPerCore_AndCanEndWithAWrite()
-    {
-        var (config, address) = SuiteConfig.Write(_directory);
-        _directory.Environment["DOTNET_PROCESSOR_COUNT"] = "3";
-        using var agent = await AgentProcess.StartUntilAsync(_directory, Started, "agent", "-dev", $"-config={config}");
-        using var client = new HttpClient { BaseAddress = address };
-        var id = (await client.FirstReadyNodeAsync()).GetProperty("ID").GetString()!;
-        async Task<string?> ReadAsync() =>
-            (await client.GetFromJsonAsync<JsonElement>($"/v1/node/{id}")).GetProperty("SchedulingEligibility").GetString();
-
-        for (var i = 0; i < 100; i++)
-        {
-            Assert.Equal("eligible", await ReadAsync());
-        }
-
-        await DrainAsync(client, id);
-
-        Assert.Equal("ineligible", await ReadAsync());
-        Assert.Equal(3, CountSocketThreads(agent.Id));
-    }
-
-    [LinuxFact]
     public async Task Suites_RunSideBySide()
     {
         var directories = Enumerable.Range(0, 3).Select(_ => published.CreateDirectory()).ToList();
@@ -117,19 +95,6 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
         await agent.EndAsync();
         return node.GetProperty("ID").GetString();
     }
-
-    private static int CountSocketThreads(int process) => Directory.GetDirectories($"/proc/{process}/task").Count(thread =>
-    {
-        try
-        {
-            return File.ReadAllText(Path.Combine(thread, "comm")) == ".NET Sockets\n";
-        }
-        catch (IOException)
-        {
-            // Another kind of thread has just ended.
-            return false;
-        }
-    });
 
     private static async Task DrainAsync(HttpClient client, string id)
     {

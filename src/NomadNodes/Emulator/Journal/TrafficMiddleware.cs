@@ -193,7 +193,6 @@ internal static class UnreadBody
             reader.AdvanceTo(read.Buffer.Start, isEnough ? read.Buffer.Start : read.Buffer.End);
             if (isEnough)
             {
-                await SocketThreads.LeaveAsync();
                 return;
             }
         }
