@@ -48,7 +48,8 @@ internal sealed record CrossOrigin(IReadOnlyList<string> Methods)
         response.AccessControlAllowMethods = wanted;
         if (headers.AccessControlRequestHeaders.Count > 0)
         {
-            response.AccessControlAllowHeaders = headers.AccessControlRequestHeaders;
+            response.AccessControlAllowHeaders =
+                headers.AccessControlRequestHeaders.Select(names => HeaderText.OfBytes(names!)).ToArray();
         }
     }
 }

@@ -33,6 +33,7 @@ internal static class KestrelSetup
         options.AllowHostHeaderOverride = true;
         // Go: a header value can contain any byte.
         options.RequestHeaderEncodingSelector = static _ => Encoding.Latin1;
+        options.ResponseHeaderEncodingSelector = static _ => HeaderText.Encoding;
         Configure(options.Limits, maxBodySize);
         options.Listen(address, port, listen =>
         {

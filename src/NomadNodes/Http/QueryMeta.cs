@@ -23,7 +23,7 @@ internal readonly record struct QueryMeta(ulong Index, long LastContact = 0, boo
         headers["X-Nomad-Lastcontact"] = LastContact == 0 ? Zero : LastContact.ToString(CultureInfo.InvariantCulture);
         if (!string.IsNullOrEmpty(NextToken))
         {
-            headers["X-Nomad-Nexttoken"] = NextToken;
+            headers["X-Nomad-Nexttoken"] = HeaderText.Of(NextToken);
         }
     }
 

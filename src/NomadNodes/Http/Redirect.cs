@@ -16,7 +16,7 @@ internal static class Redirect
     {
         var location = string.Concat(path, RawTarget.Query(RawTarget.Of(context)));
         context.Response.StatusCode = StatusCodes.Status307TemporaryRedirect;
-        context.Response.Headers.Location = location;
+        context.Response.Headers.Location = HeaderText.OfBytes(location);
         return context.Request.Method switch
         {
             "GET" => ResponseWriter.WriteAsync(context, Html, Page(location)),

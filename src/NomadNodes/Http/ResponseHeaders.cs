@@ -15,7 +15,7 @@ internal sealed class ResponseHeaders
     private readonly KeyValuePair<string, string>[] _headers;
 
     /// <summary>Creates the headers.</summary>
-    /// <param name="headers">The headers. Go: a name that is not valid is ignored, and newlines in a value become spaces.</param>
+    /// <param name="headers">The headers. Go: a name that is not valid is ignored.</param>
     public ResponseHeaders(IReadOnlyDictionary<string, string> headers) => _headers = headers.Count == 0 ? [] : SendableOf(headers);
 
     /// <summary>Sets the headers, which replace existing ones. Headers that the endpoint sets later take precedence.</summary>
@@ -34,9 +34,6 @@ internal sealed class ResponseHeaders
                 header.Key.Length > 0
                 && header.Key.All(character => char.IsAsciiLetterOrDigit(character) || "!#$%&'*+-.^_`|~".Contains(character))
                 && !OfTheMessage.Contains(header.Key, StringComparer.OrdinalIgnoreCase))
-            .Select(header => KeyValuePair.Create(header.Key, string.Concat(header.Value.Select(Sendable)).Trim())),
+            .Select(header => KeyValuePair.Create(header.Key, HeaderText.Of(header.Value))),
     ];
-
-    private static char Sendable(char character) =>
-        character is '\r' or '\n' ? ' ' : character is '\t' or (>= ' ' and <= '~') ? character : '?';
 }
