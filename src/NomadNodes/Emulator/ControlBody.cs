@@ -26,7 +26,7 @@ internal static class ControlBody
         try
         {
             var buffer = new MemoryStream((int)Math.Min(context.Request.ContentLength ?? 0, MaxInitialBuffer));
-            await context.Request.Body.CopyToAsync(buffer, context.RequestAborted);
+            await context.Request.Body.CopyToAsync(buffer);
             return buffer.GetBuffer().AsMemory(0, (int)buffer.Length);
         }
         catch (BadHttpRequestException error) when (error.StatusCode == StatusCodes.Status413PayloadTooLarge)

@@ -49,6 +49,9 @@ internal static class KestrelSetup
     {
         // Allows a burst of connections, for example if all clients of a fleet reconnect at once.
         options.Backlog = 4096;
+        // Nomad: a write is applied even if its client closes the connection at once. Kestrel discards what it has not read when it sees
+        // the end of a connection. With this limit, the socket is read again only after all earlier data was read.
+        options.MaxReadBufferSize = 1;
     }
 
     private static void Configure(KestrelServerLimits limits, long? maxBodySize)

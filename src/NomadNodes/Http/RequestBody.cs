@@ -34,7 +34,7 @@ internal static class RequestBody
         var reader = context.Request.BodyReader;
         while (true)
         {
-            var read = await reader.ReadAsync(context.RequestAborted);
+            var read = await reader.ReadAsync();
             foreach (var piece in read.Buffer)
             {
                 body.Write(piece.Span);

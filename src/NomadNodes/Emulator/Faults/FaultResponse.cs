@@ -15,7 +15,13 @@ internal static class FaultResponse
     /// <param name="next">The next middleware, which creates the normal response.</param>
     internal static async Task SendAsync(HttpContext context, AppliedFault fault, JournalEntry? entry, RequestDelegate next)
     {
-        if (!await fault.DelayAsync(context.RequestAborted))
+        if (fault.Delay > TimeSpan.Zero)
+        {
+            await BufferBodyAsync(context.Request);
+        }
+
+        // A write is applied even if its client has left, as on a slow server.
+        if (!await fault.DelayAsync(context.RequestAborted) && HttpMethods.IsGet(context.Request.Method))
         {
             return;
         }
@@ -36,6 +42,22 @@ internal static class FaultResponse
         else
         {
             await PassAsync(context, rule, FaultText.Of(rule)!);
+        }
+    }
+
+    /// <summary>The server notices that a client has left only after it has read the body.</summary>
+    private static async Task BufferBodyAsync(HttpRequest request)
+    {
+        try
+        {
+            var body = new MemoryStream();
+            await request.Body.CopyToAsync(body);
+            body.Position = 0;
+            request.Body = body;
+        }
+        catch (IOException)
+        {
+            // The body is too large or incomplete. The endpoint gets the same exception and reports it.
         }
     }
 

@@ -183,7 +183,7 @@ internal static class UnreadBody
         var reader = context.Request.BodyReader;
         while (true)
         {
-            var read = await reader.ReadAsync(context.RequestAborted);
+            var read = await reader.ReadAsync();
             var isEnough = read.IsCompleted || read.Buffer.Length > JournalBody.Limit;
             if (isEnough && !read.Buffer.IsEmpty)
             {
