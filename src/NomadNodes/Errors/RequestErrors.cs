@@ -50,6 +50,10 @@ public static class RequestErrors
     internal static ApiError DataMoved { get; } =
         new(500, "the write was not saved: the server's data directory was deleted, moved or replaced; put it back, or restart the server");
 
+    /// <summary>The process cannot get the memory that the request needs. A real server does not have this text.</summary>
+    internal static ApiError OutOfMemory { get; } =
+        new(500, "the server ran out of memory; give its process more memory, or use a smaller cluster or request");
+
     /// <summary>An unexpected error, with its details in the log. A real server does not have this text.</summary>
     public static ApiError Unexpected { get; } = new(500, "internal server error");
 }

@@ -46,6 +46,12 @@ internal sealed partial class ExceptionHandling(RequestDelegate next, ILogger<Ex
             LogRejected(logger, context.Request.Method, path, error.Message);
             await RespondAsync(context, new ApiError(error.StatusCode, error.Message));
         }
+        catch (Exception failure) when (failure.IsOutOfMemory())
+        {
+            var path = PathOf(context);
+            LogServerError(logger, context.Request.Method, path, RequestErrors.OutOfMemory.Text);
+            await RespondAsync(context, RequestErrors.OutOfMemory);
+        }
         catch (ServerFaultException failure)
         {
             var path = PathOf(context);

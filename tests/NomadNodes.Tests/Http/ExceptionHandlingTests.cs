@@ -50,6 +50,18 @@ public sealed class ExceptionHandlingTests
     }
 
     [Fact]
+    public async Task LackOfMemory_IsNamedInTheResponse()
+    {
+        await using var app = await EchoApp.StartAsync(endpoints => endpoints.MapGet("/v1/nodes", (HttpContext _) =>
+            Task.FromException(new AggregateException(new InvalidOperationException(), new InsufficientMemoryException()))));
+
+        var response = RawHttp.Exchange(app.Port, "GET /v1/nodes");
+
+        Assert.Equal(500, response.Status);
+        Assert.StartsWith("the server ran out of memory; ", response.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task BodyBeyondTheLimit_IsRefusedWithoutAnError()
     {
         await using var app = await EchoApp.StartAsync(endpoints => endpoints.MapPut("/v1/nodes", async Task (HttpContext context) =>
