@@ -3,7 +3,6 @@ using System.Runtime.InteropServices;
 using NomadNodes.Cli.Dashboard;
 using NomadNodes.Cli.Logging;
 using NomadNodes.Cli.Nomad;
-using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 

@@ -1,6 +1,5 @@
 using NomadNodes.Cli.Dashboard;
 using NomadNodes.Cli.Logging;
-using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Storage;

@@ -2,13 +2,11 @@ using System.Net.Sockets;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 using NomadNodes.Emulator;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Settings;
-using NomadNodes.State;
 using NomadNodes.Storage;
 
 namespace NomadNodes;

@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Agent;
-using NomadNodes.Http;
 
 namespace NomadNodes.Hosting;
 
