@@ -10,7 +10,7 @@ public sealed class RecordedConversationsTests(Replays replays) : IClassFixture<
 
     [Theory]
     [MemberData(nameof(Recordings))]
-    public async Task Answers_AreAsRecorded(string recording)
+    public async Task Responses_AreAsRecorded(string recording)
     {
         var problems = await replays.ProblemsOfAsync(recording);
         Assert.True(problems.Count == 0, $"{problems.Count} differences:\n{string.Join('\n', problems)}");

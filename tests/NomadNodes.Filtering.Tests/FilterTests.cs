@@ -88,7 +88,7 @@ public sealed class FilterTests
     }
 
     [Fact]
-    public void Add_Refuses_IfMemberIsThereAlready() => Assert.Throws<ArgumentException>(
+    public void Add_Rejects_IfMemberIsThereAlready() => Assert.Throws<ArgumentException>(
         () => FilterTypes.Struct<string>("t", t => t.String("A", s => s).String("A", s => s)));
 
     [Fact]

@@ -20,27 +20,27 @@ public sealed class RecordedFilterTests
 
     [Theory]
     [MemberData(nameof(NodeCases))]
-    public void Evaluate_AnswersAsRecorded_IfAppliedToNodes(string filter, string expected) =>
+    public void Evaluate_HasTheRecordedResult_IfAppliedToNodes(string filter, string expected) =>
         Check(filter, expected, SampleTypes.Node, SampleData.Nodes, n => n.Name);
 
     [Theory]
     [MemberData(nameof(DrainingNodeCases))]
-    public void Evaluate_AnswersAsRecorded_IfAppliedToDrainingNodes(string filter, string expected) =>
+    public void Evaluate_HasTheRecordedResult_IfAppliedToDrainingNodes(string filter, string expected) =>
         Check(filter, expected, SampleTypes.Node, SampleData.DrainingNodes, n => n.Name);
 
     [Theory]
     [MemberData(nameof(PoolCases))]
-    public void Evaluate_AnswersAsRecorded_IfAppliedToPools(string filter, string expected) =>
+    public void Evaluate_HasTheRecordedResult_IfAppliedToPools(string filter, string expected) =>
         Check(filter, expected, SampleTypes.Pool, SampleData.Pools, p => p.Name);
 
     [Theory]
     [MemberData(nameof(JobCases))]
-    public void Evaluate_AnswersAsRecorded_IfAppliedToJobs(string filter, string expected) =>
+    public void Evaluate_HasTheRecordedResult_IfAppliedToJobs(string filter, string expected) =>
         Check(filter, expected, SampleJobType.Job, SampleData.Jobs, j => j.ID);
 
     [Theory]
     [MemberData(nameof(DepthCases))]
-    public void Evaluate_AnswersAsRecorded_IfExpressionIsLongOrDeep(string filter, string expected) =>
+    public void Evaluate_HasTheRecordedResult_IfExpressionIsLongOrDeep(string filter, string expected) =>
         Check(filter, expected, SampleTypes.Node, SampleData.Nodes[..1], n => n.Name);
 
     [Theory]

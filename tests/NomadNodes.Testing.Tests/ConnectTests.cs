@@ -9,11 +9,11 @@ public sealed class ConnectTests
     [Theory]
     [InlineData("ftp://localhost:4646")]
     [InlineData("/v1/nodes")]
-    public void Connect_Refuses_IfItIsNoAddress(string address) =>
+    public void Connect_Throws_IfTheAddressIsNotValid(string address) =>
         Assert.Throws<ArgumentException>(() => NomadServer.Connect(new Uri(address, UriKind.RelativeOrAbsolute)));
 
     [Fact]
-    public async Task Handle_SaysThatNobodyAnswers()
+    public async Task Handle_ReportsThatNoServerResponds()
     {
         // The port is reserved, so that no other server uses it, but nothing listens on it.
         using var taken = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);

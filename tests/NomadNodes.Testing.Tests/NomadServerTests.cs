@@ -8,7 +8,7 @@ namespace NomadNodes.Testing.Tests;
 public sealed class NomadServerTests
 {
     [Fact]
-    public async Task StartAsync_AnswersOnALoopbackPortOfItsOwn()
+    public async Task StartAsync_ListensOnASeparateLoopbackPort()
     {
         await using var one = await NomadServer.StartAsync();
         await using var other = await NomadServer.StartAsync();
@@ -109,7 +109,7 @@ public sealed class NomadServerTests
     }
 
     [Fact]
-    public async Task StartAsync_ListsEveryFault_IfSettingsAreWrong()
+    public async Task StartAsync_ListsEveryError_IfSettingsAreWrong()
     {
         var error = await Assert.ThrowsAsync<SettingsException>(() => NomadServer.StartAsync(o =>
         {
@@ -128,7 +128,7 @@ public sealed class NomadServerTests
 
     [Theory]
     [MemberData(nameof(Contradictions))]
-    public async Task StartAsync_Refuses_IfOptionsContradictEachOther(Action<NomadServerOptions> configure) =>
+    public async Task StartAsync_Rejects_IfOptionsContradictEachOther(Action<NomadServerOptions> configure) =>
         await Assert.ThrowsAnyAsync<ArgumentException>(() => NomadServer.StartAsync(configure));
 
     [Fact]

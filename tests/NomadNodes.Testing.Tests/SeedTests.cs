@@ -28,7 +28,7 @@ public sealed class SeedTests
     }
 
     [Fact]
-    public async Task Fleet_IsRefused_WithThePlaceOfEachError()
+    public async Task Fleet_IsRejected_WithThePlaceOfEachError()
     {
         var error =
             await Assert.ThrowsAsync<NomadControlException>(() => StartAsync("""{"Fleet": {"Count": -1, "NodePool": "all", "Size": 3}}"""));

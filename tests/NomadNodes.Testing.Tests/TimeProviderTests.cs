@@ -115,7 +115,7 @@ public sealed class TimeProviderTests
     }
 
     [Fact]
-    public async Task Options_AreRefused_IfTheyNameTwoClocks()
+    public async Task Options_AreRejected_IfTheyNameTwoClocks()
     {
         var error = await Assert.ThrowsAsync<ArgumentException>(() =>
             NomadServer.StartAsync(o => (o.TimeProvider, o.Clock) = (_time, ClockMode.Manual)));

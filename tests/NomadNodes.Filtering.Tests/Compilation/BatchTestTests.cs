@@ -143,7 +143,7 @@ public sealed class BatchTestTests
     [Theory]
     [InlineData("nodes")]
     [InlineData("draining-nodes")]
-    public void Evaluate_GivesTheFullAnswer_ForRecordedFilters(string file)
+    public void Evaluate_GivesTheFullResult_ForRecordedFilters(string file)
     {
         foreach (var fields in CaseFile.Lines(file))
         {
@@ -152,7 +152,7 @@ public sealed class BatchTestTests
     }
 
     [Fact]
-    public void Evaluate_GivesTheFullAnswer_ForAnyFilter()
+    public void Evaluate_GivesTheFullResult_ForAnyFilter()
     {
         var generator = new FilterGenerator(new Random(5));
         for (var i = 0; i < 1_000; i++)

@@ -21,7 +21,7 @@ public sealed class HostileInputTests
     [Theory]
     [InlineData(5)]
     [InlineData(6)]
-    public void TryParse_GivesTreeOrError_IfInputIsAFilterWithFaults(int seed)
+    public void TryParse_GivesTreeOrError_IfInputIsAFilterWithMistakes(int seed)
     {
         var generator = new FilterGenerator(new Random(seed));
         Generate(20_000, () => IsTreeOrError(generator.Mutated()));

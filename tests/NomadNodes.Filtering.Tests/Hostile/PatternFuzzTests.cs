@@ -15,7 +15,7 @@ public sealed class PatternFuzzTests
     private static readonly string[] Texts = ["", "a", "ab", "aab", "öa", "a b", "😀", "a\nb", "kK", "A1_", "bbaö", "\n"];
 
     [Fact]
-    public void Parse_GivesTreeOrFault_IfPatternIsRandom()
+    public void Parse_GivesTreeOrError_IfPatternIsRandom()
     {
         var random = new Random(21);
         for (var i = 0; i < 50_000; i++)

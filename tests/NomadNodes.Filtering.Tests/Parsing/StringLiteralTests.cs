@@ -38,6 +38,6 @@ public sealed class StringLiteralTests
     [InlineData(@"""\12""")]
     [InlineData(@"""\400""")]
     [InlineData("\"a\nb\"")]
-    public void TryUnquote_Refuses_IfEscapesAreNotGos(string literal) =>
+    public void TryUnquote_Rejects_IfEscapesAreNotGos(string literal) =>
         Assert.False(StringLiteral.TryUnquote(Encoding.UTF8.GetBytes(literal), out _));
 }

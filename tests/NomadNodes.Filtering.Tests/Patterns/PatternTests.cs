@@ -21,7 +21,7 @@ public sealed class PatternTests
 
     [Theory]
     [MemberData(nameof(Faults))]
-    public void Compile_NamesTheFaultAndItsPiece_IfPatternIsInvalid(string pattern, string expected)
+    public void Compile_NamesTheErrorAndItsPiece_IfPatternIsInvalid(string pattern, string expected)
     {
         var result = Pattern.Compile(CaseFile.Text(pattern));
 
@@ -48,11 +48,11 @@ public sealed class PatternTests
     [Theory]
     [InlineData("a{1000}b{1000}c{1000}")]
     [InlineData("(a|b|c){1000}")]
-    public void Compile_Refuses_IfSizeIsBeyondTheLimit(string pattern) =>
+    public void Compile_Rejects_IfSizeIsBeyondTheLimit(string pattern) =>
         Assert.Equal($"error parsing regexp: expression too large: `{pattern}`", Pattern.Compile(pattern).Error);
 
     [Fact]
-    public void Compile_Refuses_IfPatternIsNotUtf8() =>
+    public void Compile_Rejects_IfPatternIsNotUtf8() =>
         Assert.StartsWith(
             "error parsing regexp: invalid UTF-8: `", Pattern.Compile(GoText.Decode([(byte)'a', 0xFF])).Error, StringComparison.Ordinal);
 

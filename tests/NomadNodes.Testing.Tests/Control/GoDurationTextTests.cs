@@ -39,5 +39,5 @@ public sealed class GoDurationTextTests
     [InlineData("5x")]
     [InlineData("1.2.3s")]
     [InlineData("-")]
-    public void TryParse_RefusesOthers(string text) => Assert.False(GoDurationText.TryParse(text, out _));
+    public void TryParse_RejectsOthers(string text) => Assert.False(GoDurationText.TryParse(text, out _));
 }

@@ -8,7 +8,7 @@ public sealed class AllocationsHandleTests
 {
     [Theory]
     [ClassData(typeof(Servers))]
-    public async Task Client_MovesOnlyWhenItIsTold_IfTheSimulationIsManual(Reach reach)
+    public async Task Client_MovesOnlyOnRequest_IfTheSimulationIsManual(Reach reach)
     {
         await using var reached = await Reached.StartAsync(reach, o => o.Simulation = SimulationMode.Manual);
         var nomad = reached.Nomad;

@@ -66,7 +66,7 @@ public sealed class ClockHandleTests
     }
 
     [Fact]
-    public async Task SetAsync_ChangesWhatIsSaid()
+    public async Task SetAsync_ChangesTheGivenMembers()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
 

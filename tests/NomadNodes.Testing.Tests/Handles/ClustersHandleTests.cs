@@ -70,7 +70,7 @@ public sealed class ClustersHandleTests
     }
 
     [Fact]
-    public async Task CreateAsync_TakesWhatIsSaid()
+    public async Task CreateAsync_UsesTheOptions()
     {
         await using var nomad = await NomadServer.StartAsync();
         var start = new DateTimeOffset(2031, 5, 6, 7, 8, 9, TimeSpan.Zero);

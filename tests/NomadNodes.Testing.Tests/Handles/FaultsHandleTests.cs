@@ -45,7 +45,7 @@ public sealed class FaultsHandleTests
     }
 
     [Fact]
-    public async Task ListAsync_TellsTheRulesAndHowOftenTheyMetARequest()
+    public async Task ListAsync_ReturnsTheRulesAndHowOftenTheyMatched()
     {
         await using var nomad = await NomadServer.StartAsync();
         using var client = nomad.CreateClient();

@@ -156,7 +156,7 @@ public sealed class JobsHandleTests
     }
 
     [Fact]
-    public async Task RegisterAsync_SaysWhatTheServerSays_IfItRefuses()
+    public async Task RegisterAsync_ThrowsWithTheServersErrors_IfItIsRejected()
     {
         await using var nomad = await NomadServer.StartAsync();
 

@@ -52,7 +52,7 @@ public sealed class NodeWaitTests
     }
 
     [Fact]
-    public async Task WaitForAsync_TakesTheServersPatience_IfNothingElseIsSaid()
+    public async Task WaitForAsync_UsesTheServersTimeout_ByDefault()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Patience = Patience.Short);
         var node = await nomad.Nodes.AddAsync();

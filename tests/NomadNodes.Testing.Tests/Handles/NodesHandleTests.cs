@@ -30,7 +30,7 @@ public sealed class NodesHandleTests
     }
 
     [Fact]
-    public async Task AddAsync_MakesAPlausibleNode_IfNothingIsSaid()
+    public async Task AddAsync_MakesAPlausibleNode_ByDefault()
     {
         await using var nomad = await NomadServer.StartAsync();
 
@@ -93,7 +93,7 @@ public sealed class NodesHandleTests
 
     [Theory]
     [ClassData(typeof(Servers))]
-    public async Task ReadsOfOne_TellWhetherItIsThere(Reach reach)
+    public async Task ReadsOfOne_ReportWhetherItExists(Reach reach)
     {
         await using var reached = await Reached.StartAsync(reach);
         var nodes = reached.Nomad.Nodes;
@@ -136,7 +136,7 @@ public sealed class NodesHandleTests
 
     [Theory]
     [MemberData(nameof(CallsOfOne))]
-    public async Task Call_Refuses_IfTheIdIsNone(string name, Func<NomadServer, string, Task> call)
+    public async Task Call_IsRejected_IfTheIdIsNotValid(string name, Func<NomadServer, string, Task> call)
     {
         await using var nomad = await NomadServer.StartAsync();
 
@@ -148,7 +148,7 @@ public sealed class NodesHandleTests
     }
 
     [Fact]
-    public async Task Agent_ReportsWhatItIsTold()
+    public async Task Agent_ReportsItsSettings()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Simulation = SimulationMode.Manual);
         var node = await nomad.Nodes.AddAsync();

@@ -38,7 +38,7 @@ public sealed class PoolsHandleTests
     }
 
     [Fact]
-    public async Task AddAsync_SaysWhatTheServerSays_IfItRefuses()
+    public async Task AddAsync_ThrowsWithTheServersErrors_IfItIsRejected()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Edition = Edition.Community);
 

@@ -9,7 +9,7 @@ public sealed class RequestsHandleTests
 
     [Theory]
     [ClassData(typeof(Servers))]
-    public async Task ListAsync_TellsWhatClientsSent(Reach reach)
+    public async Task ListAsync_ReturnsTheRequestsOfClients(Reach reach)
     {
         await using var reached = await Reached.StartAsync(reach, o => o.Acl = true);
         var nomad = reached.Nomad;
@@ -30,7 +30,7 @@ public sealed class RequestsHandleTests
     }
 
     [Fact]
-    public async Task Duration_IsThere_OnceTheAnswerHasEnded()
+    public async Task Duration_IsThere_OnceTheResponseHasEnded()
     {
         await using var nomad = await NomadServer.StartAsync();
         using var client = nomad.CreateClient();
@@ -92,7 +92,7 @@ public sealed class RequestsHandleTests
 
     [Theory]
     [MemberData(nameof(Filters))]
-    public async Task ListAsync_TellsWhatTheFilterSays(RequestFilter filter, string[] expected)
+    public async Task ListAsync_AppliesTheFilter(RequestFilter filter, string[] expected)
     {
         await using var nomad = await NomadServer.StartAsync();
         using var client = nomad.CreateClient();

@@ -59,7 +59,7 @@ public sealed class StateHandleTests
 
     [Theory]
     [ClassData(typeof(Servers))]
-    public async Task ResetAsync_TakesWhatIsSaid_UntilTheNext(Reach reach)
+    public async Task ResetAsync_UsesTheOptions_UntilTheNext(Reach reach)
     {
         await using var reached = await Reached.StartAsync(reach);
         var state = reached.Nomad.State;
@@ -77,7 +77,7 @@ public sealed class StateHandleTests
     }
 
     [Fact]
-    public async Task ImportAsync_SaysSo_IfTheStateHasTokensOfItsOwn()
+    public async Task ImportAsync_ReportsIt_IfTheStateHasOtherTokens()
     {
         await using var other = await NomadServer.StartAsync(o => o.Acl = true);
         await using var nomad = await NomadServer.StartAsync(o => o.Acl = true);

@@ -6,7 +6,7 @@ namespace NomadNodes.Testing.Tests.Samples;
 public sealed class FleetTourTests
 {
     [Fact]
-    public async Task FleetTour_TellsWhatBecameOfTheFleet()
+    public async Task FleetTour_ReportsWhatBecameOfTheFleet()
     {
         var output = await RunAsync();
         var lines = output.Split('\n', StringSplitOptions.RemoveEmptyEntries)

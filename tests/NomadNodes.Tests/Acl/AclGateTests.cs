@@ -27,7 +27,7 @@ public sealed class AclGateTests(AclServer server) : IClassFixture<AclServer>
         """;
 
     [Fact]
-    public async Task EveryEndpoint_RefusesATokenThatIsNotKnown()
+    public async Task EveryEndpoint_RejectsATokenThatIsNotKnown()
     {
         var open = new List<string>();
         foreach (var (method, path) in Endpoints().Where(one => !Open.Contains($"{one.Method} {one.Path}")))

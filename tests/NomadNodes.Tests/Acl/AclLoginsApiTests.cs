@@ -35,7 +35,7 @@ public sealed class AclLoginsApiTests : IAsyncLifetime
         """{"OneTimeSecretID": 5}""",
         400,
         "json: cannot unmarshal number into Go struct field OneTimeTokenExchangeRequest.OneTimeSecretID of type string")]
-    public async Task Request_IsRefused(string method, string path, string? body, int status, string text)
+    public async Task Request_IsRejected(string method, string path, string? body, int status, string text)
     {
         var (actual, message) = await _server.SendAsync(method, path, body);
 

@@ -86,7 +86,7 @@ public sealed class AclTokensApiTests : IAsyncLifetime
     [Theory]
     [InlineData("/v1/acl/token/self")]
     [InlineData("/v1/acl/token/" + AclServer.Unknown)]
-    public async Task TokenThatIsNoUuid_IsToldToBeNoSignedOne(string path)
+    public async Task TokenThatIsNotAUuid_GetsTheErrorOfASignedToken(string path)
     {
         var (status, text) = await _server.SendAsync("GET", path, token: "abc");
 
@@ -163,7 +163,7 @@ public sealed class AclTokensApiTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Answer_EscapesWhatWebPagesRead()
+    public async Task Response_EscapesWhatWebPagesRead()
     {
         var (_, text) = await _server.SendAsync("PUT", "/v1/acl/token", """{"Name": "<a&b>", "Type": "management"}""");
 

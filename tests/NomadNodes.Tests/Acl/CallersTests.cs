@@ -35,7 +35,7 @@ public sealed class CallersTests : IDisposable
     [InlineData("")]
     [InlineData("garbage")]
     [InlineData(Secret)]
-    public void Resolve_GivesEverybodyEverything_WhileAclsAreOff(string secret)
+    public void Resolve_GrantsEveryPermission_WhileAclsAreOff(string secret)
     {
         _isEnabled = false;
 
@@ -62,7 +62,7 @@ public sealed class CallersTests : IDisposable
     [InlineData("abc")]
     [InlineData(Secret + " ")]
     [InlineData("bbbbbbbb000011112222333333333333")]
-    public async Task Resolve_RefusesWhatIsNoSecret(string secret)
+    public async Task Resolve_RejectsATextThatIsNotASecret(string secret)
     {
         await PutTokenAsync();
 

@@ -48,7 +48,7 @@ public sealed class AgentApiTests
     }
 
     [Fact]
-    public async Task Host_IsRefused_WhileAclsAreOff()
+    public async Task Host_IsRejected_WhileAclsAreOff()
     {
         await using var own = await DedicatedServer.StartAsync();
 
@@ -78,7 +78,7 @@ public sealed class AgentApiTests
     [InlineData("PUT", "/v1/agent/servers?address=a", "agent { policy = \"write\" }", "")]
     [InlineData("PUT", "/v1/agent/force-leave?node=a", "agent { policy = \"read\" }", "Permission denied")]
     [InlineData("PUT", "/v1/agent/reload", "agent { policy = \"write\" }", "")]
-    public async Task Agent_AnswersThoseWhoMay(string method, string path, string rules, string text)
+    public async Task Agent_RespondsToAuthorizedCallers(string method, string path, string rules, string text)
     {
         var server = new AclServer(settings => settings with { Client = new ClientSettings { Enabled = true } });
         await server.InitializeAsync();

@@ -15,7 +15,7 @@ public sealed class MetricsApiTests
     private const string WebJob = """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 2, "Tasks": [{"Name": "t", "Driver": "docker", "Resources": {"CPU": 100, "MemoryMB": 64}}]}]}}""";
 
     [Fact]
-    public async Task Prometheus_IsRefused_UnlessItIsSwitchedOn()
+    public async Task Prometheus_IsRejected_UnlessItIsSwitchedOn()
     {
         await using var own = await DedicatedServer.StartAsync();
 

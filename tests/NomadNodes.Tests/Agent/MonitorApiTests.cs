@@ -88,7 +88,7 @@ public sealed class MonitorApiTests : IAsyncLifetime
     [InlineData("?server_id=b", 400, "unknown nomad server b")]
     [InlineData("?node_id=" + AclServer.Unknown, 400, "Unknown node " + AclServer.Unknown)]
     [InlineData("?node_id=short", 500, "node lookup failed: index error: UUID must be 36 characters")]
-    public async Task Request_IsRefused_IfItIsWrong(string query, int status, string text) =>
+    public async Task Request_IsRejected_IfItIsWrong(string query, int status, string text) =>
         Assert.Equal(((HttpStatusCode)status, text), await _server.SendAsync("GET", "/v1/agent/monitor" + query));
 
     [Theory]

@@ -35,7 +35,7 @@ public sealed class PublicClientsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Profile_IsRefused_IfDebuggingIsOff()
+    public async Task Profile_IsRejected_IfDebuggingIsOff()
     {
         await using var plain = await DedicatedServer.StartAsync();
 

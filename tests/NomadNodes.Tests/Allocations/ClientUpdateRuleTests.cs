@@ -35,7 +35,7 @@ public sealed class ClientUpdateRuleTests
     [InlineData(AllocClientStatus.Running, "running", false)]
     [InlineData(AllocClientStatus.Complete, "dead", false)]
     [InlineData(AllocClientStatus.Failed, "dead", true)]
-    public void Apply_TellsTheStateOfEveryTask_IfTheReportDoesNot(string status, string state, bool failed)
+    public void Apply_SetsTheStateOfEveryTask_IfTheReportHasNone(string status, string state, bool failed)
     {
         var states = Apply(Placed, status).TaskStates!;
         Assert.Equal(["side", "t"], states.Keys.Order());
@@ -50,7 +50,7 @@ public sealed class ClientUpdateRuleTests
     }
 
     [Fact]
-    public void Apply_TakesTheTasks_IfTheReportTellsThem()
+    public void Apply_TakesTheTasks_IfTheReportHasThem()
     {
         var told = new Dictionary<string, TaskState> { ["t"] = new() { State = "running", Restarts = 2 } };
         Assert.Same(

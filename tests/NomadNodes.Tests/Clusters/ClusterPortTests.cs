@@ -57,7 +57,7 @@ public sealed class ClusterPortTests : ClusterServer
     }
 
     [Fact]
-    public async Task Port_IsRefused_IfItCannotBeUsed()
+    public async Task Port_IsRejected_IfItCannotBeUsed()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();

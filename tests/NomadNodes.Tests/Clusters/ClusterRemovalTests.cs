@@ -47,7 +47,7 @@ public sealed class ClusterRemovalTests : ClusterServer
     }
 
     [Fact]
-    public async Task Remove_AnswersFromWithin()
+    public async Task Remove_Responds_IfItIsSentToTheRemovedCluster()
     {
         await MakeAsync("a");
 
@@ -71,7 +71,7 @@ public sealed class ClusterRemovalTests : ClusterServer
     }
 
     [Fact]
-    public async Task Remove_IsRefused_IfThereIsNoSuchCluster()
+    public async Task Remove_IsRejected_IfThereIsNoSuchCluster()
     {
         await MakeAsync("b");
 

@@ -8,7 +8,7 @@ public sealed class ClusterTests : ClusterServer
     private const string A = "a.localhost";
 
     [Fact]
-    public async Task Make_AnswersWhereTheClusterIs()
+    public async Task Make_ReturnsTheAddressOfTheCluster()
     {
         var made = await MakeAsync("suite-1");
 
@@ -34,7 +34,7 @@ public sealed class ClusterTests : ClusterServer
     }
 
     [Fact]
-    public async Task Clusters_CountTheirOwnRequests()
+    public async Task Clusters_CountRequestsSeparately()
     {
         await MakeAsync("a");
         await AskAsync(A, "GET", "/v1/nodes");
@@ -105,7 +105,7 @@ public sealed class ClusterTests : ClusterServer
     [InlineData(null, "nope", "/v1/nodes")]
     [InlineData(null, "nope", "/nowhere")]
     [InlineData("a.localhost", "nope", "/v1/nodes")]
-    public async Task Request_IsRefused_IfItNamesNoCluster(string? host, string? header, string path)
+    public async Task Request_IsRejected_IfItNamesNoCluster(string? host, string? header, string path)
     {
         await MakeAsync("a");
 
@@ -161,7 +161,7 @@ public sealed class ClusterTests : ClusterServer
     }
 
     [Fact]
-    public async Task ResetWithin_IsOfThatClusterAlone_AndGoesBackToItsOwnSeed()
+    public async Task ResetWithin_IsOfThatClusterAlone_AndGoesBackToItsSeed()
     {
         await Server.RegisterAsync();
         await MakeAsync("a", """{"Seed": "demo"}""");
@@ -175,7 +175,7 @@ public sealed class ClusterTests : ClusterServer
     }
 
     [Fact]
-    public async Task Make_IsRefused_IfThereIsOneOfThatName()
+    public async Task Make_IsRejected_IfThereIsOneOfThatName()
     {
         await MakeAsync("a");
 
@@ -185,7 +185,7 @@ public sealed class ClusterTests : ClusterServer
     }
 
     [Fact]
-    public async Task Make_IsRefused_IfThereAreTooMany()
+    public async Task Make_IsRejected_IfThereAreTooMany()
     {
         var server = await ControlServer.StartAsync(settings => settings with { Control = new() { MaxClusters = 1 } });
         await server.ControlAsync("POST", "/_emulator/clusters/a");
@@ -222,7 +222,7 @@ public sealed class ClusterTests : ClusterServer
         """{"Clock": {"Now": "2030-01-01T00:00:00Z"}}""",
         "Now: is only valid with the Mode manual. Other clocks start at the real time.")]
     [InlineData("a", """{"Sead": "demo"}""", "Sead: is not a known member. Did you mean Seed?")]
-    public async Task Make_IsRefused_IfItDoesNotFit(string name, string? body, string error)
+    public async Task Make_IsRejected_IfItDoesNotFit(string name, string? body, string error)
     {
         Assert.Equal([error], await Server.FaultsAsync(HttpStatusCode.BadRequest, "POST", $"/_emulator/clusters/{name}", body));
         Assert.Equal("""{"Clusters":[]}""", (await Server.ControlAsync("GET", "/_emulator/clusters")).GetRawText());
@@ -244,7 +244,7 @@ public sealed class ClusterTests : ClusterServer
     }
 
     [Fact]
-    public async Task WebPages_AreRefused_InEveryCluster()
+    public async Task WebPages_AreRejected_InEveryCluster()
     {
         await MakeAsync("a");
         using var request = new HttpRequestMessage(HttpMethod.Post, "/_emulator/reset");

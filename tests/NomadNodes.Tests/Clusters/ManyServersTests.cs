@@ -6,7 +6,7 @@ namespace NomadNodes.Tests.Clusters;
 public sealed class ManyServersTests
 {
     [Fact]
-    public async Task ManyAtOnce_StartAnswerAndStop_ApartFromEachOther()
+    public async Task ManyAtOnce_StartRespondAndStop_Independently()
     {
         var ids = await Task.WhenAll(Enumerable.Range(0, 30).Select(async i =>
         {

@@ -11,7 +11,7 @@ public sealed class SampleTests
 
     [Theory]
     [MemberData(nameof(Requests))]
-    public async Task SampleRequest_AnswersWithAllThatTheDocumentationShows_OnTheDemo(int number)
+    public async Task SampleRequest_ReturnsAllThatTheDocumentationShows_OnTheDemo(int number)
     {
         var sample = Sample.All[number];
         await using var server = await StartDemoAsync();

@@ -59,7 +59,7 @@ public sealed class ClockTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task UnknownMember_IsRefused_WithThoseThatCanBeSent() =>
+    public async Task UnknownMember_IsRejected_WithThoseThatCanBeSent() =>
         Assert.Equal(
             ["Until: is not a known member. The members are By, To."],
             await _server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/clock/advance", """{"Until": "1s"}"""));

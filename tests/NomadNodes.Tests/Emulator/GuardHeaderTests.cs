@@ -35,7 +35,7 @@ public sealed class GuardHeaderTests(ControlServer server) : IClassFixture<Contr
 
     [Theory]
     [MemberData(nameof(WebPages))]
-    public void WebPage_IsRefused(string header)
+    public void WebPage_IsRejected(string header)
     {
         var response = RawHttp.Exchange(server.Port, "GET /_emulator/state", header);
 
@@ -51,7 +51,7 @@ public sealed class GuardHeaderTests(ControlServer server) : IClassFixture<Contr
     [InlineData("127.0.0.1:4646", "http://localhost:4646", 403)]
     [InlineData("site.example:4646", "http://site.example:4646", 403)]
     [InlineData("localhost:4646", "http://localhost:4646\r\nOrigin: http://site.example", 403)]
-    public void PageOfThisServer_IsAnswered_AndNoOther(string host, string origin, int status)
+    public void PageOfThisServer_IsAccepted_AndNoOther(string host, string origin, int status)
     {
         using var connection = new RawHttp(server.Port);
         connection.SendText(
@@ -63,7 +63,7 @@ public sealed class GuardHeaderTests(ControlServer server) : IClassFixture<Contr
     }
 
     [Fact]
-    public void Preflight_IsRefused_WithoutAnyPermission()
+    public void Preflight_IsRejected_WithoutAnyPermission()
     {
         var response = RawHttp.Exchange(
             server.Port,
@@ -88,11 +88,11 @@ public sealed class GuardHeaderTests(ControlServer server) : IClassFixture<Contr
 
     [Theory]
     [MemberData(nameof(KnownHosts))]
-    public void KnownHost_IsAnswered(string host) => Assert.Equal(200, SendTo(host, "GET /_emulator").Status);
+    public void KnownHost_IsAccepted(string host) => Assert.Equal(200, SendTo(host, "GET /_emulator").Status);
 
     [Theory]
     [MemberData(nameof(ForeignHosts))]
-    public void ForeignHost_IsRefused(string host) => Assert.Equal(403, SendTo(host, "GET /_emulator").Status);
+    public void ForeignHost_IsRejected(string host) => Assert.Equal(403, SendTo(host, "GET /_emulator").Status);
 
     [Theory]
     [InlineData("Host: localhost\r\nHost: evil.example\r\n")]
@@ -109,7 +109,7 @@ public sealed class GuardHeaderTests(ControlServer server) : IClassFixture<Contr
     }
 
     [Fact]
-    public void NoHost_IsRefused_InHttp10()
+    public void NoHost_IsRejected_InHttp10()
     {
         using var connection = new RawHttp(server.Port);
         connection.SendText("GET /_emulator HTTP/1.0\r\n\r\n");
@@ -121,7 +121,7 @@ public sealed class GuardHeaderTests(ControlServer server) : IClassFixture<Contr
     [InlineData("http://localhost/_emulator", "evil.example")]
     [InlineData("http://evil.example/_emulator", "localhost")]
     [InlineData("http://localhost/_emulator", "localhost")]
-    public void AbsoluteTarget_IsRefused_BecauseItOverridesTheHost(string target, string host) =>
+    public void AbsoluteTarget_IsRejected_BecauseItOverridesTheHost(string target, string host) =>
         Assert.Equal(403, SendTo(host, $"GET {target}").Status);
 
     [Theory]

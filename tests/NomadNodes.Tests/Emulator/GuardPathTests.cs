@@ -69,7 +69,7 @@ public sealed class GuardPathTests(GuardPathTests.GuardedServer guarded) : IClas
     [InlineData("/_emulator/nope")]
     [InlineData("/swagger/../_emulator/state")]
     [InlineData("/openapi/%2E%2E/_emulator/state")]
-    public void Refusal_TellsNothing(string target)
+    public void RejectedWrite_PublishesNothing(string target)
     {
         var response = RawHttp.Exchange(_server.Port, $"GET {target}");
 
@@ -86,7 +86,7 @@ public sealed class GuardPathTests(GuardPathTests.GuardedServer guarded) : IClas
     [InlineData("TRACE")]
     [InlineData("HEAD")]
     [InlineData("DELETE")]
-    public void OtherMethod_IsRefusedBeforeItIsLookedAt(string method) =>
+    public void OtherMethod_IsRejectedBeforeItIsLookedAt(string method) =>
         Assert.Equal(403, RawHttp.Exchange(_server.Port, $"{method} /_emulator/reset", "Content-Length: 0").Status);
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed class GuardSettingsTests
     [InlineData("10.0.0.1", 403)]
     [InlineData("172.17.0.1", 403)]
     [InlineData(null, 403)]
-    public async Task Loopback_AnswersThisMachineOnly(string? address, int status)
+    public async Task Loopback_AcceptsThisMachineOnly(string? address, int status)
     {
         Assert.Equal(status, await StatusAsync(new ControlSettings(), address));
         Assert.Equal(
@@ -37,11 +37,11 @@ public sealed class GuardSettingsTests
     [InlineData("10.0.0.1")]
     [InlineData("2001:db8::1")]
     [InlineData(null)]
-    public async Task Any_AnswersEverybody(string? address) =>
+    public async Task Any_AcceptsEveryCaller(string? address) =>
         Assert.Equal(200, await StatusAsync(new ControlSettings { Access = ControlAccess.Any }, address));
 
     [Fact]
-    public async Task Any_StillRefusesForeignHostsAndWebPages()
+    public async Task Any_StillRejectsForeignHostsAndWebPages()
     {
         var any = new ControlSettings { Access = ControlAccess.Any };
 
@@ -70,7 +70,7 @@ public sealed class GuardSettingsTests
     [InlineData("localhost.evil.example", 403)]
     [InlineData("nomad.evil.example", 403)]
     [InlineData("evil-nomad", 403)]
-    public async Task Hosts_AreAnsweredByName(string host, int status) =>
+    public async Task Hosts_AreAcceptedByName(string host, int status) =>
         Assert.Equal(status, await StatusAsync(new ControlSettings { Hosts = ["nomad"] }, "127.0.0.1", host: host));
 
     [Fact]

@@ -32,7 +32,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     [InlineData("initializing")]
     [InlineData("down")]
     [InlineData("disconnected")]
-    public async Task Node_StaysAsItWasToldToBe_IfItBeats(string status)
+    public async Task Node_KeepsTheRequestedStatus_AfterAHeartbeat(string status)
     {
         await _server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/status", $$"""{"Status": "{{status}}"}""");
 
@@ -87,7 +87,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Time_CountsAnew_IfASilentNodeIsHeardOf()
+    public async Task Time_CountsAnew_IfASilentNodeSendsAHeartbeat()
     {
         await SilenceAsync(true);
         await AdvanceAsync("19s");

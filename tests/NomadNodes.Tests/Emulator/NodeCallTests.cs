@@ -24,14 +24,14 @@ public sealed class NodeCallTests : IAsyncLifetime
     public Task DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
-    public async Task Status_IsWritten_AndAnswersItsIndex()
+    public async Task Status_IsWritten_AndReturnsItsIndex()
     {
         Assert.Equal("""{"Index":9}""", (await _server.ControlAsync("PUT", $"{Node}/status", """{"Status": "down"}""")).GetRawText());
         Assert.Equal("down", (await _server.ReadNodeAsync()).GetProperty("Status").GetString());
     }
 
     [Fact]
-    public async Task Status_AnswersIndex0_IfItIsTheSame()
+    public async Task Status_ReturnsIndex0_IfItIsTheSame()
     {
         Assert.Equal("""{"Index":0}""", (await _server.ControlAsync("PUT", $"{Node}/status", """{"Status": "ready"}""")).GetRawText());
         Assert.Equal(8ul, _server.Index);
@@ -71,7 +71,7 @@ public sealed class NodeCallTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Show_TellsHowTheAgentBehaves()
+    public async Task Show_ReportsHowTheAgentBehaves()
     {
         Assert.Equal(
             $$"""{"ID":"{{ControlServer.NodeId}}","Name":"web","Status":"ready","Silent":false,"Reachable":true,"LastHeartbeat":null}""",
@@ -79,7 +79,7 @@ public sealed class NodeCallTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Silence_RefusesHeartbeats_UntilItEnds()
+    public async Task Silence_RejectsHeartbeats_UntilItEnds()
     {
         var silent = await _server.ControlAsync("PUT", $"{Node}/silence", """{"Silent": true}""");
         var errors = await _server.FaultsAsync(HttpStatusCode.Conflict, "PUT", $"{Node}/heartbeat");
@@ -135,7 +135,7 @@ public sealed class NodeCallTests : IAsyncLifetime
     [Theory]
     [InlineData("initializing", 11)]
     [InlineData("disconnected", 10)]
-    public async Task Expire_MarksTheIndex_WhereTheNodeStoppedToAnswer(string before, int marked)
+    public async Task Expire_MarksTheIndex_WhereTheNodeStoppedResponding(string before, int marked)
     {
         await _server.RegisterAsync(ControlServer.OtherId);
         await _server.ControlAsync("PUT", $"{Node}/status", $$"""{"Status": "{{before}}"}""");

@@ -64,7 +64,7 @@ public sealed class NodeCallValidationTests(ControlServer server) : IClassFixtur
 
     [Theory]
     [MemberData(nameof(Calls))]
-    public async Task Call_IsRefused_IfTheIdIsNotAFullOne(string method, string call, string? body) =>
+    public async Task Call_IsRejected_IfTheIdIsNotAFullOne(string method, string call, string? body) =>
         Assert.Equal(
             ["'5eed0001' is not a full node ID. Use all 36 characters, as in f7476465-4d6e-c0de-26d0-e383c49be941."],
             await server.FaultsAsync(HttpStatusCode.BadRequest, method, $"/_emulator/node/5eed0001{call}", body));

@@ -6,7 +6,7 @@ namespace NomadNodes.Tests.Emulator;
 public sealed class RegisterTests : ControlTest
 {
     [Fact]
-    public async Task Register_AnswersIndexAndIds()
+    public async Task Register_ReturnsIndexAndIds()
     {
         var response = await Server.RegisterAsync();
 
@@ -72,7 +72,7 @@ public sealed class RegisterTests : ControlTest
     }
 
     [Fact]
-    public async Task RegisterList_RegistersNone_IfOneIsRefusedByTheState()
+    public async Task RegisterList_RegistersNone_IfOneIsRejectedByTheState()
     {
         await Server.RegisterAsync();
 

@@ -134,7 +134,7 @@ public sealed class RegisterValidationTests(ControlServer server) : IClassFixtur
     }
 
     [Fact]
-    public async Task Register_IsRefused_IfTheBodyIsNotUtf8()
+    public async Task Register_IsRejected_IfTheBodyIsNotUtf8()
     {
         using var content = new ByteArrayContent([(byte)'{', 0xff, (byte)'}']);
         using var response = await server.Client.PutAsync("/_emulator/nodes", content);

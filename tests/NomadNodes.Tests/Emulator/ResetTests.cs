@@ -57,7 +57,7 @@ public sealed class ResetTests : ControlTest
     }
 
     [Fact]
-    public async Task Reset_AnswersBlockedReaders_ThoughTheIndexIsLower()
+    public async Task Reset_WakesBlockedReaders_ThoughTheIndexIsLower()
     {
         await Server.RegisterAsync();
         var reader = await BlockedReader.StartAsync(Server, "/v1/nodes", Server.Index);
@@ -80,7 +80,7 @@ public sealed class ResetTests : ControlTest
     [InlineData(
         "{\"Seed\": \"empty\"} {}",
         "The body is not valid JSON: '{' is invalid after a single JSON value. Expected end of data. (line 1, byte 19)")]
-    public async Task Reset_IsRefused_IfTheBodyDoesNotFit(string body, string error)
+    public async Task Reset_IsRejected_IfTheBodyDoesNotFit(string body, string error)
     {
         await Server.RegisterAsync();
         var before = Server.Index;
@@ -90,7 +90,7 @@ public sealed class ResetTests : ControlTest
     }
 
     [Fact]
-    public async Task Reset_ListsEveryFault()
+    public async Task Reset_ListsEveryError()
     {
         var errors = await Server.FaultsAsync(
             HttpStatusCode.BadRequest, "POST", "/_emulator/reset", """{"Seed": "nope", "Edition": "pro", "Simulation": "fast"}""");

@@ -25,7 +25,7 @@ public sealed class SnapshotTests : ControlTest
     }
 
     [Fact]
-    public async Task Keep_AnswersItsIndex_AndWritesNothing()
+    public async Task Keep_ReturnsItsIndex_AndWritesNothing()
     {
         await Server.RegisterAsync();
 
@@ -64,7 +64,7 @@ public sealed class SnapshotTests : ControlTest
     }
 
     [Fact]
-    public async Task Show_TellsSecrets_IfItIsAsked()
+    public async Task Show_IncludesSecrets_OnRequest()
     {
         await Server.RegisterAsync();
         await Server.ControlAsync("PUT", Snapshot);
@@ -112,7 +112,7 @@ public sealed class SnapshotTests : ControlTest
     }
 
     [Fact]
-    public async Task Restore_AnswersReaders_IfItsIndexIsAboveTheirs()
+    public async Task Restore_WakesReaders_IfItsIndexIsAboveTheirs()
     {
         await Server.RegisterAsync();
         await Server.ControlAsync("PUT", Snapshot);
@@ -176,7 +176,7 @@ public sealed class SnapshotTests : ControlTest
     }
 
     [Fact]
-    public async Task Keep_IsRefused_IfThereAreTooMany()
+    public async Task Keep_IsRejected_IfThereAreTooMany()
     {
         var server = await ControlServer.StartAsync(settings => settings with { Control = new ControlSettings { MaxSnapshots = 1 } });
         await server.ControlAsync("PUT", Snapshot);
@@ -197,7 +197,7 @@ public sealed class SnapshotTests : ControlTest
     [InlineData("GET", "/_emulator/snapshots/x")]
     [InlineData("DELETE", "/_emulator/snapshots/x")]
     [InlineData("POST", "/_emulator/snapshots/x/restore")]
-    public async Task Call_IsRefused_IfThereIsNoSuchSnapshot(string method, string path)
+    public async Task Call_IsRejected_IfThereIsNoSuchSnapshot(string method, string path)
     {
         var none = await Server.FaultsAsync(HttpStatusCode.NotFound, method, path);
         await Server.ControlAsync("PUT", Snapshot);
@@ -211,14 +211,14 @@ public sealed class SnapshotTests : ControlTest
     [Theory]
     [InlineData("a%20b", "a b")]
     [InlineData("%C3%A4", "ä")]
-    public async Task Keep_IsRefused_IfTheNameIsNone(string path, string name) => Assert.Equal(
+    public async Task Keep_IsRejected_IfTheNameIsNotValid(string path, string name) => Assert.Equal(
         [$"'{name}' is not a valid snapshot name. Use up to 128 letters, digits, dots, hyphens and underscores."],
         await Server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/snapshots/" + path));
 
     [Theory]
     [InlineData("PUT", Snapshot)]
     [InlineData("POST", $"{Snapshot}/restore")]
-    public async Task Call_IsRefused_IfItsBodySaysAnything(string method, string path) =>
+    public async Task Call_IsRejected_IfItsBodyHasMembers(string method, string path) =>
         Assert.Equal(
             ["Index: is not a known member. Send an empty object or no body."],
             await Server.FaultsAsync(HttpStatusCode.BadRequest, method, path, """{"Index": 8}"""));

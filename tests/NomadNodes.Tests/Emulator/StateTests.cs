@@ -72,7 +72,7 @@ public sealed class StateTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Import_GivesTheSameAnswers()
+    public async Task Import_GivesTheSameResponses()
     {
         var exported = await MakeRichStateAsync();
         var before = await ReadAllAsync();
@@ -192,7 +192,7 @@ public sealed class StateTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Import_AnswersReaders_IfItsIndexIsAboveTheirs()
+    public async Task Import_WakesReaders_IfItsIndexIsAboveTheirs()
     {
         await _server.RegisterAsync();
         await _server.RegisterAsync(ControlServer.OtherId);

@@ -259,7 +259,7 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
 
     [Theory]
     [MemberData(nameof(Changes))]
-    public async Task ChangedState_IsRefused_WithAllThatIsWrong(string place, string? value, string[] errors)
+    public async Task ChangedState_IsRejected_WithAllThatIsWrong(string place, string? value, string[] errors)
     {
         Assert.Equal(errors, await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", Changed(place, value)));
         Assert.Equal(7ul, server.Index);
@@ -267,11 +267,11 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
 
     [Theory]
     [MemberData(nameof(Seeds))]
-    public async Task Seed_IsRefused_WithAllThatIsWrong(string document, string[] errors) =>
+    public async Task Seed_IsRejected_WithAllThatIsWrong(string document, string[] errors) =>
         Assert.Equal(errors, await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", document));
 
     [Fact]
-    public async Task LongDescription_IsRefused_ByItsBytes()
+    public async Task LongDescription_IsRejected_ByItsBytes()
     {
         var document = $$"""{"NodePools": [{"Name": "a", "Description": "{{new string('ü', 128)}}"}, {"Name": "b", "Description": "{{new string('ü', 129)}}"}]}""";
 
@@ -281,7 +281,7 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
     }
 
     [Fact]
-    public async Task NoBody_IsRefused() => Assert.Single(await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state"));
+    public async Task NoBody_IsRejected() => Assert.Single(await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state"));
 
     private static string Changed(string place, string? value)
     {

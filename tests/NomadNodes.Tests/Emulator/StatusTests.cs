@@ -61,7 +61,7 @@ public sealed class StatusTests : ControlTest
     }
 
     [Fact]
-    public async Task Status_LinksToWhatAnswers()
+    public async Task Status_LinksToExistingPaths()
     {
         var links = (await Server.ControlAsync("GET", "/_emulator"))
             .GetProperty("Links")
@@ -81,7 +81,7 @@ public sealed class StatusTests : ControlTest
         Assert.Equal("""{"Status":"ok"}""", (await Server.ControlAsync("GET", "/_emulator/health")).GetRawText());
 
     [Fact]
-    public async Task Answers_AreJson()
+    public async Task Responses_AreJson()
     {
         using var response = await Server.Client.GetAsync("/_emulator/health");
 

@@ -46,11 +46,11 @@ public sealed class RelatedEvaluationsTests : IAsyncLifetime
     [Theory]
     [InlineData("")]
     [InlineData("?related=false")]
-    public async Task Related_IsLeftOut_IfNobodyAsks(string query) =>
+    public async Task Related_IsLeftOut_ByDefault(string query) =>
         Assert.False((await _server.ControlAsync("GET", $"/v1/evaluation/{_id}{query}")).TryGetProperty("RelatedEvals", out _));
 
     [Fact]
-    public async Task Related_IsRefused_IfItIsNoBool()
+    public async Task Related_IsRejected_IfItIsNotABool()
     {
         var (status, text) = await _server.SendAsync("GET", $"/v1/evaluation/{_id}?related=perhaps");
 

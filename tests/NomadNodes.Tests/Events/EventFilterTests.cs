@@ -48,7 +48,7 @@ public sealed class EventFilterTests
     [InlineData("Allocation:job", "a1")]
     [InlineData("Allocation:job Allocation:a1", "a1 a1")]
     [InlineData("Allocation:", "")]
-    public void Line_TellsWhatTheTopicsAskFor(string topics, string told) => Assert.Equal(told, Told(topics, "default"));
+    public void Line_HasTheEventsOfTheTopics(string topics, string told) => Assert.Equal(told, Told(topics, "default"));
 
     [Theory]
     [InlineData("default", "n1 n2 p1 a1")]
@@ -56,7 +56,7 @@ public sealed class EventFilterTests
     [InlineData("*", "n1 n2 p1 a1 a2")]
     [InlineData("gone", "n1 n2 p1")]
     [InlineData("Default", "n1 n2 p1")]
-    public void Line_TellsObjectsOfTheNamespaceAndThoseOfNone(string inNamespace, string told) => Assert.Equal(told, Told("", inNamespace));
+    public void Line_HasObjectsOfTheNamespaceAndThoseOfNone(string inNamespace, string told) => Assert.Equal(told, Told("", inNamespace));
 
     [Fact]
     public void Line_IsTheSharedOne_IfNothingIsLeftOut()
@@ -68,7 +68,7 @@ public sealed class EventFilterTests
     }
 
     [Fact]
-    public void Line_OfAHeartbeat_IsToldToAll() =>
+    public void Line_OfAHeartbeat_IsSentToAll() =>
         Assert.Equal("{}\n", new EventFilter(Topics("None:x"), "default").LineOf(EventBatch.Heartbeat).Text());
 
     [Theory]
@@ -76,7 +76,7 @@ public sealed class EventFilterTests
     [InlineData("a:b:c")]
     [InlineData("::")]
     [InlineData("Node:a:")]
-    public void Topic_IsRefused_IfItHasTwoColons(string topic)
+    public void Topic_IsRejected_IfItHasTwoColons(string topic)
     {
         Assert.False(TopicSelection.Parse(["Node", topic, "x:y:z"]).Succeeded(out _, out var error));
         Assert.Equal(

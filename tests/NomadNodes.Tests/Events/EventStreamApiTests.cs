@@ -56,7 +56,7 @@ public sealed class EventStreamApiTests : IAsyncLifetime
     [InlineData("wait=x", 400, "Invalid wait time")]
     [InlineData("index=-1", 400, "Invalid index")]
     [InlineData("index=%2B9", 400, "Invalid index")]
-    public void Request_IsRefused_IfAParameterIsWrong(string query, int status, string text)
+    public void Request_IsRejected_IfAParameterIsWrong(string query, int status, string text)
     {
         var response = RawHttp.Exchange(Port, $"GET /v1/event/stream?{query}");
 
@@ -70,7 +70,7 @@ public sealed class EventStreamApiTests : IAsyncLifetime
     [InlineData("POST", 405, "Invalid method")]
     [InlineData("DELETE", 405, "Invalid method")]
     [InlineData("HEAD", 405, "")]
-    public void Request_IsRefused_IfItIsNoGet(string method, int status, string text)
+    public void Request_IsRejected_IfItIsNotAGet(string method, int status, string text)
     {
         var response = RawHttp.Exchange(Port, $"{method} /v1/event/stream");
 
@@ -122,7 +122,7 @@ public sealed class EventStreamApiTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Streams_AreEachToldWhatTheyAskFor()
+    public async Task Streams_EachReceiveTheirTopics()
     {
         using var all = await OpenAsync("");
         using var nodes = await OpenAsync("?topic=Node");
@@ -139,7 +139,7 @@ public sealed class EventStreamApiTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Streams_AreToldAllTheSame_IfThereAreTwoThousand()
+    public async Task Streams_ReceiveTheSameEvents_IfThereAreTwoThousand()
     {
         var opening = Enumerable.Range(0, 2_000).Select(_ => OpenAsync("?topic=Node")).ToList();
         var streams = await Task.WhenAll(opening);

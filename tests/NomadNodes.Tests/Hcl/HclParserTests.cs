@@ -59,7 +59,7 @@ public sealed class HclParserTests
     public void Parse_SaysWhatIsWrongAndWhere(string text, string error) => Assert.Equal("error: " + error, HclText.Of(text));
 
     [Fact]
-    public void Bytes_ThatAreNotUtf8_AreRefused_WithTheirPlace() =>
+    public void Bytes_ThatAreNotUtf8_AreRejected_WithTheirPlace() =>
         Assert.Equal("error: At 1:8: illegal UTF-8 encoding", HclText.Of(HclBytes.ToText([.. "a = \"Ké"u8, 0xF6, .. "ln\""u8])));
 
     [Theory]
@@ -90,6 +90,6 @@ public sealed class HclParserTests
     [InlineData("", "a {", "nested too deep")]
     [InlineData("{\"a\": ", "[", "unexpected token while parsing list: LBRACK")]
     [InlineData("", "{\"a\": ", "nested too deep")]
-    public void Parse_RefusesTextsThatWouldExhaustTheStack(string head, string repeated, string error) =>
+    public void Parse_RejectsTextsThatWouldExhaustTheStack(string head, string repeated, string error) =>
         Assert.Contains(error, HclText.Of(head + string.Concat(Enumerable.Repeat(repeated, 100_000))));
 }

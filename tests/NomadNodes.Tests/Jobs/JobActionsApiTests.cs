@@ -43,13 +43,13 @@ public sealed class JobActionsApiTests : IAsyncLifetime
     [InlineData("plan", "{}", 400, "Job must be specified")]
     [InlineData("plan", "{\"Job\": {}}", 400, "Job must have a valid ID")]
     [InlineData("plan", "{\"Job\": {\"ID\": \"api\"}}", 400, "Job ID does not match")]
-    public async Task Request_IsRefused(string action, string? body, int status, string text) =>
+    public async Task Request_IsRejected(string action, string? body, int status, string text) =>
         Assert.Equal(((HttpStatusCode)status, text), await Server.SendAsync("PUT", "/v1/job/web/" + action, body));
 
     [Theory]
     [InlineData("\"Periodic\": {\"Specs\": [\"@daily\"]}", "can't evaluate periodic job")]
     [InlineData("\"ParameterizedJob\": {}", "can't evaluate parameterized job")]
-    public async Task Evaluate_IsRefused_IfTheJobIsLaunchedLater(string members, string text)
+    public async Task Evaluate_IsRejected_IfTheJobIsLaunchedLater(string members, string text)
     {
         await RegisterAsync("later", ", \"Type\": \"batch\", " + members);
 

@@ -17,7 +17,7 @@ public sealed class JobChangeTests
     [InlineData(
         "\"Count\":2,\"Services\":[{\"Name\":\"web\",\"PortLabel\":\"http\"}],\"EphemeralDisk\":{\"SizeMB\":300}",
         "\"Meta\":{\"a\":\"1\",\"b\":\"2\"},\"Datacenters\":[\"*\"],\"Update\":{}")]
-    public void IsNone_IfTheSameIsSaidInOtherWords(string group, string members) =>
+    public void IsNone_IfTheSameJobIsWrittenDifferently(string group, string members) =>
         Assert.True(JobChange.IsNone(Stored(Rich), SentJobs.Canonical(SentJobs.OfGroup(group, members))));
 
     [Theory]

@@ -22,7 +22,7 @@ public sealed class JobChecksApiTests
         """{"Job": {"ID": "x", "NodePool": "nope"}}""",
         "job \"x\" is in nonexistent node pool \"nope\"|Missing job task groups",
         "")]
-    public async Task Validate_TellsWhatARegistrationWouldRefuse(string body, string? errors, string warnings)
+    public async Task Validate_ReportsTheErrorsOfARegistration(string body, string? errors, string warnings)
     {
         await using var own = await DedicatedServer.StartAsync();
 
@@ -58,7 +58,7 @@ public sealed class JobChecksApiTests
     [InlineData("GET", "/v1/client/fs/logs/" + Unknown + "?task=t&type=x", null, 400, "log type must be stdout or stderr")]
     [InlineData("GET", "/v1/client/fs/logs/" + Unknown + "?task=t&type=stdout", null, 404, "Unknown allocation \"" + Unknown + "\"")]
     [InlineData("GET", "/v1/client/fs/nope/x", null, 404, "Invalid method")]
-    public async Task Request_IsAnswered_WithTheServersText(string method, string path, string? body, int status, string text)
+    public async Task Request_GetsTheServersText(string method, string path, string? body, int status, string text)
     {
         await using var own = await DedicatedServer.StartAsync();
 

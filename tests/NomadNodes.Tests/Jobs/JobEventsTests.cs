@@ -14,7 +14,7 @@ public sealed class JobEventsTests
     private WriteTransaction Write => _write.Transaction;
 
     [Fact]
-    public void Register_IsToldInTwoBatchesOfOneIndex()
+    public void Register_IsPublishedInTwoBatchesOfOneIndex()
     {
         Register();
 
@@ -25,7 +25,7 @@ public sealed class JobEventsTests
     }
 
     [Fact]
-    public void Register_TellsTheEvaluationAlone_IfTheJobIsTheSame()
+    public void Register_PublishesOnlyTheEvaluation_IfTheJobIsTheSame()
     {
         Register();
         Register();
@@ -34,7 +34,7 @@ public sealed class JobEventsTests
     }
 
     [Fact]
-    public void Register_TellsTheJobAlone_IfItIsLaunchedLater()
+    public void Register_PublishesOnlyTheJob_IfItIsLaunchedLater()
     {
         Register("\"Type\":\"batch\",\"ParameterizedJob\":{}");
 
@@ -44,7 +44,7 @@ public sealed class JobEventsTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Deregister_IsToldInTwoBatches_AndSaysWhetherTheJobIsGone(bool purge)
+    public void Deregister_IsPublishedInTwoBatches_AndSaysWhetherTheJobIsGone(bool purge)
     {
         Register();
 

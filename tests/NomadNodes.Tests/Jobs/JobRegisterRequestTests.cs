@@ -64,7 +64,7 @@ public sealed class JobRegisterRequestTests
         Assert.Equal("json: cannot unmarshal " + text, Bodies.Error(JobRegisterRequest.Form, body));
 
     [Fact]
-    public void Decode_TellsMissingFromZero()
+    public void Decode_DistinguishesMissingFromZero()
     {
         var job = Bodies.Read(
             JobRegisterRequest.Form,
@@ -86,11 +86,11 @@ public sealed class JobRegisterRequestTests
     [Theory]
     [InlineData(AnyValue.MaxDepth + 1)]
     [InlineData(9_900)]
-    public void Decode_RefusesConfig_ThatNestsDeeper(int depth) =>
+    public void Decode_RejectsConfig_ThatNestsDeeper(int depth) =>
         Assert.Equal("a value nests deeper than 32 levels", Bodies.Error(JobRegisterRequest.Form, Config(depth)));
 
     [Fact]
-    public void Decode_RefusesLists_ThatNestDeeper() =>
+    public void Decode_RejectsLists_ThatNestDeeper() =>
         Assert.Equal(
             "a value nests deeper than 32 levels",
             Bodies.Error(JobRegisterRequest.Form, $$$"""{"Job":{"TaskGroups":[{"Tasks":[{"Secrets":[{{{Nested(5_000)}}}]}]}]}}"""));

@@ -147,7 +147,7 @@ public sealed class JobRegistrationTests : IDisposable
     }
 
     [Fact]
-    public async Task RegisterAsync_TakesTheEvaluationsPriority_AndKeepsCounts_IfTold()
+    public async Task RegisterAsync_TakesTheEvaluationsPriority_AndKeepsCounts_OnRequest()
     {
         await RegisterJobAsync(SentJobs.OfGroup("\"Count\":4"));
 
@@ -167,7 +167,7 @@ public sealed class JobRegistrationTests : IDisposable
     [InlineData("\"NodePool\":\"not valid!\"", "default", "job \"web\" is in nonexistent node pool \"not valid!\"")]
     [InlineData("", "nope", "job \"web\" is in nonexistent namespace \"nope\"")]
     [InlineData("\"Priority\":101", "default", "job priority must be between [1, 100]")]
-    public async Task RegisterAsync_RefusesWithoutAnIndex(string members, string ns, string fault)
+    public async Task RegisterAsync_RejectsWithoutAnIndex(string members, string ns, string fault)
     {
         var outcome =
             await _jobs.RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple(members)) with { Namespace = ns }));
@@ -177,7 +177,7 @@ public sealed class JobRegistrationTests : IDisposable
     }
 
     [Fact]
-    public async Task RegisterAsync_TellsAllFaultsAtOnce()
+    public async Task RegisterAsync_ReportsAllErrorsAtOnce()
     {
         var outcome = await _jobs.RegisterAsync(
             new JobRegistrationRequest(

@@ -46,7 +46,7 @@ public sealed class JobSummaryRepairTests : IAsyncLifetime
     [InlineData("1e400")]
     [InlineData("-1e400")]
     [InlineData("[1, {\"a\": 1e999}]")]
-    public async Task NumbersThatCannotBeWritten_AreRefused(string value)
+    public async Task NumbersThatCannotBeWritten_AreRejected(string value)
     {
         var state = (await ExportAsync()).ToJsonString().Replace("\"any\"", value, StringComparison.Ordinal);
 

@@ -146,7 +146,7 @@ public sealed class JobValidationTests
         Assert.Equal([fault], JobValidation.Validate(SentJobs.Canonical(job)));
 
     [Fact]
-    public void Validate_TellsAllAtOnce_InOrder()
+    public void Validate_ReportsAllAtOnce_InOrder()
     {
         var job = SentJobs.Canonical(
             """{"ID":"a b","Type":"x","Priority":101,"TaskGroups":[{"Tasks":[{"Name":"t","Driver":"d"}]},{"Name":"h","Count":-1,"Tasks":[{"Name":"t"}]}]}""");

@@ -88,7 +88,7 @@ public sealed class JobVersionsApiTests
         """{"DeploymentID": "11111111-2222-3333-4444-555555555555", "HealthyAllocationIDs": ["x"]}""",
         HttpStatusCode.InternalServerError,
         "deployment not found")]
-    public async Task AllocationHealth_IsRefused(string body, HttpStatusCode status, string text)
+    public async Task AllocationHealth_IsRejected(string body, HttpStatusCode status, string text)
     {
         await using var own = await DedicatedServer.StartAsync();
 

@@ -53,7 +53,7 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
 
     [Theory]
     [MemberData(nameof(InvalidRequests))]
-    public async Task Write_IsRefused_WithTheServersText(string method, string path, string? body, int status, string text)
+    public async Task Write_IsRejected_WithTheServersText(string method, string path, string? body, int status, string text)
     {
         var index = server.Index;
 
@@ -62,7 +62,7 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
     }
 
     [Fact]
-    public async Task Register_Refuses_WhatNestsTooDeeply()
+    public async Task Register_Rejects_WhatNestsTooDeeply()
     {
         var config = new string('[', 9_900) + new string(']', 9_900);
 

@@ -72,7 +72,7 @@ public sealed class NamespaceWritesTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Faults))]
-    public async Task UpsertAsync_SaysAllFaultsAtOnce_AndTakesNoIndex(string name, int description, string configured, string[] errors)
+    public async Task UpsertAsync_ReportsAllErrorsAtOnce_AndTakesNoIndex(string name, int description, string configured, string[] errors)
     {
         var request = new NamespaceRequest
         {
@@ -88,7 +88,7 @@ public sealed class NamespaceWritesTests : IDisposable
     }
 
     [Fact]
-    public async Task UpsertAsync_RefusesAQuota_AndUsesUpAnIndex()
+    public async Task UpsertAsync_RejectsAQuota_AndUsesUpAnIndex()
     {
         var outcome = await _namespaces.UpsertAsync(new NamespaceRequest { Name = "a", Quota = "q" });
 
@@ -113,7 +113,7 @@ public sealed class NamespaceWritesTests : IDisposable
     [Theory]
     [InlineData(JobStatus.Running, AllocClientStatus.Complete, "jobs")]
     [InlineData(JobStatus.Dead, AllocClientStatus.Running, "allocations")]
-    public async Task DeleteAsync_IsRefused_IfSomethingInItIsNotOver(string job, string alloc, string what)
+    public async Task DeleteAsync_IsRejected_IfSomethingInItIsNotOver(string job, string alloc, string what)
     {
         Value(await _namespaces.UpsertAsync(new NamespaceRequest { Name = "dev" }));
         await PutAsync(job, alloc, "dev");
@@ -127,7 +127,7 @@ public sealed class NamespaceWritesTests : IDisposable
     [Theory]
     [InlineData("missing", "namespace not found")]
     [InlineData("default", "can not delete default namespace")]
-    public async Task DeleteAsync_IsRefused_IfThereIsNothingToDelete(string name, string text)
+    public async Task DeleteAsync_IsRejected_IfThereIsNothingToDelete(string name, string text)
     {
         Assert.Equal(new ApiError(500, text), (await _namespaces.DeleteAsync(name)).Error);
         Assert.NotNull(Stored("default"));

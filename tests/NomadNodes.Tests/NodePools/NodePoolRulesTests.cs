@@ -64,7 +64,7 @@ public sealed class NodePoolRulesTests
     [InlineData("1d", "time: unknown unit \"d\" in duration \"1d\"")]
     [InlineData("10", "time: missing unit in duration \"10\"")]
     [InlineData("9999999h", "time: invalid duration \"9999999h\"")]
-    public void Read_RefusesTheBody_IfTheTtlIsNoDuration(string sent, string text) =>
+    public void Read_RejectsTheBody_IfTheTtlIsNoDuration(string sent, string text) =>
         Assert.Equal(new ApiError(400, text), NodePoolRules.Read(new NodePoolRequest { NodeIdentityTTL = sent }).Error);
 
     [Fact]

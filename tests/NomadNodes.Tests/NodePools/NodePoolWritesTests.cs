@@ -108,7 +108,7 @@ public sealed class NodePoolWritesTests : IDisposable
         "default",
         "2 errors occurred:\n\t* node pool \"default\" has non-terminal jobs in regions: "
             + "[eu-1]\n\t* node pool \"default\" has nodes in regions: [eu-1]\n\n")]
-    public async Task DeleteAsync_IsRefused_IfAJobIsInThePool(string name, string poolOfNode, string text)
+    public async Task DeleteAsync_IsRejected_IfAJobIsInThePool(string name, string poolOfNode, string text)
     {
         Value(await _pools.UpsertAsync(new NodePool { Name = "blue" }));
         await PutNodeAsync(poolOfNode);

@@ -20,7 +20,7 @@ public sealed class NodeAgentsTests : IDisposable
     private Node Stored => Find(0)!;
 
     [Fact]
-    public async Task RegisterAsync_GivesEachNodeAnIndex_AndAnswersIdsAndSecrets()
+    public async Task RegisterAsync_GivesEachNodeAnIndex_AndReturnsIdsAndSecrets()
     {
         var registered = Value(
             await _agents.RegisterAsync(
@@ -124,7 +124,7 @@ public sealed class NodeAgentsTests : IDisposable
     }
 
     [Fact]
-    public async Task EveryReport_IsRefused_IfThereIsNoSuchNode()
+    public async Task EveryReport_IsRejected_IfThereIsNoSuchNode()
     {
         var missing = StateWrites.Key(404);
 

@@ -36,7 +36,7 @@ public sealed class NodeClientsApiTests
     [InlineData("metadata")]
     [InlineData("identity")]
     [InlineData("gc")]
-    public async Task Client_IsOutOfReach_IfItIsToldToBe(string what)
+    public async Task Client_IsUnreachable_OnRequest(string what)
     {
         await using var own = await DedicatedServer.StartAsync();
         await own.Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "ready"}""");
@@ -73,7 +73,7 @@ public sealed class NodeClientsApiTests
     [InlineData("""{"Meta": {"": "x"}}""", "metadata keys must not be empty")]
     [InlineData("""{"Meta": {"a b": "x"}}""", "\"a b\" is invalid; metadata keys must be valid dotted hcl identifiers")]
     [InlineData("""{"Meta": {"a..b": "x"}}""", "\"a..b\" is invalid; metadata keys must be valid dotted hcl identifiers")]
-    public async Task Metadata_IsRefused_IfItIsNoneOrItsKeysAre(string body, string text)
+    public async Task Metadata_IsRejected_IfItOrItsKeysAreNotValid(string body, string text)
     {
         await using var own = await DedicatedServer.StartAsync();
         await own.Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "ready"}""");
@@ -106,7 +106,7 @@ public sealed class NodeClientsApiTests
     }
 
     [Fact]
-    public async Task Preflight_IsAnswered_WhereOtherOriginsMayRead()
+    public async Task Preflight_IsAccepted_WhereOtherOriginsMayRead()
     {
         await using var own = await DedicatedServer.StartAsync();
         using var request = new HttpRequestMessage(HttpMethod.Options, "/v1/client/stats");
@@ -121,7 +121,7 @@ public sealed class NodeClientsApiTests
     }
 
     [Fact]
-    public async Task Unknown_IsCounted_ForWhoeverLooks()
+    public async Task Unknown_IsCounted_ForEveryReader()
     {
         await using var own = await DedicatedServer.StartAsync();
         await own.Server.SendAsync("GET", "/v1/nope?a=b");

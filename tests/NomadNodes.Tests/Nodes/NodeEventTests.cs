@@ -27,7 +27,7 @@ public sealed class NodeEventTests : IDisposable
     }
 
     [Fact]
-    public async Task Registration_IsTold_AfterThePoolThatItMade()
+    public async Task Registration_IsPublished_AfterThePoolThatItMade()
     {
         await RegisterAsync("gpu");
         await RegisterAsync("gpu");
@@ -37,7 +37,7 @@ public sealed class NodeEventTests : IDisposable
     }
 
     [Fact]
-    public async Task Registration_IsToldAlone_IfThePoolIsThere()
+    public async Task Registration_IsPublishedAlone_IfThePoolExists()
     {
         await RegisterAsync("default");
 
@@ -45,7 +45,7 @@ public sealed class NodeEventTests : IDisposable
     }
 
     [Fact]
-    public async Task Status_IsTold_IfItChanged()
+    public async Task Status_IsPublished_IfItChanged()
     {
         await RegisterAsync("default");
         await _agents.ReportStatusAsync(Key, NodeStatus.Ready);
@@ -57,7 +57,7 @@ public sealed class NodeEventTests : IDisposable
     }
 
     [Fact]
-    public async Task Events_AreTold()
+    public async Task Events_ArePublished()
     {
         await RegisterAsync("default");
         await _agents.AddEventsAsync(Key, [new NodeEvent { Message = "disk full", Subsystem = "Storage" }]);
@@ -67,7 +67,7 @@ public sealed class NodeEventTests : IDisposable
     }
 
     [Fact]
-    public async Task Removal_IsToldToNobody()
+    public async Task Removal_PublishesNoEvent()
     {
         await RegisterAsync("default");
         await _agents.RemoveAsync(Key);

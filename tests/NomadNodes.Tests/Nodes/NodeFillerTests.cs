@@ -107,7 +107,7 @@ public sealed class NodeFillerTests
     [Theory]
     [InlineData(true, false)]
     [InlineData(false, true)]
-    public void Fill_TellsOfTheCompanions_ThatTheClusterHas(bool consul, bool vault)
+    public void Fill_ReportsTheIntegrations_ThatTheClusterHas(bool consul, bool vault)
     {
         var attributes = NodeFiller.Fill(Bare, new IntegrationSettings { Consul = consul, Vault = vault }).Attributes!;
 

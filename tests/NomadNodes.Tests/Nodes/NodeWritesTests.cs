@@ -66,7 +66,7 @@ public sealed class NodeWritesTests : IDisposable
     }
 
     [Fact]
-    public async Task EveryWrite_IsRefusedWithoutAnIndex_IfTheNodeIsMissing()
+    public async Task EveryWrite_IsRejectedWithoutAnIndex_IfTheNodeIsMissing()
     {
         ApiError?[] refusals =
         [
@@ -136,7 +136,7 @@ public sealed class NodeWritesTests : IDisposable
     }
 
     [Fact]
-    public async Task PurgeAsync_RemovesTheNode_AndTellsNobody()
+    public async Task PurgeAsync_RemovesTheNode_WithoutAnEvent()
     {
         await PutAsync(null, "eligible");
 

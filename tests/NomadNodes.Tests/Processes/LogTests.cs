@@ -41,7 +41,7 @@ public sealed class LogTests : IDisposable
     }
 
     [LinuxFact]
-    public async Task AnswerThatARuleCutsOff_IsNoFailure() => Assert.Empty(await LinesAsync([], CutAsync));
+    public async Task ResponseThatARuleCutsOff_IsNoFailure() => Assert.Empty(await LinesAsync([], CutAsync));
 
     [ToolsTheory("env", "kill")]
     [InlineData("--Log:Form", "plain")]

@@ -152,7 +152,7 @@ public sealed class NomadAgentTests : IDisposable
         "agent -dev -config /no/such/file",
         "==> Error loading configuration from /no/such/file: stat /no/such/file: no such file or directory\n")]
     [InlineData("agent -dev -log-level loud", "==> Invalid log level: LOUD. Valid log levels are: [TRACE DEBUG INFO WARN ERROR OFF]\n")]
-    public async Task WrongStart_IsTold_AndExitsWithOne(string line, string fault)
+    public async Task WrongStart_IsReported_AndExitsWithOne(string line, string fault)
     {
         var (code, output, errors) = await AgentProcess.RunAsync(_directory, line.Split(' '));
 
@@ -168,7 +168,7 @@ public sealed class NomadAgentTests : IDisposable
     [InlineData("http://me:hunter@127.0.0.1:1", 127, "NomadNodes ", "The command '***@127.0.0.1:1' does not exist. ")]
     [InlineData("-help", 0, "NomadNodes ", "")]
     [InlineData("agent -help", 0, "Usage: nomadnodes agent ", "")]
-    public async Task Command_Answers(string line, int code, string output, string errors)
+    public async Task Command_HasItsOutputAndExitCode(string line, int code, string output, string errors)
     {
         var end = await AgentProcess.RunAsync(_directory, line.Split(' '));
 

@@ -11,7 +11,7 @@ public sealed class RefusedStartTests : IDisposable
     private readonly AgentDirectory _directory = new();
 
     [Fact]
-    public async Task SecondServer_IsRefused_OnTheSameData()
+    public async Task SecondServer_IsRejected_OnTheSameData()
     {
         using var first = await AgentProcess.StartAsync(_directory);
 
@@ -25,7 +25,7 @@ public sealed class RefusedStartTests : IDisposable
     }
 
     [Fact]
-    public async Task Port_IsToldOf_IfItIsTaken()
+    public async Task Port_IsReported_IfItIsTaken()
     {
         using var other = new TcpListener(IPAddress.Loopback, 0);
         other.Start();
@@ -38,7 +38,7 @@ public sealed class RefusedStartTests : IDisposable
     }
 
     [Fact]
-    public async Task Address_IsToldOf_IfItIsNotThisMachines() =>
+    public async Task Address_IsReported_IfItIsNotLocal() =>
         await AssertRefusedAsync(
             ["--Http:Address", "192.0.2.1"],
             "The server cannot listen on 192.0.2.1, port 0: ",
@@ -55,7 +55,7 @@ public sealed class RefusedStartTests : IDisposable
     }
 
     [Fact]
-    public async Task Database_IsRefusedUntouched_IfItIsNone()
+    public async Task Database_IsRejectedUntouched_IfItIsNotADatabase()
     {
         Directory.CreateDirectory(_directory.Data);
         await File.WriteAllTextAsync(DatabaseFile, string.Concat(Enumerable.Repeat("no database at all\n", 1000)));
@@ -64,7 +64,7 @@ public sealed class RefusedStartTests : IDisposable
     }
 
     [Fact]
-    public async Task Database_IsRefusedUntouched_IfItIsNewer()
+    public async Task Database_IsRejectedUntouched_IfItIsNewer()
     {
         using (var storage = new StorageDirectory())
         {

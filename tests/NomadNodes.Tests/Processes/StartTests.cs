@@ -8,7 +8,7 @@ public sealed class StartTests : IDisposable
     private readonly AgentDirectory _directory = new();
 
     [LinuxFact]
-    public async Task Server_AnswersWithTheDemoNodes_AndStopsWhenTold()
+    public async Task Server_ReturnsTheDemoNodes_AndStopsOnASignal()
     {
         using var agent = await AgentProcess.StartAsync(_directory);
         using var client = agent.CreateClient();

@@ -10,7 +10,7 @@ public sealed class StopTests : IDisposable
     private readonly AgentDirectory _directory = new();
 
     [LinuxFact]
-    public async Task BlockedReaders_AreAnswered_AndTheServerStops()
+    public async Task BlockedReaders_GetResponses_AndTheServerStops()
     {
         using var agent = await AgentProcess.StartAsync(_directory);
         using var client = agent.CreateClient();

@@ -24,7 +24,7 @@ public sealed class NomadLogFormatterTests
     [InlineData("NomadNodes.Hosting.Cluster", "cluster: ")]
     [InlineData("Microsoft.AspNetCore", "Microsoft.AspNetCore: ")]
     [InlineData(null, "")]
-    public void Part_IsTheRoomOfWhoSpeaks(string? source, string part) =>
+    public void Part_IsTheFolderOfTheCategory(string? source, string part) =>
         Assert.Equal($"    2026-11-22T01:45:24.937Z [INFO]  {part}took GET\n", Format(LogEventLevel.Information, source, null));
 
     [Fact]

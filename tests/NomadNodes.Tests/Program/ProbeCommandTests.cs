@@ -143,7 +143,7 @@ public sealed class ProbeCommandTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Probe_Fails_IfNobodyListens()
+    public async Task Probe_Fails_IfNoServerListens()
     {
         using var taken = new TcpListener(IPAddress.Loopback, 0);
         taken.Start();

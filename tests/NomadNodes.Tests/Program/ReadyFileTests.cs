@@ -24,7 +24,7 @@ public sealed class ReadyFileTests : IDisposable
     }
 
     [Fact]
-    public void File_IsThere_AsLongAsTheServerAnswers()
+    public void File_Exists_AsLongAsTheServerResponds()
     {
         File.WriteAllText(FilePath, "of an earlier server");
         using var ready = new ReadyFile(FilePath);

@@ -67,7 +67,7 @@ public sealed class SettingsSourcesTests : IDisposable
     }
 
     [Fact]
-    public void Faults_OfAllSources_AreListed()
+    public void Errors_OfAllSources_AreListed()
     {
         WriteFile("""{"Seed": "?"}""");
         SetVariable("Http__Prot", "1");

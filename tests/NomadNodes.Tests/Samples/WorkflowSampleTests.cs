@@ -52,7 +52,7 @@ public sealed class WorkflowSampleTests : IDisposable
 
     /// <summary>The fixture has already executed this step.</summary>
     [Fact]
-    public void Server_IsBuiltInItsCheckout_WithItsOwnSdk()
+    public void Server_IsBuiltInItsCheckout_WithItsSdk()
     {
         var workflow = File.ReadAllText(Workflow);
 

@@ -113,7 +113,7 @@ public sealed class DeploymentTests
     }
 
     [Fact]
-    public void Process_UsesTheRoomOfTheOldAlloc()
+    public void Process_UsesTheResourcesOfTheOldAlloc()
     {
         var job = Running(count: 1, new UpdateStrategy());
         job = _world.Put(job.WithResources(asked => asked with { CPU = 3000 }));

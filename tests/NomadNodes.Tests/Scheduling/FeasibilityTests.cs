@@ -108,7 +108,7 @@ public sealed class FeasibilityTests
     }
 
     [Fact]
-    public void Process_PlacesEachOnItsOwnHost_IfHostsAreDistinct()
+    public void Process_PlacesEachOnASeparateHost_IfHostsAreDistinct()
     {
         for (var i = 1; i <= 3; i++)
         {

@@ -69,7 +69,7 @@ public sealed class LifecycleTests
     }
 
     [Fact]
-    public void Process_TellsZeros_IfAStoppedJobHasNothingLive()
+    public void Process_ReportsZeros_IfAStoppedJobHasNothingLive()
     {
         var job = _world.Put(Running(count: 1) with { Stop = true });
         _world.Run(job);
@@ -81,7 +81,7 @@ public sealed class LifecycleTests
     }
 
     [Fact]
-    public void Process_TellsNothing_IfTheJobWasPurged()
+    public void Process_ReportsNothing_IfTheJobWasPurged()
     {
         var job = Running(count: 1);
         _world.Purge(job);

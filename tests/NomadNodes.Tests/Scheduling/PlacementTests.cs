@@ -10,7 +10,7 @@ public sealed class PlacementTests
     private readonly World _world = new();
 
     [Fact]
-    public void Process_PlacesAndTellsHow_IfThereIsRoom()
+    public void Process_PlacesAndReportsMetrics_IfThereIsCapacity()
     {
         var node = _world.Put(Make.Node(1));
         var job = _world.Put(Make.Job());
@@ -31,7 +31,7 @@ public sealed class PlacementTests
     }
 
     [Fact]
-    public void Process_TellsMetrics_OfTheRealServersNumbers()
+    public void Process_ReportsMetrics_OfTheRealServersNumbers()
     {
         _world.Put(Make.Node(1));
 
@@ -143,7 +143,7 @@ public sealed class PlacementTests
     [InlineData(5000, 64, 150, "cpu", 5000, 0)]
     [InlineData(5000, 9000, 150, "cpu", 5000, 0)]
     [InlineData(100, 64, 200_000, "disk", 0, 0)]
-    public void Process_TellsWhatIsExhausted(long cpu, long memory, long disk, string dimension, long exhaustedCpu, long exhaustedMemory)
+    public void Process_ReportsWhatIsExhausted(long cpu, long memory, long disk, string dimension, long exhaustedCpu, long exhaustedMemory)
     {
         var node = _world.Put(Make.Node(1));
         var job = Make.Job()
@@ -173,7 +173,7 @@ public sealed class PlacementTests
     }
 
     [Fact]
-    public void Process_KeepsTheRoomOfStoppedAllocs_UntilTheirClientSaysSo()
+    public void Process_KeepsTheResourcesOfStoppedAllocs_UntilTheirClientReports()
     {
         _world.Put(Make.Node(1));
         var big = _world.Put(Make.Job("big").WithResources(_ => new Resources { CPU = 3000, MemoryMB = 64 }));

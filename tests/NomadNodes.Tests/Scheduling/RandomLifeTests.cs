@@ -27,7 +27,7 @@ public sealed class RandomLifeTests
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public void Process_TellsTheSameStory_FromTheSameSeed(int seed)
+    public void Process_HasTheSameResults_FromTheSameSeed(int seed)
     {
         string Story()
         {

@@ -72,7 +72,7 @@ public sealed class SystemSchedulerTests
     }
 
     [Fact]
-    public void Process_TellsPlaceOfThoseThatHaveOne()
+    public void Process_ReportsPlaceOfThoseThatHaveOne()
     {
         var job = Running();
         Assert.Equal("Ignore 1, Place 1", _world.Run(job, EvalTrigger.NodeUpdate).Completed.Counts());

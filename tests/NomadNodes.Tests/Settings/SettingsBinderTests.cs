@@ -136,7 +136,7 @@ public sealed class SettingsBinderTests
         Assert.Equal(["Htpp: is not a setting. Did you mean Http:Port?"], Bind(("Htpp:Port", "1")).Faults);
 
     [Fact]
-    public void AllFaults_AreListed_IfThereAreMany()
+    public void AllErrors_AreListed_IfThereAreMany()
     {
         var (_, errors) = Bind(
             ("Http:Port", "x"),

@@ -5,7 +5,7 @@ namespace NomadNodes.Tests.Settings;
 public sealed class SettingsExceptionTests
 {
     [Fact]
-    public void Message_HasALineForEachFault()
+    public void Message_HasALineForEachError()
     {
         var error = new SettingsException(["A: bad.", "B: worse."]);
 

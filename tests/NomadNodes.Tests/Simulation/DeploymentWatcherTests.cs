@@ -70,7 +70,7 @@ public sealed class DeploymentWatcherTests
     }
 
     [Fact]
-    public async Task Canary_Waits_ForSomebodyToPromoteIt()
+    public async Task Canary_Waits_ForItsPromotion()
     {
         const string Group = "\"Count\":2,\"Update\":{\"MaxParallel\":1,\"Canary\":1}";
         await using var cluster = await LiveCluster.StartAsync(nodes: 3);

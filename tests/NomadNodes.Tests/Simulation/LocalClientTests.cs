@@ -60,7 +60,7 @@ public sealed class OwnNodeTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Node_DoesNotCome_BeforeTheAgentAnswers()
+    public async Task Node_DoesNotRegister_BeforeTheAgentResponds()
     {
         await StartAsync(Settings);
 

@@ -28,7 +28,7 @@ public sealed class SimulationHostTests
     }
 
     [Fact]
-    public async Task Parts_HearOfEveryCommit_InOrder_BeforeTheyDecide()
+    public async Task Components_SeeEveryCommit_InOrder_BeforeTheyDecide()
     {
         var part = new ScriptedComponent(_ => ValueTask.FromResult(StepResult.Idle));
         await using var bench = await StartAsync(part);
@@ -217,7 +217,7 @@ public sealed class SimulationHostTests
     }
 
     [Fact]
-    public async Task Stop_EndsWhoeverWaits_AndNoStepFollows()
+    public async Task Stop_EndsAllWaits_AndNoStepFollows()
     {
         var part = new ScriptedComponent(_ => ValueTask.FromResult(StepResult.Idle));
         await using var bench = await StartAsync(part);

@@ -11,7 +11,7 @@ public sealed class ClosedStoreTests : IDisposable
     public ClosedStoreTests() => _store = StateWrites.Open(_storage);
 
     [Fact]
-    public async Task Dispose_SavesAndAnswersWhatIsQueued_BeforeItClosesTheStorage()
+    public async Task Dispose_SavesAndCompletesQueuedWrites_BeforeItClosesTheStorage()
     {
         var held = _storage.HoldAsync();
         var writes = new List<Task<ulong>> { _store.PutAsync(0) };
@@ -28,7 +28,7 @@ public sealed class ClosedStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task Writes_AreRefused_OnceTheStoreIsClosed()
+    public async Task Writes_AreRejected_OnceTheStoreIsClosed()
     {
         _store.Dispose();
 

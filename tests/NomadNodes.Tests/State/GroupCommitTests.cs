@@ -26,7 +26,7 @@ public sealed class GroupCommitTests : IDisposable
     }
 
     [Fact]
-    public async Task Writes_AreNeitherVisibleNorAnsweredNorSignalled_IfTheyAreNotYetSaved()
+    public async Task Writes_AreNeitherVisibleNorCompletedNorSignalled_IfTheyAreNotYetSaved()
     {
         var before = _store.Current;
         var reader = _store.Watches.CreateWaiter();
@@ -47,7 +47,7 @@ public sealed class GroupCommitTests : IDisposable
     }
 
     [Fact]
-    public async Task Write_IsVisible_OnceItIsAnswered()
+    public async Task Write_IsVisible_OnceItCompletes()
     {
         var seen = await Task.WhenAll(Enumerable.Range(0, 500).Select(async i =>
         {

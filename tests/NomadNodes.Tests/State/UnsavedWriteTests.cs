@@ -53,7 +53,7 @@ public sealed class UnsavedWriteTests : IDisposable
     }
 
     [Fact]
-    public async Task CallerWhoseWriteThrew_GetsItsOwnException()
+    public async Task CallerWhoseWriteThrew_GetsThatException()
     {
         var held = _storage.HoldAsync();
         var first = _store.PutAsync(0);

@@ -17,7 +17,7 @@ public sealed class LostFilesTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [LinuxFact]
-    public void Save_IsRefused_WhileTheDirectoryIsNotInItsPlace()
+    public void Save_IsRejected_WhileTheDirectoryIsNotInItsPlace()
     {
         var aside = _directory.Path + "-aside";
         using (var storage = _directory.Open())
@@ -39,7 +39,7 @@ public sealed class LostFilesTests : IDisposable
     }
 
     [LinuxFact]
-    public void Save_IsRefused_IfTheDirectoryIsDeleted()
+    public void Save_IsRejected_IfTheDirectoryIsDeleted()
     {
         using (var storage = _directory.Open())
         {
@@ -51,7 +51,7 @@ public sealed class LostFilesTests : IDisposable
     }
 
     [LinuxFact]
-    public void Save_IsRefused_IfOnlyTheLogIsDeleted_AndEarlierWritesAreKept()
+    public void Save_IsRejected_IfOnlyTheLogIsDeleted_AndEarlierWritesAreKept()
     {
         using var killed = new StorageDirectory();
         using (var storage = _directory.Open())
@@ -70,7 +70,7 @@ public sealed class LostFilesTests : IDisposable
     }
 
     [LinuxFact]
-    public void Save_IsRefused_WhileTheLogIsNotInItsPlace()
+    public void Save_IsRejected_WhileTheLogIsNotInItsPlace()
     {
         var log = _directory.Database + "-wal";
         using var killed = new StorageDirectory();

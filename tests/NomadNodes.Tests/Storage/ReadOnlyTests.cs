@@ -21,7 +21,7 @@ public sealed class ReadOnlyTests : IDisposable
     }
 
     [LinuxFact]
-    public void Start_IsRefused_IfTheDirectoryIsReadOnly()
+    public void Start_IsRejected_IfTheDirectoryIsReadOnly()
     {
         Allow(directory: Read | Enter, files: Read);
 
@@ -29,7 +29,7 @@ public sealed class ReadOnlyTests : IDisposable
     }
 
     [LinuxFact]
-    public void Start_IsRefused_IfTheDatabaseIsReadOnly()
+    public void Start_IsRejected_IfTheDatabaseIsReadOnly()
     {
         Allow(directory: Read | Write | Enter, files: Read | Write);
         File.SetUnixFileMode(_directory.Database, Read);

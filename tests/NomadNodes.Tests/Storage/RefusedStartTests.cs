@@ -11,7 +11,7 @@ public sealed class RefusedStartTests : IDisposable
     private readonly StorageDirectory _directory = new();
 
     [Fact]
-    public void SecondServer_IsRefusedWithTheProcessId_UntilTheFirstEnds()
+    public void SecondServer_IsRejectedWithTheProcessId_UntilTheFirstEnds()
     {
         using (var first = _directory.Open())
         {
@@ -27,7 +27,7 @@ public sealed class RefusedStartTests : IDisposable
     [Theory]
     [InlineData("")]
     [InlineData("-5x")]
-    public void SecondServer_IsRefusedWithoutANumber_IfTheProcessIdCannotBeRead(string text)
+    public void SecondServer_IsRejectedWithoutANumber_IfTheProcessIdCannotBeRead(string text)
     {
         using var first = _directory.Open();
         File.WriteAllText(Path.Combine(_directory.Path, DirectoryLock.ProcessIdFile), text);
@@ -45,7 +45,7 @@ public sealed class RefusedStartTests : IDisposable
     }
 
     [Fact]
-    public void RefusedStart_FreesTheDirectory_ForTheNextOne()
+    public void RejectedStart_FreesTheDirectory_ForTheNextOne()
     {
         File.WriteAllText(_directory.Database, "no database, but long enough to look like one if it had the right first bytes");
         AssertRefused("is not a database of this server");
@@ -57,7 +57,7 @@ public sealed class RefusedStartTests : IDisposable
     [Theory]
     [InlineData(1)]
     [InlineData(1000)]
-    public void NewerSchema_IsRefused(int above)
+    public void NewerSchema_IsRejected(int above)
     {
         var known = SchemaSteps.All.Count;
         var version = known + above;
@@ -79,7 +79,7 @@ public sealed class RefusedStartTests : IDisposable
         "CREATE TABLE twice AS SELECT * FROM meta UNION ALL SELECT * FROM meta WHERE \"Key\" = 'raft_index'; DROP TABLE meta; "
             + "ALTER TABLE twice RENAME TO meta",
         "is damaged: the table meta has two rows with the key 'raft_index'")]
-    public void OtherPeoplesDatabase_IsRefused(string change, string why)
+    public void OtherPeoplesDatabase_IsRejected(string change, string why)
     {
         _directory.Store(Batch.Large(1));
         Change(change);
@@ -88,7 +88,7 @@ public sealed class RefusedStartTests : IDisposable
     }
 
     [Fact]
-    public void OtherFile_IsRefused_IfItIsNoDatabase()
+    public void OtherFile_IsRejected_IfItIsNotADatabase()
     {
         File.WriteAllText(_directory.Database, string.Concat(Enumerable.Repeat("no database at all\n", 1000)));
 
@@ -98,7 +98,7 @@ public sealed class RefusedStartTests : IDisposable
     [Theory]
     [InlineData("overwritten")]
     [InlineData("cut off")]
-    public void DamagedFile_IsRefused_AtStartOrLoad(string damage)
+    public void DamagedFile_IsRejected_AtStartOrLoad(string damage)
     {
         _directory.Store(Batch.Large(1));
         using (var file = File.OpenWrite(_directory.Database))
@@ -120,7 +120,7 @@ public sealed class RefusedStartTests : IDisposable
     }
 
     [Fact]
-    public void Directory_IsRefused_IfItCannotBeMade()
+    public void Directory_IsRejected_IfItCannotBeMade()
     {
         var path = Path.Combine(_directory.Path, "file", "data");
         File.WriteAllText(Path.Combine(_directory.Path, "file"), "in the way");
@@ -139,7 +139,7 @@ public sealed class RefusedStartTests : IDisposable
     }
 
     [LinuxFact]
-    public void FullDisk_IsToldOf_AtStart()
+    public void FullDisk_IsReported_AtStart()
     {
         _directory.Store(Batch.Large(1));
         // The smallest thing that a start has to write.

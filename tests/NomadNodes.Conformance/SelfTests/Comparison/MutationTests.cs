@@ -10,7 +10,7 @@ public sealed class MutationTests
     private const int MutationsARound = 20;
 
     [Fact]
-    public void Comparison_IsSilent_IfAnswersAreTheRecordedOnes() => Assert.Empty(
+    public void Comparison_IsSilent_IfResponsesAreTheRecordedOnes() => Assert.Empty(
         RecordingFiles.All.SelectMany(recording => Compare(recording, step => step.Answer!)));
 
     [Fact]
@@ -24,7 +24,7 @@ public sealed class MutationTests
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
-    public void Comparison_Complains_IfOnePlaceOfOneAnswerDiffers(int seed)
+    public void Comparison_Complains_IfOnePlaceOfOneResponseDiffers(int seed)
     {
         var random = new Random(seed);
         for (var round = 0; round < Rounds; round++)

@@ -148,7 +148,7 @@ public sealed class ResponseComparerTests
     }
 
     [Fact]
-    public void IndexesAndIds_Correspond_AcrossAnswers()
+    public void IndexesAndIds_Correspond_AcrossResponses()
     {
         var comparer = new ResponseComparer("");
         comparer.Compare(

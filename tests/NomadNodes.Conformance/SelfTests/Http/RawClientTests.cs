@@ -21,7 +21,7 @@ public sealed class RawClientTests
     [InlineData("GET", "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n", 404, "")]
     [InlineData("GET", "HTTP/1.1 204 No Content\r\n\r\nrest", 204, "")]
     [InlineData("HEAD", "HTTP/1.1 200 OK\r\nContent-Length: 3\r\n\r\n", 200, "")]
-    public async Task Answer_IsRead_WhateverItsFraming(string method, string response, int status, string body)
+    public async Task Response_IsRead_WhateverItsFraming(string method, string response, int status, string body)
     {
         var answer = await ExchangeAsync(method, response);
         Assert.Equal((status, body), (answer.Status, answer.Body));
@@ -41,7 +41,7 @@ public sealed class RawClientTests
     [InlineData("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n9\r\nshort")]
     [InlineData("HTTP/1.1 200 OK\r\nContent-")]
     [InlineData("")]
-    public async Task Answer_IsAnError_IfConnectionEndsWithinIt(string response) =>
+    public async Task Response_IsAnError_IfConnectionEndsWithinIt(string response) =>
         await Assert.ThrowsAsync<EndOfStreamException>(() => ExchangeAsync("GET", response));
 
     [Theory]
@@ -49,11 +49,11 @@ public sealed class RawClientTests
     [InlineData("HTTP/1.1 OK\r\n\r\n")]
     [InlineData("HTTP/1.1 200 OK\r\nno colon\r\n\r\n")]
     [InlineData("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n")]
-    public async Task Answer_IsAnError_IfItIsNoHttp(string response) =>
+    public async Task Response_IsAnError_IfItIsNotHttp(string response) =>
         await Assert.ThrowsAsync<InvalidDataException>(() => ExchangeAsync("GET", response));
 
     [Fact]
-    public async Task Answer_IsATimeout_IfItDoesNotCome()
+    public async Task Response_IsATimeout_IfItDoesNotCome()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();

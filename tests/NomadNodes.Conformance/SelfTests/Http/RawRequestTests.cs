@@ -31,7 +31,7 @@ public sealed class RawRequestTests
     [InlineData("/a b", "x")]
     [InlineData("/a\r\nX: y", "x")]
     [InlineData("/", "x\r\nY: z")]
-    public void Request_IsRefused_IfItWouldFallApart(string path, string header) => Assert.Throws<InvalidDataException>(
+    public void Request_IsRejected_IfItWouldFallApart(string path, string header) => Assert.Throws<InvalidDataException>(
         () => new RawRequest("GET", path, new Dictionary<string, string> { ["X"] = header }, null).ToBytes("h:1"));
 
     private static string Text(string method, string path, Dictionary<string, string> headers, string? body) =>

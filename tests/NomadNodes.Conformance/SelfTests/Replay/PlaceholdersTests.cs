@@ -25,7 +25,7 @@ public sealed class PlaceholdersTests
     [InlineData("{a.json:/0/a~1b}", "true")]
     [InlineData("{a.json:/0/0/~0}", "t")]
     [InlineData("{\"a.index\":{}} {a.other}", "{\"a.index\":{}} {a.other}")]
-    public void Fill_PutsPartsOfAnswersIn(string text, string filled) => Assert.Equal(filled, _answers.Fill(text));
+    public void Fill_PutsPartsOfResponsesIn(string text, string filled) => Assert.Equal(filled, _answers.Fill(text));
 
     [Theory]
     [InlineData("{b.index}")]

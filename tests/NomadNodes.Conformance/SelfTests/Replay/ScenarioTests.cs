@@ -56,7 +56,7 @@ public sealed class ScenarioTests
     }
 
     [Fact]
-    public async Task Replay_Complains_IfControlRefuses()
+    public async Task Replay_Complains_IfControlRejects()
     {
         await using var server =
             TapeServer.Start(Script.Of("{'do':'http','method':'GET','path':'/','answer':{'status':400,'headers':{},'body':'no'}}"));

@@ -6,6 +6,6 @@ public sealed class TapedReplayTests(TapedReplays replays) : IClassFixture<Taped
 
     [Theory]
     [MemberData(nameof(Recordings))]
-    public async Task Replay_FindsNothing_IfServerAnswersAsRecorded(string recording) =>
+    public async Task Replay_FindsNothing_IfServerRespondsAsRecorded(string recording) =>
         Assert.Empty(await replays.ProblemsOfAsync(recording));
 }

@@ -21,7 +21,7 @@ public sealed partial class LogTapTests : IDisposable
     [InlineData(LogLevel.Trace, "0 1 2 3 4 5")]
     [InlineData(LogLevel.Information, "2 3 4 5")]
     [InlineData(LogLevel.Error, "4 5")]
-    public async Task Listener_HearsWhatIsImportantEnough(LogLevel least, string expected)
+    public async Task Listener_ReceivesLinesFromItsLevel(LogLevel least, string expected)
     {
         using var listener = _tap.Listen(least, asJson: false);
         for (var level = LogLevel.Trace; level < LogLevel.None; level++)
@@ -53,7 +53,7 @@ public sealed partial class LogTapTests : IDisposable
     }
 
     [Fact]
-    public void Nothing_IsSaid_WhileNobodyListens()
+    public void Log_IsDisabled_WithoutListeners()
     {
         var listener = _tap.Listen(LogLevel.Debug, asJson: false);
         Assert.Equal((true, false), (_logger.IsEnabled(LogLevel.Debug), _logger.IsEnabled(LogLevel.Trace)));
@@ -64,7 +64,7 @@ public sealed partial class LogTapTests : IDisposable
     }
 
     [Fact]
-    public async Task CutOffAnswer_IsNotHeard()
+    public async Task CutOffResponse_IsNotLogged()
     {
         using var listener = _tap.Listen(LogLevel.Trace, asJson: false);
 
@@ -103,7 +103,7 @@ public sealed partial class LogTapTests : IDisposable
     }
 
     [Fact]
-    public async Task SlowListener_IsToldHowMuchItMissed()
+    public async Task SlowListener_ReceivesTheNumberOfMissedLines()
     {
         using var listener = _tap.Listen(LogLevel.Debug, asJson: false);
         for (var i = 0; i < 515; i++)
@@ -122,7 +122,7 @@ public sealed partial class LogTapTests : IDisposable
     }
 
     [Fact]
-    public async Task Wait_Ends_WhenItIsToldTo()
+    public async Task Wait_Ends_WhenItIsCancelled()
     {
         using var listener = _tap.Listen(LogLevel.Debug, asJson: false);
         using var ending = new CancellationTokenSource();

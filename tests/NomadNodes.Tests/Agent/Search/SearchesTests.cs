@@ -199,7 +199,7 @@ public sealed class SearchesTests : IDisposable
         "foo",
         "context must be one of [allocs jobs nodes node_pools evals deployment plugins volumes scaling_policy vars namespaces "
             + "host_volumes] or 'all' for all contexts; got \"foo\"")]
-    public void Fuzzy_IsRefused_WithTheServersText(string text, string context, string expected) =>
+    public void Fuzzy_IsRejected_WithTheServersText(string text, string context, string expected) =>
         Assert.Equal(new ApiError(500, expected), _searches.Fuzzy(text, context, "default", Permissions.Management).Error);
 
     [Fact]

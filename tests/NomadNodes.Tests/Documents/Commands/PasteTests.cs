@@ -24,7 +24,7 @@ public sealed partial class PasteTests
     [InlineData("curl -X PUT \"http://localhost:4646/_emulator/state\" -d @state.json")]
     [InlineData("curl -N \"http://localhost:4646/v1/event/stream\"")]
     [InlineData("dotnet run --project src/NomadNodes.Agent\ncurl \"http://localhost:4646/v1/nodes\"")]
-    public void Block_IsRefused(string text) => Assert.NotEmpty(ErrorsOf(new CommandBlock(text, IsBackground: false)));
+    public void Block_IsRejected(string text) => Assert.NotEmpty(ErrorsOf(new CommandBlock(text, IsBackground: false)));
 
     private static IEnumerable<string> ErrorsOf(CommandBlock block)
     {

@@ -27,7 +27,7 @@ public sealed class CutConnectionTests : FaultTest
     }
 
     [Fact]
-    public async Task DroppedRequest_IsInTheJournal_WithItsBodyAndWithoutAnAnswer()
+    public async Task DroppedRequest_IsInTheJournal_WithItsBodyAndWithoutAResponse()
     {
         await PutAsync("""{"Name": "gone", "Drop": true}""");
 
@@ -112,7 +112,7 @@ public sealed class CutConnectionTests : FaultTest
     }
 
     [Fact]
-    public async Task CutAnswer_CanBeTheRulesOwn()
+    public async Task CutResponse_CanComeFromTheRule()
     {
         await PutAsync("""{"Status": 503, "Text": "busy", "Truncate": 2}""");
 

@@ -28,7 +28,7 @@ public sealed class CutWriterTests
     }
 
     [Fact]
-    public async Task Writer_SaysThatNobodyReads_AsSoonAsItCuts()
+    public async Task Writer_ReportsThatTheClientIsGone_AsSoonAsItCuts()
     {
         var writer = new CutWriter(_pipe.Writer, 3);
 

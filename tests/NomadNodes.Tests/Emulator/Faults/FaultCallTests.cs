@@ -90,7 +90,7 @@ public sealed class FaultCallTests : FaultTest
     }
 
     [Fact]
-    public async Task Removal_IsRefused_IfThereIsNoSuchRule() =>
+    public async Task Removal_IsRejected_IfThereIsNoSuchRule() =>
         Assert.Equal(
             ["The rule 'x' does not exist. There are no rules."],
             await Server.FaultsAsync(HttpStatusCode.NotFound, "DELETE", "/_emulator/faults/x"));
@@ -124,7 +124,7 @@ public sealed class FaultCallTests : FaultTest
     }
 
     [Fact]
-    public async Task Clusters_HaveRulesOfTheirOwn()
+    public async Task Clusters_HaveSeparateRules()
     {
         await using var other = await EmulatorServer.StartAsync(settings => settings);
         await PutAsync("""{"Drop": true}""");

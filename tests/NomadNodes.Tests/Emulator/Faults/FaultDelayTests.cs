@@ -16,7 +16,7 @@ public sealed class FaultDelayTests : IAsyncLifetime
     public Task DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
-    public async Task Request_IsAnswered_WhenItsDelayIsOver()
+    public async Task Request_GetsItsResponse_WhenItsDelayIsOver()
     {
         var response = await DelayedAsync("""{"Delay": "1h"}""");
 
@@ -26,7 +26,7 @@ public sealed class FaultDelayTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Request_IsAnsweredByTheRule_WhenItsDelayIsOver()
+    public async Task Request_GetsTheRulesResponse_WhenItsDelayIsOver()
     {
         var response = await DelayedAsync("""{"Delay": "1h", "Status": 200, "Text": "late"}""");
 
@@ -51,7 +51,7 @@ public sealed class FaultDelayTests : IAsyncLifetime
     [InlineData("DELETE", "/_emulator/faults")]
     [InlineData("DELETE", "/_emulator/faults/slow")]
     [InlineData("POST", "/_emulator/reset")]
-    public async Task Request_IsAnsweredAtOnce_IfTheRuleIsRemoved(string method, string path)
+    public async Task Request_GetsItsResponseAtOnce_IfTheRuleIsRemoved(string method, string path)
     {
         var response = await DelayedAsync("""{"Name": "slow", "Delay": "1h"}""");
 

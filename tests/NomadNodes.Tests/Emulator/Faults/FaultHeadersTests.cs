@@ -22,7 +22,7 @@ public sealed class FaultHeadersTests
         Assert.Equal(shown, Shown(real, new FaultRule { IndexOffset = offset }));
 
     [Fact]
-    public void Answer_GetsNoFactsThatItDoesNotHave()
+    public void Response_GetsNoFactsThatItDoesNotHave()
     {
         var response = new DefaultHttpContext().Response;
 

@@ -15,7 +15,7 @@ public sealed class FaultResponseTests : FaultTest
     [InlineData("""{"Status": 204}""", 204, "")]
     [InlineData("""{"Status": 599}""", 599, "")]
     [InlineData("""{"NoLeader": true}""", 500, "No cluster leader")]
-    public async Task Answer_IsAnother(string rule, int status, string text)
+    public async Task Response_IsReplaced(string rule, int status, string text)
     {
         await PutAsync(rule);
 
@@ -35,7 +35,7 @@ public sealed class FaultResponseTests : FaultTest
     }
 
     [Fact]
-    public async Task TooManyRequests_LooksLikeTheRefusalOfARealServer()
+    public async Task TooManyRequests_LooksLikeTheRejectionOfARealServer()
     {
         await PutAsync("""{"Status": 429}""");
 
@@ -106,7 +106,7 @@ public sealed class FaultResponseTests : FaultTest
     }
 
     [Fact]
-    public async Task Write_DoesNothing_IfItIsAnsweredByARule()
+    public async Task Write_DoesNothing_IfARuleResponds()
     {
         await Server.RegisterAsync();
         await PutAsync("""{"Method": "PUT", "Status": 500, "Text": "rpc error"}""");
@@ -120,7 +120,7 @@ public sealed class FaultResponseTests : FaultTest
     }
 
     [Fact]
-    public async Task Write_IsDone_IfOnlyItsAnswerIsChanged()
+    public async Task Write_IsDone_IfOnlyItsResponseIsChanged()
     {
         await Server.RegisterAsync();
         await PutAsync("""{"Method": "PUT", "IndexOffset": -1}""");
@@ -134,7 +134,7 @@ public sealed class FaultResponseTests : FaultTest
     }
 
     [Fact]
-    public async Task BlockingQuery_IsChanged_WhenItAnswers()
+    public async Task BlockingQuery_IsChanged_WhenItReturns()
     {
         await Server.RegisterAsync();
         await PutAsync("""{"IndexOffset": -3}""");

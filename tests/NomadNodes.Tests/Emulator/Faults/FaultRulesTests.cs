@@ -180,7 +180,7 @@ public sealed class FaultRulesTests
     }
 
     [Fact]
-    public void Rules_AreRefused_IfANameIsThereTwice()
+    public void Rules_AreRejected_IfANameIsThereTwice()
     {
         _rules.Replace([new FaultRule { Name = "a", Drop = true }]);
 
@@ -194,7 +194,7 @@ public sealed class FaultRulesTests
     }
 
     [Fact]
-    public void Rules_AreRefused_IfThereAreTooMany()
+    public void Rules_AreRejected_IfThereAreTooMany()
     {
         Assert.Null(_rules.Replace([.. Enumerable.Repeat(new FaultRule { Drop = true }, FaultRules.MaxRules)]));
 

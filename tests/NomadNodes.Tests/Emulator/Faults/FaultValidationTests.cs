@@ -60,7 +60,7 @@ public sealed class FaultValidationTests : FaultTest
     [InlineData(
         """{"Headers": {"content-length": "5"}}""",
         "Headers.content-length: cannot be set, because the server frames the body. Use Truncate to cut the body off.")]
-    public async Task Rules_AreRefused_IfTheyDoNotFit(string body, string fault)
+    public async Task Rules_AreRejected_IfTheyDoNotFit(string body, string fault)
     {
         await PutAsync("""{"Name": "before", "Drop": true}""");
 
@@ -73,7 +73,7 @@ public sealed class FaultValidationTests : FaultTest
     }
 
     [Fact]
-    public async Task Rules_AreRefused_WithEveryFault()
+    public async Task Rules_AreRejected_WithEveryError()
     {
         var faults = await Server.FaultsAsync(
             HttpStatusCode.BadRequest,
@@ -92,7 +92,7 @@ public sealed class FaultValidationTests : FaultTest
     }
 
     [Fact]
-    public async Task Rules_AreRefused_IfANameIsThereTwice()
+    public async Task Rules_AreRejected_IfANameIsThereTwice()
     {
         await PutAsync("""{"Name": "a", "Drop": true}""");
 
@@ -102,7 +102,7 @@ public sealed class FaultValidationTests : FaultTest
     }
 
     [Fact]
-    public async Task Rules_AreRefused_IfThereAreTooMany()
+    public async Task Rules_AreRejected_IfThereAreTooMany()
     {
         var many = string.Join(',', Enumerable.Repeat("""{"Drop": true}""", 101));
 

@@ -18,7 +18,7 @@ public sealed class RequestJournalTests
     public RequestJournalTests() => _journal = new RequestJournal(3, _time);
 
     [Fact]
-    public void Request_IsListed_BeforeItIsAnswered()
+    public void Request_IsListed_BeforeItsResponse()
     {
         Begin("/v1/nodes?index=7");
 
@@ -33,7 +33,7 @@ public sealed class RequestJournalTests
     }
 
     [Fact]
-    public void Request_ShowsItsAnswer_AndHowLongItTook()
+    public void Request_ShowsItsResponse_AndHowLongItTook()
     {
         var (entry, context) = Begin("/v1/nodes");
         context.Response.StatusCode = 404;
@@ -51,7 +51,7 @@ public sealed class RequestJournalTests
     }
 
     [Fact]
-    public void Request_HasNoAnswer_IfItIsLost()
+    public void Request_HasNoResponse_IfItIsLost()
     {
         var (entry, context) = Begin("/v1/nodes");
 
@@ -63,7 +63,7 @@ public sealed class RequestJournalTests
     }
 
     [Fact]
-    public void Request_KeepsItsStatus_IfItIsLostWithinItsAnswer()
+    public void Request_KeepsItsStatus_IfItIsLostWithinItsResponse()
     {
         var (entry, context) = Begin("/v1/nodes");
         entry.Respond();
@@ -144,7 +144,7 @@ public sealed class RequestJournalTests
     }
 
     [Fact]
-    public async Task Wait_EndsWithTheAnswer()
+    public async Task Wait_EndsWithTheResponse()
     {
         var (entry, _) = Begin("/1");
         var wait = _journal.WaitAsync(All with { Status = 200 }, 1, Long, default);

@@ -9,7 +9,7 @@ namespace NomadNodes.Tests.Emulator;
 public sealed class RequestsTests : JournalTest
 {
     [Fact]
-    public async Task Request_IsShown_WithAllThatItSaidAndGot()
+    public async Task Request_IsShown_WithAllItsPartsAndItsResponse()
     {
         await Server.RegisterAsync();
         Server.Client.DefaultRequestHeaders.Add("User-Agent", "test/1");
@@ -37,7 +37,7 @@ public sealed class RequestsTests : JournalTest
     }
 
     [Fact]
-    public async Task Request_IsAnsweredInTheJournal_BeforeItsClientHasTheAnswer()
+    public async Task Request_IsCompleteInTheJournal_BeforeItsClientHasTheResponse()
     {
         for (var i = 1; i <= 50; i++)
         {
@@ -47,7 +47,7 @@ public sealed class RequestsTests : JournalTest
     }
 
     [Fact]
-    public async Task Duration_IsAGoDuration_OnceTheAnswerHasEnded()
+    public async Task Duration_IsAGoDuration_OnceTheResponseHasEnded()
     {
         await Server.SendAsync("GET", "/v1/nodes");
         var entry = Assert.Single(Server.App.Cluster.Traffic.Journal.Read(new JournalQuery()).Entries);
@@ -93,7 +93,7 @@ public sealed class RequestsTests : JournalTest
     [InlineData("GET", "/v1/node", 307)]
     [InlineData("GET", "/", 307)]
     [InlineData("GET", "/v1/node/%zz", 400)]
-    public async Task Refusal_IsShown(string method, string path, int status)
+    public async Task Rejection_IsShown(string method, string path, int status)
     {
         RawHttp.Exchange(Server.Port, $"{method} {path}");
 
@@ -103,7 +103,7 @@ public sealed class RequestsTests : JournalTest
     [Theory]
     [InlineData("/v1/no/such/path")]
     [InlineData("/v1/regions")]
-    public async Task Body_IsShown_ThoughNobodyReadsIt(string path)
+    public async Task Body_IsShown_ThoughNoEndpointReadsIt(string path)
     {
         await Server.SendAsync("PUT", path, """{"Name": "x"}""");
 
@@ -111,7 +111,7 @@ public sealed class RequestsTests : JournalTest
     }
 
     [Fact]
-    public async Task Body_IsReadable_InTheAnswersText()
+    public async Task Body_IsReadable_InTheResponseText()
     {
         await Server.SendAsync("PUT", "/v1/node/pools", """{"Name": "it's <b>ü</b>"}""");
 
@@ -131,7 +131,7 @@ public sealed class RequestsTests : JournalTest
     }
 
     [Fact]
-    public async Task Connection_ServesOtherRequests_AfterABodyThatNobodyRead()
+    public async Task Connection_ServesOtherRequests_AfterAnUnreadBody()
     {
         using var connection = new RawHttp(Server.Port);
         foreach (var path in (string[])["/v1/no/such/path", "/v1/regions", "/v1/node/pools"])
@@ -145,7 +145,7 @@ public sealed class RequestsTests : JournalTest
     }
 
     [Fact]
-    public async Task Refusal_DoesNotWaitForABody_ThatNeverComes()
+    public async Task Rejection_DoesNotWaitForABody_ThatNeverComes()
     {
         using var connection = new RawHttp(Server.Port);
 
@@ -156,7 +156,7 @@ public sealed class RequestsTests : JournalTest
     }
 
     [Fact]
-    public async Task Client_IsGivenNoLeaveToSendABody_ThatNobodyReads()
+    public async Task Client_GetsNoContinue_ForABodyThatIsNotRead()
     {
         using var connection = new RawHttp(Server.Port);
 
@@ -235,7 +235,7 @@ public sealed class RequestsTests : JournalTest
     [InlineData("GET", "")]
     [InlineData("GET", "/wait")]
     [InlineData("DELETE", "")]
-    public async Task Journal_IsRefused_IfItIsOff(string method, string path)
+    public async Task Journal_IsRejected_IfItIsOff(string method, string path)
     {
         await using var server =
             await EmulatorServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 0 } });

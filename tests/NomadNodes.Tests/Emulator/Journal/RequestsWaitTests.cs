@@ -74,7 +74,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Wait_TellsWhatThereWas_IfItsTimeIsOver()
+    public async Task Wait_ReportsWhatThereWas_IfItsTimeIsOver()
     {
         await _server.SendAsync("GET", "/v1/nodes?per_page=1");
         await _server.SendAsync("GET", "/v1/no/such/path");
@@ -97,7 +97,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Wait_TellsTheNewest_IfThereWereMany()
+    public async Task Wait_ReportsTheNewest_IfThereWereMany()
     {
         for (var i = 0; i < 15; i++)
         {
@@ -111,7 +111,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Wait_TellsThatThereWasNothing() =>
+    public async Task Wait_ReportsThatThereWasNothing() =>
         Assert.Equal(
             ["0 of 1 requests that match arrived within 0s. The journal contains 0 requests."],
             await FaultsAsync(HttpStatusCode.RequestTimeout, "?timeout=0s"));
@@ -157,11 +157,11 @@ public sealed class RequestsWaitTests : IAsyncLifetime
         "path: '/v1/nodes?index=1' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.")]
     [InlineData("?method=GET&method=PUT", "method: occurs 2 times. Send it once.")]
     [InlineData("?methods=GET", "methods: is not a known parameter. Did you mean method?")]
-    public async Task Wait_IsRefused_IfItsParametersDoNotFit(string query, params string[] errors) =>
+    public async Task Wait_IsRejected_IfItsParametersDoNotFit(string query, params string[] errors) =>
         Assert.Equal(errors, await FaultsAsync(HttpStatusCode.BadRequest, query));
 
     [Fact]
-    public async Task List_IsRefused_IfItsParametersDoNotFit() =>
+    public async Task List_IsRejected_IfItsParametersDoNotFit() =>
         Assert.Equal(
             [
                 "count: is not a known parameter. The parameters are method, path, status, token, pointer, equals, after, pending.",
@@ -170,7 +170,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
             await _server.FaultsAsync(HttpStatusCode.BadRequest, "GET", "/_emulator/requests?count=1&after=-1"));
 
     [Fact]
-    public async Task Clear_IsRefused_IfItNamesSome()
+    public async Task Clear_IsRejected_IfItNamesSome()
     {
         await _server.SendAsync("GET", "/v1/nodes");
 

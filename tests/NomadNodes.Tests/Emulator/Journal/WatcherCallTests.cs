@@ -24,7 +24,7 @@ public sealed class WatcherCallTests : ControlTest
     }
 
     [Fact]
-    public async Task Wait_ListsTheJournal_IfNobodyWatches()
+    public async Task Wait_ListsTheJournal_IfNoClientWatches()
     {
         await Server.SendAsync("GET", "/v1/nodes");
 
@@ -37,7 +37,7 @@ public sealed class WatcherCallTests : ControlTest
     }
 
     [Fact]
-    public async Task Wait_IsRefused_IfParametersAreWrong() => Assert.Equal(
+    public async Task Wait_IsRejected_IfParametersAreWrong() => Assert.Equal(
         [
             "method: is not a known parameter. The parameters are path, count, timeout.",
             "path: 'nodes' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.",

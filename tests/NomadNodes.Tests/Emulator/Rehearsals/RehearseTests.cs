@@ -47,7 +47,7 @@ public sealed class RehearseTests
     [InlineData(
         """{"Filter": "Name == a", "Longest": "2562047h"}""",
         "Longest: '2562047h' is not a valid duration. Use 24h, for example, and at most 87840h.")]
-    public async Task Rehearsal_IsRefused_IfItsRequestIsNotValid(string body, string reason)
+    public async Task Rehearsal_IsRejected_IfItsRequestIsNotValid(string body, string reason)
     {
         await using var server = await StartAsync(nodes: 1);
 

@@ -36,7 +36,7 @@ public sealed class SeedAclTests : ControlTest
     }
 
     [Fact]
-    public async Task ManagementToken_SaysThatSomebodyBootstrapped()
+    public async Task ManagementToken_ReportsAnEarlierBootstrap()
     {
         await SeedAsync();
 
@@ -78,7 +78,7 @@ public sealed class SeedAclTests : ControlTest
     [InlineData(
         """{"ACL": {"BindingRules": [{"AuthMethod": "ci", "BindType": "management"}]}}""",
         "ACL.BindingRules[0]: 'ci' is not among the AuthMethods.")]
-    public async Task Seed_IsRefused_IfItsAclIsWrong(string seed, string error)
+    public async Task Seed_IsRejected_IfItsAclIsWrong(string seed, string error)
     {
         var errors = await Server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", seed);
 
@@ -89,7 +89,7 @@ public sealed class SeedAclTests : ControlTest
     [InlineData("""{"ACL": {"Tokens": [{"Type": "client"}]}}""", "client token missing policies or roles")]
     [InlineData("""{"ACL": {"Tokens": [{"Type": "root"}]}}""", "token type must be client or management")]
     [InlineData("""{"ACL": {"Policies": [{"Name": "a", "Rules": "node {"}]}}""", "failed to parse rules")]
-    public async Task Seed_IsRefused_WithNomadsWords(string seed, string words) =>
+    public async Task Seed_IsRejected_WithNomadsWords(string seed, string words) =>
         Assert.Contains(words, Assert.Single(await Server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", seed)));
 
     [Fact]

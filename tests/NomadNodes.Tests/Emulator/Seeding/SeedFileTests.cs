@@ -37,7 +37,7 @@ public sealed class SeedFileTests : IDisposable
     /// What a registration refuses is the business of clients. A seed that an earlier version took must still start a server.
     /// </summary>
     [Fact]
-    public async Task Start_TakesAJob_ThatARegistrationRefuses()
+    public async Task Start_TakesAJob_ThatARegistrationRejects()
     {
         const string Job = """{"ID": "old", "Type": "batch", "Priority": 0, "Update": {"MaxParallel": 1}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Services": [{"Name": "x y", "Checks": [{"Interval": "10s"}]}]}]}]}""";
         var file = Write("old.json", $$"""{"Jobs": [{{Job}}]}""");
@@ -91,7 +91,7 @@ public sealed class SeedFileTests : IDisposable
     [InlineData("../one")]
     [InlineData("one.json")]
     [InlineData("ONE")]
-    public async Task Reset_IsRefused_IfTheFolderHasNoSuchSeed(string name)
+    public async Task Reset_IsRejected_IfTheFolderHasNoSuchSeed(string name)
     {
         Write("one.json", OneNode);
         Write("notes.txt", OneNode);
@@ -117,7 +117,7 @@ public sealed class SeedFileTests : IDisposable
     }
 
     [Fact]
-    public async Task Start_IsRefused_IfTheFileIsWrong()
+    public async Task Start_IsRejected_IfTheFileIsWrong()
     {
         var file = Write("bad.json", """{"Nodes": [{"Status": "up"}], "Sead": 1}""");
 
@@ -127,7 +127,7 @@ public sealed class SeedFileTests : IDisposable
     }
 
     [Fact]
-    public async Task Reset_IsRefused_IfTheFileIsWrong_AndTheStateStays()
+    public async Task Reset_IsRejected_IfTheFileIsWrong_AndTheStateStays()
     {
         Write("bad.json", """{"Nodes": [{"Status": "up"}]}""");
         var server = await ControlServer.StartAsync(settings => settings with { Seeds = new SeedSettings { Directory = _folder.Path } });

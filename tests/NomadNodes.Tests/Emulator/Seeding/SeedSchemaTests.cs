@@ -79,7 +79,7 @@ public sealed class SeedSchemaTests : ControlTest
         "$.Nodes[0].NodeResources.Memory.MemoryMB is no [\"integer\",\"null\"]")]
     [InlineData("""{"Jobs": [{"ID": 1}]}""", "$.Jobs[0].ID is no [\"string\",\"null\"]")]
     [InlineData("""{"ACL": {"Tokens": [{"Type": "root"}]}}""", "$.ACL.Tokens[0].Type is none of [\"client\",\"management\",null]")]
-    public async Task WhatDoesNotFit_IsRefused(string seed, string error)
+    public async Task WhatDoesNotFit_IsRejected(string seed, string error)
     {
         Assert.Contains(
             error,

@@ -75,7 +75,7 @@ public sealed class ScalingApiTests
     }
 
     [Fact]
-    public async Task Scale_IsRefused_OutsideThePolicy()
+    public async Task Scale_IsRejected_OutsideThePolicy()
     {
         await using var own = await DedicatedServer.StartAsync();
         await own.Server.ControlAsync("PUT", "/v1/jobs", Web);

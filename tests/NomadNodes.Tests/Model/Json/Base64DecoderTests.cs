@@ -31,7 +31,7 @@ public sealed class Base64DecoderTests
 
     [Theory]
     [MemberData(nameof(Errors))]
-    public void TryDecode_PlacesFault_IfTextIsNoBase64(string text, int at)
+    public void TryDecode_LocatesTheError_IfTextIsNotBase64(string text, int at)
     {
         Assert.False(Base64Decoder.TryDecode(Encoding.UTF8.GetBytes(text), out _, out var wrongAt));
         Assert.Equal(at, wrongAt);

@@ -38,7 +38,7 @@ public sealed class GoJsonPropertyTests
     }
 
     [Fact]
-    public void Decode_AnswersTextOrNothing_IfBodyIsRandom()
+    public void Decode_ReturnsTextOrNothing_IfBodyIsRandom()
     {
         var outcomes = new HashSet<string>();
         for (var seed = 0; seed < Rounds; seed++)

@@ -25,7 +25,7 @@ public sealed class GoJsonValueTests
     [InlineData("""{"unknown":[{"Text":"x"}],"Base":{"Name":"x"},"Texts":1,"Tex":1,"":1}""")]
     [InlineData(
         """{"Text":null,"Flag":null,"Whole":null,"Count":null,"Ratio":null,"Hash":null,"Any":null,"Names":null,"Meta":null,"Maybe":null,"Part":null,"Pointer":null,"Time":null}""")]
-    public void Decode_LeavesDefaults_IfNothingIsSaid(string body)
+    public void Decode_LeavesDefaults_IfMembersAreMissing(string body)
     {
         var read = Bodies.Read(Sample.Form, body);
         Assert.Equal(("", false, 0L, 0UL, 0.0), (read.Text, read.Flag, read.Whole, read.Count, read.Ratio));

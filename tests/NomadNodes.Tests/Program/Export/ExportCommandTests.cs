@@ -151,7 +151,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Export_Fails_IfNobodyAnswers()
+    public async Task Export_Fails_IfNoServerResponds()
     {
         using var taken = new TcpListener(IPAddress.Loopback, 0);
         taken.Start();
@@ -222,7 +222,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     [InlineData("http://x", null, "http://x: is not an option of nomadnodes export.")]
     [InlineData("--nodes-only=true", null, "--nodes-only: is a switch and has no value. Write --nodes-only.")]
     [InlineData(null, null, "--from or NOMAD_ADDR is required.")]
-    public async Task Export_Fails_IfItIsNotToldWhatToDo(string? first, string? second, string error)
+    public async Task Export_Fails_IfItsArgumentsAreNotValid(string? first, string? second, string error)
     {
         var (code, output, errors) = await ExportAsync([.. new[] { first, second }.OfType<string>()]);
 

@@ -50,7 +50,7 @@ public sealed class ConfigFilesTests : IDisposable
     }
 
     [Fact]
-    public void UnknownKeys_AreRefused()
+    public void UnknownKeys_AreRejected()
     {
         var file = Write("f", "nope = 1\nregion = \"a\"\nalso { x = 1 }");
 
@@ -66,7 +66,7 @@ public sealed class ConfigFilesTests : IDisposable
     }
 
     [Fact]
-    public void MissingFile_IsRefused()
+    public void MissingFile_IsRejected()
     {
         var path = Path.Combine(_folder, "missing");
 
@@ -94,7 +94,7 @@ public sealed class ConfigFilesTests : IDisposable
     [InlineData("{\"region\": \"eu\"} // a", null)]
     [InlineData("{ // a\n\"region\": \"eu\"}", "1:3: illegal char: /")]
     [InlineData("server { bootstrap_expect = \"one\" }", "strconv.ParseInt: parsing \"one\": invalid syntax")]
-    public void FileWithAMistake_IsRefused_WithItsPlace(string text, string? error)
+    public void FileWithAMistake_IsRejected_WithItsPlace(string text, string? error)
     {
         var file = Write("f.hcl", text);
 

@@ -45,7 +45,7 @@ public sealed class ConfigTreeTests
     [InlineData("ports { http = 1 }", "ports { rpc = 2 }", "ports.http", "1")]
     [InlineData("ports { http = 1 }", "ports { http = 0 }", "ports.http", "1")]
     [InlineData("ports { http = 1 }", "ports { http = 2 }", "ports.http", "2")]
-    public void Merge_TakesWhatWasSaidLater_UnlessItSaysNothing(string first, string second, string path, string value)
+    public void Merge_TakesTheLaterValue_UnlessItIsEmpty(string first, string second, string path, string value)
     {
         var tree = Tree(first);
         tree.Merge(Tree(second));

@@ -168,7 +168,7 @@ public sealed class PlanSettingsTests : IDisposable
         "reserved.reserved_ports \"9-5\" invalid: 9-5 is not a range of ports")]
     [InlineData("-client -data-dir /x", "", "A client without a server is not supported. Start it with -server or -dev.")]
     [InlineData("-server -data-dir relative", "", "data-dir must be given as an absolute path: got relative")]
-    public void Agent_IsRefused_IfItCannotRunLikeThat(string flags, string file, string error) =>
+    public void Agent_IsRejected_IfItCannotRunLikeThat(string flags, string file, string error) =>
         Assert.Equal(error, Assert.Throws<AgentConfigException>(() => Read(flags, file)).Message);
 
     public void Dispose()

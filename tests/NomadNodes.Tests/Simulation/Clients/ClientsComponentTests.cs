@@ -28,7 +28,7 @@ public sealed class ClientsPartTests
     }
 
     [Fact]
-    public async Task SilentClient_TellsWhatItHeldBack_WhenItSpeaksAgain()
+    public async Task SilentClient_SendsItsPendingUpdates_WhenTheSilenceEnds()
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
         await cluster.SilenceAsync(1, silent: true);
@@ -60,7 +60,7 @@ public sealed class ClientsPartTests
     }
 
     [Fact]
-    public async Task DisconnectedNode_IsReadyAgain_OnceItsClientHasTold()
+    public async Task DisconnectedNode_IsReadyAgain_OnceItsClientHasReported()
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
         await cluster.RegisterAsync(Plain + ",\"Disconnect\":{\"LostAfter\":600000000000,\"Replace\":false}");

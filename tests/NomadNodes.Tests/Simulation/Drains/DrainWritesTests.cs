@@ -29,7 +29,7 @@ public sealed class DrainWritesTests : IDisposable
     }
 
     [Fact]
-    public async Task WriteAsync_TellsTheDeadline_IfItWasReached()
+    public async Task WriteAsync_ReportsTheDeadline_IfItWasReached()
     {
         await PutNodeAsync(Strategy);
 

@@ -32,7 +32,7 @@ public sealed class DrainerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task EveryDrain_HasItsOwnDelay()
+    public async Task EveryDrain_HasASeparateDelay()
     {
         await PutAsync(1, Gentle);
         await _bench.AdvanceAsync(Delay / 2);

@@ -71,7 +71,7 @@ public sealed class EvaluationBrokerTests
     }
 
     [Fact]
-    public async Task BlockedEvaluation_PlacesTheRest_AsRoomComes()
+    public async Task BlockedEvaluation_PlacesTheRest_AsCapacityIsAdded()
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
         await cluster.RegisterAsync(Large);

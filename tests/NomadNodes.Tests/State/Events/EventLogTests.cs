@@ -12,7 +12,7 @@ public sealed class EventLogTests : IDisposable
     public EventLogTests() => _log = new EventLog(2, _time);
 
     [Fact]
-    public async Task Follower_IsToldThePastAndWhatComes_AfterAHeartbeat()
+    public async Task Follower_ReceivesEarlierAndNewEvents_AfterAHeartbeat()
     {
         Append(1, 2);
         using var follower = Follow(0);
@@ -42,7 +42,7 @@ public sealed class EventLogTests : IDisposable
     }
 
     [Fact]
-    public async Task Heartbeats_ComeEveryThirtySeconds_WhateverElseIsTold()
+    public async Task Heartbeats_ComeEveryThirtySeconds_AlsoBetweenEvents()
     {
         using var follower = await StartedAsync(0);
         _time.Advance(TimeSpan.FromSeconds(29.5));
@@ -59,7 +59,7 @@ public sealed class EventLogTests : IDisposable
     }
 
     [Fact]
-    public void Ticker_IsOff_WhileNobodyListens()
+    public void Ticker_IsOff_WithoutListeners()
     {
         Assert.Equal(0, _time.ArmedTimers);
         var (first, second) = (Follow(0), Follow(0));

@@ -9,7 +9,7 @@ public sealed class EventRecorderTests
     private readonly WriteTransaction _write = new(FreshState.Create(ClusterIdentity.Create(Guid.NewGuid)), new FakeTimeProvider());
 
     [Fact]
-    public void Batches_AreEmpty_IfNothingWasTold()
+    public void Batches_AreEmpty_IfNothingWasRecorded()
     {
         _write.Begin();
         _write.NextIndex();
@@ -51,7 +51,7 @@ public sealed class EventRecorderTests
     }
 
     [Fact]
-    public void Rollback_ForgetsWhatTheFailedWriteTold()
+    public void Rollback_DiscardsTheEventsOfTheFailedWrite()
     {
         Tell("a");
         Tell("b", "c");
@@ -62,7 +62,7 @@ public sealed class EventRecorderTests
     }
 
     [Fact]
-    public void Node_IsToldAsItsEndpointShowsIt()
+    public void Node_IsPublishedAsItsEndpointShowsIt()
     {
         _write.Begin();
         _write.NextIndex();

@@ -20,7 +20,7 @@ public sealed class EventStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task Write_IsToldOnceItIsVisible()
+    public async Task Write_IsPublishedOnceItIsVisible()
     {
         var writes = Enumerable.Range(0, 200).Select(i => _store.WriteAsync(write => Upsert(write, $"p{i}"))).ToList();
 
@@ -37,7 +37,7 @@ public sealed class EventStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task Write_IsToldBeforeItIsAnswered()
+    public async Task Write_IsPublishedBeforeItCompletes()
     {
         Assert.Same(EventBatch.Heartbeat, await NextAsync());
         await _store.WriteAsync(write => Upsert(write, "a"));
@@ -46,7 +46,7 @@ public sealed class EventStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task Write_IsToldToNobody_IfItCannotBeSaved()
+    public async Task Write_IsNotPublished_IfItCannotBeSaved()
     {
         _storage.Fails = true;
         await Assert.ThrowsAsync<StorageException>(() => _store.WriteAsync(write => Upsert(write, "lost")));
@@ -59,7 +59,7 @@ public sealed class EventStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task Write_IsToldToNobody_IfItThrows()
+    public async Task Write_IsNotPublished_IfItThrows()
     {
         await Assert.ThrowsAsync<InvalidOperationException>(() => _store.WriteAsync<int>(write =>
         {

@@ -18,7 +18,7 @@ public sealed class BlockingQueryTests
     }
 
     [Fact]
-    public void RunAsync_AnswersAtOnceWithoutAWatch_IfTheIndexIsZero()
+    public void RunAsync_ReturnsAtOnceWithoutAWatch_IfTheIndexIsZero()
     {
         var query = new TestQuery(() => throw new InvalidOperationException("No watch is wanted."), () => 0);
 
@@ -27,7 +27,7 @@ public sealed class BlockingQueryTests
     }
 
     [Fact]
-    public async Task RunAsync_AnswersAtOnce_IfTheIndexIsBelow()
+    public async Task RunAsync_ReturnsAtOnce_IfTheIndexIsBelow()
     {
         _store.Write("a");
         var response = Start(_store.Read("a"), 1);
@@ -78,7 +78,7 @@ public sealed class BlockingQueryTests
     [InlineData(100_000, 300)]
     [InlineData(0, 300)]
     [InlineData(-5, 300)]
-    public async Task RunAsync_GivesTheLastAnswer_AfterTheWaitAndAtMostASixteenthMore(int wait, int waited)
+    public async Task RunAsync_GivesTheLastResult_AfterTheWaitAndAtMostASixteenthMore(int wait, int waited)
     {
         var query = _store.Read("a");
         var response = Start(query, 1, TimeSpan.FromSeconds(wait));
@@ -134,7 +134,7 @@ public sealed class BlockingQueryTests
     }
 
     [Fact]
-    public async Task RunAsync_GivesTheLastAnswer_IfTheClientIsGone()
+    public async Task RunAsync_GivesTheLastResult_IfTheClientIsGone()
     {
         using var client = new CancellationTokenSource();
         var response = _blocking.RunAsync(_store.Read("a"), 1, TimeSpan.Zero, client.Token).AsTask();
@@ -146,7 +146,7 @@ public sealed class BlockingQueryTests
     }
 
     [Fact]
-    public async Task RunAsync_GivesTheLastAnswer_IfTheRegistryStops()
+    public async Task RunAsync_GivesTheLastResult_IfTheRegistryStops()
     {
         var answers = Enumerable.Range(0, 500).Select(_ => Start(_store.ReadAll(), 1)).ToList();
         _watches.Stop();
@@ -156,7 +156,7 @@ public sealed class BlockingQueryTests
     }
 
     [Fact]
-    public async Task RunAsync_AnswersWhateverTheIndex_IfAllAreReleased()
+    public async Task RunAsync_ReturnsWithAnyIndex_IfAllAreReleased()
     {
         var query = _store.Read("a");
         var response = Start(query, 10);

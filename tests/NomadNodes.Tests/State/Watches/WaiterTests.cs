@@ -40,7 +40,7 @@ public sealed class WaiterTests
     [InlineData("Signalled", "Deadline", "Signalled", "Deadline")]
     [InlineData("Released", "Signalled", "Released", "Released")]
     [InlineData("Stopped", "Released", "Stopped", "Stopped")]
-    public async Task WaitAsync_TellsTheGreatest_IfThereAreSeveral(string one, string other, string first, string second)
+    public async Task WaitAsync_ReportsTheGreatest_IfThereAreSeveral(string one, string other, string first, string second)
     {
         _waiter.Complete(Enum.Parse<WaitOutcome>(one));
         _waiter.Complete(Enum.Parse<WaitOutcome>(other));

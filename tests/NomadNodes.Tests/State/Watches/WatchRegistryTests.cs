@@ -125,7 +125,7 @@ public sealed class WatchRegistryTests
     }
 
     [Fact]
-    public void Rearm_TellsOfARelease_IfTheWaiterHadNoWatchThen()
+    public void Rearm_ReportsARelease_IfTheWaiterHadNoWatchThen()
     {
         var waiter = _registry.On(Node);
         _registry.Signal([Parse("Nodes/Key/7f00ba12")]);
