@@ -105,7 +105,7 @@ public sealed class NomadServerTests
 
         Assert.Equal(HttpStatusCode.BadRequest, error.StatusCode);
         Assert.True(error.Errors.Count > 1, error.Message);
-        Assert.All(error.Errors, fault => Assert.Contains(fault, error.Message, StringComparison.Ordinal));
+        Assert.All(error.Errors, message => Assert.Contains(message, error.Message, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -205,10 +205,10 @@ public sealed class NomadServerTests
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Acl = true);
         using var mine = nomad.CreateClient();
-        using var nobodys = nomad.CreateClient(token: null);
+        using var anonymous = nomad.CreateClient(token: null);
 
         Assert.Equal(HttpStatusCode.OK, (await mine.GetAsync(new Uri("/v1/nodes", UriKind.Relative))).StatusCode);
-        Assert.Equal(HttpStatusCode.Forbidden, (await nobodys.GetAsync(new Uri("/v1/nodes", UriKind.Relative))).StatusCode);
+        Assert.Equal(HttpStatusCode.Forbidden, (await anonymous.GetAsync(new Uri("/v1/nodes", UriKind.Relative))).StatusCode);
         Assert.Equal(
             "management",
             (await mine.GetFromJsonAsync<JsonElement>(new Uri("/v1/acl/token/self", UriKind.Relative))).GetProperty("Type").GetString());

@@ -20,7 +20,7 @@ internal sealed class ResponseComparer
 
     public Problems Problems { get; } = new();
 
-    public void Compare(string where, Answer recorded, Answer seen, Looseness loose)
+    public void Compare(string where, ResponseData recorded, ResponseData seen, Looseness loose)
     {
         if (recorded.Status != seen.Status)
         {
@@ -39,13 +39,13 @@ internal sealed class ResponseComparer
         }
     }
 
-    private static bool IsJson(Answer response) =>
+    private static bool IsJson(ResponseData response) =>
         response.Headers.GetValueOrDefault("Content-Type", "").StartsWith("application/json", StringComparison.Ordinal);
 
     private static bool TryIndex(string? text, out BigInteger index) =>
         BigInteger.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out index);
 
-    private void CompareHeader(string where, string name, Answer recorded, Answer seen, Looseness loose)
+    private void CompareHeader(string where, string name, ResponseData recorded, ResponseData seen, Looseness loose)
     {
         var want = recorded.Headers.GetValueOrDefault(name);
         var got = seen.Headers.GetValueOrDefault(name);
@@ -71,7 +71,7 @@ internal sealed class ResponseComparer
         }
     }
 
-    private void CompareBody(string where, Answer recorded, string seen, Looseness loose)
+    private void CompareBody(string where, ResponseData recorded, string seen, Looseness loose)
     {
         if (IsJson(recorded))
         {

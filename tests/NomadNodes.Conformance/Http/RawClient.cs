@@ -8,7 +8,7 @@ internal sealed class RawClient(Uri server)
 {
     /// <exception cref="TimeoutException">There was no whole answer in that time.</exception>
     /// <exception cref="IOException">The connection was closed. A rejected connection causes a SocketException.</exception>
-    public async Task<Answer> SendAsync(RawRequest request, TimeSpan within, CancellationToken stop)
+    public async Task<ResponseData> SendAsync(RawRequest request, TimeSpan within, CancellationToken stop)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(stop);
         deadline.CancelAfter(within);
@@ -25,11 +25,11 @@ internal sealed class RawClient(Uri server)
     /// <summary>Sends a request whose response does not end. The caller reads the body.</summary>
     public Task<RawConnection> OpenAsync(RawRequest request, CancellationToken stop) => RawConnection.SendAsync(server, request, stop);
 
-    private async Task<Answer> ExchangeAsync(RawRequest request, CancellationToken stop)
+    private async Task<ResponseData> ExchangeAsync(RawRequest request, CancellationToken stop)
     {
         using var connection = await OpenAsync(request, stop);
         var head = await connection.Response.HeadAsync(stop);
         var body = await connection.Response.BodyAsync(request.Method, head, stop);
-        return new Answer(head.Status, head.Kept(Rules.Headers), LooseUtf8.Decode(body));
+        return new ResponseData(head.Status, head.Kept(Rules.Headers), LooseUtf8.Decode(body));
     }
 }

@@ -13,7 +13,7 @@ internal sealed class EventLines
     private readonly List<string> _lines = [];
     private readonly List<byte> _line = [];
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private Answer _head = new(0, new Dictionary<string, string>(), "");
+    private ResponseData _head = new(0, new Dictionary<string, string>(), "");
 
     private EventLines()
     {
@@ -40,7 +40,7 @@ internal sealed class EventLines
     }
 
     /// <summary>The lines since the last call, joined into one JSON array.</summary>
-    public Answer Take()
+    public ResponseData Take()
     {
         lock (_gate)
         {
@@ -58,7 +58,7 @@ internal sealed class EventLines
             var head = await connection.Response.HeadAsync(stop);
             lock (_gate)
             {
-                _head = new Answer(head.Status, head.Kept(Rules.StreamHeaders), "");
+                _head = new ResponseData(head.Status, head.Kept(Rules.StreamHeaders), "");
             }
 
             await foreach (var piece in connection.Response.PiecesAsync(request.Method, head, stop))

@@ -11,13 +11,13 @@ namespace NomadNodes.Conformance.Replay;
 /// </summary>
 internal sealed partial class Placeholders
 {
-    private readonly Dictionary<string, Answer> _answers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, ResponseData> _responses = new(StringComparer.Ordinal);
 
-    public void Keep(string? label, Answer response)
+    public void Keep(string? label, ResponseData response)
     {
         if (label is not null)
         {
-            _answers[label] = response;
+            _responses[label] = response;
         }
     }
 
@@ -30,7 +30,7 @@ internal sealed partial class Placeholders
     [GeneratedRegex(@"\{([A-Za-z]\w*)\.(index|next|json:[^}]*)([+-][0-9]+)?\}")]
     private static partial Regex Placeholder { get; }
 
-    private static string Index(Match place, Answer response)
+    private static string Index(Match place, ResponseData response)
     {
         var shift = place.Groups[3].Success ? long.Parse(place.Groups[3].ValueSpan, CultureInfo.InvariantCulture) : 0;
         return response.Headers.TryGetValue(Rules.IndexHeader, out var index) && long.TryParse(index, out var number)
@@ -38,7 +38,7 @@ internal sealed partial class Placeholders
             : throw new ScenarioStoppedException($"{place.Value}: that answer has no index");
     }
 
-    private static string Json(string place, Answer response, string pointer)
+    private static string Json(string place, ResponseData response, string pointer)
     {
         if (!TryParse(response.Body, out var document) || !JsonPointer.TryFind(document, pointer, out var value))
         {
@@ -64,7 +64,7 @@ internal sealed partial class Placeholders
 
     private string PartOf(Match place)
     {
-        if (!_answers.TryGetValue(place.Groups[1].Value, out var response))
+        if (!_responses.TryGetValue(place.Groups[1].Value, out var response))
         {
             throw new ScenarioStoppedException($"{place.Value}: no answer has that label");
         }

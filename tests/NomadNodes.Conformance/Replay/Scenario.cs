@@ -21,7 +21,7 @@ internal sealed class Scenario
     private readonly EmulatorDriver _driver;
     private readonly ResponseComparer _comparer;
     private readonly CancellationToken _stop;
-    private readonly Placeholders _answers = new();
+    private readonly Placeholders _responses = new();
     private readonly Dictionary<string, Watch> _watches = [];
     private readonly Dictionary<string, EventLines> _streams = [];
 
@@ -66,7 +66,7 @@ internal sealed class Scenario
     private Task RunAsync(Step step) => step.Do switch
     {
         "http" => HttpAsync(step),
-        "register" => _driver.RegisterAsync(_answers.Fill(step.Json("node").GetRawText())),
+        "register" => _driver.RegisterAsync(_responses.Fill(step.Json("node").GetRawText())),
         "status" => _driver.StatusAsync(step.Node, step.Json("status").GetString()!),
         "expire" => _driver.ExpireAsync(step.Node),
         "events" => _driver.EventsAsync(step.Node, step.Json("events").GetRawText()),
@@ -75,27 +75,27 @@ internal sealed class Scenario
         "pause" => PauseAsync(step.Seconds("seconds", 0)),
         "watch" => WatchAsync(step),
         "blocked" => BlockedAsync(step),
-        "answered" => AnsweredAsync(step),
+        "answered" => AwaitWatchAsync(step),
         "stream" => StreamAsync(step),
         "lines" => LinesAsync(step),
         _ => throw new NotSupportedException($"{step}: a recording cannot do \"{step.Do}\""),
     };
 
     private RawRequest RequestOf(Step step) =>
-        new(step.Method, _answers.Fill(step.Path), _answers.Fill(step.Headers), step.Body is null ? null : _answers.Fill(step.Body));
+        new(step.Method, _responses.Fill(step.Path), _responses.Fill(step.Headers), step.Body is null ? null : _responses.Fill(step.Body));
 
-    private void Meet(Step step, Answer seen)
+    private void Meet(Step step, ResponseData seen)
     {
-        if (step.Answer is not null)
+        if (step.Response is not null)
         {
-            _comparer.Compare(step.ToString(), step.Answer, seen, new Looseness(step.Loose));
+            _comparer.Compare(step.ToString(), step.Response, seen, new Looseness(step.Loose));
         }
     }
 
     private async Task HttpAsync(Step step)
     {
         var response = await _client.SendAsync(RequestOf(step), Patience, _stop);
-        _answers.Keep(step.Label, response);
+        _responses.Keep(step.Label, response);
         Meet(step, response);
     }
 
@@ -145,7 +145,7 @@ internal sealed class Scenario
     {
         await Task.Delay(step.Seconds("for", 0.3), _stop);
         var watch = _watches[step.Subject];
-        if (!watch.IsAnswered)
+        if (!watch.HasResponse)
         {
             return;
         }
@@ -154,7 +154,7 @@ internal sealed class Scenario
         throw new ScenarioStoppedException($"{step}: {watch.Path} was answered while it should block: {Problems.Clip(response.Body)}");
     }
 
-    private async Task AnsweredAsync(Step step)
+    private async Task AwaitWatchAsync(Step step)
     {
         var (response, took) = await _watches[step.Subject].RespondAsync(step.Seconds("within", 5), _stop);
         if (took < step.Seconds("not_before", 0))
@@ -163,7 +163,7 @@ internal sealed class Scenario
                 $"{step} was answered after {took.TotalSeconds:f2} s, expected at least {step.Json("not_before")} s");
         }
 
-        _answers.Keep(step.Subject, response);
+        _responses.Keep(step.Subject, response);
         Meet(step, response);
     }
 

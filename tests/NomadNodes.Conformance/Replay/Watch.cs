@@ -10,29 +10,29 @@ internal sealed class Watch
 {
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(120);
 
-    private readonly Task<(Answer Answer, TimeSpan Took)> _answer;
+    private readonly Task<(ResponseData Response, TimeSpan Took)> _response;
 
     public Watch(RawClient client, RawRequest request, CancellationToken stop)
     {
         Path = request.Path;
-        _answer = RunAsync(client, request, stop);
+        _response = RunAsync(client, request, stop);
     }
 
     public string Path { get; }
 
-    public bool IsAnswered => _answer.IsCompleted;
+    public bool HasResponse => _response.IsCompleted;
 
     /// <summary>The answer and how long it took since the query was sent.</summary>
     /// <exception cref="ScenarioStoppedException">There is no response within this time.</exception>
-    public async Task<(Answer Answer, TimeSpan Took)> RespondAsync(TimeSpan within, CancellationToken stop)
+    public async Task<(ResponseData Response, TimeSpan Took)> RespondAsync(TimeSpan within, CancellationToken stop)
     {
-        await Task.WhenAny(_answer, Task.Delay(within, stop));
-        return _answer.IsCompleted
-            ? await _answer
+        await Task.WhenAny(_response, Task.Delay(within, stop));
+        return _response.IsCompleted
+            ? await _response
             : throw new ScenarioStoppedException($"{Path} was not answered within {within.TotalSeconds} s");
     }
 
-    private static async Task<(Answer Answer, TimeSpan Took)> RunAsync(RawClient client, RawRequest request, CancellationToken stop)
+    private static async Task<(ResponseData Response, TimeSpan Took)> RunAsync(RawClient client, RawRequest request, CancellationToken stop)
     {
         var since = Stopwatch.GetTimestamp();
         try
@@ -41,7 +41,7 @@ internal sealed class Watch
         }
         catch (Exception error) when (error is IOException or SocketException or TimeoutException or InvalidDataException)
         {
-            return (new Answer(0, new Dictionary<string, string>(), error.Message), Stopwatch.GetElapsedTime(since));
+            return (new ResponseData(0, new Dictionary<string, string>(), error.Message), Stopwatch.GetElapsedTime(since));
         }
     }
 }

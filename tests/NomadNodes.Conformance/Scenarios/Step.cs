@@ -31,7 +31,7 @@ internal sealed class Step(int number, JsonElement source)
     public IReadOnlyDictionary<string, string> Headers { get; } =
         source.TryGetProperty("headers", out var headers) ? HeadersOf(headers) : new Dictionary<string, string>();
 
-    public Answer? Answer { get; } = source.TryGetProperty("answer", out var response) ? AnswerOf(response) : null;
+    public ResponseData? Response { get; } = source.TryGetProperty("answer", out var response) ? ResponseOf(response) : null;
 
     /// <summary>Everything but the recorded answer, as JSON text.</summary>
     public string Input =>
@@ -49,7 +49,7 @@ internal sealed class Step(int number, JsonElement source)
     private static Dictionary<string, string> HeadersOf(JsonElement headers) =>
         headers.EnumerateObject().ToDictionary(one => one.Name, one => one.Value.GetString()!, StringComparer.OrdinalIgnoreCase);
 
-    private static Answer AnswerOf(JsonElement response) =>
+    private static ResponseData ResponseOf(JsonElement response) =>
         new(
             response.GetProperty("status").GetInt32(),
             HeadersOf(response.GetProperty("headers")),

@@ -7,7 +7,7 @@ public sealed class PatternTests
 {
     public static TheoryData<string, string, string> Matches => CaseFile.ReadTriples("patterns");
 
-    public static TheoryData<string, string> Faults => CaseFile.Read("pattern-errors");
+    public static TheoryData<string, string> Errors => CaseFile.Read("pattern-errors");
 
     [Theory]
     [MemberData(nameof(Matches))]
@@ -20,7 +20,7 @@ public sealed class PatternTests
     }
 
     [Theory]
-    [MemberData(nameof(Faults))]
+    [MemberData(nameof(Errors))]
     public void Compile_NamesTheErrorAndItsPiece_IfPatternIsInvalid(string pattern, string expected)
     {
         var result = Pattern.Compile(CaseFile.Text(pattern));

@@ -20,13 +20,13 @@ public sealed class ClustersHandleTests
         await two.Faults.AddAsync(new FaultRule { NoLeader = true });
         using var ofOne = one.CreateClient();
         using var ofTwo = two.CreateClient();
-        using var answerOfOne = await ofOne.GetAsync(Nodes);
-        using var answerOfTwo = await ofTwo.GetAsync(Nodes);
+        using var responseOfOne = await ofOne.GetAsync(Nodes);
+        using var responseOfTwo = await ofTwo.GetAsync(Nodes);
 
         Assert.Equal(
             (2, 0, 0),
             ((await one.Nodes.ListAsync()).Count, (await two.Nodes.ListAsync()).Count, (await reached.Nomad.Nodes.ListAsync()).Count));
-        Assert.Equal((HttpStatusCode.OK, HttpStatusCode.InternalServerError), (answerOfOne.StatusCode, answerOfTwo.StatusCode));
+        Assert.Equal((HttpStatusCode.OK, HttpStatusCode.InternalServerError), (responseOfOne.StatusCode, responseOfTwo.StatusCode));
         Assert.Single(await one.Requests.ListAsync());
         Assert.Empty(await reached.Nomad.Requests.ListAsync());
     }

@@ -75,8 +75,8 @@ public sealed class TokensHandleTests
         await using var nomad = await NomadServer.StartAsync(o => o.Acl = true);
 
         await nomad.Tokens.PutPolicyAsync("anonymous", """node { policy = "read" }""");
-        using var nobody = nomad.CreateClient(token: null);
-        using var response = await nobody.GetAsync(Nodes);
+        using var anonymous = nomad.CreateClient(token: null);
+        using var response = await anonymous.GetAsync(Nodes);
 
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
     }

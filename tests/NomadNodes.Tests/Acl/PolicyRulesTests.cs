@@ -122,7 +122,7 @@ public sealed class PolicyRulesTests
             json.EnumerateObject().Select(member => member.Name));
         Assert.Equal(
             blocks,
-            string.Join(' ', json.EnumerateObject().Where(IsSaid).Select(member => $"\"{member.Name}\":{member.Value.GetRawText()}")));
+            string.Join(' ', json.EnumerateObject().Where(HasValue).Select(member => $"\"{member.Name}\":{member.Value.GetRawText()}")));
     }
 
     [Theory]
@@ -133,5 +133,5 @@ public sealed class PolicyRulesTests
     public void Label_MayHave128Characters(string kind, int length, bool fits) =>
         Assert.Equal(fits, PolicyRules.TryParse($"{kind} \"{new string('a', length)}\" {{ policy = \"read\" }}", out _, out _));
 
-    private static bool IsSaid(JsonProperty member) => member.Name != "Raw" && member.Value.ValueKind != JsonValueKind.Null;
+    private static bool HasValue(JsonProperty member) => member.Name != "Raw" && member.Value.ValueKind != JsonValueKind.Null;
 }

@@ -110,15 +110,15 @@ public sealed class MetricsApiTests
         await using var own = await StartAsync();
         await PlaceAsync(own.Server);
 
-        var answer = await own.Server.ControlAsync("GET", "/v1/metrics?format=json");
+        var response = await own.Server.ControlAsync("GET", "/v1/metrics?format=json");
 
         Assert.Equal(
             ["Counters", "Gauges", "Points", "PrecisionGauges", "Samples", "Timestamp"],
-            answer.EnumerateObject().Select(member => member.Name));
-        var gauges = answer.GetProperty("Gauges").EnumerateArray().ToList();
+            response.EnumerateObject().Select(member => member.Name));
+        var gauges = response.GetProperty("Gauges").EnumerateArray().ToList();
         Assert.Equal(gauges.Select(Name).Order(StringComparer.Ordinal), gauges.Select(Name));
         Assert.Equal(1, gauges.Single(one => Name(one) == "nomad.nomad.job_status.running").GetProperty("Value").GetDouble());
-        var requests = answer.GetProperty("Counters").EnumerateArray().Single(one => Name(one) == "nomad.nomad.rpc.request");
+        var requests = response.GetProperty("Counters").EnumerateArray().Single(one => Name(one) == "nomad.nomad.rpc.request");
         Assert.Equal(requests.GetProperty("Count").GetDouble(), requests.GetProperty("Sum").GetDouble());
         Assert.InRange(requests.GetProperty("Rate").GetDouble(), 0.001, 1000);
         string Name(JsonElement one) => one.GetProperty("Name").GetString()!;

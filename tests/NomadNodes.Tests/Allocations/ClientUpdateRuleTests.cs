@@ -52,10 +52,10 @@ public sealed class ClientUpdateRuleTests
     [Fact]
     public void Apply_TakesTheTasks_IfTheReportHasThem()
     {
-        var told = new Dictionary<string, TaskState> { ["t"] = new() { State = "running", Restarts = 2 } };
+        var reported = new Dictionary<string, TaskState> { ["t"] = new() { State = "running", Restarts = 2 } };
         Assert.Same(
-            told,
-            ClientUpdateRule.Apply(Placed, new ClientUpdate("a", AllocClientStatus.Running, TaskStates: told), 20, Now).TaskStates);
+            reported,
+            ClientUpdateRule.Apply(Placed, new ClientUpdate("a", AllocClientStatus.Running, TaskStates: reported), 20, Now).TaskStates);
     }
 
     [Fact]

@@ -63,8 +63,8 @@ public sealed class ClusterPortTests : ClusterServer
         listener.Start();
         var port = ((IPEndPoint)listener.LocalEndpoint).Port;
 
-        var inUse = await Server.FaultsAsync(HttpStatusCode.Conflict, "POST", "/_emulator/clusters/one", $$"""{"Port": {{port}}}""");
-        var wrong = await Server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/clusters/one", """{"Port": 70000}""");
+        var inUse = await Server.ErrorsAsync(HttpStatusCode.Conflict, "POST", "/_emulator/clusters/one", $$"""{"Port": {{port}}}""");
+        var wrong = await Server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/clusters/one", """{"Port": 70000}""");
 
         Assert.StartsWith($"Port: the server cannot listen on {port}: ", Assert.Single(inUse), StringComparison.Ordinal);
         Assert.Equal(["Port: 70000 is not between 0 (any free port) and 65535."], wrong);

@@ -77,7 +77,7 @@ public sealed class ClusterRemovalTests : ClusterServer
 
         Assert.Equal(
             ["The cluster 'a' does not exist. The clusters are b."],
-            await Server.FaultsAsync(HttpStatusCode.NotFound, "DELETE", "/_emulator/clusters/a"));
+            await Server.ErrorsAsync(HttpStatusCode.NotFound, "DELETE", "/_emulator/clusters/a"));
     }
 
     [Fact]

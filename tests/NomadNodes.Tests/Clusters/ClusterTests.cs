@@ -181,7 +181,7 @@ public sealed class ClusterTests : ClusterServer
 
         Assert.Equal(
             ["The cluster 'a' exists already."],
-            await Server.FaultsAsync(HttpStatusCode.Conflict, "POST", "/_emulator/clusters/A"));
+            await Server.ErrorsAsync(HttpStatusCode.Conflict, "POST", "/_emulator/clusters/A"));
     }
 
     [Fact]
@@ -189,7 +189,7 @@ public sealed class ClusterTests : ClusterServer
     {
         var server = await ControlServer.StartAsync(settings => settings with { Control = new() { MaxClusters = 1 } });
         await server.ControlAsync("POST", "/_emulator/clusters/a");
-        var errors = await server.FaultsAsync(HttpStatusCode.Conflict, "POST", "/_emulator/clusters/b");
+        var errors = await server.ErrorsAsync(HttpStatusCode.Conflict, "POST", "/_emulator/clusters/b");
         await server.ControlAsync("DELETE", "/_emulator/clusters/a");
 
         await server.ControlAsync("POST", "/_emulator/clusters/b");
@@ -224,7 +224,7 @@ public sealed class ClusterTests : ClusterServer
     [InlineData("a", """{"Sead": "demo"}""", "Sead: is not a known member. Did you mean Seed?")]
     public async Task Make_IsRejected_IfItDoesNotFit(string name, string? body, string error)
     {
-        Assert.Equal([error], await Server.FaultsAsync(HttpStatusCode.BadRequest, "POST", $"/_emulator/clusters/{name}", body));
+        Assert.Equal([error], await Server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", $"/_emulator/clusters/{name}", body));
         Assert.Equal("""{"Clusters":[]}""", (await Server.ControlAsync("GET", "/_emulator/clusters")).GetRawText());
     }
 

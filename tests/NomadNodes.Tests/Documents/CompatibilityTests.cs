@@ -27,9 +27,9 @@ public sealed class CompatibilityTests
     [Fact]
     public void Table_SaysEachThingOnce()
     {
-        var said = CompatibilityTable.Rows.SelectMany(row => row.Endpoints.Select(endpoint => $"{endpoint} {row.What}")).ToList();
+        var listed = CompatibilityTable.Rows.SelectMany(row => row.Endpoints.Select(endpoint => $"{endpoint} {row.What}")).ToList();
 
-        Assert.Equal(said.Distinct(), said);
+        Assert.Equal(listed.Distinct(), listed);
     }
 
     [Fact]

@@ -19,7 +19,7 @@ public sealed class BodyLimitTests : IAsyncLifetime
     public async Task Body_Is413_IfItIsTooLarge(string method, string path) =>
         Assert.Equal(
             ["The body is larger than 1000 bytes. Send a smaller one, or raise the setting Http:Limits:MaxBodyBytes."],
-            await _server.FaultsAsync(HttpStatusCode.RequestEntityTooLarge, method, path, $$"""{"Name": "{{new string('x', 1000)}}"}"""));
+            await _server.ErrorsAsync(HttpStatusCode.RequestEntityTooLarge, method, path, $$"""{"Name": "{{new string('x', 1000)}}"}"""));
 
     [Fact]
     public void ChunkedBody_Is413_WhenItGetsTooLarge()

@@ -62,7 +62,7 @@ public sealed class ClockTests : IAsyncLifetime
     public async Task UnknownMember_IsRejected_WithThoseThatCanBeSent() =>
         Assert.Equal(
             ["Until: is not a known member. The members are By, To."],
-            await _server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/clock/advance", """{"Until": "1s"}"""));
+            await _server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/clock/advance", """{"Until": "1s"}"""));
 
     [Fact]
     public async Task Advance_ToNext_ReachesTheNextDueTime()
@@ -139,7 +139,7 @@ public sealed class ClockTests : IAsyncLifetime
     [InlineData("POST", "/advance", "", "By: is missing. Use 500ms, 90s or 1h30m.")]
     public async Task Clock_StaysAsItIs_IfTheRequestIsWrong(string method, string path, string body, string error)
     {
-        Assert.Equal([error], await _server.FaultsAsync(HttpStatusCode.BadRequest, method, "/_emulator/clock" + path, body));
+        Assert.Equal([error], await _server.ErrorsAsync(HttpStatusCode.BadRequest, method, "/_emulator/clock" + path, body));
         Assert.Equal("2026-01-01T00:00:00+00:00", (await _server.ControlAsync("GET", "/_emulator/clock")).GetProperty("Now").GetString());
     }
 

@@ -83,13 +83,13 @@ public sealed class ControlServer : IAsyncLifetime
     }
 
     /// <summary>Gets the errors in the response to a rejected call.</summary>
-    internal async Task<string[]> FaultsAsync(HttpStatusCode expected, string method, string path, string? body = null)
+    internal async Task<string[]> ErrorsAsync(HttpStatusCode expected, string method, string path, string? body = null)
     {
         var (status, text) = await SendAsync(method, path, body);
         Assert.True(status == expected, $"{method} {path}: {status} {text}");
-        var answer = JsonSerializer.Deserialize<JsonElement>(text);
-        Assert.Equal(["Errors"], answer.EnumerateObject().Select(member => member.Name));
-        return [.. answer.GetProperty("Errors").EnumerateArray().Select(error => error.GetString()!)];
+        var response = JsonSerializer.Deserialize<JsonElement>(text);
+        Assert.Equal(["Errors"], response.EnumerateObject().Select(member => member.Name));
+        return [.. response.GetProperty("Errors").EnumerateArray().Select(error => error.GetString()!)];
     }
 
     internal Task<JsonElement> RegisterAsync(string id = NodeId, string more = "") =>

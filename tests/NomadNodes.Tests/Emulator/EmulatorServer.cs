@@ -23,8 +23,8 @@ internal sealed class EmulatorServer : IAsyncDisposable
 
     public Task<JsonElement> ControlAsync(string method, string path, string? body = null) => _server.ControlAsync(method, path, body);
 
-    public Task<string[]> FaultsAsync(HttpStatusCode expected, string method, string path, string? body = null) =>
-        _server.FaultsAsync(expected, method, path, body);
+    public Task<string[]> ErrorsAsync(HttpStatusCode expected, string method, string path, string? body = null) =>
+        _server.ErrorsAsync(expected, method, path, body);
 
     public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 }

@@ -103,11 +103,11 @@ public sealed class ExtremeValueTests : IAsyncLifetime
             return false;
         }
 
-        void Expect(string request, HttpStatusCode got, string answer)
+        void Expect(string request, HttpStatusCode got, string response)
         {
             if (got >= HttpStatusCode.InternalServerError)
             {
-                found.Add($"{variant}: {request}: {got} {answer}");
+                found.Add($"{variant}: {request}: {got} {response}");
             }
         }
 

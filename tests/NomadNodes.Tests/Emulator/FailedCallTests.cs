@@ -22,7 +22,7 @@ public sealed class FailedCallTests : IDisposable
 
         Assert.Equal(
             ["the write could not be saved, and nothing has changed; see the server's log for the reason"],
-            await server.FaultsAsync(HttpStatusCode.InternalServerError, method, path, body));
+            await server.ErrorsAsync(HttpStatusCode.InternalServerError, method, path, body));
         Assert.Equal(
             (
                 HttpStatusCode.InternalServerError,

@@ -82,13 +82,13 @@ public sealed class NodeCallTests : IAsyncLifetime
     public async Task Silence_RejectsHeartbeats_UntilItEnds()
     {
         var silent = await _server.ControlAsync("PUT", $"{Node}/silence", """{"Silent": true}""");
-        var errors = await _server.FaultsAsync(HttpStatusCode.Conflict, "PUT", $"{Node}/heartbeat");
-        var heard = await _server.ControlAsync("PUT", $"{Node}/silence", """{"Silent": false}""");
+        var errors = await _server.ErrorsAsync(HttpStatusCode.Conflict, "PUT", $"{Node}/heartbeat");
+        var resumed = await _server.ControlAsync("PUT", $"{Node}/silence", """{"Silent": false}""");
         await _server.ControlAsync("PUT", $"{Node}/heartbeat");
 
         Assert.True(silent.GetProperty("Silent").GetBoolean());
         Assert.Equal(["The node is silent: its agent sends no heartbeats until {\"Silent\": false}."], errors);
-        Assert.False(heard.GetProperty("Silent").GetBoolean());
+        Assert.False(resumed.GetProperty("Silent").GetBoolean());
         Assert.Equal(8ul, _server.Index);
     }
 

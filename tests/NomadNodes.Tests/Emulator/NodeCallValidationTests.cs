@@ -53,21 +53,21 @@ public sealed class NodeCallValidationTests(ControlServer server) : IClassFixtur
     public async Task Call_SaysAllThatIsWrong(string call, string? body, string[] errors) =>
         Assert.Equal(
             errors,
-            await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", $"/_emulator/node/{ControlServer.NodeId}/{call}", body));
+            await server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", $"/_emulator/node/{ControlServer.NodeId}/{call}", body));
 
     [Theory]
     [MemberData(nameof(Calls))]
     public async Task Call_Is404_IfThereIsNoSuchNode(string method, string call, string? body) =>
         Assert.Equal(
             ["node not found"],
-            await server.FaultsAsync(HttpStatusCode.NotFound, method, $"/_emulator/node/{ControlServer.NodeId}{call}", body));
+            await server.ErrorsAsync(HttpStatusCode.NotFound, method, $"/_emulator/node/{ControlServer.NodeId}{call}", body));
 
     [Theory]
     [MemberData(nameof(Calls))]
     public async Task Call_IsRejected_IfTheIdIsNotAFullOne(string method, string call, string? body) =>
         Assert.Equal(
             ["'5eed0001' is not a full node ID. Use all 36 characters, as in f7476465-4d6e-c0de-26d0-e383c49be941."],
-            await server.FaultsAsync(HttpStatusCode.BadRequest, method, $"/_emulator/node/5eed0001{call}", body));
+            await server.ErrorsAsync(HttpStatusCode.BadRequest, method, $"/_emulator/node/5eed0001{call}", body));
 
     [Theory]
     [InlineData("POST", "/_emulator", "GET")]
@@ -96,5 +96,5 @@ public sealed class NodeCallValidationTests(ControlServer server) : IClassFixtur
     public async Task UnknownPath_Is404_AndSaysSo(string path) =>
         Assert.Equal(
             ["The control API does not have this endpoint. GET /_emulator and /swagger list the endpoints."],
-            await server.FaultsAsync(HttpStatusCode.NotFound, "GET", path));
+            await server.ErrorsAsync(HttpStatusCode.NotFound, "GET", path));
 }

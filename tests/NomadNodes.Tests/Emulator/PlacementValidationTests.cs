@@ -78,7 +78,7 @@ public sealed class PlacementValidationTests : ControlTest
             $$"""{{{Node}}, "ID": "{{There}}", "Job": {{TwoGroups}}, "TaskGroup": "a", "ClientStatus": "complete"}""");
         var before = Server.Index;
 
-        Assert.Equal(errors, await Server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", Path, body));
+        Assert.Equal(errors, await Server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", Path, body));
         Assert.Equal(before, Server.Index);
     }
 }

@@ -76,7 +76,7 @@ public sealed class RegisterTests : ControlTest
     {
         await Server.RegisterAsync();
 
-        var errors = await Server.FaultsAsync(
+        var errors = await Server.ErrorsAsync(
             HttpStatusCode.BadRequest,
             "PUT",
             "/_emulator/nodes",

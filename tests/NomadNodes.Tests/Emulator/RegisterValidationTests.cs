@@ -129,7 +129,7 @@ public sealed class RegisterValidationTests(ControlServer server) : IClassFixtur
     [MemberData(nameof(Bodies))]
     public async Task Register_SaysAllThatIsWrong_AndWritesNothing(string body, string[] errors)
     {
-        Assert.Equal(errors, await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/nodes", body));
+        Assert.Equal(errors, await server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/nodes", body));
         Assert.Equal(7ul, server.Index);
     }
 

@@ -85,14 +85,14 @@ public sealed class ResetTests : ControlTest
         await Server.RegisterAsync();
         var before = Server.Index;
 
-        Assert.Equal([error], await Server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", body));
+        Assert.Equal([error], await Server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", body));
         Assert.Equal(before, Server.Index);
     }
 
     [Fact]
     public async Task Reset_ListsEveryError()
     {
-        var errors = await Server.FaultsAsync(
+        var errors = await Server.ErrorsAsync(
             HttpStatusCode.BadRequest, "POST", "/_emulator/reset", """{"Seed": "nope", "Edition": "pro", "Simulation": "fast"}""");
 
         Assert.Equal(3, errors.Length);

@@ -35,10 +35,10 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
     [MemberData(nameof(Forms))]
     public async Task State_IsRead(string encoding, string text)
     {
-        var (status, answer) = await PutAsync("/_emulator/state", Encoding.GetEncoding(encoding).GetBytes(text));
+        var (status, response) = await PutAsync("/_emulator/state", Encoding.GetEncoding(encoding).GetBytes(text));
 
-        Assert.True(status is HttpStatusCode.OK, answer);
-        Assert.DoesNotContain("Warnings", answer, StringComparison.Ordinal);
+        Assert.True(status is HttpStatusCode.OK, response);
+        Assert.DoesNotContain("Warnings", response, StringComparison.Ordinal);
         var node = Assert.Single((await server.ControlAsync("GET", "/v1/nodes")).EnumerateArray());
         Assert.Equal(
             ("Zoë", "gpu", "ready"),
@@ -71,12 +71,12 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
         "The body is not UTF-8: line 2, byte 2 is 0xEB. Save it as UTF-8.")]
     public async Task Encoding_ThatIsNotKnown_IsNamed(byte[] body, string error)
     {
-        var (status, answer) = await PutAsync("/_emulator/state", body);
+        var (status, response) = await PutAsync("/_emulator/state", body);
 
         Assert.Equal(HttpStatusCode.BadRequest, status);
         Assert.Equal(
             error,
-            Assert.Single(JsonSerializer.Deserialize<JsonElement>(answer).GetProperty("Errors").EnumerateArray()).GetString());
+            Assert.Single(JsonSerializer.Deserialize<JsonElement>(response).GetProperty("Errors").EnumerateArray()).GetString());
     }
 
     [Theory]
@@ -85,7 +85,7 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
     [InlineData("""// a comment {"Nodes": []}""", "-d removes the line ends")]
     public async Task OtherMistakes_AreErrors(string body, string error)
     {
-        var errors = await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", body);
+        var errors = await server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", body);
 
         Assert.Contains(error, Assert.Single(errors), StringComparison.Ordinal);
         Assert.DoesNotContain("reader options", errors[0], StringComparison.Ordinal);
@@ -121,9 +121,9 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
         "PUT", "/_emulator/clock", """{"Mode": "real", "Mode": "real"}""", "Mode: is a duplicate member. Only one of them was used.")]
     public async Task MisspelledAndDuplicateMembers_AreWarnings(string method, string path, string body, string warning)
     {
-        var answer = await server.ControlAsync(method, path, body);
+        var response = await server.ControlAsync(method, path, body);
 
-        Assert.Equal([warning], WarningsOf(answer));
+        Assert.Equal([warning], WarningsOf(response));
     }
 
     [Fact]
@@ -160,8 +160,8 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
         Assert.Equal(2, log.Count(line => line.Contains($"{hidden}: was not used", StringComparison.Ordinal)));
     }
 
-    private static string[] WarningsOf(JsonElement answer) =>
-        [.. answer.GetProperty("Warnings").EnumerateArray().Select(warning => warning.GetString()!)];
+    private static string[] WarningsOf(JsonElement response) =>
+        [.. response.GetProperty("Warnings").EnumerateArray().Select(warning => warning.GetString()!)];
 
     private static async Task<JsonElement> ReadAsync(HttpResponseMessage response) =>
         JsonSerializer.Deserialize<JsonElement>(await response.Content.ReadAsStringAsync());

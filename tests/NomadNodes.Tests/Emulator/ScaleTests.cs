@@ -96,7 +96,7 @@ public sealed class ScaleTests : ControlTest
     [InlineData("""{"Count": 1, "Pools": {"a": -1}}""", "Pools.a: is not a valid weight. Use a number between 0 and 1000000000.")]
     public async Task Scale_ChangesNothing_IfTheRequestIsWrong(string body, string error)
     {
-        Assert.Equal([error], await Server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/nodes/scale", body));
+        Assert.Equal([error], await Server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/nodes/scale", body));
         Assert.Equal(7UL, Server.Index);
     }
 

@@ -181,7 +181,7 @@ public sealed class SnapshotTests : ControlTest
         var server = await ControlServer.StartAsync(settings => settings with { Control = new ControlSettings { MaxSnapshots = 1 } });
         await server.ControlAsync("PUT", Snapshot);
 
-        var errors = await server.FaultsAsync(HttpStatusCode.Conflict, "PUT", "/_emulator/snapshots/another");
+        var errors = await server.ErrorsAsync(HttpStatusCode.Conflict, "PUT", "/_emulator/snapshots/another");
         await server.ControlAsync("PUT", Snapshot);
 
         Assert.Equal(
@@ -199,13 +199,13 @@ public sealed class SnapshotTests : ControlTest
     [InlineData("POST", "/_emulator/snapshots/x/restore")]
     public async Task Call_IsRejected_IfThereIsNoSuchSnapshot(string method, string path)
     {
-        var none = await Server.FaultsAsync(HttpStatusCode.NotFound, method, path);
+        var none = await Server.ErrorsAsync(HttpStatusCode.NotFound, method, path);
         await Server.ControlAsync("PUT", Snapshot);
 
         Assert.Equal(["The snapshot 'x' does not exist. There are no snapshots."], none);
         Assert.Equal(
             ["The snapshot 'x' does not exist. The snapshots are before."],
-            await Server.FaultsAsync(HttpStatusCode.NotFound, method, path));
+            await Server.ErrorsAsync(HttpStatusCode.NotFound, method, path));
     }
 
     [Theory]
@@ -213,7 +213,7 @@ public sealed class SnapshotTests : ControlTest
     [InlineData("%C3%A4", "ä")]
     public async Task Keep_IsRejected_IfTheNameIsNotValid(string path, string name) => Assert.Equal(
         [$"'{name}' is not a valid snapshot name. Use up to 128 letters, digits, dots, hyphens and underscores."],
-        await Server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/snapshots/" + path));
+        await Server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/snapshots/" + path));
 
     [Theory]
     [InlineData("PUT", Snapshot)]
@@ -221,7 +221,7 @@ public sealed class SnapshotTests : ControlTest
     public async Task Call_IsRejected_IfItsBodyHasMembers(string method, string path) =>
         Assert.Equal(
             ["Index: is not a known member. Send an empty object or no body."],
-            await Server.FaultsAsync(HttpStatusCode.BadRequest, method, path, """{"Index": 8}"""));
+            await Server.ErrorsAsync(HttpStatusCode.BadRequest, method, path, """{"Index": 8}"""));
 
     private async Task<string> ReadStateAsync() => (await Server.SendAsync("GET", "/_emulator/state")).Text;
 }

@@ -53,7 +53,7 @@ public sealed class StateTests : IAsyncLifetime
         Assert.Contains(ControlServer.OtherId, (await _server.SendAsync("GET", State + "?secrets=true")).Text, StringComparison.Ordinal);
         Assert.Equal(
             ["secrets: is not true or false."],
-            await _server.FaultsAsync(HttpStatusCode.BadRequest, "GET", State + "?secrets=yes"));
+            await _server.ErrorsAsync(HttpStatusCode.BadRequest, "GET", State + "?secrets=yes"));
     }
 
     [Theory]

@@ -261,14 +261,14 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
     [MemberData(nameof(Changes))]
     public async Task ChangedState_IsRejected_WithAllThatIsWrong(string place, string? value, string[] errors)
     {
-        Assert.Equal(errors, await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", Changed(place, value)));
+        Assert.Equal(errors, await server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", Changed(place, value)));
         Assert.Equal(7ul, server.Index);
     }
 
     [Theory]
     [MemberData(nameof(Seeds))]
     public async Task Seed_IsRejected_WithAllThatIsWrong(string document, string[] errors) =>
-        Assert.Equal(errors, await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", document));
+        Assert.Equal(errors, await server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", document));
 
     [Fact]
     public async Task LongDescription_IsRejected_ByItsBytes()
@@ -277,11 +277,11 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
 
         Assert.Equal(
             ["NodePools[1].Description: is longer than 256 bytes."],
-            await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", document));
+            await server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", document));
     }
 
     [Fact]
-    public async Task NoBody_IsRejected() => Assert.Single(await server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state"));
+    public async Task NoBody_IsRejected() => Assert.Single(await server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state"));
 
     private static string Changed(string place, string? value)
     {

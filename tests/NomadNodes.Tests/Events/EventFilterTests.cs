@@ -48,7 +48,7 @@ public sealed class EventFilterTests
     [InlineData("Allocation:job", "a1")]
     [InlineData("Allocation:job Allocation:a1", "a1 a1")]
     [InlineData("Allocation:", "")]
-    public void Line_HasTheEventsOfTheTopics(string topics, string told) => Assert.Equal(told, Told(topics, "default"));
+    public void Line_HasTheEventsOfTheTopics(string topics, string expected) => Assert.Equal(expected, Selected(topics, "default"));
 
     [Theory]
     [InlineData("default", "n1 n2 p1 a1")]
@@ -56,7 +56,7 @@ public sealed class EventFilterTests
     [InlineData("*", "n1 n2 p1 a1 a2")]
     [InlineData("gone", "n1 n2 p1")]
     [InlineData("Default", "n1 n2 p1")]
-    public void Line_HasObjectsOfTheNamespaceAndThoseOfNone(string inNamespace, string told) => Assert.Equal(told, Told("", inNamespace));
+    public void Line_HasObjectsOfTheNamespaceAndThoseOfNone(string inNamespace, string expected) => Assert.Equal(expected, Selected("", inNamespace));
 
     [Fact]
     public void Line_IsTheSharedOne_IfNothingIsLeftOut()
@@ -84,7 +84,7 @@ public sealed class EventFilterTests
     }
 
     /// <summary>Written as in a query: <c>:</c> alone stands for the topic without a name.</summary>
-    private static string Told(string topics, string inNamespace)
+    private static string Selected(string topics, string inNamespace)
     {
         var selection = Topics([.. topics.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(topic => topic == ":" ? "" : topic)]);
         var line = new EventFilter(selection, inNamespace).LineOf(Batch).Text();

@@ -55,7 +55,7 @@ public sealed class BlockingReadTests : IAsyncLifetime
         var reader = await _server.BlockAsync(Node(1, index));
         await _server.Agents.RemoveAsync(BlockingServer.Key(1));
 
-        Assert.Equal(new HttpAnswer(404, index + 1, "node not found"), await reader);
+        Assert.Equal(new QueryResponse(404, index + 1, "node not found"), await reader);
     }
 
     [Fact]
@@ -75,7 +75,7 @@ public sealed class BlockingReadTests : IAsyncLifetime
     {
         var index = await _server.RegisterAsync(1);
 
-        Assert.Equal(new HttpAnswer(404, index, "node not found"), await _server.GetAsync(Node(2, index - 1)));
+        Assert.Equal(new QueryResponse(404, index, "node not found"), await _server.GetAsync(Node(2, index - 1)));
     }
 
     [Fact]
@@ -90,7 +90,7 @@ public sealed class BlockingReadTests : IAsyncLifetime
         Assert.False(reader.IsCompleted);
 
         var below = await _server.RegisterAsync(0x00000001);
-        Assert.Equal(new HttpAnswer(404, below, "node not found"), await reader);
+        Assert.Equal(new QueryResponse(404, below, "node not found"), await reader);
     }
 
     [Fact]
@@ -131,7 +131,7 @@ public sealed class BlockingReadTests : IAsyncLifetime
         Assert.False(reader.IsCompleted);
         _server.Clock.Advance(TimeSpan.FromSeconds(11));
 
-        Assert.Equal(new HttpAnswer(200, 1, "[]"), await reader);
+        Assert.Equal(new QueryResponse(200, 1, "[]"), await reader);
     }
 
     [Theory]
@@ -169,7 +169,7 @@ public sealed class BlockingReadTests : IAsyncLifetime
         };
         await _server.ResetAsync();
 
-        var missing = new HttpAnswer(404, 0, "node not found");
+        var missing = new QueryResponse(404, 0, "node not found");
         var answers = await Task.WhenAll(readers);
         Assert.Equal([missing, missing], answers[..2].Select(response => response with { Index = 0 }));
         Assert.All(answers[2..], response => Assert.Equal((200, "[]"), (response.Status, response.Body)));

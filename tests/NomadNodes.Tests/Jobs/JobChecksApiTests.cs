@@ -31,10 +31,10 @@ public sealed class JobChecksApiTests
         Assert.Equal(
             ["DriverConfigValidated", "ValidationErrors", "Error", "Warnings"],
             verdict.EnumerateObject().Select(member => member.Name));
-        var told = verdict.GetProperty("ValidationErrors");
+        var reported = verdict.GetProperty("ValidationErrors");
         Assert.Equal(
             errors,
-            told.ValueKind == JsonValueKind.Null ? null : string.Join('|', told.EnumerateArray().Select(error => error.GetString())));
+            reported.ValueKind == JsonValueKind.Null ? null : string.Join('|', reported.EnumerateArray().Select(error => error.GetString())));
         Assert.Equal(errors is null, verdict.GetProperty("Error").GetString() == "");
         Assert.Equal(warnings, verdict.GetProperty("Warnings").GetString());
         Assert.Equal(7ul, own.Server.Index);

@@ -18,7 +18,7 @@ public sealed class JobEventsTests
     {
         Register();
 
-        Assert.Equal(["8 Job JobRegistered web default -", $"8 Evaluation JobRegistered {EvalId(1)} default web,"], Told());
+        Assert.Equal(["8 Job JobRegistered web default -", $"8 Evaluation JobRegistered {EvalId(1)} default web,"], Published());
         var batch = Write.Events.ToBatches()[0];
         Assert.StartsWith("{\"Job\":{\"Stop\":false,", Written.Of(batch.Events[0].Payload), StringComparison.Ordinal);
         Assert.EndsWith("},\"Deleted\":false}", Written.Of(batch.Events[0].Payload), StringComparison.Ordinal);
@@ -30,7 +30,7 @@ public sealed class JobEventsTests
         Register();
         Register();
 
-        Assert.Equal($"9 Evaluation EvaluationUpdated {EvalId(2)} default web,", Assert.Single(Told().Skip(2)));
+        Assert.Equal($"9 Evaluation EvaluationUpdated {EvalId(2)} default web,", Assert.Single(Published().Skip(2)));
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public sealed class JobEventsTests
     {
         Register("\"Type\":\"batch\",\"ParameterizedJob\":{}");
 
-        Assert.Equal(["8 Job JobRegistered web default -"], Told());
+        Assert.Equal(["8 Job JobRegistered web default -"], Published());
     }
 
     [Theory]
@@ -50,7 +50,7 @@ public sealed class JobEventsTests
 
         JobDeregistration.Deregister(Write, Stored(), purge, EvalId(7));
 
-        Assert.Equal(["9 Job JobDeregistered web default -", $"9 Evaluation JobDeregistered {EvalId(7)} default web,"], Told().Skip(2));
+        Assert.Equal(["9 Job JobDeregistered web default -", $"9 Evaluation JobDeregistered {EvalId(7)} default web,"], Published().Skip(2));
         var payload = Written.Of(Write.Events.ToBatches()[2].Events[0].Payload);
         Assert.EndsWith(purge ? ",\"Deleted\":true}" : ",\"Deleted\":false}", payload, StringComparison.Ordinal);
         Assert.StartsWith(purge ? "{\"Job\":{\"Stop\":false," : "{\"Job\":{\"Stop\":true,", payload, StringComparison.Ordinal);
@@ -67,7 +67,7 @@ public sealed class JobEventsTests
     private Job Stored() => Write.Jobs.Find(new JobKey("default", "web"))!;
 
     /// <summary>Each batch: its index, then topic, type, key, namespace and filter keys of its only event.</summary>
-    private IEnumerable<string> Told() =>
+    private IEnumerable<string> Published() =>
         Write.Events.ToBatches().Select(batch => $"{batch.Index} {Describe(Assert.Single(batch.Events))}");
 
     private static string Describe(ClusterEvent one) =>

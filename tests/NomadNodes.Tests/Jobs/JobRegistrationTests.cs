@@ -167,12 +167,12 @@ public sealed class JobRegistrationTests : IDisposable
     [InlineData("\"NodePool\":\"not valid!\"", "default", "job \"web\" is in nonexistent node pool \"not valid!\"")]
     [InlineData("", "nope", "job \"web\" is in nonexistent namespace \"nope\"")]
     [InlineData("\"Priority\":101", "default", "job priority must be between [1, 100]")]
-    public async Task RegisterAsync_RejectsWithoutAnIndex(string members, string ns, string fault)
+    public async Task RegisterAsync_RejectsWithoutAnIndex(string members, string ns, string expected)
     {
         var outcome =
             await _jobs.RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple(members)) with { Namespace = ns }));
 
-        Assert.Equal(new ApiError(500, MultiError.Text([fault])), outcome.Error);
+        Assert.Equal(new ApiError(500, MultiError.Text([expected])), outcome.Error);
         Assert.Equal((StateWrites.Fresh, 0), (Now.Index, Now.Jobs.Count));
     }
 

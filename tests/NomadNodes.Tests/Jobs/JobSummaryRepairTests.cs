@@ -50,7 +50,7 @@ public sealed class JobSummaryRepairTests : IAsyncLifetime
     {
         var state = (await ExportAsync()).ToJsonString().Replace("\"any\"", value, StringComparison.Ordinal);
 
-        var errors = await _server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", state);
+        var errors = await _server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", state);
 
         Assert.Contains("has the wrong type or is out of range.", Assert.Single(errors), StringComparison.Ordinal);
         await _server.ControlAsync("GET", "/v1/job/web");

@@ -9,7 +9,7 @@ public sealed class JobValidationTests
     private const string Two = "{\"Name\":\"t\",\"Driver\":\"d\"}";
 
     /// <summary>A job, and what is wrong with it.</summary>
-    public static TheoryData<string, string> Faults => new()
+    public static TheoryData<string, string> InvalidJobs => new()
     {
         { """{"ID":"x"}""", "Missing job task groups" },
         { """{"ID":"x","TaskGroups":[]}""", "Missing job task groups" },
@@ -141,9 +141,9 @@ public sealed class JobValidationTests
     }
 
     [Theory]
-    [MemberData(nameof(Faults))]
-    public void Validate_SaysWhatIsWrong(string job, string fault) =>
-        Assert.Equal([fault], JobValidation.Validate(SentJobs.Canonical(job)));
+    [MemberData(nameof(InvalidJobs))]
+    public void Validate_SaysWhatIsWrong(string job, string expected) =>
+        Assert.Equal([expected], JobValidation.Validate(SentJobs.Canonical(job)));
 
     [Fact]
     public void Validate_ReportsAllAtOnce_InOrder()
@@ -192,9 +192,9 @@ public sealed class JobValidationTests
         "Constraints":[{"LTarget":"${meta.a}","Operand":"{{operand}}","RTarget":"{{value}}"}]
         """;
 
-    private static string InGroup(params string[] faults) => "Task group g validation failed: " + MultiError.Text(faults);
+    private static string InGroup(params string[] errors) => "Task group g validation failed: " + MultiError.Text(errors);
 
-    private static string InTask(string fault) => InGroup("Task t validation failed: " + MultiError.Text([fault]));
+    private static string InTask(string expected) => InGroup("Task t validation failed: " + MultiError.Text([expected]));
 
-    private static string InResources(params string[] faults) => InTask(MultiError.Text(faults));
+    private static string InResources(params string[] errors) => InTask(MultiError.Text(errors));
 }

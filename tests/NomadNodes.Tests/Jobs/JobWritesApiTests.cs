@@ -118,5 +118,5 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
     private static string Body(string members, string id = "web") =>
         $$"""{"Job":{{SentJobs.Simple(members).Replace("\"web\"", $"\"{id}\"", StringComparison.Ordinal)}}}""";
 
-    private static string Id(JsonElement answer) => answer.GetProperty("EvalID").GetString()!;
+    private static string Id(JsonElement response) => response.GetProperty("EvalID").GetString()!;
 }

@@ -9,7 +9,7 @@ namespace NomadNodes.Tests.Model;
 /// <summary>Responses of a real server have the same bytes after they were read and written.</summary>
 public sealed class RecordedFormsTests
 {
-    private static readonly Lazy<IReadOnlyList<(string Path, string Body)>> Responses = new(() => [.. Files().SelectMany(ReadAnswers)]);
+    private static readonly Lazy<IReadOnlyList<(string Path, string Body)>> Responses = new(() => [.. Files().SelectMany(ReadResponses)]);
 
     [Fact]
     public void Jobs_AreWrittenAsShown() => AssertSame("/v1/job/", "{\"Stop\":", ModelJson.Default.Job, job => WireBytes.Of(job), 5);
@@ -133,7 +133,7 @@ public sealed class RecordedFormsTests
     private static IEnumerable<string> Files() =>
         Directory.EnumerateFiles(Repository.PathOf("tests/NomadNodes.Conformance/recordings"), "*.json", SearchOption.AllDirectories);
 
-    private static IEnumerable<(string Path, string Body)> ReadAnswers(string file)
+    private static IEnumerable<(string Path, string Body)> ReadResponses(string file)
     {
         using var document = JsonDocument.Parse(File.ReadAllBytes(file));
         foreach (var step in document.RootElement.GetProperty("steps").EnumerateArray())

@@ -18,7 +18,7 @@ public sealed class NamespaceWritesTests : IDisposable
     public NamespaceWritesTests() => _namespaces = new NamespaceWrites(_store, "eu-1");
 
     /// <summary>A request and its errors in the expected order.</summary>
-    public static TheoryData<string, int, string, string[]> Faults => new()
+    public static TheoryData<string, int, string, string[]> Errors => new()
     {
         { "", 0, "", ["invalid name \"\". Must match regex ^[a-zA-Z0-9-]{1,128}$"] },
         { "a_b", 256, "", ["invalid name \"a_b\". Must match regex ^[a-zA-Z0-9-]{1,128}$"] },
@@ -71,7 +71,7 @@ public sealed class NamespaceWritesTests : IDisposable
     }
 
     [Theory]
-    [MemberData(nameof(Faults))]
+    [MemberData(nameof(Errors))]
     public async Task UpsertAsync_ReportsAllErrorsAtOnce_AndTakesNoIndex(string name, int description, string configured, string[] errors)
     {
         var request = new NamespaceRequest

@@ -89,8 +89,8 @@ public sealed class DrainMonitorTests
 
     private static async Task<ulong> DrainAsync(ControlServer server, string spec)
     {
-        var answer = await server.ControlAsync("PUT", $"/v1/node/{Drained}/drain", $$"""{"DrainSpec": {{spec}}}""");
-        return answer.GetProperty("Index").GetUInt64();
+        var response = await server.ControlAsync("PUT", $"/v1/node/{Drained}/drain", $$"""{"DrainSpec": {{spec}}}""");
+        return response.GetProperty("Index").GetUInt64();
     }
 
     // From the index of the drain on, until the strategy is gone.
@@ -131,8 +131,8 @@ public sealed class DrainMonitorTests
         var index = 0ul;
         for (var round = 0; round < MostRounds; round++)
         {
-            (index, var answer) = await ReadAsync(server, path, index);
-            if (holds(answer))
+            (index, var response) = await ReadAsync(server, path, index);
+            if (holds(response))
             {
                 return;
             }

@@ -20,14 +20,14 @@ public sealed class LocalMetadataTests : IDisposable
         await first.DisposeAsync();
 
         var second = await StartAsync("rack=r1", "team=a", "later=b");
-        var answer = await second.ControlAsync("GET", "/v1/client/metadata");
+        var response = await second.ControlAsync("GET", "/v1/client/metadata");
         var node = (await second.ControlAsync("GET", "/v1/nodes?meta=true"))[0].GetProperty("ID").GetString()!;
         var meta = (await second.ReadNodeAsync(node)).GetProperty("Meta");
         await second.DisposeAsync();
 
         Assert.Equal(("r2", "x", "b"), (Text(meta, "rack"), Text(meta, "new"), Text(meta, "later")));
         Assert.False(meta.TryGetProperty("team", out _));
-        Assert.Equal(("r2", "r1"), (Text(answer.GetProperty("Dynamic"), "rack"), Text(answer.GetProperty("Static"), "rack")));
+        Assert.Equal(("r2", "r1"), (Text(response.GetProperty("Dynamic"), "rack"), Text(response.GetProperty("Static"), "rack")));
     }
 
     private static string? Text(JsonElement map, string key) => map.GetProperty(key).GetString();

@@ -40,10 +40,10 @@ public sealed class NodeAgentsTests : IDisposable
         Value(await _agents.RegisterAsync([StateWrites.Node(5) with { SecretID = "right" }]));
         var state = _store.Current;
 
-        var refused =
+        var rejected =
             await _agents.RegisterAsync([StateWrites.Node(0) with { NodePool = "new" }, StateWrites.Node(5) with { SecretID = "wrong" }]);
 
-        Assert.Equal(NodeAgentErrors.SecretMismatch, refused.Error);
+        Assert.Equal(NodeAgentErrors.SecretMismatch, rejected.Error);
         Assert.Same(state, _store.Current);
     }
 
@@ -100,10 +100,10 @@ public sealed class NodeAgentsTests : IDisposable
     public async Task AddEventsAsync_MovesTheTable_NotTheNode()
     {
         Value(await _agents.RegisterAsync([StateWrites.Node(0)]));
-        var told = Timestamp.FromUnixSeconds(1_700_000_000, 5);
+        var reported = Timestamp.FromUnixSeconds(1_700_000_000, 5);
         var details = new Dictionary<string, string> { ["driver"] = "docker" };
         NodeEvent[] events =
-            [new() { Message = "a", Subsystem = "Driver", Details = details, Timestamp = told, CreateIndex = 77 }, new() { Message = "b" }];
+            [new() { Message = "a", Subsystem = "Driver", Details = details, Timestamp = reported, CreateIndex = 77 }, new() { Message = "b" }];
 
         Assert.Equal(9UL, Value(await _agents.AddEventsAsync(StateWrites.Key(0), events)));
 

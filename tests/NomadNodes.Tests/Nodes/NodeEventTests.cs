@@ -33,7 +33,7 @@ public sealed class NodeEventTests : IDisposable
         await RegisterAsync("gpu");
 
         Assert.Equal(
-            ["8 NodePool NodeRegistration gpu", $"8 Node NodeRegistration {Id}", $"9 Node NodeRegistration {Id}"], Told());
+            ["8 NodePool NodeRegistration gpu", $"8 Node NodeRegistration {Id}", $"9 Node NodeRegistration {Id}"], Published());
     }
 
     [Fact]
@@ -41,7 +41,7 @@ public sealed class NodeEventTests : IDisposable
     {
         await RegisterAsync("default");
 
-        Assert.Equal([$"8 Node NodeRegistration {Id}"], Told());
+        Assert.Equal([$"8 Node NodeRegistration {Id}"], Published());
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public sealed class NodeEventTests : IDisposable
         await _agents.ReportStatusAsync(Key, NodeStatus.Ready);
         await _agents.ReportStatusAsync(Key, NodeStatus.Down);
 
-        Assert.Equal([$"9 Node NodeStreamEvent {Id}", $"10 Node NodeStreamEvent {Id}"], Told().Skip(1));
+        Assert.Equal([$"9 Node NodeStreamEvent {Id}", $"10 Node NodeStreamEvent {Id}"], Published().Skip(1));
         Assert.Contains("\"Status\":\"down\"", LastLine(), StringComparison.Ordinal);
     }
 
@@ -62,7 +62,7 @@ public sealed class NodeEventTests : IDisposable
         await RegisterAsync("default");
         await _agents.AddEventsAsync(Key, [new NodeEvent { Message = "disk full", Subsystem = "Storage" }]);
 
-        Assert.Equal([$"9 Node NodeStreamEvent {Id}"], Told().Skip(1));
+        Assert.Equal([$"9 Node NodeStreamEvent {Id}"], Published().Skip(1));
         Assert.Contains("disk full", LastLine(), StringComparison.Ordinal);
     }
 
@@ -73,7 +73,7 @@ public sealed class NodeEventTests : IDisposable
         await _agents.RemoveAsync(Key);
         await RegisterAsync("default");
 
-        Assert.Equal([$"8 Node NodeRegistration {Id}", $"10 Node NodeRegistration {Id}"], Told());
+        Assert.Equal([$"8 Node NodeRegistration {Id}", $"10 Node NodeRegistration {Id}"], Published());
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public sealed class NodeEventTests : IDisposable
         Assert.Null(outcome.Error);
     }
 
-    private List<string> Told() =>
+    private List<string> Published() =>
         [.. Batches().SelectMany(batch => batch.Events.Select(one => $"{one.Index} {one.Topic} {one.Type} {one.Key}"))];
 
     private string LastLine() => Batches()[^1].Line.Whole.Text();

@@ -159,12 +159,12 @@ public sealed class NodeRegistrationTests
     [InlineData("all", "another", "node is not allowed to register in node pool \"all\"")]
     [InlineData("a b", "known secret", "invalid node pool: invalid name \"a b\", must match regex ^[a-zA-Z0-9-_]{1,128}$")]
     [InlineData("é", "known secret", "invalid node pool: invalid name \"é\", must match regex ^[a-zA-Z0-9-_]{1,128}$")]
-    public void Check_RejectsAKnownNode_IfPoolOrSecretIsWrong(string pool, string secret, string? refusal)
+    public void Check_RejectsAKnownNode_IfPoolOrSecretIsWrong(string pool, string secret, string? rejection)
     {
         _write.Store(Known);
         var error = NodeRegistration.Check(_write.Transaction, Sent with { NodePool = pool, SecretID = secret });
 
-        Assert.Equal(refusal is null ? null : new ApiError(400, refusal), error);
+        Assert.Equal(rejection is null ? null : new ApiError(400, rejection), error);
     }
 
     [Fact]

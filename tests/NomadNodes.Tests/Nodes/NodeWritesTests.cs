@@ -52,7 +52,7 @@ public sealed class NodeWritesTests : IDisposable
     [Fact]
     public async Task EveryWrite_SaysWhyTheLookupFailed_IfTheIdIsNoUuid()
     {
-        ApiError?[] refusals =
+        ApiError?[] rejections =
         [
             (await _nodes.SetEligibilityAsync("x", "eligible")).Error,
             (await _nodes.DrainAsync("x", Drain)).Error,
@@ -60,15 +60,15 @@ public sealed class NodeWritesTests : IDisposable
             (await _nodes.PurgeAsync("x")).Error,
         ];
 
-        Assert.All(refusals, refusal => Assert.StartsWith("node lookup failed: index error: ", refusal?.Text, StringComparison.Ordinal));
-        Assert.All(refusals, refusal => Assert.Equal(500, refusal?.Status));
+        Assert.All(rejections, rejection => Assert.StartsWith("node lookup failed: index error: ", rejection?.Text, StringComparison.Ordinal));
+        Assert.All(rejections, rejection => Assert.Equal(500, rejection?.Status));
         Assert.Equal(StateWrites.Fresh, _store.Current.Index);
     }
 
     [Fact]
     public async Task EveryWrite_IsRejectedWithoutAnIndex_IfTheNodeIsMissing()
     {
-        ApiError?[] refusals =
+        ApiError?[] rejections =
         [
             (await _nodes.SetEligibilityAsync(Id, "eligible")).Error,
             (await _nodes.DrainAsync(Id, Drain)).Error,
@@ -76,7 +76,7 @@ public sealed class NodeWritesTests : IDisposable
             (await _nodes.PurgeAsync(Id)).Error,
         ];
 
-        Assert.All(refusals, refusal => Assert.Equal(new ApiError(500, "node not found"), refusal));
+        Assert.All(rejections, rejection => Assert.Equal(new ApiError(500, "node not found"), rejection));
         Assert.Equal(StateWrites.Fresh, _store.Current.Index);
     }
 
@@ -90,7 +90,7 @@ public sealed class NodeWritesTests : IDisposable
 
         Assert.Equal(new NodeChangeResponse(0, null, 0, 0), Value(await _nodes.SetEligibilityAsync(Id, eligibility)));
         Assert.Equal(First, _store.Current.Index);
-        Assert.Equal([], Told());
+        Assert.Equal([], Published());
     }
 
     [Theory]
@@ -104,7 +104,7 @@ public sealed class NodeWritesTests : IDisposable
         Assert.Equal(new NodeChangeResponse(0, null, 0, First + 1), Value(await _nodes.SetEligibilityAsync(Id, wanted)));
         Assert.Equal(wanted, Stored?.SchedulingEligibility);
         Assert.Equal(First + 1, Stored?.ModifyIndex);
-        Assert.Equal([$"{First + 1} {EventType.NodeEligibility} {Id}"], Told());
+        Assert.Equal([$"{First + 1} {EventType.NodeEligibility} {Id}"], Published());
     }
 
     [Fact]
@@ -116,7 +116,7 @@ public sealed class NodeWritesTests : IDisposable
         Assert.Equal(new NodeChangeResponse(First + 1, null, 0, First + 1), Value(await _nodes.DrainAsync(Id, nothing)));
         Assert.Equal(new NodeChangeResponse(First + 2, null, 0, First + 2), Value(await _nodes.DrainAsync(Id, Drain)));
         Assert.NotNull(Stored?.DrainStrategy);
-        Assert.Equal([$"{First + 1} {EventType.NodeDrain} {Id}", $"{First + 2} {EventType.NodeDrain} {Id}"], Told());
+        Assert.Equal([$"{First + 1} {EventType.NodeDrain} {Id}", $"{First + 2} {EventType.NodeDrain} {Id}"], Published());
     }
 
     [Fact]
@@ -143,7 +143,7 @@ public sealed class NodeWritesTests : IDisposable
         Assert.Equal(new NodeUpdateResponse { NodeModifyIndex = First + 1, Index = First + 1 }, Value(await _nodes.PurgeAsync(Id)));
         Assert.Null(Stored);
         Assert.Equal(First + 1, _store.Current.Nodes.Index);
-        Assert.Equal([], Told());
+        Assert.Equal([], Published());
     }
 
     public void Dispose()
@@ -168,14 +168,14 @@ public sealed class NodeWritesTests : IDisposable
     });
 
     /// <summary>Gets the events so far. Events are published before the response to their write.</summary>
-    private List<string> Told()
+    private List<string> Published()
     {
-        var told = new List<string>();
+        var published = new List<string>();
         for (var at = _told.ReadUpTo?.Next; at?.Batch is { } batch; at = at.Next)
         {
-            told.AddRange(batch.Events.Select(one => $"{one.Index} {one.Type} {one.Key}"));
+            published.AddRange(batch.Events.Select(one => $"{one.Index} {one.Type} {one.Key}"));
         }
 
-        return told;
+        return published;
     }
 }

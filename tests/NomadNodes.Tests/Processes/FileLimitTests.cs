@@ -27,7 +27,7 @@ public sealed class FileLimitTests : IDisposable
         await Task.WhenAll(clients.Select((client, i) => ConnectAsync(client, ports[i % 2])));
         clients.ForEach(client => client.Dispose());
 
-        await Timeouts.WaitUntilAsync(() => IsAnswered(agent.Address.Port));
+        await Timeouts.WaitUntilAsync(() => HasResponse(agent.Address.Port));
         agent.Terminate();
         Assert.Equal(0, (await agent.EndAsync()).Code);
     }
@@ -46,7 +46,7 @@ public sealed class FileLimitTests : IDisposable
         }
     }
 
-    private static bool IsAnswered(int port)
+    private static bool HasResponse(int port)
     {
         try
         {

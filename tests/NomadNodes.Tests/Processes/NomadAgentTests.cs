@@ -152,12 +152,12 @@ public sealed class NomadAgentTests : IDisposable
         "agent -dev -config /no/such/file",
         "==> Error loading configuration from /no/such/file: stat /no/such/file: no such file or directory\n")]
     [InlineData("agent -dev -log-level loud", "==> Invalid log level: LOUD. Valid log levels are: [TRACE DEBUG INFO WARN ERROR OFF]\n")]
-    public async Task WrongStart_IsReported_AndExitsWithOne(string line, string fault)
+    public async Task WrongStart_IsReported_AndExitsWithOne(string line, string expected)
     {
         var (code, output, errors) = await AgentProcess.RunAsync(_directory, line.Split(' '));
 
         Assert.Equal((1, ""), (code, output));
-        Assert.StartsWith(fault, errors, StringComparison.Ordinal);
+        Assert.StartsWith(expected, errors, StringComparison.Ordinal);
     }
 
     [Theory]

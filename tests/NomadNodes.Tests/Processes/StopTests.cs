@@ -21,12 +21,12 @@ public sealed class StopTests : IDisposable
         readers.ForEach(reader => reader.Receive("GET"));
 
         agent.Terminate();
-        var answers = readers.ConvertAll(reader => reader.Receive("GET"));
+        var responses = readers.ConvertAll(reader => reader.Receive("GET"));
         var (code, _, errors) = await agent.EndAsync();
         readers.ForEach(reader => reader.Dispose());
 
         Assert.All(
-            answers,
+            responses,
             response => Assert.Equal((200, body, index), (response.Status, response.Text, response.Header("X-Nomad-Index"))));
         Assert.Equal((0, ""), (code, errors));
     }

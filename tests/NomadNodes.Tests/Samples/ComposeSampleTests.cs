@@ -17,8 +17,8 @@ public sealed class ComposeSampleTests
     [ToolsFact("sh", "curl")]
     public async Task Check_FindsTheFleetOfTheSeed()
     {
-        var (settings, faults) = SettingsBinder.Bind(new ConfigurationBuilder().AddInMemoryCollection(SettingsOfTheFile()).Build());
-        Assert.Empty(faults);
+        var (settings, errors) = SettingsBinder.Bind(new ConfigurationBuilder().AddInMemoryCollection(SettingsOfTheFile()).Build());
+        Assert.Empty(errors);
         await using var app = await TestServer.StartAsync(settings with { Http = TestServer.Settings.Http, Log = TestServer.Settings.Log });
 
         var (code, output) = await SampleRun.RunAsync(

@@ -17,7 +17,7 @@ internal sealed class NaiveScheduler(IReadOnlyCollection<Node> nodes, IEnumerabl
 
     /// <summary>The score of each node that the group could be placed on.</summary>
     public Dictionary<string, double> Scores(TaskGroup group) =>
-        nodes.Where(node => IsFeasible(node, group) && HasRoom(node, group)).ToDictionary(node => node.ID, node => Score(node, group));
+        nodes.Where(node => IsFeasible(node, group) && HasCapacity(node, group)).ToDictionary(node => node.ID, node => Score(node, group));
 
     public bool IsFeasible(Node node, TaskGroup group)
     {
@@ -70,15 +70,15 @@ internal sealed class NaiveScheduler(IReadOnlyCollection<Node> nodes, IEnumerabl
     private static bool Lives(Allocation alloc) =>
         alloc.DesiredStatus == "run" && alloc.ClientStatus is "pending" or "running" or "unknown";
 
-    private static bool HoldsRoom(Allocation alloc) => alloc.ClientStatus is "pending" or "running" or "unknown";
+    private static bool HoldsResources(Allocation alloc) => alloc.ClientStatus is "pending" or "running" or "unknown";
 
     private (long Cpu, long Memory, long Disk) Used(Node node)
     {
-        var here = _allocs.Where(alloc => alloc.NodeID == node.ID && HoldsRoom(alloc)).Select(alloc => alloc.Resources!).ToList();
+        var here = _allocs.Where(alloc => alloc.NodeID == node.ID && HoldsResources(alloc)).Select(alloc => alloc.Resources!).ToList();
         return (here.Sum(one => one.CPU), here.Sum(one => one.MemoryMB), here.Sum(one => one.DiskMB));
     }
 
-    private bool HasRoom(Node node, TaskGroup group)
+    private bool HasCapacity(Node node, TaskGroup group)
     {
         var (cpu, memory, disk) = Used(node);
         var (has, reserved) = (node.NodeResources!, node.ReservedResources!);

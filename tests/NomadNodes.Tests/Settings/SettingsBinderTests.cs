@@ -110,11 +110,11 @@ public sealed class SettingsBinderTests
     [InlineData("Control:Access", "all", "Control:Access: 'all' is not one of loopback, any, off.")]
     [InlineData("Log:Level", "verbose", "Log:Level: 'verbose' is not one of trace, debug, info, warn, error, off.")]
     [InlineData("Log:Json", "1", "Log:Json: '1' is not true or false.")]
-    public void WrongValue_IsOneError_ThatNamesKeyAndValueAndWhatIsAllowed(string key, string text, string fault)
+    public void WrongValue_IsOneError_ThatNamesKeyAndValueAndWhatIsAllowed(string key, string text, string expected)
     {
         var (_, errors) = Bind((key, text));
 
-        Assert.Equal([fault], errors);
+        Assert.Equal([expected], errors);
     }
 
     [Theory]
@@ -149,7 +149,7 @@ public sealed class SettingsBinderTests
 
         Assert.Equal(
             ["Agent:Name", "Http:Address", "Http:Port", "Log:Json", "Log:Level", "Seed", "Typo"],
-            errors.Select(fault => fault[..fault.IndexOf(": ", StringComparison.Ordinal)]).Order(StringComparer.Ordinal));
+            errors.Select(expected => expected[..expected.IndexOf(": ", StringComparison.Ordinal)]).Order(StringComparer.Ordinal));
     }
 
     private static (ServerSettings Settings, IReadOnlyList<string> Faults) Bind(params (string Key, string Value)[] values) =>

@@ -13,9 +13,9 @@ public sealed class SettingsDocumentsTests
     [Fact]
     public void AppSettings_AreTheDefaults()
     {
-        var (settings, faults) = SettingsBinder.Bind(new ConfigurationBuilder().AddJsonFile(AppSettings).Build());
+        var (settings, errors) = SettingsBinder.Bind(new ConfigurationBuilder().AddJsonFile(AppSettings).Build());
 
-        Assert.Empty(faults);
+        Assert.Empty(errors);
         Assert.Equivalent(new ServerSettings(), settings, strict: true);
     }
 

@@ -60,8 +60,8 @@ internal static class SettledState
     public static string? OverloadOf(Node node, IEnumerable<Allocation> allocs)
     {
         var used = allocs.Aggregate(default(Amount), (sum, alloc) => sum + Amount.Of(alloc));
-        var room = NodeCapacity.RoomOf(node);
-        return used.Cpu > room.Cpu || used.Memory > room.Memory || used.Disk > room.Disk ? $"{node.ID}: {used} of {room}" : null;
+        var capacity = NodeCapacity.RoomOf(node);
+        return used.Cpu > capacity.Cpu || used.Memory > capacity.Memory || used.Disk > capacity.Disk ? $"{node.ID}: {used} of {capacity}" : null;
     }
 
     /// <summary>Checks the additional rules for a state without requests for some time.</summary>

@@ -24,10 +24,10 @@ public sealed class LostFilesTests : IDisposable
         {
             storage.Save(Batch.Of(1, Batch.Node("a", 1)));
             Directory.Move(_directory.Path, aside);
-            AssertRefused(storage, "deleted, moved or replaced", RequestErrors.DataMoved);
+            AssertRejected(storage, "deleted, moved or replaced", RequestErrors.DataMoved);
             using (_directory.Open())
             {
-                AssertRefused(storage, "deleted, moved or replaced", RequestErrors.DataMoved);
+                AssertRejected(storage, "deleted, moved or replaced", RequestErrors.DataMoved);
             }
 
             Directory.Delete(_directory.Path, recursive: true);
@@ -44,7 +44,7 @@ public sealed class LostFilesTests : IDisposable
         using (var storage = _directory.Open())
         {
             Directory.Delete(_directory.Path, recursive: true);
-            AssertRefused(storage, "deleted, moved or replaced", RequestErrors.DataMoved);
+            AssertRejected(storage, "deleted, moved or replaced", RequestErrors.DataMoved);
         }
 
         Directory.CreateDirectory(_directory.Path);
@@ -58,8 +58,8 @@ public sealed class LostFilesTests : IDisposable
         {
             storage.Save(Batch.Of(1, Batch.Node("a", 1)));
             File.Delete(_directory.Database + "-wal");
-            AssertRefused(storage, "-wal' was deleted or moved while the server uses it", StorageFailures.LogMoved);
-            AssertRefused(storage, "-wal' was deleted or moved while the server uses it", StorageFailures.LogMoved);
+            AssertRejected(storage, "-wal' was deleted or moved while the server uses it", StorageFailures.LogMoved);
+            AssertRejected(storage, "-wal' was deleted or moved while the server uses it", StorageFailures.LogMoved);
             // What a kill would leave.
             File.Copy(_directory.Database, killed.Database);
         }
@@ -78,7 +78,7 @@ public sealed class LostFilesTests : IDisposable
         {
             storage.Save(Batch.Of(1, Batch.Node("a", 1)));
             File.Move(log, log + "-aside");
-            AssertRefused(storage, "-wal' was deleted or moved while the server uses it", StorageFailures.LogMoved);
+            AssertRejected(storage, "-wal' was deleted or moved while the server uses it", StorageFailures.LogMoved);
             File.Move(log + "-aside", log);
             storage.Save(Batch.Of(2, Batch.Node("b", 2)));
             File.Copy(_directory.Database, killed.Database);
@@ -96,8 +96,8 @@ public sealed class LostFilesTests : IDisposable
             Commit = transaction => { transaction.Commit(); throw new SqliteException("disk I/O error", IoError, FailedSync); },
         }))
         {
-            AssertRefused(storage, "Whether the write is stored is unknown until the server is restarted", RequestErrors.PerhapsSaved);
-            AssertRefused(storage, "until it is restarted, because an earlier write failed", RequestErrors.WritesStopped);
+            AssertRejected(storage, "Whether the write is stored is unknown until the server is restarted", RequestErrors.PerhapsSaved);
+            AssertRejected(storage, "until it is restarted, because an earlier write failed", RequestErrors.WritesStopped);
         }
 
         Assert.Equal(9UL, _directory.Reload().RaftIndex);
@@ -192,7 +192,7 @@ public sealed class LostFilesTests : IDisposable
         Assert.Empty(WarningsOf(copy));
     }
 
-    private static void AssertRefused(SqliteStorage storage, string message, ApiError response)
+    private static void AssertRejected(SqliteStorage storage, string message, ApiError response)
     {
         var error = Assert.Throws<StorageException>(() => storage.Save(Batch.Of(9, Batch.Node("x", 9))));
         Assert.Contains(message, error.Message, StringComparison.Ordinal);

@@ -25,7 +25,7 @@ public sealed class ReadOnlyTests : IDisposable
     {
         Allow(directory: Read | Enter, files: Read);
 
-        AssertRefused($"The data directory '{_directory.Path}' cannot be written", "give the server's user the right to write there");
+        AssertRejected($"The data directory '{_directory.Path}' cannot be written", "give the server's user the right to write there");
     }
 
     [LinuxFact]
@@ -34,7 +34,7 @@ public sealed class ReadOnlyTests : IDisposable
         Allow(directory: Read | Write | Enter, files: Read | Write);
         File.SetUnixFileMode(_directory.Database, Read);
 
-        AssertRefused($"The database '{_directory.Database}' cannot be written", "right to write the file and its directory");
+        AssertRejected($"The database '{_directory.Database}' cannot be written", "right to write the file and its directory");
     }
 
     public void Dispose()
@@ -58,7 +58,7 @@ public sealed class ReadOnlyTests : IDisposable
         File.SetUnixFileMode(_directory.Path, directory);
     }
 
-    private void AssertRefused(params string[] parts)
+    private void AssertRejected(params string[] parts)
     {
         var before = _directory.ReadDatabase();
         var error = Assert.IsType<StorageException>(OrdinaryUser.Run(() => _directory.Open().Dispose())).Message;

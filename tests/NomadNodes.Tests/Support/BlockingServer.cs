@@ -52,21 +52,21 @@ internal sealed class BlockingServer : IAsyncDisposable
         return outcome.Succeeded(out var registered, out var error) ? registered.Index : throw new InvalidOperationException(error.Text);
     }
 
-    public async Task<HttpAnswer> GetAsync(string target, CancellationToken abort = default)
+    public async Task<QueryResponse> GetAsync(string target, CancellationToken abort = default)
     {
         using var response = await _client.GetAsync(target, abort);
         var index = ulong.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture);
-        return new HttpAnswer((int)response.StatusCode, index, await response.Content.ReadAsStringAsync(abort));
+        return new QueryResponse((int)response.StatusCode, index, await response.Content.ReadAsStringAsync(abort));
     }
 
     /// <summary>Starts a read that has to wait, and returns when it does.</summary>
-    public async Task<Task<HttpAnswer>> BlockAsync(string target, CancellationToken abort = default)
+    public async Task<Task<QueryResponse>> BlockAsync(string target, CancellationToken abort = default)
     {
         var waiting = Waiting;
-        var answer = GetAsync(target, abort);
-        await Timeouts.WaitUntilAsync(() => Waiting == waiting + 1 || answer.IsCompleted);
-        Assert.False(answer.IsCompleted, $"{target} did not wait.");
-        return answer;
+        var response = GetAsync(target, abort);
+        await Timeouts.WaitUntilAsync(() => Waiting == waiting + 1 || response.IsCompleted);
+        Assert.False(response.IsCompleted, $"{target} did not wait.");
+        return response;
     }
 
     public async Task ResetAsync()
@@ -89,4 +89,4 @@ internal sealed class BlockingServer : IAsyncDisposable
 /// <param name="Status">The HTTP status.</param>
 /// <param name="Index">X-Nomad-Index.</param>
 /// <param name="Body">The decoded text.</param>
-internal sealed record HttpAnswer(int Status, ulong Index, string Body);
+internal sealed record QueryResponse(int Status, ulong Index, string Body);

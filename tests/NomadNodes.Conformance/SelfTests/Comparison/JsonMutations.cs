@@ -9,7 +9,7 @@ namespace NomadNodes.Conformance.SelfTests.Comparison;
 /// <summary>All changes of one place of a recorded JSON body that the comparison has to notice.</summary>
 internal sealed class JsonMutations(Step step)
 {
-    private readonly byte[] _body = Encoding.UTF8.GetBytes(step.Answer!.Body);
+    private readonly byte[] _body = Encoding.UTF8.GetBytes(step.Response!.Body);
     private readonly bool _shape = step.Loose.Contains("shape");
 
     public IEnumerable<Mutation> All()
@@ -115,6 +115,6 @@ internal sealed class JsonMutations(Step step)
     private Mutation Splice(string what, int start, int end, string text)
     {
         byte[] body = [.. _body.AsSpan(..start), .. Encoding.UTF8.GetBytes(text), .. _body.AsSpan(end..)];
-        return new Mutation($"{what} at {start}", step.Answer! with { Body = Encoding.UTF8.GetString(body) });
+        return new Mutation($"{what} at {start}", step.Response! with { Body = Encoding.UTF8.GetString(body) });
     }
 }

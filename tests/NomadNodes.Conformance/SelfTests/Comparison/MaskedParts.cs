@@ -15,7 +15,7 @@ internal sealed class MaskedParts(string inputs)
     private readonly HashSet<string> _chosen = [.. Rules.Uuid.Matches(inputs).Select(id => id.Value)];
     private readonly Dictionary<string, string> _ids = [];
 
-    public Answer Changed(Answer response)
+    public ResponseData Changed(ResponseData response)
     {
         var isJson = response.Headers.GetValueOrDefault("Content-Type") == "application/json" && response.Body is ['{' or '[', ..];
         var headers = response.Headers.ToDictionary(

@@ -11,13 +11,13 @@ public sealed class MutationTests
 
     [Fact]
     public void Comparison_IsSilent_IfResponsesAreTheRecordedOnes() => Assert.Empty(
-        RecordingFiles.All.SelectMany(recording => Compare(recording, step => step.Answer!)));
+        RecordingFiles.All.SelectMany(recording => Compare(recording, step => step.Response!)));
 
     [Fact]
     public void Comparison_IsSilent_IfOnlyMaskedPartsDiffer() => Assert.Empty(RecordingFiles.All.SelectMany(recording =>
     {
         var masked = new MaskedParts(recording.Inputs);
-        return Compare(recording, step => masked.Changed(step.Answer!));
+        return Compare(recording, step => masked.Changed(step.Response!));
     }));
 
     [Theory]
@@ -30,7 +30,7 @@ public sealed class MutationTests
         for (var round = 0; round < Rounds; round++)
         {
             var recording = Pick(random, RecordingFiles.All);
-            var step = Pick(random, [.. recording.Steps.Where(one => one.Answer is not null)]);
+            var step = Pick(random, [.. recording.Steps.Where(one => one.Response is not null)]);
             Mutation[] mutations = [.. ResponseMutations.Of(step)];
             random.Shuffle(mutations);
             foreach (var mutation in mutations.Take(MutationsARound))
@@ -42,16 +42,16 @@ public sealed class MutationTests
 
     private static void Notices(Recording recording, Step mutated, Mutation mutation)
     {
-        var problems = Compare(recording with { Steps = [mutated] }, _ => mutation.Answer);
-        Assert.True(problems.Count > 0, $"{recording.Id} {mutated}: {mutation.What} went unnoticed in\n{mutation.Answer.Body}");
+        var problems = Compare(recording with { Steps = [mutated] }, _ => mutation.Response);
+        Assert.True(problems.Count > 0, $"{recording.Id} {mutated}: {mutation.What} went unnoticed in\n{mutation.Response.Body}");
     }
 
-    private static List<string> Compare(Recording recording, Func<Step, Answer> seen)
+    private static List<string> Compare(Recording recording, Func<Step, ResponseData> seen)
     {
         var comparer = new ResponseComparer(recording.Inputs);
-        foreach (var step in recording.Steps.Where(step => step.Answer is not null))
+        foreach (var step in recording.Steps.Where(step => step.Response is not null))
         {
-            comparer.Compare(step.ToString(), step.Answer!, seen(step), new Looseness(step.Loose));
+            comparer.Compare(step.ToString(), step.Response!, seen(step), new Looseness(step.Loose));
         }
 
         return [.. comparer.Problems.Lines.Select(line => $"{recording.Id} {line}")];

@@ -170,11 +170,11 @@ public sealed class ResponseComparerTests
         return comparer.Problems.Lines;
     }
 
-    private static Answer Json(string body) => Of(body, "Content-Type: application/json");
+    private static ResponseData Json(string body) => Of(body, "Content-Type: application/json");
 
-    private static Answer Of(string body, string header)
+    private static ResponseData Of(string body, string header)
     {
         var headers = header.Split(": ").Chunk(2).Where(pair => pair.Length == 2);
-        return new Answer(200, headers.ToDictionary(pair => pair[0], pair => pair[1]), body);
+        return new ResponseData(200, headers.ToDictionary(pair => pair[0], pair => pair[1]), body);
     }
 }

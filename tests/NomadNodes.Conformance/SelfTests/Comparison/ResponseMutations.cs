@@ -8,12 +8,12 @@ internal static class ResponseMutations
 {
     public static IEnumerable<Mutation> Of(Step step)
     {
-        var response = step.Answer!;
+        var response = step.Response!;
         var status = new Mutation("status", response with { Status = response.Status + 1 });
         return [status, .. step.Loose.Contains("headers") ? [] : Headers(response), .. step.Loose.Contains("body") ? [] : Bodies(step)];
     }
 
-    private static IEnumerable<Mutation> Headers(Answer response)
+    private static IEnumerable<Mutation> Headers(ResponseData response)
     {
         foreach (var (name, value) in response.Headers)
         {
@@ -29,10 +29,10 @@ internal static class ResponseMutations
 
     private static IEnumerable<Mutation> Bodies(Step step)
     {
-        var isJson = step.Answer!.Headers.GetValueOrDefault("Content-Type") == "application/json";
-        return isJson ? new JsonMutations(step).All() : [new Mutation("longer body", step.Answer with { Body = step.Answer.Body + "x" })];
+        var isJson = step.Response!.Headers.GetValueOrDefault("Content-Type") == "application/json";
+        return isJson ? new JsonMutations(step).All() : [new Mutation("longer body", step.Response with { Body = step.Response.Body + "x" })];
     }
 
-    private static Mutation With(string what, Answer response, IEnumerable<KeyValuePair<string, string>> headers) =>
+    private static Mutation With(string what, ResponseData response, IEnumerable<KeyValuePair<string, string>> headers) =>
         new(what, response with { Headers = headers.ToDictionary(one => one.Key, one => one.Value) });
 }

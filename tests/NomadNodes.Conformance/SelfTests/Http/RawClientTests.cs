@@ -23,17 +23,17 @@ public sealed class RawClientTests
     [InlineData("HEAD", "HTTP/1.1 200 OK\r\nContent-Length: 3\r\n\r\n", 200, "")]
     public async Task Response_IsRead_WhateverItsFraming(string method, string response, int status, string body)
     {
-        var answer = await ExchangeAsync(method, response);
-        Assert.Equal((status, body), (answer.Status, answer.Body));
+        var result = await ExchangeAsync(method, response);
+        Assert.Equal((status, body), (result.Status, result.Body));
     }
 
     [Fact]
     public async Task Headers_AreTheKeptOnes_ByCanonicalNameAndFirstValue()
     {
-        var answer = await ExchangeAsync(
+        var response = await ExchangeAsync(
             "GET",
             "HTTP/1.1 200 OK\r\nvary: Origin\r\nVary:  Accept-Encoding \r\nX-NOMAD-INDEX:7\r\nDate: x\r\n\r\n");
-        Assert.Equal([new("X-Nomad-Index", "7"), new("Vary", "Origin")], answer.Headers);
+        Assert.Equal([new("X-Nomad-Index", "7"), new("Vary", "Origin")], response.Headers);
     }
 
     [Theory]
@@ -64,15 +64,15 @@ public sealed class RawClientTests
 
     private static RawRequest Request(string method) => new(method, "/v1/nodes", new Dictionary<string, string>(), null);
 
-    private static async Task<Answer> ExchangeAsync(string method, string response)
+    private static async Task<ResponseData> ExchangeAsync(string method, string response)
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         var served = ServeAsync(listener, response);
         var client = new RawClient(new Uri($"http://{listener.LocalEndpoint}"));
-        var answer = await client.SendAsync(Request(method), Patience, CancellationToken.None);
+        var result = await client.SendAsync(Request(method), Patience, CancellationToken.None);
         await served;
-        return answer;
+        return result;
     }
 
     private static async Task ServeAsync(TcpListener listener, string response)

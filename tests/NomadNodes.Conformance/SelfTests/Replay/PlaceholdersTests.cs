@@ -5,14 +5,14 @@ namespace NomadNodes.Conformance.SelfTests.Replay;
 
 public sealed class PlaceholdersTests
 {
-    private readonly Placeholders _answers = new();
+    private readonly Placeholders _responses = new();
 
     public PlaceholdersTests()
     {
         var headers = new Dictionary<string, string> { ["X-Nomad-Index"] = "12", ["X-Nomad-Nexttoken"] = "default.abc" };
-        _answers.Keep("a", new Answer(200, headers, """[{"ID":"x1","a/b":true,"N":7,"0":{"~":"t"}}]"""));
-        _answers.Keep("none", new Answer(404, new Dictionary<string, string>(), "not found"));
-        _answers.Keep(null, new Answer(404, headers, ""));
+        _responses.Keep("a", new ResponseData(200, headers, """[{"ID":"x1","a/b":true,"N":7,"0":{"~":"t"}}]"""));
+        _responses.Keep("none", new ResponseData(404, new Dictionary<string, string>(), "not found"));
+        _responses.Keep(null, new ResponseData(404, headers, ""));
     }
 
     [Theory]
@@ -25,7 +25,7 @@ public sealed class PlaceholdersTests
     [InlineData("{a.json:/0/a~1b}", "true")]
     [InlineData("{a.json:/0/0/~0}", "t")]
     [InlineData("{\"a.index\":{}} {a.other}", "{\"a.index\":{}} {a.other}")]
-    public void Fill_PutsPartsOfResponsesIn(string text, string filled) => Assert.Equal(filled, _answers.Fill(text));
+    public void Fill_PutsPartsOfResponsesIn(string text, string filled) => Assert.Equal(filled, _responses.Fill(text));
 
     [Theory]
     [InlineData("{b.index}")]
@@ -35,5 +35,5 @@ public sealed class PlaceholdersTests
     [InlineData("{a.json:/-1}")]
     [InlineData("{a.json:/0/ID/x}")]
     public void Fill_StopsScenario_IfThereIsNoSuchPart(string text) =>
-        Assert.Throws<ScenarioStoppedException>(() => _answers.Fill(text));
+        Assert.Throws<ScenarioStoppedException>(() => _responses.Fill(text));
 }

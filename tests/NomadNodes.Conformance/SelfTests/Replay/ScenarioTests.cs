@@ -8,7 +8,7 @@ public sealed class ScenarioTests
 {
     private const string Watch = "{'do':'watch','as':'w','path':'/v1/nodes?index=5'}\n";
     private const string Stream = "{'do':'stream','as':'s','path':'/v1/event/stream'}\n";
-    private const string Answered = "{'do':'answered','watch':'w','answer':{'status':200,'headers':{},'body':'x'}}\n";
+    private const string WatchReturns = "{'do':'answered','watch':'w','answer':{'status':200,'headers':{},'body':'x'}}\n";
     private const string OneLine =
         "{'do':'lines','stream':'s','count':1,'within':0.3,'answer':{'status':200,'headers':{'Content-Type':'application/json'},'body':'[1]'}}\n";
     private const string TwoLines =
@@ -28,10 +28,10 @@ public sealed class ScenarioTests
         { Ask, Ask, "no answer has that label" },
         { Wait("true"), Wait("false"), "never became True" },
         { Wait("[1,{'a':null}]"), Wait("[1,{'a':0}]"), "never became" },
-        { Watch + "{'do':'blocked','watch':'w','for':1}", Watch + Answered, "was answered while it should block: x" },
-        { Watch + Answered.Replace("'w',", "'w','within':0.2,", StringComparison.Ordinal), Watch, "was not answered within 0.2 s" },
-        { Watch + Answered.Replace("'w',", "'w','not_before':30,", StringComparison.Ordinal), Watch + Answered, "expected at least 30 s" },
-        { Watch + Answered, Watch + Answered.Replace("'x'", "'z'", StringComparison.Ordinal), "step 1 GET w body: recorded x, got z" },
+        { Watch + "{'do':'blocked','watch':'w','for':1}", Watch + WatchReturns, "was answered while it should block: x" },
+        { Watch + WatchReturns.Replace("'w',", "'w','within':0.2,", StringComparison.Ordinal), Watch, "was not answered within 0.2 s" },
+        { Watch + WatchReturns.Replace("'w',", "'w','not_before':30,", StringComparison.Ordinal), Watch + WatchReturns, "expected at least 30 s" },
+        { Watch + WatchReturns, Watch + WatchReturns.Replace("'x'", "'z'", StringComparison.Ordinal), "step 1 GET w body: recorded x, got z" },
         { Stream + TwoLines, Stream + OneLine, "length: recorded 2, got 1" },
         { Stream + OneLine, Stream + TwoLines, "length: recorded 1, got 2" },
     };

@@ -41,7 +41,7 @@ internal sealed class TapeConnection : IDisposable
         return connection;
     }
 
-    public async Task RespondAsync(Answer response, CancellationToken stop)
+    public async Task RespondAsync(ResponseData response, CancellationToken stop)
     {
         var body = Encoding.UTF8.GetBytes(response.Body);
         await WriteAsync($"{Head(response)}Content-Length: {body.Length}\r\n\r\n", stop);
@@ -53,7 +53,7 @@ internal sealed class TapeConnection : IDisposable
         Dispose();
     }
 
-    public Task OpenStreamAsync(Answer response, CancellationToken stop) =>
+    public Task OpenStreamAsync(ResponseData response, CancellationToken stop) =>
         WriteAsync($"{Head(response)}Transfer-Encoding: chunked\r\n\r\n3\r\n{{}}\n\r\n", stop);
 
     public Task WriteLineAsync(string line, CancellationToken stop) =>
@@ -61,7 +61,7 @@ internal sealed class TapeConnection : IDisposable
 
     public void Dispose() => _client.Dispose();
 
-    private static string Head(Answer response) =>
+    private static string Head(ResponseData response) =>
         $"HTTP/1.1 {response.Status} Any\r\n{string.Concat(response.Headers.Select(one => $"{one.Key}: {one.Value}\r\n"))}";
 
     private static async Task<Dictionary<string, string>> HeadersAsync(ByteReader bytes, CancellationToken stop)

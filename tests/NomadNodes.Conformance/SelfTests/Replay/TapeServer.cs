@@ -12,7 +12,7 @@ namespace NomadNodes.Conformance.SelfTests.Replay;
 internal sealed class TapeServer : IAsyncDisposable
 {
     private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(500);
-    private static readonly Answer Done = new(200, new Dictionary<string, string>(), "{}");
+    private static readonly ResponseData Done = new(200, new Dictionary<string, string>(), "{}");
 
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly Channel<TapeConnection> _requests = Channel.CreateUnbounded<TapeConnection>();
@@ -50,8 +50,8 @@ internal sealed class TapeServer : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private static Answer HeadOf(Recording recording, string stream) =>
-        recording.Steps.FirstOrDefault(step => step.Do == "lines" && step.Subject == stream)?.Answer ?? Done;
+    private static ResponseData HeadOf(Recording recording, string stream) =>
+        recording.Steps.FirstOrDefault(step => step.Do == "lines" && step.Subject == stream)?.Response ?? Done;
 
     private static string Document(string pointer, JsonElement value) => pointer.Split('/').Skip(1).Reverse()
         .Aggregate(value.GetRawText(), (inner, part) => $"{{{JsonSerializer.Serialize(part)}:{inner}}}");
@@ -67,7 +67,7 @@ internal sealed class TapeServer : IAsyncDisposable
 
     private async Task PlayAsync()
     {
-        await AnswerNextAsync(Done);
+        await RespondToNextAsync(Done);
         foreach (var step in _recording.Steps)
         {
             await PlayAsync(step);
@@ -77,14 +77,14 @@ internal sealed class TapeServer : IAsyncDisposable
     private Task PlayAsync(Step step) => step.Do switch
     {
         "http" => HttpAsync(step),
-        "wait" => AnswerNextAsync(Done with { Body = Document(step.Json("pointer").GetString()!, step.Json("equals")) }),
+        "wait" => RespondToNextAsync(Done with { Body = Document(step.Json("pointer").GetString()!, step.Json("equals")) }),
         "watch" => KeepAsync(step),
         "pause" when step.Seconds("seconds", 0) <= Scenario.LongestRealPause => Wait(step.Seconds("seconds", 0)),
         "blocked" => Wait(step.Seconds("for", 0.3)),
-        "answered" => AnsweredAsync(step),
+        "answered" => AwaitWatchAsync(step),
         "stream" => StreamAsync(step),
         "lines" => LinesAsync(step),
-        _ => AnswerNextAsync(Done),
+        _ => RespondToNextAsync(Done),
     };
 
     private Task Wait(TimeSpan time)
@@ -100,20 +100,20 @@ internal sealed class TapeServer : IAsyncDisposable
         return connection;
     }
 
-    private async Task AnswerNextAsync(Answer response) => await (await NextAsync()).RespondAsync(response, _stop.Token);
+    private async Task RespondToNextAsync(ResponseData response) => await (await NextAsync()).RespondAsync(response, _stop.Token);
 
     private async Task HttpAsync(Step step)
     {
         var request = await NextAsync();
         var asRecorded = request.Method == step.Method && (step.Path.Contains('{', StringComparison.Ordinal) || request.Path == step.Path);
         await request.RespondAsync(
-            asRecorded ? step.Answer! : Done with { Status = 599, Body = $"{request.Method} {request.Path}" },
+            asRecorded ? step.Response! : Done with { Status = 599, Body = $"{request.Method} {request.Path}" },
             _stop.Token);
     }
 
     private async Task KeepAsync(Step step) => _open[step.Label!] = (await NextAsync(), Stopwatch.GetTimestamp());
 
-    private async Task AnsweredAsync(Step step)
+    private async Task AwaitWatchAsync(Step step)
     {
         await LetClientWaitAsync();
         var (connection, since) = _open[step.Subject];
@@ -122,7 +122,7 @@ internal sealed class TapeServer : IAsyncDisposable
             await Task.Delay(early, _stop.Token);
         }
 
-        await connection.RespondAsync(step.Answer!, _stop.Token);
+        await connection.RespondAsync(step.Response!, _stop.Token);
     }
 
     private async Task StreamAsync(Step step)
@@ -134,7 +134,7 @@ internal sealed class TapeServer : IAsyncDisposable
     private async Task LinesAsync(Step step)
     {
         await LetClientWaitAsync();
-        foreach (var line in JsonSerializer.Deserialize<JsonElement>(step.Answer!.Body).EnumerateArray())
+        foreach (var line in JsonSerializer.Deserialize<JsonElement>(step.Response!.Body).EnumerateArray())
         {
             await _open[step.Subject].Connection.WriteLineAsync(line.GetRawText(), _stop.Token);
         }

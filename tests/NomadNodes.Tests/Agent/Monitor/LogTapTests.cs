@@ -29,13 +29,13 @@ public sealed partial class LogTapTests : IDisposable
             LogNumber(_logger, level, (int)level);
         }
 
-        var heard = new List<string>();
+        var received = new List<string>();
         foreach (var _ in expected.Split(' '))
         {
-            heard.Add((await NextAsync(listener)).Split(' ')[^1].TrimEnd());
+            received.Add((await NextAsync(listener)).Split(' ')[^1].TrimEnd());
         }
 
-        Assert.Equal(expected, string.Join(' ', heard));
+        Assert.Equal(expected, string.Join(' ', received));
     }
 
     [Theory]

@@ -93,7 +93,7 @@ public sealed class FaultCallTests : FaultTest
     public async Task Removal_IsRejected_IfThereIsNoSuchRule() =>
         Assert.Equal(
             ["The rule 'x' does not exist. There are no rules."],
-            await Server.FaultsAsync(HttpStatusCode.NotFound, "DELETE", "/_emulator/faults/x"));
+            await Server.ErrorsAsync(HttpStatusCode.NotFound, "DELETE", "/_emulator/faults/x"));
 
     [Fact]
     public async Task Rule_MeansAToken_ByItsAccessor()

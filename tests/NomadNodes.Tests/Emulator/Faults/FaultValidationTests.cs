@@ -60,13 +60,13 @@ public sealed class FaultValidationTests : FaultTest
     [InlineData(
         """{"Headers": {"content-length": "5"}}""",
         "Headers.content-length: cannot be set, because the server frames the body. Use Truncate to cut the body off.")]
-    public async Task Rules_AreRejected_IfTheyDoNotFit(string body, string fault)
+    public async Task Rules_AreRejected_IfTheyDoNotFit(string body, string expected)
     {
         await PutAsync("""{"Name": "before", "Drop": true}""");
 
         foreach (var method in (string[])["PUT", "POST"])
         {
-            Assert.Equal([fault], await Server.FaultsAsync(HttpStatusCode.BadRequest, method, "/_emulator/faults", body));
+            Assert.Equal([expected], await Server.ErrorsAsync(HttpStatusCode.BadRequest, method, "/_emulator/faults", body));
         }
 
         Assert.Equal("before", Assert.Single(await RulesAsync()).GetProperty("Name").GetString());
@@ -75,7 +75,7 @@ public sealed class FaultValidationTests : FaultTest
     [Fact]
     public async Task Rules_AreRejected_WithEveryError()
     {
-        var faults = await Server.FaultsAsync(
+        var errors = await Server.ErrorsAsync(
             HttpStatusCode.BadRequest,
             "PUT",
             "/_emulator/faults",
@@ -88,7 +88,7 @@ public sealed class FaultValidationTests : FaultTest
                 "Faults[2].Statuss: is not a known member. Did you mean Status?",
                 "Faults[2].Count: 0 is too small. Use 1 or more.",
             ],
-            faults);
+            errors);
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public sealed class FaultValidationTests : FaultTest
 
         Assert.Equal(
             ["Name: 'a' is the name of another rule."],
-            await Server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/faults", """{"Name": "a", "Drop": true}"""));
+            await Server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/faults", """{"Name": "a", "Drop": true}"""));
     }
 
     [Fact]
@@ -108,6 +108,6 @@ public sealed class FaultValidationTests : FaultTest
 
         Assert.Equal(
             ["There are too many rules. The limit is 100."],
-            await Server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/faults", $"[{many}]"));
+            await Server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/faults", $"[{many}]"));
     }
 }

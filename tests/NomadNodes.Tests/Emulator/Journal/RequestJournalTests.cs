@@ -41,11 +41,11 @@ public sealed class RequestJournalTests
         _time.Advance(TimeSpan.FromMilliseconds(250));
 
         entry.Respond();
-        var answered = (entry.Status, entry.Index, entry.Duration);
+        var completed = (entry.Status, entry.Index, entry.Duration);
         _time.Advance(TimeSpan.FromMilliseconds(50));
         entry.End();
 
-        Assert.Equal((404, "12", null), answered);
+        Assert.Equal((404, "12", null), completed);
         Assert.Equal(TimeSpan.FromMilliseconds(300), entry.Duration);
         Assert.Equal(_time.Start, _journal.TimeOf(entry.Request));
     }

@@ -65,14 +65,14 @@ public sealed class RequestsTests : JournalTest
         var waiting = Assert.Single(await JournalAsync("?pending=true"));
         await Server.RegisterAsync(ControlServer.OtherId);
         await reader.Response;
-        var answered = Assert.Single(await JournalAsync("?pending=false"));
+        var completed = Assert.Single(await JournalAsync("?pending=false"));
 
         Assert.Equal(
             ["Status", "Index", "Duration"],
             waiting.EnumerateObject().Where(member => member.Value.ValueKind == JsonValueKind.Null).Select(member => member.Name));
-        Assert.Equal(waiting.GetProperty("Sequence").GetInt64(), answered.GetProperty("Sequence").GetInt64());
-        Assert.Equal((200, Server.Index), (answered.GetProperty("Status").GetInt32(), answered.GetProperty("Index").GetUInt64()));
-        Assert.Contains("index=", answered.GetProperty("Query").GetString());
+        Assert.Equal(waiting.GetProperty("Sequence").GetInt64(), completed.GetProperty("Sequence").GetInt64());
+        Assert.Equal((200, Server.Index), (completed.GetProperty("Status").GetInt32(), completed.GetProperty("Index").GetUInt64()));
+        Assert.Contains("index=", completed.GetProperty("Query").GetString());
     }
 
     [Fact]
@@ -243,6 +243,6 @@ public sealed class RequestsTests : JournalTest
 
         Assert.Equal(
             ["The request journal is off, because the setting Journal:Capacity is 0. Start the server with a larger one."],
-            await server.FaultsAsync(HttpStatusCode.Conflict, method, "/_emulator/requests" + path));
+            await server.ErrorsAsync(HttpStatusCode.Conflict, method, "/_emulator/requests" + path));
     }
 }

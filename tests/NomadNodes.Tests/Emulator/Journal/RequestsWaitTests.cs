@@ -78,7 +78,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     {
         await _server.SendAsync("GET", "/v1/nodes?per_page=1");
         await _server.SendAsync("GET", "/v1/no/such/path");
-        var wait = FaultsAsync(HttpStatusCode.RequestTimeout, "?count=3&timeout=5s");
+        var wait = ErrorsAsync(HttpStatusCode.RequestTimeout, "?count=3&timeout=5s");
 
         // Whenever the wait has begun.
         await Timeouts.WaitUntilAsync(() =>
@@ -104,7 +104,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
             await _server.SendAsync("GET", "/v1/regions");
         }
 
-        var errors = await FaultsAsync(HttpStatusCode.RequestTimeout, "?path=/v1/nodes&timeout=0s");
+        var errors = await ErrorsAsync(HttpStatusCode.RequestTimeout, "?path=/v1/nodes&timeout=0s");
 
         Assert.Equal("0 of 1 requests that match arrived within 0s. The journal contains 15 requests; the newest 10:", errors[0]);
         Assert.Equal(["6: GET /v1/regions: 200", "15: GET /v1/regions: 200"], [errors[1], errors[^1]]);
@@ -114,12 +114,12 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     public async Task Wait_ReportsThatThereWasNothing() =>
         Assert.Equal(
             ["0 of 1 requests that match arrived within 0s. The journal contains 0 requests."],
-            await FaultsAsync(HttpStatusCode.RequestTimeout, "?timeout=0s"));
+            await ErrorsAsync(HttpStatusCode.RequestTimeout, "?timeout=0s"));
 
     [Fact]
     public async Task Wait_EndsWithTheServer()
     {
-        var wait = FaultsAsync(HttpStatusCode.ServiceUnavailable, "?timeout=1h");
+        var wait = ErrorsAsync(HttpStatusCode.ServiceUnavailable, "?timeout=1h");
         await WaitersAsync();
 
         await _server.App.DisposeAsync().AsTask().WaitAsync(Timeouts.Long);
@@ -158,7 +158,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     [InlineData("?method=GET&method=PUT", "method: occurs 2 times. Send it once.")]
     [InlineData("?methods=GET", "methods: is not a known parameter. Did you mean method?")]
     public async Task Wait_IsRejected_IfItsParametersDoNotFit(string query, params string[] errors) =>
-        Assert.Equal(errors, await FaultsAsync(HttpStatusCode.BadRequest, query));
+        Assert.Equal(errors, await ErrorsAsync(HttpStatusCode.BadRequest, query));
 
     [Fact]
     public async Task List_IsRejected_IfItsParametersDoNotFit() =>
@@ -167,7 +167,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
                 "count: is not a known parameter. The parameters are method, path, status, token, pointer, equals, after, pending.",
                 "after: '-1' is not a whole number between 0 and 9223372036854775807.",
             ],
-            await _server.FaultsAsync(HttpStatusCode.BadRequest, "GET", "/_emulator/requests?count=1&after=-1"));
+            await _server.ErrorsAsync(HttpStatusCode.BadRequest, "GET", "/_emulator/requests?count=1&after=-1"));
 
     [Fact]
     public async Task Clear_IsRejected_IfItNamesSome()
@@ -176,12 +176,12 @@ public sealed class RequestsWaitTests : IAsyncLifetime
 
         Assert.Equal(
             ["This request has no parameters, because it always deletes all recorded requests."],
-            await _server.FaultsAsync(HttpStatusCode.BadRequest, "DELETE", "/_emulator/requests?method=PUT"));
+            await _server.ErrorsAsync(HttpStatusCode.BadRequest, "DELETE", "/_emulator/requests?method=PUT"));
         Assert.Equal(1, (await _server.ControlAsync("GET", "/_emulator/requests")).GetProperty("Requests").GetArrayLength());
     }
 
-    private Task<string[]> FaultsAsync(HttpStatusCode expected, string query) =>
-        _server.FaultsAsync(expected, "GET", "/_emulator/requests/wait" + query);
+    private Task<string[]> ErrorsAsync(HttpStatusCode expected, string query) =>
+        _server.ErrorsAsync(expected, "GET", "/_emulator/requests/wait" + query);
 
     /// <summary>A wait that has begun.</summary>
     private async Task<Task<JsonElement>> WaitAsync(string query)

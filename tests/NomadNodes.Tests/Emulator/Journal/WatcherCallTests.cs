@@ -33,7 +33,7 @@ public sealed class WatcherCallTests : ControlTest
                 "0 of 2 clients had seen the present state and waited for changes within 1ms. The journal contains 1 request:",
                 "1: GET /v1/nodes: 200",
             ],
-            await Server.FaultsAsync(HttpStatusCode.RequestTimeout, "GET", $"{Path}?count=2&timeout=1ms"));
+            await Server.ErrorsAsync(HttpStatusCode.RequestTimeout, "GET", $"{Path}?count=2&timeout=1ms"));
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class WatcherCallTests : ControlTest
             "count: '0' is not a whole number between 1 and 1000000.",
             "timeout: '2d' is not a valid duration. Use 0s to 1h, such as 500ms or 30s.",
         ],
-        await Server.FaultsAsync(HttpStatusCode.BadRequest, "GET", $"{Path}?method=GET&path=nodes&count=0&timeout=2d"));
+        await Server.ErrorsAsync(HttpStatusCode.BadRequest, "GET", $"{Path}?method=GET&path=nodes&count=0&timeout=2d"));
 
     [Fact]
     public async Task Wait_Ends_WhenTheServerStops()

@@ -40,13 +40,13 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
         await ImportAsync($$"""{"Nodes": [{{node.GetRawText()}}]}""");
         var seeded = await _server.ReadNodeAsync();
         await _server.ControlAsync("POST", "/_emulator/reset");
-        var answer = await _server.ControlAsync("PUT", "/_emulator/nodes", node.GetRawText());
+        var response = await _server.ControlAsync("PUT", "/_emulator/nodes", node.GetRawText());
 
         Assert.Equal(Picked(node, "DrainStrategy", "LastDrain", "Events"), Picked(seeded, "DrainStrategy", "LastDrain", "Events"));
         Assert.Equal(
             Picked(node, "DrainStrategy", "LastDrain", "Events"),
             Picked(await _server.ReadNodeAsync(), "DrainStrategy", "LastDrain", "Events"));
-        Assert.False(answer.TryGetProperty("Warnings", out _));
+        Assert.False(response.TryGetProperty("Warnings", out _));
     }
 
     [Fact]
@@ -84,9 +84,9 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
         var allocs = await _source.ControlAsync("GET", $"/v1/node/{ControlServer.NodeId}/allocations");
         await _server.RegisterAsync(more: """, "Status": "ready" """);
 
-        var answer = await _server.ControlAsync("PUT", "/_emulator/allocations", allocs.GetRawText());
+        var response = await _server.ControlAsync("PUT", "/_emulator/allocations", allocs.GetRawText());
 
-        Assert.False(answer.TryGetProperty("Warnings", out _), answer.GetRawText());
+        Assert.False(response.TryGetProperty("Warnings", out _), response.GetRawText());
         Assert.Equal(await AllocationsAsync(_source), await AllocationsAsync(_server));
     }
 
@@ -139,7 +139,7 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
 
     private async Task ImportAsync(string seed)
     {
-        var answer = await _server.ControlAsync("PUT", "/_emulator/state", seed);
-        Assert.False(answer.TryGetProperty("Warnings", out _), answer.GetRawText());
+        var response = await _server.ControlAsync("PUT", "/_emulator/state", seed);
+        Assert.False(response.TryGetProperty("Warnings", out _), response.GetRawText());
     }
 }

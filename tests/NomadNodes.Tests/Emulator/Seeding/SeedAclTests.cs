@@ -80,7 +80,7 @@ public sealed class SeedAclTests : ControlTest
         "ACL.BindingRules[0]: 'ci' is not among the AuthMethods.")]
     public async Task Seed_IsRejected_IfItsAclIsWrong(string seed, string error)
     {
-        var errors = await Server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", seed);
+        var errors = await Server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", seed);
 
         Assert.Contains(errors, one => one.StartsWith(error, StringComparison.Ordinal));
     }
@@ -90,7 +90,7 @@ public sealed class SeedAclTests : ControlTest
     [InlineData("""{"ACL": {"Tokens": [{"Type": "root"}]}}""", "token type must be client or management")]
     [InlineData("""{"ACL": {"Policies": [{"Name": "a", "Rules": "node {"}]}}""", "failed to parse rules")]
     public async Task Seed_IsRejected_WithNomadsWords(string seed, string words) =>
-        Assert.Contains(words, Assert.Single(await Server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", seed)));
+        Assert.Contains(words, Assert.Single(await Server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", seed)));
 
     [Fact]
     public async Task AuthMethods_AndBindingRules_AreStored()

@@ -97,7 +97,7 @@ public sealed class SeedFileTests : IDisposable
         Write("notes.txt", OneNode);
         var server = await ControlServer.StartAsync(settings => settings with { Seeds = new SeedSettings { Directory = _folder.Path } });
 
-        var errors = await server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", $$"""{"Seed": "{{name}}"}""");
+        var errors = await server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", $$"""{"Seed": "{{name}}"}""");
 
         Assert.StartsWith($"Seed: '{name}' is not one of demo, empty, one.", Assert.Single(errors), StringComparison.Ordinal);
         await server.DisposeAsync();
@@ -109,7 +109,7 @@ public sealed class SeedFileTests : IDisposable
         var file = Write("mine.json", OneNode);
         var server = await ControlServer.StartAsync(settings => settings);
 
-        var errors = await server.FaultsAsync(
+        var errors = await server.ErrorsAsync(
             HttpStatusCode.BadRequest, "POST", "/_emulator/reset", JsonSerializer.Serialize(new { Seed = file }));
 
         Assert.Equal([$"Seed: '{file}' is not one of demo, empty."], errors);
@@ -133,7 +133,7 @@ public sealed class SeedFileTests : IDisposable
         var server = await ControlServer.StartAsync(settings => settings with { Seeds = new SeedSettings { Directory = _folder.Path } });
         await server.RegisterAsync();
 
-        var errors = await server.FaultsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", """{"Seed": "bad"}""");
+        var errors = await server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", """{"Seed": "bad"}""");
 
         Assert.Equal(
             [

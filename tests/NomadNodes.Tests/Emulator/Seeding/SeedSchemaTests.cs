@@ -86,7 +86,7 @@ public sealed class SeedSchemaTests : ControlTest
             Schema.Validate(JsonSerializer.Deserialize<JsonElement>(seed))
                 .Select(one => one.Replace(" ", "", StringComparison.Ordinal))
                 .Select(Spaced));
-        await Server.FaultsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", seed);
+        await Server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", seed);
     }
 
     [Fact]

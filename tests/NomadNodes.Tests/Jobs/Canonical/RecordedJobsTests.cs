@@ -47,7 +47,7 @@ public sealed class RecordedJobsTests
     {
         using var document = JsonDocument.Parse(File.ReadAllBytes(file));
         var sent = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var step in document.RootElement.GetProperty("steps").EnumerateArray().Where(IsAnsweredRequest))
+        foreach (var step in document.RootElement.GetProperty("steps").EnumerateArray().Where(HasRecordedResponse))
         {
             var path = step.GetProperty("path").GetString()!;
             if (step.GetProperty("method").GetString() == "PUT"
@@ -77,7 +77,7 @@ public sealed class RecordedJobsTests
         }
     }
 
-    private static bool IsAnsweredRequest(JsonElement step) =>
+    private static bool HasRecordedResponse(JsonElement step) =>
         step.GetProperty("do").GetString() == "http" && step.GetProperty("answer").GetProperty("status").GetInt32() == 200;
 
     // What an earlier answer gave, such as {a.json:/JobModifyIndex}, does not matter here.

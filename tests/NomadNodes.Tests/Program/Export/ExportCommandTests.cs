@@ -135,11 +135,11 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
             "/_emulator/state",
             $$$"""{"Nodes": [{"Name": "web"}], "ACL": {"Tokens": [{"Type": "management", "SecretID": "{{{Root}}}"}]}}""");
 
-        var (refused, nothing, error) = await ExportAsync("--from", _server.App.Address.ToString());
+        var (rejected, nothing, error) = await ExportAsync("--from", _server.App.Address.ToString());
         var (code, output, _) = await ExportAsync("--from", _server.App.Address.ToString(), "--token", Root);
         var byVariable = await ExportWithAsync(new() { ["NOMAD_ADDR"] = _server.App.Address.ToString(), ["NOMAD_TOKEN"] = Root });
 
-        Assert.Equal((1, ""), (refused, nothing));
+        Assert.Equal((1, ""), (rejected, nothing));
         Assert.Equal(
             "GET /v1/nodes was refused with 403: Permission denied. Use a token that may read it, in --token or NOMAD_TOKEN."
                 + Environment.NewLine,

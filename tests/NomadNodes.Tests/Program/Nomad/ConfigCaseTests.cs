@@ -56,7 +56,7 @@ public sealed partial class ConfigCaseTests : IDisposable
         catch (AgentConfigException error)
         {
             errors.WriteLine($"==> {error.Message}");
-            Assert.Equal(Orderly(recorded.Says ?? []), Orderly(Told(errors.ToString())));
+            Assert.Equal(Orderly(recorded.Says ?? []), Orderly(Messages(errors.ToString())));
         }
     }
 
@@ -81,8 +81,8 @@ public sealed partial class ConfigCaseTests : IDisposable
     private string Fill(string text) =>
         _words.Aggregate(text, (filled, word) => filled.Replace(word.Word, word.Value, StringComparison.Ordinal));
 
-    private string[] Told(string errors) =>
-        _words.Aggregate(errors, (told, word) => told.Replace(word.Value, word.Word, StringComparison.Ordinal))
+    private string[] Messages(string errors) =>
+        _words.Aggregate(errors, (messages, word) => messages.Replace(word.Value, word.Word, StringComparison.Ordinal))
             .Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Nomad tells sets in any order.</summary>

@@ -20,8 +20,8 @@ public sealed class EventRecorderTests
     [Fact]
     public void Batches_HoldTheEventsOfOneIndex_InTheirOrder()
     {
-        Tell("a", "b");
-        Tell("c");
+        RecordEvents("a", "b");
+        RecordEvents("c");
 
         Assert.Equal(["8: a b", "9: c"], Batches());
     }
@@ -42,7 +42,7 @@ public sealed class EventRecorderTests
     [Fact]
     public void Batches_AreTwoOfOneIndex_IfTheWriteSaysSo()
     {
-        Tell("a", "b");
+        RecordEvents("a", "b");
         _write.Events.StartBatch();
         _write.Events.NodePool(EventType.NodePoolUpserted, new NodePool { Name = "c" });
         _write.Events.NodePool(EventType.NodePoolUpserted, new NodePool { Name = "d" });
@@ -53,10 +53,10 @@ public sealed class EventRecorderTests
     [Fact]
     public void Rollback_DiscardsTheEventsOfTheFailedWrite()
     {
-        Tell("a");
-        Tell("b", "c");
+        RecordEvents("a");
+        RecordEvents("b", "c");
         _write.Rollback();
-        Tell("d");
+        RecordEvents("d");
 
         Assert.Equal(["8: a", "9: d"], Batches());
     }
@@ -78,7 +78,7 @@ public sealed class EventRecorderTests
         Assert.DoesNotContain("secret\"", shown, StringComparison.Ordinal);
     }
 
-    private void Tell(params string[] pools)
+    private void RecordEvents(params string[] pools)
     {
         _write.Begin();
         _write.NextIndex();

@@ -82,7 +82,7 @@ public sealed class DescribedMembersTests
             throw new InvalidOperationException(error.Text);
         }
 
-        _ = filter.Matches(record, out var fault);
-        return fault?.Text.Contains(Unknown, StringComparison.Ordinal) != true;
+        _ = filter.Matches(record, out var failure);
+        return failure?.Text.Contains(Unknown, StringComparison.Ordinal) != true;
     }
 }

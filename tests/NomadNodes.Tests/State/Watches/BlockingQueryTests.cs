@@ -58,16 +58,16 @@ public sealed class BlockingQueryTests
     public async Task RunAsync_RunsOnceBeforeItsWakeAndNeverForAnothers_IfAThousandWait()
     {
         var queries = Enumerable.Range(0, 1_000).Select(i => _store.Read(TestStore.Key(i))).ToList();
-        var answers = queries.Select(q => Start(q, 1)).ToList();
+        var responses = queries.Select(q => Start(q, 1)).ToList();
         Assert.Equal(1_000, _blocking.Runs);
 
         _store.Write(TestStore.Key(7));
-        Assert.Equal(2UL, await answers[7].WaitAsync(Watch.TooLong));
+        Assert.Equal(2UL, await responses[7].WaitAsync(Watch.TooLong));
         Assert.Equal(1_001, _blocking.Runs);
         Assert.Equal(2, queries[7].Runs);
         Assert.Equal(999, _blocking.Waiting);
         _watches.Stop();
-        await Task.WhenAll(answers).WaitAsync(Watch.TooLong);
+        await Task.WhenAll(responses).WaitAsync(Watch.TooLong);
     }
 
     [Theory]
@@ -148,10 +148,10 @@ public sealed class BlockingQueryTests
     [Fact]
     public async Task RunAsync_GivesTheLastResult_IfTheRegistryStops()
     {
-        var answers = Enumerable.Range(0, 500).Select(_ => Start(_store.ReadAll(), 1)).ToList();
+        var responses = Enumerable.Range(0, 500).Select(_ => Start(_store.ReadAll(), 1)).ToList();
         _watches.Stop();
 
-        Assert.All(await Task.WhenAll(answers).WaitAsync(Watch.TooLong), a => Assert.Equal(1UL, a));
+        Assert.All(await Task.WhenAll(responses).WaitAsync(Watch.TooLong), a => Assert.Equal(1UL, a));
         Assert.Equal(1UL, await Start(_store.Read("a"), 1).WaitAsync(Watch.TooLong));
     }
 

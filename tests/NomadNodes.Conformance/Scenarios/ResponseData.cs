@@ -4,4 +4,4 @@ namespace NomadNodes.Conformance.Scenarios;
 /// <param name="Status">0 when nothing came back at all.</param>
 /// <param name="Headers">The headers that recordings contain, with their canonical names.</param>
 /// <param name="Body">Bytes that are no UTF-8 stand in it as <c>\xNN</c>.</param>
-internal sealed record Answer(int Status, IReadOnlyDictionary<string, string> Headers, string Body);
+internal sealed record ResponseData(int Status, IReadOnlyDictionary<string, string> Headers, string Body);

@@ -4,7 +4,7 @@ using NomadNodes.State;
 namespace NomadNodes.Tests.State;
 
 /// <summary>Writes that come to nothing, alone and among others.</summary>
-public sealed class RefusedWriteTests : IDisposable
+public sealed class RejectedWriteTests : IDisposable
 {
     private const int Known = 1;
     private const int Doomed = 2;
@@ -12,7 +12,7 @@ public sealed class RefusedWriteTests : IDisposable
     private readonly HeldStorage _storage = new();
     private readonly StateStore _store;
 
-    public RefusedWriteTests() => _store = StateWrites.Open(_storage);
+    public RejectedWriteTests() => _store = StateWrites.Open(_storage);
 
     /// <summary>The changes of a write before it fails.</summary>
     public static TheoryData<string> Deeds =>

@@ -6,7 +6,7 @@ using NomadNodes.Tests.Storage;
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>What a person is told when the server cannot start: a message, exit code 1, no stack trace.</summary>
-public sealed class RefusedStartTests : IDisposable
+public sealed class RejectedStartTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();
 
@@ -15,7 +15,7 @@ public sealed class RefusedStartTests : IDisposable
     {
         using var first = await AgentProcess.StartAsync(_directory);
 
-        await AssertRefusedAsync(
+        await AssertRejectedAsync(
             [],
             $"The data directory 'data' is in use by another server (process ",
             "Stop that one, or set Data:Directory to another place.");
@@ -31,7 +31,7 @@ public sealed class RefusedStartTests : IDisposable
         other.Start();
         var port = ((IPEndPoint)other.LocalEndpoint).Port;
 
-        await AssertRefusedAsync(
+        await AssertRejectedAsync(
             ["--Http:Port", $"{port}"],
             $"The server cannot listen on 127.0.0.1, port {port}: Address already in use.",
             "set Http:Address and Http:Port");
@@ -39,7 +39,7 @@ public sealed class RefusedStartTests : IDisposable
 
     [Fact]
     public async Task Address_IsReported_IfItIsNotLocal() =>
-        await AssertRefusedAsync(
+        await AssertRejectedAsync(
             ["--Http:Address", "192.0.2.1"],
             "The server cannot listen on 192.0.2.1, port 0: ",
             "set Http:Address and Http:Port");
@@ -47,7 +47,7 @@ public sealed class RefusedStartTests : IDisposable
     [Fact]
     public async Task WrongSettings_AreAllListed()
     {
-        await AssertRefusedAsync(
+        await AssertRejectedAsync(
             ["--Http:Port=x", "--Log:Json", "3", "--Nope", "3", "--Seed", "z"],
             "The settings are not valid:", "  Http:Port: 'x'", "  Log:Json: '3'", "  Nope: is not a setting", "  Seed: 'z'");
 
@@ -60,7 +60,7 @@ public sealed class RefusedStartTests : IDisposable
         Directory.CreateDirectory(_directory.Data);
         await File.WriteAllTextAsync(DatabaseFile, string.Concat(Enumerable.Repeat("no database at all\n", 1000)));
 
-        await AssertRefusedUntouchedAsync("is not a database of this server: it is not a SQLite database", "Move it away");
+        await AssertRejectedUntouchedAsync("is not a database of this server: it is not a SQLite database", "Move it away");
     }
 
     [Fact]
@@ -78,7 +78,7 @@ public sealed class RefusedStartTests : IDisposable
             File.Copy(storage.Database, DatabaseFile);
         }
 
-        await AssertRefusedUntouchedAsync(
+        await AssertRejectedUntouchedAsync(
             $"has schema version 1000, and this server knows versions up to {SchemaSteps.All.Count}",
             "Start the newer server that wrote it");
     }
@@ -87,14 +87,14 @@ public sealed class RefusedStartTests : IDisposable
 
     private string DatabaseFile => Path.Combine(_directory.Data, SqliteStorage.DatabaseFile);
 
-    private async Task AssertRefusedUntouchedAsync(params string[] parts)
+    private async Task AssertRejectedUntouchedAsync(params string[] parts)
     {
         var before = await File.ReadAllBytesAsync(DatabaseFile);
-        await AssertRefusedAsync([], parts);
+        await AssertRejectedAsync([], parts);
         Assert.Equal(before, await File.ReadAllBytesAsync(DatabaseFile));
     }
 
-    private async Task AssertRefusedAsync(string[] args, params string[] parts)
+    private async Task AssertRejectedAsync(string[] args, params string[] parts)
     {
         var (code, output, errors) = await AgentProcess.RunAsync(_directory, args);
 

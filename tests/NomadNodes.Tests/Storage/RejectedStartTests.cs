@@ -6,7 +6,7 @@ using NomadNodes.Storage;
 namespace NomadNodes.Tests.Storage;
 
 /// <summary>Directories and files that cannot be used: a clear message, and every byte of the database as it was.</summary>
-public sealed class RefusedStartTests : IDisposable
+public sealed class RejectedStartTests : IDisposable
 {
     private readonly StorageDirectory _directory = new();
 
@@ -16,7 +16,7 @@ public sealed class RefusedStartTests : IDisposable
         using (var first = _directory.Open())
         {
             first.Save(Batch.Of(1, Batch.Node("a", 1)));
-            var error = AssertRefused("is in use by another server", "Stop that one, or set Data:Directory");
+            var error = AssertRejected("is in use by another server", "Stop that one, or set Data:Directory");
             Assert.Contains($"(process {Environment.ProcessId})", error, StringComparison.Ordinal);
             first.Save(Batch.Of(2, Batch.Node("b", 2)));
         }
@@ -32,7 +32,7 @@ public sealed class RefusedStartTests : IDisposable
         using var first = _directory.Open();
         File.WriteAllText(Path.Combine(_directory.Path, DirectoryLock.ProcessIdFile), text);
 
-        AssertRefused($"'{_directory.Path}' is in use by another server. Stop");
+        AssertRejected($"'{_directory.Path}' is in use by another server. Stop");
     }
 
     [Fact]
@@ -48,7 +48,7 @@ public sealed class RefusedStartTests : IDisposable
     public void RejectedStart_FreesTheDirectory_ForTheNextOne()
     {
         File.WriteAllText(_directory.Database, "no database, but long enough to look like one if it had the right first bytes");
-        AssertRefused("is not a database of this server");
+        AssertRejected("is not a database of this server");
         File.Delete(_directory.Database);
 
         Assert.Equal(0UL, _directory.Reload().RaftIndex);
@@ -64,7 +64,7 @@ public sealed class RefusedStartTests : IDisposable
         _directory.Store(Batch.Large(1));
         Change($"UPDATE meta SET \"Value\" = '{version}' WHERE \"Key\" = 'schema_version'");
 
-        AssertRefusedUntouched(
+        AssertRejectedUntouched(
             string.Create(CultureInfo.InvariantCulture, $"has schema version {version}, and this server knows versions up to {known}"),
             "Start the newer server that wrote it");
     }
@@ -84,7 +84,7 @@ public sealed class RefusedStartTests : IDisposable
         _directory.Store(Batch.Large(1));
         Change(change);
 
-        AssertRefusedUntouched(why, "away to start with an empty state");
+        AssertRejectedUntouched(why, "away to start with an empty state");
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class RefusedStartTests : IDisposable
     {
         File.WriteAllText(_directory.Database, string.Concat(Enumerable.Repeat("no database at all\n", 1000)));
 
-        AssertRefusedUntouched("is not a database of this server: it is not a SQLite database", "Move it away");
+        AssertRejectedUntouched("is not a database of this server: it is not a SQLite database", "Move it away");
     }
 
     [Theory]
@@ -116,7 +116,7 @@ public sealed class RefusedStartTests : IDisposable
             }
         }
 
-        AssertRefusedUntouched("is damaged", "Put a copy back that is whole");
+        AssertRejectedUntouched("is damaged", "Put a copy back that is whole");
     }
 
     [Fact]
@@ -125,7 +125,7 @@ public sealed class RefusedStartTests : IDisposable
         var path = Path.Combine(_directory.Path, "file", "data");
         File.WriteAllText(Path.Combine(_directory.Path, "file"), "in the way");
 
-        AssertRefused(() => Open(path), $"The data directory '{path}' cannot be created", "Set Data:Directory");
+        AssertRejected(() => Open(path), $"The data directory '{path}' cannot be created", "Set Data:Directory");
     }
 
     [Fact]
@@ -145,7 +145,7 @@ public sealed class RefusedStartTests : IDisposable
         // The smallest thing that a start has to write.
         File.CreateSymbolicLink(Path.Combine(_directory.Path, DirectoryLock.ProcessIdFile), "/dev/full");
 
-        AssertRefusedUntouched("cannot be written: No space left on device", "Make room");
+        AssertRejectedUntouched("cannot be written: No space left on device", "Make room");
     }
 
     public void Dispose() => _directory.Dispose();
@@ -156,19 +156,19 @@ public sealed class RefusedStartTests : IDisposable
         storage.Load();
     }
 
-    private static string AssertRefused(Action open, params string[] parts)
+    private static string AssertRejected(Action open, params string[] parts)
     {
         var error = Assert.Throws<StorageException>(open).Message;
         Assert.All(parts, part => Assert.Contains(part, error, StringComparison.Ordinal));
         return error;
     }
 
-    private string AssertRefused(params string[] parts) => AssertRefused(() => Open(_directory.Path), parts);
+    private string AssertRejected(params string[] parts) => AssertRejected(() => Open(_directory.Path), parts);
 
-    private void AssertRefusedUntouched(params string[] parts)
+    private void AssertRejectedUntouched(params string[] parts)
     {
         var before = _directory.ReadDatabase();
-        AssertRefused([_directory.Path, .. parts]);
+        AssertRejected([_directory.Path, .. parts]);
         Assert.Equal(before, _directory.ReadDatabase());
     }
 
