@@ -21,7 +21,7 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
         // The resources of the sample stay out: only its knowledge of Aspire's programs is needed.
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.DrainService_AppHost>(_patience);
         builder.Resources.Clear();
-        // Tests take free ports in place of fixed ones, so that this one is no obstacle.
+        // Tests use free ports instead of fixed ones, so it does not matter if this port is in use.
         _nomad = builder.AddNomadNodes("cluster", port: 1, o =>
         {
             o.Acl = true;

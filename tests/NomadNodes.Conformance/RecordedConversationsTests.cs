@@ -3,7 +3,7 @@ using NomadNodes.Conformance.Scenarios;
 
 namespace NomadNodes.Conformance;
 
-/// <summary>The server has to answer every recorded request as the real one did.</summary>
+/// <summary>The server must respond to every recorded request as the real one did.</summary>
 public sealed class RecordedConversationsTests(Replays replays) : IClassFixture<Replays>
 {
     public static TheoryData<string> Recordings => [.. RecordingFiles.All.Select(one => one.Id)];

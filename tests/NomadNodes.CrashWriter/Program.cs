@@ -3,7 +3,7 @@ using System.Text;
 using Microsoft.Extensions.Logging.Abstractions;
 using NomadNodes.Storage;
 
-// CrashWriter DIRECTORY [BATCHES]: goes on from what is stored. Batch N adds the row N, and says so in the one row that all batches change.
+// CrashWriter DIRECTORY [BATCHES]: continues from the stored data. Batch N adds the row N, and records N in a row that all batches change.
 var batches = args.Length > 1 ? ulong.Parse(args[1], CultureInfo.InvariantCulture) : ulong.MaxValue;
 using var storage = SqliteStorage.Open(new SqliteStorageOptions(args[0]) { CheckpointBytes = 256 << 10 }, NullLogger.Instance);
 var first = storage.Load().RaftIndex + 1;

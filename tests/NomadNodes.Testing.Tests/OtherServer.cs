@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace NomadNodes.Testing.Tests;
 
-/// <summary>A server that is no NomadNodes: it has nothing anywhere, as a real Nomad has nothing under /_emulator.</summary>
+/// <summary>A server other than NomadNodes. It has no paths, as a real Nomad has none under /_emulator.</summary>
 internal sealed class OtherServer : IAsyncDisposable
 {
     private readonly WebApplication _app;

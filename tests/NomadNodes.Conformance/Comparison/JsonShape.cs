@@ -1,6 +1,6 @@
 namespace NomadNodes.Conformance.Comparison;
 
-/// <summary>Only the kinds of the values: for answers that describe the machine.</summary>
+/// <summary>Only the kinds of the values: for responses that describe the machine.</summary>
 internal static class JsonShape
 {
     public static JsonPart Of(JsonPart value) => value.Kind switch

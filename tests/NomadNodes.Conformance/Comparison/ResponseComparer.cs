@@ -5,7 +5,7 @@ using NomadNodes.Conformance.Scenarios;
 
 namespace NomadNodes.Conformance.Comparison;
 
-/// <summary>Compares the answers of one scenario, in the order of its steps: ids and indexes correspond across all of them.</summary>
+/// <summary>Compares the responses of one scenario, in the order of its steps: ids and indexes correspond across all of them.</summary>
 internal sealed class ResponseComparer
 {
     private readonly IndexOrder _indexes;

@@ -1,11 +1,11 @@
 namespace NomadNodes.Conformance.Comparison;
 
-/// <summary>Compares two JSON values of one answer.</summary>
+/// <summary>Compares two JSON values of one response.</summary>
 internal sealed class ValueComparer(Problems problems, IndexOrder indexes, TextComparer texts, Looseness loose)
 {
     private readonly ItemOrder _order = new(texts, loose);
 
-    /// <summary>The key is the name of the nearest member around: it decides what a number means.</summary>
+    /// <summary>The key is the name of the nearest enclosing member. It determines the meaning of a number.</summary>
     public void Compare(string where, string key, JsonPart want, JsonPart got)
     {
         if (want.Kind != got.Kind)

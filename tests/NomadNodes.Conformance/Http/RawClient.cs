@@ -6,7 +6,7 @@ namespace NomadNodes.Conformance.Http;
 /// <summary>Sends requests unchanged, each on a separate connection.</summary>
 internal sealed class RawClient(Uri server)
 {
-    /// <exception cref="TimeoutException">There was no whole answer in that time.</exception>
+    /// <exception cref="TimeoutException">No complete response arrived in that time.</exception>
     /// <exception cref="IOException">The connection was closed. A rejected connection causes a SocketException.</exception>
     public async Task<ResponseData> SendAsync(RawRequest request, TimeSpan within, CancellationToken stop)
     {

@@ -2,7 +2,7 @@ using System.Net.Sockets;
 
 namespace NomadNodes.Conformance.Http;
 
-/// <summary>A fresh connection for one request and its answer.</summary>
+/// <summary>A fresh connection for one request and its response.</summary>
 internal sealed class RawConnection : IDisposable
 {
     private readonly TcpClient _client = new() { NoDelay = true };

@@ -3,8 +3,10 @@ using System.Text;
 
 namespace NomadNodes.Conformance.Http;
 
-/// <summary>One request, exactly as it goes out: neither method nor path nor headers are normalised.
-/// Without a body there is no Content-Length; with a header <c>Transfer-Encoding: chunked</c> the body is one chunk.</summary>
+/// <summary>
+/// One request, exactly as it is sent: the method, path and headers are not normalised. A request without a body has no Content-Length.
+/// With the header <c>Transfer-Encoding: chunked</c>, the body is one chunk.
+/// </summary>
 internal sealed record RawRequest(string Method, string Path, IReadOnlyDictionary<string, string> Headers, string? Body)
 {
     private bool IsChunked => Headers.GetValueOrDefault("Transfer-Encoding") == "chunked";

@@ -9,7 +9,7 @@ internal sealed class ResponseReader(Stream source)
     private readonly ByteReader _bytes = new(source);
 
     /// <summary>Reads the head of the final response, after interim ones such as 100 Continue.</summary>
-    /// <exception cref="InvalidDataException">That is no HTTP.</exception>
+    /// <exception cref="InvalidDataException">The response is not valid HTTP.</exception>
     public async Task<ResponseHead> HeadAsync(CancellationToken stop)
     {
         while (true)

@@ -7,7 +7,7 @@ using NomadNodes.Conformance.Scenarios;
 namespace NomadNodes.Conformance.Replay;
 
 /// <summary>
-/// <c>{a.index}</c>, <c>{a.index+1}</c>, <c>{a.next}</c> and <c>{a.json:/0/ID}</c> stand for parts of the answer of the step labelled a.
+/// <c>{a.index}</c>, <c>{a.index+1}</c>, <c>{a.next}</c> and <c>{a.json:/0/ID}</c> stand for parts of the response of the step labelled a.
 /// </summary>
 internal sealed partial class Placeholders
 {
@@ -21,7 +21,7 @@ internal sealed partial class Placeholders
         }
     }
 
-    /// <exception cref="ScenarioStoppedException">There is no such answer, or no such part of it.</exception>
+    /// <exception cref="ScenarioStoppedException">The response or its part does not exist.</exception>
     public string Fill(string text) => Placeholder.Replace(text, PartOf);
 
     public Dictionary<string, string> Fill(IReadOnlyDictionary<string, string> headers) =>

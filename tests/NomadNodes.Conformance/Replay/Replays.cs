@@ -2,11 +2,13 @@ using NomadNodes.Conformance.Scenarios;
 
 namespace NomadNodes.Conformance.Replay;
 
-/// <summary>Replays recordings, each against a server of its own and several at the same time, since they spend their time waiting.
-/// A server elsewhere is shared: there they run one after another, and only those asked for.</summary>
+/// <summary>
+/// Replays recordings, each against a separate server. Several run at the same time, because they mostly wait. With an external server,
+/// only the selected recordings run, one after another.
+/// </summary>
 public sealed class Replays : IAsyncDisposable
 {
-    // So few that a step hardly waits for those of others: some answers were recorded a moment after what they follow.
+    // The number is small, so that a step hardly waits for other replays. Some responses were recorded just after the step before them.
     private const int AtOnce = 8;
 
     // Other programs can make a step so late that it misses a moment. Only then a recording is played again.

@@ -7,8 +7,10 @@ using NomadNodes.Conformance.Scenarios;
 
 namespace NomadNodes.Conformance.Replay;
 
-/// <summary>Holds one recorded conversation with a running server and compares the answers. Waits pass in real time, as they did when it
-/// was recorded. Pauses of a second or more pass on the cluster's clock: a slow machine would miss what is due at their end.</summary>
+/// <summary>
+/// Holds one recorded conversation with a running server and compares the responses. Waits pass in real time, as they did when it was
+/// recorded. Pauses of a second or more pass on the cluster's clock: a slow machine would miss what is due at their end.
+/// </summary>
 internal sealed class Scenario
 {
     internal static readonly TimeSpan LongestRealPause = TimeSpan.FromSeconds(0.9);

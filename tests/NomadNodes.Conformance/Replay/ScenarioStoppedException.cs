@@ -1,4 +1,4 @@
 namespace NomadNodes.Conformance.Replay;
 
-/// <summary>The scenario cannot go on: the server did not do what the next steps build on.</summary>
+/// <summary>The scenario cannot continue, because the server has not reached the state that the next steps need.</summary>
 internal sealed class ScenarioStoppedException(string message) : Exception(message);

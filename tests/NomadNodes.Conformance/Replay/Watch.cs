@@ -5,7 +5,7 @@ using NomadNodes.Conformance.Scenarios;
 
 namespace NomadNodes.Conformance.Replay;
 
-/// <summary>A blocking query, whose answer is awaited in the background.</summary>
+/// <summary>A blocking query, whose response is awaited in the background.</summary>
 internal sealed class Watch
 {
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(120);
@@ -22,7 +22,7 @@ internal sealed class Watch
 
     public bool HasResponse => _response.IsCompleted;
 
-    /// <summary>The answer and how long it took since the query was sent.</summary>
+    /// <summary>The response and how long it took since the query was sent.</summary>
     /// <exception cref="ScenarioStoppedException">There is no response within this time.</exception>
     public async Task<(ResponseData Response, TimeSpan Took)> RespondAsync(TimeSpan within, CancellationToken stop)
     {

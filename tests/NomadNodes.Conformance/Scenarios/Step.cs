@@ -33,7 +33,7 @@ internal sealed class Step(int number, JsonElement source)
 
     public ResponseData? Response { get; } = source.TryGetProperty("answer", out var response) ? ResponseOf(response) : null;
 
-    /// <summary>Everything but the recorded answer, as JSON text.</summary>
+    /// <summary>Everything but the recorded response, as JSON text.</summary>
     public string Input =>
         string.Join('\n', source.EnumerateObject().Where(one => one.Name != "answer").Select(one => one.Value.GetRawText()));
 

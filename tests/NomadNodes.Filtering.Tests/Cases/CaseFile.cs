@@ -32,7 +32,7 @@ internal static class CaseFile
         .Where(l => l.Length > 0 && !l.StartsWith("//", StringComparison.Ordinal))
         .Select(l => Array.ConvertAll(l.Split('⇶'), f => f.Trim(' ')));
 
-    /// <summary>The text as it is meant: visible stand-ins become what they stand for.</summary>
+    /// <summary>Replaces the visible placeholders with the characters that they stand for.</summary>
     public static string Text(string field) => Encoding.UTF8.GetString(Bytes(field));
 
     public static byte[] Bytes(string field)

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace NomadNodes.Filtering.Tests.Samples;
 
-/// <summary>The objects of the recorded conversations, as they were when the filters were asked for.</summary>
+/// <summary>The objects of the recorded conversations at the time of the requests with filters.</summary>
 internal static class SampleData
 {
     public static SampleNode[] Nodes { get; } = Load<SampleNode>("nodes");

@@ -37,7 +37,7 @@ public sealed class RequestsHandleTests
         await client.GetAsync(Nodes);
         using var patience = new CancellationTokenSource(Patience.TooLong);
 
-        // The client may have the whole answer before the server knows that it has sent it.
+        // The client can have the whole response before the server has recorded it.
         var request = Assert.Single(await nomad.Requests.ListAsync(cancellationToken: patience.Token));
         while (request.Duration is null)
         {

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace NomadNodes.Tests.Acl;
 
-/// <summary>Auth methods, binding rules and one-time tokens: what the recorded conversations do not show.</summary>
+/// <summary>Cases of auth methods, binding rules and one-time tokens that the recordings do not cover.</summary>
 public sealed class AclLoginsApiTests : IAsyncLifetime
 {
     private const string Method = """{"Name": "ci", "Type": "JWT", "TokenLocality": "local", "MaxTokenTTL": "1h", "Config": {"OIDCClientSecret": "s3cret", "ClockSkewLeeway": "90s"}}""";

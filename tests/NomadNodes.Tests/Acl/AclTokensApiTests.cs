@@ -5,7 +5,7 @@ using NomadNodes.Tests.Storage;
 
 namespace NomadNodes.Tests.Acl;
 
-/// <summary>Tokens: what the recorded conversations do not ask.</summary>
+/// <summary>Cases of tokens that the recordings do not cover.</summary>
 public sealed class AclTokensApiTests : IAsyncLifetime
 {
     private readonly AclServer _server = new();

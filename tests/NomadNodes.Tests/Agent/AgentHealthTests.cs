@@ -8,7 +8,7 @@ public sealed class AgentHealthTests
     private const string Well = """{"message":"ok","ok":true}""";
     private const string NoClient = """{"ok":false,"message":"client not enabled"}""";
 
-    /// <summary>The roles that are asked for (null: no word of it), whether there is a client, and the answer.</summary>
+    /// <summary>The requested roles (null: no parameter), whether there is a client, and the response.</summary>
     public static TheoryData<string?, bool, string, bool> Reports => new()
     {
         { null, false, $$$"""{"server":{{{Well}}} }""", true },

@@ -41,7 +41,7 @@ public sealed class ClusterRemovalTests : ClusterServer
 
         await Server.ControlAsync("DELETE", "/_emulator/clusters/a");
 
-        // However each of them is answered, or cut off: none goes on.
+        // Each request gets a response or is cut off. None continues.
         await Task.WhenAll(((Task[])[delayed, counting, listening]).Select(task => task.ContinueWith(_ => { }, TaskScheduler.Default)))
             .WaitAsync(Timeouts.Long);
     }

@@ -15,7 +15,7 @@ internal sealed record SampleMember(string Path, string Kind, bool IsFilled)
         return new SampleMember(words[0], words[1], words.Length > 2);
     }
 
-    /// <summary>Whether any of the values that the path leads to is what the documentation promises.</summary>
+    /// <summary>Whether a value at the path matches the documentation.</summary>
     internal bool IsIn(JsonElement response) =>
         ValuesOf(response, Path.Split('/')).Any(value => IsOfKind(value) && (!IsFilled || HasContent(value)));
 

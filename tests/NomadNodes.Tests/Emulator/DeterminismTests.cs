@@ -3,7 +3,7 @@ using NomadNodes.Settings;
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>
-/// With a seed and a clock that stands still, the same calls give the same bytes: after a start, a reset and the return to a snapshot.
+/// With a seed and a manual clock, the same calls return the same bytes after a start, a reset and the restore of a snapshot.
 /// </summary>
 public sealed class DeterminismTests : IAsyncLifetime
 {
@@ -81,7 +81,7 @@ public sealed class DeterminismTests : IAsyncLifetime
         Simulation = new SimulationSettings { Seed = 7, Jitter = 0.5 },
     });
 
-    /// <summary>Nodes, a job, a drain and a day: the whole state then, but for what the server calls itself.</summary>
+    /// <summary>Returns the whole state after nodes, a job, a drain and a day, without the server's identity.</summary>
     private static async Task<string> LiveAsync(ControlServer server)
     {
         await server.ControlAsync("POST", "/_emulator/nodes/scale", """{"Count": 3}""");

@@ -1,6 +1,6 @@
 namespace NomadNodes.Tests.Emulator;
 
-/// <summary>Odd but possible nodes: what is taken can be read again, in every form.</summary>
+/// <summary>Unusual but valid nodes. Every accepted node can be read again in every form.</summary>
 public sealed class ExtremeNodeTests : ControlTest
 {
     public static TheoryData<string> Nodes() =>

@@ -56,7 +56,7 @@ public sealed class PlacementTests : ControlTest
         Assert.Equal(Text(allocs[0], "EvalID"), Text(allocs[1], "EvalID"));
     }
 
-    /// <summary>Statuses of the allocations, and what the job is then.</summary>
+    /// <summary>The statuses of the allocations, and the resulting status of the job.</summary>
     public static TheoryData<string[], string, string> Statuses => new()
     {
         {

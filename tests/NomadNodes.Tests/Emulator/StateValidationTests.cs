@@ -288,7 +288,7 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
         var document = JsonNode.Parse(Whole)!;
         var path = place.Split('/');
         var target = path[..^1].Aggregate(document, (node, step) => (node is JsonArray list ? list[int.Parse(step)] : node[step])!);
-        // A number beyond all types survives only as it is written.
+        // A number that fits no type can be kept only as text.
         var mark = JsonValue.Create("@value@");
         if (target is JsonArray array)
         {

@@ -8,7 +8,7 @@ public sealed class JobValidationTests
 {
     private const string Two = "{\"Name\":\"t\",\"Driver\":\"d\"}";
 
-    /// <summary>A job, and what is wrong with it.</summary>
+    /// <summary>A job and its validation error.</summary>
     public static TheoryData<string, string> InvalidJobs => new()
     {
         { """{"ID":"x"}""", "Missing job task groups" },
@@ -62,7 +62,7 @@ public sealed class JobValidationTests
     };
 
     /// <summary>
-    /// The value of a member of the group or of its task, and what is wrong with it. The recordings of job-checks have the other rules.
+    /// The value of a member of the group or its task, and its validation error. The recordings of job-checks cover the other rules.
     /// </summary>
     public static TheoryData<string, string, string> Blocks => new()
     {

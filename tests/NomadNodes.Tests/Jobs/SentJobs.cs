@@ -4,7 +4,7 @@ using NomadNodes.Tests.Model;
 
 namespace NomadNodes.Tests.Jobs;
 
-/// <summary>Jobs as clients send them, and what the server makes of them.</summary>
+/// <summary>Jobs as clients send them, and their canonical forms.</summary>
 internal static class SentJobs
 {
     public const string Group = """{"Name":"g","Tasks":[{"Name":"t","Driver":"mock_driver"}]}""";

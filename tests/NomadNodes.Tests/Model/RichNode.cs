@@ -1,8 +1,7 @@
 namespace NomadNodes.Tests.Model;
 
 /// <summary>
-/// A node with everything a node can have: as a client sent it to a real server, and as the server showed it. Line ends are no part of the
-/// texts.
+/// A node with every member, as a client sent it to a real server and as the server returned it. Line ends are not part of the texts.
 /// </summary>
 internal static class RichNode
 {
@@ -104,7 +103,7 @@ internal static class RichNode
         "SecretID":"","Status":"ready","StatusDescription":"","StatusUpdatedAt":1795311430,"TLSEnabled":true}
         """);
 
-    /// <summary>With both resources and os asked for.</summary>
+    /// <summary>The stub with the parameters resources and os.</summary>
     internal static string Stub { get; } = Joined(
         """
         {"Address":"10.0.0.1","ID":"05a1b2c3-1111-4aaa-8bbb-000000000001","Attributes":{"os.name":"ubuntu"},

@@ -76,7 +76,7 @@ public sealed class NodePoolNodesQueryTests : IAsyncLifetime
         Assert.Equal(400, Query("blue", "((").Run().Error?.Status);
     }
 
-    /// <summary>More rows than a leaf holds, so that the answer comes in pieces.</summary>
+    /// <summary>More rows than a leaf holds, so that the response comes in pieces.</summary>
     [Theory]
     [InlineData("all", 1)]
     [InlineData("blue", 2)]

@@ -25,7 +25,7 @@ public sealed class NodePoolRulesTests
     };
 
     /// <summary>
-    /// Name, description, algorithm (null: no configuration), whether the edition takes one, and the refusal's status and text.
+    /// Name, description, algorithm (null: no configuration), whether the edition accepts one, and the status and text of the error.
     /// </summary>
     public static TheoryData<string, string, string?, bool, int, string> InvalidRequests => new()
     {

@@ -17,7 +17,7 @@ public sealed class NodePoolWritesTests : IDisposable
 
     public NodePoolWritesTests() => _pools = new NodePoolWrites(_store, () => _acceptsConfiguration, "eu-1");
 
-    /// <summary>The name, the pool of the only node, the refusal and whether it uses up an index.</summary>
+    /// <summary>The name, the pool of the only node, the error, and whether it uses up an index.</summary>
     public static TheoryData<string, string, int, string, bool> InvalidRequests => new()
     {
         { "", "blue", 400, "node pool name is empty", false },

@@ -12,8 +12,8 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Nodes;
 
 /// <summary>
-/// Writers by the hundred and readers by the thousand, each of which follows the index that it is answered with until it has seen the last
-/// state. Deadlines are longer than the test, so one lost wake-up hangs and fails.
+/// Hundreds of writers and thousands of readers. Each reader follows the index of its responses until it has seen the last state. Deadlines
+/// are longer than the test, so one lost wake-up makes it fail.
 /// </summary>
 public sealed class FollowingReadersTests : IDisposable
 {

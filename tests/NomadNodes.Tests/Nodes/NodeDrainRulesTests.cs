@@ -12,8 +12,8 @@ public sealed class NodeDrainRulesTests
     private static readonly Timestamp Now = Timestamp.FromUnixSeconds(1_800_000_000, 123_456_789);
 
     /// <summary>
-    /// Whether the node drains, whether it shall, MarkEligible; what the eligibility is then, the event (null: none) and the record's
-    /// status (null: untouched).
+    /// Whether the node drains, whether a drain is requested, and MarkEligible; then the resulting eligibility, the event (null: none) and
+    /// the record's status (null: unchanged).
     /// </summary>
     public static TheoryData<bool, bool, bool, string, string?, string?> Changes => new()
     {

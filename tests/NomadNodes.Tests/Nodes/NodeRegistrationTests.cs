@@ -170,7 +170,7 @@ public sealed class NodeRegistrationTests
     [Fact]
     public void Check_TakesAnySecret_IfTheNodeIsNew() => Assert.Null(NodeRegistration.Check(_write.Transaction, Sent));
 
-    // Lists are compared by what they hold, records and maps by their text.
+    // Lists are compared by their elements, records and maps by their text.
     private static string Text(PropertyInfo property, Node node) => property.GetValue(node) switch
     {
         null => "null",

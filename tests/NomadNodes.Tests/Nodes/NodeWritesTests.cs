@@ -29,7 +29,7 @@ public sealed class NodeWritesTests : IDisposable
         _nodes = new NodeWrites(_store, new NodeEvaluations(Guid.NewGuid), new ServerFacts("10.0.0.9:4647", "dc7"));
     }
 
-    /// <summary>ID and eligibility, whether the node drains, and the refusal. What is wrong first is said.</summary>
+    /// <summary>The ID and eligibility, whether the node drains, and the error. Only the first error is reported.</summary>
     public static TheoryData<string, string, bool, string> InvalidRequests => new()
     {
         { "no UUID", "maybe", true, "invalid scheduling eligibility \"maybe\"" },

@@ -4,7 +4,7 @@ using NomadNodes.Tests.Simulation;
 
 namespace NomadNodes.Tests.Processes;
 
-/// <summary>The program as a process of its own, in a working directory of its own.</summary>
+/// <summary>The program as a separate process with a separate working directory.</summary>
 internal sealed class AgentProcess : IDisposable
 {
     // Far more than it takes: only a process that hangs meets it.
@@ -46,7 +46,7 @@ internal sealed class AgentProcess : IDisposable
         _errors = _process.StandardError.ReadToEndAsync();
     }
 
-    /// <summary>Where it answers.</summary>
+    /// <summary>Gets the address of the server.</summary>
     internal Uri Address { get; private set; } = new("http://localhost:0");
 
     internal int Id => _process.Id;

@@ -54,7 +54,7 @@ public sealed class FileLimitTests : IDisposable
         }
         catch (IOException)
         {
-            // Refused, because not all of the others are closed yet.
+            // The connection is refused, because some of the others are still open.
             return false;
         }
     }

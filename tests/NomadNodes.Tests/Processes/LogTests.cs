@@ -5,7 +5,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
-/// <summary>What the server writes to standard output below its banner while it answers.</summary>
+/// <summary>The lines that the server writes to standard output after its banner.</summary>
 public sealed class LogTests : IDisposable
 {
     private const int BannerLines = 6;

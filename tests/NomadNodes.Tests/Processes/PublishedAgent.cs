@@ -5,8 +5,8 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>
-/// The published program, in artifacts/published, behind a link called <c>nomad</c> in a folder of its own. It is made of the libraries
-/// that were built for the tests, in their configuration, so that nothing large is compiled again.
+/// The published program in artifacts/published, with a link named <c>nomad</c> in a separate folder. It uses the libraries that were built
+/// for the tests, so that nothing large is compiled again.
 /// </summary>
 public sealed class PublishedAgent : IAsyncLifetime
 {

@@ -102,11 +102,11 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
         drain.EnsureSuccessStatusCode();
     }
 
-    /// <summary>From index 0, after the drain has begun: what is buffered must still come.</summary>
+    /// <summary>The stream starts at index 0 after the drain has begun, so it must contain the buffered events.</summary>
     private static async Task<StreamReader> OpenStreamAsync(HttpClient client) =>
         new(await client.GetStreamAsync("/v1/event/stream?topic=Node&index=0"));
 
-    /// <summary>What the last drain was said to be in each event that knows of one, until it is complete.</summary>
+    /// <summary>The status of the last drain in each event that has one, until it is complete.</summary>
     private static async Task<IReadOnlyList<string>> DrainStatusesAsync(StreamReader stream)
     {
         using var patience = new CancellationTokenSource(Timeouts.Long);

@@ -5,7 +5,7 @@ using NomadNodes.Tests.Storage;
 
 namespace NomadNodes.Tests.Processes;
 
-/// <summary>What a person is told when the server cannot start: a message, exit code 1, no stack trace.</summary>
+/// <summary>If the server cannot start, it prints a message without a stack trace, and its exit code is 1.</summary>
 public sealed class RejectedStartTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();

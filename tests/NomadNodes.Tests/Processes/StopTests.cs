@@ -16,7 +16,7 @@ public sealed class StopTests : IDisposable
         using var client = agent.CreateClient();
         var (body, index) = await client.GetListAsync();
         var readers = Enumerable.Range(0, Readers).Select(_ => new RawHttp(agent.Address.Port)).ToList();
-        // Two requests in one piece: once the first is answered, the second has been read as well.
+        // Two requests in one packet: when the first has its response, the server has also read the second.
         readers.ForEach(reader => reader.SendText(Get("/v1/nodes") + Get($"/v1/nodes?index={index}&wait=5m")));
         readers.ForEach(reader => reader.Receive("GET"));
 

@@ -7,7 +7,7 @@ internal static class SuiteConfig
 {
     /// <param name="directory">Where the file comes, and the data.</param>
     /// <param name="more">Members that replace these or come to them, as a JSON object.</param>
-    /// <returns>The file, without an extension as suites write it, and where the agent will answer.</returns>
+    /// <returns>The file, without an extension as suites write it, and the agent's address.</returns>
     internal static (string Path, Uri Address) Write(AgentDirectory directory, string more = "{}")
     {
         var ports = FreePorts.Take(3);

@@ -10,14 +10,14 @@ internal static class SuiteProbes
     // Suites try once a second; the tests have less time.
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>As the test server of Nomad's Go client: the signing keys first, then the nodes, whatever they are.</summary>
+    /// <summary>Like the test server of Nomad's Go client, this reads the signing keys first, and then any list of nodes.</summary>
     internal static async Task WaitAsSuitesDoAsync(this HttpClient client)
     {
         await client.WaitUntilAsync("/.well-known/jwks.json", body => body.GetProperty("keys").GetArrayLength() > 0);
         await client.WaitUntilAsync("/v1/nodes", body => body.ValueKind == JsonValueKind.Array);
     }
 
-    /// <summary>Asks until the answer is a success and what is wanted.</summary>
+    /// <summary>Repeats a request until it succeeds and its response meets the condition.</summary>
     internal static async Task WaitUntilAsync(this HttpClient client, string path, Func<JsonElement, bool> isWanted)
     {
         using var patience = new CancellationTokenSource(Timeouts.Long);
@@ -44,7 +44,7 @@ internal static class SuiteProbes
         }
         catch (HttpRequestException error) when (error.HttpRequestError is HttpRequestError.ConnectionError)
         {
-            // Nobody listens yet.
+            // The server does not listen yet.
             return false;
         }
     }

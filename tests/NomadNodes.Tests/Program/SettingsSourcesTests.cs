@@ -6,7 +6,7 @@ namespace NomadNodes.Tests.Program;
 
 public sealed class SettingsSourcesTests : IDisposable
 {
-    // Variables belong to the whole process: a prefix of its own keeps each test to itself.
+    // Variables belong to the whole process, so each test has a separate prefix.
     private readonly string _prefix = $"TEST_{Guid.NewGuid():N}_";
     private readonly string _folder = Directory.CreateTempSubdirectory("nomadnodes-test-").FullName;
     private readonly List<string> _variables = [];

@@ -7,7 +7,7 @@ namespace NomadNodes.Tests.Samples;
 internal static class SampleRun
 {
     /// <param name="folder">Where it runs.</param>
-    /// <param name="environment">What its user sets; a proxy is never asked for this machine.</param>
+    /// <param name="environment">The variables that the user sets. Requests to this machine never use a proxy.</param>
     /// <param name="command">The program, looked for on PATH, and its arguments.</param>
     internal static async Task<(int Code, string Output)> RunAsync(
         string folder, IEnumerable<KeyValuePair<string, string>> environment, params string[] command)

@@ -73,7 +73,7 @@ public sealed class FeasibilityTests
         Assert.Equal(reason, Reason(Make.Job().WithGroup(group => group with { Volumes = volumes })));
     }
 
-    /// <summary>The class does not tell of the drivers' health.</summary>
+    /// <summary>The class does not include the health of the drivers.</summary>
     [Fact]
     public void Process_PlacesNothingOnAnUnhealthyDriver_OfAClassThatIsEligible()
     {

@@ -42,7 +42,7 @@ internal static class Make
         },
     }.WithClass();
 
-    /// <summary>After a change of what the class is made of.</summary>
+    /// <summary>Computes the class again after a change of its inputs.</summary>
     public static Node WithClass(this Node node) => node with { ComputedClass = ComputedClass.Of(node) };
 
     public static Job Job(string id = "web", string type = JobType.Service, long count = 1, UpdateStrategy? update = null) => new()

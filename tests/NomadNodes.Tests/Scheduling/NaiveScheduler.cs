@@ -62,7 +62,7 @@ internal sealed class NaiveScheduler(IReadOnlyCollection<Node> nodes, IEnumerabl
         _ => throw new InvalidOperationException(target),
     };
 
-    /// <summary>Counts what the job has on the nodes that match.</summary>
+    /// <summary>Counts the allocations of the job on the matching nodes.</summary>
     private int CountOn(Func<Node, bool> matches) =>
         _allocs.Count(alloc =>
             alloc.JobID == job.ID && Lives(alloc) && nodes.FirstOrDefault(node => node.ID == alloc.NodeID) is { } node && matches(node));

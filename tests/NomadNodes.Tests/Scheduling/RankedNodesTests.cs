@@ -2,7 +2,7 @@ using NomadNodes.Scheduling;
 
 namespace NomadNodes.Tests.Scheduling;
 
-/// <summary>A placement looks again at what it has changed, however many nodes there are.</summary>
+/// <summary>A placement ranks only the changed nodes again, with any number of nodes.</summary>
 public sealed class RankedNodesTests
 {
     private const int Racks = 4;

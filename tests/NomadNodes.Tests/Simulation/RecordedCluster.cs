@@ -28,7 +28,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
     public ulong Index => _cluster.Store.Current.Index;
 
     /// <param name="seed">The server's.</param>
-    /// <param name="calls">The seed of what is done to it.</param>
+    /// <param name="calls">The seed of the random steps.</param>
     public static async Task<RecordedCluster> OpenAsync(long seed, int calls)
     {
         var settings = new ServerSettings

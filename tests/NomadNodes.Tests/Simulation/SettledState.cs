@@ -56,7 +56,7 @@ internal static class SettledState
                 .Select(alloc => $"{alloc.Name} has been unknown since {alloc.UnknownSince}"));
     }
 
-    /// <summary>Null if the node has room for the allocations.</summary>
+    /// <summary>Null if the node has capacity for the allocations.</summary>
     public static string? OverloadOf(Node node, IEnumerable<Allocation> allocs)
     {
         var used = allocs.Aggregate(default(Amount), (sum, alloc) => sum + Amount.Of(alloc));
@@ -82,8 +82,8 @@ internal static class SettledState
         }
     }
 
-    // What was to stop anyway keeps the status that its client reported last. Nomad: a node's change evaluates no sysbatch jobs, and system
-    // jobs only where they suit the node.
+    // An allocation that was already stopping keeps the last status that its client reported. Nomad: a node's change evaluates no sysbatch
+    // jobs, and system jobs only where they suit the node.
     private static bool IsForgotten(Snapshot state, Allocation alloc) =>
         alloc is { IsServerTerminal: false, ClientStatus: AllocClientStatus.Pending or AllocClientStatus.Running }
         && alloc.Job is { Type: JobType.Service or JobType.Batch }

@@ -3,7 +3,7 @@ using NomadNodes.State;
 
 namespace NomadNodes.Tests.State;
 
-/// <summary>A small job with what was scheduled for it, and the writes of them.</summary>
+/// <summary>A small job with its evaluations and allocations, and the writes that store them.</summary>
 internal static class SchedulingRecords
 {
     public static readonly Job Web = new()

@@ -60,7 +60,7 @@ public sealed class LostFilesTests : IDisposable
             File.Delete(_directory.Database + "-wal");
             AssertRejected(storage, "-wal' was deleted or moved while the server uses it", StorageFailures.LogMoved);
             AssertRejected(storage, "-wal' was deleted or moved while the server uses it", StorageFailures.LogMoved);
-            // What a kill would leave.
+            // The files as they would be after a kill.
             File.Copy(_directory.Database, killed.Database);
         }
 

@@ -16,7 +16,7 @@ internal sealed class RawHttp : IDisposable
         _stream = new BufferedStream(_client.GetStream());
     }
 
-    /// <summary>Sends a request without a body and reads its answer.</summary>
+    /// <summary>Sends a request without a body and reads its response.</summary>
     /// <param name="port">The port on the loopback address.</param>
     /// <param name="line">Such as <c>GET /v1/nodes</c>.</param>
     /// <param name="headers">Whole lines, besides Host.</param>

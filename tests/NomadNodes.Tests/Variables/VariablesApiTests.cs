@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Variables;
 
-/// <summary>Variables: what the recorded conversations do not show.</summary>
+/// <summary>Cases of variables that the recordings do not cover.</summary>
 public sealed class VariablesApiTests : IAsyncLifetime
 {
     private DedicatedServer _dedicated = null!;

@@ -7,7 +7,7 @@ using NomadNodes.Conformance.Scenarios;
 
 namespace NomadNodes.Conformance.SelfTests.Comparison;
 
-/// <summary>The answers of another run of the same scenario: later times, higher indexes, other generated ids.</summary>
+/// <summary>The responses of another run of the same scenario: later times, higher indexes, other generated ids.</summary>
 internal sealed class MaskedParts(string inputs)
 {
     private const int Shift = 1000;

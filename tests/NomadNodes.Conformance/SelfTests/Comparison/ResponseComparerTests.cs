@@ -3,7 +3,7 @@ using NomadNodes.Conformance.Scenarios;
 
 namespace NomadNodes.Conformance.SelfTests.Comparison;
 
-/// <summary>Each case: what was recorded, what is seen, how loose the step is.</summary>
+/// <summary>Each case has the recorded response, the actual response, and the loose parts of the step.</summary>
 public sealed class ResponseComparerTests
 {
     private const string Chosen = "05a1b2c3-1111-4aaa-8bbb-000000000001";

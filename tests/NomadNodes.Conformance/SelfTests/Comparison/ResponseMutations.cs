@@ -3,7 +3,7 @@ using NomadNodes.Conformance.Scenarios;
 
 namespace NomadNodes.Conformance.SelfTests.Comparison;
 
-/// <summary>All changes of one place of a recorded answer that the comparison has to notice.</summary>
+/// <summary>All changes of one place of a recorded response that the comparison has to notice.</summary>
 internal static class ResponseMutations
 {
     public static IEnumerable<Mutation> Of(Step step)

@@ -8,7 +8,7 @@ using NomadNodes.Conformance.Scenarios;
 
 namespace NomadNodes.Conformance.SelfTests.Replay;
 
-/// <summary>A server that knows nothing: it follows the steps of one recording and hands out the recorded answers.</summary>
+/// <summary>A server that knows nothing: it follows the steps of one recording and hands out the recorded responses.</summary>
 internal sealed class TapeServer : IAsyncDisposable
 {
     private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(500);
@@ -142,7 +142,7 @@ internal sealed class TapeServer : IAsyncDisposable
         await Wait(TimeSpan.FromMilliseconds(100));
     }
 
-    /// <summary>What the client waits for without telling the server has to pass before the next thing happens by itself.</summary>
+    /// <summary>Waits of the client that send no request must end before the server continues.</summary>
     private async Task LetClientWaitAsync()
     {
         if (_clientWaits > TimeSpan.Zero)

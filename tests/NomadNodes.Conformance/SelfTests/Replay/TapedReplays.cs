@@ -3,7 +3,7 @@ using NomadNodes.Conformance.Scenarios;
 
 namespace NomadNodes.Conformance.SelfTests.Replay;
 
-/// <summary>Replays of recordings against servers that hand out the recorded answers.</summary>
+/// <summary>Replays of recordings against servers that hand out the recorded responses.</summary>
 public sealed class TapedReplays : IAsyncDisposable
 {
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(3);

@@ -33,7 +33,7 @@ internal static class WholeConnection
         }
         catch (IOException error) when (error.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionReset })
         {
-            // As good an end as any: what matters is what has come before it.
+            // This also ends the connection. The test needs only the bytes before it.
         }
 
         return Encoding.Latin1.GetString(whole.ToArray());

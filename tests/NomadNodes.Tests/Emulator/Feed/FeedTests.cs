@@ -53,7 +53,7 @@ public sealed class FeedTests : ControlTest
                 request.GetProperty("Status").GetInt32(), request.GetProperty("Fault").GetString()));
     }
 
-    /// <summary>Reads the lines of a feed until one of them has what a test waits for.</summary>
+    /// <summary>Reads the lines of a feed until one of them meets a condition.</summary>
     private sealed class FeedReader(HttpResponseMessage response, StreamReader lines) : IDisposable
     {
         private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);

@@ -34,7 +34,7 @@ public sealed class SeedFileTests : IDisposable
     }
 
     /// <summary>
-    /// What a registration refuses is the business of clients. A seed that an earlier version took must still start a server.
+    /// The validation of registrations applies only to clients. A seed that an earlier version accepted must still start a server.
     /// </summary>
     [Fact]
     public async Task Start_TakesAJob_ThatARegistrationRejects()

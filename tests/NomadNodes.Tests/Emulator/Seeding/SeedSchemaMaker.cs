@@ -10,8 +10,8 @@ using NomadNodes.Model;
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>
-/// The JSON schema of seeds, made of what reads them: every member that the reader knows is in it. Only what the members are for is written
-/// by hand.
+/// Generates the JSON schema of seeds from the types of the reader, so it has every known member. Only the descriptions are written by
+/// hand.
 /// </summary>
 internal sealed class SeedSchemaMaker
 {
@@ -178,7 +178,7 @@ internal sealed class SeedSchemaMaker
     {
         if (!_definitions.ContainsKey(name))
         {
-            // There already when it is asked for again from within.
+            // Added first, because a member can refer to the same type.
             _definitions[name] = new JsonObject();
             _definitions[name] = new JsonObject
             {

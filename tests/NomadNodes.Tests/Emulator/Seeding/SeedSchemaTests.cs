@@ -100,7 +100,7 @@ public sealed class SeedSchemaTests : ControlTest
             Path.GetDirectoryName(path)!.EndsWith("seeds", StringComparison.Ordinal) || Path.GetFileName(path) == "seed.json")
         : [];
 
-    // The file is laid out over lines, and so are the values that a fault quotes.
+    // The file has several lines, and so do the values that an error quotes.
     private static string Spaced(string error) =>
         error.Replace("\n", "", StringComparison.Ordinal).Replace("isnoneof", " is none of ", StringComparison.Ordinal)
             .Replace("isnotknown", " is not known", StringComparison.Ordinal).Replace("isno", " is no ", StringComparison.Ordinal);

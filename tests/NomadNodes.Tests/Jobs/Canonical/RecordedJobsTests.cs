@@ -80,7 +80,7 @@ public sealed class RecordedJobsTests
     private static bool HasRecordedResponse(JsonElement step) =>
         step.GetProperty("do").GetString() == "http" && step.GetProperty("answer").GetProperty("status").GetInt32() == 200;
 
-    // What an earlier answer gave, such as {a.json:/JobModifyIndex}, does not matter here.
+    // Values from earlier responses, such as {a.json:/JobModifyIndex}, do not matter here.
     private static string? BodyText(JsonElement body) =>
         body.ValueKind == JsonValueKind.String ? Regex.Replace(body.GetString()!, @"(?<!\$)\{\w+\.[^{}""]*\}", "0")
             : body.ValueKind == JsonValueKind.Null ? null : body.GetRawText();

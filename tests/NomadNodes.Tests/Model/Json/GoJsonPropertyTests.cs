@@ -70,7 +70,7 @@ public sealed class GoJsonPropertyTests
     {
         try
         {
-            // Like Go, it does not look into strings for invalid UTF-8 or lone surrogates before they are asked for.
+            // Like Go, it checks strings for invalid UTF-8 and lone surrogates only when they are read.
             var reader = new Utf8JsonReader(body, new JsonReaderOptions { MaxDepth = 64 });
             while (reader.Read())
             {

@@ -17,7 +17,7 @@ public sealed class SentBlockConverterTests
         Assert.Equal(3, group.Scaling!.Max);
     }
 
-    /// <summary>A state must open, whatever a client once sent.</summary>
+    /// <summary>A stored state must open with any value that a client has sent.</summary>
     [Fact]
     public void Read_LeavesOut_WhatNomadHasNoTypeFor()
     {

@@ -25,7 +25,7 @@ public sealed class NodeCanonicalTests
         Assert.Equal(("ready", "ineligible", "gpu"), (node.Status, node.SchedulingEligibility, node.NodePool));
     }
 
-    // What was sent; the sums that are stored; the sums that a copy shows; the topology of both. As recorded.
+    // The sent resources, the stored sums, the sums of a copy, and the topology of both, as recorded.
     [Theory]
     [InlineData("4000,4,[0,1,2,3]", "4000,4,[0,1,2,3]", "4000,4,[0,1,2,3]", "0 1 2 3", 1000UL, 0UL)]
     [InlineData("3000,2,null", "3000,2,null", "3000,2,[0,1]", "0 1", 1500UL, 0UL)]

@@ -10,7 +10,7 @@ using NomadNodes.Tests.Storage;
 
 namespace NomadNodes.Tests.Program.Export;
 
-/// <summary>Our own server stands for the real cluster: what it exports, another one starts with.</summary>
+/// <summary>Our server stands for the real cluster. Another server starts with its export.</summary>
 public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
 {
     private const string Root = "5ec4e7a0-0000-4000-8000-000000000002";

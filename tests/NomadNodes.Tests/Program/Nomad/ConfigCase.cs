@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Program.Nomad;
 
-/// <summary>A configuration and what a real agent did with it; <c>cases/README.md</c> gives the format.</summary>
+/// <summary>A configuration and the result of a real agent; <c>cases/README.md</c> describes the format.</summary>
 internal sealed record ConfigCase
 {
     private static readonly JsonSerializerOptions Options = new() { PropertyNameCaseInsensitive = true };

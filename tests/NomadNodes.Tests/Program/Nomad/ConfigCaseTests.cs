@@ -40,7 +40,7 @@ public sealed partial class ConfigCaseTests : IDisposable
         try
         {
             var (_, settings) = AgentCommand.Prepare(AgentCommandLine.Parse([.. Arguments(recorded)]), errors);
-            // A node registers at once where time stands still.
+            // With a manual clock, a node registers at once.
             await using var app = await AgentCommand.StartAsync(settings with
             {
                 Clock = new ClockSettings { Mode = ClockMode.Manual, Start = DateTimeOffset.UtcNow },
@@ -85,7 +85,7 @@ public sealed partial class ConfigCaseTests : IDisposable
         _words.Aggregate(errors, (messages, word) => messages.Replace(word.Value, word.Word, StringComparison.Ordinal))
             .Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>Nomad tells sets in any order.</summary>
+    /// <summary>Nomad lists sets in any order.</summary>
     private static IEnumerable<string> Orderly(IEnumerable<string> lines) =>
         lines.Select(line =>
             SetPattern().Replace(line, set => string.Join(' ', set.Groups[1].Value.Split(' ').Order(StringComparer.Ordinal))));

@@ -2,7 +2,7 @@ using NomadNodes.State;
 
 namespace NomadNodes.Tests.State;
 
-/// <summary>Answers with an index.</summary>
+/// <summary>Returns an index.</summary>
 internal sealed class TestQuery(Func<WatchKey> key, Func<ulong> run) : IBlockingQuery<ulong>
 {
     public int Runs { get; private set; }

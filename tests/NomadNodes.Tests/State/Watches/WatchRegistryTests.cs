@@ -183,7 +183,7 @@ public sealed class WatchRegistryTests
             _registry.Register(waiters[i], set);
         }
 
-        // The growth of the dictionary counts twice here: what it has outgrown is garbage.
+        // The growth of the dictionary counts twice here, because its earlier arrays are garbage.
         Assert.InRange((GC.GetAllocatedBytesForCurrentThread() - before) / Readers, 100, 300);
         GC.KeepAlive(waiters);
     }
