@@ -50,7 +50,8 @@ public sealed class AllocationsHandleTests
         await using var nomad = await NomadServer.StartAsync();
         var node = await nomad.Nodes.AddAsync();
         var body = JsonNode.Parse($$$"""
-            [{"JobID": "old", "NodeID": "{{{node.ID}}}", "ClientStatus": "complete", "Job": {"ID": "old", "Type": "batch", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "exec"}]}]}},
+            [{"JobID": "old", "NodeID": "{{{node.ID}}}", "ClientStatus": "complete",
+             "Job": {"ID": "old", "Type": "batch", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "exec"}]}]}},
              {"JobID": "old", "NodeID": "{{{node.ID}}}", "ClientStatus": "failed"}]
             """)!;
 

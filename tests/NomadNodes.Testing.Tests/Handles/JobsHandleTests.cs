@@ -145,7 +145,8 @@ public sealed class JobsHandleTests
     {
         await using var nomad = await NomadServer.StartAsync();
         var json = JsonNode.Parse(
-            """{"ID": "raw", "Type": "batch", "TaskGroups": [{"Name": "a", "Tasks": [{"Name": "t", "Driver": "exec"}]}, {"Name": "b", "Count": 3, "Tasks": [{"Name": "t", "Driver": "exec"}]}]}""")!
+            """{"ID": "raw", "Type": "batch", "TaskGroups": [{"Name": "a", "Tasks": [{"Name": "t", "Driver": "exec"}]},"""
+            + """ {"Name": "b", "Count": 3, "Tasks": [{"Name": "t", "Driver": "exec"}]}]}""")!
             .AsObject();
 
         var job = await nomad.Jobs.RegisterAsync(json);

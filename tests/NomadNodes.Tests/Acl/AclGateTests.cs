@@ -23,7 +23,9 @@ public sealed class AclGateTests(AclServer server) : IClassFixture<AclServer>
 
     // What each write needs before it looks at the token.
     private const string Body = $$$"""
-        {"Name": "{{{AclServer.Unknown}}}", "ID": "{{{AclServer.Unknown}}}", "AccessorID": "{{{AclServer.Unknown}}}", "DeploymentID": "{{{AclServer.Unknown}}}", "HealthyAllocationIDs": ["x"], "JobID": "{{{AclServer.Unknown}}}", "EvalIDs": ["x"], "Job": {"ID": "{{{AclServer.Unknown}}}"}, "Items": {"k": "v"}, "jobs": [{"id": "x"}]}
+        {"Name": "{{{AclServer.Unknown}}}", "ID": "{{{AclServer.Unknown}}}", "AccessorID": "{{{AclServer.Unknown}}}",
+         "DeploymentID": "{{{AclServer.Unknown}}}", "HealthyAllocationIDs": ["x"], "JobID": "{{{AclServer.Unknown}}}", "EvalIDs": ["x"],
+         "Job": {"ID": "{{{AclServer.Unknown}}}"}, "Items": {"k": "v"}, "jobs": [{"id": "x"}]}
         """;
 
     [Fact]
@@ -33,7 +35,8 @@ public sealed class AclGateTests(AclServer server) : IClassFixture<AclServer>
         foreach (var (method, path) in Endpoints().Where(one => !Open.Contains($"{one.Method} {one.Path}")))
         {
             var target =
-                $"{path.Replace("{id}", AclServer.Unknown, StringComparison.Ordinal)}?node_id={AclServer.Unknown}&id={AclServer.Unknown}&version=0";
+                $"{path.Replace("{id}", AclServer.Unknown, StringComparison.Ordinal)}"
+                + $"?node_id={AclServer.Unknown}&id={AclServer.Unknown}&version=0";
             var (status, text) = await server.SendAsync(method, target, method == "GET" ? null : Body, AclServer.Unknown);
             if ((int)status != 403 || text != "Permission denied")
             {

@@ -5,7 +5,9 @@ namespace NomadNodes.Tests.Acl;
 /// <summary>Cases of auth methods, binding rules and one-time tokens that the recordings do not cover.</summary>
 public sealed class AclLoginsApiTests : IAsyncLifetime
 {
-    private const string Method = """{"Name": "ci", "Type": "JWT", "TokenLocality": "local", "MaxTokenTTL": "1h", "Config": {"OIDCClientSecret": "s3cret", "ClockSkewLeeway": "90s"}}""";
+    private const string Method =
+        """{"Name": "ci", "Type": "JWT", "TokenLocality": "local", "MaxTokenTTL": "1h","""
+        + """ "Config": {"OIDCClientSecret": "s3cret", "ClockSkewLeeway": "90s"}}""";
 
     private readonly AclServer _server = new();
 
@@ -74,7 +76,8 @@ public sealed class AclLoginsApiTests : IAsyncLifetime
             state.GetProperty("ACL").GetProperty("AuthMethods")[0].GetProperty("Config").GetProperty("OIDCClientSecret").GetString());
         Assert.Equal(
             "s3cret",
-            (await _server.ControlAsync("GET", "/v1/acl/auth-method/ci")).GetProperty("Config").GetProperty("OIDCClientSecret").GetString());
+            (await _server.ControlAsync("GET", "/v1/acl/auth-method/ci"))
+                .GetProperty("Config").GetProperty("OIDCClientSecret").GetString());
         Assert.Equal(1, (await _server.ControlAsync("GET", "/v1/acl/binding-rules")).GetArrayLength());
     }
 

@@ -141,7 +141,8 @@ public sealed class AclTokensApiTests : IAsyncLifetime
             await _server.ControlAsync(
                 "PUT",
                 "/v1/acl/token",
-                $$"""{"AccessorID": "{{accessor}}", "SecretID": "{{Guid.NewGuid()}}", "Name": "{{name}}", "Type": "client", "Policies": ["p"]}""");
+                $$"""{"AccessorID": "{{accessor}}", "SecretID": "{{Guid.NewGuid()}}", "Name": "{{name}}", "Type": "client","""
+                + $$""" "Policies": ["p"]}""");
         }
 
         var tokens = await _server.ControlAsync("GET", "/v1/acl/tokens" + query);

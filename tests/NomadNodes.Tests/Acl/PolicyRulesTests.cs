@@ -97,20 +97,25 @@ public sealed class PolicyRulesTests
     [InlineData("node_pool \"a\" { policy = \"scale\" }", "\"NodePools\":[{\"Capabilities\":null,\"Name\":\"a\",\"Policy\":\"scale\"}]")]
     [InlineData(
         "node_pool \"a\" { policy = \"read\" }\nnode_pool \"a\" { policy = \"deny\" }",
-        "\"NodePools\":[{\"Capabilities\":[\"read\"],\"Name\":\"a\",\"Policy\":\"read\"},{\"Capabilities\":[\"deny\"],\"Name\":\"a\",\"Policy\":\"deny\"}]")]
+        "\"NodePools\":[{\"Capabilities\":[\"read\"],\"Name\":\"a\",\"Policy\":\"read\"},"
+        + "{\"Capabilities\":[\"deny\"],\"Name\":\"a\",\"Policy\":\"deny\"}]")]
     [InlineData(
         "{\"node_pool\": {\"a\": {\"policy\": \"read\"}, \"b-*\": {\"policy\": \"deny\"}}}",
-        "\"NodePools\":[{\"Capabilities\":[\"read\"],\"Name\":\"a\",\"Policy\":\"read\"},{\"Capabilities\":[\"deny\"],\"Name\":\"b-*\",\"Policy\":\"deny\"}]")]
+        "\"NodePools\":[{\"Capabilities\":[\"read\"],\"Name\":\"a\",\"Policy\":\"read\"},"
+        + "{\"Capabilities\":[\"deny\"],\"Name\":\"b-*\",\"Policy\":\"deny\"}]")]
     [InlineData(
         "host_volume \"v-*\" { policy = \"read\" }",
         "\"HostVolumes\":[{\"Capabilities\":[\"mount-readonly\"],\"Name\":\"v-*\",\"Policy\":\"read\"}]")]
     [InlineData(
         "namespace \"x\" { capabilities = [\"host-volume-write\", \"deny\"] }",
-        "\"Namespaces\":[{\"Capabilities\":[\"host-volume-write\",\"deny\",\"host-volume-register\",\"host-volume-create\",\"host-volume-delete\",\"host-volume-read\"],\"Name\":\"x\",\"Policy\":\"\",\"Variables\":null}]")]
+        "\"Namespaces\":[{\"Capabilities\":[\"host-volume-write\",\"deny\",\"host-volume-register\",\"host-volume-create\","
+        + "\"host-volume-delete\",\"host-volume-read\"],\"Name\":\"x\",\"Policy\":\"\",\"Variables\":null}]")]
     [InlineData(
         "namespace \"x\" { variables { path \"a\" { capabilities = [\"read\"] } path \"b\" { capabilities = [\"read\", "
             + "\"deny\"] } path \"c\" {} } }",
-        "\"Namespaces\":[{\"Capabilities\":null,\"Name\":\"x\",\"Policy\":\"\",\"Variables\":{\"Paths\":[{\"Capabilities\":[\"read\",\"list\"],\"PathSpec\":\"a\"},{\"Capabilities\":[\"deny\"],\"PathSpec\":\"b\"},{\"Capabilities\":null,\"PathSpec\":\"c\"}]}}]")]
+        "\"Namespaces\":[{\"Capabilities\":null,\"Name\":\"x\",\"Policy\":\"\","
+        + "\"Variables\":{\"Paths\":[{\"Capabilities\":[\"read\",\"list\"],\"PathSpec\":\"a\"},"
+        + "{\"Capabilities\":[\"deny\"],\"PathSpec\":\"b\"},{\"Capabilities\":null,\"PathSpec\":\"c\"}]}}]")]
     public void Parse_WritesOutWhatTheWordsStandFor(string text, string blocks)
     {
         Assert.True(PolicyRules.TryParse(text, out var document, out var error), error);

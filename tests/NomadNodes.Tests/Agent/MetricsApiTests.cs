@@ -12,7 +12,9 @@ public sealed class MetricsApiTests
 {
     private const string Prometheus = "/v1/metrics?format=prometheus";
     private const string Node = ControlServer.NodeId;
-    private const string WebJob = """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 2, "Tasks": [{"Name": "t", "Driver": "docker", "Resources": {"CPU": 100, "MemoryMB": 64}}]}]}}""";
+    private const string WebJob =
+        """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 2,"""
+        + """ "Tasks": [{"Name": "t", "Driver": "docker", "Resources": {"CPU": 100, "MemoryMB": 64}}]}]}}""";
 
     [Fact]
     public async Task Prometheus_IsRejected_UnlessItIsSwitchedOn()
@@ -80,7 +82,8 @@ public sealed class MetricsApiTests
         await PlaceAsync(own.Server);
         var name = (await own.Server.ControlAsync("GET", "/v1/node/" + Node)).GetProperty("Name").GetString();
         var labels =
-            $"host=\"{name}\",datacenter=\"dc1\",node_class=\"none\",node_id=\"{Node}\",node_pool=\"default\",node_scheduling_eligibility=\"eligible\",node_status=\"ready\"";
+            $"host=\"{name}\",datacenter=\"dc1\",node_class=\"none\",node_id=\"{Node}\",node_pool=\"default\","
+            + "node_scheduling_eligibility=\"eligible\",node_status=\"ready\"";
         var alloc = (await own.Server.ControlAsync("GET", "/v1/allocations"))[0].GetProperty("ID").GetString();
 
         var figures = await ReadAsync(own.Server);
@@ -92,7 +95,8 @@ public sealed class MetricsApiTests
         Assert.Equal(stats.GetProperty("Memory").GetProperty("Total").GetDouble(), figures[$"nomad_client_host_memory_total{{{labels}}}"]);
         Assert.Equal(
             100,
-            figures[$"nomad_client_allocs_cpu_allocated{{host=\"{name}\",alloc_id=\"{alloc}\",job=\"web\",namespace=\"default\",task=\"t\",task_group=\"g\"}}"]);
+            figures[$"nomad_client_allocs_cpu_allocated{{host=\"{name}\",alloc_id=\"{alloc}\","
+                + $"job=\"web\",namespace=\"default\",task=\"t\",task_group=\"g\"}}"]);
     }
 
     [Fact]

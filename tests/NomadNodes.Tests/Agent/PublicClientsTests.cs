@@ -53,7 +53,8 @@ public sealed class PublicClientsTests : IAsyncLifetime
     [Fact]
     public async Task SchedulerWorkers_AreReportedAsConfigured()
     {
-        await Server.ControlAsync("PUT", "/v1/agent/schedulers/config", """{"num_schedulers": 2, "enabled_schedulers": ["_core", "batch"]}""");
+        await Server.ControlAsync(
+            "PUT", "/v1/agent/schedulers/config", """{"num_schedulers": 2, "enabled_schedulers": ["_core", "batch"]}""");
 
         Assert.Equal(2, (await Server.ControlAsync("GET", "/v1/agent/schedulers/config")).GetProperty("num_schedulers").GetInt32());
         Assert.Equal(
@@ -105,7 +106,8 @@ public sealed class PublicClientsTests : IAsyncLifetime
     private async Task RegisterAsync(int cpu, string more = "") => await Server.ControlAsync(
         "PUT",
         "/v1/jobs",
-        $$$"""{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Resources": {"CPU": {{{cpu}}}}}]}]}{{{more}}}}""");
+        $$$"""{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker","""
+        + $$$""" "Resources": {"CPU": {{{cpu}}}}}]}]}{{{more}}}}""");
 
     private async Task<int> CpuAsync() =>
         (await Server.ControlAsync("GET", "/v1/job/web"))

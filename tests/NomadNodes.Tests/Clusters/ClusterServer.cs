@@ -14,7 +14,8 @@ public abstract class ClusterServer : IAsyncLifetime
 
     public Task DisposeAsync() => Server.DisposeAsync();
 
-    internal Task<JsonElement> MakeAsync(string name, string? body = null) => Server.ControlAsync("POST", $"/_emulator/clusters/{name}", body);
+    internal Task<JsonElement> MakeAsync(string name, string? body = null) =>
+        Server.ControlAsync("POST", $"/_emulator/clusters/{name}", body);
 
     /// <param name="host">The Host header with or without a port, or null for the server's address.</param>
     /// <param name="header">The value of X-Emulator-Cluster, or null.</param>

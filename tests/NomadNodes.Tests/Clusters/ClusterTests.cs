@@ -132,7 +132,8 @@ public sealed class ClusterTests : ClusterServer
     {
         await MakeAsync(
             "a",
-            """{"Seed": "demo", "Simulation": "manual", "Edition": "community", "Acl": true, "Clock": {"Mode": "manual", "Scale": 2, "Now": "2030-05-01T00:00:00Z"}}""");
+            """{"Seed": "demo", "Simulation": "manual", "Edition": "community", "Acl": true,"""
+            + """ "Clock": {"Mode": "manual", "Scale": 2, "Now": "2030-05-01T00:00:00Z"}}""");
 
         var status = await ControlAsync(A, "GET", "/_emulator");
 

@@ -150,7 +150,8 @@ public sealed class ClockTests : IAsyncLifetime
         for (var round = 0; round < 2; round++)
         {
             await _server.ControlAsync("POST", "/_emulator/reset");
-            await _server.ControlAsync("PUT", "/_emulator/nodes", """[{"Name": "a", "Status": "ready"}, {"Name": "b", "Status": "ready"}]""");
+            await _server.ControlAsync("PUT", "/_emulator/nodes",
+                """[{"Name": "a", "Status": "ready"}, {"Name": "b", "Status": "ready"}]""");
             var nodes = (await _server.ControlAsync("GET", "/v1/nodes"))
                 .EnumerateArray()
                 .Select(node => node.GetProperty("ID").GetString())

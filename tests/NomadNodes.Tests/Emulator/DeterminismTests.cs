@@ -85,7 +85,8 @@ public sealed class DeterminismTests : IAsyncLifetime
     private static async Task<string> LiveAsync(ControlServer server)
     {
         await server.ControlAsync("POST", "/_emulator/nodes/scale", """{"Count": 3}""");
-        var node = (await server.ControlAsync("PUT", "/_emulator/nodes", """{"Nodes": [{"Name": "late", "Status": "ready"}], "Fill": true}"""))
+        var node =
+            (await server.ControlAsync("PUT", "/_emulator/nodes", """{"Nodes": [{"Name": "late", "Status": "ready"}], "Fill": true}"""))
             .GetProperty("Nodes")[0]
             .GetProperty("ID")
             .GetString();

@@ -21,7 +21,8 @@ public sealed class ExpireTests : IAsyncLifetime
         await _server.ControlAsync(
             "PUT",
             "/v1/jobs",
-            """{"Job": {"ID": "web", "Type": "system", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "i"}}]}]}}""");
+            """{"Job": {"ID": "web", "Type": "system", "TaskGroups": [{"Name": "g","""
+            + """ "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "i"}}]}]}}""");
         await _server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
         var placed = (await _server.ControlAsync("GET", "/v1/job/web/allocations")).EnumerateArray().ToList();
         Assert.Equal(Nodes, placed.Count);

@@ -79,10 +79,12 @@ public sealed class PlacementTests : ControlTest
         await Server.ControlAsync(
             "PUT",
             Path,
-            $"[{string.Join(',', statuses.Select((status, i) => One($""" {(i == 0 ? $"\"Job\": {Web}" : "\"JobID\": \"web\"")}, "ClientStatus": "{status}" """)))}]");
+            "[" + string.Join(',', statuses.Select((status, i) =>
+                One($""" {(i == 0 ? $"\"Job\": {Web}" : "\"JobID\": \"web\"")}, "ClientStatus": "{status}" """))) + "]");
 
         Assert.Equal(job, Text(await Server.ControlAsync("GET", "/v1/job/web"), "Status"));
-        Assert.Equal(summary, (await Server.ControlAsync("GET", "/v1/job/web/summary")).GetProperty("Summary").GetProperty("g").GetRawText());
+        Assert.Equal(
+            summary, (await Server.ControlAsync("GET", "/v1/job/web/summary")).GetProperty("Summary").GetProperty("g").GetRawText());
     }
 
     [Fact]
@@ -107,7 +109,9 @@ public sealed class PlacementTests : ControlTest
         var response = await Server.ControlAsync(
             "PUT",
             Path,
-            One($$""" "ID": "{{Given}}", "Job": {{Web}}, "EvalID": "{{Given}}", "DesiredStatus": "stop", "ClientStatus": "complete", "CreateTime": 17 """));
+            One(
+                $$""" "ID": "{{Given}}", "Job": {{Web}}, "EvalID": "{{Given}}", "DesiredStatus": "stop", "ClientStatus": "complete","""
+                + $$""" "CreateTime": 17 """));
 
         var alloc = await ReadAsync(response.GetProperty("Allocations")[0]);
         Assert.Equal(

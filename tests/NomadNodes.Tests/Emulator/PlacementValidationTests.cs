@@ -8,7 +8,9 @@ public sealed class PlacementValidationTests : ControlTest
     private const string Path = "/_emulator/allocations";
     private const string Node = $"\"NodeID\": \"{ControlServer.NodeId}\"";
     private const string There = "5eed00aa-0000-4000-8000-000000000001";
-    private const string TwoGroups = """{"ID": "two", "TaskGroups": [{"Name": "a", "Tasks": [{"Name": "t", "Driver": "d"}]}, {"Name": "b", "Tasks": [{"Name": "t", "Driver": "d"}]}]}""";
+    private const string TwoGroups =
+        """{"ID": "two", "TaskGroups": [{"Name": "a", "Tasks": [{"Name": "t", "Driver": "d"}]},"""
+        + """ {"Name": "b", "Tasks": [{"Name": "t", "Driver": "d"}]}]}""";
 
     private const string Members =
         "The members are ID, Namespace, JobID, Job, TaskGroup, Name, NodeID, EvalID, DeploymentID, PreviousAllocation, DesiredStatus, "
@@ -48,7 +50,8 @@ public sealed class PlacementValidationTests : ControlTest
         },
         { $$"""{{{Node}}, "JobID": "two", "TaskGroup": "a", "ID": "{{There}}"}""", [$"ID: '{There}' exists already."] },
         {
-            $$"""[{{{Node}}, "JobID": "two", "TaskGroup": "a", "ID": "{{ControlServer.OtherId}}"}, {{{Node}}, "JobID": "two", "TaskGroup": "b", "ID": "{{ControlServer.OtherId}}"}]""",
+            $$"""[{{{Node}}, "JobID": "two", "TaskGroup": "a", "ID": "{{ControlServer.OtherId}}"},"""
+            + $$""" {{{Node}}, "JobID": "two", "TaskGroup": "b", "ID": "{{ControlServer.OtherId}}"}]""",
             [$"Allocations[1].ID: '{ControlServer.OtherId}' is a duplicate."]
         },
         {
@@ -56,7 +59,8 @@ public sealed class PlacementValidationTests : ControlTest
             ["Job: 'two' exists already. Leave out Job and send only its JobID."]
         },
         {
-            $$"""{{{Node}}, "Job": {"ID": "new", "NodePool": "nope", "TaskGroups": [{"Name": "a", "Tasks": [{"Name": "t", "Driver": "d"}]}]}, "JobID": "old"}""",
+            $$"""{{{Node}}, "Job": {"ID": "new", "NodePool": "nope", "TaskGroups": [{"Name": "a","""
+            + $$""" "Tasks": [{"Name": "t", "Driver": "d"}]}]}, "JobID": "old"}""",
             ["JobID: 'old' is not the ID of the Job.", "Job: job \"new\" is in nonexistent node pool \"nope\""]
         },
         { $$"""{{{Node}}, "Job": 5}""", ["Job: is not an object."] },

@@ -52,7 +52,8 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
     [InlineData("/_emulator/clock", """{"Mode": "Real",}""")]
     [InlineData(
         "/_emulator/allocations",
-        """{"NodeID": "5eed0009-0000-4000-8000-000000000001", "Job": {"ID": "w", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "d",},],},], /**/},}""")]
+        """{"NodeID": "5eed0009-0000-4000-8000-000000000001", "Job": {"ID": "w","""
+        + """ "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "d",},],},], /**/},}""")]
     public async Task EveryBody_MayHaveCommentsAndTrailingCommas(string path, string body)
     {
         await server.RegisterAsync("5eed0009-0000-4000-8000-000000000001");

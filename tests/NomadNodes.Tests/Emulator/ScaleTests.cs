@@ -51,7 +51,9 @@ public sealed class ScaleTests : ControlTest
     [Fact]
     public async Task Scale_MakesNodesFromTheTemplate_AndFillsThemOut()
     {
-        await ScaleAsync("""{"Count": 1, "Template": {"Name": "gpu", "Datacenter": "dc9", "NodeClass": "a100", "NodePool": "gpu", "Status": "initializing"}}""");
+        await ScaleAsync(
+            """{"Count": 1, "Template": {"Name": "gpu", "Datacenter": "dc9", "NodeClass": "a100", "NodePool": "gpu","""
+            + """ "Status": "initializing"}}""");
 
         var stub = Assert.Single(await NodesAsync());
         var node = await Server.ReadNodeAsync(stub.GetProperty("ID").GetString()!);

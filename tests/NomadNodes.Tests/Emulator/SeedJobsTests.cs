@@ -3,14 +3,17 @@ namespace NomadNodes.Tests.Emulator;
 /// <summary>Seeds with jobs and allocations.</summary>
 public sealed class SeedJobsTests : ControlTest
 {
-    private const string Node = $$"""{"ID": "{{ControlServer.NodeId}}", "Status": "ready", "Drivers": {"docker": {"Detected": true, "Healthy": true} }, "NodeResources": {"Cpu": {"CpuShares": 4000}, "Memory": {"MemoryMB": 4096}, "Disk": {"DiskMB": 9000} } }""";
+    private const string Node =
+        $$"""{"ID": "{{ControlServer.NodeId}}", "Status": "ready", "Drivers": {"docker": {"Detected": true, "Healthy": true} },"""
+        + $$""" "NodeResources": {"Cpu": {"CpuShares": 4000}, "Memory": {"MemoryMB": 4096}, "Disk": {"DiskMB": 9000} } }""";
     private const string Group = """[{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]""";
 
     [Fact]
     public async Task Job_IsThereAsItRuns_IfTheSeedHasItsAllocations()
     {
         await Server.ControlAsync("PUT", "/_emulator/state", $$"""
-            {"Nodes": [{{Node}}], "Jobs": [{"ID": "web", "TaskGroups": {{Group}}}], "Allocs": [{"NodeID": "{{ControlServer.NodeId}}", "JobID": "web", "ClientStatus": "running"}]}
+            {"Nodes": [{{Node}}], "Jobs": [{"ID": "web", "TaskGroups": {{Group}}}],
+             "Allocs": [{"NodeID": "{{ControlServer.NodeId}}", "JobID": "web", "ClientStatus": "running"}]}
             """);
 
         var job = await Server.ControlAsync("GET", "/v1/job/web");
@@ -22,13 +25,15 @@ public sealed class SeedJobsTests : ControlTest
                 .GetString());
         Assert.Equal(
             "complete",
-            Assert.Single((await Server.ControlAsync("GET", "/v1/job/web/evaluations")).EnumerateArray()).GetProperty("Status").GetString());
+            Assert.Single(
+                (await Server.ControlAsync("GET", "/v1/job/web/evaluations")).EnumerateArray()).GetProperty("Status").GetString());
     }
 
     [Fact]
     public async Task Job_IsScheduled_IfTheSeedHasNoAllocationsOfIt()
     {
-        await Server.ControlAsync("PUT", "/_emulator/state", $$"""{"Nodes": [{{Node}}], "Jobs": [{"ID": "web", "TaskGroups": {{Group}}}]}""");
+        await Server.ControlAsync("PUT", "/_emulator/state",
+            $$"""{"Nodes": [{{Node}}], "Jobs": [{"ID": "web", "TaskGroups": {{Group}}}]}""");
 
         await Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
 

@@ -14,7 +14,8 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
         {
           "Index": 20,
           "Identity": {"ServerID": "5eed00aa-0000-4000-8000-000000000001", "SigningKeyID": "5eed00aa-0000-4000-8000-000000000002"},
-          "TableIndexes": {"Nodes": 15, "NodePools": 9, "Allocs": 14, "Jobs": 13, "JobSummaries": 13, "Evals": 15, "Deployments": 15, "Namespaces": 9},
+          "TableIndexes": {"Nodes": 15, "NodePools": 9, "Allocs": 14, "Jobs": 13, "JobSummaries": 13, "Evals": 15, "Deployments": 15,
+           "Namespaces": 9},
           "NodePools": [
             {"Name": "all", "CreateIndex": 1, "ModifyIndex": 1},
             {"Name": "default", "CreateIndex": 1, "ModifyIndex": 1},
@@ -30,12 +31,15 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
           "JobSummaries": [{"Namespace": "default", "JobID": "web", "CreateIndex": 13, "ModifyIndex": 13}],
           "Allocs": [
             {
-              "ID": "5eed0002-0000-4000-8000-000000000001", "NodeID": "5eed0001-0000-4000-8000-000000000001", "Namespace": "default", "JobID": "web",
+              "ID": "5eed0002-0000-4000-8000-000000000001", "NodeID": "5eed0001-0000-4000-8000-000000000001", "Namespace": "default",
+               "JobID": "web",
               "Job": {}, "CreateIndex": 14, "ModifyIndex": 14
             }
           ],
-          "Evals": [{"ID": "5eed0003-0000-4000-8000-000000000001", "Namespace": "default", "JobID": "web", "CreateIndex": 13, "ModifyIndex": 15}],
-          "Deployments": [{"ID": "5eed0004-0000-4000-8000-000000000001", "Namespace": "default", "JobID": "web", "CreateIndex": 13, "ModifyIndex": 15}],
+          "Evals": [{"ID": "5eed0003-0000-4000-8000-000000000001", "Namespace": "default", "JobID": "web", "CreateIndex": 13,
+           "ModifyIndex": 15}],
+          "Deployments": [{"ID": "5eed0004-0000-4000-8000-000000000001", "Namespace": "default", "JobID": "web", "CreateIndex": 13,
+           "ModifyIndex": 15}],
           "Namespaces": [{"Name": "default", "CreateIndex": 1, "ModifyIndex": 1}, {"Name": "dev", "CreateIndex": 9, "ModifyIndex": 9}]
         }
         """;
@@ -216,7 +220,8 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
         { """{"Jobs": [5]}""", ["Jobs[0]: has the wrong type or is out of range."] },
         { """{"Jobs": [{"Name": "x"}]}""", ["Jobs[0].ID: is missing."] },
         {
-            """{"Jobs": [{"ID": "a", "NodePool": "p", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "d"}]}]}, {"ID": "a", "Namespace": "a b"}]}""",
+            """{"Jobs": [{"ID": "a", "NodePool": "p", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "d"}]}]},"""
+            + """ {"ID": "a", "Namespace": "a b"}]}""",
             [
                 "Jobs[0].NodePool: 'p' is not among the NodePools.",
                 "Jobs[1].Namespace: is missing or not a valid namespace name.",
@@ -273,7 +278,9 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
     [Fact]
     public async Task LongDescription_IsRejected_ByItsBytes()
     {
-        var document = $$"""{"NodePools": [{"Name": "a", "Description": "{{new string('ü', 128)}}"}, {"Name": "b", "Description": "{{new string('ü', 129)}}"}]}""";
+        var document =
+            $$"""{"NodePools": [{"Name": "a", "Description": "{{new string('ü', 128)}}"},"""
+            + $$""" {"Name": "b", "Description": "{{new string('ü', 129)}}"}]}""";
 
         Assert.Equal(
             ["NodePools[1].Description: is longer than 256 bytes."],

@@ -56,7 +56,8 @@ public sealed class EventFilterTests
     [InlineData("*", "n1 n2 p1 a1 a2")]
     [InlineData("gone", "n1 n2 p1")]
     [InlineData("Default", "n1 n2 p1")]
-    public void Line_HasObjectsOfTheNamespaceAndThoseOfNone(string inNamespace, string expected) => Assert.Equal(expected, Selected("", inNamespace));
+    public void Line_HasObjectsOfTheNamespaceAndThoseOfNone(string inNamespace, string expected) =>
+        Assert.Equal(expected, Selected("", inNamespace));
 
     [Fact]
     public void Line_IsTheSharedOne_IfNothingIsLeftOut()

@@ -8,7 +8,8 @@ public sealed class JobAdmissionTests
 {
     private const string Bridge = "\"Networks\":[{\"Mode\":\"bridge\"}]";
     private const string Sidecar = Bridge
-        + ",\"Services\":[{\"Name\":\"api\",\"PortLabel\":\"9001\",\"Connect\":{\"SidecarService\":{},\"SidecarTask\":{\"Resources\":{\"MemoryMB\":64}}}}]";
+        + ",\"Services\":[{\"Name\":\"api\",\"PortLabel\":\"9001\",\"Connect\":{\"SidecarService\":{},"
+        + "\"SidecarTask\":{\"Resources\":{\"MemoryMB\":64}}}}]";
 
     /// <summary>Members of the group, members of its task, and the constraints that they imply.</summary>
     public static TheoryData<string, string, string> Implied => new()
@@ -91,7 +92,8 @@ public sealed class JobAdmissionTests
         var first = Written.Of(
             Admitted(
                 Sidecar,
-                "\"KillSignal\":\"SIGINT\",\"Vault\":{},\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"a\"}],\"Artifacts\":[{\"GetterSource\":\"x\"}]"));
+                "\"KillSignal\":\"SIGINT\",\"Vault\":{},\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"a\"}],"
+                + "\"Artifacts\":[{\"GetterSource\":\"x\"}]"));
 
         Assert.Equal(first, Written.Of(JobAdmission.Admit(SentJobs.Canonical(first))));
     }

@@ -34,7 +34,9 @@ public sealed class JobChecksApiTests
         var reported = verdict.GetProperty("ValidationErrors");
         Assert.Equal(
             errors,
-            reported.ValueKind == JsonValueKind.Null ? null : string.Join('|', reported.EnumerateArray().Select(error => error.GetString())));
+            reported.ValueKind == JsonValueKind.Null
+                ? null
+                : string.Join('|', reported.EnumerateArray().Select(error => error.GetString())));
         Assert.Equal(errors is null, verdict.GetProperty("Error").GetString() == "");
         Assert.Equal(warnings, verdict.GetProperty("Warnings").GetString());
         Assert.Equal(7ul, own.Server.Index);

@@ -50,7 +50,8 @@ public sealed class JobEventsTests
 
         JobDeregistration.Deregister(Write, Stored(), purge, EvalId(7));
 
-        Assert.Equal(["9 Job JobDeregistered web default -", $"9 Evaluation JobDeregistered {EvalId(7)} default web,"], Published().Skip(2));
+        Assert.Equal(
+            ["9 Job JobDeregistered web default -", $"9 Evaluation JobDeregistered {EvalId(7)} default web,"], Published().Skip(2));
         var payload = Written.Of(Write.Events.ToBatches()[2].Events[0].Payload);
         Assert.EndsWith(purge ? ",\"Deleted\":true}" : ",\"Deleted\":false}", payload, StringComparison.Ordinal);
         Assert.StartsWith(purge ? "{\"Job\":{\"Stop\":false," : "{\"Job\":{\"Stop\":true,", payload, StringComparison.Ordinal);

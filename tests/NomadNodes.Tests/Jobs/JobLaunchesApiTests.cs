@@ -73,7 +73,8 @@ public sealed class JobLaunchesApiTests : IAsyncLifetime
     private Task<JsonElement> RegisterAsync(string id, string members) => Server.ControlAsync(
         "PUT",
         "/v1/jobs",
-        $$$"""{"Job": {"ID": "{{{id}}}", "Type": "batch", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x", "run_for": "1m"}}]}], {{{members}}}}}""");
+        $$$"""{"Job": {"ID": "{{{id}}}", "Type": "batch", "TaskGroups": [{"Name": "g","""
+        + $$$""" "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x", "run_for": "1m"}}]}], {{{members}}}}}""");
 
     private Task<JsonElement> AdvanceAsync(string by) => Server.ControlAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
 }

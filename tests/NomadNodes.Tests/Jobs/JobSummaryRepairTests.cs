@@ -16,7 +16,9 @@ public sealed class JobSummaryRepairTests : IAsyncLifetime
         await _server.InitializeAsync();
         await _server.RegisterAsync(more: """, "Status": "ready" """);
         await _server.ControlAsync("PUT", "/_emulator/allocations", $$$"""
-            {"NodeID": "{{{ControlServer.NodeId}}}", "ClientStatus": "running", "Job": {"ID": "web", "Meta": {"a": "b"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"size": "any"}}]}]}}
+            {"NodeID": "{{{ControlServer.NodeId}}}", "ClientStatus": "running",
+             "Job": {"ID": "web", "Meta": {"a": "b"}, "TaskGroups": [{"Name": "g",
+             "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"size": "any"}}]}]}}
             """);
     }
 

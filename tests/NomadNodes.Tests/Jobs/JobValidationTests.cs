@@ -149,7 +149,8 @@ public sealed class JobValidationTests
     public void Validate_ReportsAllAtOnce_InOrder()
     {
         var job = SentJobs.Canonical(
-            """{"ID":"a b","Type":"x","Priority":101,"TaskGroups":[{"Tasks":[{"Name":"t","Driver":"d"}]},{"Name":"h","Count":-1,"Tasks":[{"Name":"t"}]}]}""");
+            """{"ID":"a b","Type":"x","Priority":101,"TaskGroups":[{"Tasks":[{"Name":"t","Driver":"d"}]},"""
+            + """{"Name":"h","Count":-1,"Tasks":[{"Name":"t"}]}]}""");
 
         Assert.Equal(
             [

@@ -15,7 +15,8 @@ public sealed class JobVersionsApiTests
             await own.Server.ControlAsync(
                 "PUT",
                 "/v1/jobs",
-                $$$"""{"Job": {"ID": "web", "Meta": {"i": "{{{i}}}"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]}}""");
+                $$$"""{"Job": {"ID": "web", "Meta": {"i": "{{{i}}}"}, "TaskGroups": [{"Name": "g","""
+                + $$$""" "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]}}""");
         }
 
         var response = await own.Server.ControlAsync("GET", "/v1/job/web/versions?diffs=false");
@@ -73,7 +74,8 @@ public sealed class JobVersionsApiTests
 
         await own.Server.ControlAsync("POST", "/v1/job/web/revert", """{"JobID": "web", "JobVersion": 0}""");
 
-        Assert.Equal("source 0", (await own.Server.ControlAsync("GET", "/v1/job/web/submission?version=2")).GetProperty("Source").GetString());
+        Assert.Equal(
+            "source 0", (await own.Server.ControlAsync("GET", "/v1/job/web/submission?version=2")).GetProperty("Source").GetString());
         Assert.Equal(["0", "1", "0"], Marks(await own.Server.ControlAsync("GET", "/v1/job/web/versions")));
     }
 
@@ -100,7 +102,9 @@ public sealed class JobVersionsApiTests
     private static Task<JsonElement> RegisterAsync(DedicatedServer own, int number) => own.Server.ControlAsync(
         "PUT",
         "/v1/jobs",
-        $$$"""{"Job": {"ID": "web", "Meta": {"i": "{{{number}}}"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]}, "Submission": {"Source": "source {{{number}}}"}}""");
+        $$$"""{"Job": {"ID": "web", "Meta": {"i": "{{{number}}}"}, "TaskGroups": [{"Name": "g","""
+        + $$$""" "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]},"""
+        + $$$""" "Submission": {"Source": "source {{{number}}}"}}""");
 
     private static IEnumerable<string?> Marks(JsonElement response) =>
         response.GetProperty("Versions").EnumerateArray().Select(job => job.GetProperty("Meta").GetProperty("i").GetString());

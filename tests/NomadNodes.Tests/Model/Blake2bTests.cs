@@ -8,7 +8,8 @@ public sealed class Blake2bTests
     [Fact]
     public void Hash_Rfc7693AppendixA_IfAbc()
         => Assert.Equal(
-            "ba80a53f981c4d0d6a2797b69f12f6e94c212f14685ac4b74b12bb6fdbffa2d17d87c5392aab792dc252d5de4533cc9518d38aa8dbf1925ab92386edd4009923",
+            "ba80a53f981c4d0d6a2797b69f12f6e94c212f14685ac4b74b12bb6fdbffa2d1"
+            + "7d87c5392aab792dc252d5de4533cc9518d38aa8dbf1925ab92386edd4009923",
             Convert.ToHexStringLower(Blake2b.Hash(Encoding.ASCII.GetBytes("abc"), 64)));
 
     // Made with Python's hashlib over the bytes 0, 1, 2 … modulo 251, around the ends of blocks.

@@ -14,18 +14,23 @@ public sealed class ComputedClassTests
     [InlineData("{" + Base + ",\"NodeResources\":{}}", "v1:17739091559110104269")]
     [InlineData(
         "{" + Base
-            + ",\"NodeClass\":\"linux-medium-pci\",\"NodeResources\":{},\"Attributes\":{\"kernel.name\":\"linux\",\"arch\":\"x86\",\"nomad.version\":\"0.5.0\",\"driver.exec\":\"1\",\"driver.mock_driver\":\"1\",\"consul.version\":\"1.11.4\",\"unique.hostname\":\"h\"},\"Meta\":{\"pci-dss\":\"true\",\"database\":\"mysql\",\"version\":\"5.6\"}}",
+            + ",\"NodeClass\":\"linux-medium-pci\",\"NodeResources\":{},"
+            + "\"Attributes\":{\"kernel.name\":\"linux\",\"arch\":\"x86\",\"nomad.version\":\"0.5.0\",\"driver.exec\":\"1\","
+            + "\"driver.mock_driver\":\"1\",\"consul.version\":\"1.11.4\",\"unique.hostname\":\"h\"},"
+            + "\"Meta\":{\"pci-dss\":\"true\",\"database\":\"mysql\",\"version\":\"5.6\"}}",
         "v1:1720980556432095413")]
     [InlineData(
         "{" + Base + ",\"NodeResources\":{\"Devices\":[{\"Vendor\":\"foo\",\"Type\":\"gpu\",\"Name\":\"bam\"}]}}",
         "v1:16116785598545763367")]
     [InlineData(
         "{" + Base
-            + ",\"NodeResources\":{\"Devices\":[{\"Vendor\":\"foo\",\"Type\":\"gpu\",\"Name\":\"bam\",\"Attributes\":{\"foo\":{\"Bool\":true}}}]}}",
+            + ",\"NodeResources\":{\"Devices\":[{\"Vendor\":\"foo\",\"Type\":\"gpu\",\"Name\":\"bam\","
+            + "\"Attributes\":{\"foo\":{\"Bool\":true}}}]}}",
         "v1:8831672239175303410")]
     [InlineData(
         "{" + Base
-            + ",\"NodeResources\":{\"Devices\":[{\"Vendor\":\"nvidia\",\"Type\":\"gpu\",\"Name\":\"1080ti\",\"Attributes\":{\"memory\":{\"Int\":11,\"Unit\":\"GiB\"},\"cuda_cores\":{\"Int\":3584}}}]}}",
+            + ",\"NodeResources\":{\"Devices\":[{\"Vendor\":\"nvidia\",\"Type\":\"gpu\",\"Name\":\"1080ti\","
+            + "\"Attributes\":{\"memory\":{\"Int\":11,\"Unit\":\"GiB\"},\"cuda_cores\":{\"Int\":3584}}}]}}",
         "v1:8515594256356070276")]
     [InlineData("{" + Recorded + "{\"Devices\":[]}}", "v1:5032492111610528454")]
     [InlineData("{" + Recorded + "{\"Cpu\":{\"CpuShares\":9}},\"Name\":\"n\",\"Meta\":{\"unique.rack\":\"r1\"}}", "v1:5032492111610528454")]
@@ -36,11 +41,13 @@ public sealed class ComputedClassTests
         "v1:12983714837384151090")]
     [InlineData(
         "{" + Recorded
-            + "{\"Devices\":[{\"Vendor\":\"a\",\"Type\":\"b\",\"Name\":\"c\",\"Attributes\":{\"s\":{\"String\":\"ü\"},\"b\":{\"Bool\":true}}}]}}",
+            + "{\"Devices\":[{\"Vendor\":\"a\",\"Type\":\"b\",\"Name\":\"c\","
+            + "\"Attributes\":{\"s\":{\"String\":\"ü\"},\"b\":{\"Bool\":true}}}]}}",
         "v1:9383716605987154694")]
     [InlineData(
         "{" + Recorded
-            + "{\"Devices\":[{\"Vendor\":\"a\",\"Type\":\"b\",\"Name\":\"c\",\"Attributes\":{\"b\":{\"Bool\":false},\"unique.x\":{\"Int\":1}}}]}}",
+            + "{\"Devices\":[{\"Vendor\":\"a\",\"Type\":\"b\",\"Name\":\"c\","
+            + "\"Attributes\":{\"b\":{\"Bool\":false},\"unique.x\":{\"Int\":1}}}]}}",
         "v1:12964087140325992673")]
     [InlineData(
         "{" + Recorded + "{\"Devices\":[{\"Vendor\":\"a\",\"Type\":\"b\",\"Name\":\"c\",\"Attributes\":{\"n\":{\"Int\":-1},\"e\":{}}}]}}",

@@ -44,7 +44,8 @@ public sealed class NamespaceTests
 
         Assert.Equal(
             """{"Name":"a","Description":"","Quota":"","Capabilities":{"EnabledTaskDrivers":null,"DisabledTaskDrivers":null,"EnabledNetworkModes":[],"DisabledNetworkModes":null},"""
-            + "\"NodePoolConfiguration\":null,\"VaultConfiguration\":null,\"ConsulConfiguration\":null,\"Meta\":null,\"Hash\":\"AQ==\",\"CreateIndex\":2,\"ModifyIndex\":3,"
+            + "\"NodePoolConfiguration\":null,\"VaultConfiguration\":null,\"ConsulConfiguration\":null,\"Meta\":null,\"Hash\":\"AQ==\","
+            + "\"CreateIndex\":2,\"ModifyIndex\":3,"
             + "\"RequiredExtraClaims\":[\"c\"],\"OptionalExtraClaims\":null}",
             Encoding.UTF8.GetString(WireBytes.Of(ns)));
     }

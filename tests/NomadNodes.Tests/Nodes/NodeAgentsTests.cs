@@ -103,7 +103,10 @@ public sealed class NodeAgentsTests : IDisposable
         var reported = Timestamp.FromUnixSeconds(1_700_000_000, 5);
         var details = new Dictionary<string, string> { ["driver"] = "docker" };
         NodeEvent[] events =
-            [new() { Message = "a", Subsystem = "Driver", Details = details, Timestamp = reported, CreateIndex = 77 }, new() { Message = "b" }];
+        [
+            new() { Message = "a", Subsystem = "Driver", Details = details, Timestamp = reported, CreateIndex = 77 },
+            new() { Message = "b" },
+        ];
 
         Assert.Equal(9UL, Value(await _agents.AddEventsAsync(StateWrites.Key(0), events)));
 

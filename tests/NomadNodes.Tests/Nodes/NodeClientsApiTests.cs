@@ -64,7 +64,8 @@ public sealed class NodeClientsApiTests
         Assert.Equal(
             """{"Meta":{"a.b":"c","row":"1"},"Dynamic":{"rack":null,"a.b":"c"},"Static":{"rack":"r1","row":"1"}}""",
             changed.GetRawText());
-        Assert.Equal("""{"a.b":"c","row":"1"}""", (await own.Server.ControlAsync("GET", $"/v1/node/{Node}")).GetProperty("Meta").GetRawText());
+        Assert.Equal(
+            """{"a.b":"c","row":"1"}""", (await own.Server.ControlAsync("GET", $"/v1/node/{Node}")).GetProperty("Meta").GetRawText());
         Assert.Equal(changed.GetRawText(), (await own.Server.SendAsync("GET", $"/v1/client/metadata?node_id={Node}")).Text);
     }
 

@@ -60,7 +60,8 @@ public sealed class NodeWritesTests : IDisposable
             (await _nodes.PurgeAsync("x")).Error,
         ];
 
-        Assert.All(rejections, rejection => Assert.StartsWith("node lookup failed: index error: ", rejection?.Text, StringComparison.Ordinal));
+        Assert.All(rejections, rejection =>
+            Assert.StartsWith("node lookup failed: index error: ", rejection?.Text, StringComparison.Ordinal));
         Assert.All(rejections, rejection => Assert.Equal(500, rejection?.Status));
         Assert.Equal(StateWrites.Fresh, _store.Current.Index);
     }

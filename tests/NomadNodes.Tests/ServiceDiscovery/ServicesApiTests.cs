@@ -24,10 +24,12 @@ public sealed class ServicesApiTests : IAsyncLifetime
         await Server.ControlAsync("PUT", "/v1/jobs", """
             {"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Networks": [{"DynamicPorts": [{"Label": "http"}]}],
               "Services": [{"Name": "web", "Provider": "nomad", "PortLabel": "http", "Tags": ["a"]}],
-              "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}, "Services": [{"Name": "admin", "Provider": "nomad", "PortLabel": "http"}]}]}]}}
+              "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"},
+               "Services": [{"Name": "admin", "Provider": "nomad", "PortLabel": "http"}]}]}]}}
             """);
         await Server.ControlAsync("PUT", "/v1/jobs", """
-            {"Job": {"ID": "other", "TaskGroups": [{"Name": "g", "Services": [{"Name": "other", "Provider": "consul"}], "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}
+            {"Job": {"ID": "other", "TaskGroups": [{"Name": "g", "Services": [{"Name": "other", "Provider": "consul"}],
+             "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}
             """);
         await AdvanceAsync();
     }

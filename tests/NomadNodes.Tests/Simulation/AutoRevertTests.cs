@@ -6,7 +6,8 @@ namespace NomadNodes.Tests.Simulation;
 public sealed class AutoRevertTests
 {
     private const string Group =
-        "\"Count\":1,\"Update\":{\"MaxParallel\":1,\"AutoRevert\":true,\"ProgressDeadline\":10000000000,\"MinHealthyTime\":1,\"HealthyDeadline\":5000000000}";
+        "\"Count\":1,\"Update\":{\"MaxParallel\":1,\"AutoRevert\":true,\"ProgressDeadline\":10000000000,\"MinHealthyTime\":1,"
+        + "\"HealthyDeadline\":5000000000}";
 
     [Fact]
     public async Task LastStableVersion_ComesBack_AsTheNewestOne()

@@ -90,7 +90,8 @@ public sealed class DeploymentWatcherTests
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
         await cluster.SilenceAsync(1, silent: true);
         await cluster.RegisterAsync(
-            "\"Count\":1,\"Update\":{\"MaxParallel\":1,\"ProgressDeadline\":10000000000,\"MinHealthyTime\":1,\"HealthyDeadline\":5000000000}");
+            "\"Count\":1,\"Update\":{\"MaxParallel\":1,\"ProgressDeadline\":10000000000,\"MinHealthyTime\":1,"
+            + "\"HealthyDeadline\":5000000000}");
 
         await cluster.AdvanceAsync(9.9);
         Assert.Equal("running", cluster.Deployments[0].Status);

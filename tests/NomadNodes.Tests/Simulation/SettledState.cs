@@ -61,7 +61,9 @@ internal static class SettledState
     {
         var used = allocs.Aggregate(default(Amount), (sum, alloc) => sum + Amount.Of(alloc));
         var capacity = NodeCapacity.RoomOf(node);
-        return used.Cpu > capacity.Cpu || used.Memory > capacity.Memory || used.Disk > capacity.Disk ? $"{node.ID}: {used} of {capacity}" : null;
+        return used.Cpu > capacity.Cpu || used.Memory > capacity.Memory || used.Disk > capacity.Disk
+            ? $"{node.ID}: {used} of {capacity}"
+            : null;
     }
 
     /// <summary>Checks the additional rules for a state without requests for some time.</summary>

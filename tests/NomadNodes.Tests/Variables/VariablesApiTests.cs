@@ -61,7 +61,8 @@ public sealed class VariablesApiTests : IAsyncLifetime
         var found =
             (await _dedicated.Server.ControlAsync("PUT", "/v1/search", """{"Prefix": "app", "Context": "vars"}""")).GetProperty("Matches");
         var fuzzy =
-            (await _dedicated.Server.ControlAsync("PUT", "/v1/search/fuzzy", """{"Text": "db", "Context": "vars"}""")).GetProperty("Matches");
+            (await _dedicated.Server.ControlAsync("PUT", "/v1/search/fuzzy", """{"Text": "db", "Context": "vars"}"""))
+                .GetProperty("Matches");
 
         Assert.Equal("""{"vars":["app/db"]}""", found.GetRawText());
         Assert.Equal("""{"vars":[{"ID":"app/db","Scope":["default","app/db"]}]}""", fuzzy.GetRawText());

@@ -30,7 +30,9 @@ internal static class ResponseMutations
     private static IEnumerable<Mutation> Bodies(Step step)
     {
         var isJson = step.Response!.Headers.GetValueOrDefault("Content-Type") == "application/json";
-        return isJson ? new JsonMutations(step).All() : [new Mutation("longer body", step.Response with { Body = step.Response.Body + "x" })];
+        return isJson
+            ? new JsonMutations(step).All()
+            : [new Mutation("longer body", step.Response with { Body = step.Response.Body + "x" })];
     }
 
     private static Mutation With(string what, ResponseData response, IEnumerable<KeyValuePair<string, string>> headers) =>

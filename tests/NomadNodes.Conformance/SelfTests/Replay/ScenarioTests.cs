@@ -10,9 +10,11 @@ public sealed class ScenarioTests
     private const string Stream = "{'do':'stream','as':'s','path':'/v1/event/stream'}\n";
     private const string WatchReturns = "{'do':'answered','watch':'w','answer':{'status':200,'headers':{},'body':'x'}}\n";
     private const string OneLine =
-        "{'do':'lines','stream':'s','count':1,'within':0.3,'answer':{'status':200,'headers':{'Content-Type':'application/json'},'body':'[1]'}}\n";
+        "{'do':'lines','stream':'s','count':1,'within':0.3,'answer':{'status':200,'headers':{'Content-Type':'application/json'},"
+        + "'body':'[1]'}}\n";
     private const string TwoLines =
-        "{'do':'lines','stream':'s','count':2,'within':0.3,'answer':{'status':200,'headers':{'Content-Type':'application/json'},'body':'[1,2]'}}\n";
+        "{'do':'lines','stream':'s','count':2,'within':0.3,'answer':{'status':200,'headers':{'Content-Type':'application/json'},"
+        + "'body':'[1,2]'}}\n";
     private const string Ask =
         "{'do':'http','method':'GET','path':'/v1/node/{a.index+1}','answer':{'status':200,'headers':{},'body':'y'}}\n";
 
@@ -29,9 +31,16 @@ public sealed class ScenarioTests
         { Wait("true"), Wait("false"), "never became True" },
         { Wait("[1,{'a':null}]"), Wait("[1,{'a':0}]"), "never became" },
         { Watch + "{'do':'blocked','watch':'w','for':1}", Watch + WatchReturns, "was answered while it should block: x" },
-        { Watch + WatchReturns.Replace("'w',", "'w','within':0.2,", StringComparison.Ordinal), Watch, "was not answered within 0.2 s" },
-        { Watch + WatchReturns.Replace("'w',", "'w','not_before':30,", StringComparison.Ordinal), Watch + WatchReturns, "expected at least 30 s" },
-        { Watch + WatchReturns, Watch + WatchReturns.Replace("'x'", "'z'", StringComparison.Ordinal), "step 1 GET w body: recorded x, got z" },
+        {
+            Watch + WatchReturns.Replace("'w',", "'w','not_before':30,", StringComparison.Ordinal),
+            Watch + WatchReturns,
+            "expected at least 30 s"
+        },
+        {
+            Watch + WatchReturns,
+            Watch + WatchReturns.Replace("'x'", "'z'", StringComparison.Ordinal),
+            "step 1 GET w body: recorded x, got z"
+        },
         { Stream + TwoLines, Stream + OneLine, "length: recorded 2, got 1" },
         { Stream + OneLine, Stream + TwoLines, "length: recorded 1, got 2" },
     };

@@ -5,7 +5,9 @@ namespace NomadNodes.Tests.Emulator;
 
 public sealed class JsonPointerTests
 {
-    private const string Document = """{"Node": {"ID": "n1", "Up": true, "Weight": 1.50}, "List": [{"a": 1}, "x", null], "a/b": "slash", "m~n": "tilde", "": "empty", "Text": ""}""";
+    private const string Document =
+        """{"Node": {"ID": "n1", "Up": true, "Weight": 1.50}, "List": [{"a": 1}, "x", null], "a/b": "slash", "m~n": "tilde","""
+        + """ "": "empty", "Text": ""}""";
 
     [Theory]
     [InlineData("/Node/ID", "n1")]

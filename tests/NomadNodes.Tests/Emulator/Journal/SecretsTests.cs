@@ -220,7 +220,8 @@ public sealed class SecretsTests : IAsyncLifetime
         $$"""{"Secret\u0049D": "{{Body}}"}""",
         $$"""{"BootstrapSecret": "{{Body}}"}""",
         $$"""{"Node": {"SecretID": "{{Body}}"}, "Nodes": [{"SecretID": "{{Body}}"}]}""",
-        $$$"""{"Job": {"ID": "web", "VaultToken": "{{{Body}}}", "ConsulToken": "{{{Body}}}", "TaskGroups": [{"Tasks": [{"Env": {"DB_PASSWORD": "{{{Body}}}"}, "Secrets": [{"Path": "{{{Body}}}"}]}]}]}}""",
+        $$$"""{"Job": {"ID": "web", "VaultToken": "{{{Body}}}", "ConsulToken": "{{{Body}}}","""
+        + $$$""" "TaskGroups": [{"Tasks": [{"Env": {"DB_PASSWORD": "{{{Body}}}"}, "Secrets": [{"Path": "{{{Body}}}"}]}]}]}}""",
         $$"""{"SecretID": "{{Body}}", """,
         $$"""{SecretID: "{{Body}}"}""",
         $"token={Body}",

@@ -5,7 +5,8 @@ namespace NomadNodes.Tests.Emulator.Rehearsals;
 public sealed class RehearseTests
 {
     private const string Web =
-        """{"Job": {"ID": "web", "Datacenters": ["*"], "TaskGroups": [{"Name": "g", "Count": 2, "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "nginx"}, "Resources": {"CPU": 100, "MemoryMB": 128}}]}]}}""";
+        """{"Job": {"ID": "web", "Datacenters": ["*"], "TaskGroups": [{"Name": "g", "Count": 2,"""
+        + """ "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "nginx"}, "Resources": {"CPU": 100, "MemoryMB": 128}}]}]}}""";
 
     [Fact]
     public async Task Rehearsal_ReportsTheJobs_AndChangesNothing()

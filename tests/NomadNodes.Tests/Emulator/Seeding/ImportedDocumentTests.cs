@@ -7,7 +7,9 @@ namespace NomadNodes.Tests.Emulator;
 /// <summary>Documents from the API of a real cluster.</summary>
 public sealed class ImportedDocumentTests : IAsyncLifetime
 {
-    private const string Job = """{"ID": "web", "Datacenters": ["dc1"], "TaskGroups": [{"Name": "g", "Count": 2, "Tasks": [{"Name": "t", "Driver": "docker"}]}]}""";
+    private const string Job =
+        """{"ID": "web", "Datacenters": ["dc1"], "TaskGroups": [{"Name": "g", "Count": 2,"""
+        + """ "Tasks": [{"Name": "t", "Driver": "docker"}]}]}""";
 
     private readonly ControlServer _server = Manual();
     private readonly ControlServer _source = Manual();
@@ -55,8 +57,10 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
         await ImportAsync("""
             {"Nodes": [{
               "Name": "old",
-              "Resources": {"CPU": 2600, "MemoryMB": 8000, "DiskMB": 50000, "IOPS": 0, "Networks": [{"Device": "eth0", "CIDR": "10.0.0.7/32", "IP": "10.0.0.7", "MBits": 1000}]},
-              "Reserved": {"CPU": 100, "MemoryMB": 256, "DiskMB": 0, "Networks": [{"ReservedPorts": [{"Label": "ssh", "Value": 22}, {"Label": "", "Value": 80}]}]}
+              "Resources": {"CPU": 2600, "MemoryMB": 8000, "DiskMB": 50000, "IOPS": 0,
+               "Networks": [{"Device": "eth0", "CIDR": "10.0.0.7/32", "IP": "10.0.0.7", "MBits": 1000}]},
+              "Reserved": {"CPU": 100, "MemoryMB": 256, "DiskMB": 0, "Networks": [{"ReservedPorts": [{"Label": "ssh", "Value": 22},
+               {"Label": "", "Value": 80}]}]}
             }]}
             """);
 
@@ -134,7 +138,8 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
         await _source.ControlAsync(
             "PUT",
             "/_emulator/allocations",
-            $$"""[{"NodeID": "{{ControlServer.NodeId}}", "ClientStatus": "running", "Job": {{Job}}}, {"NodeID": "{{ControlServer.NodeId}}", "JobID": "web", "ClientStatus": "failed"}]""");
+            $$"""[{"NodeID": "{{ControlServer.NodeId}}", "ClientStatus": "running", "Job": {{Job}}},"""
+            + $$""" {"NodeID": "{{ControlServer.NodeId}}", "JobID": "web", "ClientStatus": "failed"}]""");
     }
 
     private async Task ImportAsync(string seed)

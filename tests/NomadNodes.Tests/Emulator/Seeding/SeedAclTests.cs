@@ -73,7 +73,8 @@ public sealed class SeedAclTests : ControlTest
         """{"ACL": {"Tokens": [{"Type": "client", "Roles": [{"Name": "r"}]}]}}""",
         "ACL.Tokens[0]: the role 'r' is not among the Roles.")]
     [InlineData(
-        """{"ACL": {"AuthMethods": [{"Name": "ci", "Type": "LDAP", "TokenLocality": "local", "MaxTokenTTL": 3600000000000, "Config": {}}]}}""",
+        """{"ACL": {"AuthMethods": [{"Name": "ci", "Type": "LDAP", "TokenLocality": "local", "MaxTokenTTL": 3600000000000,"""
+        + """ "Config": {}}]}}""",
         "ACL.AuthMethods[0]: invalid token type 'LDAP'.")]
     [InlineData(
         """{"ACL": {"BindingRules": [{"AuthMethod": "ci", "BindType": "management"}]}}""",

@@ -39,7 +39,10 @@ public sealed class SeedFileTests : IDisposable
     [Fact]
     public async Task Start_TakesAJob_ThatARegistrationRejects()
     {
-        const string Job = """{"ID": "old", "Type": "batch", "Priority": 0, "Update": {"MaxParallel": 1}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Services": [{"Name": "x y", "Checks": [{"Interval": "10s"}]}]}]}]}""";
+        const string Job =
+            """{"ID": "old", "Type": "batch", "Priority": 0, "Update": {"MaxParallel": 1},"""
+            + """ "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Services": [{"Name": "x y","""
+            + """ "Checks": [{"Interval": "10s"}]}]}]}]}""";
         var file = Write("old.json", $$"""{"Jobs": [{{Job}}]}""");
         await using var server = await ControlServer.StartAsync(settings => settings with { Seed = file });
 

@@ -58,7 +58,8 @@ public sealed class SeedSchemaTests : ControlTest
     [Theory]
     [InlineData("""{"$schema": "seed.schema.json"}""")]
     [InlineData(
-        """{"Nodes": null, "Jobs": [{"ID": "a", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "d", "Config": {"any": ["thing"]}}]}]}]}""")]
+        """{"Nodes": null, "Jobs": [{"ID": "a", "TaskGroups": [{"Name": "g","""
+        + """ "Tasks": [{"Name": "t", "Driver": "d", "Config": {"any": ["thing"]}}]}]}]}""")]
     [InlineData("""{"Nodes": [{"Name": "a", "Status": null, "Newer": 1}]}""")]
     public async Task WhatFits_IsTaken(string seed)
     {

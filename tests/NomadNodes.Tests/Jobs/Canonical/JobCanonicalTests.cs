@@ -44,7 +44,8 @@ public sealed class JobCanonicalTests
         },
         {
             "Artifacts",
-            """[{"GetterSource":"https://nomad.example/a/b.zip?checksum=md5:1","GetterMode":"file"},{"GetterSource":"x","RelativeDest":"y"}]""",
+            """[{"GetterSource":"https://nomad.example/a/b.zip?checksum=md5:1","GetterMode":"file"},"""
+            + """{"GetterSource":"x","RelativeDest":"y"}]""",
             """[{"GetterSource":"https://nomad.example/a/b.zip?checksum=md5:1","GetterOptions":null,"GetterHeaders":null,"GetterMode":"file","GetterInsecure":false,"RelativeDest":"local/b.zip","Chown":false},{"GetterSource":"x","GetterOptions":null,"GetterHeaders":null,"GetterMode":"any","GetterInsecure":false,"RelativeDest":"y","Chown":false}]"""
         },
         { "Vault", "{}", "{}" },

@@ -47,7 +47,8 @@ public sealed class JobComparisonTests
 
     private static Job JobWith(string task) =>
         JsonSerializer.Deserialize(
-            $$"""{"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{{task.Insert(1, "\"Name\": \"t\"" + (task.Length > 2 ? ", " : ""))}}]}]}""",
+            $$"""{"ID": "web","""
+            + $$""" "TaskGroups": [{"Name": "g", "Tasks": [{{task.Insert(1, "\"Name\": \"t\"" + (task.Length > 2 ? ", " : ""))}}]}]}""",
             ModelJson.Default.Job)!;
 
     private static string Text(FieldDiff field) =>

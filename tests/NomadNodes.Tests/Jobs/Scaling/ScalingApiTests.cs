@@ -6,7 +6,9 @@ namespace NomadNodes.Tests.Jobs;
 
 public sealed class ScalingApiTests
 {
-    private const string Web = """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 1, "Scaling": {"Max": 5}, "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}], "Update": {"MaxParallel": 0}}}""";
+    private const string Web =
+        """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 1, "Scaling": {"Max": 5},"""
+        + """ "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}], "Update": {"MaxParallel": 0}}}""";
 
     [Fact]
     public async Task Policies_AreListedByJob()

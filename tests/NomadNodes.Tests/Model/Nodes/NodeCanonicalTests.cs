@@ -51,7 +51,8 @@ public sealed class NodeCanonicalTests
         """{"OverrideTotalCompute":9000,"Cores":[{"ID":5,"BaseSpeed":1000},{"ID":1,"GuessSpeed":500,"Disable":true},{"ID":0}]}""",
         "9000,2,[0,5]")]
     [InlineData(
-        """{"OverrideWitholdCompute":100,"Cores":[{"ID":0,"BaseSpeed":2400,"MaxSpeed":3600},{"ID":1,"MaxSpeed":1800},{"ID":2,"Disable":true,"GuessSpeed":2000}]}""",
+        """{"OverrideWitholdCompute":100,"Cores":[{"ID":0,"BaseSpeed":2400,"MaxSpeed":3600},{"ID":1,"MaxSpeed":1800},"""
+        + """{"ID":2,"Disable":true,"GuessSpeed":2000}]}""",
         "6200,2,[0,1]")]
     [InlineData("""{"Cores":[{"ID":0,"Disable":true}]}""", "0,0,[]")]
     public void Registered_SumsOfCores_IfTopology(string topology, string cpu)

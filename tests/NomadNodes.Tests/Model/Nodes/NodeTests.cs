@@ -28,10 +28,12 @@ public sealed class NodeTests
         };
         var wire = Written.Of(node);
         Assert.Contains(
-            "\"Drain\":true,\"DrainStrategy\":{\"Deadline\":3600000000000,\"IgnoreSystemJobs\":false,\"ForceDeadline\":\"2026-01-02T04:04:05.5Z\",\"StartedAt\":\"2026-01-02T03:04:05.5Z\"}",
+            "\"Drain\":true,\"DrainStrategy\":{\"Deadline\":3600000000000,\"IgnoreSystemJobs\":false,"
+            + "\"ForceDeadline\":\"2026-01-02T04:04:05.5Z\",\"StartedAt\":\"2026-01-02T03:04:05.5Z\"}",
             wire, StringComparison.Ordinal);
         Assert.Contains(
-            "\"LastDrain\":{\"StartedAt\":\"2026-01-02T03:04:05Z\",\"UpdatedAt\":\"2026-01-02T03:04:05Z\",\"Status\":\"draining\",\"AccessorID\":\"token:acls-disabled\",\"Meta\":null}",
+            "\"LastDrain\":{\"StartedAt\":\"2026-01-02T03:04:05Z\",\"UpdatedAt\":\"2026-01-02T03:04:05Z\",\"Status\":\"draining\","
+            + "\"AccessorID\":\"token:acls-disabled\",\"Meta\":null}",
             wire, StringComparison.Ordinal);
         Assert.Equal(new DrainSpec(3_600_000_000_000, false), node.DrainStrategy.DrainSpec);
     }

@@ -68,7 +68,8 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     public async Task Export_HoldsNoSecrets()
     {
         await _server.ControlAsync("PUT", "/v1/jobs", """
-            {"Job": {"ID": "keeper", "Meta": {"owner": "team", "db_password": "hunter-meta"}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker",
+            {"Job": {"ID": "keeper", "Meta": {"owner": "team", "db_password": "hunter-meta"},
+             "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker",
               "Env": {"PLAIN": "hunter-env"}, "Templates": [{"EmbeddedTmpl": "hunter-template", "DestPath": "local/x"}],
               "Config": {"image": "nginx", "auth": {"username": "hunter-user", "password": "hunter-auth"}}}]}]}}
             """);
@@ -93,7 +94,8 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         await _server.ControlAsync(
             "PUT",
             "/v1/jobs",
-            """{"Job": {"ID": "keeper", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Env": {"PLAIN": "hunter"}}]}]}}""");
+            """{"Job": {"ID": "keeper", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker","""
+            + """ "Env": {"PLAIN": "hunter"}}]}]}}""");
 
         var (_, output, summary) = await ExportAsync("--from", _server.App.Address.ToString(), "--keep-values");
 

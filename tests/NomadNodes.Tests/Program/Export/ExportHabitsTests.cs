@@ -33,11 +33,14 @@ public sealed class ExportHabitsTests : ControlTest
         await Server.ControlAsync("POST", "/_emulator/reset", """{"Acl": true}""");
         await Server.ControlAsync("PUT", "/_emulator/state", $$$"""
             {
-              "NodePools": [{"Name": "gpu"}], "Nodes": [{"Name": "n", "NodePool": "gpu"}], "Namespaces": [{"Name": "open"}, {"Name": "half"}],
-              "Jobs": [{"ID": "web", "Namespace": "half", "Type": "service", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}],
+              "NodePools": [{"Name": "gpu"}], "Nodes": [{"Name": "n", "NodePool": "gpu"}],
+               "Namespaces": [{"Name": "open"}, {"Name": "half"}],
+              "Jobs": [{"ID": "web", "Namespace": "half", "Type": "service",
+               "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}],
               "ACL": {
                 "Policies": [{"Name": "some", "Rules": "node { policy = \"read\" } namespace \"open\" { policy = \"read\" } namespace \"half\" { capabilities = [\"list-jobs\"] }"}],
-                "Tokens": [{"Type": "management", "SecretID": "{{{Management}}}"}, {"Type": "client", "Policies": ["some"], "SecretID": "{{{Limited}}}"}]
+                "Tokens": [{"Type": "management", "SecretID": "{{{Management}}}"},
+                 {"Type": "client", "Policies": ["some"], "SecretID": "{{{Limited}}}"}]
               }
             }
             """);
@@ -67,7 +70,9 @@ public sealed class ExportHabitsTests : ControlTest
         // The first one has ended and is not exported. Its ports are those that the copy would choose by itself.
         await source.ControlAsync("PUT", "/_emulator/allocations", $$$"""
             [
-              {"NodeID": "{{{ControlServer.NodeId}}}", "ClientStatus": "complete", "Job": {"ID": "web", "Region": "europe", "TaskGroups": [{"Name": "g", "Networks": [{"DynamicPorts": [{"Label": "http"}, {"Label": "admin"}]}], "Tasks": [{"Name": "t", "Driver": "docker"}]}]}},
+              {"NodeID": "{{{ControlServer.NodeId}}}", "ClientStatus": "complete",
+               "Job": {"ID": "web", "Region": "europe", "TaskGroups": [{"Name": "g",
+               "Networks": [{"DynamicPorts": [{"Label": "http"}, {"Label": "admin"}]}], "Tasks": [{"Name": "t", "Driver": "docker"}]}]}},
               {"NodeID": "{{{ControlServer.NodeId}}}", "ClientStatus": "unknown", "JobID": "web"}
             ]
             """);
@@ -78,7 +83,8 @@ public sealed class ExportHabitsTests : ControlTest
 
         Assert.True(code == 0, errors);
         Assert.EndsWith("Start the server with --Agent:Region europe, the region of this cluster.", errors, StringComparison.Ordinal);
-        Assert.Equal("team", (await copy.ControlAsync("GET", "/v1/namespace/default")).GetProperty("Meta").GetProperty("owner").GetString());
+        Assert.Equal(
+            "team", (await copy.ControlAsync("GET", "/v1/namespace/default")).GetProperty("Meta").GetProperty("owner").GetString());
         Assert.Equal("unknown", (await copy.ControlAsync("GET", "/v1/allocations"))[0].GetProperty("ClientStatus").GetString());
         Assert.Equal("europe", (await copy.ControlAsync("GET", "/v1/job/web")).GetProperty("Region").GetString());
         Assert.Equal(ports, await PortsAsync(copy));
@@ -265,7 +271,8 @@ public sealed class ExportHabitsTests : ControlTest
 
     private static async Task<string> PortsAsync(ControlServer server)
     {
-        var id = (await server.ControlAsync("GET", "/v1/allocations?filter=ClientStatus+==+%22unknown%22"))[0].GetProperty("ID").GetString();
+        var id =
+            (await server.ControlAsync("GET", "/v1/allocations?filter=ClientStatus+==+%22unknown%22"))[0].GetProperty("ID").GetString();
         return (await server.ControlAsync("GET", $"/v1/allocation/{id}"))
             .GetProperty("AllocatedResources")
             .GetProperty("Shared")

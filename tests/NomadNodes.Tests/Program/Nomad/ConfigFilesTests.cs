@@ -37,7 +37,8 @@ public sealed class ConfigFilesTests : IDisposable
     {
         var file = Write("nomad", """
             {"name": "node-41407", "data_dir": "/tmp/x", "region": "global", "disable_update_check": true, "log_level": "ERROR",
-             "consul": {"address": "", "auth": "", "token": ""}, "advertise": {"http": "127.0.0.1", "rpc": "127.0.0.1", "serf": "127.0.0.1"},
+             "consul": {"address": "", "auth": "", "token": ""}, "advertise": {"http": "127.0.0.1", "rpc": "127.0.0.1",
+              "serf": "127.0.0.1"},
              "ports": {"http": 20001, "rpc": 20002, "serf": 20003}, "server": {"enabled": true, "bootstrap_expect": 1, "raft_protocol": 3},
              "client": {"enabled": false, "options": {"test.tighten_network_timeouts": "true"}},
              "vault": {"enabled": false}, "acl": {"enabled": true}, "telemetry": {"prometheus_metrics": true}}

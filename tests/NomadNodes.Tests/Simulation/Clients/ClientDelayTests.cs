@@ -6,7 +6,8 @@ namespace NomadNodes.Tests.Simulation.Clients;
 public sealed class ClientDelayTests
 {
     private const string Nightly =
-        """{"Job": {"ID": "nightly", "Type": "batch", "Datacenters": ["*"], "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]}}""";
+        """{"Job": {"ID": "nightly", "Type": "batch", "Datacenters": ["*"],"""
+        + """ "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}}]}]}}""";
 
     [Fact]
     public async Task BatchTask_StartsAndEnds_AfterTheDelaysOfTheSettings()
