@@ -31,7 +31,7 @@ public sealed class DisposalTests
     {
         var nomad = await NomadServer.StartAsync();
         var looked = new TaskCompletionSource();
-        var wait = nomad.Nodes.WaitForAllAsync(_ => !looked.TrySetResult() && false, Patience.TooLong);
+        var wait = nomad.Nodes.WaitForAllAsync(_ => !looked.TrySetResult() && false, Timeouts.TooLong);
         await looked.Task;
 
         await nomad.DisposeAsync();
@@ -50,7 +50,7 @@ public sealed class DisposalTests
 
         await nomad.DisposeAsync();
 
-        using var response = await blocked.WaitAsync(Patience.TooLong);
+        using var response = await blocked.WaitAsync(Timeouts.TooLong);
         Assert.Equal((HttpStatusCode.OK, "[]"), (response.StatusCode, await response.Content.ReadAsStringAsync()));
     }
 
@@ -84,7 +84,7 @@ public sealed class DisposalTests
         var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         await nomad.Jobs.RegisterAsync("web", j => j.WithCount(3));
 
-        await nomad.DisposeAsync().AsTask().WaitAsync(Patience.TooLong);
+        await nomad.DisposeAsync().AsTask().WaitAsync(Timeouts.TooLong);
     }
 
     [Fact]

@@ -44,7 +44,7 @@ public sealed class TimeProviderTests
 
         await nomad.Nodes.SilenceAsync(node.ID);
         _time.Advance(TimeSpan.FromHours(1));
-        Assert.Contains("\"Status\":\"down\"", await reader.WaitAsync(Patience.TooLong), StringComparison.Ordinal);
+        Assert.Contains("\"Status\":\"down\"", await reader.WaitAsync(Timeouts.TooLong), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class TimeProviderTests
 
         time.Now += TimeSpan.FromHours(1);
 
-        Assert.Contains("\"Status\":\"down\"", await reader.WaitAsync(Patience.TooLong), StringComparison.Ordinal);
+        Assert.Contains("\"Status\":\"down\"", await reader.WaitAsync(Timeouts.TooLong), StringComparison.Ordinal);
     }
 
     [Fact]

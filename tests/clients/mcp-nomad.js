@@ -36,7 +36,7 @@ class Client {
         return this;
     }
 
-    // What a tool says; an error of its own or of Nomad's is thrown.
+    // Returns the output of a tool, and throws the errors of the tool and of Nomad.
     async tool(name, parameters = {}) {
         const message = await this.send('tools/call', { name, arguments: parameters });
         const text = message.result?.content?.map(part => part.text).join('') ?? JSON.stringify(message.error);

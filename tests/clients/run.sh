@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Public clients that nobody here wrote, driven against PROGRAM, the published server; prints what each saw. Fails with the first that is answered wrongly.
+# Runs public third-party clients against PROGRAM, the published server, and prints their results. Fails at the first wrong response.
 # Without PROGRAM it publishes the server first.
 set -euo pipefail
 program=${1:+$(realpath "$1")}

@@ -8,7 +8,7 @@ exports.show = (call, seen) => {
 
 // Control calls of the server, which no client knows.
 exports.control = async (address, method, path, body) => {
-    const answer = await fetch(`${address}/_emulator${path}`, { method, body: JSON.stringify(body) });
-    if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`);
-    return answer.json();
+    const response = await fetch(`${address}/_emulator${path}`, { method, body: JSON.stringify(body) });
+    if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${await response.text()}`);
+    return response.json();
 };

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Counts the syncs of the write-ahead log against the batches that were acknowledged: with full sync each batch has one of its own.
+# Counts the syncs of the write-ahead log against the batches that were acknowledged: with full sync each batch has one.
 # A killed process leaves the page cache behind, so a test that kills cannot see a missing sync; this can. Needs strace.
 set -eu
 cd "$(dirname "$0")/../.."

@@ -25,7 +25,7 @@ const withPage = (name, run) => test(name, async () => {
 });
 
 /** Fills a dialog's fields and submits it. */
-async function answer(page, fields, button) {
+async function submitDialog(page, fields, button) {
   const dialog = page.getByRole("dialog");
   for (const [name, value] of Object.entries(fields)) await dialog.locator(`[name="${name}"]`).fill(value);
   await dialog.getByRole("button", { name: button, exact: true }).click();
@@ -64,7 +64,7 @@ withPage("nodes are filtered, selected and drained, until nothing is left on the
   await page.getByText("1 node matches").waitFor();
   await page.getByRole("button", { name: "Select it" }).click();
   await page.getByRole("button", { name: "Drain…", exact: true }).click();
-  await answer(page, { Deadline: "30m" }, "Drain");
+  await submitDialog(page, { Deadline: "30m" }, "Drain");
   await page.getByRole("status").getByText("-X PUT").waitFor();
 
   await tab(page, "Drains");
@@ -76,7 +76,7 @@ withPage("nodes are filtered, selected and drained, until nothing is left on the
   assert.ok(allocations.filter(alloc => alloc.DesiredStatus === "run").every(alloc => alloc.NodeName !== NodeName));
 });
 
-withPage("squares answer to the keyboard, and the list to a screen reader", async (page) => {
+withPage("squares respond to the keyboard, and the list to a screen reader", async (page) => {
   await page.keyboard.press("/");
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("ArrowRight");
@@ -104,10 +104,10 @@ withPage("a node's drawer changes the node", async (page, server) => {
   await press("Make unreachable");
   await press("Make reachable");
   await press("Add event…");
-  await answer(page, { Message: "disk full" }, "Add");
+  await submitDialog(page, { Message: "disk full" }, "Add");
   await drawer.getByText("disk full").waitFor();
   await press("Purge…");
-  await answer(page, {}, "Purge");
+  await submitDialog(page, {}, "Purge");
   await drawer.waitFor({ state: "hidden" });
   assert.ok(!(await server.send("GET", "/v1/nodes")).some(node => node.ID === ID));
 });
@@ -147,19 +147,19 @@ withPage("jobs are registered, scaled, failed, placed and stopped", async (page,
   await page.getByRole("dialog").getByRole("button", { name: "Register" }).click();
   await page.getByRole("alert").getByText("cannot unmarshal number").waitFor();
   assert.equal(await text.inputValue(), '{"ID": 7}');
-  await answer(page, { Job: JSON.stringify({ ...web, ID: "own" }) }, "Register");
+  await submitDialog(page, { Job: JSON.stringify({ ...web, ID: "own" }) }, "Register");
   const row = main(page).getByRole("row", { name: /^(default )?own/ });
   await page.getByRole("button", { name: "+1m" }).click();
   await row.getByText("2 of 2").waitFor();
   await row.getByRole("button", { name: "Scale…" }).click();
-  await answer(page, { g: "3" }, "Scale");
+  await submitDialog(page, { g: "3" }, "Scale");
   await page.getByRole("button", { name: "+1m" }).click();
   await row.getByText("3 of 3").waitFor();
   await row.getByRole("button", { name: "own" }).click();
   await page.getByRole("button", { name: "Fail", exact: true }).first().click();
   await page.getByRole("cell", { name: "failed", exact: true }).first().waitFor();
   await page.getByRole("button", { name: "Place an allocation…" }).click();
-  await answer(page, {}, "Place");
+  await submitDialog(page, {}, "Place");
   await row.getByRole("button", { name: "Stop" }).click();
   await row.getByText("stopped").waitFor();
   assert.equal((await row.first().getByRole("cell").last().innerText()).trim(), "Scale…");
@@ -169,7 +169,7 @@ withPage("jobs are registered, scaled, failed, placed and stopped", async (page,
 withPage("a state is saved, restored, reset, downloaded and uploaded", async (page, server) => {
   await tab(page, "State");
   await page.getByRole("button", { name: "Save a snapshot…" }).click();
-  await answer(page, { Name: "before" }, "Save");
+  await submitDialog(page, { Name: "before" }, "Save");
   await page.getByRole("button", { name: "Reset to empty" }).click();
   await page.getByLabel("Nodes by state").getByText("no nodes").waitFor();
   await main(page).getByRole("button", { name: "Restore" }).click();
@@ -184,7 +184,7 @@ withPage("a state is saved, restored, reset, downloaded and uploaded", async (pa
   assert.equal((await server.send("GET", "/v1/nodes")).length, JSON.parse(text).Nodes.length);
 
   await page.getByRole("button", { name: "Create a cluster…" }).click();
-  await answer(page, { Name: "suite-1" }, "Create");
+  await submitDialog(page, { Name: "suite-1" }, "Create");
   await page.getByRole("link", { name: "suite-1" }).click();
   await page.waitForURL(/cluster=suite-1/);
   await page.getByLabel("Cluster", { exact: true }).selectOption("");
@@ -283,7 +283,7 @@ withPage("drains are stopped and forced, in the drawer and in the list", async (
     await page.goto(`${server.address}/_emulator/ui/#drains?node=${NodeID}`);
     for (const [button, sent, status] of [[stop, '"DrainSpec":null', "canceled"], [force, '"Deadline":-1', "complete"]]) {
       await click(drawer, "Drain…");
-      await answer(page, { Deadline: "10m" }, "Drain");
+      await submitDialog(page, { Deadline: "10m" }, "Drain");
       await main(page).getByText("10m left").waitFor();
       await click(within, button);
       await page.getByRole("status").getByText(sent).waitFor();
@@ -297,7 +297,7 @@ withPage("drains are stopped and forced, in the drawer and in the list", async (
 withPage("the fleet grows, is silenced, goes down, and shrinks", async (page) => {
   const counts = page.getByLabel("Nodes by state");
   await click(page, "Add nodes…");
-  await answer(page, { Count: "12", NodeClass: "old" }, "Set size");
+  await submitDialog(page, { Count: "12", NodeClass: "old" }, "Set size");
   await page.getByRole("group", { name: "Class" }).getByRole("button", { name: "old 12" }).click();
   await page.getByText('NodeClass == "old"').waitFor();
   await page.getByLabel("Group by").selectOption("NodeClass");
@@ -309,7 +309,7 @@ withPage("the fleet grows, is silenced, goes down, and shrinks", async (page) =>
   await click(page, "Set down");
   await counts.getByText(/1\d down/).waitFor();
   await click(page, "Add nodes…");
-  await answer(page, { Count: "5" }, "Set size");
+  await submitDialog(page, { Count: "5" }, "Set size");
   await page.getByText("5 nodes selected").waitFor();
 });
 
@@ -342,8 +342,8 @@ withPage("pages of another origin cannot use the control API", async (page, serv
   other.close();
   assert.equal(outcome, "opaque");
   assert.ok((await server.send("GET", "/v1/nodes")).length > 0);
-  const refused = await fetch(`${server.address}/_emulator/reset`, { method: "POST", headers: { Origin: "http://nomad.example" } });
-  assert.equal(refused.status, 403);
+  const rejected = await fetch(`${server.address}/_emulator/reset`, { method: "POST", headers: { Origin: "http://nomad.example" } });
+  assert.equal(rejected.status, 403);
 });
 
 test("the page continues after a restart of the server", async () => {

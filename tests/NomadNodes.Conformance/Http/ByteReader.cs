@@ -19,7 +19,7 @@ internal sealed class ByteReader(Stream source)
             var some = await SomeAsync(1, stop);
             if (some.IsEmpty)
             {
-                throw new EndOfStreamException("the server closed the connection within an answer");
+                throw new EndOfStreamException("the server closed the connection within a response");
             }
 
             if (some.Span[0] == '\n')

@@ -18,7 +18,7 @@ internal sealed class RawClient(Uri server)
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
-            throw new TimeoutException($"{request.Method} {request.Path} was not answered within {within.TotalSeconds} s");
+            throw new TimeoutException($"{request.Method} {request.Path} got no response within {within.TotalSeconds} s");
         }
     }
 

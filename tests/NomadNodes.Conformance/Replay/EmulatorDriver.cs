@@ -10,7 +10,7 @@ internal sealed class EmulatorDriver(RawClient client, CancellationToken stop)
 {
     private const string Control = "/_emulator";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(60);
     private static readonly Dictionary<string, string> Headers = new() { ["Content-Type"] = "application/json" };
 
     public Task ResetAsync(bool acl) => ControlAsync(
@@ -35,7 +35,7 @@ internal sealed class EmulatorDriver(RawClient client, CancellationToken stop)
 
     private async Task ControlAsync(string method, string path, string document)
     {
-        var response = await client.SendAsync(new RawRequest(method, Control + path, Headers, document), Patience, stop);
+        var response = await client.SendAsync(new RawRequest(method, Control + path, Headers, document), MaxWait, stop);
         if (response.Status >= 300)
         {
             throw new ScenarioStoppedException($"{method} {Control}{path}: {response.Status} {Problems.Clip(response.Body)}");

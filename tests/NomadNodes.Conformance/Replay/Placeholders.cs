@@ -35,7 +35,7 @@ internal sealed partial class Placeholders
         var shift = place.Groups[3].Success ? long.Parse(place.Groups[3].ValueSpan, CultureInfo.InvariantCulture) : 0;
         return response.Headers.TryGetValue(Rules.IndexHeader, out var index) && long.TryParse(index, out var number)
             ? (number + shift).ToString(CultureInfo.InvariantCulture)
-            : throw new ScenarioStoppedException($"{place.Value}: that answer has no index");
+            : throw new ScenarioStoppedException($"{place.Value}: that response has no index");
     }
 
     private static string Json(string place, ResponseData response, string pointer)
@@ -66,7 +66,7 @@ internal sealed partial class Placeholders
     {
         if (!_responses.TryGetValue(place.Groups[1].Value, out var response))
         {
-            throw new ScenarioStoppedException($"{place.Value}: no answer has that label");
+            throw new ScenarioStoppedException($"{place.Value}: no response has that label");
         }
 
         return place.Groups[2].Value switch

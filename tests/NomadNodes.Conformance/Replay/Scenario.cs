@@ -15,7 +15,7 @@ internal sealed class Scenario
 {
     internal static readonly TimeSpan LongestRealPause = TimeSpan.FromSeconds(0.9);
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
 
     private readonly Recording _recording;
@@ -96,7 +96,7 @@ internal sealed class Scenario
 
     private async Task HttpAsync(Step step)
     {
-        var response = await _client.SendAsync(RequestOf(step), Patience, _stop);
+        var response = await _client.SendAsync(RequestOf(step), MaxWait, _stop);
         _responses.Keep(step.Label, response);
         Meet(step, response);
     }
@@ -108,7 +108,7 @@ internal sealed class Scenario
         var since = Stopwatch.GetTimestamp();
         while (true)
         {
-            var response = await _client.SendAsync(RequestOf(step), Patience, _stop);
+            var response = await _client.SendAsync(RequestOf(step), MaxWait, _stop);
             if (Holds(step, response.Body))
             {
                 return;
@@ -153,7 +153,7 @@ internal sealed class Scenario
         }
 
         var (response, _) = await watch.RespondAsync(TimeSpan.Zero, _stop);
-        throw new ScenarioStoppedException($"{step}: {watch.Path} was answered while it should block: {Problems.Clip(response.Body)}");
+        throw new ScenarioStoppedException($"{step}: {watch.Path} returned while it should block: {Problems.Clip(response.Body)}");
     }
 
     private async Task AwaitWatchAsync(Step step)
@@ -162,7 +162,7 @@ internal sealed class Scenario
         if (took < step.Seconds("not_before", 0))
         {
             throw new ScenarioStoppedException(
-                $"{step} was answered after {took.TotalSeconds:f2} s, expected at least {step.Json("not_before")} s");
+                $"{step} returned after {took.TotalSeconds:f2} s, expected at least {step.Json("not_before")} s");
         }
 
         _responses.Keep(step.Subject, response);

@@ -29,7 +29,7 @@ internal sealed class Watch
         await Task.WhenAny(_response, Task.Delay(within, stop));
         return _response.IsCompleted
             ? await _response
-            : throw new ScenarioStoppedException($"{Path} was not answered within {within.TotalSeconds} s");
+            : throw new ScenarioStoppedException($"{Path} got no response within {within.TotalSeconds} s");
     }
 
     private static async Task<(ResponseData Response, TimeSpan Took)> RunAsync(RawClient client, RawRequest request, CancellationToken stop)

@@ -7,7 +7,7 @@ namespace NomadNodes.Filtering.Tests.Hostile;
 public sealed class HostileInputTests
 {
     /// <summary>Much longer than any parse, so that the test does not fail on a busy machine.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(30);
 
     [Theory]
     [InlineData(1)]
@@ -63,7 +63,7 @@ public sealed class HostileInputTests
 
         Assert.False(parsed);
         Assert.NotEmpty(error!);
-        Assert.True(watch.Elapsed < Patience, watch.Elapsed.ToString());
+        Assert.True(watch.Elapsed < MaxWait, watch.Elapsed.ToString());
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 200_000_000);
     }
 

@@ -38,7 +38,7 @@ public sealed class JobsHandleTests
         await using var nomad = await NomadServer.StartAsync();
         await nomad.Jobs.RegisterAsync("web");
 
-        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Jobs.WaitForRunningAsync("web", Patience.Short));
+        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Jobs.WaitForRunningAsync("web", Timeouts.Short));
 
         Assert.Equal("[]", error.LastSeen);
         await Assert.ThrowsAsync<NomadControlException>(() => nomad.Jobs.WaitForRunningAsync("nothing"));
@@ -70,11 +70,11 @@ public sealed class JobsHandleTests
         await nomad.Nodes.AddAsync(n => n.Named("small").WithResources(cpu: 500, memory: 8000));
 
         var large = await Assert.ThrowsAsync<NomadTimeoutException>(() =>
-            nomad.Jobs.RunAsync("web", 3, j => j.WithResources(cpu: 1000, memory: 64), Patience.Short));
+            nomad.Jobs.RunAsync("web", 3, j => j.WithResources(cpu: 1000, memory: 64), Timeouts.Short));
         var other = await Assert.ThrowsAsync<NomadTimeoutException>(() =>
-            nomad.Jobs.RunAsync("train", 1, j => j.WithConstraint("${node.class}", "=", "a100"), Patience.Short));
+            nomad.Jobs.RunAsync("train", 1, j => j.WithConstraint("${node.class}", "=", "a100"), Timeouts.Short));
         var nowhere = await Assert.ThrowsAsync<NomadTimeoutException>(() =>
-            nomad.Jobs.RunAsync("batch", 1, j => j.InPool("default").InDatacenters("dc9"), Patience.Short));
+            nomad.Jobs.RunAsync("batch", 1, j => j.InPool("default").InDatacenters("dc9"), Timeouts.Short));
 
         Assert.Contains("Last state: none.", large.Message, StringComparison.Ordinal);
         Assert.EndsWith("web: 0 of 3 placed; 1 node evaluated, exhausted: cpu", large.Message, StringComparison.Ordinal);
@@ -107,7 +107,7 @@ public sealed class JobsHandleTests
         await nomad.Nodes.AddAsync();
         await nomad.Jobs.RegisterAsync("web");
 
-        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Jobs.WaitForRunningAsync("web", Patience.Short));
+        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Jobs.WaitForRunningAsync("web", Timeouts.Short));
 
         Assert.Contains("Allocations.RunAsync", error.Message, StringComparison.Ordinal);
     }

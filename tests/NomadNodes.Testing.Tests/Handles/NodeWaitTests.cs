@@ -18,7 +18,7 @@ public sealed class NodeWaitTests
         {
             looked.TrySetResult();
             return n.Status == "down";
-        }, Patience.TooLong);
+        }, Timeouts.TooLong);
         await looked.Task;
         await nodes.SetStatusAsync(node.ID, "down");
 
@@ -32,7 +32,7 @@ public sealed class NodeWaitTests
         var node = await nomad.Nodes.AddAsync(n => n.Named("stubborn"));
 
         var error = await Assert.ThrowsAsync<NomadTimeoutException>(() =>
-            nomad.Nodes.WaitForAsync(node.ID, n => n.Status == "down", Patience.Short));
+            nomad.Nodes.WaitForAsync(node.ID, n => n.Status == "down", Timeouts.Short));
 
         Assert.Contains(node.ID, error.Message, StringComparison.Ordinal);
         Assert.Contains("stubborn", error.Message, StringComparison.Ordinal);
@@ -46,7 +46,7 @@ public sealed class NodeWaitTests
         var node = await nomad.Nodes.AddAsync();
 
         var error = await Assert.ThrowsAsync<NomadTimeoutException>(() =>
-            nomad.Nodes.WaitForAsync(node.ID, n => n.Status == "down", Patience.Short));
+            nomad.Nodes.WaitForAsync(node.ID, n => n.Status == "down", Timeouts.Short));
 
         Assert.Contains("Clock.AdvanceAsync", error.Message, StringComparison.Ordinal);
     }
@@ -54,7 +54,7 @@ public sealed class NodeWaitTests
     [Fact]
     public async Task WaitForAsync_UsesTheServersTimeout_ByDefault()
     {
-        await using var nomad = await NomadServer.StartAsync(o => o.Patience = Patience.Short);
+        await using var nomad = await NomadServer.StartAsync(o => o.Patience = Timeouts.Short);
         var node = await nomad.Nodes.AddAsync();
 
         await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Nodes.WaitForAsync(node.ID, _ => false));
@@ -72,7 +72,7 @@ public sealed class NodeWaitTests
         {
             source.Cancel();
             return false;
-        }, Patience.TooLong, source.Token);
+        }, Timeouts.TooLong, source.Token);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => wait);
     }
@@ -90,7 +90,7 @@ public sealed class NodeWaitTests
             looks++;
             looked.TrySetResult();
             return nodes.Count == 1;
-        }, Patience.TooLong);
+        }, Timeouts.TooLong);
         await looked.Task;
         await nomad.State.ResetAsync();
         await nomad.Nodes.AddAsync();
@@ -105,7 +105,7 @@ public sealed class NodeWaitTests
         await using var nomad = await NomadServer.StartAsync();
         var node = await nomad.Nodes.AddAsync();
 
-        var wait = nomad.Nodes.WaitForRemovalAsync(node.ID, Patience.TooLong);
+        var wait = nomad.Nodes.WaitForRemovalAsync(node.ID, Timeouts.TooLong);
         await nomad.Nodes.RemoveAsync(node.ID);
         await wait;
 

@@ -35,13 +35,13 @@ public sealed class RequestsHandleTests
         await using var nomad = await NomadServer.StartAsync();
         using var client = nomad.CreateClient();
         await client.GetAsync(Nodes);
-        using var patience = new CancellationTokenSource(Patience.TooLong);
+        using var deadline = new CancellationTokenSource(Timeouts.TooLong);
 
         // The client can have the whole response before the server has recorded it.
-        var request = Assert.Single(await nomad.Requests.ListAsync(cancellationToken: patience.Token));
+        var request = Assert.Single(await nomad.Requests.ListAsync(cancellationToken: deadline.Token));
         while (request.Duration is null)
         {
-            request = Assert.Single(await nomad.Requests.ListAsync(cancellationToken: patience.Token));
+            request = Assert.Single(await nomad.Requests.ListAsync(cancellationToken: deadline.Token));
         }
 
         Assert.True(request.Duration > TimeSpan.Zero);
@@ -114,7 +114,7 @@ public sealed class RequestsHandleTests
         var nomad = reached.Nomad;
         using var client = nomad.CreateClient();
         var index = (await nomad.State.StatusAsync()).Index;
-        var wait = nomad.Requests.WaitForAsync("GET", "/v1/nodes", timeout: Patience.TooLong);
+        var wait = nomad.Requests.WaitForAsync("GET", "/v1/nodes", timeout: Timeouts.TooLong);
 
         var blocked = client.GetAsync(new Uri($"/v1/nodes?index={index}&wait=5m", UriKind.Relative));
         var request = Assert.Single(await wait);
@@ -133,7 +133,7 @@ public sealed class RequestsHandleTests
         await using var nomad = await NomadServer.StartAsync();
         using var client = nomad.CreateClient();
 
-        var wait = nomad.Requests.WaitForAsync("GET", "/v1/*", count: 3, Patience.TooLong);
+        var wait = nomad.Requests.WaitForAsync("GET", "/v1/*", count: 3, Timeouts.TooLong);
         for (var i = 0; i < 3; i++)
         {
             await client.GetAsync(Nodes);
@@ -150,7 +150,7 @@ public sealed class RequestsHandleTests
         await client.GetAsync(new Uri("/v1/regions", UriKind.Relative));
 
         var error =
-            await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Requests.WaitForAsync("GET", "/v1/nodes", timeout: Patience.Short));
+            await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Requests.WaitForAsync("GET", "/v1/nodes", timeout: Timeouts.Short));
 
         Assert.Contains("1 request(s) GET /v1/nodes", error.Message, StringComparison.Ordinal);
         Assert.Contains("/v1/regions", error.Message, StringComparison.Ordinal);

@@ -36,7 +36,7 @@ public sealed class WatchersTests
         _ = nomad.Nodes.WaitForAllAsync(nodes => nodes.Count == 2);
 
         var error =
-            await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Requests.WaitForWatchersAsync("/v1/nodes", 2, Patience.Short));
+            await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Requests.WaitForWatchersAsync("/v1/nodes", 2, Timeouts.Short));
         await Assert.ThrowsAsync<NomadTimeoutException>(() =>
             nomad.Requests.WaitForWatchersAsync("/v1/jobs", 1, TimeSpan.FromMilliseconds(1)));
         await using var second = new NodeWatcher(nomad.CreateClient());

@@ -37,9 +37,9 @@ public sealed class FleetTourTests
             RedirectStandardOutput = true,
         };
         using var process = Process.Start(start)!;
-        using var patience = new CancellationTokenSource(Patience.TooLong);
-        var output = await process.StandardOutput.ReadToEndAsync(patience.Token);
-        await process.WaitForExitAsync(patience.Token);
+        using var timeout = new CancellationTokenSource(Timeouts.TooLong);
+        var output = await process.StandardOutput.ReadToEndAsync(timeout.Token);
+        await process.WaitForExitAsync(timeout.Token);
         Assert.Equal(0, process.ExitCode);
         return output;
     }

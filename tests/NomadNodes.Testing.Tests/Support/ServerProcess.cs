@@ -35,8 +35,8 @@ internal sealed class ServerProcess : IDisposable
         {
             RedirectStandardOutput = true,
         })!;
-        using var patience = new CancellationTokenSource(Patience.TooLong);
-        var banner = await process.StandardOutput.ReadLineAsync(patience.Token)
+        using var timeout = new CancellationTokenSource(Timeouts.TooLong);
+        var banner = await process.StandardOutput.ReadLineAsync(timeout.Token)
             ?? throw new InvalidOperationException("The server said nothing.");
         return new ServerProcess(process, new Uri(banner[(banner.IndexOf(Before, StringComparison.Ordinal) + Before.Length)..]));
     }

@@ -3,9 +3,9 @@ namespace NomadNodes.Tests.Emulator;
 /// <summary>A blocking query that has begun to wait.</summary>
 internal sealed class BlockedReader
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(30);
 
-    private BlockedReader(Task<string> response) => Response = response.WaitAsync(Patience);
+    private BlockedReader(Task<string> response) => Response = response.WaitAsync(MaxWait);
 
     public Task<string> Response { get; }
 
@@ -22,5 +22,5 @@ internal sealed class BlockedReader
 
     /// <summary>Waits until queries have run a number of times. It polls, because there is no notification.</summary>
     public static Task WaitForRunsAsync(ControlServer server, long runs) => Task.Run(() =>
-        Assert.True(SpinWait.SpinUntil(() => server.App.Cluster.Blocking.Runs >= runs, Patience), "The query did not run."));
+        Assert.True(SpinWait.SpinUntil(() => server.App.Cluster.Blocking.Runs >= runs, MaxWait), "The query did not run."));
 }

@@ -105,7 +105,7 @@ public sealed class NodeEventTests : IDisposable
 
     private List<EventBatch> Batches()
     {
-        using var follower = _log.Follow(0, () => Assert.Fail("Nobody is slow."));
+        using var follower = _log.Follow(0, () => Assert.Fail("The follower must not fall behind."));
         var batches = new List<EventBatch>();
         for (var node = follower.ReadUpTo!.Next; node is not null; node = node.Next)
         {

@@ -18,14 +18,14 @@ public sealed class NodeWritesTests : IDisposable
     private static readonly DrainChange Drain = new(new DrainSpec(0, false), false, null, "token:a");
 
     private readonly EventLog _events = new(100, new FakeTimeProvider());
-    private readonly EventFollower _told;
+    private readonly EventFollower _published;
     private readonly StateStore _store;
     private readonly NodeWrites _nodes;
 
     public NodeWritesTests()
     {
         _store = StateStore.Open(new MemoryStorage(), new WatchRegistry(), _events, new FakeTimeProvider(), Guid.NewGuid, null, out _);
-        _told = _events.Follow(0, () => Assert.Fail("Nobody is slow."));
+        _published = _events.Follow(0, () => Assert.Fail("The follower must not fall behind."));
         _nodes = new NodeWrites(_store, new NodeEvaluations(Guid.NewGuid), new ServerFacts("10.0.0.9:4647", "dc7"));
     }
 
@@ -150,7 +150,7 @@ public sealed class NodeWritesTests : IDisposable
     public void Dispose()
     {
         _store.Dispose();
-        _told.Dispose();
+        _published.Dispose();
         _events.Dispose();
     }
 
@@ -172,7 +172,7 @@ public sealed class NodeWritesTests : IDisposable
     private List<string> Published()
     {
         var published = new List<string>();
-        for (var at = _told.ReadUpTo?.Next; at?.Batch is { } batch; at = at.Next)
+        for (var at = _published.ReadUpTo?.Next; at?.Batch is { } batch; at = at.Next)
         {
             published.AddRange(batch.Events.Select(one => $"{one.Index} {one.Type} {one.Key}"));
         }

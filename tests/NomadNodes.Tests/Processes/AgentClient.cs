@@ -29,13 +29,13 @@ internal static class AgentClient
     internal static async Task<JsonElement> FirstReadyNodeAsync(this HttpClient client)
     {
         var index = 0UL;
-        using var patience = new CancellationTokenSource(Timeouts.Long);
+        using var timeout = new CancellationTokenSource(Timeouts.Long);
         while (true)
         {
-            using var response = await client.GetAsync($"/v1/nodes?index={index}", patience.Token);
+            using var response = await client.GetAsync($"/v1/nodes?index={index}", timeout.Token);
             response.EnsureSuccessStatusCode();
             index = Math.Max(1, ulong.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture));
-            using var nodes = JsonDocument.Parse(await response.Content.ReadAsByteArrayAsync(patience.Token));
+            using var nodes = JsonDocument.Parse(await response.Content.ReadAsByteArrayAsync(timeout.Token));
             if (nodes.RootElement.GetArrayLength() == 0)
             {
                 continue;

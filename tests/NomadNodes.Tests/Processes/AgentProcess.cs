@@ -8,7 +8,7 @@ namespace NomadNodes.Tests.Processes;
 internal sealed class AgentProcess : IDisposable
 {
     // Far more than it takes: only a process that hangs meets it.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(60);
 
     private readonly Process _process;
     private readonly StringBuilder _output = new();
@@ -119,9 +119,9 @@ internal sealed class AgentProcess : IDisposable
     /// <summary>Waits for its end; the output is all of it, since the start.</summary>
     internal async Task<(int Code, string Output, string Errors)> EndAsync()
     {
-        using var patience = new CancellationTokenSource(Patience);
-        var rest = await _process.StandardOutput.ReadToEndAsync(patience.Token);
-        await _process.WaitForExitAsync(patience.Token);
+        using var timeout = new CancellationTokenSource(MaxWait);
+        var rest = await _process.StandardOutput.ReadToEndAsync(timeout.Token);
+        await _process.WaitForExitAsync(timeout.Token);
         return (_process.ExitCode, _output.Append(rest).ToString(), await _errors);
     }
 
@@ -140,8 +140,8 @@ internal sealed class AgentProcess : IDisposable
 
     private async Task<string?> ReadLineAsync()
     {
-        using var patience = new CancellationTokenSource(Patience);
-        var line = await _process.StandardOutput.ReadLineAsync(patience.Token);
+        using var timeout = new CancellationTokenSource(MaxWait);
+        var line = await _process.StandardOutput.ReadLineAsync(timeout.Token);
         _output.AppendLine(line);
         return line;
     }

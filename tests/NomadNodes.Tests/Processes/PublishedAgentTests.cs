@@ -109,11 +109,11 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
     /// <summary>The status of the last drain in each event that has one, until it is complete.</summary>
     private static async Task<IReadOnlyList<string>> DrainStatusesAsync(StreamReader stream)
     {
-        using var patience = new CancellationTokenSource(Timeouts.Long);
+        using var timeout = new CancellationTokenSource(Timeouts.Long);
         var statuses = new List<string>();
         while (!statuses.Contains("complete"))
         {
-            using var line = JsonDocument.Parse((await stream.ReadLineAsync(patience.Token))!);
+            using var line = JsonDocument.Parse((await stream.ReadLineAsync(timeout.Token))!);
             if (!line.RootElement.TryGetProperty("Events", out var events))
             {
                 continue;

@@ -20,11 +20,11 @@ internal static class SuiteProbes
     /// <summary>Repeats a request until it succeeds and its response meets the condition.</summary>
     internal static async Task WaitUntilAsync(this HttpClient client, string path, Func<JsonElement, bool> isWanted)
     {
-        using var patience = new CancellationTokenSource(Timeouts.Long);
+        using var timeout = new CancellationTokenSource(Timeouts.Long);
         using var timer = new PeriodicTimer(Pause);
-        while (!await client.IsAsync(path, isWanted, patience.Token))
+        while (!await client.IsAsync(path, isWanted, timeout.Token))
         {
-            await timer.WaitForNextTickAsync(patience.Token);
+            await timer.WaitForNextTickAsync(timeout.Token);
         }
     }
 

@@ -38,7 +38,7 @@ internal sealed class HeldStorage : IStateStorage
         Interlocked.Increment(ref _started);
         if (!_gate.Wait(Timeouts.Long))
         {
-            throw new TimeoutException("Nobody released the storage.");
+            throw new TimeoutException("The test did not release the storage.");
         }
 
         if (Failure is not null)

@@ -7,10 +7,10 @@ internal static class Until
     /// <summary>Polls for a change by another thread that has no notification.</summary>
     internal static async Task HoldsAsync(Func<bool> condition)
     {
-        using var patience = new CancellationTokenSource(Watch.TooLong);
+        using var timeout = new CancellationTokenSource(Watch.TooLong);
         while (!condition())
         {
-            patience.Token.ThrowIfCancellationRequested();
+            timeout.Token.ThrowIfCancellationRequested();
             await Task.Yield();
         }
     }

@@ -8,7 +8,7 @@ namespace NomadNodes.Conformance.SelfTests.Http;
 
 public sealed class RawClientTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(30);
 
     [Theory]
     [InlineData("GET", "HTTP/1.1 200 OK\r\nContent-Length: 3\r\n\r\nabcdef", 200, "abc")]
@@ -70,7 +70,7 @@ public sealed class RawClientTests
         listener.Start();
         var served = ServeAsync(listener, response);
         var client = new RawClient(new Uri($"http://{listener.LocalEndpoint}"));
-        var result = await client.SendAsync(Request(method), Patience, CancellationToken.None);
+        var result = await client.SendAsync(Request(method), MaxWait, CancellationToken.None);
         await served;
         return result;
     }

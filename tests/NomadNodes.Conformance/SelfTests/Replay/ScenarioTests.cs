@@ -26,11 +26,11 @@ public sealed class ScenarioTests
     public static TheoryData<string, string, string> Failures => new()
     {
         { Get("one"), Get("two"), "step 0 GET /v1/nodes body: recorded one, got two" },
-        { Get("one") + Ask, Get("one") + Ask, "that answer has no index" },
-        { Ask, Ask, "no answer has that label" },
+        { Get("one") + Ask, Get("one") + Ask, "that response has no index" },
+        { Ask, Ask, "no response has that label" },
         { Wait("true"), Wait("false"), "never became True" },
         { Wait("[1,{'a':null}]"), Wait("[1,{'a':0}]"), "never became" },
-        { Watch + "{'do':'blocked','watch':'w','for':1}", Watch + WatchReturns, "was answered while it should block: x" },
+        { Watch + "{'do':'blocked','watch':'w','for':1}", Watch + WatchReturns, "returned while it should block: x" },
         {
             Watch + WatchReturns.Replace("'w',", "'w','not_before':30,", StringComparison.Ordinal),
             Watch + WatchReturns,

@@ -68,7 +68,7 @@ public sealed partial class LogTapTests : IDisposable
     {
         using var listener = _tap.Listen(LogLevel.Trace, asJson: false);
 
-        _logger.Log<object?>(LogLevel.Error, default, null, new CutOffException(), static (_, _) => "an answer was cut off");
+        _logger.Log<object?>(LogLevel.Error, default, null, new CutOffException(), static (_, _) => "a response was cut off");
         LogNumber(_logger, LogLevel.Information, 7);
 
         Assert.EndsWith("7", (await NextAsync(listener)).TrimEnd());
@@ -135,8 +135,8 @@ public sealed partial class LogTapTests : IDisposable
 
     private static async Task<string> NextAsync(LogListener listener)
     {
-        using var patience = new CancellationTokenSource(Timeouts.Long);
-        return Encoding.UTF8.GetString((await listener.NextAsync(patience.Token))!)
+        using var timeout = new CancellationTokenSource(Timeouts.Long);
+        return Encoding.UTF8.GetString((await listener.NextAsync(timeout.Token))!)
             .Replace(Environment.NewLine, "\n", StringComparison.Ordinal);
     }
 

@@ -24,13 +24,13 @@ internal sealed class BackgroundCommands : IAsyncDisposable
     /// <summary>Waits until each command has printed the text of the page. Some commands never end.</summary>
     internal async Task PrintWhatThePageShowsAsync()
     {
-        using var patience = new CancellationTokenSource(Timeouts.Long);
+        using var timeout = new CancellationTokenSource(Timeouts.Long);
         foreach (var (block, process) in _started.Skip(_checked).Where(started => started.Block.Output is not null))
         {
             var output = new StringBuilder();
             while (!block.Shows(output.ToString()))
             {
-                var line = await ReadLineAsync(process, patience.Token);
+                var line = await ReadLineAsync(process, timeout.Token);
                 Assert.True(line is not null, $"{block.Text}printed\n{output}\ninstead of\n{block.Output}");
                 output.AppendLine(line);
             }
@@ -50,11 +50,11 @@ internal sealed class BackgroundCommands : IAsyncDisposable
     }
 
     /// <summary>Null at the end, or when nothing came for too long.</summary>
-    private static async Task<string?> ReadLineAsync(Process process, CancellationToken patience)
+    private static async Task<string?> ReadLineAsync(Process process, CancellationToken timeout)
     {
         try
         {
-            return await process.StandardOutput.ReadLineAsync(patience);
+            return await process.StandardOutput.ReadLineAsync(timeout);
         }
         catch (OperationCanceledException)
         {

@@ -56,7 +56,7 @@ public sealed class FeedTests : ControlTest
     /// <summary>Reads the lines of a feed until one of them meets a condition.</summary>
     private sealed class FeedReader(HttpResponseMessage response, StreamReader lines) : IDisposable
     {
-        private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+        private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(30);
 
         public static async Task<FeedReader> OpenAsync(HttpClient client)
         {
@@ -66,8 +66,8 @@ public sealed class FeedTests : ControlTest
 
         public async Task<JsonElement> ReadAsync(Predicate<JsonElement> isWanted)
         {
-            using var patience = new CancellationTokenSource(Patience);
-            while (await lines.ReadLineAsync(patience.Token) is { } text)
+            using var timeout = new CancellationTokenSource(MaxWait);
+            while (await lines.ReadLineAsync(timeout.Token) is { } text)
             {
                 var line = JsonSerializer.Deserialize<JsonElement>(text);
                 if (isWanted(line))

@@ -45,7 +45,7 @@ public sealed class EventRaceTests
     /// <summary>Returns the first index. The next ones follow without a gap.</summary>
     private static async Task<ulong> ReadToLastAsync(EventLog log)
     {
-        using var follower = log.Follow(0, () => Assert.Fail("Nobody is slow."));
+        using var follower = log.Follow(0, () => Assert.Fail("The follower must not fall behind."));
         Assert.Same(EventBatch.Heartbeat, await follower.NextAsync());
         var first = (await follower.NextAsync())!.Index;
         for (var expected = first + 1; expected <= Last; expected++)
@@ -58,7 +58,7 @@ public sealed class EventRaceTests
 
     private static async Task ReadToEndAsync(EventLog log)
     {
-        using var follower = log.Follow(0, () => Assert.Fail("Nobody is slow."));
+        using var follower = log.Follow(0, () => Assert.Fail("The follower must not fall behind."));
         while (await follower.NextAsync() is { } batch)
         {
             Assert.Same(EventBatch.Heartbeat, batch);

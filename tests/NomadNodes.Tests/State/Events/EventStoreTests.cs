@@ -16,7 +16,7 @@ public sealed class EventStoreTests : IDisposable
     public EventStoreTests()
     {
         _store = StateStore.Open(_storage, new WatchRegistry(), _log, new FakeTimeProvider(), Guid.NewGuid, null, out _);
-        _follower = _log.Follow(0, () => Assert.Fail("Nobody is slow."));
+        _follower = _log.Follow(0, () => Assert.Fail("The follower must not fall behind."));
     }
 
     [Fact]

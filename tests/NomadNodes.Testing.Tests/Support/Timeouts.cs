@@ -1,6 +1,6 @@
 namespace NomadNodes.Testing.Tests.Support;
 
-internal static class Patience
+internal static class Timeouts
 {
     /// <summary>The timeout in real time for tests that would otherwise hang.</summary>
     public static TimeSpan TooLong { get; } = TimeSpan.FromSeconds(60);
