@@ -15,8 +15,6 @@ internal sealed class Fleet(
     /// <summary>The maximum number of nodes.</summary>
     public const int MaxNodes = 100_000;
 
-    private const int NodesPerPiece = 128;
-
     /// <summary>
     /// Adds the missing nodes in one write, each at a separate index, or removes the nodes with the highest numbers at one index. Existing
     /// nodes of the fleet and all other nodes do not change.
@@ -26,11 +24,10 @@ internal sealed class Fleet(
         var existing = NumbersOf(store.Current);
         var newNodes = Enumerable.Range(1, plan.Count)
             .Where(number => !existing.Contains(number))
-            .Select(number => FactoryOf(plan, number, random.NewId()))
+            .Select(number => Create(plan, number, random.NewId()))
             .ToList();
         var surplus = existing.Where(number => number > plan.Count).Order().Select(FleetNames.IdOf).ToList();
-        // Another core creates the nodes while the writer registers them.
-        return await store.WriteAsync(write => Change(write, plan.Count, ReadAhead.Of(newNodes, NodesPerPiece), surplus));
+        return await store.WriteAsync(write => Change(write, plan.Count, newNodes, surplus));
     }
 
     private static HashSet<int> NumbersOf(Snapshot snapshot)
@@ -47,7 +44,7 @@ internal sealed class Fleet(
         return numbers;
     }
 
-    private Outcome<FleetChange> Change(WriteTransaction write, int count, IEnumerable<PreparedNode> newNodes, List<UuidKey> surplus)
+    private Outcome<FleetChange> Change(WriteTransaction write, int count, List<PreparedNode> newNodes, List<UuidKey> surplus)
     {
         var added = 0;
         foreach (var prepared in newNodes)
@@ -99,12 +96,11 @@ internal sealed class Fleet(
         return nodes.Count;
     }
 
-    // The secrets are generated in advance, so that their order does not depend on threads.
-    private Func<PreparedNode> FactoryOf(FleetPlan plan, int number, Guid secret) => () =>
+    private PreparedNode Create(FleetPlan plan, int number, Guid secret)
     {
         var pool = plan.Pools.Count == 0 ? plan.Template.NodePool : ChoosePool(plan.Pools, random.Fraction(FleetNames.IdOf(number), 0));
         return new(FleetNames.Create(number, plan.Template with { NodePool = pool }, () => secret, release, integrations));
-    };
+    }
 
     private static string ChoosePool(IReadOnlyList<KeyValuePair<string, double>> pools, double fraction)
     {

@@ -6,20 +6,18 @@ namespace NomadNodes.State;
 /// <param name="forStorage">Whether the rows are saved. If not, they are not collected.</param>
 internal sealed class ChangeSet(bool forStorage)
 {
-    private const int RowsPerPiece = 16;
-
     private readonly List<PendingRow> _rows = [];
 
     /// <summary>
-    /// Gets the rows in the order of their keys, so that SQLite changes each page of an index only for a short time. They are serialized in
-    /// pieces, so that the documents of a large batch are never all in memory.
+    /// Gets the rows in the order of their keys, so that SQLite changes each page of an index only for a short time. They are serialized
+    /// one by one, so that the documents of a large batch are never all in memory.
     /// </summary>
     public IEnumerable<RowChange> Rows
     {
         get
         {
             _rows.Sort(static (a, b) => a.Table == b.Table ? string.CompareOrdinal(a.Key, b.Key) : (int)a.Table - (int)b.Table);
-            return ReadAhead.Of(_rows.ConvertAll(static row => row.Serialize), RowsPerPiece);
+            return _rows.Select(static row => row.Serialize());
         }
     }
 

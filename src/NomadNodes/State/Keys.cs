@@ -63,11 +63,3 @@ internal readonly record struct VariableKey(string Namespace, string Path) : ICo
     /// <summary>Gets the text of the key for watches and storage. A path cannot contain a space.</summary>
     public override string ToString() => $"{Namespace} {Path}";
 }
-
-/// <summary>An index of Nomad as a key. Generic code with a plain number as its key could not be <see cref="Precompiled"/>.</summary>
-internal readonly record struct IndexKey(ulong Index) : IComparable<IndexKey>
-{
-    public static implicit operator IndexKey(ulong index) => new(index);
-
-    public int CompareTo(IndexKey other) => Index.CompareTo(other.Index);
-}

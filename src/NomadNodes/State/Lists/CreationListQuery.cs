@@ -71,7 +71,7 @@ internal sealed class CreationListQuery<T>(
 
     private Outcome<ListResult> PageByCreation(Table<UuidKey, T> table)
     {
-        var page = new Paginator<SecondaryKey<IndexKey, UuidKey>, T>(request.Options, TokenOf, filter, elements, CompareToToken);
+        var page = new Paginator<SecondaryKey<ulong, UuidKey>, T>(request.Options, TokenOf, filter, elements, CompareToToken);
         var down = request.Options.Reverse;
         for (var at = Start(list.Order.Rows(table)); at.IsValid; Move(ref at, down))
         {
@@ -85,7 +85,7 @@ internal sealed class CreationListQuery<T>(
     }
 
     // Rows before the index of the token would be skipped, so the scan begins at this index.
-    private TreeCursor<SecondaryKey<IndexKey, UuidKey>, Row<T>> Start(SortedTree<SecondaryKey<IndexKey, UuidKey>, Row<T>> rows)
+    private TreeCursor<SecondaryKey<ulong, UuidKey>, Row<T>> Start(SortedTree<SecondaryKey<ulong, UuidKey>, Row<T>> rows)
     {
         if (request.Options.Reverse)
         {

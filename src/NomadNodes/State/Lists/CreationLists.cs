@@ -46,7 +46,7 @@ internal sealed class CreationList<T>
 
     public required Func<Snapshot, Table<UuidKey, T>> TableOf { get; init; }
 
-    public required SecondaryIndex<IndexKey, UuidKey, T> Order { get; init; }
+    public required SecondaryIndex<ulong, UuidKey, T> Order { get; init; }
 
     public required Func<T, string> IdOf { get; init; }
 

@@ -12,7 +12,7 @@ internal static class AllocIndexes
     public static readonly SecondaryIndex<UuidKey, UuidKey, Allocation> ByEval = new(alloc => UuidKey.OfOrNull(alloc.EvalID));
 
     /// <summary>Gets the order of the list, by CreateIndex and then by ID.</summary>
-    public static readonly SecondaryIndex<IndexKey, UuidKey, Allocation> ByCreation = new(alloc => alloc.CreateIndex);
+    public static readonly SecondaryIndex<ulong, UuidKey, Allocation> ByCreation = new(alloc => alloc.CreateIndex);
 }
 
 /// <summary>The secondary indexes of the evaluations.</summary>
@@ -21,7 +21,7 @@ internal static class EvalIndexes
     public static readonly SecondaryIndex<JobKey, UuidKey, Evaluation> ByJob = new(eval => new JobKey(eval.Namespace, eval.JobID));
 
     /// <summary>Gets the order of the list, by CreateIndex and then by ID.</summary>
-    public static readonly SecondaryIndex<IndexKey, UuidKey, Evaluation> ByCreation = new(eval => eval.CreateIndex);
+    public static readonly SecondaryIndex<ulong, UuidKey, Evaluation> ByCreation = new(eval => eval.CreateIndex);
 }
 
 /// <summary>The secondary indexes of the deployments.</summary>
@@ -31,7 +31,7 @@ internal static class DeploymentIndexes
         new(deployment => new JobKey(deployment.Namespace, deployment.JobID));
 
     /// <summary>Gets the order of the list, by CreateIndex and then by ID.</summary>
-    public static readonly SecondaryIndex<IndexKey, UuidKey, Deployment> ByCreation = new(deployment => deployment.CreateIndex);
+    public static readonly SecondaryIndex<ulong, UuidKey, Deployment> ByCreation = new(deployment => deployment.CreateIndex);
 }
 
 /// <summary>The further orders of the scaling policies.</summary>
