@@ -37,6 +37,9 @@ internal sealed class PropertyType
     /// <summary>Gets whether Go's lists and maps contain the struct itself and not a pointer to it.</summary>
     public bool IsHeldByValue { get; private set; }
 
+    /// <summary>Gets whether the type is a <c>Dictionary</c> and not its read-only interface.</summary>
+    public bool IsMutableMap { get; private set; }
+
     /// <summary>Gets the type of the elements in a list or of the values in a map.</summary>
     public PropertyType? Element { get; private set; }
 
@@ -58,6 +61,7 @@ internal sealed class PropertyType
             Name = type.WithNullableAnnotation(NullableAnnotation.NotAnnotated).ToDisplayString(Qualified),
             Shape = shape,
             IsHeldByValue = record?.NamedArguments.Any(a => a.Key == "HeldByValue" && a.Value.Value is true) == true,
+            IsMutableMap = type.Name == "Dictionary",
             Element = shape is Shape.List or Shape.Map ? Of(((INamedTypeSymbol)type).TypeArguments.Last()) : null,
         };
     }

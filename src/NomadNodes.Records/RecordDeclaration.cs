@@ -15,13 +15,9 @@ internal sealed class RecordDeclaration
         EscapesHtml = attribute.NamedArguments.Any(a => a.Key == "EscapesHtml" && a.Value.Value is true);
         HasOwnWriter = type.GetMembers("WriteTo").Length > 0;
 
-        var properties = type.GetMembers()
-            .OfType<IPropertySymbol>()
-            .Where(p => !p.IsImplicitlyDeclared && !p.IsIndexer)
-            .Select(p => new RecordProperty(p))
-            .ToList();
+        var properties = RecordProperty.AllOf(type);
         Stored = properties.Where(p => p.IsStored).ToList();
-        InStoredForm = properties.Where(p => p.IsInStoredForm || p.IsStoredIfSet).ToList();
+        InStoredForm = properties.Where(p => p.IsInStoredForm).ToList();
         Written = InJsonOrder(properties);
         if (attribute.NamedArguments.Any(a => a.Key == "AlphabeticalJson" && a.Value.Value is true))
         {

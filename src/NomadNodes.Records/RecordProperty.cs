@@ -22,9 +22,10 @@ internal sealed class RecordProperty
         IsInFilters = Find("NotInFiltersAttribute") is null;
         ResponseOrder = Find("ResponseOrderAttribute")?.ConstructorArguments[0].Value as int? ?? 0;
         GoType = Find("GoTypeAttribute")?.ConstructorArguments[0].Value as string;
-        IsStatus = Find("JsonConverterAttribute")?.ConstructorArguments[0].Value is INamedTypeSymbol { Name: "StatusConverter" };
-        IsInStoredForm = IsStored && Find("JsonIgnoreAttribute") is null;
-        IsStoredIfSet = Find("JsonIncludeAttribute") is not null;
+        var converter = (Find("JsonConverterAttribute")?.ConstructorArguments[0].Value as INamedTypeSymbol)?.Name;
+        IsStatus = converter == "StatusConverter";
+        IsSentBlock = converter == "SentBlockConverter";
+        IsInStoredForm = (IsStored && Find("JsonIgnoreAttribute") is null) || Find("JsonIncludeAttribute") is not null;
         IsShared = Find("SharedWhenLoadedAttribute") is not null;
         EmbeddedIn = Find("EmbeddedInAttribute")?.ConstructorArguments[0].Value as string;
         Type = PropertyType.Of(property.Type);
@@ -41,8 +42,8 @@ internal sealed class RecordProperty
     /// <summary>Gets whether the stored JSON contains the property.</summary>
     public bool IsInStoredForm { get; }
 
-    /// <summary>Gets whether the stored JSON contains the property, which is internal, unless it is null.</summary>
-    public bool IsStoredIfSet { get; }
+    /// <summary>Gets whether earlier versions stored the value as clients sent it.</summary>
+    public bool IsSentBlock { get; }
 
     /// <summary>Gets whether the value is one of Nomad's statuses.</summary>
     public bool IsStatus { get; }
@@ -68,6 +69,11 @@ internal sealed class RecordProperty
     public PropertyType Type { get; }
 
     public Location? Location => _property.Locations.FirstOrDefault();
+
+    public static List<RecordProperty> AllOf(INamedTypeSymbol type) =>
+        type.GetMembers().OfType<IPropertySymbol>().Where(p => !p.IsImplicitlyDeclared && !p.IsIndexer)
+            .Select(p => new RecordProperty(p))
+            .ToList();
 
     private AttributeData? Find(string name) => _property.GetAttributes().FirstOrDefault(a => a.AttributeClass?.Name == name);
 }

@@ -14,7 +14,7 @@ internal static class RecordSource
             partial record {{record.Name}} : IWireForm
             {
         {{(record.HasOwnWriter ? "" : JsonWriter(record))}}
-        {{StoredSource.Of(record)}}
+        {{StoredSource.Of(record.Name, record.InStoredForm)}}
             }
 
             internal static class {{record.Name}}FilterType

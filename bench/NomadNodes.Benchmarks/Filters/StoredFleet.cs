@@ -48,6 +48,7 @@ internal sealed class StoredFleet(int nodes) : IStateStorage
             NodePool = NodePool.Default,
             Status = NodeStatus.Ready,
         });
-        return new StoredRow(Schemas.Nodes.KeyText(Schemas.Nodes.KeyOf(node)), 1, 1, Schemas.Nodes.Serialize(node));
+        var row = Schemas.Nodes.ToRowChange(node);
+        return new StoredRow(row.Key, 1, 1, row.Document);
     }
 }

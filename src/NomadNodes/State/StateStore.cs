@@ -54,11 +54,11 @@ internal sealed class StateStore : IDisposable
         Func<Snapshot, Snapshot>? seed,
         out bool isNew)
     {
-        var stored = storage.Load(SnapshotLoader.NewParser());
+        var stored = storage.Load();
         isNew = stored.RaftIndex == 0;
         if (!isNew)
         {
-            return new StateStore(storage, SnapshotLoader.ToSnapshot(stored), watches, events, clock);
+            return new StateStore(storage, new SnapshotLoader(stored).ToSnapshot(), watches, events, clock);
         }
 
         var fresh = FreshState.Create(ClusterIdentity.Create(newId));

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using NomadNodes.Model;
 using NomadNodes.Storage;
 
 namespace NomadNodes.State;
@@ -28,10 +29,8 @@ internal sealed class TableSchema<TKey, T> : ITableSchema
     /// <summary>Gets a function that writes the record as the response of its endpoint.</summary>
     public required Func<T, byte[]> WriteFull { get; init; }
 
-    /// <summary>Gets a function that writes the whole record for storage, including its secrets.</summary>
-    public required Func<T, byte[]> Serialize { get; init; }
-
-    public required Func<ReadOnlyMemory<byte>, T> Deserialize { get; init; }
+    /// <summary>Gets the generated method that reads the stored form of the record.</summary>
+    public required StoredRead<T> ReadStored { get; init; }
 
     /// <summary>Makes one object again of a job that many stored records have a copy of.</summary>
     public Func<SharedJobs, T, T>? Share { get; init; }
@@ -54,14 +53,17 @@ internal sealed class TableSchema<TKey, T> : ITableSchema
 
     public Row<T> RowOf(T record) => new(record, WriteElement, WriteFull);
 
+    /// <summary>Writes the whole record for storage, including its secrets.</summary>
+    private static byte[] Serialize(T record) => JsonSerializer.SerializeToUtf8Bytes(record, typeof(T), ModelJson.Default);
+
     /// <exception cref="JsonException">The document is damaged, or belongs to another key.</exception>
     /// <exception cref="FormatException">The record has no valid key.</exception>
-    public KeyValuePair<TKey, Row<T>> Parse(StoredRow row, SharedJobs shared)
+    public KeyValuePair<TKey, Row<T>> Parse(StoredRow row, SharedJobs jobs, SharedValues values)
     {
-        var record = Deserialize(row.Document);
+        var record = StoredReader.Read(row.Document.Span, ReadStored, values);
         if (Share is { } share)
         {
-            record = share(shared, record);
+            record = share(jobs, record);
         }
 
         var key = KeyOf(record);
@@ -78,19 +80,7 @@ internal sealed class TableSchema<TKey, T> : ITableSchema
 
     ITable ITableSchema.Empty => Empty;
 
-    object? ITableSchema.TryParse(StoredRow row, SharedJobs shared)
-    {
-        try
-        {
-            return Parse(row, shared);
-        }
-        catch (Exception error) when (error is JsonException or FormatException)
-        {
-            return null;
-        }
-    }
-
-    ITable ITableSchema.Load(StoredState stored, SharedJobs shared) => SnapshotLoader.ToTable(this, stored, shared);
+    ITable ITableSchema.Load(SnapshotLoader loader) => loader.ToTable(this);
 
     ITableEditor ITableSchema.Edit(ITable table) => new TableEditor<TKey, T>(this, (Table<TKey, T>)table);
 
@@ -121,11 +111,8 @@ internal interface ITableSchema
 
     ITable Empty { get; }
 
-    /// <summary>Parses a row. Returns null if it cannot be read.</summary>
-    object? TryParse(StoredRow row, SharedJobs shared);
-
     /// <exception cref="StorageException">A row cannot be read.</exception>
-    ITable Load(StoredState stored, SharedJobs shared);
+    ITable Load(SnapshotLoader loader);
 
     ITableEditor Edit(ITable table);
 

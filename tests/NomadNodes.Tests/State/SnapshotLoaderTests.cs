@@ -37,7 +37,7 @@ public sealed class SnapshotLoaderTests : IDisposable
     [MemberData(nameof(DamagedRows))]
     public void ToSnapshot_NamesFileAndRow_IfItsDocumentIsDamaged(string table, string key, string document, string why)
     {
-        var failure = Assert.Throws<StorageException>(() => SnapshotLoader.ToSnapshot(Stored((table, key, document)))).Message;
+        var failure = Assert.Throws<StorageException>(() => Load(Stored((table, key, document)))).Message;
 
         Assert.StartsWith($"The database '{File}' is damaged: the row {table}/{key} cannot be read (", failure, StringComparison.Ordinal);
         Assert.Contains(why, failure, StringComparison.Ordinal);
@@ -52,7 +52,7 @@ public sealed class SnapshotLoaderTests : IDisposable
         var stored = Stored();
         stored = stored with { Meta = stored.Meta.Where(one => one.Key != missing).ToDictionary() };
 
-        var failure = Assert.Throws<StorageException>(() => SnapshotLoader.ToSnapshot(stored)).Message;
+        var failure = Assert.Throws<StorageException>(() => Load(stored)).Message;
 
         Assert.StartsWith($"The database '{File}' is damaged: it has no {missing}. ", failure, StringComparison.Ordinal);
     }
@@ -63,7 +63,7 @@ public sealed class SnapshotLoaderTests : IDisposable
         var rows = Enumerable.Range(0, 3_000)
             .Select(i => ("nodes", StateWrites.Key(i).ToHex(), i == 2_345 ? "{" : $"{{\"ID\":\"{StateWrites.Id(i)}\"}}"));
 
-        var failure = Assert.Throws<StorageException>(() => SnapshotLoader.ToSnapshot(Stored([.. rows])));
+        var failure = Assert.Throws<StorageException>(() => Load(Stored([.. rows])));
 
         Assert.Contains(StateWrites.RowName(2_345), failure.Message, StringComparison.Ordinal);
     }
@@ -75,7 +75,7 @@ public sealed class SnapshotLoaderTests : IDisposable
             ("nodes", StateWrites.Key(1).ToHex(), $"{{\"ID\":\"{StateWrites.Id(1)}\"}}"),
             ("nodes", StateWrites.Key(2).ToHex(), $"{{\"ID\":\"{StateWrites.Id(2)}\"}}"));
 
-        var snapshot = SnapshotLoader.ToSnapshot(stored with { TableIndexes = [new TableIndex("nodes", 41)] });
+        var snapshot = Load(stored with { TableIndexes = [new TableIndex("nodes", 41)] });
 
         Assert.Equal((42UL, 41UL, 0UL), (snapshot.Index, snapshot.Nodes.Index, snapshot.NodePools.Index));
         Assert.Equal((2, 0), (snapshot.Nodes.Count, snapshot.NodePools.Count));
@@ -89,7 +89,7 @@ public sealed class SnapshotLoaderTests : IDisposable
             ("variables", "a b x", """{"Namespace":"a b","Path":"x"}"""),
             ("variables", "a c", """{"Namespace":"a","Path":"c"}"""));
 
-        var variables = SnapshotLoader.ToSnapshot(stored).Variables;
+        var variables = Load(stored).Variables;
 
         Assert.Equal("c", variables.Find(new VariableKey("a", "c"))?.Record.Path);
         Assert.Equal("x", variables.Find(new VariableKey("a b", "x"))?.Record.Path);
@@ -107,6 +107,8 @@ public sealed class SnapshotLoaderTests : IDisposable
     }
 
     public void Dispose() => _directory.Dispose();
+
+    private static Snapshot Load(StoredState stored) => new SnapshotLoader(stored).ToSnapshot();
 
     private static StoredState Stored(params (string Table, string Key, string Document)[] rows) => StoredState.Empty with
     {

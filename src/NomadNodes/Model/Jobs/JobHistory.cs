@@ -4,7 +4,8 @@ namespace NomadNodes.Model;
 /// The previous versions of a job, the latest one first. Nomad: six versions are kept, including the current one, and all versions with
 /// a tag.
 /// </summary>
-internal sealed record JobHistory
+[StoredRecord]
+internal sealed partial record JobHistory
 {
     private const int MaxPast = 5;
 

@@ -23,7 +23,8 @@ internal sealed partial record JobSubmission
 }
 
 /// <summary>The submissions of a job's versions, the newest first.</summary>
-internal sealed record JobSubmissions
+[StoredRecord]
+internal sealed partial record JobSubmissions
 {
     public string Namespace { get; init => field = value ?? ""; } = "";
 

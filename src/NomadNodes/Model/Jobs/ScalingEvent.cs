@@ -25,7 +25,8 @@ internal sealed partial record ScalingEvent
 }
 
 /// <summary>The scaling events of a job by task group, the newest first. Nomad: 20 of each group are kept.</summary>
-internal sealed record JobScalingEvents
+[StoredRecord]
+internal sealed partial record JobScalingEvents
 {
     private const int MaxEvents = 20;
 

@@ -84,9 +84,7 @@ internal sealed class AnyValueConverter : JsonConverter<AnyValue>
     public override AnyValue Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
         new(ReadValue(ref reader));
 
-    public override void Write(Utf8JsonWriter writer, AnyValue value, JsonSerializerOptions options) => WriteValue(writer, value);
-
-    internal static void WriteValue(Utf8JsonWriter writer, AnyValue value) =>
+    public override void Write(Utf8JsonWriter writer, AnyValue value, JsonSerializerOptions options) =>
         writer.WriteRawValue(WireBytes.Of(value), skipInputValidation: true);
 
     internal static object? ReadValue(ref Utf8JsonReader reader) => reader.TokenType switch

@@ -50,9 +50,6 @@ internal sealed class CompactMap<T> : IReadOnlyDictionary<string, T>
         return new(_keys, changed);
     }
 
-    /// <summary>Returns a map with the same keys. It keeps the array, which must have a value for each key.</summary>
-    public CompactMap<T> WithValues(T[] values) => new(_keys, values);
-
     public bool ContainsKey(string key) => _keys.IndexOf(key) >= 0;
 
     public bool TryGetValue(string key, [MaybeNullWhen(false)] out T value)

@@ -5,9 +5,9 @@ using System.Text.Json.Serialization;
 namespace NomadNodes.Model;
 
 /// <summary>
-/// The serializer context for the stored form of records, which includes secrets, and for requests to the control API. Nomad's names are
-/// not case-sensitive, and unknown members are ignored. For strings and objects that always exist, null stands for the empty value. Errors
-/// are JsonExceptions with a path.
+/// The serializer context that writes the stored form of records, which includes secrets, and reads seeds and requests to the control API.
+/// Nomad's names are not case-sensitive, and unknown members are ignored. For strings and objects that always exist, null stands for the
+/// empty value. Errors are JsonExceptions with a path.
 /// </summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
@@ -128,9 +128,7 @@ internal sealed class TimestampConverter : JsonConverter<Timestamp>
         return Timestamp.TryParse(text, out var time) ? time : throw new JsonException();
     }
 
-    public override void Write(Utf8JsonWriter writer, Timestamp value, JsonSerializerOptions options) => WriteTime(writer, value);
-
-    internal static void WriteTime(Utf8JsonWriter writer, Timestamp value)
+    public override void Write(Utf8JsonWriter writer, Timestamp value, JsonSerializerOptions options)
     {
         if (value.IsZero)
         {

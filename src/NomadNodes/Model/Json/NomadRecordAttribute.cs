@@ -1,7 +1,8 @@
 namespace NomadNodes.Model;
 
 /// <summary>
-/// Marks a record of Nomad. Its JSON writer, filter type and request class are generated from its properties (src/NomadNodes.Records).
+/// Marks a record of Nomad. Its JSON writer, stored reader, filter type and request class are generated from its properties
+/// (src/NomadNodes.Records).
 /// </summary>
 /// <param name="goName">The name of the Go type in error texts.</param>
 [AttributeUsage(AttributeTargets.Class)]
@@ -18,6 +19,10 @@ internal sealed class NomadRecordAttribute(string goName) : Attribute
     /// <summary>Gets whether Go's lists and maps contain the struct itself and not a pointer to it.</summary>
     public bool HeldByValue { get; init; }
 }
+
+/// <summary>Marks a record that is stored, but that Nomad does not have. Only the reader of its stored form is generated.</summary>
+[AttributeUsage(AttributeTargets.Class)]
+internal sealed class StoredRecordAttribute : Attribute;
 
 /// <summary>
 /// Marks a record that clients can also send. A class for requests is generated. Its partial method <c>AddMembers</c> adds members that

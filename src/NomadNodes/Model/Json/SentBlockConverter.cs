@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
-using System.Text.RegularExpressions;
 
 namespace NomadNodes.Model;
 
@@ -104,13 +103,4 @@ internal sealed class SentBlockConverter<T> : JsonConverter<T>
             RemoveNullElements(item);
         }
     }
-}
-
-internal static partial class JsonPath
-{
-    /// <summary>The names and positions on the way from the root, as in <c>$[0].Checks['a b']</c>.</summary>
-    public static IEnumerable<string> Steps(string path) => Pattern().Matches(path).Select(step => step.Groups["name"].Value);
-
-    [GeneratedRegex(@"\['(?<name>.*?)'\]|\[(?<name>\d+)\]|\.(?<name>[^.\[]+)", RegexOptions.ExplicitCapture)]
-    private static partial Regex Pattern();
 }

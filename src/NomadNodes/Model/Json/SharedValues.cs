@@ -36,18 +36,18 @@ internal static class SharedText
 /// Objects that were read from the same text, such as the copies of a job in its allocations. They are immutable, so the documents can have
 /// them in common.
 /// </summary>
-internal static class SharedValues
+internal sealed class SharedValues
 {
     // Texts of one kind begin alike for this length, so a place has several. The end of a value is not known before it is read, so the
     // place of a short one also depends on what follows it.
     private const int HashedLength = 256;
     private const int PerPlace = 8;
     private const int LongestText = 64 * 1024;
-    private static readonly SharedValue?[] Values = new SharedValue?[PerPlace << 7];
-    private static int _next;
+    private readonly SharedValue?[] _values = new SharedValue?[PerPlace << 7];
+    private int _next;
 
     /// <summary>Gets the value with which the text begins, or null. An object's text is never the beginning of another one's.</summary>
-    public static SharedValue? Find<T>(ReadOnlySpan<byte> text)
+    public SharedValue? Find<T>(ReadOnlySpan<byte> text)
     {
         foreach (var known in Place(text))
         {
@@ -61,7 +61,7 @@ internal static class SharedValues
     }
 
     /// <summary>Adds the value with which the text begins.</summary>
-    public static void Add(ReadOnlySpan<byte> text, int length, object value)
+    public void Add(ReadOnlySpan<byte> text, int length, object value)
     {
         if (length <= LongestText)
         {
@@ -69,13 +69,10 @@ internal static class SharedValues
         }
     }
 
-    /// <summary>Forgets the values after a state was loaded.</summary>
-    public static void Clear() => Array.Clear(Values);
-
-    private static Span<SharedValue?> Place(ReadOnlySpan<byte> text)
+    private Span<SharedValue?> Place(ReadOnlySpan<byte> text)
     {
-        var place = PlaceHash.Of(text[..Math.Min(text.Length, HashedLength)]) % (uint)(Values.Length / PerPlace);
-        return Values.AsSpan((int)place * PerPlace, PerPlace);
+        var place = PlaceHash.Of(text[..Math.Min(text.Length, HashedLength)]) % (uint)(_values.Length / PerPlace);
+        return _values.AsSpan((int)place * PerPlace, PerPlace);
     }
 }
 

@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Text;
 using System.Text.Json;
 
 namespace NomadNodes.Model;
@@ -9,150 +10,156 @@ namespace NomadNodes.Model;
 internal delegate T? StoredRead<out T>(ref StoredReader reader);
 
 /// <summary>
-/// Reads records in the stored form exactly as this version writes it: without spaces, and with the members in the order of their
-/// declaration. That is several times faster than the serializer, which reads all other documents, such as those of earlier versions.
+/// Reads the stored form of records for their generated <c>ReadStored</c> methods, several times faster than the serializer. It has the
+/// rules of <see cref="ModelJson"/>, so documents of earlier versions can have other members, in any order and letter case.
 /// </summary>
 internal ref struct StoredReader
 {
     private const int LongestTime = 64;
 
+    private readonly SharedValues _shared;
     private ReadOnlySpan<byte> _rest;
-    private bool _isOther;
+    private bool _isInSentBlock;
 
-    private StoredReader(ReadOnlySpan<byte> document) => _rest = document;
+    // The length of the rest after the last value that was left out.
+    private int _leftOutAt = -1;
 
-    /// <summary>Reads a document. Returns null if it has another form, or is not valid.</summary>
-    public static T? Read<T>(ReadOnlyMemory<byte> document, StoredRead<T> read)
+    private StoredReader(ReadOnlySpan<byte> document, SharedValues shared)
+    {
+        _rest = document;
+        _shared = shared;
+    }
+
+    private readonly bool WasLeftOut => _leftOutAt == _rest.Length;
+
+    /// <summary>Reads a document.</summary>
+    /// <exception cref="JsonException">The document is not valid JSON, is null, or has a value of a wrong type.</exception>
+    public static T Read<T>(ReadOnlySpan<byte> document, StoredRead<T> read, SharedValues shared)
         where T : class
     {
+        var reader = new StoredReader(document, shared);
+        T? record;
         try
         {
-            var reader = new StoredReader(document.Span);
-            var record = read(ref reader);
-            return reader._isOther || !reader._rest.IsEmpty ? null : record;
+            reader.SkipSpace();
+            record = read(ref reader);
+            reader.SkipSpace();
+            Require(reader._rest.IsEmpty);
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
-            return null;
+            // Finding the path also reports errors of syntax, in the words of Utf8JsonReader.
+            var path = JsonPath.At(document, document.Length - reader._rest.Length);
+            throw new JsonException($"The value at {path} could not be converted to the type of its member.", error);
         }
+
+        return record ?? throw new JsonException("The document is null.");
     }
 
     /// <summary>Begins an object. Returns false if the value is null.</summary>
-    public bool BeginObject() => Begin('{');
+    public bool BeginObject() => Skip('{') || NullOrMismatch<bool>();
 
-    public void EndObject() => End('}');
-
-    /// <summary>Moves to the value of a member if it is the next one.</summary>
-    /// <param name="name">The name with its quotes and the colon.</param>
-    public bool Is(ReadOnlySpan<byte> name) => Skip(name);
-
-    public string? Text()
+    /// <summary>Moves to the value of the next known member. Returns false at the end of the object.</summary>
+    /// <param name="members">The members of the record.</param>
+    /// <param name="member">The position of the current member in <paramref name="members"/>, which is -1 before the first one.</param>
+    public bool NextMember(StoredMembers members, ref int member)
     {
-        var text = IsText ? ReadText() : null;
-        EndValue(text is not null || SkipNull());
-        return text;
+        for (var isFirst = member < 0; NextItem('}', isFirst); isFirst = false)
+        {
+            // This version writes the members in the order of their declaration.
+            var found = member + 1 < members.Count && Skip(members.Prefix(member + 1)) ? member + 1 : members.IndexOf(ReadName());
+            SkipSpace();
+            if (found >= 0)
+            {
+                member = found;
+                return true;
+            }
+
+            SkipValue();
+        }
+
+        return false;
     }
+
+    public string? Text() => IsAt('"') ? ReadText() : NullOrMismatch<string>();
 
     /// <summary>Reads one of Nomad's statuses (<see cref="StatusConverter"/>).</summary>
     public string? Status() => Text() is { } text ? StatusConverter.Canonical(text) : null;
 
-    public bool Bool() => OptionalBool() ?? Other<bool>();
+    /// <summary>Skips the value if it is null, and returns whether it was.</summary>
+    public bool Null() => Skip("null"u8);
 
-    public bool? OptionalBool()
+    public bool Bool() => Skip("true"u8) || (!Skip("false"u8) && Mismatch<bool>());
+
+    public long Signed(long min = long.MinValue, long max = long.MaxValue) =>
+        Utf8Parser.TryParse(_rest, out long number, out var length) && number >= min && number <= max && SkipInteger(length)
+            ? number
+            : Mismatch<long>();
+
+    public ulong Unsigned(ulong max = ulong.MaxValue) =>
+        Utf8Parser.TryParse(_rest, out ulong number, out var length) && number <= max && SkipInteger(length) ? number : Mismatch<ulong>();
+
+    public double Float()
     {
-        bool? value = Skip("true"u8) ? true : Skip("false"u8) ? false : null;
-        EndValue(value is not null || SkipNull());
-        return value;
+        if (!Utf8Parser.TryParse(_rest, out double number, out var length) || !double.IsFinite(number))
+        {
+            return Mismatch<double>();
+        }
+
+        _rest = _rest[length..];
+        return number;
     }
 
-    public long Signed(long min = long.MinValue, long max = long.MaxValue) => OptionalSigned(min, max) ?? Other<long>();
-
-    public long? OptionalSigned(long min = long.MinValue, long max = long.MaxValue)
-    {
-        long? value = Utf8Parser.TryParse(_rest, out long number, out var length) && number >= min && number <= max ? number : null;
-        EndNumber(value is not null, length);
-        return value;
-    }
-
-    public ulong Unsigned(ulong max = ulong.MaxValue) => OptionalUnsigned(max) ?? Other<ulong>();
-
-    public ulong? OptionalUnsigned(ulong max = ulong.MaxValue)
-    {
-        ulong? value = Utf8Parser.TryParse(_rest, out ulong number, out var length) && number <= max ? number : null;
-        EndNumber(value is not null, length);
-        return value;
-    }
-
-    public double Float() => OptionalFloat() ?? Other<double>();
-
-    public double? OptionalFloat()
-    {
-        double? value = Utf8Parser.TryParse(_rest, out double number, out var length) && double.IsFinite(number) ? number : null;
-        EndNumber(value is not null, length);
-        return value;
-    }
+    /// <summary>Returns a value that was just read, or null if it was left out.</summary>
+    public readonly T? OrNull<T>(T value)
+        where T : struct => WasLeftOut ? null : value;
 
     /// <summary>Reads a time. Null stands for the zero time.</summary>
     public Timestamp Time()
     {
-        var time = default(Timestamp);
-        var isTime = IsText && ReadText() is { Length: <= LongestTime } text && Timestamp.TryParse(text, out time);
-        EndValue(isTime || SkipNull());
-        return time;
+        var start = _rest;
+        if (IsAt('"') && ReadText() is { Length: <= LongestTime } text && Timestamp.TryParse(text, out var time))
+        {
+            return time;
+        }
+
+        _rest = start;
+        return NullOrMismatch<Timestamp>();
     }
 
     public byte[]? Bytes()
     {
-        byte[]? bytes = null;
-        if (IsText)
+        var json = PeekToken();
+        if (json.TokenType is not JsonTokenType.String || !json.TryGetBytesFromBase64(out var bytes))
         {
-            var json = ReadToken();
-            bytes = json.GetBytesFromBase64();
+            return NullOrMismatch<byte[]>();
         }
 
-        EndValue(bytes is not null || SkipNull());
+        _rest = _rest[(int)json.BytesConsumed..];
         return bytes;
     }
 
     public AnyValue? Any()
     {
-        if (SkipNull())
+        if (Null())
         {
-            EndValue(isKnown: true);
             return null;
         }
 
-        var json = new Utf8JsonReader(_rest, isFinalBlock: false, default);
-        json.Read();
-        var value = new AnyValue(AnyValueConverter.ReadValue(ref json));
-        _rest = _rest[(int)json.BytesConsumed..];
-        EndValue(isKnown: true);
-        return value;
+        var json = PeekToken();
+        try
+        {
+            var value = new AnyValue(AnyValueConverter.ReadValue(ref json));
+            _rest = _rest[(int)json.BytesConsumed..];
+            return value;
+        }
+        catch (JsonException)
+        {
+            return Mismatch<AnyValue>();
+        }
     }
 
-    public IReadOnlyDictionary<string, string>? TextMap()
-    {
-        var before = _rest;
-        var sample = SampleMap.Find(before);
-        if (sample is not null)
-        {
-            if (MapLike(sample) is { } similar)
-            {
-                return similar;
-            }
-
-            _rest = before;
-        }
-
-        var map = Map(static (ref StoredReader reader) => reader.Text() ?? "");
-        if (map is not null)
-        {
-            SampleMap.Offer(before[..^_rest.Length], map);
-        }
-
-        return map;
-    }
-
+    /// <summary>Reads a map. The last one of several equal keys is used.</summary>
     public CompactMap<T>? Map<T>(StoredRead<T> read)
     {
         if (!BeginObject())
@@ -162,157 +169,143 @@ internal ref struct StoredReader
 
         var keys = new Gathered<string>();
         var values = new Gathered<T>();
-        while (!_isOther && IsText)
+        for (var isFirst = true; NextItem('}', isFirst); isFirst = false)
         {
-            keys.Add(ReadText());
-            EndValue(Skip(':'), isName: true);
-            values.Add(read(ref this)!);
+            var key = ReadName();
+            SkipSpace();
+            var value = read(ref this)!;
+            if (!WasLeftOut)
+            {
+                keys.Add(key);
+                values.Add(value);
+            }
         }
 
-        EndObject();
-        // The serializer uses the last one of several equal keys.
-        return _isOther ? null : CompactMap<T>.Of(keys.Items, values.Items) ?? Other<CompactMap<T>>();
+        return CompactMap<T>.Of(keys.Items, values.Items) ?? WithoutDuplicates(keys.Items, values.Items);
     }
 
     public IReadOnlyList<T>? List<T>(StoredRead<T> read)
     {
-        if (!Begin('['))
+        if (!Skip('['))
         {
-            return null;
+            return NullOrMismatch<T[]>();
         }
 
         var list = new Gathered<T>();
-        while (!_isOther && !IsAt(']'))
+        for (var isFirst = true; NextItem(']', isFirst); isFirst = false)
         {
-            // The serializer leaves null elements out of some lists and not of others.
-            list.Add(read(ref this) ?? Other<T>()!);
+            var item = read(ref this);
+            if (!_isInSentBlock || (item is not null && !WasLeftOut))
+            {
+                list.Add(item!);
+            }
         }
 
-        End(']');
         return list.Items.ToArray();
+    }
+
+    /// <summary>
+    /// Reads a block that earlier versions stored as clients sent it (<see cref="SentBlockConverter{T}"/>). Values of a wrong type and null
+    /// elements are left out.
+    /// </summary>
+    public T? SentBlock<T>(StoredRead<T> read)
+    {
+        var wasInSentBlock = _isInSentBlock;
+        _isInSentBlock = true;
+        var value = read(ref this);
+        _isInSentBlock = wasInSentBlock;
+        return value;
     }
 
     /// <summary>Reads an object that many documents have in common, and returns the same one for the same text.</summary>
     public T? Shared<T>(StoredRead<T> read)
         where T : class
     {
-        if (SharedValues.Find<T>(_rest) is { } known)
+        if (_shared.Find<T>(_rest) is { } known)
         {
             _rest = _rest[known.Text.Length..];
-            EndValue(isKnown: true);
             return (T)known.Value;
         }
 
-        var before = _rest;
+        var start = _rest;
         var value = read(ref this);
-        var length = before.Length - _rest.Length;
-        if (value is not null && !_isOther)
+        if (value is not null)
         {
-            SharedValues.Add(before, before[length - 1] == ',' ? length - 1 : length, value);
+            _shared.Add(start, start.Length - _rest.Length, value);
         }
 
         return value;
     }
 
-    private readonly bool IsText => IsAt('"');
-
-    /// <summary>Reads only the values that differ from those of a sample. Returns null if the map has other keys or another form.</summary>
-    private CompactMap<string>? MapLike(SampleMap sample)
+    private static CompactMap<T> WithoutDuplicates<T>(ReadOnlySpan<string> keys, ReadOnlySpan<T> values)
     {
-        var values = sample.CopyValues();
-        for (var (at, entry) = (0, 0); ; at = sample.Values[entry++].End)
+        var entries = new Dictionary<string, T>(StringComparer.Ordinal);
+        for (var i = 0; i < keys.Length; i++)
         {
-            var same = _rest.CommonPrefixLength(sample.Text.AsSpan(at));
-            if (at + same == sample.Text.Length)
-            {
-                _rest = _rest[same..];
-                EndValue(isKnown: true);
-                return sample.WithValues(values);
-            }
+            entries[keys[i]] = values[i];
+        }
 
-            while (entry < values.Length && sample.Values[entry].End <= at + same)
-            {
-                entry++;
-            }
+        return CompactMap<T>.Of(entries);
+    }
 
-            // The difference must come after the opening quote of a value.
-            if (entry == values.Length || sample.Values[entry].Start >= at + same)
-            {
-                return null;
-            }
-
-            _rest = _rest[(sample.Values[entry].Start - at)..];
-            values[entry] = ReadText();
+    private static void Require(bool condition)
+    {
+        if (!condition)
+        {
+            throw new JsonException();
         }
     }
 
-    private bool Begin(char start)
-    {
-        if (Skip(start))
-        {
-            return true;
-        }
+    private T? NullOrMismatch<T>() => Null() ? default : Mismatch<T>();
 
-        EndValue(SkipNull());
-        return false;
+    /// <summary>Handles a value of a wrong type, which is an error outside of a <see cref="SentBlock"/>.</summary>
+    private T? Mismatch<T>()
+    {
+        Require(_isInSentBlock);
+        SkipValue();
+        _leftOutAt = _rest.Length;
+        return default;
     }
 
-    private void End(char end) => EndValue(Skip(end));
-
-    private void EndNumber(bool isNumber, int length)
+    /// <summary>Moves to the next item of an object or a list. Returns false after its end.</summary>
+    private bool NextItem(char end, bool isFirst)
     {
-        if (isNumber)
-        {
-            _rest = _rest[length..];
-        }
-
-        EndValue(isNumber || SkipNull());
-    }
-
-    /// <summary>Moves to what follows a value: the next one, or the end of what contains it.</summary>
-    private void EndValue(bool isKnown, bool isName = false) =>
-        _isOther |= !isKnown || !(isName || Skip(',') || _rest.IsEmpty || _rest[0] is (byte)'}' or (byte)']');
-
-    private bool SkipNull() => Skip("null"u8);
-
-    private readonly bool IsAt(char sign) => !_rest.IsEmpty && _rest[0] == sign;
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private bool Skip(char sign)
-    {
-        if (!IsAt(sign))
+        SkipSpace();
+        if (Skip(end))
         {
             return false;
         }
 
-        _rest = _rest[1..];
+        Require(isFirst || Skip(','));
+        SkipSpace();
         return true;
     }
 
-    private bool Skip(ReadOnlySpan<byte> text)
+    /// <summary>Reads a name and its colon.</summary>
+    private string ReadName()
     {
-        if (!_rest.StartsWith(text))
-        {
-            return false;
-        }
-
-        _rest = _rest[text.Length..];
-        return true;
+        Require(IsAt('"'));
+        var name = ReadText();
+        SkipSpace();
+        Require(Skip(':'));
+        return name;
     }
 
     private string ReadText()
     {
         var content = _rest[1..];
-        // SearchValues is not compiled ahead, so it would be slow for the whole start.
+        // Utf8JsonReader uses SearchValues, which is not compiled ahead, and would be slow for the whole start.
         var end = content.IndexOfAny((byte)'"', (byte)'\\');
-        if (end < 0 || content[end] != '"' || !IsPlain(content[..end]))
+        if (end >= 0 && content[end] == '"' && IsPlain(content[..end]))
         {
-            var json = ReadToken();
-            return json.GetString()!;
+            _rest = content[(end + 1)..];
+            return SharedText.Of(content[..end]);
         }
 
-        _rest = content[(end + 1)..];
-        return SharedText.Of(content[..end]);
+        var json = PeekToken();
+        var text = json.GetString()!;
+        _rest = _rest[(int)json.BytesConsumed..];
+        return text;
     }
 
     private static bool IsPlain(ReadOnlySpan<byte> text)
@@ -338,17 +331,77 @@ internal ref struct StoredReader
         return true;
     }
 
-    private Utf8JsonReader ReadToken()
+    private readonly Utf8JsonReader PeekToken()
     {
-        var json = new Utf8JsonReader(_rest, isFinalBlock: false, default);
+        var json = new Utf8JsonReader(_rest);
         json.Read();
-        _rest = _rest[(int)json.BytesConsumed..];
         return json;
     }
 
-    private T? Other<T>()
+    private void SkipValue()
     {
-        _isOther = true;
-        return default;
+        var json = PeekToken();
+        json.Skip();
+        _rest = _rest[(int)json.BytesConsumed..];
     }
+
+    /// <summary>Skips the digits of a number, unless a fraction or an exponent follows.</summary>
+    private bool SkipInteger(int length)
+    {
+        if (_rest[length..] is [(byte)'.' or (byte)'e' or (byte)'E', ..])
+        {
+            return false;
+        }
+
+        _rest = _rest[length..];
+        return true;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void SkipSpace()
+    {
+        while (_rest is [(byte)' ' or (byte)'\t' or (byte)'\n' or (byte)'\r', ..])
+        {
+            _rest = _rest[1..];
+        }
+    }
+
+    private readonly bool IsAt(char sign) => !_rest.IsEmpty && _rest[0] == sign;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool Skip(char sign)
+    {
+        if (!IsAt(sign))
+        {
+            return false;
+        }
+
+        _rest = _rest[1..];
+        return true;
+    }
+
+    private bool Skip(ReadOnlySpan<byte> text)
+    {
+        if (!_rest.StartsWith(text))
+        {
+            return false;
+        }
+
+        _rest = _rest[text.Length..];
+        return true;
+    }
+}
+
+/// <summary>The names of the stored members of a record, in the order of their declaration.</summary>
+internal sealed class StoredMembers(params string[] names)
+{
+    private readonly byte[][] _prefixes = Array.ConvertAll(names, name => Encoding.UTF8.GetBytes($"\"{name}\":"));
+
+    public int Count => names.Length;
+
+    /// <summary>Gets a name with its quotes and the colon.</summary>
+    public ReadOnlySpan<byte> Prefix(int member) => _prefixes[member];
+
+    /// <summary>Gets the position of a name in any letter case, or -1.</summary>
+    public int IndexOf(string name) => Array.FindIndex(names, known => known.Equals(name, StringComparison.OrdinalIgnoreCase));
 }

@@ -1,50 +1,90 @@
+using System.Reflection;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using NomadNodes.Model;
 using NomadNodes.State;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Model.Json;
 
-/// <summary>The generated readers and writers, against the serializer.</summary>
+/// <summary>Compares the generated readers with the serializer, which writes the stored form.</summary>
 public sealed class StoredReaderTests
 {
-    private const string Id = "00000000-0000-4000-8000-000000000000";
+    public static TheoryData<string> Tables => [.. Schemas.All.Select(schema => schema.StorageName)];
 
-    [Fact]
-    public void EveryMember_OfEveryRecord_IsWrittenAndRead()
+    [Theory]
+    [MemberData(nameof(Tables))]
+    public void EveryMember_IsRead_InAnyOrderCaseAndSpacing(string table)
     {
-        // Metadata that was set at run time is rare, so the reader leaves it to the serializer.
-        AssertReads(Schemas.Nodes, Node.ReadStored, node => node with { DynamicMeta = null, HiddenMeta = null });
-        AssertReads(Schemas.NodePools, NodePool.ReadStored);
-        AssertReads(Schemas.Jobs, Job.ReadStored);
-        AssertReads(Schemas.JobSummaries, JobSummary.ReadStored);
-        AssertReads(Schemas.Allocs, Allocation.ReadStored);
-        AssertReads(Schemas.Evals, Evaluation.ReadStored);
-        AssertReads(Schemas.Deployments, Deployment.ReadStored);
-        AssertReads(Schemas.Namespaces, Namespace.ReadStored);
-        AssertReads(Schemas.AclTokens, ACLToken.ReadStored);
-        AssertReads(Schemas.AclRoles, ACLRole.ReadStored);
-        AssertReads(Schemas.SchedulerConfig, OperatorSchedulerConfiguration.ReadStored);
-        AssertReads(Schemas.Services, ServiceRegistration.ReadStored);
+        var schema = Schemas.All.Single(schema => schema.StorageName == table);
+
+        typeof(StoredReaderTests).GetMethod(nameof(AssertReadsEveryMember), BindingFlags.NonPublic | BindingFlags.Static)!
+            .MakeGenericMethod(schema.GetType().GenericTypeArguments)
+            .Invoke(null, BindingFlags.DoNotWrapExceptions, null, [schema], null);
     }
 
     [Theory]
     [InlineData("""{"id":"A"}""")]
-    [InlineData("""{"Name":"A","ID":"B"}""")]
-    [InlineData("""{"ID":"A","Unknown":1}""")]
-    [InlineData("""{ "ID": "A" }""")]
-    [InlineData("""{"ID":"A"} """)]
-    [InlineData("""{"ID":"A","Events":[null]}""")]
-    [InlineData("""{"ID":"A","Meta":{"k":"1","k":"2"}}""")]
-    [InlineData("""{"ID":"A","CreateIndex":-1}""")]
-    [InlineData("""{"ID":"A","StatusUpdatedAt":1.5}""")]
-    [InlineData("""{"ID":"A\ud800"}""")]
-    [InlineData("""{"ID":"A""")]
+    [InlineData("""{"\u0049D":"A"}""")]
+    [InlineData("""{"Name":"A","ID":"B","Name":"C"}""")]
+    [InlineData("""{"Unknown":{"a":[1,"}",null]},"ID":"A","Other":1.5,"Last":2}""")]
+    [InlineData(""" { "ID" : "A" , "Events" : [ ] , "Meta" : { } } """)]
+    [InlineData("""{"ID":null,"Events":[null],"Drivers":{"a":null},"NodeResources":{"Cpu":null}}""")]
+    [InlineData("""{"Meta":{"k":"1","l":null,"k":"2"},"DynamicMeta":{"k":"2","l":null}}""")]
+    [InlineData("""{"Status":"READY","SchedulingEligibility":"other"}""")]
+    [InlineData("""{"StatusUpdatedAt":-9223372036854775808,"ModifyIndex":18446744073709551615}""")]
+    [InlineData("""{"Events":[{"Timestamp":null},{"Timestamp":"2026-01-02T03:04:05\u002B01:00"}]}""")]
+    public void UnusualDocument_IsReadAsByTheSerializer(string document) => AssertAsSerializer(document, Node.ReadStored);
+
+    [Theory]
+    [InlineData("""{"Services":[{"portLabel":"http","Checks":[{"Interval":5}]}],"Volumes":{"a.b":{"Type":"host"}},"Scaling":{"Max":3}}""")]
+    [InlineData("""{"Services":[null,7,{"Name":"web","Tags":["a",null,1,"b"],"Checks":[{"Interval":"10s","Timeout":2},null]}]}""")]
+    [InlineData("""{"Volumes":{"a":{"Type":"host","PerAlloc":"no"},"b":[],"c":null},"Scaling":7,"Name":"after"}""")]
+    [InlineData("""{"Scaling":{"Min":1.5,"Max":null,"Policy":{"a":1e400},"Enabled":true},"Services":{}}""")]
+    [InlineData("""{"Tasks":[{"Templates":[{"Uid":"root","Gid":5,"Wait":{"Min":"1s"}}],"Name":"after"}]}""")]
+    public void SentBlock_LosesOnlyValuesOfAWrongType_AsWithTheSerializer(string group) =>
+        AssertAsSerializer($$"""{"ID":"web","TaskGroups":[{{group}}]}""", Job.ReadStored);
+
+    [Theory]
+    [InlineData("""{"ID":7}""", "$.ID")]
+    [InlineData("""{"ID":"A\ud800"}""", "$.ID")]
+    [InlineData("""{"Attributes":{"a":"","b":1}}""", "$.Attributes.b")]
+    [InlineData("""{"Meta":[]}""", "$.Meta")]
+    [InlineData("""{"CreateIndex":-1}""", "$.CreateIndex")]
+    [InlineData("""{"CreateIndex":null}""", "$.CreateIndex")]
+    [InlineData("""{"StatusUpdatedAt":1.5}""", "$.StatusUpdatedAt")]
+    [InlineData("""{"NodeResources":{"Cpu":{"TotalCpuCores":65536}}}""", "$.NodeResources.Cpu.TotalCpuCores")]
+    [InlineData("""{"Events":[{},{"Details":{}},{"Timestamp":"yesterday"}]}""", "$.Events[2].Timestamp")]
+    [InlineData("[]", "$")]
+    public void ValueOfAWrongType_IsNamedByItsPath(string document, string path) =>
+        Assert.Contains($" {path} ", Assert.Throws<JsonException>(() => ReadNode(document)).Message, StringComparison.Ordinal);
+
+    [Fact]
+    public void WrongTypes_AreErrorsAgain_AfterASentBlock() =>
+        Assert.Throws<JsonException>(() => Read("""{"TaskGroups":[{"Scaling":7,"Count":"1"}]}""", Job.ReadStored));
+
+    [Theory]
+    [InlineData("""{"ID":"A",}""")]
+    [InlineData("""{,"ID":"A"}""")]
+    [InlineData("""{"ID":"A""Name":"B"}""")]
+    [InlineData("""{"ID""A"}""")]
+    [InlineData("""{"Events":[{},]}""")]
+    [InlineData("""{"Events":[{}}}""")]
+    [InlineData("""{"Unknown":tru}""")]
+    [InlineData("""{"ID":nullx}""")]
+    [InlineData("{}{}")]
     [InlineData("null")]
     [InlineData("")]
-    public void Read_LeavesOtherForms_ToTheSerializer(string document) =>
-        Assert.Null(StoredReader.Read(Encoding.UTF8.GetBytes(document), Node.ReadStored));
+    public void InvalidJson_IsRejected(string document) => Assert.ThrowsAny<JsonException>(() => ReadNode(document));
+
+    [Fact]
+    public void Document_IsRejected_WhereverItIsCutOff()
+    {
+        var document = Write(FilledRecord.Of(typeof(Node)));
+
+        Assert.All(Enumerable.Range(0, document.Length), length => Assert.ThrowsAny<JsonException>(() => ReadNode(document[..length])));
+    }
 
     [Theory]
     [InlineData("a\nb\u0001")]
@@ -53,76 +93,36 @@ public sealed class StoredReaderTests
     [InlineData("")]
     public void Read_ReturnsTheText_ThatWasWritten(string text)
     {
-        var node = new Node { ID = Id, Name = text, Meta = new Dictionary<string, string> { [text] = text } };
-
-        var read = StoredReader.Read(Schemas.Nodes.Serialize(node), Node.ReadStored)!;
+        var read = ReadNode(Write(new Node { Name = text, Meta = new Dictionary<string, string> { [text] = text } }));
 
         Assert.Equal((text, text), (read.Name, read.Meta![text]));
-    }
-
-    [Fact]
-    public void Read_ReturnsEachMap_AmongSimilarOnes()
-    {
-        string[] texts = ["", "a", "ab", "b", "é", "\"", "\\", "\",\"", "}"];
-        var random = new Random(20);
-        for (var i = 0; i < 3000; i++)
-        {
-            // The maps begin alike. Most have the same keys, and a few other values.
-            var map = Enumerable.Range(0, random.Next(10) == 0 ? random.Next(10, 14) : 12).ToDictionary(
-                place => $"attribute.of.similar.maps.{place}{(random.Next(100) == 0 ? "x" : "")}",
-                _ => random.Next(5) == 0 ? texts[random.Next(texts.Length)] : "a");
-            var document = Schemas.Nodes.Serialize(new Node { Attributes = map, NodePool = "after" });
-
-            var read = StoredReader.Read(document, Node.ReadStored)!;
-
-            Assert.Equal([.. map], read.Attributes!.ToList());
-            Assert.Equal("after", read.NodePool);
-            Assert.Null(StoredReader.Read(document.AsMemory(0, random.Next(document.Length)), Node.ReadStored));
-        }
     }
 
     [Fact]
     public void Read_NoticesAnUnusualCharacter_AtEveryPlaceOfAText()
     {
         const string Plain = "a plain text, ~ 3 words";
-        static Node? Read(string name) => StoredReader.Read(Encoding.UTF8.GetBytes($$"""{"Name":"{{name}}"}"""), Node.ReadStored);
+        static Node Named(string name) => ReadNode($$"""{"Name":"{{name}}"}""");
 
         Assert.All(Enumerable.Range(0, Plain.Length + 1), place =>
         {
-            Assert.Equal(Plain.Insert(place, "é"), Read(Plain.Insert(place, "é"))!.Name);
-            Assert.Null(Read(Plain.Insert(place, "\0")));
-            Assert.Null(Read(Plain.Insert(place, "\u001f")));
+            Assert.Equal(Plain.Insert(place, "é"), Named(Plain.Insert(place, "é")).Name);
+            Assert.ThrowsAny<JsonException>(() => Named(Plain.Insert(place, "\0")));
+            Assert.ThrowsAny<JsonException>(() => Named(Plain.Insert(place, "\u001f")));
         });
     }
 
     [Fact]
-    public void Read_ReturnsOneObject_ForWhatDocumentsHaveInCommon()
+    public void Read_ReturnsOneObject_ForEqualValues_AndNeverASimilarOne()
     {
-        var cores = new Topology { Cores = [.. Enumerable.Range(0, 8).Select(i => new Core { ID = (ushort)i, MaxSpeed = 4321 })] };
-        var documents = Enumerable.Range(0, 2).Select(i => Schemas.Nodes.Serialize(new Node
-        {
-            Name = $"node-{i}",
-            Attributes = new Dictionary<string, string> { ["os.name"] = "plan 9" },
-            NodeResources = new NodeResources { Processors = new NodeProcessorResources { Topology = cores } },
-        }));
+        var shared = new SharedValues();
+        NodeReservedResources Reserved(long memory) =>
+            Read(Write(new Node { ReservedResources = new() { Memory = new() { MemoryMB = memory } } }), Node.ReadStored, shared)
+                .ReservedResources!;
 
-        AssertShared(() => documents.Select(document => StoredReader.Read(document, Node.ReadStored)!).ToList() is [var one, var other]
-            && ReferenceEquals(one.NodeResources!.Processors, other.NodeResources!.Processors)
-            && ReferenceEquals(one.Attributes!["os.name"], other.Attributes!["os.name"]));
-    }
-
-    [Fact]
-    public void Read_ReturnsOneObject_ForAShortValue_AndNeverASimilarOne()
-    {
-        static NodeReservedResources Read(long memory)
-        {
-            var node = new Node { ReservedResources = new() { Memory = new() { MemoryMB = memory } } };
-            return StoredReader.Read(Schemas.Nodes.Serialize(node), Node.ReadStored)!.ReservedResources!;
-        }
-
-        AssertShared(() => ReferenceEquals(Read(12), Read(12)));
+        Assert.Same(Reserved(12), Reserved(12));
         // The cache has fewer places than these values.
-        Assert.All(Enumerable.Range(0, 2000), memory => Assert.Equal(memory, Read(memory).Memory.MemoryMB));
+        Assert.All(Enumerable.Range(0, 2000), memory => Assert.Equal(memory, Reserved(memory).Memory.MemoryMB));
     }
 
     [Fact]
@@ -131,27 +131,42 @@ public sealed class StoredReaderTests
         var texts = Enumerable.Range(0, length).Select(i => $"{length}.{i}").ToList();
         var job = new Job { Datacenters = texts, Meta = texts.ToDictionary(text => text, text => text + "!") };
 
-        var read = StoredReader.Read(Schemas.Jobs.Serialize(job), Job.ReadStored)!;
+        var read = Read(Write(job), Job.ReadStored);
 
         Assert.Equal(texts, read.Datacenters);
         Assert.Equal([.. job.Meta], read.Meta!.ToList());
     });
 
-    // Servers of other tests empty the caches when they have loaded their state, so one of several tries must do.
-    private static void AssertShared(Func<bool> isShared) => Assert.Contains(Enumerable.Range(0, 20), _ => isShared());
+    private static string Write(object record) => JsonSerializer.Serialize(record, record.GetType(), ModelJson.Default);
 
-    private static void AssertReads<TKey, T>(TableSchema<TKey, T> schema, StoredRead<T> read, Func<T, T>? simplify = null)
+    private static Node ReadNode(string document) => Read(document, Node.ReadStored);
+
+    private static T Read<T>(string document, StoredRead<T> read, SharedValues? shared = null)
+        where T : class => StoredReader.Read(Encoding.UTF8.GetBytes(document), read, shared ?? new SharedValues());
+
+    private static void AssertAsSerializer<T>(string document, StoredRead<T> read)
+        where T : class =>
+        Assert.Equal(Write(JsonSerializer.Deserialize(document, typeof(T), ModelJson.Default)!), Write(Read(document, read)));
+
+    private static void AssertReadsEveryMember<TKey, T>(TableSchema<TKey, T> schema)
         where TKey : struct, IComparable<TKey>
         where T : class
     {
-        var filled = (T)FilledRecord.Of(typeof(T));
-        var document = JsonSerializer.SerializeToUtf8Bytes(filled, typeof(T), ModelJson.Default);
-        Assert.Equal(Encoding.UTF8.GetString(document), Encoding.UTF8.GetString(schema.Serialize(filled)));
-        var empty = Activator.CreateInstance<T>();
-        Assert.Equal(JsonSerializer.Serialize(empty, typeof(T), ModelJson.Default), Encoding.UTF8.GetString(schema.Serialize(empty)));
+        var document = Write(FilledRecord.Of(typeof(T)));
 
-        Assert.Equal(Encoding.UTF8.GetString(document), Encoding.UTF8.GetString(schema.Serialize(schema.Deserialize(document))));
-        var simple = schema.Serialize(simplify is null ? filled : simplify(filled));
-        Assert.Equal(Encoding.UTF8.GetString(simple), Encoding.UTF8.GetString(schema.Serialize(StoredReader.Read(simple, read)!)));
+        Assert.Equal(document, Write(Read(document, schema.ReadStored)));
+        AssertAsSerializer(Rearranged(JsonNode.Parse(document))!.ToJsonString(new() { WriteIndented = true }), schema.ReadStored);
+        AssertAsSerializer(Write(Activator.CreateInstance<T>()), schema.ReadStored);
+        AssertAsSerializer("{}", schema.ReadStored);
     }
+
+    /// <summary>Reverses the members of each object, and writes their names in upper case.</summary>
+    private static JsonNode? Rearranged(JsonNode? node) => node switch
+    {
+        JsonObject members => new JsonObject(
+            members.Reverse().Select(member => KeyValuePair.Create(member.Key.ToUpperInvariant(), Rearranged(member.Value)))),
+        // A null in a list of a sent block is left out only by the serializer, even in a value of any type.
+        JsonArray list => new JsonArray([.. list.OfType<JsonNode>().Select(Rearranged)]),
+        _ => node?.DeepClone(),
+    };
 }
