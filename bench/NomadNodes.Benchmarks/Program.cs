@@ -6,8 +6,7 @@ using NomadNodes.Benchmarks.Table;
 switch (args)
 {
     case ["storage"]:
-        StorageSaveComparison.Run();
-        StorageLoadComparison.Run();
+        StorageTimes.Run();
         return 0;
     case ["servers"]:
         await ServerStarts.RunAsync();

@@ -15,8 +15,8 @@ for (var index = first; index - first < batches; index++)
     storage.Save(new StorageBatch(
         index,
         [
-            new RowChange(StateTables.Nodes, key, index, index, document),
-            new RowChange(StateTables.Evals, "newest", first, index, document),
+            new RowChange(StateTables.Nodes, new(key, index, index, document)),
+            new RowChange(StateTables.Evals, new("newest", first, index, document)),
         ],
         [new TableIndex(StateTables.Nodes, index)],
         new Dictionary<string, string>()));

@@ -20,10 +20,10 @@ internal sealed class StoredFleet(int nodes) : IStateStorage
         null,
         out _);
 
-    public StoredState Load(Func<string, StoredRow, object?>? parse = null) => StoredState.Empty with
+    public StoredState Load() => StoredState.Empty with
     {
         RaftIndex = 1,
-        Tables = new Dictionary<string, IReadOnlyList<StoredRow>>(StoredState.Empty.Tables)
+        Tables = new Dictionary<string, IEnumerable<StoredRow>>(StoredState.Empty.Tables)
         {
             [Schemas.Nodes.StorageName] = [.. Enumerable.Range(0, nodes).Select(MakeRow)],
         },
@@ -48,7 +48,6 @@ internal sealed class StoredFleet(int nodes) : IStateStorage
             NodePool = NodePool.Default,
             Status = NodeStatus.Ready,
         });
-        var row = Schemas.Nodes.ToRowChange(node);
-        return new StoredRow(row.Key, 1, 1, row.Document);
+        return Schemas.Nodes.ToRowChange(node).Row;
     }
 }

@@ -13,8 +13,8 @@ internal static class Batches
         var changes = new RowChange[rows];
         for (var i = 0; i < rows; i++)
         {
-            changes[i] = new RowChange(
-                StateTables.Nodes, Key((int)(((index * 7919) + (ulong)i) % (ulong)keys)), 1, index, Document(index, DocumentBytes));
+            var key = Key((int)(((index * 7919) + (ulong)i) % (ulong)keys));
+            changes[i] = new RowChange(StateTables.Nodes, new StoredRow(key, 1, index, Document(index, DocumentBytes)));
         }
 
         return new StorageBatch(index, changes, [new TableIndex(StateTables.Nodes, index)], new Dictionary<string, string>());

@@ -39,7 +39,7 @@ internal sealed class BareWriter : IDisposable
         storage.Save(new StorageBatch(1, [], [], new Dictionary<string, string>()));
         var document = Batches.Document(0, NewNodeBytes);
         var keys = Enumerable.Range(0, nodes).Select(Batches.Key).Order(StringComparer.Ordinal);
-        RowChange[] rows = [.. keys.Select(key => new RowChange(StateTables.Nodes, key, 2, 2, document))];
+        RowChange[] rows = [.. keys.Select(key => new RowChange(StateTables.Nodes, new(key, 2, 2, document)))];
         var start = Stopwatch.GetTimestamp();
         storage.Save(new StorageBatch(2, rows, [new TableIndex(StateTables.Nodes, 2)], new Dictionary<string, string>()));
         return Stopwatch.GetElapsedTime(start).TotalSeconds;
@@ -70,7 +70,7 @@ internal sealed class BareWriter : IDisposable
                 writes.Add(next);
             }
 
-            var rows = writes.ConvertAll(write => new RowChange(StateTables.Nodes, write.Key, 1, index, NextDocument(write.Key)));
+            var rows = writes.ConvertAll(write => new RowChange(StateTables.Nodes, new(write.Key, 1, index, NextDocument(write.Key))));
             _storage.Save(new StorageBatch(index, rows, [new TableIndex(StateTables.Nodes, index)], new Dictionary<string, string>()));
             writes.ForEach(write => write.Saved.SetResult());
         }

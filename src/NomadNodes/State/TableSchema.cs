@@ -53,14 +53,11 @@ internal sealed class TableSchema<TKey, T> : ITableSchema
 
     public Row<T> RowOf(T record) => new(record, WriteElement, WriteFull);
 
-    /// <summary>Writes the whole record for storage, including its secrets.</summary>
-    private static byte[] Serialize(T record) => JsonSerializer.SerializeToUtf8Bytes(record, typeof(T), ModelJson.Default);
-
     /// <exception cref="JsonException">The document is damaged, or belongs to another key.</exception>
     /// <exception cref="FormatException">The record has no valid key.</exception>
     public KeyValuePair<TKey, Row<T>> Parse(StoredRow row, SharedJobs jobs, SharedValues values)
     {
-        var record = StoredReader.Read(row.Document.Span, ReadStored, values);
+        var record = StoredReader.Read(row.Document, ReadStored, values);
         if (Share is { } share)
         {
             record = share(jobs, record);
@@ -70,13 +67,15 @@ internal sealed class TableSchema<TKey, T> : ITableSchema
         return KeyText(key) == row.Key ? new(key, RowOf(record)) : throw new JsonException("It belongs to another key.");
     }
 
+    /// <summary>Writes the whole record for storage, including its secrets.</summary>
     public RowChange ToRowChange(T record)
     {
         var (create, modify) = IndexesOf(record);
-        return new RowChange(StorageName, KeyText(KeyOf(record)), create, modify, Serialize(record));
+        var document = JsonSerializer.SerializeToUtf8Bytes(record, typeof(T), ModelJson.Default);
+        return new(StorageName, new StoredRow(KeyText(KeyOf(record)), create, modify, document));
     }
 
-    public RowChange ToRemoval(TKey key) => new(StorageName, KeyText(key), 0, 0, default);
+    public RowChange ToRemoval(TKey key) => RowChange.Deletion(StorageName, KeyText(key));
 
     ITable ITableSchema.Empty => Empty;
 

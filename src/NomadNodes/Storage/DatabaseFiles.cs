@@ -43,8 +43,8 @@ internal static class NewDatabase
         // Closing the only connection moves the log into the file.
         using (var connection = SqlitePragmas.Connect(draft, synchronous))
         {
-            connection.PrepareWriter(file);
-            new SchemaUpgrade(connection, file, SchemaSteps.All).Create();
+            using var context = new StateContext(connection);
+            new SchemaUpgrade(context, connection, file).Run();
         }
 
         File.Move(draft, file);

@@ -9,13 +9,9 @@ internal interface IStateStorage : IDisposable
     /// <summary>Gets whether the storage does not save anything. Rows are then not serialized.</summary>
     bool KeepsNothing => false;
 
-    /// <summary>Loads the state.</summary>
-    /// <param name="parse">
-    /// Returns the record of a row, or null if it cannot. It is called on all cores, with the name of the table, and the document is only
-    /// valid during the call. Without it, the rows have their documents.
-    /// </param>
+    /// <summary>Loads the state. The rows are read while they are enumerated, which must end before the next call.</summary>
     /// <exception cref="StorageException">The stored data cannot be read.</exception>
-    StoredState Load(Func<string, StoredRow, object?>? parse = null);
+    StoredState Load();
 
     /// <summary>
     /// One transaction. Once it returns the batch is as durable as the storage was asked to be; when it throws, nothing of the batch is
@@ -36,7 +32,7 @@ internal sealed class MemoryStorage : IStateStorage
 {
     public bool KeepsNothing => true;
 
-    public StoredState Load(Func<string, StoredRow, object?>? parse = null) => StoredState.Empty;
+    public StoredState Load() => StoredState.Empty;
 
     public void Save(StorageBatch batch)
     {
@@ -57,16 +53,14 @@ internal sealed record StorageBatch(
     IReadOnlyList<TableIndex> TableIndexes,
     IReadOnlyDictionary<string, string> Meta);
 
-/// <summary>
-/// The latest version of a row in one of the <see cref="StateTables"/>. The document is the record as UTF-8 JSON. An empty document deletes
-/// the row.
-/// </summary>
-internal readonly record struct RowChange(
-    string Table,
-    string Key,
-    ulong CreateIndex,
-    ulong ModifyIndex,
-    ReadOnlyMemory<byte> Document);
+/// <summary>The latest version of a row in one of the <see cref="StateTables"/>, which need not exist yet.</summary>
+internal readonly record struct RowChange(string Table, StoredRow Row)
+{
+    /// <summary>Gets whether the row is deleted. A record is never an empty document.</summary>
+    public bool IsDeletion => Row.Document.Length == 0;
+
+    public static RowChange Deletion(string table, string key) => new(table, new StoredRow(key, 0, 0, []));
+}
 
 /// <summary>
 /// The stored data. It has an entry for each of <see cref="StateTables.All"/>, with the rows ordered by the UTF-8 bytes of their keys. A
@@ -74,7 +68,7 @@ internal readonly record struct RowChange(
 /// </summary>
 internal sealed record StoredState(
     ulong RaftIndex,
-    IReadOnlyDictionary<string, IReadOnlyList<StoredRow>> Tables,
+    IReadOnlyDictionary<string, IEnumerable<StoredRow>> Tables,
     IReadOnlyList<TableIndex> TableIndexes,
     IReadOnlyDictionary<string, string> Meta)
 {
@@ -83,11 +77,7 @@ internal sealed record StoredState(
 
     internal static StoredState Empty { get; } = new(
         0,
-        StateTables.All.ToDictionary(table => table, IReadOnlyList<StoredRow> (_) => []),
+        StateTables.All.ToDictionary(table => table, IEnumerable<StoredRow> (_) => []),
         [],
         new Dictionary<string, string>());
 }
-
-/// <summary>A stored row with its document as UTF-8 JSON, or with what the caller has made of the document.</summary>
-internal readonly record struct StoredRow(
-    string Key, ulong CreateIndex, ulong ModifyIndex, ReadOnlyMemory<byte> Document, object? Record = null);

@@ -1,45 +1,24 @@
 namespace NomadNodes.Storage;
 
-/// <summary>The columns of all tables with records. SQLite has no unsigned integers, so 64-bit indexes are stored as signed ones.</summary>
-internal sealed class StateRow
-{
-    internal static readonly string[] Columns = [nameof(Key), nameof(CreateIndex), nameof(ModifyIndex), nameof(Document)];
+/// <summary>A row of one of the <see cref="StateTables"/>. The document is the record as UTF-8 JSON.</summary>
+internal sealed record StoredRow(string Key, ulong CreateIndex, ulong ModifyIndex, byte[] Document);
 
-    public required string Key { get; init; }
-
-    public ulong CreateIndex { get; init; }
-
-    public ulong ModifyIndex { get; init; }
-
-    public required byte[] Document { get; init; }
-}
-
-internal sealed class MetaRow
+/// <summary>A value that belongs to the whole state (<see cref="MetaKeys"/>).</summary>
+internal sealed record MetaRow(string Key, string Value)
 {
     internal const string Table = "meta";
-
-    internal static readonly string[] Columns = [nameof(Key), nameof(Value)];
-
-    public required string Key { get; init; }
-
-    public required string Value { get; init; }
 }
 
-internal sealed class TableIndexRow
+/// <summary>A <see cref="TableIndex"/>, whose key is the name of the table.</summary>
+internal sealed record TableIndexRow(string Key, ulong Index)
 {
     internal const string Table = "table_indexes";
-
-    internal static readonly string[] Columns = [nameof(Key), nameof(Index)];
-
-    public required string Key { get; init; }
-
-    public ulong Index { get; init; }
 }
 
 /// <summary>The keys of the meta table.</summary>
 internal static class MetaKeys
 {
-    /// <summary>The version of the schema. Only the storage sets it.</summary>
+    /// <summary>The version of the schema (<see cref="SchemaUpgrade.Version"/>). Only migrations set it.</summary>
     internal const string SchemaVersion = "schema_version";
 
     /// <summary>The <see cref="StorageBatch.RaftIndex"/> of the latest batch. Only the storage sets it.</summary>

@@ -1,11 +1,12 @@
 using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore.Storage;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Settings;
 using SQLitePCL;
 
 namespace NomadNodes.Storage;
 
-/// <summary>Saves the state in a SQLite file.</summary>
+/// <summary>Saves the state in a SQLite file through <see cref="StateContext"/>, and guards the file.</summary>
 internal sealed class SqliteStorage : IStateStorage
 {
     internal const string DatabaseFile = "nomadnodes.db";
@@ -15,21 +16,21 @@ internal sealed class SqliteStorage : IStateStorage
 
     private readonly Stack<IDisposable> _owned = new();
     private readonly string _file;
-    private readonly BatchWriter _writer;
+    private readonly StateContext _context;
     private readonly Checkpointer _checkpointer;
     private readonly FileWatch _watch;
 
     // Not File.Exists: it reads the file's times. Linux then updates them at the next write, which slows down the sync.
     private readonly FileWatch _logWatch;
     private readonly LogMark _mark;
-    private readonly Action<SqliteTransaction> _commit;
+    private readonly Action? _afterCommit;
     private StorageException? _unknown;
     private bool _isSound;
 
     private SqliteStorage(SqliteStorageOptions options, ILogger log)
     {
         _file = Path.GetFullPath(Path.Combine(options.Directory, DatabaseFile));
-        _commit = options.Commit;
+        _afterCommit = options.AfterCommit;
         try
         {
             Own(DirectoryLock.Take(options.Directory));
@@ -37,9 +38,9 @@ internal sealed class SqliteStorage : IStateStorage
             var hadLog = File.Exists(WriteAheadLog.Of(_file));
             _watch = Own(new FileWatch(_file));
             Connection = Own(SqlitePragmas.Connect(_file, options.Synchronous));
-            PrepareFile();
+            _context = Own(new StateContext(Connection));
+            new SchemaUpgrade(_context, Connection, _file).Run();
             _logWatch = Own(new FileWatch(WriteAheadLog.Of(_file)));
-            _writer = Own(new BatchWriter(Connection));
             _checkpointer = Own(new Checkpointer(SqlitePragmas.Connect(_file, options.Synchronous), options.CheckpointBytes, log));
             _mark = new LogMark(Connection);
             _mark.Check(_file, hadLog, log);
@@ -66,15 +67,18 @@ internal sealed class SqliteStorage : IStateStorage
     /// <summary>Opens the storage.</summary>
     /// <exception cref="StorageException">The directory or its file cannot be used. Nothing was changed.</exception>
     internal static SqliteStorage Open(SqliteStorageOptions options, ILogger log)
-        => new(options, log);
+    {
+        ProviderCheck.Run(options.Directory);
+        return new(options, log);
+    }
 
-    public StoredState Load(Func<string, StoredRow, object?>? parse = null)
+    public StoredState Load()
     {
         try
         {
-            var state = new StateLoader(Connection, parse).Load() with { Source = _file };
+            var state = _context.Load();
             _isSound = true;
-            return state;
+            return state with { Source = _file, Tables = state.Tables.ToDictionary(table => table.Key, table => Guard(table.Value)) };
         }
         catch (SqliteException e)
         {
@@ -82,15 +86,11 @@ internal sealed class SqliteStorage : IStateStorage
         }
     }
 
-    public void Save(StorageBatch batch) => InTransaction(() => _writer.Write(batch));
+    public void Save(StorageBatch batch) => InTransaction(() => _context.Save(batch));
 
     public void VerifyWritable() => InTransaction(() =>
     {
-        Connection.Run(
-            $"""
-            INSERT INTO "{MetaRow.Table}" VALUES ('trial', zeroblob({TrialBytes}));
-            DELETE FROM "{MetaRow.Table}" WHERE "Key" = 'trial';
-            """);
+        _context.SaveTrial(TrialBytes);
         return TrialBytes;
     });
 
@@ -133,7 +133,7 @@ internal sealed class SqliteStorage : IStateStorage
             _mark.Set();
             _isSound = true;
             _checkpointer.CompleteMove();
-            using var transaction = Connection.BeginTransaction();
+            using var transaction = _context.Database.BeginTransaction();
             var logBytes = write();
             Commit(transaction);
             _checkpointer.Added(logBytes);
@@ -155,11 +155,12 @@ internal sealed class SqliteStorage : IStateStorage
     /// A commit that fails at the disk can be in the log all the same: a restarted server would find it, and the next write would build on
     /// what this one does not know.
     /// </summary>
-    private void Commit(SqliteTransaction transaction)
+    private void Commit(IDbContextTransaction transaction)
     {
         try
         {
-            _commit(transaction);
+            transaction.Commit();
+            _afterCommit?.Invoke();
         }
         catch (SqliteException e) when (e.SqliteErrorCode == raw.SQLITE_IOERR)
         {
@@ -179,13 +180,27 @@ internal sealed class SqliteStorage : IStateStorage
         return part;
     }
 
-    private void PrepareFile()
+    /// <summary>Reports the errors of SQLite while rows are read.</summary>
+    private IEnumerable<StoredRow> Guard(IEnumerable<StoredRow> rows)
     {
-        var upgrade = new SchemaUpgrade(Connection, _file, SchemaSteps.All);
-        var version = upgrade.ReadVersion();
-        Connection.PrepareWriter(_file);
-        upgrade.Run(version);
-        SchemaCheck.Run(Connection, _file);
+        using var reader = rows.GetEnumerator();
+        while (MoveNext())
+        {
+            yield return reader.Current;
+        }
+
+        bool MoveNext()
+        {
+            try
+            {
+                return reader.MoveNext();
+            }
+            catch (SqliteException e)
+            {
+                _isSound = false;
+                throw StorageFailures.Sqlite(_file, e);
+            }
+        }
     }
 }
 
@@ -194,8 +209,8 @@ internal sealed record SqliteStorageOptions(string Directory)
 {
     internal Durability Synchronous { get; init; } = Durability.Full;
 
-    /// <summary>Commits a transaction. Tests replace it to make the disk fail.</summary>
-    internal Action<SqliteTransaction> Commit { get; init; } = static transaction => transaction.Commit();
+    /// <summary>Gets a callback that runs as the last part of each commit. Tests use it to make the disk fail.</summary>
+    internal Action? AfterCommit { get; init; }
 
     /// <summary>
     /// Gets the length of the write-ahead log in bytes at which it is moved to the database. At four times this length, the writer waits

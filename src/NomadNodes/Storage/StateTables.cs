@@ -26,17 +26,11 @@ internal static class StateTables
     internal const string Services = "service_registrations";
     internal const string JobSubmissions = "job_submissions";
 
-    /// <summary>Gets the tables that each version of the schema adds, from version 1. A released line must never change.</summary>
-    internal static IReadOnlyList<string[]> ByVersion { get; } =
-    [
-        [Nodes, NodePools, Jobs, JobSummaries, Allocs, Evals, Deployments, Namespaces, AclPolicies, AclTokens, AclRoles, SchedulerConfig],
-        [AutopilotConfig],
-        [Variables],
-        [AclAuthMethods, AclBindingRules, AclOneTimeTokens],
-        [JobHistories],
-        [ScalingPolicies, ScalingEvents, Services, JobSubmissions],
-    ];
-
     /// <summary>Gets all names. Storage cannot use the schemas of State, so SchemasTests checks that both have the same tables.</summary>
-    internal static IReadOnlyList<string> All { get; } = [.. ByVersion.SelectMany(tables => tables)];
+    internal static IReadOnlyList<string> All { get; } =
+    [
+        Nodes, NodePools, Jobs, JobSummaries, JobHistories, Allocs, Evals, Deployments, Namespaces,
+        AclPolicies, AclTokens, AclRoles, AclAuthMethods, AclBindingRules, AclOneTimeTokens,
+        SchedulerConfig, AutopilotConfig, Variables, ScalingPolicies, ScalingEvents, Services, JobSubmissions,
+    ];
 }

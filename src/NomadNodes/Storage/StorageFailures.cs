@@ -35,6 +35,10 @@ internal static class StorageFailures
         $"The database '{file}' has schema version {found}, and this server knows versions up to {known}. " +
         "Start the newer server that wrote it, or set Data:Directory to another place; nothing was changed.");
 
+    internal static StorageException NewerMigration(string file, string migration) => new(
+        $"The database '{file}' has the migration {migration}, which this server does not know. " +
+        "Start the newer server that wrote it, or set Data:Directory to another place; nothing was changed.");
+
     internal static StorageException NotOurs(string file, string why) => new(
         $"The file '{file}' is not a database of this server: {why}. " +
         $"Move it away to start with an empty state, or set Data:Directory to another place; nothing was changed. {LogBelongsTo(file)}");

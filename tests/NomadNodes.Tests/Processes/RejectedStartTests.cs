@@ -79,7 +79,7 @@ public sealed class RejectedStartTests : IDisposable
         }
 
         await AssertRejectedUntouchedAsync(
-            $"has schema version 1000, and this server knows versions up to {SchemaSteps.All.Count}",
+            $"has schema version 1000, and this server knows versions up to {SchemaUpgrade.Version}",
             "Start the newer server that wrote it");
     }
 

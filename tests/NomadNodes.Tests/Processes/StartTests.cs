@@ -40,6 +40,22 @@ public sealed class StartTests : IDisposable
     }
 
     [LinuxFact]
+    public async Task EntityFramework_IsLoaded_OnlyForADataDirectory()
+    {
+        Assert.DoesNotMatch("(?i)EntityFramework|Sqlite", await ReadMappedFilesAsync("--Data:Directory", ""));
+        Assert.Contains("Microsoft.EntityFrameworkCore.dll", await ReadMappedFilesAsync(), StringComparison.Ordinal);
+
+        async Task<string> ReadMappedFilesAsync(params string[] args)
+        {
+            using var agent = await AgentProcess.StartAsync(_directory, args);
+            using var client = agent.CreateClient();
+            await client.PutNodesAsync("web-1");
+            await client.GetStringAsync("/_emulator/health");
+            return await File.ReadAllTextAsync($"/proc/{agent.Id}/maps");
+        }
+    }
+
+    [LinuxFact]
     public async Task State_IsTheSame_AfterARestart()
     {
         string before;

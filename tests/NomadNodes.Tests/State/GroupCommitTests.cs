@@ -89,7 +89,7 @@ public sealed class GroupCommitTests : IDisposable
 
         Assert.Equal(("first", await first + 1), await second);
         Assert.Equal([StateWrites.RowName(7)], _storage.Saved[^1].Describe());
-        Assert.Equal(await first + 1, _storage.Saved[^1].Rows.First().ModifyIndex);
+        Assert.Equal(await first + 1, _storage.Saved[^1].Rows.First().Row.ModifyIndex);
         Assert.Equal(await first + 1, Assert.Single(_storage.Saved[^1].TableIndexes).Index);
     }
 

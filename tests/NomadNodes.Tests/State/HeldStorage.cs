@@ -21,7 +21,7 @@ internal sealed class HeldStorage : IStateStorage
 
     public int SavedAtDispose { get; private set; } = -1;
 
-    public StoredState Load(Func<string, StoredRow, object?>? parse = null) => Stored;
+    public StoredState Load() => Stored;
 
     /// <summary>Blocks all saves from now on. Returns a task that completes when the first one waits.</summary>
     public Task HoldAsync()

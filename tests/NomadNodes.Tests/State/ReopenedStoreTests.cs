@@ -2,6 +2,7 @@ using System.Text;
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.Storage;
@@ -73,6 +74,49 @@ public sealed class ReopenedStoreTests : IDisposable
         Assert.Equal(2, after.Nodes.Count);
     }
 
+    [Fact]
+    public async Task Rows_AreSavedAsTheyEnd_WhateverOneBatchDoesToThem()
+    {
+        var before = await WriteAsync(async store =>
+        {
+            await store.WriteAsync(write => Store(write, [StateWrites.Node(1), StateWrites.Node(2)]));
+            await store.WriteAsync(write =>
+            {
+                Remove(write, StateWrites.Node(1));
+                write.Put(1, "removed and added");
+                write.Put(2, "changed and removed");
+                Remove(write, StateWrites.Node(2));
+                write.Put(3, "added and removed");
+                Remove(write, StateWrites.Node(3));
+                write.Put(4);
+                write.Put(4, "added and changed");
+                return Remove(write, StateWrites.Node(5));
+            });
+        });
+
+        Assert.Equal(["removed and added", "added and changed"], before.Names());
+        AssertSame(before, Reopened(out _));
+    }
+
+    [Fact]
+    public async Task BuiltInRows_CanBeChanged_IfAnEarlierVersionDidNotStoreThem()
+    {
+        Reopened(out _);
+        using (var connection = SqlitePragmas.Connect(_directory.Database, Durability.Off))
+        {
+            connection.Run("DELETE FROM autopilot_config; DELETE FROM table_indexes WHERE Key = 'autopilot_config'");
+        }
+
+        Assert.Equal(FreshState.Tables[Schemas.AutopilotConfig].Index, Reopened(out _).Tables[Schemas.AutopilotConfig].Index);
+        var before = await WriteAsync(store => store.WriteAsync(write =>
+        {
+            write.AutopilotConfig.Put(AutopilotConfiguration.Initial with { ModifyIndex = write.NextIndex() }, write.Index);
+            return write.Index;
+        }));
+
+        AssertSame(before, Reopened(out _));
+    }
+
     public void Dispose() => _directory.Dispose();
 
     private static ulong Store(WriteTransaction write, IReadOnlyList<Node> nodes)
@@ -125,10 +169,11 @@ public sealed class ReopenedStoreTests : IDisposable
     /// <summary>Secrets and all else that the wire does not show.</summary>
     private static void AssertSame(StorageBatch one, StorageBatch other)
     {
-        Assert.Equal(one.Rows.Select(row => row with { Document = default }), other.Rows.Select(row => row with { Document = default }));
+        Assert.Equal(one.Describe(), other.Describe());
         foreach (var (left, right) in one.Rows.Zip(other.Rows))
         {
-            AssertSame(left.Document, right.Document);
+            Assert.Equal((left.Row.CreateIndex, left.Row.ModifyIndex), (right.Row.CreateIndex, right.Row.ModifyIndex));
+            AssertSame(left.Row.Document, right.Row.Document);
         }
     }
 
@@ -201,7 +246,7 @@ public sealed class ReopenedStoreTests : IDisposable
     {
         public List<StorageBatch> Saved { get; } = [];
 
-        public StoredState Load(Func<string, StoredRow, object?>? parse = null) => StoredState.Empty;
+        public StoredState Load() => StoredState.Empty;
 
         public void Save(StorageBatch batch) => Saved.Add(batch);
 

@@ -38,7 +38,7 @@ public sealed class SchedulingTablesTests : IDisposable
 
         Assert.Equal(
             Array.ConvertAll([1, 2, 0xB, 0x10], number => StateWrites.Key(number).ToHex()),
-            write.CollectChanges(forStorage: true).Rows.Select(row => row.Key));
+            write.CollectChanges(forStorage: true).Rows.Select(change => change.Row.Key));
     }
 
     [Fact]
@@ -195,8 +195,9 @@ public sealed class SchedulingTablesTests : IDisposable
 
     private static List<string> Texts(Snapshot state) =>
     [
-        .. WholeState.ToBatch(null, state)
-            .Rows.Select(row => $"{row.Table}/{row.Key}@{row.CreateIndex}-{row.ModifyIndex} {Encoding.UTF8.GetString(row.Document.Span)}"),
+        .. from change in WholeState.ToBatch(null, state).Rows
+           let row = change.Row
+           select $"{change.Table}/{row.Key}@{row.CreateIndex}-{row.ModifyIndex} {Encoding.UTF8.GetString(row.Document)}",
         $"# {state.Index}",
     ];
 

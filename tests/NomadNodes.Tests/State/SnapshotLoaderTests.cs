@@ -117,7 +117,7 @@ public sealed class SnapshotLoaderTests : IDisposable
         Meta = new Dictionary<string, string> { [MetaKeys.ServerId] = "me", [MetaKeys.SigningKeyId] = "mine" },
         Tables = StateTables.All.ToDictionary(
             table => table,
-            IReadOnlyList<StoredRow> (table) => [.. rows.Where(row => row.Table == table).Select(ToRow)]),
+            IEnumerable<StoredRow> (table) => [.. rows.Where(row => row.Table == table).Select(ToRow)]),
     };
 
     private static StoredRow ToRow((string Table, string Key, string Document) row) =>

@@ -44,7 +44,7 @@ internal static class StateWrites
 
     /// <summary>Table and key of each row, with a minus before those that are deleted.</summary>
     public static List<string> Describe(this StorageBatch batch) =>
-        [.. batch.Rows.Select(row => $"{(row.Document.IsEmpty ? "-" : "")}{row.Table}/{row.Key}")];
+        [.. batch.Rows.Select(change => $"{(change.IsDeletion ? "-" : "")}{change.Table}/{change.Row.Key}")];
 
     public static string RowName(int number) => "nodes/" + Key(number).ToHex();
 }

@@ -58,7 +58,7 @@ public sealed class CheckpointerTests : IDisposable
             }
         }
 
-        Assert.Equal(200, _directory.Reload().Tables[StateTables.Nodes].Count);
+        Assert.Equal(200, _directory.Reload().Tables[StateTables.Nodes].Count());
     }
 
     [Fact]

@@ -30,7 +30,7 @@ public sealed class CrashTests : IDisposable
 
     private static void AssertWhole(StoredState state)
     {
-        var nodes = state.Tables[StateTables.Nodes];
+        var nodes = state.Tables[StateTables.Nodes].ToList();
         Assert.Equal(state.RaftIndex, (ulong)nodes.Count);
         Assert.All(nodes, (row, i) => Assert.Equal((ulong)i + 1, row.ModifyIndex));
         Assert.Equal(state.RaftIndex, Assert.Single(state.Tables[StateTables.Evals]).ModifyIndex);

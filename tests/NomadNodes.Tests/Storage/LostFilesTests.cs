@@ -93,7 +93,7 @@ public sealed class LostFilesTests : IDisposable
     {
         using (var storage = _directory.Open(options => options with
         {
-            Commit = transaction => { transaction.Commit(); throw new SqliteException("disk I/O error", IoError, FailedSync); },
+            AfterCommit = () => throw new SqliteException("disk I/O error", IoError, FailedSync),
         }))
         {
             AssertRejected(storage, "Whether the write is stored is unknown until the server is restarted", RequestErrors.PerhapsSaved);

@@ -59,7 +59,7 @@ public sealed class RejectedStartTests : IDisposable
     [InlineData(1000)]
     public void NewerSchema_IsRejected(int above)
     {
-        var known = SchemaSteps.All.Count;
+        var known = SchemaUpgrade.Version;
         var version = known + above;
         _directory.Store(Batch.Large(1));
         Change($"UPDATE meta SET \"Value\" = '{version}' WHERE \"Key\" = 'schema_version'");
@@ -69,10 +69,22 @@ public sealed class RejectedStartTests : IDisposable
             "Start the newer server that wrote it");
     }
 
+    [Fact]
+    public void UnknownMigration_IsRejected()
+    {
+        _directory.Store(Batch.Large(1));
+        Change("INSERT INTO __EFMigrationsHistory VALUES ('20990101000000_Later', '8.0.0')");
+
+        AssertRejectedUntouched("has the migration 20990101000000_Later", "Start the newer server that wrote it");
+    }
+
     [Theory]
     [InlineData("DELETE FROM meta WHERE \"Key\" = 'schema_version'", "its schema version is ''")]
     [InlineData("UPDATE meta SET \"Value\" = 'x' WHERE \"Key\" = 'schema_version'", "its schema version is 'x'")]
     [InlineData("UPDATE meta SET \"Value\" = '0' WHERE \"Key\" = 'schema_version'", "its schema version is '0'")]
+    [InlineData("UPDATE meta SET \"Value\" = 'x' WHERE \"Key\" = 'raft_index'", "is damaged: its raft_index is 'x'")]
+    [InlineData("ALTER TABLE evals DROP COLUMN ModifyIndex", "the column evals.ModifyIndex is missing")]
+    [InlineData("DROP TABLE evals; DROP TABLE __EFMigrationsHistory", "the table evals is missing")]
     [InlineData("DROP TABLE meta", "it has tables, but no table 'meta'")]
     [InlineData("DROP TABLE evals", "the column evals.")]
     [InlineData(
@@ -96,15 +108,22 @@ public sealed class RejectedStartTests : IDisposable
     }
 
     [Theory]
-    [InlineData("overwritten")]
-    [InlineData("cut off")]
-    public void DamagedFile_IsRejected_AtStartOrLoad(string damage)
+    [InlineData("overwritten", false)]
+    [InlineData("overwritten", true)]
+    [InlineData("cut off", false)]
+    [InlineData("cut off", true)]
+    public void DamagedFile_IsRejected_AtStartOrLoad(string damage, bool needsMigration)
     {
         _directory.Store(Batch.Large(1));
+        if (needsMigration)
+        {
+            Change("DROP TABLE __EFMigrationsHistory");
+        }
+
         using (var file = File.OpenWrite(_directory.Database))
         {
             // Past the first page and the pages of the still empty tables.
-            const int From = 40 * SqlitePragmas.PageSize;
+            const int From = 80 * SqlitePragmas.PageSize;
             file.Seek(From, SeekOrigin.Begin);
             if (damage == "cut off")
             {
@@ -153,7 +172,10 @@ public sealed class RejectedStartTests : IDisposable
     private static void Open(string path)
     {
         using var storage = SqliteStorage.Open(new SqliteStorageOptions(path) { Synchronous = Durability.Off }, NullLogger.Instance);
-        storage.Load();
+        foreach (var rows in storage.Load().Tables.Values)
+        {
+            Assert.All(rows, Assert.NotNull);
+        }
     }
 
     private static string AssertRejected(Action open, params string[] parts)

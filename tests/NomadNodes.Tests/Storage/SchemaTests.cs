@@ -1,100 +1,121 @@
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
+using NomadNodes.Settings;
 using NomadNodes.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Storage;
 
 public sealed class SchemaTests : IDisposable
 {
-    private readonly SqliteConnection _connection = new("Data Source=:memory:");
-    private readonly StateContext _context;
+    private const string Columns =
+        "SELECT concat_ws(' ', t.name, c.name, c.type, c.\"notnull\", c.pk) FROM sqlite_master t JOIN pragma_table_info(t.name) c "
+        + "WHERE t.type = 'table' AND t.name NOT GLOB '__EF*' ORDER BY t.name, c.name";
 
-    public SchemaTests()
+    private readonly StorageDirectory _directory = new();
+
+    [Fact]
+    public void Model_HasNoChange_WithoutAMigration()
     {
-        _connection.Open();
-        _context = new StateContext(_connection);
+        using var connection = new SqliteConnection();
+        using var context = new StateContext(connection);
+
+        Assert.False(context.Database.HasPendingModelChanges(), "The model has changed. CONTRIBUTING.md says how to add a migration.");
     }
 
     [Fact]
-    public void Steps_MakeTheTablesOfTheModel_Exactly()
+    public void NewDatabase_HasTheTablesOfTheModel_AndTheLatestVersion()
     {
-        Upgrade(SchemaSteps.All);
+        using var storage = _directory.Open();
+
+        AssertCurrent(storage);
+    }
+
+    [Fact]
+    public void EachMigration_AfterTheBaseline_RaisesTheVersion()
+    {
+        const int VersionOfBaseline = 6;
+        using var connection = new SqliteConnection();
+        using var context = new StateContext(connection);
+
+        Assert.Equal(SchemaUpgrade.Version, VersionOfBaseline + context.Database.GetMigrations().Count() - 1);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    [InlineData(5)]
+    [InlineData(6)]
+    public void DatabaseFromBeforeTheMigrations_IsAdopted_WithItsRows(int version)
+    {
+        StoreVersion(version);
+
+        using var storage = _directory.Open();
+
+        AssertCurrent(storage);
+        Assert.Equal(["a 1 1 {}"], storage.Load().Tables[StateTables.Nodes].Describe());
+    }
+
+    [Fact]
+    public async Task KillDuringAMigration_DoesNotBlockTheNextStart()
+    {
+        StoreVersion(2);
+        // What EF Core commits before it begins the transaction of a migration.
+        Change("""
+            CREATE TABLE __EFMigrationsLock (Id INTEGER NOT NULL PRIMARY KEY, Timestamp TEXT NOT NULL);
+            INSERT INTO __EFMigrationsLock VALUES (1, '2026-01-01 00:00:00+00:00');
+            CREATE TABLE __EFMigrationsHistory (MigrationId TEXT NOT NULL PRIMARY KEY, ProductVersion TEXT NOT NULL);
+            """);
+
+        using var storage = await Task.Run(() => _directory.Open()).WaitAsync(Timeouts.Long);
+
+        AssertCurrent(storage);
+    }
+
+    [Fact]
+    public void FailedMigration_ChangesNoTable()
+    {
+        StoreVersion(2);
+        // The last table of the baseline cannot be created.
+        Change("CREATE INDEX job_submissions ON nodes (ModifyIndex)");
+
+        Assert.Throws<StorageException>(() => _directory.Open());
+
+        using var connection = SqlitePragmas.Connect(_directory.Database, Durability.Off);
+        Assert.Equal("", connection.Read("SELECT name FROM sqlite_master WHERE name = 'variables'"));
+        Assert.Equal("2", ReadVersion(connection));
+    }
+
+    public void Dispose() => _directory.Dispose();
+
+    private static string ReadVersion(SqliteConnection connection) =>
+        connection.Read("SELECT Value FROM meta WHERE Key = 'schema_version'");
+
+    private static void AssertCurrent(SqliteStorage storage)
+    {
         using var expected = new SqliteConnection("Data Source=:memory:");
+        using var context = new StateContext(expected);
         expected.Open();
-        expected.Run(_context.Database.GenerateCreateScript());
+        expected.Run(context.Database.GenerateCreateScript());
 
-        Assert.Equal(Columns(expected), Columns(_connection));
-        // Each table of the state, the indexes and the meta data.
-        Assert.Equal(StateTables.All.Count + 2, _context.Model.GetEntityTypes().Count());
+        Assert.Equal(expected.ReadAll(Columns), storage.Connection.ReadAll(Columns));
+        Assert.Equal(context.Database.GetMigrations(), storage.Connection.ReadAll("SELECT MigrationId FROM __EFMigrationsHistory"));
+        Assert.Equal($"{SchemaUpgrade.Version}", ReadVersion(storage.Connection));
     }
 
-    [Fact]
-    public void Steps_MakeATableForEachName_OfStateTables()
-        => Assert.Empty(StateTables.All.Except(_context.Model.GetEntityTypes().Select(entity => entity.GetTableName()!)));
-
-    [Fact]
-    public void Upgrade_RunsTheMissingStepsOnly_IfTheVersionIsOlder()
+    private void StoreVersion(int version)
     {
-        Upgrade(SchemaSteps.All);
-        var more = SchemaSteps.All.Append("CREATE TABLE extra (x); INSERT INTO extra VALUES (1);").ToList();
-
-        Upgrade(more);
-        Upgrade(more);
-
-        Assert.Equal("1", _connection.Read("SELECT count(*) FROM extra"));
-        Assert.Equal(more.Count, new SchemaUpgrade(_connection, "file", more).ReadVersion());
+        _directory.Store(Batch.Of(1, Batch.Node("a", 1)));
+        var later = StateTables.All.Except(Baseline.TablesOf(version)).Concat(["__EFMigrationsHistory", "__EFMigrationsLock"]);
+        Change(string.Concat(later.Select(table => $"DROP TABLE IF EXISTS {table};")));
+        Change($"UPDATE meta SET Value = '{version}' WHERE Key = 'schema_version'");
     }
 
-    [Fact]
-    public void Upgrade_ChangesNothing_IfAStepFails()
+    private void Change(string sql)
     {
-        Upgrade(SchemaSteps.All);
-        var version = SchemaSteps.All.Count;
-        string[] more = [.. SchemaSteps.All, "CREATE TABLE extra (x);", "NOT SQL"];
-
-        Assert.Throws<SqliteException>(() => Upgrade(more));
-
-        Assert.Equal("0", _connection.Read("SELECT count(*) FROM sqlite_master WHERE name = 'extra'"));
-        Assert.Equal(version, new SchemaUpgrade(_connection, "file", more).ReadVersion());
-    }
-
-    [Fact]
-    public void Check_NamesTheColumn_IfItIsMissing()
-    {
-        Upgrade(SchemaSteps.All);
-        SchemaCheck.Run(_connection, "file");
-        _connection.Run("ALTER TABLE evals DROP COLUMN ModifyIndex");
-
-        var error = Assert.Throws<StorageException>(() => SchemaCheck.Run(_connection, "file"));
-
-        Assert.Contains("the column evals.ModifyIndex is missing", error.Message, StringComparison.Ordinal);
-    }
-
-    public void Dispose()
-    {
-        _context.Dispose();
-        _connection.Dispose();
-    }
-
-    private void Upgrade(IReadOnlyList<string> steps)
-    {
-        var upgrade = new SchemaUpgrade(_connection, "file", steps);
-        upgrade.Run(upgrade.ReadVersion());
-    }
-
-    private static List<string> Columns(SqliteConnection connection)
-    {
-        using var command = connection.CreateCommand();
-        command.CommandText =
-            "SELECT concat_ws(' ', t.name, c.name, c.type, c.\"notnull\", c.pk) FROM sqlite_master t JOIN pragma_table_info(t.name) c " +
-            "WHERE t.type = 'table' ORDER BY t.name, c.name";
-        using var reader = command.ExecuteReader();
-        var columns = new List<string>();
-        while (reader.Read())
-        {
-            columns.Add(reader.GetString(0));
-        }
-
-        return columns;
+        using var connection = SqlitePragmas.Connect(_directory.Database, Durability.Off);
+        connection.Run(sql);
     }
 }

@@ -1,4 +1,3 @@
-using System.Text;
 using NomadNodes.Storage;
 
 namespace NomadNodes.Tests.Storage;
@@ -26,14 +25,17 @@ public sealed class SqliteStorageTests : IDisposable
     public void Load_GivesRowBack_OfEachTable(string table)
     {
         _directory.Store(new StorageBatch(
-            9, [new RowChange(table, "k", 3, 9, "{\"é\":1}"u8.ToArray())], [new TableIndex(table, 9)], new Dictionary<string, string>()));
+            9,
+            [new RowChange(table, new("k", 3, 9, "{\"é\":1}"u8.ToArray()))],
+            [new TableIndex(table, 9)],
+            new Dictionary<string, string>()));
 
         var state = _directory.Reload();
 
         Assert.Equal(9UL, state.RaftIndex);
         Assert.Equal(["k 3 9 {\"é\":1}"], state.Tables[table].Describe());
         Assert.Equal([new TableIndex(table, 9)], state.TableIndexes);
-        Assert.Equal(1, state.Tables.Values.Sum(rows => rows.Count));
+        Assert.Equal(1, state.Tables.Values.Sum(rows => rows.Count()));
     }
 
     [Fact]
@@ -101,19 +103,13 @@ public sealed class SqliteStorageTests : IDisposable
     [InlineData(1)]
     [InlineData(5_000)]
     [InlineData(3_000_000)]
-    public void Document_ComesBackUnchanged_WhateverItsSizeAndMemory(int size)
+    public void Document_ComesBackUnchanged_WhateverItsSize(int size)
     {
-        var memory = new byte[size + 2];
-        new Random(size).NextBytes(memory);
-        _directory.Store(Batch.Of(
-            1,
-            new RowChange(StateTables.Nodes, "slice", 1, 1, memory.AsMemory(1, size)),
-            new RowChange(StateTables.Nodes, "whole", 1, 1, memory)));
+        var document = new byte[size];
+        new Random(size).NextBytes(document);
+        _directory.Store(Batch.Of(1, new RowChange(StateTables.Nodes, new("k", 1, 1, document))));
 
-        var rows = _directory.Reload().Tables[StateTables.Nodes];
-
-        Assert.Equal(memory[1..^1], rows[0].Document.ToArray());
-        Assert.Equal(memory, rows[1].Document.ToArray());
+        Assert.Equal(document, Assert.Single(_directory.Reload().Tables[StateTables.Nodes]).Document);
     }
 
     [Fact]
@@ -129,6 +125,19 @@ public sealed class SqliteStorageTests : IDisposable
         var state = _directory.Reload();
         Assert.Equal(3UL, state.RaftIndex);
         Assert.Equal(["a 1 1 {}", "b 3 3 {}"], state.Tables[StateTables.Nodes].Describe());
+    }
+
+    [Theory]
+    [InlineData("{0}")]
+    [InlineData("'; DROP TABLE meta; --")]
+    [InlineData("@p1")]
+    public void Key_IsStoredAndDeletedAsText(string key)
+    {
+        _directory.Store(Batch.Of(1, Batch.Node(key, 1), Batch.Node("a", 1)));
+        Assert.Contains(key, _directory.Reload().Tables[StateTables.Nodes].Select(row => row.Key));
+
+        _directory.Store(Batch.Of(2, Batch.Deleted(StateTables.Nodes, key)));
+        Assert.Equal(["a 1 1 {}"], _directory.Reload().Tables[StateTables.Nodes].Describe());
     }
 
     [Fact]
@@ -162,25 +171,6 @@ public sealed class SqliteStorageTests : IDisposable
     }
 
     [Fact]
-    public void Load_ParsesTheRows_AndKeepsTheirOrder()
-    {
-        var rows = Enumerable.Range(0, 900)
-            .Select(i => Batch.Node($"{i:D4}", 1, new string((char)('a' + (i % 26)), i % 100 == 7 ? 400_000 : 1 + (i * 7))))
-            .ToList();
-        _directory.Store(Batch.Of(1, [.. rows]));
-        using var storage = _directory.Open();
-
-        var loaded =
-            storage.Load((_, row) => row.Key == "0500" ? null : Encoding.UTF8.GetString(row.Document.Span)).Tables[StateTables.Nodes];
-
-        Assert.Equal(rows.Select(row => row.Key), loaded.Select(row => row.Key));
-        Assert.Equal(
-            rows.Select(row => Encoding.UTF8.GetString(row.Document.Span)),
-            loaded.Select(row => row.Record as string ?? Encoding.UTF8.GetString(row.Document.Span)));
-        Assert.Equal("0500", Assert.Single(loaded, row => row.Record is null).Key);
-    }
-
-    [Fact]
     public void MemoryStorage_LoadsNothing_WhateverWasSaved()
     {
         using var storage = new MemoryStorage();
@@ -209,7 +199,7 @@ public sealed class SqliteStorageTests : IDisposable
             else
             {
                 changes.Add(Batch.Node(key, index, new string('x', random.Next(1, 9000))));
-                model[key] = Batch.Describe([new StoredRow(key, index, index, changes[^1].Document.ToArray())]).Single();
+                model[key] = Batch.Describe([changes[^1].Row]).Single();
             }
         }
 

@@ -22,7 +22,8 @@ internal sealed class StorageDirectory : IDisposable
     internal StoredState Reload()
     {
         using var storage = Open();
-        return storage.Load();
+        var state = storage.Load();
+        return state with { Tables = state.Tables.ToDictionary(table => table.Key, table => table.Value.ToList().AsEnumerable()) };
     }
 
     internal void Store(params StorageBatch[] batches)

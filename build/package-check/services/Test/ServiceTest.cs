@@ -44,9 +44,17 @@ internal static class ServiceTest
         var directory = Directory.CreateTempSubdirectory();
         try
         {
-            await using var nomad =
-                await NomadServer.StartAsync(o => o.Adjust = s => s with { Data = s.Data with { Directory = directory.FullName } });
-            await nomad.Nodes.AddAsync(n => n.Named("stored"));
+            // The first server migrates and saves, and the second one loads and saves.
+            for (var count = 1; count <= 2; count++)
+            {
+                await using var nomad =
+                    await NomadServer.StartAsync(o => o.Adjust = s => s with { Data = s.Data with { Directory = directory.FullName } });
+                await nomad.Nodes.AddAsync(n => n.Named($"stored-{count}"));
+                using var http = nomad.CreateClient();
+                var nodes = await http.GetStringAsync("/v1/nodes");
+                if (!nodes.Contains("stored-1", StringComparison.Ordinal)) throw new InvalidOperationException($"The nodes are {nodes}.");
+            }
+
             return "";
         }
         catch (NomadNodes.Storage.StorageException e)

@@ -104,7 +104,7 @@ public sealed class EventStoreTests : IDisposable
     {
         public volatile bool Fails;
 
-        public StoredState Load(Func<string, StoredRow, object?>? parse = null) => StoredState.Empty;
+        public StoredState Load() => StoredState.Empty;
 
         public void Save(StorageBatch batch)
         {
