@@ -20,7 +20,7 @@ internal sealed class NomadRecordAttribute(string goName) : Attribute
     public bool HeldByValue { get; init; }
 }
 
-/// <summary>Marks a record that is stored, but that Nomad does not have. Only the reader of its stored form is generated.</summary>
+/// <summary>Marks a record that Nomad does not have. Only the reader of its stored form is generated.</summary>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class StoredRecordAttribute : Attribute;
 

@@ -1,3 +1,8 @@
+using System.Text.Json;
+using NomadNodes.Emulator;
+using NomadNodes.Model;
+using NomadNodes.Tests.Support;
+
 namespace NomadNodes.Tests.Emulator;
 
 public sealed class DemoSeedTests : IAsyncLifetime
@@ -7,6 +12,20 @@ public sealed class DemoSeedTests : IAsyncLifetime
     public Task InitializeAsync() => _server.InitializeAsync();
 
     public Task DisposeAsync() => _server.DisposeAsync();
+
+    /// <summary>If this fails, demo.json leaves out a member that has a default value. Write the value there.</summary>
+    [Fact]
+    public void BuiltInSeed_IsWhatTheReaderOfSeeds_MakesOfItsFile()
+    {
+        var errors = new DocumentErrors();
+
+        var seed = StateDocumentReader.Read(File.ReadAllBytes(Repository.PathOf("src", "NomadNodes", "Seeds", "demo.json")), errors);
+
+        Assert.Empty(errors);
+        Assert.Equal(
+            JsonSerializer.Serialize(seed, ModelJson.Default.StateDocument),
+            JsonSerializer.Serialize(DemoSeed.Read(), ModelJson.Default.StateDocument));
+    }
 
     [Fact]
     public async Task JobWithVaultConsulAndABridge_FindsANode()
