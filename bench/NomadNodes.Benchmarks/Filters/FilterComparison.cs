@@ -84,9 +84,9 @@ internal static class FilterComparison
     private static int Walk(StateStore store, Func<Node, bool> matches)
     {
         var bytes = 0;
-        for (var at = store.Current.Nodes.Rows.First(); at.IsValid; at.MoveToNextLeaf())
+        foreach (var leaf in store.Current.Nodes.Rows.Leaves())
         {
-            foreach (var row in at.Leaf.Rows)
+            foreach (var row in leaf.Rows)
             {
                 if (matches(row.Record))
                 {

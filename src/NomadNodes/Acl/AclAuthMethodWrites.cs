@@ -48,11 +48,11 @@ internal sealed class AclAuthMethodWrites(StateStore store)
 
     private static ACLAuthMethod? OtherDefault(WriteTransaction write, string name)
     {
-        for (var at = write.Acl.AuthMethods.Rows().First(); at.IsValid; at.MoveNext())
+        foreach (var method in write.Acl.AuthMethods.Rows().Records())
         {
-            if (at.Row.Record.Default && at.Row.Record.Name != name)
+            if (method.Default && method.Name != name)
             {
-                return at.Row.Record;
+                return method;
             }
         }
 

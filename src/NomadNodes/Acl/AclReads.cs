@@ -104,11 +104,11 @@ internal sealed class AclReads(StateStore store, BlockingQuery blocking)
         where TRecord : class
     {
         var shown = new List<ReadOnlyMemory<byte>>();
-        for (var at = table.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (_, row) in table.Rows)
         {
-            if (isShown(at.Row.Record))
+            if (isShown(row.Record))
             {
-                shown.Add(at.Row.Element);
+                shown.Add(row.Element);
             }
         }
 

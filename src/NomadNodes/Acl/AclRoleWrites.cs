@@ -70,11 +70,11 @@ internal static class AclRoleNames
 {
     public static ACLRole? Find(SortedTree<TextKey, Row<ACLRole>> roles, string name)
     {
-        for (var at = roles.First(); at.IsValid; at.MoveNext())
+        foreach (var role in roles.Records())
         {
-            if (at.Row.Record.Name == name)
+            if (role.Name == name)
             {
-                return at.Row.Record;
+                return role;
             }
         }
 

@@ -124,11 +124,11 @@ internal sealed class NodeSecrets(StateStore store)
             return known.Record;
         }
 
-        for (var at = nodes.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var node in nodes.Rows.Records())
         {
-            if (IsSecretOf(at.Row.Record, secret))
+            if (IsSecretOf(node, secret))
             {
-                return _last = at.Row.Record;
+                return _last = node;
             }
         }
 

@@ -33,9 +33,9 @@ internal sealed class Fleet(
     private static HashSet<int> NumbersOf(Snapshot snapshot)
     {
         var numbers = new HashSet<int>();
-        for (var at = snapshot.Nodes.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, row) in snapshot.Nodes.Rows)
         {
-            if (FleetNames.NumberOf(at.Key, at.Row.Record) is var number and > 0)
+            if (FleetNames.NumberOf(key, row.Record) is var number and > 0)
             {
                 numbers.Add(number);
             }

@@ -47,9 +47,8 @@ internal sealed class EvaluationDeletes(StateStore store)
         }
 
         var found = new List<Evaluation>();
-        for (var at = write.Evals.Rows().First(); at.IsValid; at.MoveNext())
+        foreach (var eval in write.Evals.Rows().Records())
         {
-            var eval = at.Row.Record;
             if (ns != Permission.AllNamespaces && eval.Namespace != ns)
             {
                 continue;

@@ -94,10 +94,10 @@ internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking)
 
         var evals = store.Current.Evals;
         var count = 0;
-        for (var at = evals.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, row) in evals.Rows)
         {
-            var eval = at.Row.Record;
-            if (!prefix.Matches(at.Key)
+            var eval = row.Record;
+            if (!prefix.Matches(key)
                 || (ns != Permission.AllNamespaces && eval.Namespace != ns)
                 || !options.Shows(eval.Namespace, NamespaceCapability.ReadJob))
             {

@@ -97,13 +97,16 @@ internal sealed class JobDispatches(StateStore store, Func<Guid> newId, JobLimit
     private static Job? FindChild(WriteTransaction write, Job parent, string idempotencyToken)
     {
         var rows = write.Jobs.Rows();
-        for (var at = rows.LowerBound(new JobKey(parent.Namespace, parent.ID + "/"));
-            at.IsValid && at.Key.Namespace == parent.Namespace;
-            at.MoveNext())
+        foreach (var (key, row) in rows.LowerBound(new JobKey(parent.Namespace, parent.ID + "/")).Ascending())
         {
-            if (at.Row.Record.ParentID == parent.ID && at.Row.Record.DispatchIdempotencyToken == idempotencyToken)
+            if (key.Namespace != parent.Namespace)
             {
-                return at.Row.Record;
+                break;
+            }
+
+            if (row.Record.ParentID == parent.ID && row.Record.DispatchIdempotencyToken == idempotencyToken)
+            {
+                return row.Record;
             }
         }
 

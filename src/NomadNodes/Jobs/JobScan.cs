@@ -22,15 +22,17 @@ internal static class JobScan
     {
         var elements = new JobElements(state.JobSummaries, request.WithMeta);
         var page = new Paginator<JobKey, Job>(request.Options, static job => $"{job.Namespace}.{job.ID}", filter, elements);
-        for (var at = down ? Last(state.Jobs.Rows, request) : First(state.Jobs.Rows, request); at.IsValid; Move(ref at, down))
+        var start = down ? Last(state.Jobs.Rows, request) : First(state.Jobs.Rows, request);
+        foreach (var entry in start.Enumerate(isDescending: down))
         {
-            if (!request.IsOfAllNamespaces && at.Key.Namespace != request.Namespace)
+            if (!request.IsOfAllNamespaces && entry.Key.Namespace != request.Namespace)
             {
                 break;
             }
 
-            var isListed = at.Key.ID.StartsWith(request.Prefix, StringComparison.Ordinal) && isWanted?.Invoke(at.Row.Record) is not false;
-            if (isListed && !page.Add(at.Leaf, at.Index))
+            var isListed = entry.Key.ID.StartsWith(request.Prefix, StringComparison.Ordinal)
+                && isWanted?.Invoke(entry.Row.Record) is not false;
+            if (isListed && !page.Add(entry.Leaf, entry.Index))
             {
                 break;
             }
@@ -45,18 +47,6 @@ internal static class JobScan
     // The first key after a namespace is its name followed by a null character.
     private static TreeCursor<JobKey, Row<Job>> Last(SortedTree<JobKey, Row<Job>> rows, JobListRequest request) =>
         request.IsOfAllNamespaces ? rows.Last() : rows.UpperBound(new(request.Namespace + '\0', ""));
-
-    private static void Move(ref TreeCursor<JobKey, Row<Job>> at, bool down)
-    {
-        if (down)
-        {
-            at.MovePrevious();
-        }
-        else
-        {
-            at.MoveNext();
-        }
-    }
 }
 
 /// <summary>Writes the stubs of jobs with their summaries from the same snapshot.</summary>

@@ -46,9 +46,8 @@ internal static class JobSummaries
     {
         List<JobSummary> wrong = [];
         var children = CountChildren(write);
-        for (var at = write.JobSummaries.Rows().First(); at.IsValid; at.MoveNext())
+        foreach (var summary in write.JobSummaries.Rows().Records())
         {
-            var summary = at.Row.Record;
             var counted = Count(write, summary) with
             {
                 Children = children.GetValueOrDefault(new JobKey(summary.Namespace, summary.JobID)) ?? JobChildrenSummary.Empty,
@@ -101,9 +100,8 @@ internal static class JobSummaries
     private static Dictionary<JobKey, JobChildrenSummary> CountChildren(WriteTransaction write)
     {
         var children = new Dictionary<JobKey, JobChildrenSummary>();
-        for (var at = write.Jobs.Rows().First(); at.IsValid; at.MoveNext())
+        foreach (var job in write.Jobs.Rows().Records())
         {
-            var job = at.Row.Record;
             if (job.ParentID.Length == 0)
             {
                 continue;

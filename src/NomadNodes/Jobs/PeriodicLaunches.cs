@@ -61,9 +61,9 @@ internal sealed class PeriodicLaunches(StateStore store, Func<Guid> newId)
     private static bool HasLiveChild(WriteTransaction write, Job parent)
     {
         var rows = write.Jobs.Rows();
-        for (var at = rows.First(); at.IsValid; at.MoveNext())
+        foreach (var job in rows.Records())
         {
-            if (at.Row.Record is { } job && job.ParentID == parent.ID && job.Namespace == parent.Namespace && job.Status != JobStatus.Dead)
+            if (job.ParentID == parent.ID && job.Namespace == parent.Namespace && job.Status != JobStatus.Dead)
             {
                 return true;
             }

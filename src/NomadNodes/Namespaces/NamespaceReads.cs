@@ -38,13 +38,16 @@ internal sealed class NamespaceListQuery(StateStore store, string prefix, Permis
     {
         var namespaces = store.Current.Namespaces;
         var found = new List<ReadOnlyMemory<byte>>();
-        for (var at = namespaces.Rows.LowerBound(new TextKey(prefix));
-            at.IsValid && at.Key.Text.StartsWith(prefix, StringComparison.Ordinal);
-            at.MoveNext())
+        foreach (var (key, row) in namespaces.Rows.LowerBound(new TextKey(prefix)).Ascending())
         {
-            if (permissions is null || permissions.Allow(Permission.AnyOfNamespace(at.Key.Text)))
+            if (!key.Text.StartsWith(prefix, StringComparison.Ordinal))
             {
-                found.Add(at.Row.Element);
+                break;
+            }
+
+            if (permissions is null || permissions.Allow(Permission.AnyOfNamespace(key.Text)))
+            {
+                found.Add(row.Element);
             }
         }
 

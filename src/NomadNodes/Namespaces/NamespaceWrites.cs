@@ -73,9 +73,14 @@ internal sealed class NamespaceWrites(StateStore store, string region)
 
     private static bool HasJobs(WriteTransaction write, string name)
     {
-        for (var at = write.Jobs.Rows().LowerBound(new JobKey(name, "")); at.IsValid && at.Row.Record.Namespace == name; at.MoveNext())
+        foreach (var (_, row) in write.Jobs.Rows().LowerBound(new JobKey(name, "")).Ascending())
         {
-            if (at.Row.Record.Status != JobStatus.Dead)
+            if (row.Record.Namespace != name)
+            {
+                break;
+            }
+
+            if (row.Record.Status != JobStatus.Dead)
             {
                 return true;
             }
@@ -89,9 +94,9 @@ internal sealed class NamespaceWrites(StateStore store, string region)
     /// </summary>
     private static bool HasAllocations(WriteTransaction write, string name)
     {
-        for (var at = write.Allocs.Rows().First(); at.IsValid; at.MoveNext())
+        foreach (var alloc in write.Allocs.Rows().Records())
         {
-            if (at.Row.Record.Namespace == name && !at.Row.Record.IsTerminal)
+            if (alloc.Namespace == name && !alloc.IsTerminal)
             {
                 return true;
             }

@@ -34,18 +34,21 @@ internal sealed class NodePoolListQuery(StateStore store, NodePoolListRequest re
 
     private void AddAscending(SortedTree<TextKey, Row<NodePool>> rows, ref Paginator<TextKey, NodePool> page)
     {
-        for (var at = rows.LowerBound(new TextKey(request.Prefix)); at.IsValid && IsWanted(at.Key) && page.Add(at.Leaf, at.Index);)
+        foreach (var entry in rows.LowerBound(new TextKey(request.Prefix)).Ascending())
         {
-            at.MoveNext();
+            if (!IsWanted(entry.Key) || !page.Add(entry.Leaf, entry.Index))
+            {
+                break;
+            }
         }
     }
 
     // There are few pools, so those after the prefix are skipped one by one.
     private void AddDescending(SortedTree<TextKey, Row<NodePool>> rows, ref Paginator<TextKey, NodePool> page)
     {
-        for (var at = rows.Last(); at.IsValid; at.MovePrevious())
+        foreach (var entry in rows.Last().Descending())
         {
-            if (IsWanted(at.Key) && !page.Add(at.Leaf, at.Index))
+            if (IsWanted(entry.Key) && !page.Add(entry.Leaf, entry.Index))
             {
                 return;
             }

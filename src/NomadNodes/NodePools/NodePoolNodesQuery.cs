@@ -37,9 +37,12 @@ internal sealed class NodePoolNodesQuery(StateStore store, string pool, NodeList
         }
 
         var page = new Paginator<UuidKey, Node>(request.Options, static node => node.ID, filter, _elements);
-        for (var at = state.Nodes.Rows.First(); at.IsValid && Add(at.Leaf, ref page);)
+        foreach (var leaf in state.Nodes.Rows.Leaves())
         {
-            at.MoveToNextLeaf();
+            if (!Add(leaf, ref page))
+            {
+                break;
+            }
         }
 
         return page.Error is { } failed ? failed : new ListResult(Math.Max(1, state.Nodes.Index), page.ToPage());
@@ -49,9 +52,9 @@ internal sealed class NodePoolNodesQuery(StateStore store, string pool, NodeList
 
     private bool HasNodes()
     {
-        for (var at = store.Current.Nodes.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var node in store.Current.Nodes.Rows.Records())
         {
-            if (at.Row.Record.NodePool == pool)
+            if (node.NodePool == pool)
             {
                 return true;
             }

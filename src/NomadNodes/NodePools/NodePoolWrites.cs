@@ -88,9 +88,9 @@ internal sealed class NodePoolWrites(StateStore store, Func<bool> acceptsConfigu
     /// </summary>
     private static bool HasJobs(WriteTransaction write, string name)
     {
-        for (var at = write.Jobs.Rows().First(); at.IsValid; at.MoveNext())
+        foreach (var job in write.Jobs.Rows().Records())
         {
-            if (at.Row.Record is { Status: not JobStatus.Dead } job && job.NodePool == name)
+            if (job.Status != JobStatus.Dead && job.NodePool == name)
             {
                 return true;
             }
@@ -101,9 +101,9 @@ internal sealed class NodePoolWrites(StateStore store, Func<bool> acceptsConfigu
 
     private static bool HasNodes(WriteTransaction write, string name)
     {
-        for (var at = write.Nodes.Rows().First(); at.IsValid; at.MoveNext())
+        foreach (var node in write.Nodes.Rows().Records())
         {
-            if (at.Row.Record.NodePool == name)
+            if (node.NodePool == name)
             {
                 return true;
             }

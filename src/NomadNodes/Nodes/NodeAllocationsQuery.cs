@@ -45,21 +45,26 @@ internal sealed class NodeAllocationsQuery(StateStore store, string idPrefix, Re
     {
         var finished = new List<ReadOnlyMemory<byte>>();
         UuidKey? node = null;
-        for (var at = rows.LowerBound(new(range.First, default)); at.IsValid && at.Key.Group <= range.Last; at.MoveNext())
+        foreach (var (key, row) in rows.LowerBound(new(range.First, default)).Ascending())
         {
-            if (node != at.Key.Group)
+            if (key.Group > range.Last)
+            {
+                break;
+            }
+
+            if (node != key.Group)
             {
                 Move(finished, pieces);
             }
 
-            node = at.Key.Group;
+            node = key.Group;
             // Nomad: allocations that the caller may not see are left out, but they count for the index.
-            if (options.Shows(at.Row.Record.Namespace, NamespaceCapability.ReadJob))
+            if (options.Shows(row.Record.Namespace, NamespaceCapability.ReadJob))
             {
-                (at.Row.Record.IsTerminal ? finished : pieces).Add(at.Row.CachedFull);
+                (row.Record.IsTerminal ? finished : pieces).Add(row.CachedFull);
             }
 
-            index = Math.Max(index, at.Row.Record.ModifyIndex);
+            index = Math.Max(index, row.Record.ModifyIndex);
         }
 
         Move(finished, pieces);

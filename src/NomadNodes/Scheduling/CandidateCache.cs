@@ -39,9 +39,9 @@ internal sealed class CandidateCache
 
     private IEnumerable<KnownNode> UsableNodes()
     {
-        for (var at = _nodes.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, _) in _nodes)
         {
-            if (_usable.TryGetValue(at.Key, out var known))
+            if (_usable.TryGetValue(key, out var known))
             {
                 yield return known;
             }

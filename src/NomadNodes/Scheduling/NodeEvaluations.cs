@@ -61,9 +61,8 @@ internal sealed class NodeEvaluations(Func<Guid> newId)
             }
         }
 
-        for (var at = write.Jobs.Rows().First(); at.IsValid; at.MoveNext())
+        foreach (var job in write.Jobs.Rows().Records())
         {
-            var job = at.Row.Record;
             if (job.Type == JobType.System && !job.Stop && job.Reaches(node) && seen.Add(new JobKey(job.Namespace, job.ID)))
             {
                 jobs.Add(job);

@@ -30,9 +30,9 @@ internal sealed class DeploymentWatcher : ISimulationComponent
         _changed.Clear();
         _steps.Clear();
         _deadlines.Clear();
-        for (var at = snapshot.Deployments.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, _) in snapshot.Deployments.Rows)
         {
-            _changed.Add(at.Key);
+            _changed.Add(key);
         }
     }
 

@@ -24,11 +24,11 @@ internal sealed class Heartbeats(SimulationSettings settings) : ISimulationCompo
         _changed.ClearAndShrink();
         _plans.Clear();
         _due.Clear();
-        for (var at = snapshot.Nodes.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, row) in snapshot.Nodes.Rows)
         {
-            if (at.Row.Record.LastMissedHeartbeatIndex > 0)
+            if (row.Record.LastMissedHeartbeatIndex > 0)
             {
-                _changed.Add(at.Key);
+                _changed.Add(key);
             }
         }
     }

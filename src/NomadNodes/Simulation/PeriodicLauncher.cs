@@ -29,11 +29,11 @@ internal sealed class PeriodicLauncher : ISimulationComponent
         _changed.Clear();
         _known.Clear();
         _due.Clear();
-        for (var at = snapshot.Jobs.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, row) in snapshot.Jobs.Rows)
         {
-            if (at.Row.Record.Periodic is not null)
+            if (row.Record.Periodic is not null)
             {
-                _changed.Add(at.Key);
+                _changed.Add(key);
             }
         }
     }

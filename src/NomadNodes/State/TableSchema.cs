@@ -86,17 +86,17 @@ internal sealed class TableSchema<TKey, T> : ITableSchema
     IEnumerable<RowChange> ITableSchema.Replace(ITable old, ITable next)
     {
         var (before, after) = ((Table<TKey, T>)old, (Table<TKey, T>)next);
-        for (var at = before.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, _) in before.Rows)
         {
-            if (after.Find(at.Key) is null)
+            if (after.Find(key) is null)
             {
-                yield return ToRemoval(at.Key);
+                yield return ToRemoval(key);
             }
         }
 
-        for (var at = after.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var record in after.Rows.Records())
         {
-            yield return ToRowChange(at.Row.Record);
+            yield return ToRowChange(record);
         }
     }
 }

@@ -21,14 +21,16 @@ internal static class Tables
     /// <summary>Gets the records in the order of their keys.</summary>
     public static IReadOnlyList<T> RecordsOf<TKey, T>(Table<TKey, T> table)
         where TKey : struct, IComparable<TKey>
+        where T : class => [.. table.Rows.Records()];
+
+    /// <summary>Enumerates the records of a table or secondary index in the order of their keys.</summary>
+    public static IEnumerable<T> Records<TKey, T>(this SortedTree<TKey, Row<T>> rows)
+        where TKey : struct, IComparable<TKey>
         where T : class
     {
-        var records = new List<T>(table.Count);
-        for (var at = table.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var entry in rows)
         {
-            records.Add(at.Row.Record);
+            yield return entry.Row.Record;
         }
-
-        return records;
     }
 }

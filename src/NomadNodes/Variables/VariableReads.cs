@@ -54,16 +54,15 @@ internal sealed class VariableListQuery(StateStore store, string ns, string pref
     {
         var table = store.Current.Variables;
         var page = new Paginator<VariableKey, Variable>(_options, static variable => $"{variable.Namespace}.{variable.Path}", filter, null);
-        for (var at = ns == AllNamespaces ? table.Rows.First() : table.Rows.LowerBound(new VariableKey(ns, prefix));
-            at.IsValid;
-            at.MoveNext())
+        var start = ns == AllNamespaces ? table.Rows.First() : table.Rows.LowerBound(new VariableKey(ns, prefix));
+        foreach (var entry in start.Ascending())
         {
-            if (ns != AllNamespaces && at.Key.Namespace != ns)
+            if (ns != AllNamespaces && entry.Key.Namespace != ns)
             {
                 break;
             }
 
-            if (at.Key.Path.StartsWith(prefix, StringComparison.Ordinal) && !page.Add(at.Leaf, at.Index))
+            if (entry.Key.Path.StartsWith(prefix, StringComparison.Ordinal) && !page.Add(entry.Leaf, entry.Index))
             {
                 break;
             }

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
+using NomadNodes.State;
 
 namespace NomadNodes.Tests.Simulation;
 
@@ -145,9 +146,9 @@ public sealed class OwnNodeTests : IAsyncLifetime
     private List<Node> Nodes()
     {
         var nodes = new List<Node>();
-        for (var at = Bench.Store.Current.Nodes.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var node in Bench.Store.Current.Nodes.Rows.Records())
         {
-            nodes.Add(at.Row.Record);
+            nodes.Add(node);
         }
 
         return nodes;

@@ -34,9 +34,9 @@ internal static class StateWrites
     public static List<string> Names(this Snapshot snapshot)
     {
         var names = new List<string>();
-        for (var at = snapshot.Nodes.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var node in snapshot.Nodes.Rows.Records())
         {
-            names.Add(at.Row.Record.Name);
+            names.Add(node.Name);
         }
 
         return names;

@@ -12,9 +12,8 @@ internal static class AllocationMetrics
     public static IEnumerable<Metric> Of(Snapshot state, NodeLoad load)
     {
         var metrics = new List<Metric>();
-        for (var at = state.Allocs.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var alloc in state.Allocs.Rows.Records())
         {
-            var alloc = at.Row.Record;
             if (alloc.ClientStatus != AllocClientStatus.Running)
             {
                 continue;

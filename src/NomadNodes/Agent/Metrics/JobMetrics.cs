@@ -13,11 +13,11 @@ internal static class JobMetrics
     private static IEnumerable<Metric> ByStatus(Snapshot state)
     {
         var counts = Statuses.ToDictionary(status => status, _ => 0);
-        for (var at = state.Jobs.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var job in state.Jobs.Rows.Records())
         {
-            if (counts.TryGetValue(at.Row.Record.Status, out var count))
+            if (counts.TryGetValue(job.Status, out var count))
             {
-                counts[at.Row.Record.Status] = count + 1;
+                counts[job.Status] = count + 1;
             }
         }
 
@@ -27,11 +27,11 @@ internal static class JobMetrics
     private static List<Metric> Summaries(Snapshot state)
     {
         var metrics = new List<Metric>();
-        for (var at = state.JobSummaries.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var jobSummary in state.JobSummaries.Rows.Records())
         {
-            foreach (var (group, summary) in at.Row.Record.Summary ?? new Dictionary<string, TaskGroupSummary>())
+            foreach (var (group, summary) in jobSummary.Summary ?? new Dictionary<string, TaskGroupSummary>())
             {
-                Add(metrics, at.Row.Record, group, summary);
+                Add(metrics, jobSummary, group, summary);
             }
         }
 

@@ -12,16 +12,16 @@ internal static class NodeMetrics
     public static IEnumerable<Metric> Of(Snapshot state, NodeLoad load)
     {
         var metrics = new List<Metric>();
-        for (var at = state.Nodes.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, row) in state.Nodes.Rows)
         {
-            var node = at.Row.Record;
+            var node = row.Record;
             if (node.Status == NodeStatus.Down)
             {
                 continue;
             }
 
             var labels = LabelsOf(node);
-            AddRoom(metrics, labels, node, state.AllocsOnNode(at.Key));
+            AddRoom(metrics, labels, node, state.AllocsOnNode(key));
             AddHost(metrics, labels, HostFigures.Of(node, load));
         }
 

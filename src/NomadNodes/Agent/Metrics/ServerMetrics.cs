@@ -37,9 +37,8 @@ internal static class ServerMetrics
     private static IEnumerable<Metric> Broker(Snapshot state)
     {
         var (ready, waiting, blocked, escaped) = (0, 0, 0, 0);
-        for (var at = state.Evals.Rows.First(); at.IsValid && !state.Scheduling.PauseEvalBroker; at.MoveNext())
+        foreach (var eval in state.Scheduling.PauseEvalBroker ? [] : state.Evals.Rows.Records())
         {
-            var eval = at.Row.Record;
             if (eval.Status == EvalStatus.Blocked)
             {
                 blocked++;
@@ -81,11 +80,11 @@ internal static class ServerMetrics
     private static Dictionary<string, int> CountNodes(Snapshot state)
     {
         var counts = Statuses.ToDictionary(status => status, _ => 0);
-        for (var at = state.Nodes.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var node in state.Nodes.Rows.Records())
         {
-            if (counts.TryGetValue(at.Row.Record.Status, out var count))
+            if (counts.TryGetValue(node.Status, out var count))
             {
-                counts[at.Row.Record.Status] = count + 1;
+                counts[node.Status] = count + 1;
             }
         }
 

@@ -34,19 +34,18 @@ internal static class SearchTables
     {
         var variables = scope.State.Variables.Rows;
         var isOfAll = scope.Namespace == Permission.AllNamespaces;
-        for (var at = isOfAll ? variables.First() : variables.LowerBound(new VariableKey(scope.Namespace, prefix));
-            at.IsValid;
-            at.MoveNext())
+        var start = isOfAll ? variables.First() : variables.LowerBound(new VariableKey(scope.Namespace, prefix));
+        foreach (var (key, _) in start.Ascending())
         {
-            if (!isOfAll && (at.Key.Namespace != scope.Namespace || !at.Key.Path.StartsWith(prefix, StringComparison.Ordinal)))
+            if (!isOfAll && (key.Namespace != scope.Namespace || !key.Path.StartsWith(prefix, StringComparison.Ordinal)))
             {
                 yield break;
             }
 
-            if (at.Key.Path.StartsWith(prefix, StringComparison.Ordinal)
-                && scope.Permissions.Allow(Permission.Variable(at.Key.Namespace, at.Key.Path, VariableCapability.List)))
+            if (key.Path.StartsWith(prefix, StringComparison.Ordinal)
+                && scope.Permissions.Allow(Permission.Variable(key.Namespace, key.Path, VariableCapability.List)))
             {
-                yield return new SearchItem(at.Key.Path, at.Key.Path, [at.Key.Namespace, at.Key.Path]);
+                yield return new SearchItem(key.Path, key.Path, [key.Namespace, key.Path]);
             }
         }
     }
@@ -62,9 +61,10 @@ internal static class SearchTables
     {
         var jobs = scope.State.Jobs.Rows;
         var isOfAll = scope.Namespace == Permission.AllNamespaces;
-        for (var at = isOfAll ? jobs.First() : jobs.LowerBound(new JobKey(scope.Namespace, prefix)); at.IsValid; at.MoveNext())
+        var start = isOfAll ? jobs.First() : jobs.LowerBound(new JobKey(scope.Namespace, prefix));
+        foreach (var (_, row) in start.Ascending())
         {
-            var job = at.Row.Record;
+            var job = row.Record;
             var matches = job.ID.StartsWith(prefix, StringComparison.Ordinal);
             if (!isOfAll && (job.Namespace != scope.Namespace || !matches))
             {
@@ -86,20 +86,28 @@ internal static class SearchTables
             yield break;
         }
 
-        for (var at = table.Rows.LowerBound(range.First); at.IsValid && range.Matches(at.Key); at.MoveNext())
+        foreach (var (key, row) in table.Rows.LowerBound(range.First).Ascending())
         {
-            yield return at.Row.Record;
+            if (!range.Matches(key))
+            {
+                break;
+            }
+
+            yield return row.Record;
         }
     }
 
     private static IEnumerable<T> Named<T>(Table<TextKey, T> table, string prefix)
         where T : class
     {
-        for (var at = table.Rows.LowerBound(new TextKey(prefix));
-            at.IsValid && at.Key.Text.StartsWith(prefix, StringComparison.Ordinal);
-            at.MoveNext())
+        foreach (var (key, row) in table.Rows.LowerBound(new TextKey(prefix)).Ascending())
         {
-            yield return at.Row.Record;
+            if (!key.Text.StartsWith(prefix, StringComparison.Ordinal))
+            {
+                break;
+            }
+
+            yield return row.Record;
         }
     }
 }

@@ -35,14 +35,14 @@ internal sealed class ClientsComponent(SimulationSettings settings) : ISimulatio
         _nodeStatuses.Clear();
         _reports.Clear();
         _silentReports.Clear();
-        for (var at = snapshot.Allocs.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, _) in snapshot.Allocs.Rows)
         {
-            _changedAllocs.Add(at.Key);
+            _changedAllocs.Add(key);
         }
 
-        for (var at = snapshot.Nodes.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, row) in snapshot.Nodes.Rows)
         {
-            _nodeStatuses[at.Key] = at.Row.Record.Status;
+            _nodeStatuses[key] = row.Record.Status;
         }
     }
 

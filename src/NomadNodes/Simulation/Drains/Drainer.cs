@@ -46,13 +46,13 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         _moves.Clear();
         _watched.Clear();
         _missedEnds.Clear();
-        for (var at = snapshot.Nodes.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, row) in snapshot.Nodes.Rows)
         {
-            if (at.Row.Record.DrainStrategy is not null)
+            if (row.Record.DrainStrategy is not null)
             {
-                _changedNodes.Add(at.Key);
+                _changedNodes.Add(key);
                 // The allocations that are stopping may have been live when the drain began.
-                _watched.UnionWith(snapshot.AllocsOnNode(at.Key).Where(alloc => !alloc.IsClientTerminal).Select(JobOf));
+                _watched.UnionWith(snapshot.AllocsOnNode(key).Where(alloc => !alloc.IsClientTerminal).Select(JobOf));
             }
         }
     }

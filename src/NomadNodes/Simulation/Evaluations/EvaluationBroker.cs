@@ -57,9 +57,9 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
         _latest = snapshot;
         _usable.Reset(snapshot);
         _candidates = new CandidateCache();
-        for (var at = snapshot.Evals.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, _) in snapshot.Evals.Rows)
         {
-            _changedEvals.Add(at.Key);
+            _changedEvals.Add(key);
         }
     }
 
@@ -256,9 +256,9 @@ internal sealed class UsableNodes
     public void Reset(Snapshot snapshot)
     {
         _known.Clear();
-        for (var at = snapshot.Nodes.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, row) in snapshot.Nodes.Rows)
         {
-            Check(at.Key, at.Row.Record);
+            Check(key, row.Record);
         }
     }
 

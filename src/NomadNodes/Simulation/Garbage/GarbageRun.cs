@@ -234,11 +234,11 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
         where T : class
     {
         List<T> found = [];
-        for (var at = rows.First(); at.IsValid; at.MoveNext())
+        foreach (var record in rows.Records())
         {
-            if (isWanted(at.Row.Record))
+            if (isWanted(record))
             {
-                found.Add(at.Row.Record);
+                found.Add(record);
             }
         }
 

@@ -16,9 +16,8 @@ internal sealed class PluginPayload(string id, SortedTree<UuidKey, Row<Node>> no
         var controllers = new SortedDictionary<string, CSIInfo>(StringComparer.Ordinal);
         var instances = new SortedDictionary<string, CSIInfo>(StringComparer.Ordinal);
         var created = index;
-        for (var at = nodes.First(); at.IsValid; at.MoveNext())
+        foreach (var node in nodes.Records())
         {
-            var node = at.Row.Record;
             var controller = node.CSIControllerPlugins?.GetValueOrDefault(id);
             var instance = node.CSINodePlugins?.GetValueOrDefault(id);
             if (controller is not null)

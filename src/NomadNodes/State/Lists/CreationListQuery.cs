@@ -56,11 +56,15 @@ internal sealed class CreationListQuery<T>(
     {
         var page = new Paginator<UuidKey, T>(request.Options, list.IdOf, filter, elements);
         var down = request.Options.Reverse;
-        for (var at = down ? table.Rows.UpperBound(prefix.Last) : table.Rows.LowerBound(prefix.First);
-            at.IsValid && prefix.Matches(at.Key);
-            Move(ref at, down))
+        var start = down ? table.Rows.UpperBound(prefix.Last) : table.Rows.LowerBound(prefix.First);
+        foreach (var entry in start.Enumerate(isDescending: down))
         {
-            if (IsListed(at.Row.Record) && !page.Add(at.Leaf, at.Index))
+            if (!prefix.Matches(entry.Key))
+            {
+                break;
+            }
+
+            if (IsListed(entry.Row.Record) && !page.Add(entry.Leaf, entry.Index))
             {
                 break;
             }
@@ -73,9 +77,9 @@ internal sealed class CreationListQuery<T>(
     {
         var page = new Paginator<SecondaryKey<ulong, UuidKey>, T>(request.Options, TokenOf, filter, elements, CompareToToken);
         var down = request.Options.Reverse;
-        for (var at = Start(list.Order.Rows(table)); at.IsValid; Move(ref at, down))
+        foreach (var entry in Start(list.Order.Rows(table)).Enumerate(isDescending: down))
         {
-            if (IsListed(at.Row.Record) && !page.Add(at.Leaf, at.Index))
+            if (IsListed(entry.Row.Record) && !page.Add(entry.Leaf, entry.Index))
             {
                 break;
             }
@@ -93,19 +97,6 @@ internal sealed class CreationListQuery<T>(
         }
 
         return _token.Index is { } first ? rows.LowerBound(new(first, default)) : rows.First();
-    }
-
-    private static void Move<TKey>(ref TreeCursor<TKey, Row<T>> at, bool down)
-        where TKey : struct, IComparable<TKey>
-    {
-        if (down)
-        {
-            at.MovePrevious();
-        }
-        else
-        {
-            at.MoveNext();
-        }
     }
 
     private bool IsListed(T record) =>

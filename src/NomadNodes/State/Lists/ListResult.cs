@@ -27,9 +27,9 @@ internal static class WholeList
         where T : class
     {
         var leaves = new List<LeafList>();
-        for (var at = rows.First(); at.IsValid; at.MoveToNextLeaf())
+        foreach (var leaf in rows.Leaves())
         {
-            leaves.Add(at.Leaf.List());
+            leaves.Add(leaf.List());
         }
 
         return new ListPage(leaves.Count == 0 ? [] : new LeafPieces(leaves), null);

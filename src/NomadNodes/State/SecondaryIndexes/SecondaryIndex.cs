@@ -37,11 +37,11 @@ internal sealed class SecondaryIndex<TGroup, TKey, T> : ISecondaryIndex<TKey, T>
     private IndexedRows Build(SortedTree<TKey, Row<T>> rows)
     {
         var entries = new List<KeyValuePair<SecondaryKey<TGroup, TKey>, Row<T>>>(rows.Count);
-        for (var at = rows.First(); at.IsValid; at.MoveNext())
+        foreach (var (key, row) in rows)
         {
-            if (_groupOf(at.Row.Record) is { } group)
+            if (_groupOf(row.Record) is { } group)
             {
-                entries.Add(new(new(group, at.Key), at.Row));
+                entries.Add(new(new(group, key), row));
             }
         }
 

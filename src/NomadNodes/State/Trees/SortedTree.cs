@@ -34,6 +34,17 @@ internal sealed class SortedTree<TKey, TRow>
 
     public TRow? Find(TKey key) => LeafOf(key).Find(key);
 
+    public TreeEnumerator<TKey, TRow> GetEnumerator() => First().Ascending();
+
+    /// <summary>Gets the leaves in the order of their keys. None is empty.</summary>
+    public IEnumerable<TreeLeaf<TKey, TRow>> Leaves()
+    {
+        for (var at = First(); at.IsValid; at.MoveToNextLeaf())
+        {
+            yield return at.Leaf;
+        }
+    }
+
     /// <summary>Gets a cursor at the lowest key.</summary>
     public TreeCursor<TKey, TRow> First() => AtStartOf(FirstLeaf(Root));
 
@@ -152,8 +163,8 @@ internal static class TreeLimits
 }
 
 /// <summary>
-/// A position in one version of a tree. Read rows with <c>for (var at = tree.LowerBound(key); at.IsValid; at.MoveNext())</c>, and whole
-/// leaves with <see cref="MoveToNextLeaf"/>. Moving to another leaf requires one search from the root.
+/// A position in one version of a tree. Read the rows from it with <c>foreach (var (key, row) in tree.LowerBound(first).Ascending())</c>.
+/// Moving to another leaf requires one search from the root.
 /// </summary>
 internal struct TreeCursor<TKey, TRow>
     where TKey : struct, IComparable<TKey>
@@ -186,6 +197,14 @@ internal struct TreeCursor<TKey, TRow>
     public readonly TRow Row => Here.Rows[Index];
 
     private readonly TreeLeaf<TKey, TRow> Here => Leaf ?? throw new InvalidOperationException("The cursor is past the end of the tree.");
+
+    /// <summary>Gets the current row and those after it.</summary>
+    public readonly TreeEnumerator<TKey, TRow> Ascending() => Enumerate(isDescending: false);
+
+    /// <summary>Gets the current row and those before it.</summary>
+    public readonly TreeEnumerator<TKey, TRow> Descending() => Enumerate(isDescending: true);
+
+    public readonly TreeEnumerator<TKey, TRow> Enumerate(bool isDescending) => new(this, isDescending);
 
     public void MoveNext()
     {

@@ -165,9 +165,9 @@ public sealed class NodePageTests : IDisposable
 
     private IEnumerable<Node> Rows()
     {
-        for (var at = _store.Current.Nodes.Rows.First(); at.IsValid; at.MoveNext())
+        foreach (var node in _store.Current.Nodes.Rows.Records())
         {
-            yield return at.Row.Record;
+            yield return node;
         }
     }
 

@@ -182,9 +182,9 @@ public sealed class TableOrderTests
     private static List<Allocation> Records(Snapshot state)
     {
         var records = new List<Allocation>();
-        for (var at = AllocIndexes.ByCreation.Rows(state.Allocs).First(); at.IsValid; at.MoveNext())
+        foreach (var alloc in AllocIndexes.ByCreation.Rows(state.Allocs).Records())
         {
-            records.Add(at.Row.Record);
+            records.Add(alloc);
         }
 
         return records;

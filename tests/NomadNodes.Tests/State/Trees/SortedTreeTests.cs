@@ -30,7 +30,7 @@ public sealed class SortedTreeTests
         tree.AssertSound();
         Assert.Equal(count, tree.Count);
         Assert.Equal(Enumerable.Range(0, count), tree.First().Forward().Select(r => r.Key));
-        Assert.InRange(tree.Leaves().Count, 1, (count / 80) + 1);
+        Assert.InRange(tree.Leaves().Count(), 1, (count / 80) + 1);
         Assert.InRange(tree.Depth(), 1, 3);
     }
 
@@ -60,7 +60,7 @@ public sealed class SortedTreeTests
         tree.AssertSound();
         Assert.Equal(100_000, tree.Count);
         Assert.InRange(tree.Depth(), 3, 4);
-        Assert.InRange(tree.Leaves().Count, 1_000, 2_400);
+        Assert.InRange(tree.Leaves().Count(), 1_000, 2_400);
     }
 
     [Fact]
@@ -78,7 +78,7 @@ public sealed class SortedTreeTests
         var tree = editor.ToTree();
         tree.AssertSound();
         Assert.Equal(200, tree.Count);
-        Assert.InRange(tree.Leaves().Count, 2, 7);
+        Assert.InRange(tree.Leaves().Count(), 2, 7);
         Assert.InRange(tree.Depth(), 1, 3);
     }
 
@@ -91,7 +91,7 @@ public sealed class SortedTreeTests
         editor.Set(50_000, new TestRow(50_000, 1, 700));
 
         Assert.Equal(tree.Depth(), editor.Copies);
-        var (before, after) = (tree.Leaves(), editor.ToTree().Leaves());
+        var (before, after) = (tree.Leaves().ToList(), editor.ToTree().Leaves().ToList());
         Assert.Equal(before.Count, after.Count);
         Assert.Equal(1, before.Zip(after).Count(p => !ReferenceEquals(p.First, p.Second)));
     }

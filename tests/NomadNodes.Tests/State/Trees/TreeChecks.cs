@@ -15,23 +15,12 @@ internal static class TreeChecks
         return depth;
     }
 
-    public static List<TreeLeaf<int, TestRow>> Leaves(this SortedTree<int, TestRow> tree)
-    {
-        var leaves = new List<TreeLeaf<int, TestRow>>();
-        for (var at = tree.First(); at.IsValid; at.MoveToNextLeaf())
-        {
-            leaves.Add(at.Leaf);
-        }
-
-        return leaves;
-    }
-
     public static List<(int Key, TestRow Row)> Forward(this TreeCursor<int, TestRow> from)
     {
         var rows = new List<(int, TestRow)>();
-        for (var at = from; at.IsValid; at.MoveNext())
+        foreach (var (key, row) in from.Ascending())
         {
-            rows.Add((at.Key, at.Row));
+            rows.Add((key, row));
         }
 
         return rows;
@@ -40,9 +29,9 @@ internal static class TreeChecks
     public static List<(int Key, TestRow Row)> Backward(this TreeCursor<int, TestRow> from)
     {
         var rows = new List<(int, TestRow)>();
-        for (var at = from; at.IsValid; at.MovePrevious())
+        foreach (var (key, row) in from.Descending())
         {
-            rows.Add((at.Key, at.Row));
+            rows.Add((key, row));
         }
 
         return rows;
