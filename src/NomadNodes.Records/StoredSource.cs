@@ -38,7 +38,8 @@ internal static class StoredSource
 
         {{RecordSource.Lines(members.Select(p => $"{NameOf(p.Type)} stored{p.Name} = default;"))}}
                     var members = StoredForm.Members;
-                    for (var member = -1; r.NextMember(members, ref member);)
+                    var seen = 0UL;
+                    for (var member = -1; r.NextMember(members, ref member, ref seen);)
                     {
                         switch (member)
                         {

@@ -311,7 +311,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
         switch (root.ValueKind)
         {
             case JsonValueKind.Array:
-                return new NodesRequest(ReadNodes(root, errors), false);
+                return new NodesRequest(DocumentNode.ReadList(root, errors), false);
             case JsonValueKind.Object when CheckedJson.FindMember(root, nameof(Nodes)) is { } nodes:
                 return ReadWrapped(root, nodes, errors);
             case JsonValueKind.Object:
@@ -335,15 +335,12 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
 
         if (nodes.ValueKind == JsonValueKind.Array)
         {
-            return new NodesRequest(ReadNodes(nodes, errors), fill == JsonValueKind.True);
+            return new NodesRequest(DocumentNode.ReadList(nodes, errors), fill == JsonValueKind.True);
         }
 
         errors.Add("Nodes: is not a list.");
         return new NodesRequest([], false);
     }
-
-    private static IReadOnlyList<Node> ReadNodes(JsonElement list, DocumentErrors errors) =>
-        DocumentNode.CompleteAll(CheckedJson.ReadList(list, ModelJson.Default.Node, nameof(Nodes), errors), list, errors);
 }
 
 /// <summary>The API document of the endpoints that act as the client of a node.</summary>

@@ -1,3 +1,7 @@
+using System.Buffers;
+using System.Reflection;
+using System.Runtime.InteropServices;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using NomadNodes.Model;
@@ -14,6 +18,8 @@ internal sealed class DocumentNode
 
     private const string VersionAttribute = "nomad.version";
 
+    private static readonly string[] Members = [.. typeof(Node).GetCustomAttribute<ReadElsewhereAttribute>()!.Members];
+
     /// <summary>The host of HTTPAddr.</summary>
     public string? Address { get; init; }
 
@@ -25,6 +31,12 @@ internal sealed class DocumentNode
 
     public LegacyResources? Reserved { get; init; }
 
+    /// <summary>Reads a list of nodes, and adds the values of these members.</summary>
+    /// <param name="list">The documents of the nodes.</param>
+    /// <param name="errors">Receives the validation errors and the warnings.</param>
+    public static IReadOnlyList<Node> ReadList(JsonElement list, DocumentErrors errors) =>
+        CompleteAll(ReadIfFlawless(list) ?? CheckedJson.ReadList(list, ModelJson.Default.Node, "Nodes", errors), list, errors);
+
     /// <summary>Adds the values of these members to a node. Existing values take precedence.</summary>
     /// <param name="node">The node without these members.</param>
     /// <param name="element">The document of the node.</param>
@@ -32,14 +44,15 @@ internal sealed class DocumentNode
     /// <param name="errors">Receives the validation errors.</param>
     public static Node Complete(Node node, JsonElement element, string place, DocumentErrors errors)
     {
-        if (!element.EnumerateObject().Any(member => ModelJson.Default.Node.IsReadElsewhere(member.Name)))
+        var members = element.EnumerateObject().Where(IsMember).ToList();
+        if (members.Count == 0)
         {
             return node;
         }
 
         try
         {
-            return element.Deserialize(DocumentNodeJson.Default.DocumentNode)!.Complete(node);
+            return JsonSerializer.Deserialize(ObjectOf(members), DocumentNodeJson.Default.DocumentNode)!.Complete(node);
         }
         catch (JsonException error)
         {
@@ -56,6 +69,61 @@ internal sealed class DocumentNode
         nodes.Count == list.GetArrayLength()
             ? [.. list.EnumerateArray().Select((element, i) => Complete(nodes[i], element, $"Nodes[{i}]", errors))]
             : nodes;
+
+    /// <summary>
+    /// Reads a list in a fraction of the time that <see cref="CheckedJson"/> needs. Returns null if there is an error or a warning, which
+    /// only that class can describe.
+    /// </summary>
+    private static List<Node>? ReadIfFlawless(JsonElement list)
+    {
+        var nodes = new List<Node>(list.GetArrayLength());
+        var shared = new SharedValues();
+        foreach (var element in list.EnumerateArray())
+        {
+            if (StoredReader.ReadStrictly(JsonMarshal.GetRawUtf8Value(element), Node.ReadStored, shared, Members) is not { } node)
+            {
+                return null;
+            }
+
+            nodes.Add(node);
+        }
+
+        return nodes;
+    }
+
+    private static bool IsMember(JsonProperty member)
+    {
+        // Reading each name as a string would allocate more than the node itself.
+        var raw = JsonMarshal.GetRawUtf8PropertyName(member);
+        foreach (var name in Members)
+        {
+            if (Ascii.EqualsIgnoreCase(raw, name))
+            {
+                return true;
+            }
+        }
+
+        return raw.Contains((byte)'\\') && Members.Contains(member.Name, StringComparer.OrdinalIgnoreCase);
+    }
+
+    // The serializer would otherwise have to pass over the whole node.
+    private static ReadOnlySpan<byte> ObjectOf(List<JsonProperty> members)
+    {
+        var buffer = new ArrayBufferWriter<byte>();
+        using (var writer = new Utf8JsonWriter(buffer))
+        {
+            writer.WriteStartObject();
+            foreach (var member in members)
+            {
+                writer.WritePropertyName(member.Name);
+                writer.WriteRawValue(JsonMarshal.GetRawUtf8Value(member.Value), skipInputValidation: true);
+            }
+
+            writer.WriteEndObject();
+        }
+
+        return buffer.WrittenSpan;
+    }
 
     private Node Complete(Node node) => node with
     {

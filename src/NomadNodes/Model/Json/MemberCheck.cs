@@ -170,7 +170,7 @@ internal static class MemberCheck
             .ToDictionary(member => member.Name, member => (member.At, member.Type), StringComparer.OrdinalIgnoreCase)));
 
     /// <summary>Whether documents of the record can have this member, which is not one of its properties.</summary>
-    public static bool IsReadElsewhere(this JsonTypeInfo type, string name) =>
+    private static bool IsReadElsewhere(this JsonTypeInfo type, string name) =>
         MembersOf(type).ReadElsewhere.Contains(name, StringComparer.OrdinalIgnoreCase);
 
     private static IReadOnlyList<string> ReadElsewhere(JsonTypeInfo type) =>

@@ -20,6 +20,9 @@ internal ref struct StoredReader
     private readonly SharedValues _shared;
     private ReadOnlySpan<byte> _rest;
     private bool _isInSentBlock;
+    private bool _isStrict;
+    private StoredMembers? _rootMembers;
+    private IReadOnlyList<string> _ignoredInRoot = [];
 
     // The length of the rest after the last value that was left out.
     private int _leftOutAt = -1;
@@ -56,25 +59,53 @@ internal ref struct StoredReader
         return record ?? throw new JsonException("The document is null.");
     }
 
+    /// <summary>
+    /// Reads a record that a user has sent. Returns null if it has a value of a wrong type or anything that <see cref="MemberCheck"/>
+    /// reports: an unknown or duplicate member, or a null element.
+    /// </summary>
+    /// <param name="json">The record, whose syntax must be valid.</param>
+    /// <param name="read">The generated method of the record.</param>
+    /// <param name="shared">The objects of earlier records of the request.</param>
+    /// <param name="ignored">The members of the record that other code reads.</param>
+    public static T? ReadStrictly<T>(ReadOnlySpan<byte> json, StoredRead<T> read, SharedValues shared, IReadOnlyList<string> ignored)
+        where T : class
+    {
+        var reader = new StoredReader(json, shared) { _isStrict = true, _ignoredInRoot = ignored };
+        try
+        {
+            return read(ref reader);
+        }
+        catch (Exception error) when (error is JsonException or InvalidOperationException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Begins an object. Returns false if the value is null.</summary>
     public bool BeginObject() => Skip('{') || NullOrMismatch<bool>();
 
     /// <summary>Moves to the value of the next known member. Returns false at the end of the object.</summary>
     /// <param name="members">The members of the record.</param>
     /// <param name="member">The position of the current member in <paramref name="members"/>, which is -1 before the first one.</param>
-    public bool NextMember(StoredMembers members, ref int member)
+    /// <param name="seen">One bit for each member that the object had so far.</param>
+    public bool NextMember(StoredMembers members, ref int member, ref ulong seen)
     {
+        _rootMembers ??= members;
         for (var isFirst = member < 0; NextItem('}', isFirst); isFirst = false)
         {
             // This version writes the members in the order of their declaration.
-            var found = member + 1 < members.Count && Skip(members.Prefix(member + 1)) ? member + 1 : members.IndexOf(ReadName());
+            var name = member + 1 < members.Count && Skip(members.Prefix(member + 1)) ? null : ReadName();
+            var found = name is null ? member + 1 : members.IndexOf(name);
             SkipSpace();
             if (found >= 0)
             {
+                Require(!_isStrict || (seen & (1UL << found)) == 0);
+                seen |= 1UL << found;
                 member = found;
                 return true;
             }
 
+            Require(!_isStrict || (members == _rootMembers && _ignoredInRoot.Contains(name)));
             SkipValue();
         }
 
@@ -174,6 +205,7 @@ internal ref struct StoredReader
             var key = ReadName();
             SkipSpace();
             var value = read(ref this)!;
+            Require(!_isStrict || value is not null);
             if (!WasLeftOut)
             {
                 keys.Add(key);
@@ -181,7 +213,9 @@ internal ref struct StoredReader
             }
         }
 
-        return CompactMap<T>.Of(keys.Items, values.Items) ?? WithoutDuplicates(keys.Items, values.Items);
+        var map = CompactMap<T>.Of(keys.Items, values.Items);
+        Require(!_isStrict || map is not null);
+        return map ?? WithoutDuplicates(keys.Items, values.Items);
     }
 
     public IReadOnlyList<T>? List<T>(StoredRead<T> read)
@@ -195,6 +229,7 @@ internal ref struct StoredReader
         for (var isFirst = true; NextItem(']', isFirst); isFirst = false)
         {
             var item = read(ref this);
+            Require(!_isStrict || item is not null);
             if (!_isInSentBlock || (item is not null && !WasLeftOut))
             {
                 list.Add(item!);
@@ -261,7 +296,7 @@ internal ref struct StoredReader
     /// <summary>Handles a value of a wrong type, which is an error outside of a <see cref="SentBlock"/>.</summary>
     private T? Mismatch<T>()
     {
-        Require(_isInSentBlock);
+        Require(_isInSentBlock && !_isStrict);
         SkipValue();
         _leftOutAt = _rest.Length;
         return default;

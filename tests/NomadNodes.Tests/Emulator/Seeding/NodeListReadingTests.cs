@@ -1,0 +1,60 @@
+using System.Text.Json;
+using NomadNodes.Emulator;
+using NomadNodes.Model;
+using NomadNodes.Nodes;
+
+namespace NomadNodes.Tests.Emulator;
+
+/// <summary>A list of nodes has the same nodes, errors and warnings as if only the serializer had read it.</summary>
+public sealed class NodeListReadingTests
+{
+    [Theory]
+    [InlineData("{}")]
+    [InlineData("""{ "name" : "ä\u00e4", "status": "ready", "ID": null, "Meta": {"a": null}, "NodeResources": {"Cpu": null} }""")]
+    [InlineData("""{"Drain": true, "address": "10.0.0.1", "Version": "1.2.3", "Resources": {"CPU": 100}}""")]
+    [InlineData("""{"Resources": {"CPU": "many"}}""")]
+    [InlineData("""{"Nmae": "a"}""")]
+    [InlineData("""{"NodeResources": {"Drain": true}}""")]
+    [InlineData("""{"Name": "a", "Status": "ready", "name": "b"}""")]
+    [InlineData("""{"Meta": {"a": "1", "a": "2"}}""")]
+    [InlineData("""{"Drivers": {"exec": null}}""")]
+    [InlineData("""{"Drivers": {"exec": {"Helthy": true}}}""")]
+    [InlineData("""{"Events": [null]}""")]
+    [InlineData("""{"Events": [{"Timestamp": "yesterday"}]}""")]
+    [InlineData("""{"CreateIndex": -1}""")]
+    [InlineData("""{"CreateIndex": 1.5}""")]
+    [InlineData("""{"TLSEnabled": null}""")]
+    [InlineData("""{"Name": "\ud800"}""")]
+    [InlineData("null")]
+    [InlineData("7")]
+    public void ReadList_HasTheResultOfTheSerializer(string node) => AssertSameResult($"[{{}},{node},{node}]");
+
+    [Fact]
+    public void CompleteNodes_AreReadAlike_AndShareWhatIsEqual()
+    {
+        var node = NodeFiller.Fill(new Node { ID = "f7476465-4d6e-c0de-26d0-e383c49be941" });
+        var response = System.Text.Encoding.UTF8.GetString(WireBytes.Of(node));
+
+        var nodes = AssertSameResult($"[{response},{response},{JsonSerializer.Serialize(node, ModelJson.Default.Node)}]");
+
+        Assert.Same(nodes[0].Drivers, nodes[1].Drivers);
+    }
+
+    private static IReadOnlyList<Node> AssertSameResult(string json)
+    {
+        using var document = JsonDocument.Parse(json);
+        var list = document.RootElement;
+        DocumentErrors expectedErrors = [], errors = [];
+        var expected = DocumentNode.CompleteAll(
+            CheckedJson.ReadList(list, ModelJson.Default.Node, "Nodes", expectedErrors), list, expectedErrors);
+
+        var nodes = DocumentNode.ReadList(list, errors);
+
+        Assert.Equal(expectedErrors, errors);
+        Assert.Equal(expectedErrors.Warnings, errors.Warnings);
+        Assert.Equal(expected.Select(TextOf), nodes.Select(TextOf));
+        return nodes;
+    }
+
+    private static string TextOf(Node node) => JsonSerializer.Serialize(node, ModelJson.Default.Node);
+}
