@@ -41,6 +41,31 @@ public sealed class StoppedJobDrainTests
         Assert.Equal(DrainStatus.Complete, cluster.FindNode(1)!.LastDrain!.Status);
     }
 
+    [Fact]
+    public async Task Drain_Completes_IfAnAllocationThatArrivedDuringTheDrainIsStopped()
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 2);
+        await cluster.RegisterAsync("\"Count\":1", "\"Type\":\"batch\"", "\"Config\":{\"run_for\":\"10h\"}");
+        var alloc = Assert.Single(cluster.Live);
+        var empty = alloc.NodeID == cluster.FindNode(1)!.ID ? 2 : 1;
+        await cluster.DrainAsync(empty, NoDeadline);
+        await cluster.Bench.SettleAsync();
+
+        await cluster.Bench.Store.WriteAsync(write =>
+        {
+            var index = write.NextIndex();
+            var arrived = alloc with { ID = Guid.NewGuid().ToString(), NodeID = cluster.FindNode(empty)!.ID, ModifyIndex = index };
+            write.Allocs.Put(arrived, index);
+            return index;
+        });
+        await cluster.AdvanceAsync(5);
+        Assert.NotNull(cluster.FindNode(empty)!.DrainStrategy);
+        await cluster.Bench.Services.Jobs.Writes.DeregisterAsync("default", "web", purge: false);
+        await cluster.AdvanceAsync(10);
+
+        Assert.Null(cluster.FindNode(empty)!.DrainStrategy);
+    }
+
     private static async Task<LiveCluster> StartWaitingDrainAsync(string type)
     {
         var cluster = await LiveCluster.StartAsync(nodes: 1);
