@@ -1,31 +1,51 @@
-using NomadNodes.Benchmarks.Filters;
-using NomadNodes.Benchmarks.Servers;
-using NomadNodes.Benchmarks.Storage;
-using NomadNodes.Benchmarks.Table;
+using NomadNodes.Benchmarks;
+using NomadNodes.Benchmarks.Measurements;
 
-switch (args)
+var isShort = args.Contains("--short");
+var nodes = isShort ? 100 : 5_000;
+Measurement[] measurements =
+[
+    Starts.InProcess(servers: isShort ? 1 : 20),
+    Starts.OfProgram(),
+    Registrations.OnNewServer(nodes),
+    Registrations.Repeated(nodes),
+    Drains.Growth(nodes: isShort ? 20 : 200),
+    BlockedReaders.WakeAll(readers: isShort ? 100 : 10_000),
+    Reads.EachNode(nodes, isShort),
+    Reads.List(nodes, isShort),
+];
+
+const string Only = "--only=";
+var names = args.Where(IsOnly).SelectMany(argument => argument[Only.Length..].Split(',')).ToList();
+var folders = args.Where(argument => argument != "--short" && !IsOnly(argument)).ToList();
+var allNames = measurements.Select(measurement => measurement.Name).ToList();
+List<string> errors =
+[
+    .. names.Except(allNames).Select(name => $"'{name}' is not a measurement."),
+    .. folders.Where(folder => !File.Exists(Path.Combine(folder, "nomadnodes.dll")))
+        .Select(folder => $"'{folder}' is not the folder of a published program."),
+];
+if (errors.Count > 0 || folders.Count is not (1 or 2))
 {
-    case ["storage"]:
-        StorageTimes.Run();
-        return 0;
-    case ["servers"]:
-        await ServerStarts.RunAsync();
-        return 0;
-    case ["filters"]:
-        FilterComparison.Run();
-        return 0;
-    case [BareServer.Command or BareServer.TunedCommand, var port, .. var paths]:
-        var isTuned = args[0] is BareServer.TunedCommand;
-        await BareServer.RunAsync(int.Parse(port, System.Globalization.CultureInfo.InvariantCulture), isTuned, paths);
-        return 0;
-    case ["table", .. var options] when TableOptions.Parse(options) is { } table:
-        await SpeedTable.RunAsync(table);
-        return 0;
-    default:
-        Console.Error.WriteLine("usage: dotnet run -c Release --project bench/NomadNodes.Benchmarks -- WHAT");
-        Console.Error.WriteLine($"  {TableOptions.Usage}");
-        Console.Error.WriteLine("  storage");
-        Console.Error.WriteLine("  filters");
-        Console.Error.WriteLine("  servers");
-        return 2;
+    errors.ForEach(Console.Error.WriteLine);
+    Console.Error.WriteLine($"""
+        Usage: dotnet run -c Release --project bench/NomadNodes.Benchmarks -- FOLDER [OTHER] [--only=NAME,...] [--short]
+          FOLDER   a published program
+          OTHER    a published program to compare it with
+          --only   some of the measurements: {string.Join(", ", allNames)}
+          --short  one small round of each, which only shows that the benchmark works
+        """);
+    return 2;
 }
+
+var table = new ResultTable(folders);
+table.PrintHeader();
+foreach (var measurement in measurements.Where(measurement => names.Count == 0 || names.Contains(measurement.Name)))
+{
+    var selected = isShort ? measurement with { WarmUps = 0, Rounds = 1 } : measurement;
+    table.Print(selected.Rows, await selected.RunInTurnsAsync(folders.ConvertAll(Path.GetFullPath)));
+}
+
+return 0;
+
+static bool IsOnly(string argument) => argument.StartsWith(Only, StringComparison.Ordinal);
