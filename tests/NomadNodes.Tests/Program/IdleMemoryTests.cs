@@ -41,7 +41,7 @@ public sealed class IdleMemoryTests : IDisposable
         Assert.Equal([0, 0, 0], Allocate(500, 0, 0));
     }
 
-    /// <summary>The web SDK's default keeps more memory and is not faster here (docs/measurements.md, "Memory").</summary>
+    /// <summary>The web SDK's default is not faster here.</summary>
     [Fact]
     public void Program_UsesTheCollectorThatWasMeasured()
     {
