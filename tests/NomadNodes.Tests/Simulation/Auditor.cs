@@ -128,6 +128,8 @@ internal sealed class Auditor : ISimulationComponent
     private static bool IsKept(Constraint constraint, Snapshot snapshot, Allocation placed, string rack) =>
         constraint.Operand == Operators.DistinctProperty
             ? snapshot.AllocsOfJob(new JobKey(placed.Namespace, placed.JobID))
+                // The same plan can later replace an allocation of an older version, which has other constraints.
+                .Where(alloc => alloc.CreateIndex != placed.CreateIndex || alloc.Job!.Version == placed.Job!.Version)
                 .Count(alloc => !alloc.IsTerminal && snapshot.Nodes.Find(UuidKey.Of(alloc.NodeID))?.Record.Meta!["rack"] == rack)
                 <= int.Parse(constraint.RTarget, CultureInfo.InvariantCulture)
             : rack == constraint.RTarget;

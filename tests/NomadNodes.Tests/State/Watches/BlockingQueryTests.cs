@@ -115,7 +115,7 @@ public sealed class BlockingQueryTests
     {
         var runs = 0;
         var query = new TestQuery(
-            () => WatchKey.Prefix(StateTable.Nodes, keysChange && runs % 2 == 0 ? "" : "a"),
+            () => WatchKey.Prefix(StateTable.Nodes, keysChange && runs < 100 && runs % 2 == 0 ? "" : "a"),
             () =>
             {
                 if (++runs < 100)
