@@ -9,7 +9,7 @@ Measurement[] measurements =
     Starts.OfProgram(),
     Registrations.OnNewServer(nodes),
     Registrations.Repeated(nodes),
-    Drains.Growth(nodes: isShort ? 20 : 200),
+    Drains.Growth(nodes: isShort ? 20 : 100),
     BlockedReaders.WakeAll(readers: isShort ? 100 : 10_000),
     Reads.EachNode(nodes, isShort),
     Reads.List(nodes, isShort),

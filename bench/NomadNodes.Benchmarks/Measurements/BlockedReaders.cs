@@ -7,7 +7,7 @@ internal static class BlockedReaders
 {
     internal static Measurement WakeAll(int readers) => new(
         "readers",
-        WarmUps: 2,
+        WarmUps: 1,
         Rounds: 5,
         [Row.Milliseconds($"one write wakes {readers:N0} blocked list readers")],
         folder => WakeAllAsync(folder, readers));

@@ -23,7 +23,7 @@ internal static class Drains
         while (true)
         {
             // One small test is too short for the resolution of CPU time.
-            var small = await MeasureAsync(server, nodes, repetitions: 5);
+            var small = await MeasureAsync(server, nodes, repetitions: 3);
             var large = await MeasureAsync(server, nodes * 10, repetitions: 1);
             yield return [small, large, large / small];
         }

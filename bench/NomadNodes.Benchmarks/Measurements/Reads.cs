@@ -15,7 +15,7 @@ internal static class Reads
         string name, string work, int nodes, int connections, Func<List<string>, IEnumerable<string>> getPaths, bool isShort)
     {
         var round = TimeSpan.FromSeconds(isShort ? 0.05 : 0.5);
-        return new(name, WarmUps: 1, Rounds: 7, [Row.Rate($"{work}, {connections} connections")], ReadAsync);
+        return new(name, WarmUps: 1, Rounds: 5, [Row.Rate($"{work}, {connections} connections")], ReadAsync);
 
         async IAsyncEnumerable<double[]> ReadAsync(string folder)
         {
@@ -23,7 +23,7 @@ internal static class Reads
             await server.GenerateNodesAsync(nodes);
             var requests = getPaths(await server.ListNodeIdsAsync()).Select(Connection.Get).ToArray();
             // .NET needs some seconds to optimize the server's code. More connections would take the processor away from the compiler.
-            await MeasureRateAsync(server, requests, connections: 1, round * 12);
+            await MeasureRateAsync(server, requests, connections: 1, round * 10);
             while (true)
             {
                 yield return [await MeasureRateAsync(server, requests, connections, round)];

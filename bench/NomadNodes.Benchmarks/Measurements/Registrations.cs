@@ -7,7 +7,7 @@ internal static class Registrations
         new("json-first", WarmUps: 0, Rounds: 3, Rows(nodes, "as a server's first write"), folder => RegisterFirstAsync(folder, nodes));
 
     internal static Measurement Repeated(int nodes) =>
-        new("json", WarmUps: 3, Rounds: 5, Rows(nodes, "again after a reset"), folder => RegisterAgainAsync(folder, nodes));
+        new("json", WarmUps: 2, Rounds: 5, Rows(nodes, "again after a reset"), folder => RegisterAgainAsync(folder, nodes));
 
     private static Row[] Rows(int nodes, string when) =>
     [
