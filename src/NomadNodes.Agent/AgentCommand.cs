@@ -1,7 +1,5 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
-using NomadNodes.Cli.Dashboard;
-using NomadNodes.Cli.Logging;
 using NomadNodes.Cli.Nomad;
 using NomadNodes.Model;
 using NomadNodes.Settings;
@@ -97,7 +95,7 @@ internal static partial class AgentCommand
     {
         try
         {
-            return await ServerApp.StartAsync(settings, SerilogOutput.Create, DashboardFiles.SendAsync);
+            return await ProgramHost.StartAsync(settings);
         }
         catch (IOException error) when (error.GetBaseException() is SocketException socket)
         {

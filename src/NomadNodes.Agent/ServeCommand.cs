@@ -1,5 +1,4 @@
-using NomadNodes.Cli.Dashboard;
-using NomadNodes.Cli.Logging;
+using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Storage;
@@ -14,7 +13,7 @@ internal static class ServeCommand
 
     public static async Task<int> RunAsync(string[] args)
     {
-        var (readyPath, rest) = ReadyFile.Take(args);
+        var (readyPath, rest) = ReadyFile.Take(ProgramHost.WithoutHostArguments(args));
         var (settings, errors) = SettingsSources.Read(rest);
         if (errors.Count > 0)
         {
@@ -27,11 +26,11 @@ internal static class ServeCommand
             // The handler is registered before the start, so that a signal does not end the process before the server can stop.
             using var stop = new StopSignal();
             using var ready = new ReadyFile(readyPath);
-            await using var app = await ServerApp.StartAsync(settings, SerilogOutput.Create, DashboardFiles.SendAsync);
+            await using var app = await ProgramHost.StartAsync(settings);
             using var memory = new IdleMemory(TimeProvider.System);
             Console.WriteLine(StartBanner.Of(app));
             ready.Write(app.Address);
-            await stop.Received;
+            await ((Task)stop.Received).WaitAsync(app.Stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             ready.Dispose();
             Console.WriteLine("Stopping.");
             return Success;
@@ -44,11 +43,14 @@ internal static class ServeCommand
     }
 
     /// <summary>
-    /// A port that is taken, a directory or a certificate that cannot be used. Anything else is ours and keeps its stack trace.
+    /// A port that is taken, a directory or a certificate that cannot be used, too little memory. Anything else keeps its stack trace.
     /// </summary>
     internal static bool IsUserError(Exception error) =>
-        error is StorageException or SettingsException or IOException or UnauthorizedAccessException;
+        error is StorageException or SettingsException or IOException or UnauthorizedAccessException || error.IsOutOfMemory();
 
     /// <summary>Gets the message of a user error for a terminal. That of the settings has several lines, which are escaped.</summary>
-    internal static string Describe(Exception error) => error is SettingsException ? error.Message : PrintableText.Escape(error.Message);
+    internal static string Describe(Exception error) =>
+        error.IsOutOfMemory() ? "The server ran out of memory. Give its process more memory, or start it with a smaller seed or state."
+        : error is SettingsException ? error.Message
+        : PrintableText.Escape(error.Message);
 }

@@ -1,8 +1,8 @@
 using System.Globalization;
+using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 using Serilog;
-using Serilog.Events;
 using Serilog.Extensions.Logging;
 
 namespace NomadNodes.Cli.Logging;
@@ -12,13 +12,13 @@ internal static class SerilogOutput
 {
     internal const string LineTemplate = "{UtcTimestamp:yyyy-MM-ddTHH:mm:ss.fffZ} [{Level:u4}] " + EscapingEnricher.MessageAndException;
 
-    /// <summary>Creates a provider with a separate logger, because all servers of a process share Serilog's static logger.</summary>
-    public static ILoggerProvider Create(LogSettings settings)
+    /// <summary>Adds Serilog beside the provider for /v1/agent/monitor, whose clients choose their own levels.</summary>
+    public static void AddSerilogOutput(this ILoggingBuilder logging, LogSettings settings)
     {
         // Kestrel logs every exception that it receives. A CutOffException is not an error, because a fault rule throws it to close the
         // connection.
         var logger = new LoggerConfiguration()
-            .MinimumLevel.Is(ToEventLevel(settings.Level))
+            .MinimumLevel.Verbose()
             .Filter.ByExcluding(static line => line.Exception is CutOffException);
         logger = settings switch
         {
@@ -27,15 +27,6 @@ internal static class SerilogOutput
             _ => logger.Enrich.With<EscapingEnricher>()
                 .WriteTo.Console(outputTemplate: LineTemplate, formatProvider: CultureInfo.InvariantCulture),
         };
-        return new SerilogLoggerProvider(logger.CreateLogger(), dispose: true);
+        logging.AddSerilog(logger.CreateLogger(), dispose: true).SetLevel<SerilogLoggerProvider>(settings.Level);
     }
-
-    private static LogEventLevel ToEventLevel(LogDetail detail) => detail switch
-    {
-        LogDetail.Trace => LogEventLevel.Verbose,
-        LogDetail.Debug => LogEventLevel.Debug,
-        LogDetail.Info => LogEventLevel.Information,
-        LogDetail.Warn => LogEventLevel.Warning,
-        _ => LogEventLevel.Error,
-    };
 }

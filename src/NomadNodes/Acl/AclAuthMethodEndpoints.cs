@@ -1,40 +1,54 @@
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Authentication;
-using NomadNodes.Errors;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.Acl;
 
 /// <summary>The endpoints of auth methods. See https://developer.hashicorp.com/nomad/api-docs/acl/auth-methods.</summary>
-internal sealed class AclAuthMethodEndpoints(AclReads acls, AclAuthMethodWrites writes)
+internal static class AclAuthMethodEndpoints
 {
-    public void Map(EndpointMap map)
+    public static void MapAclAuthMethods(this RouteGroupBuilder v1)
     {
-        map.Read("/v1/acl/auth-methods", ListAsync, () => AclAuthMethodDocs.List);
-        map.Write("/v1/acl/auth-method", request => UpsertAsync(request, null), () => AclAuthMethodDocs.Create);
-        map.Read("/v1/acl/auth-method/{id}", ReadName, FindAsync, () => AclAuthMethodDocs.Find);
-        map.Write("/v1/acl/auth-method/{id}", request => UpsertAsync(request, request.Id), () => AclAuthMethodDocs.Update);
-        map.Delete("/v1/acl/auth-method/{id}", DeleteAsync, () => AclAuthMethodDocs.Delete);
+        var group = v1.MapGroup("").WithTags("ACL auth methods");
+        group.MapGet("/acl/auth-methods", ListAsync).Describe(() => AclAuthMethodDocs.List);
+        group.MapMethods(
+                "/acl/auth-method",
+                PutOrPost,
+                (WriteRequest request, AclAuthMethodWrites writes) => UpsertAsync(request, null, writes))
+            .Describe(() => AclAuthMethodDocs.Create);
+        group.MapGet("/acl/auth-method/{id}", FindAsync).Describe(() => AclAuthMethodDocs.Find);
+        group.MapMethods(
+                "/acl/auth-method/{id}",
+                PutOrPost,
+                (string id, WriteRequest request, AclAuthMethodWrites writes) => UpsertAsync(request, id, writes))
+            .Describe(() => AclAuthMethodDocs.Update);
+        group.MapDelete("/acl/auth-method/{id}", DeleteAsync).Describe(() => AclAuthMethodDocs.Delete);
     }
 
     /// <summary>Nomad: login pages need the list, so every token is accepted, even an unknown one.</summary>
-    private async ValueTask<Response> ListAsync(ReadRequest request) =>
+    private static async Task<Response> ListAsync(ReadRequest request, AclReads acls) =>
         request.RequireAcl(out var error) && request.ValidateRegion(out error)
             ? await acls.AuthMethodsAsync(request.Options, request.Aborted)
             : error;
 
-    private static Outcome<string> ReadName(HttpContext context) =>
-        RouteId.Of(context) is { Length: > 0 } name ? name : AclLoginErrors.MissingMethodName;
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclReads acls)
+    {
+        if ((id.Length == 0 ? AclLoginErrors.MissingMethodName : request.ParameterError) is { } invalid)
+        {
+            return invalid;
+        }
 
-    private async ValueTask<Response> FindAsync(ReadRequest request, string name) =>
-        request.RequireAcl(out var error) && request.Authorize(Permission.Management, out error)
-            ? Response.Find(await acls.FindAuthMethodAsync(name, request.Options, request.Aborted), AclLoginErrors.MethodNotFound)
+        return request.RequireAcl(out var error) && request.Authorize(Permission.Management, out error)
+            ? Response.Find(await acls.FindAuthMethodAsync(id, request.Options, request.Aborted), AclLoginErrors.MethodNotFound)
             : error;
+    }
 
     /// <summary>Creates or replaces an auth method.</summary>
     /// <param name="name">The name in the path, which must match the name in the body. It is null if the path has no name.</param>
-    private async ValueTask<Response> UpsertAsync(WriteRequest request, string? name)
+    private static async Task<Response> UpsertAsync(WriteRequest request, string? name, AclAuthMethodWrites writes)
     {
         if (name is { Length: 0 })
         {
@@ -57,101 +71,15 @@ internal sealed class AclAuthMethodEndpoints(AclReads acls, AclAuthMethodWrites 
             : error;
     }
 
-    private async ValueTask<Response> DeleteAsync(WriteRequest request)
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, AclAuthMethodWrites writes)
     {
-        if (request.Id.Length == 0)
+        if (id.Length == 0)
         {
             return AclLoginErrors.MissingMethodName;
         }
 
         return request.RequireAcl(out var error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error)
-            ? Response.Written(await writes.DeleteAsync(request.Id))
+            ? Response.Written(await writes.DeleteAsync(id))
             : error;
     }
-}
-
-/// <summary>The API document of the endpoints of auth methods.</summary>
-internal static class AclAuthMethodDocs
-{
-    public static readonly EndpointDoc List = new("List auth methods")
-    {
-        Description = "The auth methods, ordered by name. Every caller can read all of them, because login pages need the list.",
-        Responses =
-        [
-            ResponseDoc.Read(
-                "The auth methods.",
-                new Example("""[{"Name": "ci", "Type": "JWT", "Default": false, "Hash": "rmHyX9TDuR7H412QquRBfwDC9OLzqmIDTzjKctYYOE8=", "CreateIndex": 9, "ModifyIndex": 9}]""")),
-            CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-        ],
-    };
-
-    public static readonly EndpointDoc Find = new("Read an auth method")
-    {
-        Description = "The request requires a management token.",
-        Parameters = [Name],
-        Responses =
-        [
-            ResponseDoc.Read("The auth method.", Sample),
-            CommonDocs.Error("The auth method does not exist", AclLoginErrors.MethodNotFound) with { Headers = HeaderDoc.ReadMeta },
-            CommonDocs.Error("The name is empty", AclLoginErrors.MissingMethodName),
-            CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-        ],
-    };
-
-    public static readonly EndpointDoc Create = new("Create or replace an auth method")
-    {
-        Description = "The request requires a management token.",
-        Body = Body,
-        Responses = WriteResponses,
-    };
-
-    public static readonly EndpointDoc Update = new("Create or replace an auth method by name")
-    {
-        Description = "The Name in the body must match the path. The request requires a management token.",
-        Parameters = [Name],
-        Body = Body,
-        Responses =
-        [
-            .. WriteResponses,
-            CommonDocs.Error("The name is empty", AclLoginErrors.MissingMethodName),
-            CommonDocs.Error("The body contains another name", AclLoginErrors.MethodMismatch),
-        ],
-    };
-
-    public static readonly EndpointDoc Delete = new("Delete an auth method")
-    {
-        AcceptsAnyRegion = true,
-        Description = "The request requires a management token.",
-        Parameters = [Name],
-        Responses =
-        [
-            ResponseDoc.WrittenEmpty("The auth method was deleted."),
-            CommonDocs.Error("The auth method does not exist", AclLoginErrors.MethodNotFoundByDelete),
-            CommonDocs.Error("The name is empty", AclLoginErrors.MissingMethodName),
-            CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-        ],
-    };
-
-    private static Example Sample => new("""
-        {"MaxTokenTTL": "1h0m0s", "Name": "ci", "Type": "JWT", "TokenLocality": "local", "TokenNameFormat": "${auth_method_type}-${auth_method_name}", "Default": false,
-        "Config": {"ExpirationLeeway": "", "NotBeforeLeeway": "", "ClockSkewLeeway": "", "JWTValidationPubKeys": null, "JWKSURL": "https://ci.example/keys", "OIDCDiscoveryURL": "",
-        "OIDCClientID": "", "OIDCClientSecret": "", "OIDCClientAssertion": null, "OIDCEnablePKCE": false, "OIDCDisableUserInfo": false, "OIDCScopes": null, "BoundAudiences": ["nomad"],
-        "BoundIssuer": null, "AllowedRedirectURIs": null, "DiscoveryCaPem": null, "JWKSCACert": "", "SigningAlgs": null, "ClaimMappings": {"team": "team"}, "ListClaimMappings": null,
-        "VerboseLogging": false}, "Hash": "rmHyX9TDuR7H412QquRBfwDC9OLzqmIDTzjKctYYOE8=", "CreateTime": "2026-01-01T00:00:00Z", "ModifyTime": "2026-01-01T00:00:00Z", "CreateIndex": 9, "ModifyIndex": 9}
-        """, typeof(ACLAuthMethod));
-
-    private static ParameterDoc Name => ParameterDoc.Path("id", "The name of the auth method.", "ci");
-
-    private static BodyDoc Body => new("The complete auth method.", new Example("""
-        {"Name": "ci", "Type": "JWT", "TokenLocality": "local", "MaxTokenTTL": "1h", "Config": {"JWKSURL": "https://ci.example/keys", "BoundAudiences": ["nomad"], "ClaimMappings": {"team": "team"}}}
-        """, typeof(ACLAuthMethodRequest)));
-
-    private static IReadOnlyList<ResponseDoc> WriteResponses =>
-    [
-        ResponseDoc.Written("The auth method.", Sample),
-        CommonDocs.Error("The auth method is not valid", AclErrors.Invalid("auth method", ["invalid token type 'LDAP'"])),
-        CommonDocs.Error("Another auth method is the default", AclLoginErrors.DefaultExists("oidc")),
-        CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-        .. CommonDocs.BodyErrors,
-    ];
 }

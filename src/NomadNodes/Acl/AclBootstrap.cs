@@ -2,14 +2,14 @@ using System.Globalization;
 using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Acl;
 
 /// <summary>Creates the first management token.</summary>
 /// <param name="newId">Generates IDs and secrets.</param>
-/// <param name="directory">The data directory, or an empty string if there is none.</param>
-internal sealed class AclBootstrap(StateStore store, Func<Guid> newId, string directory)
+internal sealed class AclBootstrap(StateStore store, Func<Guid> newId, ServerSettings settings)
 {
     /// <summary>
     /// The name of a file in the data directory. If it contains the index of the latest bootstrap, one more bootstrap is possible.
@@ -55,8 +55,8 @@ internal sealed class AclBootstrap(StateStore store, Func<Guid> newId, string di
 
     private async Task<ulong?> ReadResetIndexAsync()
     {
-        var file = Path.Combine(directory, ResetFile);
-        if (directory.Length == 0 || !File.Exists(file))
+        var file = Path.Combine(settings.Data.Directory, ResetFile);
+        if (settings.Data.Directory.Length == 0 || !File.Exists(file))
         {
             return null;
         }

@@ -1,27 +1,30 @@
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Authentication;
-using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.Acl;
 
 /// <summary>The endpoints of policies. See https://developer.hashicorp.com/nomad/api-docs/acl/policies.</summary>
-internal sealed class AclPolicyEndpoints(AclReads acls, AclPolicyWrites writes)
+internal static class AclPolicyEndpoints
 {
     private static readonly byte[] Null = "null"u8.ToArray();
 
-    public void Map(EndpointMap map)
+    public static void MapAclPolicies(this RouteGroupBuilder v1)
     {
-        map.Read("/v1/acl/policies", ListAsync, () => AclPolicyDocs.List);
-        map.Read("/v1/acl/policy/self", ListOwnAsync, () => AclPolicyDocs.Self);
-        map.Read("/v1/acl/policy/{id}", ReadName, FindAsync, () => AclPolicyDocs.Find);
-        map.Write("/v1/acl/policy/{id}", UpsertAsync, () => AclPolicyDocs.Upsert);
-        map.Delete("/v1/acl/policy/{id}", DeleteAsync, () => AclPolicyDocs.Delete);
+        var group = v1.MapGroup("").WithTags("ACL policies");
+        group.MapGet("/acl/policies", ListAsync).Describe(() => AclPolicyDocs.List);
+        group.MapGet("/acl/policy/self", ListOwnAsync).Describe(() => AclPolicyDocs.Self);
+        group.MapGet("/acl/policy/{id}", FindAsync).Describe(() => AclPolicyDocs.Find);
+        group.MapMethods("/acl/policy/{id}", PutOrPost, UpsertAsync).Describe(() => AclPolicyDocs.Upsert);
+        group.MapDelete("/acl/policy/{id}", DeleteAsync).Describe(() => AclPolicyDocs.Delete);
     }
 
     /// <summary>Nomad: a node has no policies, so the request is rejected.</summary>
-    private async ValueTask<Response> ListAsync(ReadRequest request)
+    private static async Task<Response> ListAsync(ReadRequest request, AclReads acls)
     {
         if (!request.RequireAcl(out var error) || !request.Authenticate(out var caller, out error))
         {
@@ -36,7 +39,7 @@ internal sealed class AclPolicyEndpoints(AclReads acls, AclPolicyWrites writes)
     /// <summary>
     /// Nomad: a token that is not a UUID is rejected after the region check, but before the error for disabled ACLs. An empty list is null.
     /// </summary>
-    private async ValueTask<Response> ListOwnAsync(ReadRequest request)
+    private static async Task<Response> ListOwnAsync(ReadRequest request, AclReads acls)
     {
         if (!request.ValidateRegion(out var error))
         {
@@ -62,22 +65,24 @@ internal sealed class AclPolicyEndpoints(AclReads acls, AclPolicyWrites writes)
         return policies.Page.Pieces.Count > 0 ? policies : Response.Read(policies.Index, Null);
     }
 
-    private static Outcome<string> ReadName(HttpContext context) =>
-        RouteId.Of(context) is { Length: > 0 } name ? name : AclErrors.MissingPolicyName;
-
-    private async ValueTask<Response> FindAsync(ReadRequest request, string name)
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclReads acls)
     {
+        if ((id.Length == 0 ? AclErrors.MissingPolicyName : request.ParameterError) is { } invalid)
+        {
+            return invalid;
+        }
+
         if (!request.RequireAcl(out var error) || !request.Authenticate(out var caller, out error))
         {
             return error;
         }
 
-        return Response.Find(await acls.FindPolicyAsync(caller, name, request.Options, request.Aborted), AclErrors.PolicyNotFound);
+        return Response.Find(await acls.FindPolicyAsync(caller, id, request.Options, request.Aborted), AclErrors.PolicyNotFound);
     }
 
-    private async ValueTask<Response> UpsertAsync(WriteRequest request)
+    private static async Task<Response> UpsertAsync(string id, WriteRequest request, AclPolicyWrites writes)
     {
-        if (request.Id.Length == 0)
+        if (id.Length == 0)
         {
             return AclErrors.MissingPolicyName;
         }
@@ -87,7 +92,7 @@ internal sealed class AclPolicyEndpoints(AclReads acls, AclPolicyWrites writes)
             return error;
         }
 
-        if (body.Name != request.Id)
+        if (body.Name != id)
         {
             return AclErrors.PolicyMismatch;
         }
@@ -97,82 +102,15 @@ internal sealed class AclPolicyEndpoints(AclReads acls, AclPolicyWrites writes)
             : error;
     }
 
-    private async ValueTask<Response> DeleteAsync(WriteRequest request)
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, AclPolicyWrites writes)
     {
-        if (request.Id.Length == 0)
+        if (id.Length == 0)
         {
             return AclErrors.MissingPolicyName;
         }
 
         return request.RequireAcl(out var error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error)
-            ? Response.Written(await writes.DeleteAsync(request.Id))
+            ? Response.Written(await writes.DeleteAsync(id))
             : error;
     }
-}
-
-/// <summary>The API document of the endpoints of policies.</summary>
-internal static class AclPolicyDocs
-{
-    private static Example Policy => new(
-        """{"Name":"readonly","Description":"","Rules":"node { policy = \"read\" }","RulesJSON":{"Agent":null,"ExtraKeysHCL":null,"HostVolumes":null,"Namespaces":null,"Node":{"Policy":"read"},"NodePools":null,"Operator":null,"Plugin":null,"Quota":null,"Raw":"node { policy = \"read\" }","Sentinel":null},"JobACL":null,"Hash":"TM1tBQfhhoQMpPiWX5usr5mpXRMKOox2GSGYMA/zDJM=","CreateIndex":9,"ModifyIndex":9}""",
-        typeof(ACLPolicy));
-    private static Example Stub => new(
-        """[{"Name":"readonly","Description":"","JobACL":null,"Hash":"TM1tBQfhhoQMpPiWX5usr5mpXRMKOox2GSGYMA/zDJM=","CreateIndex":9,"ModifyIndex":9}]""",
-        typeof(ACLPolicyStub),
-        "ACLPolicyListStub");
-
-    public static readonly EndpointDoc List = new("List policies")
-    {
-        Description = "The policies, ordered by name. A management token can read all policies, and other tokens only their own.",
-        Parameters = [ParameterDoc.Text("prefix", "The beginning of the policy name.", "read")],
-        Responses = [ResponseDoc.Read("The policies.", Stub), CommonDocs.Error("ACLs are disabled", AclErrors.Disabled)],
-    };
-
-    public static readonly EndpointDoc Self = new("List the caller's policies")
-    {
-        Description = "The response is null if the caller has no policies.",
-        Responses = [ResponseDoc.Read("The policies.", Stub), CommonDocs.Error("ACLs are disabled", AclErrors.Disabled)],
-    };
-
-    public static readonly EndpointDoc Find = new("Read a policy")
-    {
-        Description = "The policy with its parsed rules. The caller must have the policy or a management token. "
-            + "Everyone can read the policy anonymous.",
-        Parameters = [Name],
-        Responses =
-        [
-            ResponseDoc.Read("The policy.", Policy),
-            CommonDocs.Error("The policy does not exist", AclErrors.PolicyNotFound) with { Headers = HeaderDoc.ReadMeta },
-            CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-        ],
-    };
-
-    public static readonly EndpointDoc Upsert = new("Create or replace a policy")
-    {
-        Description = "The Name in the body must match the path. The request requires a management token.",
-        Parameters = [Name],
-        Body = new BodyDoc(
-            "Rules are HCL, or JSON with the same content.",
-            new Example(
-                """{"Name": "readonly", "Description": "Looks at nodes", "Rules": "node { policy = \"read\" }"}""",
-                typeof(ACLPolicyRequest))),
-        Responses =
-        [
-            ResponseDoc.WrittenEmpty("Done."),
-            CommonDocs.Error("The body contains another name", AclErrors.PolicyMismatch),
-            CommonDocs.Error("The policy is not valid", AclErrors.Invalid("policy", ["failed to parse rules: Invalid node pool name ''"])),
-            CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-            .. CommonDocs.BodyErrors,
-        ],
-    };
-
-    public static readonly EndpointDoc Delete = new("Delete a policy")
-    {
-        AcceptsAnyRegion = true,
-        Description = "If the policy does not exist, the request succeeds, too. It requires a management token.",
-        Parameters = [Name],
-        Responses = [ResponseDoc.WrittenEmpty("Done."), CommonDocs.Error("ACLs are disabled", AclErrors.Disabled)],
-    };
-
-    private static ParameterDoc Name => ParameterDoc.Path("id", "The name of the policy. It is case-sensitive.", "readonly");
 }

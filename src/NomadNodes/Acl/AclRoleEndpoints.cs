@@ -1,27 +1,36 @@
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.Acl;
 
 /// <summary>The endpoints of roles. See https://developer.hashicorp.com/nomad/api-docs/acl/roles.</summary>
-internal sealed class AclRoleEndpoints(AclReads acls, AclRoleWrites writes)
+internal static class AclRoleEndpoints
 {
     // Nomad: /v1/acl/role/name/x is the role with the name x, and /v1/acl/role/name is the role with the ID "name".
     private const string ByName = "name/";
 
-    public void Map(EndpointMap map)
+    public static void MapAclRoles(this RouteGroupBuilder v1)
     {
-        map.Read("/v1/acl/roles", ListAsync, () => AclRoleDocs.List);
-        map.Write("/v1/acl/role", request => UpsertAsync(request, null), () => AclRoleDocs.Create);
-        map.Read("/v1/acl/role/{id}", ReadPath, FindAsync, () => AclRoleDocs.Find);
-        map.Write("/v1/acl/role/{id}", request => UpsertAsync(request, request.Id), () => AclRoleDocs.Update);
-        map.Delete("/v1/acl/role/{id}", DeleteAsync, () => AclRoleDocs.Delete);
+        var group = v1.MapGroup("").WithTags("ACL roles");
+        group.MapGet("/acl/roles", ListAsync).Describe(() => AclRoleDocs.List);
+        group.MapMethods("/acl/role", PutOrPost, (WriteRequest request, AclRoleWrites writes) => UpsertAsync(request, null, writes))
+            .Describe(() => AclRoleDocs.Create);
+        group.MapGet("/acl/role/{id}", FindAsync).Describe(() => AclRoleDocs.Find);
+        group.MapMethods(
+                "/acl/role/{id}",
+                PutOrPost,
+                (string id, WriteRequest request, AclRoleWrites writes) => UpsertAsync(request, id, writes))
+            .Describe(() => AclRoleDocs.Update);
+        group.MapDelete("/acl/role/{id}", DeleteAsync).Describe(() => AclRoleDocs.Delete);
     }
 
-    private async ValueTask<Response> ListAsync(ReadRequest request)
+    private static async Task<Response> ListAsync(ReadRequest request, AclReads acls)
     {
         if (!request.RequireAcl(out var error) || !request.Authenticate(out var caller, out error))
         {
@@ -31,28 +40,27 @@ internal sealed class AclRoleEndpoints(AclReads acls, AclRoleWrites writes)
         return caller.Token is null ? AclErrors.NoToken : await acls.RolesAsync(caller, request.Prefix, request.Options, request.Aborted);
     }
 
-    private static Outcome<string> ReadPath(HttpContext context)
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclReads acls)
     {
-        var path = RouteId.Of(context);
-        return Validate(path) is { } error ? error : path;
-    }
+        if ((Validate(id) ?? request.ParameterError) is { } invalid)
+        {
+            return invalid;
+        }
 
-    private async ValueTask<Response> FindAsync(ReadRequest request, string path)
-    {
         if (!request.RequireAcl(out var error) || !request.Authenticate(out var caller, out error))
         {
             return error;
         }
 
-        var role = path.StartsWith(ByName, StringComparison.Ordinal)
-            ? await acls.FindRoleByNameAsync(caller, path[ByName.Length..], request.Options, request.Aborted)
-            : await acls.FindRoleAsync(caller, path, request.Options, request.Aborted);
+        var role = id.StartsWith(ByName, StringComparison.Ordinal)
+            ? await acls.FindRoleByNameAsync(caller, id[ByName.Length..], request.Options, request.Aborted)
+            : await acls.FindRoleAsync(caller, id, request.Options, request.Aborted);
         return Response.Find(role, AclErrors.RoleNotFound);
     }
 
     /// <summary>Creates or replaces a role.</summary>
     /// <param name="id">The ID in the path, which must match the ID in the body. It is null if the path has no ID.</param>
-    private async ValueTask<Response> UpsertAsync(WriteRequest request, string? id)
+    private static async Task<Response> UpsertAsync(WriteRequest request, string? id, AclRoleWrites writes)
     {
         if (id is not null && ValidateWrite(id) is { } pathError)
         {
@@ -74,15 +82,15 @@ internal sealed class AclRoleEndpoints(AclReads acls, AclRoleWrites writes)
             : error;
     }
 
-    private async ValueTask<Response> DeleteAsync(WriteRequest request)
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, AclRoleWrites writes)
     {
-        if (ValidateWrite(request.Id) is { } pathError)
+        if (ValidateWrite(id) is { } pathError)
         {
             return pathError;
         }
 
         return request.RequireAcl(out var error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error)
-            ? Response.Written(await writes.DeleteAsync(request.Id))
+            ? Response.Written(await writes.DeleteAsync(id))
             : error;
     }
 
@@ -105,77 +113,4 @@ internal sealed class AclRoleEndpoints(AclReads acls, AclRoleWrites writes)
     /// <summary>Nomad: a role can only be written by its ID.</summary>
     private static ApiError? ValidateWrite(string path) =>
         path.StartsWith(ByName, StringComparison.Ordinal) ? RequestErrors.InvalidMethod : Validate(path);
-}
-
-/// <summary>The API document of the endpoints of roles.</summary>
-internal static class AclRoleDocs
-{
-    private static Example Role => new(
-        """{"ID":"7e765a82-445d-d3ac-ac0a-2e975001740d","Name":"ops","Description":"","Policies":[{"Name":"readonly"}],"Hash":"/kcgCQW58BPflncmZ5gmdqzVRxn6I4X5dwQsY+J2bI4=","CreateIndex":13,"ModifyIndex":13}""",
-        typeof(ACLRole));
-
-    public static readonly EndpointDoc List = new("List roles")
-    {
-        Description = "The roles, ordered by ID. A management token can read all roles, and other tokens only their own.",
-        Parameters = [ParameterDoc.Text("prefix", "The beginning of the role ID.", "7e76")],
-        Responses = [ResponseDoc.Read("The roles.", Role.AsList()), CommonDocs.Error("ACLs are disabled", AclErrors.Disabled)],
-    };
-
-    public static readonly EndpointDoc Find = new("Read a role")
-    {
-        Description = "With `name/ops` in place of the ID, the role with the name ops is returned. "
-            + "The caller must have the role or a management token.",
-        Parameters = [Id],
-        Responses =
-        [
-            ResponseDoc.Read("The role.", Role),
-            CommonDocs.Error("The role does not exist", AclErrors.RoleNotFound) with { Headers = HeaderDoc.ReadMeta },
-            CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-        ],
-    };
-
-    public static readonly EndpointDoc Create = new("Create a role")
-    {
-        Description = "If the body contains the ID of an existing role, the role is replaced. The request requires a management token.",
-        Body = Body,
-        Responses = WriteResponses,
-    };
-
-    public static readonly EndpointDoc Update = new("Replace a role")
-    {
-        Description = "The ID in the body must match the path. The request requires a management token.",
-        Parameters = [Id],
-        Body = Body,
-        Responses = [.. WriteResponses, CommonDocs.Error("The body contains another ID", AclErrors.RoleMismatch)],
-    };
-
-    public static readonly EndpointDoc Delete = new("Delete a role")
-    {
-        AcceptsAnyRegion = true,
-        Description = "Tokens with the role lose its permissions. The request requires a management token.",
-        Parameters = [Id],
-        Responses =
-        [
-            ResponseDoc.WrittenEmpty("Done."),
-            CommonDocs.Error("The role does not exist", AclErrors.RoleNotFoundByDelete),
-            CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-        ],
-    };
-
-    private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the role.", "7e765a82-445d-d3ac-ac0a-2e975001740d");
-
-    private static BodyDoc Body => new(
-        "The policies must exist. Duplicates are ignored.",
-        new Example("""{"Name": "ops", "Description": "Operators", "Policies": [{"Name": "readonly"}]}""", typeof(ACLRoleRequest)));
-
-    private static IReadOnlyList<ResponseDoc> WriteResponses =>
-    [
-        ResponseDoc.Written("The role.", Role),
-        CommonDocs.Error("The role is not valid", AclErrors.Invalid("role", ["at least one policy should be specified"])),
-        CommonDocs.Error("The role does not exist", AclErrors.CannotFindRole("7e765a82-445d-d3ac-ac0a-2e975001740d")),
-        CommonDocs.Error("The policy does not exist", AclErrors.CannotFindPolicy("ghost")),
-        CommonDocs.Error("Another role has the name", AclErrors.RoleExists("ops")),
-        CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
-        .. CommonDocs.BodyErrors,
-    ];
 }

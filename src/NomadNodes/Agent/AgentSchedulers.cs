@@ -1,13 +1,14 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
+using NomadNodes.State;
 
 namespace NomadNodes.Agent;
 
 /// <summary>
 /// The workers that process evaluations, as the agent reports them. Their number and types have no effect on the scheduler.
 /// </summary>
-internal sealed class AgentSchedulers(AgentSelf self, TimeProvider clock)
+internal sealed class AgentSchedulers(AgentSelf self, ClusterLifetime lifetime)
 {
     private const string Core = "_core";
 
@@ -16,7 +17,7 @@ internal sealed class AgentSchedulers(AgentSelf self, TimeProvider clock)
 
     private static readonly string[] AllTypes = ["batch", "system", "sysbatch", "service", Core];
 
-    private readonly Timestamp _started = Timestamp.FromDateTimeOffset(clock.GetUtcNow());
+    private readonly Timestamp _started = Timestamp.FromDateTimeOffset(lifetime.StartedAt);
     private volatile WorkerConfiguration _workers = new(1, AllTypes);
 
     /// <summary>Writes the workers as JSON.</summary>

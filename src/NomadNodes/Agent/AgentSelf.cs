@@ -11,7 +11,7 @@ using NomadNodes.State;
 namespace NomadNodes.Agent;
 
 /// <summary>Describes the agent and its cluster, which has one server.</summary>
-internal sealed class AgentSelf(ServerSettings settings, StateStore store, Func<bool> isAclOn) : IDisposable
+internal sealed class AgentSelf(ServerSettings settings, StateStore store, CurrentMode mode) : IDisposable
 {
     private static readonly JsonSerializerOptions Plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
@@ -45,7 +45,7 @@ internal sealed class AgentSelf(ServerSettings settings, StateStore store, Func<
     /// <param name="http">The address at which the request arrived.</param>
     public byte[] Describe((string Host, int Port) http) => Bytes(new JsonObject
     {
-        ["config"] = AgentConfiguration.Of(settings, _facts, http, isAclOn()),
+        ["config"] = AgentConfiguration.Of(settings, _facts, http, mode.Value.Acl),
         // Nomad: the members of this object are sorted by name.
         ["member"] = new JsonObject(
             Member()

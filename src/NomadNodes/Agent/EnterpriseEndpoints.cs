@@ -1,4 +1,6 @@
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 
@@ -11,36 +13,18 @@ internal static class EnterpriseEndpoints
 
     private static readonly string[] Paths =
     [
-        "/v1/quotas", "/v1/quota-usages", "/v1/quota", "/v1/quota/{id}", "/v1/sentinel/policies", "/v1/sentinel/policy/{id}",
-        "/v1/recommendations", "/v1/recommendations/apply", "/v1/recommendation", "/v1/recommendation/{id}",
+        "/quotas", "/quota-usages", "/quota", "/quota/{id}", "/sentinel/policies", "/sentinel/policy/{id}",
+        "/recommendations", "/recommendations/apply", "/recommendation", "/recommendation/{id}",
     ];
 
-    public static void Map(EndpointMap map)
+    public static void MapEnterprise(this RouteGroupBuilder v1)
     {
-        map.ReadWithoutParameters("/v1/operator/license", static _ => Response.NoContent(), () => EnterpriseDocs.License);
-        map.Write("/v1/operator/license", [HttpMethods.Put], static _ => EnterpriseOnly, () => EnterpriseDocs.EnterpriseOnly);
+        var group = v1.MapGroup("").WithTags("Enterprise");
+        group.MapGet("/operator/license", (PlainRequest _) => Response.NoContent()).Describe(() => EnterpriseDocs.License);
+        group.MapPut("/operator/license", Response (WriteRequest _) => EnterpriseOnly).Describe(() => EnterpriseDocs.EnterpriseOnly);
         foreach (var path in Paths)
         {
-            map.RejectOtherMethods(path, EnterpriseOnly);
+            group.Map(path, Response () => EnterpriseOnly);
         }
     }
-}
-
-/// <summary>The API document of the endpoints that require the Enterprise edition.</summary>
-internal static class EnterpriseDocs
-{
-    public static readonly EndpointDoc License = new("Read the licence")
-    {
-        AcceptsAnyToken = true,
-        Description = "The community edition has no licence.",
-        Responses = [new ResponseDoc(204, "There is no licence.", "", "")],
-    };
-
-    public static readonly EndpointDoc EnterpriseOnly = new("An Enterprise endpoint")
-    {
-        AcceptsAnyRegion = true,
-        AcceptsAnyToken = true,
-        Description = "The community edition always rejects the request.",
-        Responses = [CommonDocs.Error("Always", EnterpriseEndpoints.EnterpriseOnly)],
-    };
 }

@@ -1,3 +1,6 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
@@ -8,58 +11,25 @@ namespace NomadNodes.Agent;
 /// <summary>
 /// The endpoints for the public keys of the cluster. See https://developer.hashicorp.com/nomad/api-docs/operator/keyring.
 /// </summary>
-internal sealed class KeyEndpoints(SigningKey key)
+internal static class KeyEndpoints
 {
     public static readonly ApiError NoDiscovery = new(404, "OIDC Discovery endpoint disabled");
 
     // Nomad: the leader generates the keys with the last write of its setup. This server does not rotate them.
     private const ulong KeysIndex = 7;
 
-    public void Map(EndpointMap map)
+    public static void MapKeys(this RouteGroupBuilder root)
     {
-        map.Read("/.well-known/jwks.json", ReadKeySet, () => KeyDocs.Keys);
-        map.Read("/v1/operator/keyring/keys", ListKeys, () => KeyDocs.List);
-        map.ReadWithoutParameters("/.well-known/openid-configuration", static _ => NoDiscovery, () => KeyDocs.Discovery);
+        var group = root.MapGroup("").WithTags("Keys");
+        group.MapGet("/.well-known/jwks.json", ReadKeySet).Describe(() => KeyDocs.Keys);
+        group.MapGet("/v1/operator/keyring/keys", ListKeys).Describe(() => KeyDocs.List);
+        group.MapGet("/.well-known/openid-configuration", Response (PlainRequest _) => NoDiscovery).Describe(() => KeyDocs.Discovery);
     }
 
-    private Response ListKeys(ReadRequest request) =>
+    private static Response ListKeys(ReadRequest request, SigningKey key) =>
         request.Authorize(Permission.Management, out var error) ? Response.Read(KeysIndex, key.ToList(KeysIndex)) : error;
 
     /// <summary>Nomad: this endpoint requires no permission.</summary>
-    private Response ReadKeySet(ReadRequest request) =>
+    private static Response ReadKeySet(ReadRequest request, SigningKey key) =>
         request.ValidateRegion(out var error) ? Response.Read(KeysIndex, key.ToKeySet()) : error;
-}
-
-/// <summary>The API document of the endpoints for public keys.</summary>
-internal static class KeyDocs
-{
-    public static readonly EndpointDoc Keys = new("Read the cluster's public keys")
-    {
-        Description = "The keys are a JSON Web Key Set, with which other services can verify tokens that the cluster signed. "
-            + "A new key is generated at each start of the server.",
-        Responses =
-        [
-            ResponseDoc.Read(
-                "The keys.",
-                """{"keys": [{"use": "sig", "kty": "RSA", "kid": "53ef1fe9-5aac-7747-a9df-5c8fa72d5d31", "alg": "RS256", "n": "txzP7Vm9HmyKHOUur738nA28tvoNMoFI", "e": "AQAB"}]}"""),
-        ],
-    };
-
-    public static readonly EndpointDoc List = new("List the root keys")
-    {
-        Description = "The cluster has one key, which is not rotated. The response does not contain the key itself.",
-        Responses =
-        [
-            ResponseDoc.Read(
-                "The keys.",
-                """[{"Algorithm": "aes256-gcm", "CreateIndex": 7, "CreateTime": 1662665630638648800, "KeyID": "53ef1fe9-5aac-7747-a9df-5c8fa72d5d31", "ModifyIndex": 7, "State": "active"}]"""),
-        ],
-    };
-
-    public static readonly EndpointDoc Discovery = new("Read the OpenID Connect configuration")
-    {
-        AcceptsAnyToken = true,
-        Description = "The endpoint is disabled, as on a real server without an issuer.",
-        Responses = [CommonDocs.Error("Always", KeyEndpoints.NoDiscovery)],
-    };
 }

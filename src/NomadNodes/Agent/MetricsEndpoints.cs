@@ -1,3 +1,6 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
@@ -5,13 +8,17 @@ using NomadNodes.Model;
 namespace NomadNodes.Agent;
 
 /// <summary>The endpoint for the metrics of the server. See https://developer.hashicorp.com/nomad/api-docs/metrics.</summary>
-internal sealed class MetricsEndpoints(MetricReader metrics, RequestCounters counters)
+internal static class MetricsEndpoints
 {
     public static readonly ApiError NoPrometheus = new(415, "Prometheus is not enabled");
 
-    public void Map(EndpointMap map) => map.ReadWithoutParameters("/v1/metrics", Read, () => MetricsDocs.Read);
+    public static void MapMetrics(this RouteGroupBuilder v1)
+    {
+        var group = v1.MapGroup("").WithTags("Metrics");
+        group.MapGet("/metrics", Read).Describe(() => MetricsDocs.Read);
+    }
 
-    private Response Read(WriteRequest request)
+    private static Response Read(PlainRequest request, MetricReader metrics, RequestCounters counters)
     {
         if (request.Query.Get("format") != "prometheus")
         {
@@ -26,31 +33,4 @@ internal sealed class MetricsEndpoints(MetricReader metrics, RequestCounters cou
                     PrometheusText.Of(metrics.Read(counters.Requests), ProcessMetrics.OfPrometheus())))
             : NoPrometheus;
     }
-}
-
-/// <summary>The API document of the endpoint for metrics.</summary>
-internal static class MetricsDocs
-{
-    public static readonly EndpointDoc Read = new("Read the server's metrics")
-    {
-        AcceptsAnyToken = true,
-        Description = "The values are those of this process: requests, query runs, blocked queries, commits, nodes by status, "
-            + "and jobs with their groups. With Telemetry:PublishNodeMetrics and Telemetry:PublishAllocationMetrics, "
-            + "the metrics of all nodes and tasks are included. Counters are totals since the start.",
-        Parameters =
-        [
-            ParameterDoc.Text(
-                "format",
-                "prometheus selects Prometheus' text format, which requires Telemetry:PrometheusMetrics. "
-                    + "With any other value, the response is JSON.",
-                "json"),
-        ],
-        Responses =
-        [
-            new ResponseDoc(
-                200, "The metrics.", ResponseDoc.Json,
-                """{"Counters": [{"Count": 12, "Labels": {"host": "vm"}, "Max": 1.0, "Mean": 1.0, "Min": 1.0, "Name": "nomad.nomad.rpc.request", "Rate": 0.0, "Stddev": 0.0, "Sum": 12.0}], "Gauges": [{"Labels": {"host": "vm", "status": "ready"}, "Name": "nomad.nomad.nodes", "Value": 3.0}], "Points": [], "PrecisionGauges": [], "Samples": [], "Timestamp": "2026-01-01 00:00:00 +0000 UTC"}"""),
-            CommonDocs.Error("The Prometheus format is disabled", MetricsEndpoints.NoPrometheus),
-        ],
-    };
 }

@@ -1,46 +1,52 @@
 using System.Diagnostics.CodeAnalysis;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.Agent;
 
 /// <summary>
 /// The endpoints for the configurations and the servers of the cluster. See https://developer.hashicorp.com/nomad/api-docs/operator.
 /// </summary>
-internal sealed class OperatorEndpoints(OperatorConfigurations configurations, AgentSelf self)
+internal static class OperatorEndpoints
 {
-    public void Map(EndpointMap map)
+    public static void MapOperator(this RouteGroupBuilder v1)
     {
-        map.Read("/v1/operator/scheduler/configuration", ReadScheduler, () => OperatorDocs.Scheduler);
-        map.Write("/v1/operator/scheduler/configuration", SetSchedulerAsync, () => OperatorDocs.SetScheduler);
-        map.Read(
-            "/v1/operator/autopilot/configuration",
-            request => Read(request, Permission.OperatorRead, () => WireBytes.Of(configurations.Autopilot)),
-            () => OperatorDocs.Autopilot);
-        map.Write("/v1/operator/autopilot/configuration", [HttpMethods.Put], SetAutopilotAsync, () => OperatorDocs.SetAutopilot);
-        map.RejectOtherMethods("/v1/operator/autopilot/configuration", OperatorErrors.WrongMethod);
-        map.Read(
-            "/v1/operator/autopilot/health",
-            request => Read(request, Permission.OperatorRead, () => WireBytes.Of(self, ServerForms.Health)),
-            () => OperatorDocs.AutopilotHealth);
-        map.RejectOtherMethods("/v1/operator/autopilot/health", OperatorErrors.WrongMethod);
-        map.Read(
-            "/v1/operator/raft/configuration",
-            request => Read(request, Permission.Management, () => WireBytes.Of(self, ServerForms.Raft)),
-            () => OperatorDocs.Raft);
-        map.RejectOtherMethods("/v1/operator/raft/configuration", Response.WithoutText(StatusCodes.Status405MethodNotAllowed));
-        map.Write("/v1/operator/raft/peer", [HttpMethods.Delete], RemovePeer, () => OperatorDocs.RemovePeer);
-        map.RejectOtherMethods("/v1/operator/raft/peer", OperatorErrors.WrongMethod);
-        map.RejectOtherMethods("/v1/operator/raft/transfer-leadership", RequestErrors.InvalidMethod);
-        map.RejectOtherMethods("/v1/operator/raft/{id}", OperatorErrors.WrongMethod);
+        var group = v1.MapGroup("").WithTags("Operator");
+        group.MapGet("/operator/scheduler/configuration", ReadScheduler).Describe(() => OperatorDocs.Scheduler);
+        group.MapMethods("/operator/scheduler/configuration", PutOrPost, SetSchedulerAsync).Describe(() => OperatorDocs.SetScheduler);
+        group.MapGet(
+                "/operator/autopilot/configuration",
+                (ReadRequest request, OperatorConfigurations configurations) =>
+                    Read(request, Permission.OperatorRead, () => WireBytes.Of(configurations.Autopilot)))
+            .Describe(() => OperatorDocs.Autopilot);
+        group.MapPut("/operator/autopilot/configuration", SetAutopilotAsync).Describe(() => OperatorDocs.SetAutopilot);
+        group.Map("/operator/autopilot/configuration", Response () => OperatorErrors.WrongMethod);
+        group.MapGet(
+                "/operator/autopilot/health",
+                (ReadRequest request, AgentSelf self) =>
+                    Read(request, Permission.OperatorRead, () => WireBytes.Of(self, ServerForms.Health)))
+            .Describe(() => OperatorDocs.AutopilotHealth);
+        group.Map("/operator/autopilot/health", Response () => OperatorErrors.WrongMethod);
+        group.MapGet(
+                "/operator/raft/configuration",
+                (ReadRequest request, AgentSelf self) => Read(request, Permission.Management, () => WireBytes.Of(self, ServerForms.Raft)))
+            .Describe(() => OperatorDocs.Raft);
+        group.Map("/operator/raft/configuration", () => Response.WithoutText(StatusCodes.Status405MethodNotAllowed));
+        group.MapDelete("/operator/raft/peer", RemovePeer).Describe(() => OperatorDocs.RemovePeer);
+        group.Map("/operator/raft/peer", Response () => OperatorErrors.WrongMethod);
+        group.Map("/operator/raft/transfer-leadership", Response () => RequestErrors.InvalidMethod);
+        group.Map("/operator/raft/{id}", Response () => OperatorErrors.WrongMethod);
     }
 
     private static Response Read(ReadRequest request, in Permission permission, Func<byte[]> body) =>
         request.Authorize(permission, out var error) ? Response.Json(body()) : error;
 
-    private Response ReadScheduler(ReadRequest request)
+    private static Response ReadScheduler(ReadRequest request, OperatorConfigurations configurations)
     {
         if (!request.Authorize(Permission.OperatorRead, out var error))
         {
@@ -51,7 +57,7 @@ internal sealed class OperatorEndpoints(OperatorConfigurations configurations, A
         return Response.Read(config.ModifyIndex, WireBytes.Of(config, SchedulerForms.WriteRead));
     }
 
-    private async ValueTask<Response> SetSchedulerAsync(WriteRequest request)
+    private static async Task<Response> SetSchedulerAsync(WriteRequest request, OperatorConfigurations configurations)
     {
         if (!(await ReadSchedulerAsync(request)).Succeeded(out var config, out var error)
             || !ReadCas(request, out var expected, out error)
@@ -78,7 +84,7 @@ internal sealed class OperatorEndpoints(OperatorConfigurations configurations, A
     }
 
     /// <summary>Nomad: the response states whether the configuration was replaced, and has no index.</summary>
-    private async ValueTask<Response> SetAutopilotAsync(WriteRequest request)
+    private static async Task<Response> SetAutopilotAsync(WriteRequest request, OperatorConfigurations configurations)
     {
         if (!(await ReadAutopilotAsync(request)).Succeeded(out var config, out var error)
             || !ReadCas(request, out var expected, out error)
@@ -140,88 +146,4 @@ internal sealed class OperatorEndpoints(OperatorConfigurations configurations, A
 
         return request.Authorize(Permission.Management, out var error) ? OperatorErrors.NoPeer(id) : error;
     }
-}
-
-/// <summary>The API document of the endpoints for operators.</summary>
-internal static class OperatorDocs
-{
-    public static readonly EndpointDoc Scheduler = new("Read the scheduler's configuration")
-    {
-        Description = "The request does not wait for changes. The index of the response is the index of the configuration.",
-        Responses =
-        [
-            ResponseDoc.Read(
-                "The configuration.",
-                """
-                {"SchedulerConfig": {"SchedulerAlgorithm": "binpack", "PreemptionConfig": {"SystemSchedulerEnabled": true, "SysBatchSchedulerEnabled": false, "BatchSchedulerEnabled": false,
-                "ServiceSchedulerEnabled": false}, "MemoryOversubscriptionEnabled": false, "RejectJobRegistration": false, "PauseEvalBroker": false, "NodeLimitForFeasibilityChecks": 0,
-                "CreateIndex": 5, "ModifyIndex": 5}, "Index": 5, "LastContact": 0, "KnownLeader": true, "NextToken": ""}
-                """),
-        ],
-    };
-
-    public static readonly EndpointDoc SetScheduler = new("Replace the scheduler's configuration")
-    {
-        Description = "Missing members become empty, and the default algorithm is binpack. "
-            + "The algorithm and the memory oversubscription have an effect on placements. The other members are only stored.",
-        Parameters = [Cas],
-        Body = new(
-            "The configuration. The server sets the indexes.",
-            new Example(
-                """{"SchedulerAlgorithm": "spread", "PreemptionConfig": {"SystemSchedulerEnabled": true}}""",
-                typeof(SchedulerConfigurationRequest))),
-        Responses =
-        [
-            ResponseDoc.Written("Updated is true if the configuration was replaced.", """{"Updated": true, "Index": 19}"""),
-            CommonDocs.Error("The body cannot be parsed", OperatorErrors.SchedulerUnreadable(RequestErrors.EmptyBody)),
-            CommonDocs.Error("The algorithm is unknown", OperatorErrors.BadAlgorithm("foo")),
-            CasError,
-        ],
-    };
-
-    public static readonly EndpointDoc Autopilot = StatusDocs.Plain(
-        "Read the autopilot's configuration", "The configuration has no effect, because there is only one server.",
-        """{"LastContactThreshold": "200ms", "ServerStabilizationTime": "10s", "CleanupDeadServers": true, "MaxTrailingLogs": 250, "MinQuorum": 0, "EnableRedundancyZones": false, "DisableUpgradeMigration": false, "EnableCustomUpgrades": false, "CreateIndex": 4, "ModifyIndex": 4}""");
-
-    public static readonly EndpointDoc SetAutopilot = new("Replace the autopilot's configuration")
-    {
-        Description = "Missing members become empty. The configuration is stored, but has no effect.",
-        Parameters = [Cas],
-        Body = new(
-            "The configuration, with durations as texts.",
-            new Example(
-                """{"CleanupDeadServers": true, "LastContactThreshold": "300ms", "MaxTrailingLogs": 300}""",
-                typeof(AutopilotConfigurationRequest))),
-        Responses =
-        [
-            new ResponseDoc(200, "True if the configuration was replaced.", ResponseDoc.Json, "true"),
-            CommonDocs.Error("The body cannot be parsed", OperatorErrors.AutopilotUnreadable(RequestErrors.EmptyBody)),
-            CasError,
-        ],
-    };
-
-    public static readonly EndpointDoc AutopilotHealth = StatusDocs.Plain(
-        "Read the health of the servers", "There is one server, which is always healthy.",
-        """{"FailureTolerance": 0, "Healthy": true, "Leader": "f6df9286-25ef-ba4d-4156-b15fd0d3ff12", "Servers": [], "Voters": ["f6df9286-25ef-ba4d-4156-b15fd0d3ff12"]}""");
-
-    public static readonly EndpointDoc Raft = StatusDocs.Plain(
-        "Read the Raft configuration", "There is one server.",
-        """{"Servers": [{"ID": "7e6ba7f6-95f9-84bc-49f8-07efba33d6ab", "Node": "nomadnodes.global", "Address": "127.0.0.1:4647", "Leader": true, "Voter": true, "RaftProtocol": "3"}], "Index": 0}""");
-
-    public static readonly EndpointDoc RemovePeer = new("Remove a server")
-    {
-        Description = "The request always fails, because there is no other server.",
-        Parameters = [ParameterDoc.Text("id", "The ID of the server.", "7e6ba7f6-95f9-84bc-49f8-07efba33d6ab")],
-        Responses =
-        [
-            CommonDocs.Error("The ID is missing", OperatorErrors.PeerWithoutId),
-            CommonDocs.Error("The request contains an address", OperatorErrors.PeerByAddress),
-            CommonDocs.Error("The server does not exist", OperatorErrors.NoPeer("nope")),
-        ],
-    };
-
-    private static ParameterDoc Cas => ParameterDoc.Number("cas", "Replace the configuration only if it has this ModifyIndex.", "5");
-
-    private static ResponseDoc CasError =>
-        CommonDocs.Error("cas is not a number", OperatorErrors.BadCas("strconv.ParseUint: parsing \"x\": invalid syntax"));
 }

@@ -1,5 +1,8 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Http;
@@ -8,20 +11,24 @@ using NomadNodes.Model;
 namespace NomadNodes.Agent;
 
 /// <summary>The endpoint for profiles of the agent's process. See https://developer.hashicorp.com/nomad/api-docs/agent.</summary>
-internal sealed class ProfileEndpoints(AgentSelf self, AgentTargets targets)
+internal static class ProfileEndpoints
 {
     private static readonly string[] Names = ["allocs", "block", "goroutine", "heap", "mutex", "profile", "threadcreate", "trace"];
 
-    public void Map(EndpointMap map) => map.ReadWithoutParameters("/v1/agent/pprof/{id}", Read, () => ProfileDocs.Profile);
-
-    private Response Read(WriteRequest request)
+    public static void MapProfiles(this RouteGroupBuilder v1)
     {
-        if (!Authorize(request, out var error))
+        var group = v1.MapGroup("").WithTags("Agent");
+        group.MapGet("/agent/pprof/{id}", Read).Describe(() => ProfileDocs.Profile);
+    }
+
+    private static Response Read(string id, PlainRequest request, AgentSelf self, AgentTargets targets)
+    {
+        if (!Authorize(request, out var error, self))
         {
             return error;
         }
 
-        var name = request.Id;
+        var name = id;
         if (name != "cmdline" && !Names.Contains(name))
         {
             return ServerErrors.NoProfile(name);
@@ -44,7 +51,7 @@ internal sealed class ProfileEndpoints(AgentSelf self, AgentTargets targets)
     }
 
     /// <summary>Nomad: if ACLs are disabled, the agent returns profiles only with enable_debug.</summary>
-    private bool Authorize(WriteRequest request, [NotNullWhen(false)] out ApiError? error)
+    private static bool Authorize(PlainRequest request, [NotNullWhen(false)] out ApiError? error, AgentSelf self)
     {
         if (request.HasAcl)
         {
@@ -66,25 +73,4 @@ internal sealed class ProfileEndpoints(AgentSelf self, AgentTargets targets)
 
         return Encoding.UTF8.GetBytes(text.ToString());
     }
-}
-
-/// <summary>The API document of the endpoint for profiles.</summary>
-internal static class ProfileDocs
-{
-    public static readonly EndpointDoc Profile = new("Read a profile of the agent's process")
-    {
-        Description = "The response contains statistics of the process as text. It is the same for all profiles except cmdline. "
-            + "The request requires agent:write or, if ACLs are disabled, enable_debug in the agent's configuration.",
-        Parameters =
-        [
-            ParameterDoc.Path("id", "cmdline, profile, trace, heap, goroutine, allocs, block, mutex or threadcreate.", "heap"),
-            .. AgentDocs.Target,
-        ],
-        Responses =
-        [
-            new ResponseDoc(200, "The statistics.", ResponseDoc.PlainText, "nomadnodes"),
-            CommonDocs.Error("The profile does not exist", ServerErrors.NoProfile("x")),
-            CommonDocs.Error("The server does not exist", ServerErrors.UnknownServer("x.global")),
-        ],
-    };
 }

@@ -1,26 +1,35 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.Agent;
 
 /// <summary>The endpoints for searches. See https://developer.hashicorp.com/nomad/api-docs/search.</summary>
-internal sealed class SearchEndpoints(Searches searches)
+internal static class SearchEndpoints
 {
-    public void Map(EndpointMap map)
+    public static void MapSearch(this RouteGroupBuilder v1)
     {
-        map.Write(
-            "/v1/search",
-            request => SearchAsync(request, SearchRequest.Form, searches.ByPrefix, SearchForms.WritePrefix),
-            () => SearchDocs.Prefix);
-        map.Write(
-            "/v1/search/fuzzy",
-            request => SearchAsync(request, SearchRequest.FuzzyForm, searches.Fuzzy, SearchForms.WriteFuzzy),
-            () => SearchDocs.Fuzzy);
+        var group = v1.MapGroup("").WithTags("Search");
+        group.MapMethods(
+                "/search",
+                PutOrPost,
+                (WriteRequest request, Searches searches) =>
+                    SearchAsync(request, SearchRequest.Form, searches.ByPrefix, SearchForms.WritePrefix))
+            .Describe(() => SearchDocs.Prefix);
+        group.MapMethods(
+                "/search/fuzzy",
+                PutOrPost,
+                (WriteRequest request, Searches searches) =>
+                    SearchAsync(request, SearchRequest.FuzzyForm, searches.Fuzzy, SearchForms.WriteFuzzy))
+            .Describe(() => SearchDocs.Fuzzy);
     }
 
     /// <summary>Nomad: the region and the namespace of the query take precedence over those of the body.</summary>
-    private static async ValueTask<Response> SearchAsync(
+    private static async Task<Response> SearchAsync(
         WriteRequest request,
         GoObject<SearchRequest> form,
         Func<string, string, string, Permissions, Outcome<SearchResult>> search,
@@ -41,45 +50,4 @@ internal sealed class SearchEndpoints(Searches searches)
 
         return Response.Read(result.Index, WireBytes.Of(result, write));
     }
-}
-
-/// <summary>The API document of the endpoints for searches.</summary>
-internal static class SearchDocs
-{
-    public static readonly EndpointDoc Prefix = new("Search by prefix")
-    {
-        Description = "Finds nodes, allocations, evaluations, deployments and jobs by ID, and node pools and namespaces by name. "
-            + "The response contains at most 20 objects of each type. For a prefix with an odd number of characters, "
-            + "only the first 20 objects that match without the last character are compared.",
-        Parameters = [CommonDocs.Namespaces],
-        HasReadParameters = true,
-        Body = new("Context is a type of object or all.", """{"Prefix": "f7", "Context": "nodes"}"""),
-        Responses =
-        [
-            ResponseDoc.Read(
-                "The objects by type.",
-                """{"Matches": {"nodes": ["f7476465-4d6e-c0de-26d0-e383c49be941"]}, "Truncations": {"nodes": false}, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
-            BadContext, .. CommonDocs.BodyErrors,
-        ],
-    };
-
-    public static readonly EndpointDoc Fuzzy = new("Search for parts of names")
-    {
-        Description = "Letter case is ignored. The search compares the first 20 objects of each type. "
-            + "Jobs are also found by their groups, tasks, services, images, commands and classes. "
-            + "Matches near the beginning of a short name come first. Objects without a name are found by the beginning of their ID.",
-        Parameters = [CommonDocs.Namespaces],
-        HasReadParameters = true,
-        Body = new("Context is a type of object or all. Text must have at least two bytes.", """{"Text": "web", "Context": "nodes"}"""),
-        Responses =
-        [
-            ResponseDoc.Read(
-                "The objects by type.",
-                """{"Matches": {"nodes": [{"ID": "web-1", "Scope": ["f7476465-4d6e-c0de-26d0-e383c49be941"]}]}, "Truncations": {"nodes": false}, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
-            CommonDocs.Error("The text is too short", SearchErrors.ShortText(2, 1)),
-            BadContext, .. CommonDocs.BodyErrors,
-        ],
-    };
-
-    private static ResponseDoc BadContext => CommonDocs.Error("The context is unknown", SearchErrors.BadContext(["nodes", "…"], "foo"));
 }

@@ -1,4 +1,6 @@
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
@@ -8,17 +10,16 @@ using NomadNodes.State;
 namespace NomadNodes.Agent;
 
 /// <summary>The endpoints for the maintenance of the cluster. See https://developer.hashicorp.com/nomad/api-docs/system.</summary>
-internal sealed class SystemEndpoints(GarbageRequests garbage, StateStore store)
+internal static class SystemEndpoints
 {
-    private static readonly string[] Put = [HttpMethods.Put];
-
-    public void Map(EndpointMap map)
+    public static void MapSystem(this RouteGroupBuilder v1)
     {
-        map.Write("/v1/system/gc", Put, CollectGarbage, () => SystemDocs.Gc);
-        map.Write("/v1/system/reconcile/summaries", Put, ReconcileSummariesAsync, () => SystemDocs.ReconcileSummaries);
+        var group = v1.MapGroup("").WithTags("System");
+        group.MapPut("/system/gc", CollectGarbage).Describe(() => SystemDocs.Gc);
+        group.MapPut("/system/reconcile/summaries", ReconcileSummariesAsync).Describe(() => SystemDocs.ReconcileSummaries);
     }
 
-    private Response CollectGarbage(WriteRequest request)
+    private static Response CollectGarbage(WriteRequest request, GarbageRequests garbage)
     {
         if (!request.ValidateReadParameters(out var error) || !request.Authorize(Permission.Management, out error))
         {
@@ -30,7 +31,7 @@ internal sealed class SystemEndpoints(GarbageRequests garbage, StateStore store)
     }
 
     /// <summary>Recalculates the job summaries. They are normally correct, but imported ones can be wrong.</summary>
-    private async ValueTask<Response> ReconcileSummariesAsync(WriteRequest request)
+    private static async Task<Response> ReconcileSummariesAsync(WriteRequest request, StateStore store)
     {
         if (!request.ValidateReadParameters(out var error) || !request.Authorize(Permission.Management, out error))
         {
@@ -40,23 +41,4 @@ internal sealed class SystemEndpoints(GarbageRequests garbage, StateStore store)
         await store.WriteAsync(JobSummaries.Reconcile);
         return Response.Empty;
     }
-}
-
-/// <summary>The API document of the endpoints for maintenance.</summary>
-internal static class SystemDocs
-{
-    public static readonly EndpointDoc Gc = new("Start a garbage collection")
-    {
-        Description = "Removes evaluations that have ended with their allocations, dead jobs, deployments that have ended, "
-            + "and nodes that are down and have no allocations, regardless of their age. The request returns before they are removed.",
-        HasReadParameters = true,
-        Responses = [new ResponseDoc(200, "The garbage collection has started.", "", "")],
-    };
-
-    public static readonly EndpointDoc ReconcileSummaries = new("Reconcile the summaries of all jobs")
-    {
-        Description = "Counts the allocations and children of each job again.",
-        HasReadParameters = true,
-        Responses = [new ResponseDoc(200, "Done.", "", "")],
-    };
 }

@@ -1,4 +1,5 @@
-using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
 
 namespace NomadNodes.Agent;
@@ -7,10 +8,9 @@ namespace NomadNodes.Agent;
 /// Paths of a real server that this server does not have, below paths that it has. They return 404 like any unknown path and are counted,
 /// so that GET /_emulator shows which features clients need.
 /// </summary>
-internal sealed class UnservedEndpoints(RequestCounters counters)
+internal static class UnservedEndpoints
 {
-    private static readonly string[] OfJobs =
-        ["actions", "action"];
+    private static readonly string[] OfJobs = ["actions", "action"];
 
     private static readonly string[] OfAllocations = ["checks", "pause"];
 
@@ -18,26 +18,24 @@ internal sealed class UnservedEndpoints(RequestCounters counters)
 
     private static readonly string[] OfDeployments = ["cancel"];
 
-    public void Map(EndpointMap map)
+    public static void MapUnserved(this RouteGroupBuilder v1)
     {
         string[] paths =
         [
-            .. OfJobs.Select(ending => $"/v1/job/{{id}}/{ending}"),
-            .. OfAllocations.Select(ending => $"/v1/allocation/{{id}}/{ending}"),
-            .. OfClientAllocations.Select(ending => $"/v1/client/allocation/{{id}}/{ending}"),
-            .. OfDeployments.Select(action => $"/v1/deployment/{action}/{{id}}"),
+            .. OfJobs.Select(ending => $"/job/{{id}}/{ending}"),
+            .. OfAllocations.Select(ending => $"/allocation/{{id}}/{ending}"),
+            .. OfClientAllocations.Select(ending => $"/client/allocation/{{id}}/{ending}"),
+            .. OfDeployments.Select(action => $"/deployment/{action}/{{id}}"),
         ];
-        var notFound = Response.Custom(NotFoundAsync);
         foreach (var path in paths)
         {
-            map.RejectOtherMethods(path, notFound);
+            v1.Map(path, NotFound);
         }
     }
 
-    private Task NotFoundAsync(HttpContext context)
+    private static Response NotFound(PlainRequest request, RequestCounters counters)
     {
-        counters.CountUnknown(context.Request.Method, RawTarget.Path(RawTarget.Of(context)).ToString());
-        context.Response.StatusCode = StatusCodes.Status404NotFound;
-        return ResponseWriter.WriteEmptyAsync(context);
+        counters.CountUnknown(request.Context);
+        return Response.NoSuchPath;
     }
 }

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
@@ -11,7 +12,7 @@ namespace NomadNodes.Allocations;
 /// The endpoint for the files of an allocation. There are only folders, because simulated tasks do not write files. See
 /// https://developer.hashicorp.com/nomad/api-docs/client.
 /// </summary>
-internal sealed class FileSystemEndpoints(NodeClientFinder finder)
+internal static class FileSystemEndpoints
 {
     private static readonly Dictionary<string, FileAction> Actions = new()
     {
@@ -27,23 +28,33 @@ internal sealed class FileSystemEndpoints(NodeClientFinder finder)
         },
     };
 
-    public void Map(EndpointMap map) =>
-        map.Read("/v1/client/fs/{id}", ReadAction, Read, () => FileSystemDocs.Read, anyMethod: true).WithMetadata(CrossOrigin.Reads);
+    public static void MapFileSystem(this RouteGroupBuilder v1)
+    {
+        var group = v1.MapGroup("").WithTags("Clients");
+        group.Map("/client/fs/{id}", Read).WithMetadata(CrossOrigin.Reads).Describe(() => FileSystemDocs.Read);
+    }
 
     /// <summary>Nomad: the path consists of an action, a slash and the ID of the allocation.</summary>
-    private static Outcome<FileAction> ReadAction(HttpContext context) =>
-        Actions.TryGetValue(RouteId.Of(context).Split('/', 2)[0], out var action) ? action : FileSystemErrors.NoSuchAction;
-
-    private Response Read(ReadRequest request, FileAction action)
+    private static Response Read(string id, UncheckedReadRequest request, NodeClientFinder finder)
     {
-        var id = request.Id.Split('/', 2) is [_, var rest] ? rest : "";
-        if ((id.Length == 0 ? FileSystemErrors.NoAllocation : action.Validate(request)) is { } invalid)
+        if (!Actions.TryGetValue(id.Split('/', 2)[0], out var action))
+        {
+            return FileSystemErrors.NoSuchAction;
+        }
+
+        if (request.ParameterError is { } malformed)
+        {
+            return malformed;
+        }
+
+        var allocationId = id.Split('/', 2) is [_, var rest] ? rest : "";
+        if ((allocationId.Length == 0 ? FileSystemErrors.NoAllocation : action.Validate(request)) is { } invalid)
         {
             return invalid;
         }
 
         if (!request.Authenticate(out _, out var error)
-            || !finder.FindAllocation(id).Succeeded(out var alloc, out error)
+            || !finder.FindAllocation(allocationId).Succeeded(out var alloc, out error)
             || !request.Require(Permission.Namespace(alloc.Namespace, action.Capability), out error)
             || !action.Read(request, alloc).Succeeded(out var response, out error))
         {
@@ -115,37 +126,6 @@ internal sealed class FileSystemEndpoints(NodeClientFinder finder)
         /// <summary>Nomad: each action returns errors in a different form.</summary>
         public Func<ApiError, ApiError> ErrorOf { get; init; } = static error => error;
     }
-}
-
-/// <summary>The API document of the endpoint for the files of allocations.</summary>
-internal static class FileSystemDocs
-{
-    public static readonly EndpointDoc Read = new("Read the files of an allocation")
-    {
-        Description = "ls/ID lists the folders of the allocation. Simulated tasks do not write files, so stat, cat, "
-            + "readat and stream find no file, and logs are empty. Every method is accepted.",
-        Parameters =
-        [
-            ParameterDoc.Path("id", "The action, a slash, and the ID of the allocation.", "ls/554510e5-0b1f-8f3a-9d7c-2f6f1f3f9a01"),
-            ParameterDoc.Text("path", "The path in the allocation's folder. The default is the folder itself.", "/"),
-            ParameterDoc.Text("task", "The name of the task. It is required for logs.", "web"),
-            ParameterDoc.Text("type", "The type of the log: stdout or stderr. It is required for logs.", "stdout"),
-        ],
-        Responses =
-        [
-            new ResponseDoc(
-                200,
-                "The folders.",
-                ResponseDoc.Json,
-                """[{"Name": "alloc", "IsDir": true, "Size": 4096, "FileMode": "drwxrwxrwx", "ModTime": "2026-11-22T01:45:24.937Z", "ContentType": ""}]"""),
-            CommonDocs.Error("The ID of the allocation is missing", FileSystemErrors.NoAllocation),
-            CommonDocs.Error("The name of the task is missing", FileSystemErrors.NoTask),
-            CommonDocs.Error("The type of the log is not valid", FileSystemErrors.NoLogType),
-            CommonDocs.Error("The action does not exist", FileSystemErrors.NoSuchAction),
-            CommonDocs.Error("The file does not exist", FileSystemErrors.NoFile("/x")),
-            CommonDocs.Error("The allocation does not exist", ClientErrors.UnknownAllocation("99999999-8888-7777-6666-555555555555")),
-        ],
-    };
 }
 
 /// <summary>The folders that a client creates for an allocation. Simulated tasks do not write files into them.</summary>

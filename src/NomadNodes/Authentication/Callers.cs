@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Authentication;
@@ -12,15 +13,14 @@ namespace NomadNodes.Authentication;
 /// when they are first needed, and again only after policies or roles have changed.
 /// </summary>
 /// <param name="clock">The clock of the cluster, which decides whether a token has expired.</param>
-/// <param name="isEnabled">Returns whether ACLs are currently enabled.</param>
-internal sealed class Callers(StateStore store, TimeProvider clock, Func<bool> isEnabled)
+internal sealed class Callers(StateStore store, [ClusterTime] TimeProvider clock, CurrentMode mode)
 {
     private readonly NodeSecrets _nodes = new(store);
     private readonly SecretParts _parts = new(store);
     private readonly ConditionalWeakTable<ACLPolicy, PolicyDocument> _parsed = [];
     private volatile CompiledPermissions? _compiled;
 
-    public bool IsEnabled => isEnabled();
+    public bool IsEnabled => mode.Value.Acl;
 
     /// <summary>Gets an object that is replaced whenever tokens, policies or roles change.</summary>
     public object Version => store.Current.Acl;
@@ -39,7 +39,7 @@ internal sealed class Callers(StateStore store, TimeProvider clock, Func<bool> i
     /// <param name="secret">The secret, or an empty string for a request without a token.</param>
     public Outcome<Caller> Identify(string secret)
     {
-        if (!isEnabled())
+        if (!IsEnabled)
         {
             return Caller.Unrestricted;
         }

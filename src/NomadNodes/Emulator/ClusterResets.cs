@@ -6,7 +6,7 @@ using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Resets a cluster to its seed, and stores the options that apply until the next reset.</summary>
+/// <summary>Resets a cluster to its seed.</summary>
 /// <param name="store">The state to replace.</param>
 /// <param name="gate">Pauses the simulation during the reset.</param>
 /// <param name="agents">The states of the agents, which are discarded.</param>
@@ -21,15 +21,10 @@ internal sealed class ClusterResets(
     ServerSettings settings,
     SeededRandom random,
     IResettableClock clock,
-    SeedCatalog seeds)
+    SeedCatalog seeds,
+    CurrentMode mode,
+    Traffic traffic)
 {
-    public ClusterMode Mode { get; private set; } = ClusterMode.From(settings);
-
-    /// <summary>
-    /// Gets or sets a callback that runs when the seed is in place. It resets what is not part of the state, and must be fast.
-    /// </summary>
-    public Action? Done { get; set; }
-
     /// <summary>
     /// Resets the cluster. Options that are null have the values of the server's settings. Returns the index of the new state.
     /// </summary>
@@ -67,8 +62,8 @@ internal sealed class ClusterResets(
             {
                 clock.Reset();
                 agents.Clear();
-                Mode = ClusterMode.From(settings).With(overrides);
-                Done?.Invoke();
+                mode.Value = overrides.ApplyTo(ClusterMode.From(settings));
+                traffic.Reset();
             });
             return snapshot.Index;
         }
@@ -79,9 +74,6 @@ internal sealed class ClusterResets(
             throw;
         }
     }
-
-    /// <summary>Applies the options that were in effect when a snapshot was taken.</summary>
-    public void SetMode(ClusterMode mode) => Mode = mode;
 
     private Snapshot Begin(StateDocument seed, Snapshot previous)
     {
@@ -97,17 +89,11 @@ internal sealed class ClusterResets(
     }
 }
 
-/// <summary>The options of a cluster that are currently in effect.</summary>
-internal sealed record ClusterMode(SimulationMode Simulation, Edition Edition, bool Acl)
-{
-    public static ClusterMode From(ServerSettings settings) => new(settings.Simulation.Mode, settings.Edition, settings.Acl.Enabled);
-
-    public ClusterMode With(ModeOverrides overrides) =>
-        new(overrides.Simulation ?? Simulation, overrides.Edition ?? Edition, overrides.Acl ?? Acl);
-}
-
 /// <summary>The options of a reset, which apply until the next one. Null stands for the value in the server's settings.</summary>
-internal sealed record ModeOverrides(string? Seed = null, SimulationMode? Simulation = null, Edition? Edition = null, bool? Acl = null);
+internal sealed record ModeOverrides(string? Seed = null, SimulationMode? Simulation = null, Edition? Edition = null, bool? Acl = null)
+{
+    public ClusterMode ApplyTo(ClusterMode mode) => new(Simulation ?? mode.Simulation, Edition ?? mode.Edition, Acl ?? mode.Acl);
+}
 
 /// <summary>The options of a new cluster. Null stands for the value in the server's settings.</summary>
 /// <param name="Mode">The options that a reset can also change.</param>

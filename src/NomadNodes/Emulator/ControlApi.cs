@@ -1,9 +1,7 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using NomadNodes.Hosting;
 using NomadNodes.Http;
-using NomadNodes.Simulation;
 
 namespace NomadNodes.Emulator;
 
@@ -12,33 +10,27 @@ internal static class ControlApi
 {
     public const string Prefix = "/_emulator";
 
-    public static void MapControl(
-        this IEndpointRouteBuilder app,
-        ClusterServices cluster,
-        ClockDriver clock,
-        Traffic traffic,
-        IClusterDirectory clusters,
-        RequestCounters counters)
+    public static void MapControl(this IEndpointRouteBuilder app)
     {
-        var control = app.MapGroup(Prefix).WithTags("Control").WithMetadata(new ControlEndpoint());
-        control.MapStatus(cluster, clock, counters);
-        control.MapReset(cluster);
-        control.MapState(cluster);
-        control.MapSnapshots(cluster);
-        control.MapAgents(cluster, clock);
-        control.MapFleet(cluster);
-        control.MapClock(cluster, clock);
-        control.MapClients(cluster);
-        control.MapPlacements(cluster);
-        control.MapFaults(traffic.Faults);
-        control.MapRequests(traffic.Journal);
-        control.MapWatchers(cluster, traffic.Journal);
-        control.MapClusters(clusters, cluster);
-        control.MapFeed(cluster, clock, traffic, clusters, counters);
-        control.MapRehearsals(cluster, clock, clusters);
-        control.MapSeeds(cluster);
-        control.MapSchema();
+        var control = app.MapGroup(Prefix).WithTags("Control").WithMetadata(new ControlEndpoint()).RejectMalformedArguments();
+        control.MapServerStatus();
+        control.MapReset();
+        control.MapState();
+        control.MapSnapshots();
+        control.MapNodeAgents();
+        control.MapFleet();
+        control.MapClock();
+        control.MapClients();
+        control.MapPlacements();
+        control.MapFaults();
+        control.MapRequests();
+        control.MapWatchers();
+        control.MapClusters();
+        control.MapFeed();
+        control.MapRehearsals();
+        control.MapSeeds();
         control.MapDocumentation();
+        control.MapDashboard();
     }
 }
 

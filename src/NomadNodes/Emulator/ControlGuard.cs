@@ -1,9 +1,9 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
+using NomadNodes.Http;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Emulator;
@@ -13,27 +13,29 @@ namespace NomadNodes.Emulator;
 /// /swagger, may send requests. Without a token, a request is also rejected if its Host header contains a name that the DNS of another site
 /// could point to this server. The headers of proxies, such as X-Forwarded-For, are ignored.
 /// </summary>
-internal sealed class ControlGuard(ControlSettings settings)
+internal sealed class ControlGuard(ServerSettings server) : IMiddleware
 {
     private const string PlainTarget = "The control API does not accept an absolute URL as the request target. Send the path alone.";
     private const string NoWebPages = "The control API does not accept requests from web pages of other sites. "
         + "This request has a foreign Origin or Sec-Fetch-Site header.";
 
-    private static readonly FaultForm JsonForm = new(ControlJson.RejectAsync);
+    private static readonly ErrorForm JsonForm = new(static error => new ControlError(error));
 
-    private readonly byte[]? _token = settings.Token.Length == 0 ? null : SHA256.HashData(Encoding.UTF8.GetBytes(settings.Token));
+    private readonly ControlSettings _settings = server.Control;
 
-    public static void Use(IApplicationBuilder app, ControlSettings settings)
+    public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
-        var guard = new ControlGuard(settings);
-        app.UseWhen(IsControl, branch => branch.Use((context, next) =>
+        if (!IsControl(context))
         {
-            context.Features.Set(JsonForm);
-            return guard.ErrorFor(context) is { } error
-                ? ControlJson.RejectAsync(context, [error.Reason], error.Status)
-                : RunAsync(context, next);
-        }));
+            return next(context);
+        }
+
+        context.Features.Set(JsonForm);
+        return ErrorFor(context) is { } error ? SendAsync(context, error.Status, error.Reason) : RunAsync(context, next);
     }
+
+    private static Task SendAsync(HttpContext context, int status, string reason) =>
+        new ControlError([reason], status).ExecuteAsync(context);
 
     // The check of the endpoint covers all spellings of a path. The check of the path covers unknown endpoints, so that their responses
     // reveal nothing.
@@ -49,30 +51,29 @@ internal sealed class ControlGuard(ControlSettings settings)
             return;
         }
 
-        if (context.Response.StatusCode == StatusCodes.Status404NotFound)
+        var status = context.Response.StatusCode;
+        if (status == StatusCodes.Status404NotFound)
         {
-            await ControlJson.RejectAsync(
-                context,
-                ["The control API does not have this endpoint. GET /_emulator and /swagger list the endpoints."],
-                StatusCodes.Status404NotFound);
+            await SendAsync(
+                context, status, "The control API does not have this endpoint. GET /_emulator and /swagger list the endpoints.");
         }
-        else if (context.Response.StatusCode == StatusCodes.Status405MethodNotAllowed)
+        else if (status == StatusCodes.Status405MethodNotAllowed)
         {
-            await ControlJson.RejectAsync(
+            await SendAsync(
                 context,
-                [$"This endpoint of the control API accepts {context.Response.Headers.Allow}, not {context.Request.Method}."],
-                StatusCodes.Status405MethodNotAllowed);
+                status,
+                $"This endpoint of the control API accepts {context.Response.Headers.Allow}, not {context.Request.Method}.");
         }
     }
 
     private (int Status, string Reason)? ErrorFor(HttpContext context)
     {
-        if (settings.Access == ControlAccess.Off)
+        if (_settings.Access == ControlAccess.Off)
         {
             return (404, "The control API is off. Start the server with Control:Access loopback or any.");
         }
 
-        if (settings.Access == ControlAccess.Loopback && !IsLoopback(context.Connection.RemoteIpAddress))
+        if (_settings.Access == ControlAccess.Loopback && !IsLoopback(context.Connection.RemoteIpAddress))
         {
             return (
                 403,
@@ -95,7 +96,7 @@ internal sealed class ControlGuard(ControlSettings settings)
             return (403, PlainTarget);
         }
 
-        if (_token is not null)
+        if (_settings.Token.Length > 0)
         {
             return HasToken(context)
                 ? null
@@ -133,12 +134,12 @@ internal sealed class ControlGuard(ControlSettings settings)
     private bool HasToken(HttpContext context)
     {
         var sent = Encoding.Latin1.GetBytes(context.Request.Headers["X-Emulator-Token"].ToString());
-        return CryptographicOperations.FixedTimeEquals(SHA256.HashData(sent), _token);
+        return CryptographicOperations.FixedTimeEquals(SHA256.HashData(sent), SHA256.HashData(Encoding.UTF8.GetBytes(_settings.Token)));
     }
 
     private bool IsKnownHost(string host) =>
         host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
         || host.EndsWith(".localhost", StringComparison.OrdinalIgnoreCase)
         || IPAddress.TryParse(host.Trim('[', ']'), out _)
-        || settings.Hosts.Contains(host, StringComparer.OrdinalIgnoreCase);
+        || _settings.Hosts.Contains(host, StringComparer.OrdinalIgnoreCase);
 }

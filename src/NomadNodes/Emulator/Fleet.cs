@@ -9,8 +9,7 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>Changes the number of nodes in a generated fleet.</summary>
-internal sealed class Fleet(
-    StateStore store, NodeEvaluations evaluations, SeededRandom random, string release, IntegrationSettings? integrations = null)
+internal sealed class Fleet(StateStore store, NodeEvaluations evaluations, SeededRandom random, ServerSettings settings)
 {
     /// <summary>The maximum number of nodes.</summary>
     public const int MaxNodes = 100_000;
@@ -99,7 +98,8 @@ internal sealed class Fleet(
     private PreparedNode Create(FleetPlan plan, int number, Guid secret)
     {
         var pool = plan.Pools.Count == 0 ? plan.Template.NodePool : ChoosePool(plan.Pools, random.Fraction(FleetNames.IdOf(number), 0));
-        return new(FleetNames.Create(number, plan.Template with { NodePool = pool }, () => secret, release, integrations));
+        var template = plan.Template with { NodePool = pool };
+        return new(FleetNames.Create(number, template, () => secret, settings.Agent.Release, settings.Integrations));
     }
 
     private static string ChoosePool(IReadOnlyList<KeyValuePair<string, double>> pools, double fraction)

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
+using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
@@ -10,14 +11,18 @@ namespace NomadNodes.Emulator;
 /// <summary>Saves and restores named snapshots of a cluster. They survive a reset, and are lost when the process ends.</summary>
 /// <param name="gate">Pauses the simulation during a restore.</param>
 /// <param name="agents">The states of the agents, which are part of a snapshot.</param>
-/// <param name="resets">The options of the cluster, which are part of a snapshot.</param>
 /// <param name="random">
 /// The generator of IDs. It continues at the index of the snapshot, so that the same requests after a restore have the same IDs.
 /// </param>
 /// <param name="clock">The clock, which is restored if it is manual.</param>
-/// <param name="most">The maximum number of snapshots.</param>
 internal sealed class NamedSnapshots(
-    StateStore store, StepGate gate, NodeAgentStates agents, ClusterResets resets, SeededRandom random, IResettableClock clock, int most)
+    StateStore store,
+    StepGate gate,
+    NodeAgentStates agents,
+    CurrentMode mode,
+    SeededRandom random,
+    IResettableClock clock,
+    ServerSettings settings)
 {
     private readonly ConcurrentDictionary<string, NamedSnapshot> _snapshots = new(StringComparer.Ordinal);
 
@@ -30,9 +35,9 @@ internal sealed class NamedSnapshots(
     public async Task<Outcome<NamedSnapshot>> SaveAsync(string name)
     {
         using var pause = await gate.EnterAsync();
-        if (_snapshots.Count >= most && !_snapshots.ContainsKey(name))
+        if (_snapshots.Count >= settings.Control.MaxSnapshots && !_snapshots.ContainsKey(name))
         {
-            return SnapshotErrors.TooMany(most);
+            return SnapshotErrors.TooMany(settings.Control.MaxSnapshots);
         }
 
         return _snapshots[name] = Capture(name);
@@ -64,11 +69,11 @@ internal sealed class NamedSnapshots(
 
     public Outcome<ulong> Remove(string name) => _snapshots.TryRemove(name, out _) ? store.Current.Index : Missing(name);
 
-    private NamedSnapshot Capture(string name) => new(name, store.Current, resets.Mode, agents.ToDictionary(), clock.ManualTime);
+    private NamedSnapshot Capture(string name) => new(name, store.Current, mode.Value, agents.ToDictionary(), clock.ManualTime);
 
     private void Follow(NamedSnapshot snapshot)
     {
-        resets.SetMode(snapshot.Mode);
+        mode.Value = snapshot.Mode;
         var isThatTime = clock.ReturnTo(snapshot.ManualTime);
         agents.Restore(snapshot.AgentsAgain(isThatTime, clock.Now));
         random.BeginAt(snapshot.State.Index);

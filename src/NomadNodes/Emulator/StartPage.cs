@@ -1,6 +1,5 @@
 using System.Net.Http.Headers;
 using System.Text;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Model;
 using NomadNodes.Settings;
@@ -10,30 +9,25 @@ namespace NomadNodes.Emulator;
 /// <summary>
 /// A page with links for users who open the server's address in a browser. Other clients receive the redirect of a real server.
 /// </summary>
-internal static class StartPage
+internal sealed class StartPage(ServerSettings settings, DashboardSource dashboard) : IMiddleware
 {
     private const string Html = "text/html";
 
-    public static void Use(IApplicationBuilder app, ControlSettings settings, bool hasDashboard)
+    public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
-        var page = Encoding.UTF8.GetBytes(Text(settings.Access is not ControlAccess.Off));
-        var leadsToDashboard = hasDashboard && settings.Access is not ControlAccess.Off;
-        app.Use(next => context =>
+        if (!IsBrowserAtRoot(context.Request))
         {
-            if (!IsBrowserAtRoot(context.Request))
-            {
-                return next(context);
-            }
+            return next(context);
+        }
 
-            if (!leadsToDashboard)
-            {
-                return WriteAsync(context.Response, page);
-            }
+        if (!dashboard.IsAvailable(settings.Control))
+        {
+            return WriteAsync(context.Response, Encoding.UTF8.GetBytes(Text(settings.Control.Access is not ControlAccess.Off)));
+        }
 
-            context.Response.Headers.Vary = "Accept";
-            context.Response.Redirect(DashboardControl.Address);
-            return Task.CompletedTask;
-        });
+        context.Response.Headers.Vary = "Accept";
+        context.Response.Redirect(DashboardControl.Address);
+        return Task.CompletedTask;
     }
 
     private static bool IsBrowserAtRoot(HttpRequest request) =>

@@ -1,86 +1,74 @@
+using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
-using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>The endpoints that describe the server and its health: GET /_emulator and /_emulator/health.</summary>
+/// <summary>The endpoints that describe the server and its health.</summary>
 internal static class StatusControl
 {
-    public static void MapStatus(this IEndpointRouteBuilder control, ClusterServices cluster, ClockDriver clock, RequestCounters counters)
+    private static readonly string[] Links =
+    [
+        "/v1/nodes", "/_emulator/health", "/_emulator/reset", "/_emulator/state",
+        "/_emulator/nodes", "/_emulator/clock", "/_emulator/faults", "/_emulator/requests",
+    ];
+
+    public static void MapServerStatus(this RouteGroupBuilder control)
     {
-        var startedAt = clock.Clock.GetUtcNow();
-        control.MapGet(
-                "/",
-                context => ControlJson.WriteAsync(
-                    context,
-                    Describe(cluster.Store.Current, cluster.Emulator.Resets.Mode, clock, clock.Clock.GetUtcNow() - startedAt, counters)))
-            .Describe(() => StatusControlDocs.Status);
-        control.MapGet("/health", context => HealthAsync(context, cluster.Store))
-            .Describe(() => StatusControlDocs.Health);
+        control.MapGet("", Show).Describe(() => StatusControlDocs.Status);
+        control.MapGet("/health", CheckHealthAsync).Describe(() => StatusControlDocs.Health);
     }
 
-    private static async Task HealthAsync(HttpContext context, StateStore store)
+    private static ControlResult<ServerStatus> Show(
+        StateStore store, CurrentMode current, SimulatedClock clock, ClusterLifetime lifetime, RequestCounters counters)
     {
-        if (await store.FindWriteFailureAsync() is { } failure)
-        {
-            var body = new { Status = "failing", Errors = new[] { failure.Message } };
-            await ControlJson.WriteAsync(context, body, StatusCodes.Status503ServiceUnavailable);
-            return;
-        }
-
-        await ControlJson.WriteAsync(context, new { Status = "ok" });
+        var (state, mode) = (store.Current, current.Value);
+        return new ServerStatus(
+            ProductVersion.Text,
+            mode.Edition.ToString().ToLowerInvariant(),
+            mode.Simulation.ToString().ToLowerInvariant(),
+            mode.Acl,
+            state.Index,
+            new StateCounts(state.Nodes.Count, state.NodePools.Count),
+            ClockView.Of(clock),
+            $"{(clock.GetUtcNow() - lifetime.StartedAt).TotalSeconds:0.0}s",
+            new RequestCounts(counters.Requests, counters.Unknown.ToDictionary()),
+            Links);
     }
 
-    private static object Describe(Snapshot state, ClusterMode mode, ClockDriver clock, TimeSpan uptime, RequestCounters counters) => new
+    private static async Task<JsonHttpResult<Health>> CheckHealthAsync(StateStore store)
     {
-        Version = ProductVersion.Text,
-        Edition = mode.Edition.ToString().ToLowerInvariant(),
-        Simulation = mode.Simulation.ToString().ToLowerInvariant(),
-        Acl = mode.Acl,
-        state.Index,
-        Counts = new { Nodes = state.Nodes.Count, NodePools = state.NodePools.Count },
-        Clock = ClockControl.Describe(clock),
-        Uptime = $"{uptime.TotalSeconds:0.0}s",
-        Requests = new { Count = counters.Requests, Unknown = counters.Unknown.ToDictionary(entry => entry.Key, entry => entry.Value) },
-        Links = new[]
-        {
-            "/v1/nodes", "/_emulator/health", "/_emulator/reset", "/_emulator/state",
-            "/_emulator/nodes", "/_emulator/clock", "/_emulator/faults", "/_emulator/requests",
-        },
-    };
+        var failure = await store.FindWriteFailureAsync();
+        return TypedResults.Json(
+            failure is null ? new Health("ok", null) : new Health("failing", [failure.Message]),
+            ControlJson.Options,
+            "application/json",
+            failure is null ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable);
+    }
 }
 
-/// <summary>The API document of status and health.</summary>
-internal static class StatusControlDocs
-{
-    public static readonly EndpointDoc Status = new("Show the server's version, mode and counts")
-    {
-        Parameters = [ControlDocs.Token],
-        Responses =
-        [
-            ControlDocs.Response(
-                "The server.",
-                """{"Version": "0.1.0", "Edition": "enterprise", "Simulation": "auto", "Acl": false, "Index": 21, "Counts": {"Nodes": 12, "NodePools": 4}, "Clock": {"Mode": "real", "Scale": 1, "Now": "2026-11-22T04:11:28+00:00"}, "Uptime": "4.0s", "Links": ["/v1/nodes"]}"""),
-            ControlDocs.Rejected,
-        ],
-    };
+internal sealed record ServerStatus(
+    string Version,
+    string Edition,
+    string Simulation,
+    bool Acl,
+    ulong Index,
+    StateCounts Counts,
+    ClockView Clock,
+    string Uptime,
+    RequestCounts Requests,
+    IReadOnlyList<string> Links);
 
-    public static readonly EndpointDoc Health = new("Check that the server is ready")
-    {
-        Parameters = [ControlDocs.Token],
-        Responses =
-        [
-            ControlDocs.Response("It is ready.", """{"Status": "ok"}"""),
-            ControlDocs.Rejected,
-            ControlDocs.Response(
-                "Writes cannot be saved.",
-                """{"Status": "failing", "Errors": ["The disk that holds '/data/nomadnodes.db' is full."]}""") with { Status = 503 },
-        ],
-    };
-}
+internal sealed record StateCounts(int Nodes, int NodePools);
+
+internal sealed record RequestCounts(long Count, IReadOnlyDictionary<string, long> Unknown);
+
+internal sealed record Health(
+    string Status, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Errors);

@@ -45,7 +45,7 @@ public static class StartBanner
         }
 
         var directory = Shorten(settings.Data.Directory);
-        if (app.Cluster.IsFromSeed)
+        if (app.IsFromSeed)
         {
             return $"{nodes} from {seed}, stored in {directory}";
         }

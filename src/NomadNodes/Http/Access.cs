@@ -3,6 +3,7 @@ using Microsoft.Extensions.Primitives;
 using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Http;
 
@@ -45,12 +46,12 @@ internal sealed class Access(RegionRule region, Callers callers)
 }
 
 /// <summary>Checks the region of a request. The server knows only its own region.</summary>
-internal sealed class RegionRule(string own)
+internal sealed class RegionRule(ServerSettings settings)
 {
-    public string Own => own;
+    public string Own => settings.Agent.Region;
 
     /// <summary>Returns null if the region is known.</summary>
-    public ApiError? ErrorFor(string region) => region.Length == 0 || region == own ? null : RegionErrors.NoPath;
+    public ApiError? ErrorFor(string region) => region.Length == 0 || region == Own ? null : RegionErrors.NoPath;
 }
 
 /// <summary>The errors about regions.</summary>

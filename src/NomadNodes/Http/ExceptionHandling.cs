@@ -1,7 +1,6 @@
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
-using NomadNodes.Emulator;
 using NomadNodes.Errors;
 
 namespace NomadNodes.Http;
@@ -10,29 +9,13 @@ namespace NomadNodes.Http;
 /// Handles exceptions of all endpoints. An unexpected exception becomes a response of 500 without details, and a log entry with all
 /// details.
 /// </summary>
-internal sealed partial class ExceptionHandling(RequestDelegate next, ILogger<ExceptionHandling> logger, UrlSecrets secrets)
+internal sealed partial class ExceptionHandling(ILogger<ExceptionHandling> logger, UrlSecrets secrets) : IMiddleware
 {
-    // Not async, because most requests complete at once and need no state machine.
-    public Task InvokeAsync(HttpContext context)
-    {
-        Task response;
-        try
-        {
-            response = next(context);
-        }
-        catch (Exception failure)
-        {
-            response = Task.FromException(failure);
-        }
-
-        return response.IsCompletedSuccessfully ? response : FollowAsync(context, response);
-    }
-
-    private async Task FollowAsync(HttpContext context, Task response)
+    public async Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         try
         {
-            await response;
+            await next(context);
         }
         catch (Exception) when (context.RequestAborted.IsCancellationRequested)
         {
@@ -79,9 +62,9 @@ internal sealed partial class ExceptionHandling(RequestDelegate next, ILogger<Ex
             return Task.CompletedTask;
         }
         context.Response.Clear();
-        if (context.Features.Get<FaultForm>() is { } form)
+        if (context.Features.Get<ErrorForm>() is { } form)
         {
-            return form.WriteAsync(context, error);
+            return form.Of(error).ExecuteAsync(context);
         }
 
         ResponseWriter.Prepare(context.Response);

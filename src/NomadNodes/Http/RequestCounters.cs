@@ -1,10 +1,11 @@
 using System.Collections.Concurrent;
+using Microsoft.AspNetCore.Http;
 
 namespace NomadNodes.Http;
 
-/// <summary>Counts the requests of a server and the unknown paths. This type is thread-safe.</summary>
-/// <param name="secrets">Removes secrets from the paths, or null if there are none.</param>
-internal sealed class RequestCounters(UrlSecrets? secrets = null)
+/// <summary>Counts the requests of a cluster and the unknown paths. This type is thread-safe.</summary>
+/// <param name="secrets">Removes secrets from the paths.</param>
+internal sealed class RequestCounters(UrlSecrets secrets)
 {
     // The limit prevents clients from filling the memory with random paths.
     private const int MostPaths = 200;
@@ -24,14 +25,15 @@ internal sealed class RequestCounters(UrlSecrets? secrets = null)
 
     public void Count() => Interlocked.Increment(ref _requests);
 
-    public void CountUnknown(string method, string path)
+    public void CountUnknown(HttpContext context)
     {
+        var path = RawTarget.Path(RawTarget.Of(context)).ToString();
         if (!path.StartsWith("/v1/", StringComparison.Ordinal) || path.Length > LongestPath)
         {
             return;
         }
 
-        var key = $"{method} {secrets?.Hide(path) ?? path}";
+        var key = $"{context.Request.Method} {secrets.Hide(path)}";
         if (_unknown.ContainsKey(key) || _unknown.Count < MostPaths)
         {
             _unknown.AddOrUpdate(key, 1, static (_, count) => count + 1);

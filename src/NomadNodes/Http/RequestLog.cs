@@ -1,20 +1,22 @@
 using System.Diagnostics;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Http;
 
 /// <summary>
 /// Logs one line for each request at level Debug: method, path, status, milliseconds and index. It has no cost if this level is disabled.
 /// </summary>
-internal sealed partial class RequestLog(RequestDelegate next, ILogger<RequestLog> logger, string cluster, UrlSecrets secrets)
+internal sealed partial class RequestLog(ILogger<RequestLog> logger, ClusterName cluster, UrlSecrets secrets) : IMiddleware
 {
     // Identifies the cluster, because several clusters write to the same log.
-    private readonly string _place = cluster.Length == 0 ? "" : cluster + ":";
+    private readonly string _place = cluster.Value.Length == 0 ? "" : cluster.Value + ":";
 
-    public Task InvokeAsync(HttpContext context) => logger.IsEnabled(LogLevel.Debug) ? LogAsync(context) : next(context);
+    public Task InvokeAsync(HttpContext context, RequestDelegate next) =>
+        logger.IsEnabled(LogLevel.Debug) ? LogAsync(context, next) : next(context);
 
-    private async Task LogAsync(HttpContext context)
+    private async Task LogAsync(HttpContext context, RequestDelegate next)
     {
         var start = Stopwatch.GetTimestamp();
         try

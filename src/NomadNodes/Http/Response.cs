@@ -10,7 +10,7 @@ namespace NomadNodes.Http;
 /// Lists and rows have small types of their own. The less each of thousands of woken readers allocates, the less likely a garbage
 /// collection delays the others.
 /// </remarks>
-internal abstract class Response
+internal abstract class Response : IResult
 {
     public static implicit operator Response(ApiError error) => new BodyResponse { Error = error };
 
@@ -103,6 +103,11 @@ internal abstract class Response
     /// It has no effect on lists and rows.
     /// </summary>
     public virtual Response NeverPretty() => this;
+
+    /// <summary>Nomad: every value of the parameter <c>pretty</c> except <c>0</c> indents the response, also <c>false</c>.</summary>
+    public static bool IsPretty(in GoQuery query) => query.Has("pretty") && query.Get("pretty") != "0";
+
+    public Task ExecuteAsync(HttpContext httpContext) => WriteAsync(httpContext, IsPretty(GoQuery.Parse(RawTarget.Of(httpContext))));
 
     public abstract Task WriteAsync(HttpContext context, bool pretty);
 

@@ -1,22 +1,17 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Http;
 
 /// <summary>
 /// The headers from the settings that are added to every response of the API. Nomad: the setting is http_api_response_headers.
 /// </summary>
-internal sealed class ResponseHeaders
+internal sealed class ResponseHeaders(ServerSettings settings)
 {
-    public static readonly ResponseHeaders None = new(new Dictionary<string, string>());
-
     // These headers belong to the server. With other values, clients could not read the response.
     private static readonly string[] OfTheMessage = ["Connection", "Content-Length", "Transfer-Encoding"];
 
-    private readonly KeyValuePair<string, string>[] _headers;
-
-    /// <summary>Creates the headers.</summary>
-    /// <param name="headers">The headers. Go: a name that is not valid is ignored.</param>
-    public ResponseHeaders(IReadOnlyDictionary<string, string> headers) => _headers = headers.Count == 0 ? [] : SendableOf(headers);
+    private readonly KeyValuePair<string, string>[] _headers = SendableOf(settings.AgentFile.ResponseHeaders);
 
     /// <summary>Sets the headers, which replace existing ones. Headers that the endpoint sets later take precedence.</summary>
     public void Apply(HttpResponse response)
@@ -27,6 +22,7 @@ internal sealed class ResponseHeaders
         }
     }
 
+    /// <summary>Go: a name that is not valid is ignored.</summary>
     private static KeyValuePair<string, string>[] SendableOf(IReadOnlyDictionary<string, string> headers) =>
     [
         .. headers

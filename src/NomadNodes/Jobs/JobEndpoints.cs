@@ -1,4 +1,7 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
@@ -10,22 +13,34 @@ namespace NomadNodes.Jobs;
 /// The endpoints that read jobs. Nomad: the ID of a job can contain slashes, and the end of the path selects the data to read. See
 /// https://developer.hashicorp.com/nomad/api-docs/jobs.
 /// </summary>
-internal sealed class JobEndpoints(JobReads jobs, JobStatuses statuses)
+internal static class JobEndpoints
 {
-    public void Map(EndpointMap map)
+    public static void MapJobs(this RouteGroupBuilder v1)
     {
-        map.Read("/v1/jobs", ListAsync, () => JobDocs.List);
-        map.Read("/v1/jobs/statuses", ListStatusesAsync, () => JobDocs.Statuses);
-        map.ReadByPost("/v1/jobs/statuses", ListStatusesAsync, () => JobDocs.StatusesOfJobs);
-        map.Read("/v1/job/{id}", request => FindAsync(request, jobs.FindAsync), () => JobDocs.Find);
-        map.Read("/v1/job/{id}/summary", request => FindAsync(request, jobs.SummaryAsync), () => JobDocs.Summary);
-        map.Read("/v1/job/{id}/allocations", request => ListAsync(request, jobs.AllocationsAsync), () => JobDocs.Allocations);
-        map.Read("/v1/job/{id}/evaluations", ListEvaluationsAsync, () => JobDocs.Evaluations);
-        map.Read("/v1/job/{id}/deployments", request => ListAsync(request, jobs.DeploymentsAsync), () => JobDocs.Deployments);
-        map.Read("/v1/job/{id}/deployment", request => FindAsync(request, jobs.LatestDeploymentAsync), () => JobDocs.Deployment);
+        var group = v1.MapGroup("").WithTags("Jobs");
+        group.MapGet("/jobs", ListAsync).Describe(() => JobDocs.List);
+        group.MapGet("/jobs/statuses", ListStatusesAsync).Describe(() => JobDocs.Statuses);
+        group.MapPost("/jobs/statuses", ListStatusesAsync).Describe(() => JobDocs.StatusesOfJobs);
+        group.MapGet("/job/{id}", (string id, ReadRequest request, JobReads jobs) => FindAsync(id, request, jobs.FindAsync))
+            .Describe(() => JobDocs.Find);
+        group.MapGet("/job/{id}/summary", (string id, ReadRequest request, JobReads jobs) => FindAsync(id, request, jobs.SummaryAsync))
+            .Describe(() => JobDocs.Summary);
+        group.MapGet(
+                "/job/{id}/allocations",
+                (string id, ReadRequest request, JobReads jobs) => ListOfJobAsync(id, request, jobs.AllocationsAsync))
+            .Describe(() => JobDocs.Allocations);
+        group.MapGet("/job/{id}/evaluations", ListEvaluationsAsync).Describe(() => JobDocs.Evaluations);
+        group.MapGet(
+                "/job/{id}/deployments",
+                (string id, ReadRequest request, JobReads jobs) => ListOfJobAsync(id, request, jobs.DeploymentsAsync))
+            .Describe(() => JobDocs.Deployments);
+        group.MapGet(
+                "/job/{id}/deployment",
+                (string id, ReadRequest request, JobReads jobs) => FindAsync(id, request, jobs.LatestDeploymentAsync))
+            .Describe(() => JobDocs.Deployment);
     }
 
-    private async ValueTask<Response> ListAsync(ReadRequest request)
+    private static async Task<Response> ListAsync(ReadRequest request, JobReads jobs)
     {
         if (!request.TryReadBool("meta", out var meta, out var error) || !request.Authorize(NamespaceCapability.ListJobs, out error))
         {
@@ -37,7 +52,7 @@ internal sealed class JobEndpoints(JobReads jobs, JobStatuses statuses)
     }
 
     /// <summary>Nomad: a GET can have the body of a POST.</summary>
-    private async ValueTask<Response> ListStatusesAsync(ReadRequest request)
+    private static async Task<Response> ListStatusesAsync(ReadRequest request, JobStatuses statuses)
     {
         if (request.Query.ReadBool("include_children", out var withChildren) is { } reason)
         {
@@ -69,134 +84,24 @@ internal sealed class JobEndpoints(JobReads jobs, JobStatuses statuses)
         return await statuses.ListAsync(selection, request.Filter, request.Options, request.Aborted);
     }
 
-    private static async ValueTask<Response> FindAsync(
-        ReadRequest request, Func<string, string, ReadOptions, CancellationToken, ValueTask<Outcome<RowResult>>> find) =>
+    private static async Task<Response> FindAsync(
+        string id, ReadRequest request, Func<string, string, ReadOptions, CancellationToken, ValueTask<Outcome<RowResult>>> find) =>
         request.Authorize(NamespaceCapability.ReadJob, out var error)
-            ? Response.Find(await find(request.Namespace, request.Id, request.Options, request.Aborted), JobErrors.NotFound)
+            ? Response.Find(await find(request.Namespace, id, request.Options, request.Aborted), JobErrors.NotFound)
             : error;
 
     /// <summary>Nomad: <c>all</c> is false if it is not a valid boolean.</summary>
-    private static async ValueTask<Response> ListAsync(
-        ReadRequest request, Func<string, string, bool, ReadOptions, CancellationToken, ValueTask<Outcome<ListResult>>> list)
+    private static async Task<Response> ListOfJobAsync(
+        string id, ReadRequest request, Func<string, string, bool, ReadOptions, CancellationToken, ValueTask<Outcome<ListResult>>> list)
     {
         var all = GoBool.TryParse(request.Query.Get("all"), out var value, out _) && value;
         return request.Authorize(NamespaceCapability.ReadJob, out var error)
-            ? await list(request.Namespace, request.Id, all, request.Options, request.Aborted)
+            ? await list(request.Namespace, id, all, request.Options, request.Aborted)
             : error;
     }
 
-    private async ValueTask<Response> ListEvaluationsAsync(ReadRequest request) =>
+    private static async Task<Response> ListEvaluationsAsync(string id, ReadRequest request, JobReads jobs) =>
         request.Authorize(NamespaceCapability.ReadJob, out var error)
-            ? await jobs.EvaluationsAsync(request.Namespace, request.Id, request.Options, request.Aborted)
+            ? await jobs.EvaluationsAsync(request.Namespace, id, request.Options, request.Aborted)
             : error;
-}
-
-/// <summary>The API document of the endpoints that read jobs.</summary>
-internal static class JobDocs
-{
-    public static readonly EndpointDoc List = new("List jobs")
-    {
-        Description = "The stubs of jobs with their summaries, ordered by namespace and ID. The token of a page has the form namespace.ID. "
-            + "With index, the request waits for a change of a job in the list or of its summary.",
-        Parameters =
-        [
-            ParameterDoc.Text("prefix", "The beginning of the job ID.", "web"),
-            Meta, .. CommonDocs.Page, CommonDocs.Namespaces,
-        ],
-        Responses =
-        [
-            ResponseDoc.Read("The jobs.", JobExamples.JobList, HeaderDoc.NextToken),
-            CommonDocs.Error("meta is not a boolean", ListErrors.BadBool("Failed to parse value of \"meta\" (x) as a bool: …")),
-            .. CommonDocs.PageErrors,
-        ],
-    };
-
-    public static readonly EndpointDoc Find = new("Read a job")
-    {
-        Description = "The latest version of the job.",
-        Parameters = [Id, CommonDocs.Namespace],
-        Responses = [ResponseDoc.Read("The job.", JobExamples.Job), Missing],
-    };
-
-    public static readonly EndpointDoc Summary = new("Read a job's summary")
-    {
-        Description = "The number of allocations of each group by state.",
-        Parameters = [Id, CommonDocs.Namespace],
-        Responses = [ResponseDoc.Read("The summary.", JobExamples.Summary), Missing],
-    };
-
-    public static readonly EndpointDoc Allocations = new("List a job's allocations")
-    {
-        Description = "The stubs of the allocations, ordered by ID. For a job that does not exist, the list is empty. "
-            + "With index, the request waits for a change of an allocation of the job.",
-        Parameters = [Id, All, CommonDocs.Namespace],
-        Responses = [ResponseDoc.Read("The allocations.", JobExamples.AllocationList)],
-    };
-
-    public static readonly EndpointDoc Evaluations = new("List a job's evaluations")
-    {
-        Description = "The whole evaluations, ordered by ID. For a job that does not exist, the list is empty.",
-        Parameters = [Id, CommonDocs.Namespace],
-        Responses = [ResponseDoc.Read("The evaluations.", JobExamples.Evaluation.AsList())],
-    };
-
-    public static readonly EndpointDoc Deployments = new("List a job's deployments")
-    {
-        Description = "The whole deployments, ordered by ID. For a job that does not exist, the list is empty.",
-        Parameters = [Id, All, CommonDocs.Namespace],
-        Responses = [ResponseDoc.Read("The deployments.", JobExamples.Deployment.AsList())],
-    };
-
-    public static readonly EndpointDoc Deployment = new("Read a job's latest deployment")
-    {
-        Description = "The response is null if the job has no deployment.",
-        Parameters = [Id, CommonDocs.Namespace],
-        Responses = [ResponseDoc.Read("The deployment.", JobExamples.Deployment)],
-    };
-
-    public static readonly EndpointDoc Statuses = new("List jobs with their allocations and deployments")
-    {
-        Description = "The latest change first. The token of a page is the ModifyIndex of its first job. "
-            + "With index, the request waits for a change of what the page shows.",
-        Parameters =
-        [
-            ParameterDoc.Switch("include_children", "Show the launches of periodic and parameterized jobs, too.", "true"),
-            .. CommonDocs.Page,
-            CommonDocs.Namespaces,
-        ],
-        Responses =
-        [
-            ResponseDoc.Read(
-                "The jobs.",
-                """[{"ID": "web", "Namespace": "default", "Name": "web", "Type": "service", "NodePool": "default", "Datacenters": ["dc1"], "Priority": 50, "Version": 0, "SubmitTime": 1795311890585302414, "ModifyIndex": 14, "Allocs": [{"ID": "554510e5-0b1f-8f3a-9d7c-2f6f1f3f9a01", "Group": "g", "ClientStatus": "running", "NodeID": "f7476465-4d6e-c0de-26d0-e383c49be941", "DeploymentStatus": {"Canary": false, "Healthy": true}, "JobVersion": 0, "FollowupEvalID": "", "HasPausedTask": false}], "GroupCountSum": 1, "ChildStatuses": null, "ParentID": "", "LatestDeployment": null, "Stop": false, "IsPack": false, "Status": "running"}]""",
-                HeaderDoc.NextToken),
-            CommonDocs.Error(
-                "include_children is not a bool",
-                JobErrors.BadStatusesParameter("Failed to parse value of \"include_children\" (x) as a bool: …")),
-        ],
-    };
-
-    public static readonly EndpointDoc StatusesOfJobs = Statuses with
-    {
-        Summary = "List certain jobs with their allocations and deployments",
-        Body = new(
-            "The jobs. Without a body, the list has all jobs.",
-            """{"jobs": [{"id": "web", "namespace": "default"}], "IncludeChildren": false}""",
-            Required: false),
-        Responses =
-        [
-            .. Statuses.Responses,
-            CommonDocs.Error("The body names no job", JobErrors.NoJobsInRequest),
-            CommonDocs.Error("The body cannot be read", JobErrors.UnreadableStatusesRequest("unexpected EOF")),
-        ],
-    };
-
-    public static ParameterDoc Meta => ParameterDoc.Switch("meta", "Include the Meta of the jobs.", "true");
-
-    private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the job. It can contain slashes.", JobExamples.JobId);
-
-    private static ParameterDoc All => ParameterDoc.Switch("all", "Include objects of a purged job that had the same ID.", "true");
-
-    private static ResponseDoc Missing =>
-        CommonDocs.Error("The job does not exist", JobErrors.NotFound) with { Headers = HeaderDoc.ReadMeta };
 }

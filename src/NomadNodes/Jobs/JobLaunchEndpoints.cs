@@ -1,26 +1,31 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.State;
+using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.Jobs;
 
 /// <summary>The endpoints that launch parameterized and periodic jobs.</summary>
-internal sealed class JobLaunchEndpoints(JobDispatches dispatches, PeriodicLaunches launches)
+internal static class JobLaunchEndpoints
 {
-    public void Map(EndpointMap map)
+    public static void MapJobLaunches(this RouteGroupBuilder v1)
     {
-        map.Write("/v1/job/{id}/dispatch", DispatchAsync, () => JobLaunchDocs.Dispatch);
-        map.Write("/v1/job/{id}/periodic/force", ForceAsync, () => JobLaunchDocs.Force);
+        var group = v1.MapGroup("").WithTags("Jobs");
+        group.MapMethods("/job/{id}/dispatch", PutOrPost, DispatchAsync).Describe(() => JobLaunchDocs.Dispatch);
+        group.MapMethods("/job/{id}/periodic/force", PutOrPost, ForceAsync).Describe(() => JobLaunchDocs.Force);
     }
 
-    private async ValueTask<Response> DispatchAsync(WriteRequest request)
+    private static async Task<Response> DispatchAsync(string id, WriteRequest request, JobDispatches dispatches)
     {
         if (!(await request.ReadBodyAsync(JobDispatchRequest.Form)).Succeeded(out var body, out var error))
         {
             return error;
         }
 
-        if (body.JobID.Length > 0 && body.JobID != request.Id)
+        if (body.JobID.Length > 0 && body.JobID != id)
         {
             return JobErrors.OtherId;
         }
@@ -28,66 +33,17 @@ internal sealed class JobLaunchEndpoints(JobDispatches dispatches, PeriodicLaunc
         return request.Authorize(Permission.Namespace(request.Namespace, NamespaceCapability.DispatchJob), out error)
             ? Response.Written(
                 await dispatches.DispatchAsync(
-                    new JobKey(request.Namespace, request.Id),
+                    new JobKey(request.Namespace, id),
                     body,
                     request.IdempotencyToken,
                     request.Allows(Permission.Management)), static response => response.Index)
             : error;
     }
 
-    private async ValueTask<Response> ForceAsync(WriteRequest request) =>
+    private static async Task<Response> ForceAsync(string id, WriteRequest request, PeriodicLaunches launches) =>
         request.Authorize(
             Permission.OneInNamespace(request.Namespace, NamespaceCapability.SubmitJob | NamespaceCapability.ForcePeriodicJob),
             out var error)
-            ? Response.Written(await launches.ForceAsync(new JobKey(request.Namespace, request.Id)), static response => response.Index)
+            ? Response.Written(await launches.ForceAsync(new JobKey(request.Namespace, id)), static response => response.Index)
             : error;
-}
-
-/// <summary>The API document of the endpoints that launch parameterized and periodic jobs.</summary>
-internal static class JobLaunchDocs
-{
-    public static readonly EndpointDoc Dispatch = new("Dispatch a parameterized job")
-    {
-        Description = "Runs a copy of the job with a payload and metadata.",
-        Parameters =
-        [
-            Id,
-            Namespace,
-            ParameterDoc.Text("idempotency_token", "A second request with the same token returns the child of the first.", "order-17"),
-        ],
-        Body = new(
-            "The payload is base64. Meta can have the keys that the job declares.",
-            new Example("""{"Payload": "aGVsbG8=", "Meta": {"input": "a.mp4"}}""", typeof(JobDispatchRequest))),
-        Responses =
-        [
-            ResponseDoc.Written(
-                "The child.",
-                """{"DispatchedJobID": "enc/dispatch-1797533593-7635c965", "EvalID": "bc27ed83-7f74-8d75-2182-e21f2b9e8d1d", "EvalCreateIndex": 11, "JobCreateIndex": 11, "Index": 11}"""),
-            CommonDocs.Error("The job does not exist", DispatchErrors.NotFound),
-            CommonDocs.Error("The job is not parameterized", DispatchErrors.NotParameterized("web")),
-            CommonDocs.Error("The job is stopped", DispatchErrors.Stopped("enc")),
-            CommonDocs.Error("The job needs a payload", DispatchErrors.PayloadMissing),
-            CommonDocs.Error("The job does not declare a key", DispatchErrors.UnpermittedMeta(["color"])),
-            CommonDocs.Error("A required key is missing", DispatchErrors.MissingMeta(["input"])),
-            .. CommonDocs.BodyErrors,
-        ],
-    };
-
-    public static readonly EndpointDoc Force = new("Launch a periodic job now")
-    {
-        Parameters = [Id, Namespace],
-        Responses =
-        [
-            ResponseDoc.Written(
-                "The evaluation of the child.",
-                """{"EvalID": "861cbe9f-5fba-d0c0-ea57-13cc25e10eca", "EvalCreateIndex": 11, "Index": 11}"""),
-            CommonDocs.Error("The job does not exist", JobErrors.MissingOnEvaluate),
-            CommonDocs.Error("The job is not periodic", PeriodicErrors.NotPeriodic),
-            CommonDocs.Error("The job is stopped or disabled", PeriodicErrors.NotActive("beat", "default")),
-        ],
-    };
-
-    private static ParameterDoc Id => ParameterDoc.Path("id", "The job's ID; it can contain slashes.", "enc");
-
-    private static ParameterDoc Namespace => ParameterDoc.Text("namespace", "The namespace of the job.", "default");
 }

@@ -10,9 +10,8 @@ namespace NomadNodes.Jobs;
 /// <param name="clock">The clock of the cluster.</param>
 /// <param name="random">Generates the IDs of evaluations and decides between equal nodes.</param>
 /// <param name="capabilities">The features of the cluster that jobs can use, or null for Nomad's defaults.</param>
-/// <param name="ending">Cancelled when the cluster is stopping.</param>
 internal sealed class JobPlans(
-    StateStore store, TimeProvider clock, SeededRandom random, ServerCapabilities? capabilities, CancellationToken ending)
+    StateStore store, [ClusterTime] TimeProvider clock, SeededRandom random, ServerCapabilities? capabilities, ClusterLifetime lifetime)
 {
     /// <param name="registration">The registration.</param>
     /// <param name="withDiff">Whether to compare the job with the stored one.</param>
@@ -40,7 +39,7 @@ internal sealed class JobPlans(
             JobModifyIndex = known is null ? 0 : known.JobModifyIndex + 1,
         };
         var state = write.ToSnapshot();
-        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(aborted, ending);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(aborted, lifetime.Stopping);
         SchedulingDecision decision;
         try
         {
@@ -49,7 +48,7 @@ internal sealed class JobPlans(
                 Cancellation = cancellation.Token,
             });
         }
-        catch (OperationCanceledException) when (ending.IsCancellationRequested)
+        catch (OperationCanceledException) when (lifetime.Stopping.IsCancellationRequested)
         {
             return JobErrors.Stopping;
         }

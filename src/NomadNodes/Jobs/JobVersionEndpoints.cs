@@ -1,26 +1,31 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.State;
+using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.Jobs;
 
 /// <summary>The endpoints of a job's versions: list, source text, tags and revert.</summary>
-internal sealed class JobVersionEndpoints(JobReads jobs, VersionTags tags, JobReverts reverts)
+internal static class JobVersionEndpoints
 {
     // The path of a tag is /v1/job/:id/versions/:tag/tag, and both names can contain slashes.
     private const string BeforeTag = "/versions/";
 
-    public void Map(EndpointMap map)
+    public static void MapJobVersions(this RouteGroupBuilder v1)
     {
-        map.Read("/v1/job/{id}/versions", ListAsync, () => JobVersionDocs.List, anyMethod: true);
-        map.Read("/v1/job/{id}/submission", FindSubmissionAsync, () => JobVersionDocs.Submission);
-        map.Write("/v1/job/{id}/tag", SetTagAsync, () => JobVersionDocs.SetTag);
-        map.Delete("/v1/job/{id}/tag", RemoveTagAsync, () => JobVersionDocs.RemoveTag);
-        map.Write("/v1/job/{id}/revert", RevertAsync, () => JobVersionDocs.Revert);
+        var group = v1.MapGroup("").WithTags("Jobs");
+        group.Map("/job/{id}/versions", ListAsync).Describe(() => JobVersionDocs.List);
+        group.MapGet("/job/{id}/submission", FindSubmissionAsync).Describe(() => JobVersionDocs.Submission);
+        group.MapMethods("/job/{id}/tag", PutOrPost, SetTagAsync).Describe(() => JobVersionDocs.SetTag);
+        group.MapDelete("/job/{id}/tag", RemoveTagAsync).Describe(() => JobVersionDocs.RemoveTag);
+        group.MapMethods("/job/{id}/revert", PutOrPost, RevertAsync).Describe(() => JobVersionDocs.Revert);
     }
 
-    private async ValueTask<Response> ListAsync(ReadRequest request)
+    private static async Task<Response> ListAsync(string id, ReadRequest request, JobReads jobs)
     {
         if (request.Query.ReadBool("diffs", out var withDiffs) is { } reason)
         {
@@ -39,11 +44,11 @@ internal sealed class JobVersionEndpoints(JobReads jobs, VersionTags tags, JobRe
 
         var diffs = new VersionDiffs(withDiffs, version, request.Query.Get("diff_tag"));
         return Response.Find(
-            await jobs.VersionsAsync(request.Namespace, request.Id, diffs, request.Options, request.Aborted),
+            await jobs.VersionsAsync(request.Namespace, id, diffs, request.Options, request.Aborted),
             JobErrors.VersionsNotFound);
     }
 
-    private async ValueTask<Response> FindSubmissionAsync(ReadRequest request)
+    private static async Task<Response> FindSubmissionAsync(string id, ReadRequest request, JobReads jobs)
     {
         if (!GoInt.TryParseUint(request.Query.Get("version"), out var version, out _))
         {
@@ -52,12 +57,12 @@ internal sealed class JobVersionEndpoints(JobReads jobs, VersionTags tags, JobRe
 
         return request.Authorize(NamespaceCapability.ReadJob, out var error)
             ? Response.Find(
-                await jobs.SubmissionAsync(request.Namespace, request.Id, version, request.Options, request.Aborted),
+                await jobs.SubmissionAsync(request.Namespace, id, version, request.Options, request.Aborted),
                 VersionErrors.NoSubmission)
             : error;
     }
 
-    private async ValueTask<Response> SetTagAsync(WriteRequest request)
+    private static async Task<Response> SetTagAsync(string id, WriteRequest request, VersionTags tags)
     {
         if (!(await request.ReadBodyAsync(VersionTagRequest.Form)).Succeeded(out var body, out var error))
         {
@@ -69,36 +74,36 @@ internal sealed class JobVersionEndpoints(JobReads jobs, VersionTags tags, JobRe
             return error;
         }
 
-        return TryReadTag(request, out var job, out var tag)
+        return TryReadTag(id, request, out var job, out var tag)
             ? Written(await tags.SetAsync(job, tag, body.Version, body.Description))
             : Response.NoSuchPath;
     }
 
-    private async ValueTask<Response> RemoveTagAsync(WriteRequest request)
+    private static async Task<Response> RemoveTagAsync(string id, WriteRequest request, VersionTags tags)
     {
         if (!Authorize(request, NamespaceCapability.TagJobVersion, out var error))
         {
             return error;
         }
 
-        return TryReadTag(request, out var job, out var tag) ? Written(await tags.RemoveAsync(job, tag)) : Response.NoSuchPath;
+        return TryReadTag(id, request, out var job, out var tag) ? Written(await tags.RemoveAsync(job, tag)) : Response.NoSuchPath;
     }
 
-    private async ValueTask<Response> RevertAsync(WriteRequest request)
+    private static async Task<Response> RevertAsync(string id, WriteRequest request, JobReverts reverts)
     {
         if (!(await request.ReadBodyAsync(JobRevertRequest.Form)).Succeeded(out var body, out var error))
         {
             return error;
         }
 
-        if (body.JobID.Length == 0 || body.JobID != request.Id)
+        if (body.JobID.Length == 0 || body.JobID != id)
         {
             return body.JobID.Length == 0 ? JobErrors.NoStableId : JobErrors.OtherId;
         }
 
         return Authorize(request, NamespaceCapability.RevertJob, out error)
             ? Response.WrittenWithMeta(
-                await reverts.RevertAsync(new JobKey(request.Namespace, request.Id), body, request.Allows(Permission.Management)),
+                await reverts.RevertAsync(new JobKey(request.Namespace, id), body, request.Allows(Permission.Management)),
                 static response => response.Index)
             : error;
     }
@@ -107,108 +112,14 @@ internal sealed class JobVersionEndpoints(JobReads jobs, VersionTags tags, JobRe
         WriteRequest request, NamespaceCapability capability, [System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out ApiError? error) =>
         request.Authorize(Permission.OneInNamespace(request.Namespace, NamespaceCapability.SubmitJob | capability), out error);
 
-    private static bool TryReadTag(WriteRequest request, out JobKey job, out string tag)
+    private static bool TryReadTag(string id, WriteRequest request, out JobKey job, out string tag)
     {
-        var at = request.Id.LastIndexOf(BeforeTag, StringComparison.Ordinal);
-        (job, tag) = at < 0 ? (default, "") : (new JobKey(request.Namespace, request.Id[..at]), request.Id[(at + BeforeTag.Length)..]);
+        var at = id.LastIndexOf(BeforeTag, StringComparison.Ordinal);
+        (job, tag) = at < 0 ? (default, "") : (new JobKey(request.Namespace, id[..at]), id[(at + BeforeTag.Length)..]);
         return tag.Length > 0;
     }
 
     /// <summary>Nomad: only the body contains the index, and not a header.</summary>
     private static Response Written(Outcome<VersionTagResponse> outcome) =>
         outcome.Succeeded(out var response, out var error) ? Response.Json(WireBytes.Of(response)) : error;
-}
-
-/// <summary>The API document of the endpoints of a job's versions.</summary>
-internal static class JobVersionDocs
-{
-    public static readonly EndpointDoc List = new("List a job's versions")
-    {
-        Description = "The newest version comes first. The server stores six versions, and all versions with a tag.",
-        Parameters =
-        [
-            Id,
-            ParameterDoc.Switch("diffs", "Show what each version changed.", "true"),
-            ParameterDoc.Number("diff_version", "Compare all versions with this one.", "0"),
-            ParameterDoc.Text("diff_tag", "Compare all versions with the one that has this tag.", "good"),
-            CommonDocs.Namespace,
-        ],
-        Responses =
-        [
-            ResponseDoc.Read(
-                "The versions.",
-                $$"""{"Versions": [{{JobExamples.Job.Json}}], "Diffs": null, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
-            CommonDocs.Error("The job does not exist", JobErrors.VersionsNotFound) with { Headers = HeaderDoc.ReadMeta },
-            CommonDocs.Error("The job does not have this version", VersionErrors.NoVersion(9)),
-            CommonDocs.Error("No version has this tag", VersionErrors.NoTag("good")),
-        ],
-    };
-
-    public static readonly EndpointDoc Submission = new("Read the text of a job's version")
-    {
-        Description = "The text that the client sent with the job, such as its HCL. "
-            + "A version that was registered without one has that of the version before.",
-        Parameters = [Id, ParameterDoc.Number("version", "The version. Required.", "0"), CommonDocs.Namespace],
-        Responses =
-        [
-            ResponseDoc.Read(
-                "The text.",
-                """{"Source": "job \"web\" {}", "Format": "hcl2", "VariableFlags": {"count": "2"}, "Variables": "", "Namespace": "default", "JobID": "web", "Version": 0, "JobModifyIndex": 8}"""),
-            CommonDocs.Error("There is no text", VersionErrors.NoSubmission) with { Headers = HeaderDoc.ReadMeta },
-            CommonDocs.Error("version is missing or not a number", VersionErrors.BadVersion),
-        ],
-    };
-
-    public static readonly EndpointDoc SetTag = new("Tag a job's version")
-    {
-        Parameters = [Tag, Namespace],
-        Body = new(
-            "Without a Version, the newest one gets the tag.",
-            new Example("""{"Version": 0, "Description": "works"}""", typeof(VersionTagRequest))),
-        Responses =
-        [
-            Tagged("""{"Name": "good", "Description": "works", "TaggedTime": 1797533251700432136, "Index": 15, "LastContact": 0, "KnownLeader": false, "NextToken": ""}"""),
-            CommonDocs.Error("The job does not have this version", VersionErrors.NoVersionOfJob("web", 7)),
-            CommonDocs.Error("Another version has the tag", VersionErrors.TagIsTaken("web", "good")),
-            .. CommonDocs.BodyErrors,
-        ],
-    };
-
-    public static readonly EndpointDoc RemoveTag = new("Remove the tag of a job's version")
-    {
-        Parameters = [Tag, Namespace],
-        Responses =
-        [
-            Tagged("""{"Name": "", "Description": "", "TaggedTime": 0, "Index": 20, "LastContact": 0, "KnownLeader": false, "NextToken": ""}"""),
-            CommonDocs.Error("No version has the tag", VersionErrors.NoTagOfJob("web", "good")),
-        ],
-    };
-
-    public static readonly EndpointDoc Revert = new("Return to an older version of a job")
-    {
-        Description = "Registers the version again, as the newest one.",
-        Parameters = [Id, Namespace],
-        Body = new(
-            "EnforcePriorVersion: only if the job has that version.",
-            new Example("""{"JobID": "web", "JobVersion": 0, "EnforcePriorVersion": 1}""", typeof(JobRevertRequest))),
-        Responses =
-        [
-            ResponseDoc.Read("Done.", JobExamples.RegisterResponse),
-            CommonDocs.Error("JobID is missing in the body", JobErrors.NoStableId),
-            CommonDocs.Error("The body contains another JobID", JobErrors.OtherId),
-            CommonDocs.Error("The job does not exist", VersionErrors.NoJob("web")),
-            CommonDocs.Error("The job does not have this version", JobErrors.NoVersion("default", "web", 9)),
-            CommonDocs.Error("The job has this version now", VersionErrors.IsCurrent),
-            CommonDocs.Error("The job has another version than EnforcePriorVersion", VersionErrors.OtherPriorVersion(2, 1)),
-            .. CommonDocs.BodyErrors,
-        ],
-    };
-
-    private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the job. It can contain slashes.", "web");
-
-    private static ParameterDoc Tag => ParameterDoc.Path("id", "The job's ID, /versions/ and the tag.", "web/versions/good");
-
-    private static ParameterDoc Namespace => ParameterDoc.Text("namespace", "The namespace of the job.", "default");
-
-    private static ResponseDoc Tagged(string example) => new(200, "Done.", ResponseDoc.Json, example);
 }

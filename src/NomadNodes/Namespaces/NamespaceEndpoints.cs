@@ -1,38 +1,50 @@
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Errors;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.Namespaces;
 
 /// <summary>The endpoints of namespaces. See https://developer.hashicorp.com/nomad/api-docs/namespaces.</summary>
-internal sealed class NamespaceEndpoints(NamespaceReads namespaces, NamespaceWrites writes)
+internal static class NamespaceEndpoints
 {
-    public void Map(EndpointMap map)
+    public static void MapNamespaces(this RouteGroupBuilder v1)
     {
-        map.Read("/v1/namespaces", ListAsync, () => NamespaceDocs.List);
-        map.Read("/v1/namespace/{id}", ReadName, FindAsync, () => NamespaceDocs.Find);
-        map.Write("/v1/namespace", request => UpsertAsync(request, null), () => NamespaceDocs.Upsert);
-        map.Write("/v1/namespace/{id}", request => UpsertAsync(request, request.Id), () => NamespaceDocs.UpsertNamed);
-        map.Delete("/v1/namespace/{id}", DeleteAsync, () => NamespaceDocs.Delete);
+        var group = v1.MapGroup("").WithTags("Namespaces");
+        group.MapGet("/namespaces", ListAsync).Describe(() => NamespaceDocs.List);
+        group.MapGet("/namespace/{id}", FindAsync).Describe(() => NamespaceDocs.Find);
+        group.MapMethods("/namespace", PutOrPost, (WriteRequest request, NamespaceWrites writes) => UpsertAsync(request, null, writes))
+            .Describe(() => NamespaceDocs.Upsert);
+        group.MapMethods(
+                "/namespace/{id}",
+                PutOrPost,
+                (string id, WriteRequest request, NamespaceWrites writes) => UpsertAsync(request, id, writes))
+            .Describe(() => NamespaceDocs.UpsertNamed);
+        group.MapDelete("/namespace/{id}", DeleteAsync).Describe(() => NamespaceDocs.Delete);
     }
 
-    private async ValueTask<Response> ListAsync(ReadRequest request) =>
+    private static async Task<Response> ListAsync(ReadRequest request, NamespaceReads namespaces) =>
         request.Authenticate(out _, out var error) ? await namespaces.ListAsync(request.Prefix, request.Options, request.Aborted) : error;
 
-    private static Outcome<string> ReadName(HttpContext context) =>
-        RouteId.Of(context) is { Length: > 0 } name ? name : NamespaceErrors.MissingName;
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, NamespaceReads namespaces)
+    {
+        if ((id.Length == 0 ? NamespaceErrors.MissingName : request.ParameterError) is { } invalid)
+        {
+            return invalid;
+        }
 
-    private async ValueTask<Response> FindAsync(ReadRequest request, string name) =>
-        request.Authorize(Permission.AnyOfNamespace(name), out var error)
-            ? Response.Find(await namespaces.FindAsync(name, request.Options, request.Aborted), NamespaceErrors.NotFound)
+        return request.Authorize(Permission.AnyOfNamespace(id), out var error)
+            ? Response.Find(await namespaces.FindAsync(id, request.Options, request.Aborted), NamespaceErrors.NotFound)
             : error;
+    }
 
     /// <summary>Creates or replaces a namespace.</summary>
     /// <param name="name">
     /// The name in the path, which must match the name in the body. It is null if only the body contains the name.
     /// </param>
-    private async ValueTask<Response> UpsertAsync(WriteRequest request, string? name)
+    private static async Task<Response> UpsertAsync(WriteRequest request, string? name, NamespaceWrites writes)
     {
         if (name is { Length: 0 })
         {
@@ -54,97 +66,15 @@ internal sealed class NamespaceEndpoints(NamespaceReads namespaces, NamespaceWri
             : error;
     }
 
-    private async ValueTask<Response> DeleteAsync(WriteRequest request)
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, NamespaceWrites writes)
     {
-        if (request.Id.Length == 0)
+        if (id.Length == 0)
         {
             return NamespaceErrors.MissingName;
         }
 
         return request.AuthorizeInAuthoritativeRegion(Permission.Management, out var error)
-            ? Response.Written(await writes.DeleteAsync(request.Id))
+            ? Response.Written(await writes.DeleteAsync(id))
             : error;
     }
-}
-
-/// <summary>The API document of the endpoints of namespaces.</summary>
-internal static class NamespaceDocs
-{
-    public static readonly EndpointDoc List = new("List namespaces")
-    {
-        Description = "All namespaces, ordered by name. The index is the index of the table, at least 1.",
-        Parameters = [ParameterDoc.Text("prefix", "The beginning of the namespace name.", "api")],
-        Responses = [ResponseDoc.Read("The namespaces.", Sample.AsList())],
-    };
-
-    public static readonly EndpointDoc Find = new("Read a namespace")
-    {
-        Parameters = [Name],
-        Responses =
-        [
-            ResponseDoc.Read("The namespace.", Sample),
-            CommonDocs.Error("The namespace does not exist", NamespaceErrors.NotFound) with { Headers = HeaderDoc.ReadMeta },
-            CommonDocs.Error("The name is empty", NamespaceErrors.MissingName),
-        ],
-    };
-
-    public static readonly EndpointDoc Upsert = new("Create or replace a namespace")
-    {
-        Description = "An existing namespace is replaced completely. Every successful request is a write.",
-        Body = Body,
-        Responses = UpsertResponses,
-    };
-
-    public static readonly EndpointDoc UpsertNamed = new("Create or replace a namespace by name")
-    {
-        Description = "Like PUT /v1/namespace. The Name in the body must match the path.",
-        Parameters = [Name],
-        Body = Body,
-        Responses =
-        [
-            .. UpsertResponses,
-            CommonDocs.Error("The name is empty", NamespaceErrors.MissingName),
-            CommonDocs.Error("The body contains another name", NamespaceErrors.PathMismatch),
-        ],
-    };
-
-    public static readonly EndpointDoc Delete = new("Delete a namespace")
-    {
-        Description = "A namespace that has jobs that are not dead, or allocations that have not ended, cannot be deleted.",
-        Parameters = [Name],
-        Responses =
-        [
-            ResponseDoc.WrittenEmpty("Done."),
-            CommonDocs.Error("The name is empty", NamespaceErrors.MissingName),
-            CommonDocs.Error(
-                "The namespace has jobs or allocations",
-                NamespaceErrors.InUse(
-                    [NamespaceErrors.HasJobs("api-prod", "global"), NamespaceErrors.HasAllocations("api-prod", "global")])),
-            CommonDocs.Error("The namespace does not exist", NamespaceErrors.MissingOnDelete),
-            CommonDocs.Error("The namespace is the default one", NamespaceErrors.DefaultDeleted),
-        ],
-    };
-
-    private static Example Sample => new("""
-        {"Name": "api-prod", "Description": "Production API servers", "Quota": "", "Capabilities": {"EnabledTaskDrivers": ["docker"], "DisabledTaskDrivers": ["raw_exec"],
-        "EnabledNetworkModes": null, "DisabledNetworkModes": null}, "NodePoolConfiguration": null, "VaultConfiguration": null, "ConsulConfiguration": null,
-        "Meta": {"contact": "platform-eng@example.com"}, "Hash": "2pY0GXhGjmjEcv1OxSGDV6ndLoCcp4t0ZC5+AQM0Eps=", "CreateIndex": 31, "ModifyIndex": 31,
-        "RequiredExtraClaims": null, "OptionalExtraClaims": null}
-        """, typeof(Namespace));
-
-    private static ParameterDoc Name => ParameterDoc.Path("id", "The name of the namespace. It is case-sensitive.", "api-prod");
-
-    private static BodyDoc Body => new(
-        "Members that require the Enterprise edition (Quota and the configurations) are rejected. The server sets Hash and the indexes.",
-        new Example(
-            """{"Name": "api-prod", "Description": "Production API servers", "Meta": {"contact": "platform-eng@example.com"}}""",
-            typeof(NamespaceRequest)));
-
-    private static IReadOnlyList<ResponseDoc> UpsertResponses =>
-    [
-        ResponseDoc.WrittenEmpty("Done."),
-        CommonDocs.Error("The namespace is not valid", NamespaceErrors.Invalid("a_b", [NamespaceErrors.InvalidName("a_b")])),
-        CommonDocs.Error("The namespace has a quota", NamespaceErrors.NoQuota("a", "q")),
-        .. CommonDocs.BodyErrors,
-    ];
 }

@@ -1,12 +1,12 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Namespaces;
 
 /// <summary>Creates, replaces and deletes namespaces.</summary>
-/// <param name="region">The region of the server.</param>
-internal sealed class NamespaceWrites(StateStore store, string region)
+internal sealed class NamespaceWrites(StateStore store, ServerSettings settings)
 {
     /// <summary>Creates or replaces a namespace. Nomad: quotas do not exist in this edition. Rejecting one increases the index.</summary>
     public Task<Outcome<ulong>> UpsertAsync(NamespaceRequest request) => store.WriteAsync<Outcome<ulong>>(write =>
@@ -55,17 +55,17 @@ internal sealed class NamespaceWrites(StateStore store, string region)
         var uses = new List<string>();
         if (HasJobs(write, name))
         {
-            uses.Add(NamespaceErrors.HasJobs(name, region));
+            uses.Add(NamespaceErrors.HasJobs(name, settings.Agent.Region));
         }
 
         if (HasAllocations(write, name))
         {
-            uses.Add(NamespaceErrors.HasAllocations(name, region));
+            uses.Add(NamespaceErrors.HasAllocations(name, settings.Agent.Region));
         }
 
         if (write.Variables.Rows().LowerBound(new VariableKey(name, "")) is { IsValid: true } first && first.Key.Namespace == name)
         {
-            uses.Add(NamespaceErrors.HasVariables(name, region));
+            uses.Add(NamespaceErrors.HasVariables(name, settings.Agent.Region));
         }
 
         return uses;

@@ -1,26 +1,32 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
-using NomadNodes.State;
+using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.NodePools;
 
 /// <summary>The endpoints of node pools. See https://developer.hashicorp.com/nomad/api-docs/node-pools.</summary>
-internal sealed class NodePoolEndpoints(NodePoolReads pools, NodePoolWrites writes)
+internal static class NodePoolEndpoints
 {
-    public void Map(EndpointMap map)
+    public static void MapNodePools(this RouteGroupBuilder v1)
     {
-        map.Read("/v1/node/pools", ListAsync, () => NodePoolDocs.List);
-        map.Read("/v1/node/pool/{id}", FindAsync, () => NodePoolDocs.Find);
-        map.Read("/v1/node/pool/{id}/nodes", ListNodesAsync, () => NodePoolDocs.Nodes);
-        map.Read("/v1/node/pool/{id}/jobs", ListJobsAsync, () => NodePoolDocs.Jobs);
-        map.Write("/v1/node/pools", request => UpsertAsync(request, null), () => NodePoolDocs.Upsert);
-        map.Write("/v1/node/pool/{id}", request => UpsertAsync(request, request.Id), () => NodePoolDocs.UpsertNamed);
-        map.Delete("/v1/node/pool/{id}", DeleteAsync, () => NodePoolDocs.Delete);
+        var pools = v1.MapGroup("/node/pools").WithTags("Node pools");
+        pools.MapGet("", ListAsync).Describe(() => NodePoolDocs.List);
+        pools.MapMethods("", PutOrPost, UpsertFromBodyAsync).Describe(() => NodePoolDocs.Upsert);
+
+        var pool = v1.MapGroup("/node/pool/{id}").WithTags("Node pools");
+        pool.MapGet("", FindAsync).Describe(() => NodePoolDocs.Find);
+        pool.MapMethods("", PutOrPost, UpsertAsync).Describe(() => NodePoolDocs.UpsertNamed);
+        pool.MapDelete("", DeleteAsync).Describe(() => NodePoolDocs.Delete);
+        pool.MapGet("/nodes", ListNodesAsync).Describe(() => NodePoolDocs.Nodes);
+        pool.MapGet("/jobs", ListJobsAsync).Describe(() => NodePoolDocs.Jobs);
     }
 
-    private async ValueTask<Response> ListAsync(ReadRequest request)
+    private static async Task<Response> ListAsync(ReadRequest request, NodePoolReads pools)
     {
         if (!request.Authenticate(out var caller, out var error))
         {
@@ -31,12 +37,12 @@ internal sealed class NodePoolEndpoints(NodePoolReads pools, NodePoolWrites writ
         return await pools.ListAsync(list, request.Options, request.Aborted);
     }
 
-    private async ValueTask<Response> FindAsync(ReadRequest request) =>
-        request.Authorize(Permission.NodePool(request.Id, NodePoolCapability.Read), out var error)
-            ? Response.Find(await pools.FindAsync(request.Id, request.Options, request.Aborted), NodePoolErrors.NotFound)
+    private static async Task<Response> FindAsync(string id, ReadRequest request, NodePoolReads pools) =>
+        request.Authorize(Permission.NodePool(id, NodePoolCapability.Read), out var error)
+            ? Response.Find(await pools.FindAsync(id, request.Options, request.Aborted), NodePoolErrors.NotFound)
             : error;
 
-    private async ValueTask<Response> ListNodesAsync(ReadRequest request)
+    private static async Task<Response> ListNodesAsync(string id, ReadRequest request, NodePoolReads pools)
     {
         if (!NodeEndpoints.ReadListRequest(request).Succeeded(out var list, out var error))
         {
@@ -48,12 +54,12 @@ internal sealed class NodePoolEndpoints(NodePoolReads pools, NodePoolWrites writ
             return NodePoolErrors.PrefixNotAllowed;
         }
 
-        return request.Authorize(Permission.NodeRead, Permission.NodePool(request.Id, NodePoolCapability.Read), out error)
-            ? await pools.NodesAsync(request.Id, list, request.Options, request.Aborted)
+        return request.Authorize(Permission.NodeRead, Permission.NodePool(id, NodePoolCapability.Read), out error)
+            ? await pools.NodesAsync(id, list, request.Options, request.Aborted)
             : error;
     }
 
-    private async ValueTask<Response> ListJobsAsync(ReadRequest request)
+    private static async Task<Response> ListJobsAsync(string id, ReadRequest request, NodePoolReads pools)
     {
         if (request.Prefix.Length > 0)
         {
@@ -61,20 +67,19 @@ internal sealed class NodePoolEndpoints(NodePoolReads pools, NodePoolWrites writ
         }
 
         if (!request.TryReadBool("meta", out var meta, out var error)
-            || !request.Authorize(Permission.NodePool(request.Id, NodePoolCapability.Read), out error))
+            || !request.Authorize(Permission.NodePool(id, NodePoolCapability.Read), out error))
         {
             return error;
         }
 
         var list = new JobListRequest(request.Namespace, "", request.Filter, meta, request.List);
-        return await pools.JobsAsync(request.Id, list, request.Options, request.Aborted);
+        return await pools.JobsAsync(id, list, request.Options, request.Aborted);
     }
 
-    /// <summary>Creates or replaces a node pool.</summary>
-    /// <param name="name">
-    /// The name in the path, which must match the name in the body. It is null or empty if only the body contains the name.
-    /// </param>
-    private async ValueTask<Response> UpsertAsync(WriteRequest request, string? name)
+    private static Task<Response> UpsertFromBodyAsync(WriteRequest request, NodePoolWrites writes) => UpsertAsync("", request, writes);
+
+    /// <summary>Nomad: a name in the path must match the name in the body, unless it is empty.</summary>
+    private static async Task<Response> UpsertAsync(string id, WriteRequest request, NodePoolWrites writes)
     {
         if (!(await request.ReadBodyAsync(NodePoolRequest.Form)).Succeeded(out var body, out var error)
             || !NodePoolRules.Read(body).Succeeded(out var pool, out error))
@@ -82,7 +87,7 @@ internal sealed class NodePoolEndpoints(NodePoolReads pools, NodePoolWrites writ
             return error;
         }
 
-        if (!string.IsNullOrEmpty(name) && pool.Name != name)
+        if (id.Length > 0 && pool.Name != id)
         {
             return NodePoolErrors.PathMismatch;
         }
@@ -92,109 +97,8 @@ internal sealed class NodePoolEndpoints(NodePoolReads pools, NodePoolWrites writ
             : error;
     }
 
-    private async ValueTask<Response> DeleteAsync(WriteRequest request) =>
-        request.AuthorizeInAuthoritativeRegion(Permission.NodePool(request.Id, NodePoolCapability.Delete), out var error)
-            ? Response.Written(await writes.DeleteAsync(request.Id))
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, NodePoolWrites writes) =>
+        request.AuthorizeInAuthoritativeRegion(Permission.NodePool(id, NodePoolCapability.Delete), out var error)
+            ? Response.Written(await writes.DeleteAsync(id))
             : error;
-}
-
-/// <summary>The API document of the endpoints of node pools.</summary>
-internal static class NodePoolDocs
-{
-    public static readonly EndpointDoc List = new("List node pools")
-    {
-        Description = "All node pools, ordered by name. The index is the index of the table, at least 1. "
-            + "A pool that the registration of a node creates does not change it.",
-        Parameters = [ParameterDoc.Text("prefix", "The beginning of the pool name.", "prod"), .. CommonDocs.Page],
-        Responses = [ResponseDoc.Read("The pools.", NodeExamples.PoolList, HeaderDoc.NextToken), .. CommonDocs.PageErrors],
-    };
-
-    public static readonly EndpointDoc Find = new("Read a node pool")
-    {
-        Parameters = [Name],
-        Responses =
-        [
-            ResponseDoc.Read("The pool.", NodeExamples.Pool),
-            CommonDocs.Error("The pool does not exist", NodePoolErrors.NotFound) with { Headers = HeaderDoc.ReadMeta },
-        ],
-    };
-
-    public static readonly EndpointDoc Nodes = new("List a pool's nodes")
-    {
-        Description = "The stubs of the pool's nodes, ordered by ID. The pool `all` contains every node. "
-            + "For a pool that does not exist, the list is empty and the index is 0.",
-        Parameters = [Name, .. NodeDocs.Fields, .. CommonDocs.Page],
-        Responses =
-        [
-            ResponseDoc.Read("The nodes.", NodeExamples.NodeList, HeaderDoc.NextToken),
-            CommonDocs.Error("The request has a prefix", NodePoolErrors.PrefixNotAllowed),
-            CommonDocs.Error(
-                "resources or os is not a boolean",
-                NodeErrors.BadListField("Failed to parse value of \"os\" (x) as a bool: …")),
-            .. CommonDocs.PageErrors,
-        ],
-    };
-
-    public static readonly EndpointDoc Jobs = new("List a pool's jobs")
-    {
-        Description = "The stubs of the jobs in the pool, ordered by namespace and ID. "
-            + "For a pool that does not exist, the list is empty and the index is 0.",
-        Parameters = [Name, JobDocs.Meta, .. CommonDocs.Page, CommonDocs.Namespaces],
-        Responses =
-        [
-            ResponseDoc.Read("The jobs.", JobExamples.JobList, HeaderDoc.NextToken),
-            CommonDocs.Error("The request has a prefix", NodePoolErrors.PrefixNotAllowed),
-            CommonDocs.Error("meta is not a boolean", ListErrors.BadBool("Failed to parse value of \"meta\" (x) as a bool: …")),
-            .. CommonDocs.PageErrors,
-        ],
-    };
-
-    public static readonly EndpointDoc Upsert = new("Create or replace a node pool")
-    {
-        Description = "An existing pool is replaced completely. Every successful request is a write.",
-        Body = Body,
-        Responses = UpsertResponses,
-    };
-
-    public static readonly EndpointDoc UpsertNamed = new("Create or replace a node pool by name")
-    {
-        Description = "Like PUT /v1/node/pools. The Name in the body must match the path.",
-        Parameters = [Name],
-        Body = Body,
-        Responses = [.. UpsertResponses, CommonDocs.Error("The body contains another name", NodePoolErrors.PathMismatch)],
-    };
-
-    public static readonly EndpointDoc Delete = new("Delete a node pool")
-    {
-        Description = "A pool that has nodes, or jobs that are not dead, cannot be deleted.",
-        Parameters = [Name],
-        Responses =
-        [
-            ResponseDoc.WrittenEmpty("Done."),
-            CommonDocs.Error("The name is empty", NodePoolErrors.EmptyName),
-            CommonDocs.Error(
-                "The pool has jobs or nodes",
-                NodePoolErrors.InUse([NodePoolErrors.HasJobs("prod-eng", "global"), NodePoolErrors.HasNodes("prod-eng", "global")])),
-            CommonDocs.Error("The pool does not exist", NodePoolErrors.MissingOnDelete("nope")),
-            CommonDocs.Error("The pool is built-in", NodePoolErrors.BuiltInDeleted("default")),
-        ],
-    };
-
-    private static ParameterDoc Name => ParameterDoc.Path("id", "The name of the pool. It is case-sensitive.", "prod-eng");
-
-    private static BodyDoc Body => new(
-        "NodeIdentityTTL is a Go duration or a number of nanoseconds. The default is 24h. "
-            + "The community edition rejects SchedulerConfiguration. The server sets Hash and the indexes.",
-        new Example(
-            """{"Name": "prod-eng", "Description": "Production workloads", "Meta": {"env": "production"}, "SchedulerConfiguration": {"SchedulerAlgorithm": "spread"}, "NodeIdentityTTL": "24h"}""",
-            typeof(NodePoolRequest)));
-
-    private static IReadOnlyList<ResponseDoc> UpsertResponses =>
-    [
-        ResponseDoc.WrittenEmpty("Done."),
-        CommonDocs.Error("The pool is not valid", NodePoolErrors.Invalid("a b", [NodePoolErrors.InvalidName("a b")])),
-        CommonDocs.Error("The pool is built-in", NodePoolErrors.BuiltInModified("default")),
-        CommonDocs.Error("The edition does not support SchedulerConfiguration", NodePoolErrors.Unlicensed),
-        .. CommonDocs.BodyErrors,
-    ];
 }

@@ -1,20 +1,19 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.NodePools;
 
 /// <summary>The writes of operators to node pools.</summary>
-/// <param name="acceptsConfiguration">Whether the current edition supports a SchedulerConfiguration.</param>
-/// <param name="region">The region of the server.</param>
-internal sealed class NodePoolWrites(StateStore store, Func<bool> acceptsConfiguration, string region)
+internal sealed class NodePoolWrites(StateStore store, CurrentMode mode, ServerSettings settings)
 {
     /// <summary>Creates or replaces a pool. Nomad: every successful request is a write, even if it changes nothing.</summary>
     public Task<Outcome<ulong>> UpsertAsync(NodePool pool)
     {
         return store.WriteAsync<Outcome<ulong>>(write =>
         {
-            if (NodePoolRules.Check(pool, acceptsConfiguration()) is { } error)
+            if (NodePoolRules.Check(pool, mode.IsEnterprise) is { } error)
             {
                 return error;
             }
@@ -72,12 +71,12 @@ internal sealed class NodePoolWrites(StateStore store, Func<bool> acceptsConfigu
         var uses = new List<string>();
         if (HasJobs(write, name))
         {
-            uses.Add(NodePoolErrors.HasJobs(name, region));
+            uses.Add(NodePoolErrors.HasJobs(name, settings.Agent.Region));
         }
 
         if (HasNodes(write, name))
         {
-            uses.Add(NodePoolErrors.HasNodes(name, region));
+            uses.Add(NodePoolErrors.HasNodes(name, settings.Agent.Region));
         }
 
         return uses;

@@ -9,7 +9,7 @@ namespace NomadNodes.Nodes;
 /// snapshots. A restart discards them. They change only inside writes, on the writer's thread, so that no change comes after the removal of
 /// the node. Reads are thread-safe.
 /// </summary>
-internal sealed class NodeAgentStates(TimeProvider clock) : ICommitObserver
+internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommitObserver
 {
     private readonly ConcurrentDictionary<UuidKey, NodeAgentState> _states = new();
 

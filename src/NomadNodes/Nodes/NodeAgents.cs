@@ -15,8 +15,7 @@ internal sealed class NodeAgents(
     NodeAgentStates states,
     NodeEvaluations evaluations,
     Func<Guid> newId,
-    IntegrationSettings? integrations = null,
-    string release = NomadVersion.Number)
+    ServerSettings settings)
 {
     /// <summary>
     /// Registers either all nodes or none in one write. Each node has a separate index, in the given order. Required values that are
@@ -30,7 +29,7 @@ internal sealed class NodeAgents(
             {
                 // The nodes are processed one after another, because the list can contain a node twice. The second entry updates the first
                 // one.
-                var node = RequestedNode.Complete(write, requested, newId, fill, integrations, release);
+                var node = RequestedNode.Complete(write, requested, newId, fill, settings.Integrations, settings.Agent.Release);
                 var key = UuidKey.Of(node.ID);
                 ClientMetadata? metadata = null;
                 if (key == LocalClients.IdOf(write.Identity.ServerId))

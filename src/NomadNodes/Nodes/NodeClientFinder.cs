@@ -1,17 +1,17 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Nodes;
 
 /// <summary>Finds the clients that the server can connect to.</summary>
-/// <param name="hasLocalClient">Whether the agent has a local client.</param>
-internal sealed class NodeClientFinder(StateStore store, NodeAgentStates agents, bool hasLocalClient)
+internal sealed class NodeClientFinder(StateStore store, NodeAgentStates agents, ServerSettings settings)
 {
     /// <summary>
     /// Gets the ID of the local client, to which requests without a node refer. It is empty if the agent has no local client.
     /// </summary>
-    public string LocalClientId => hasLocalClient ? LocalClients.IdOf(store.Current.Identity.ServerId).ToString() : "";
+    public string LocalClientId => settings.Client.Enabled ? LocalClients.IdOf(store.Current.Identity.ServerId).ToString() : "";
 
     /// <summary>Finds a node whose client the server can connect to.</summary>
     /// <param name="id">The ID as the caller sent it.</param>

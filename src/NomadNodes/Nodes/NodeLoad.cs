@@ -4,7 +4,7 @@ using NomadNodes.State;
 namespace NomadNodes.Nodes;
 
 /// <summary>Calculates the load of a simulated machine from its allocations and a value that changes with the cluster's clock.</summary>
-internal sealed class NodeLoad(StateStore store, TimeProvider clock, SeededRandom random)
+internal sealed class NodeLoad(StateStore store, [ClusterTime] TimeProvider clock, SeededRandom random)
 {
     private const double Idle = 0.06;
     private const double WaveHeight = 0.04;

@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Nodes;
@@ -6,7 +7,8 @@ namespace NomadNodes.Nodes;
 /// <summary>
 /// Creates the signed tokens of clients: introduction tokens, with which a client can join, and the claims of identities.
 /// </summary>
-internal sealed class NodeTokens(StateStore store, SigningKey key, TimeProvider clock, Func<Guid> newId, string region)
+internal sealed class NodeTokens(
+    StateStore store, SigningKey key, [ClusterTime] TimeProvider clock, Func<Guid> newId, ServerSettings settings)
 {
     private const long DefaultTtl = 5 * GoDuration.Minute;
     private const long LongestTtl = 30 * GoDuration.Minute;
@@ -25,7 +27,7 @@ internal sealed class NodeTokens(StateStore store, SigningKey key, TimeProvider 
         var now = clock.GetUtcNow().ToUnixTimeSeconds();
         var seconds = Math.Min(ttl <= 0 ? DefaultTtl : ttl, LongestTtl) / GoDuration.Second;
         var claims = WireBytes.Of(
-            (Now: now, Ttl: seconds, Name: name, Pool: pool, Id: newId().ToString(), Region: region),
+            (Now: now, Ttl: seconds, Name: name, Pool: pool, Id: newId().ToString(), Region: settings.Agent.Region),
             static (w, token) =>
             {
                 w.BeginObject();
@@ -54,7 +56,7 @@ internal sealed class NodeTokens(StateStore store, SigningKey key, TimeProvider 
     public byte[] IdentityOf(Node node)
     {
         var ttl = store.Current.NodePools.Find(new TextKey(node.NodePool))?.Record.NodeIdentityTTL ?? NodePool.DefaultIdentityTTL;
-        return WireBytes.Of((Node: node, Ttl: ttl / GoDuration.Second, Region: region), static (w, identity) =>
+        return WireBytes.Of((Node: node, Ttl: ttl / GoDuration.Second, Region: settings.Agent.Region), static (w, identity) =>
         {
             var node = identity.Node;
             w.BeginObject();

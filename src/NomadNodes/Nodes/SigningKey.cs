@@ -9,11 +9,11 @@ namespace NomadNodes.Nodes;
 /// The key with which the cluster signs tokens. It is generated when it is first used, because that takes some time, and exists as long as
 /// the process. Only its ID is part of the state.
 /// </summary>
-internal sealed class SigningKey(StateStore store, TimeProvider clock) : IDisposable
+internal sealed class SigningKey(StateStore store, ClusterLifetime lifetime) : IDisposable
 {
     private const int Bits = 2048;
 
-    private readonly Timestamp _created = Timestamp.FromDateTimeOffset(clock.GetUtcNow());
+    private readonly Timestamp _created = Timestamp.FromDateTimeOffset(lifetime.StartedAt);
     private readonly Lazy<RSA> _key = new(() => RSA.Create(Bits));
 
     /// <summary>Writes the public key as a JSON Web Key Set.</summary>

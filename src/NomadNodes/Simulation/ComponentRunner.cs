@@ -1,8 +1,7 @@
 namespace NomadNodes.Simulation;
 
 /// <summary>The state of a component in the simulation loop: the time of its next call, and its last failure.</summary>
-internal sealed class ComponentRunner(ISimulationComponent component, SimulatedClock clock, TimeProvider realTime, Action wake)
-    : IDisposable
+internal sealed class ComponentRunner(ISimulationComponent component, SimulatedClock clock, Action wake) : IDisposable
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
@@ -51,7 +50,7 @@ internal sealed class ComponentRunner(ISimulationComponent component, SimulatedC
     {
         _failure = failure;
         _retry?.Dispose();
-        _retry = realTime.CreateTimer(static runner => ((ComponentRunner)runner!).Resume(), this, RetryDelay, Timeout.InfiniteTimeSpan);
+        _retry = clock.Real.CreateTimer(static runner => ((ComponentRunner)runner!).Resume(), this, RetryDelay, Timeout.InfiniteTimeSpan);
     }
 
     public void Dispose()

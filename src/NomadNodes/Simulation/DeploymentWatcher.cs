@@ -8,7 +8,7 @@ namespace NomadNodes.Simulation;
 /// Follows the running deployments. They continue when their allocations become healthy, canaries are promoted, and deployments without
 /// progress fail.
 /// </summary>
-internal sealed class DeploymentWatcher : ISimulationComponent
+internal sealed class DeploymentWatcher(DeploymentWrites writes) : ISimulationComponent
 {
     // Nomad: changes of the health are collected for one second after the first one.
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(1);
@@ -64,7 +64,7 @@ internal sealed class DeploymentWatcher : ISimulationComponent
         if (context.Snapshot.Deployments.Find(id)?.Record is { } deployment
             && NextOf(context, id, deployment) is var step and not DeploymentStep.None)
         {
-            await context.Services.Deployments.Writes.WriteAsync(id, step);
+            await writes.WriteAsync(id, step);
             _healthy[id] = DeploymentRules.Healthy(deployment);
         }
 

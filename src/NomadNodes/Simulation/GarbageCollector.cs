@@ -3,7 +3,7 @@ using NomadNodes.State;
 namespace NomadNodes.Simulation;
 
 /// <summary>Runs the garbage collection periodically. Nomad: the interval is five minutes.</summary>
-internal sealed class GarbageCollector : ISimulationComponent
+internal sealed class GarbageCollector(GarbageWrites garbage) : ISimulationComponent
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(5);
 
@@ -31,7 +31,7 @@ internal sealed class GarbageCollector : ISimulationComponent
             return StepResult.Until(_next);
         }
 
-        var index = await context.Services.Garbage.CollectAsync(GarbageThresholds.Default);
+        var index = await garbage.CollectAsync(GarbageThresholds.Default);
         _next = context.Now + Interval;
         return index == 0 ? StepResult.Until(_next) : StepResult.Acted;
     }

@@ -9,7 +9,7 @@ namespace NomadNodes.Simulation;
 /// Simulates the heartbeats of all nodes. Regular heartbeats change nothing, so they are not simulated. Events occur only for silent nodes,
 /// and for nodes that have missed a heartbeat and whose agents send heartbeats again. In manual mode, no events occur.
 /// </summary>
-internal sealed class Heartbeats(SimulationSettings settings) : ISimulationComponent
+internal sealed class Heartbeats(NodeAgents agents, NodeAgentStates states, SimulationSettings settings) : ISimulationComponent
 {
     private readonly HashSet<UuidKey> _changed = [];
     private readonly Dictionary<UuidKey, HeartbeatPlan> _plans = [];
@@ -51,7 +51,6 @@ internal sealed class Heartbeats(SimulationSettings settings) : ISimulationCompo
             return StepResult.Until(_due.Next);
         }
 
-        var agents = context.Services.Nodes.Agents;
         var plan = _plans[due];
         await (plan.IsReturn ? agents.ReturnAsync(due) : agents.ExpireAsync(due, plan.Agent));
         // The commit causes another step if there are more events.
@@ -62,7 +61,7 @@ internal sealed class Heartbeats(SimulationSettings settings) : ISimulationCompo
     private void Check(UuidKey id, SimulationContext context)
     {
         var plan = context.Snapshot.Nodes.Find(id) is { } row
-            ? HeartbeatPlan.For(row.Record, context.Services.Nodes.AgentStates.Of(id))
+            ? HeartbeatPlan.For(row.Record, states.Of(id))
             : null;
         if (plan is null)
         {

@@ -1,4 +1,3 @@
-using NomadNodes.Hosting;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.State;
@@ -15,6 +14,9 @@ internal interface ISimulationComponent
 {
     /// <summary>Gets the name for the log.</summary>
     string Name { get; }
+
+    /// <summary>Gets whether the settings of the cluster let the component run.</summary>
+    bool IsEnabled => true;
 
     /// <summary>
     /// Records what a commit may have changed for the component. All commits arrive in order, including those of the component itself, but
@@ -61,15 +63,14 @@ internal readonly record struct StepResult(bool HasActed, DateTimeOffset? Next)
     public static StepResult Until(DateTimeOffset? next) => new(false, next);
 }
 
-/// <summary>The state and the services for one step.</summary>
+/// <summary>What a component knows in one step.</summary>
 /// <param name="Snapshot">The state at the beginning of the step.</param>
 /// <param name="Now">The cluster's time, which is the same for all components of a round.</param>
 /// <param name="TimeStandsStill">Whether the clock is manual, or held while it is being advanced.</param>
 /// <param name="Mode">The mode of the server's settings or of the last reset.</param>
-/// <param name="Services">The services for writes. Each write validates the decision again.</param>
 /// <param name="SeededRandom">The generator of IDs and jitter.</param>
 internal readonly record struct SimulationContext(
-    Snapshot Snapshot, DateTimeOffset Now, bool TimeStandsStill, SimulationMode Mode, ClusterServices Services, SeededRandom SeededRandom)
+    Snapshot Snapshot, DateTimeOffset Now, bool TimeStandsStill, SimulationMode Mode, SeededRandom SeededRandom)
 {
     /// <summary>Gets a token that cancels a long step, which is then repeated.</summary>
     public CancellationToken Cancellation { get; init; }

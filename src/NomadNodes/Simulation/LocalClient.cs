@@ -12,10 +12,11 @@ namespace NomadNodes.Simulation;
 /// second after the node was purged. Nomad: test suites expect the time of the node's status, which has a resolution of one second, to be
 /// later than the start of the agent. If the clock is running, the node therefore registers at the beginning of a second.
 /// </summary>
-internal sealed partial class LocalClient(ServerSettings settings, ILogger log) : ISimulationComponent
+internal sealed partial class LocalClient(NodeAgents agents, ServerSettings settings, ILoggerFactory logs) : ISimulationComponent
 {
     private static readonly TimeSpan ReturnDelay = TimeSpan.FromSeconds(1);
 
+    private readonly ILogger _log = logs.CreateLogger("client");
     private Uri? _address;
     private UuidKey _id;
     private Stage _stage;
@@ -36,6 +37,8 @@ internal sealed partial class LocalClient(ServerSettings settings, ILogger log) 
     }
 
     public string Name => "local client";
+
+    public bool IsEnabled => settings.Client.Enabled;
 
     /// <summary>Sets the address of the server. It is called between two steps.</summary>
     public void SetAddress(Uri address) => _address = address;
@@ -68,8 +71,8 @@ internal sealed partial class LocalClient(ServerSettings settings, ILogger log) 
 
         if (_stage is Stage.Registered)
         {
-            Expect(await context.Services.Nodes.Agents.ReportStatusAsync(_id, NodeStatus.Ready));
-            LogRegistered(log, _id);
+            Expect(await agents.ReportStatusAsync(_id, NodeStatus.Ready));
+            LogRegistered(_log, _id);
             Enter(Stage.Ready);
             return StepResult.Acted;
         }
@@ -80,7 +83,7 @@ internal sealed partial class LocalClient(ServerSettings settings, ILogger log) 
             return StepResult.Until(_due);
         }
 
-        Expect(await context.Services.Nodes.Agents.RegisterAsync([LocalClients.CreateNode(_id, settings, _address)], fill: true));
+        Expect(await agents.RegisterAsync([LocalClients.CreateNode(_id, settings, _address)], fill: true));
         Enter(Stage.Registered);
         return StepResult.Acted;
     }

@@ -5,7 +5,7 @@ using NomadNodes.State;
 namespace NomadNodes.Simulation;
 
 /// <summary>Launches periodic jobs at their times. Times at which the server is not running are skipped.</summary>
-internal sealed class PeriodicLauncher : ISimulationComponent
+internal sealed class PeriodicLauncher(PeriodicLaunches launches) : ISimulationComponent
 {
     private readonly HashSet<JobKey> _changed = [];
     private readonly Dictionary<JobKey, PeriodicConfig> _known = [];
@@ -51,7 +51,7 @@ internal sealed class PeriodicLauncher : ISimulationComponent
             return StepResult.Until(_due.Next);
         }
 
-        await context.Services.Jobs.PeriodicLaunches.LaunchAsync(due, _due.Find(due)!.Value);
+        await launches.LaunchAsync(due, _due.Find(due)!.Value);
         Plan(due, context.Now);
         return StepResult.Acted;
     }

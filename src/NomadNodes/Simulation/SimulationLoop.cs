@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
-using NomadNodes.Hosting;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Simulation;
@@ -20,31 +20,27 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly SettleRequests _settling = new();
     private readonly StateStore _store;
-    private readonly ClusterServices _services;
+    private readonly StepGate _gate;
+    private readonly CurrentMode _mode;
+    private readonly SeededRandom _random;
     private readonly SimulatedClock _clock;
     private readonly ILogger _log;
     private Task _running = Task.CompletedTask;
     private int _isStopped;
 
     /// <param name="components">The components in the order in which they run.</param>
-    /// <param name="store">The state.</param>
-    /// <param name="services">The services that the components use.</param>
-    /// <param name="clock">The clock of the cluster.</param>
-    /// <param name="realTime">The real time, which is used for the pause after a failure.</param>
-    /// <param name="log">The log for failures.</param>
     public SimulationLoop(
-        IReadOnlyList<ISimulationComponent> components,
+        IEnumerable<ISimulationComponent> components,
         StateStore store,
-        ClusterServices services,
+        StepGate gate,
+        CurrentMode mode,
+        SeededRandom random,
         SimulatedClock clock,
-        TimeProvider realTime,
-        ILogger log)
+        ILogger<SimulationLoop> log)
     {
-        _store = store;
-        _services = services;
-        _clock = clock;
-        _log = log;
-        _runners.AddRange(components.Select(component => new ComponentRunner(component, clock, realTime, Signal)));
+        (_store, _gate, _mode, _random, _clock, _log) = (store, gate, mode, random, clock, log);
+        _runners.AddRange(
+            components.Where(component => component.IsEnabled).Select(component => new ComponentRunner(component, clock, Signal)));
     }
 
     /// <summary>Starts the loop. Before that, commits are only recorded. It can be called only once.</summary>
@@ -94,7 +90,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
         }
 
         _stopping.Cancel();
-        _services.Emulator.Steps.CancelStep();
+        _gate.CancelStep();
         _signals.Writer.TryComplete();
         _settling.CancelAll();
     }
@@ -160,7 +156,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
         var cancellation = CancellationToken.None;
         try
         {
-            (var step, cancellation) = await _services.Emulator.Steps.EnterStepAsync(_stopping.Token);
+            (var step, cancellation) = await _gate.EnterStepAsync(_stopping.Token);
             using var entered = step;
             if (time.Epoch != _clock.Epoch)
             {
@@ -169,8 +165,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
             }
 
             RunCallbacks();
-            var context = new SimulationContext(
-                _store.Current, time.Now, time.StandsStill, _services.Emulator.Resets.Mode.Simulation, _services, _services.SeededRandom)
+            var context = new SimulationContext(_store.Current, time.Now, time.StandsStill, _mode.Value.Simulation, _random)
             {
                 Cancellation = cancellation,
             };

@@ -1,39 +1,48 @@
 using System.Diagnostics.CodeAnalysis;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.Variables;
 
 /// <summary>The endpoints of variables. See https://developer.hashicorp.com/nomad/api-docs/variables.</summary>
-internal sealed class VariableEndpoints(VariableReads variables, VariableWrites writes)
+internal static class VariableEndpoints
 {
-    public void Map(EndpointMap map)
+    public static void MapVariables(this RouteGroupBuilder v1)
     {
-        map.Read("/v1/vars", ListAsync, () => VariableDocs.List).WithMetadata(CrossOrigin.Reads);
-        map.Read("/v1/var/{id}", ReadPath, FindAsync, () => VariableDocs.Find).WithMetadata(CrossOrigin.Everything);
-        map.Write("/v1/var/{id}", PutAsync, () => VariableDocs.Put);
-        map.Delete("/v1/var/{id}", DeleteAsync, () => VariableDocs.Delete);
-        map.RejectOtherMethods("/v1/var/{id}", VariableErrors.InvalidMethod);
+        v1.MapGet("/vars", ListAsync).WithTags("Variables").WithMetadata(CrossOrigin.Reads).Describe(() => VariableDocs.List);
+
+        var variable = v1.MapGroup("/var/{id}").WithTags("Variables").WithMetadata(CrossOrigin.Everything);
+        variable.MapGet("", FindAsync).Describe(() => VariableDocs.Find);
+        variable.MapMethods("", PutOrPost, PutAsync).Describe(() => VariableDocs.Put);
+        variable.MapDelete("", DeleteAsync).Describe(() => VariableDocs.Delete);
+        variable.Map("", Response () => VariableErrors.InvalidMethod);
     }
 
-    private async ValueTask<Response> ListAsync(ReadRequest request) => request.Authenticate(out _, out var error)
+    private static async Task<Response> ListAsync(
+        ReadRequest request, VariableReads variables) => request.Authenticate(out _, out var error)
         ? await variables.ListAsync(request.Namespace, request.Prefix, request.Filter, request.List, request.Options, request.Aborted)
         : error;
 
-    private static Outcome<string> ReadPath(HttpContext context) =>
-        RouteId.Of(context) is { Length: > 0 } path ? path : VariableErrors.MissingPath;
-
-    private async ValueTask<Response> FindAsync(ReadRequest request, string path) =>
-        request.Authorize(Permission.Variable(request.Namespace, path, VariableCapability.Read), out var error)
-            ? Response.Find(await variables.FindAsync(request.Namespace, path, request.Options, request.Aborted), VariableErrors.NotFound)
-            : error;
-
-    private async ValueTask<Response> PutAsync(WriteRequest request)
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, VariableReads variables)
     {
-        if (!(await ReadVariableAsync(request)).Succeeded(out var variable, out var error)
+        if ((id.Length == 0 ? VariableErrors.MissingPath : request.ParameterError) is { } invalid)
+        {
+            return invalid;
+        }
+
+        return request.Authorize(Permission.Variable(request.Namespace, id, VariableCapability.Read), out var error)
+            ? Response.Find(await variables.FindAsync(request.Namespace, id, request.Options, request.Aborted), VariableErrors.NotFound)
+            : error;
+    }
+
+    private static async Task<Response> PutAsync(string id, WriteRequest request, VariableWrites writes)
+    {
+        if (!(await ReadVariableAsync(id, request)).Succeeded(out var variable, out var error)
             || !TryReadCheckIndex(request, out var checkIndex, out error))
         {
             return error;
@@ -48,9 +57,9 @@ internal sealed class VariableEndpoints(VariableReads variables, VariableWrites 
         return Written(change, request);
     }
 
-    private async ValueTask<Response> DeleteAsync(WriteRequest request)
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, VariableWrites writes)
     {
-        if (request.Id.Length == 0)
+        if (id.Length == 0)
         {
             return VariableErrors.MissingPath;
         }
@@ -60,14 +69,14 @@ internal sealed class VariableEndpoints(VariableReads variables, VariableWrites 
             return error;
         }
 
-        return request.Authorize(Permission.Variable(request.Namespace, request.Id, VariableCapability.Destroy), out error)
-            ? Written(await writes.DeleteAsync(request.Namespace, request.Id, checkIndex), request)
+        return request.Authorize(Permission.Variable(request.Namespace, id, VariableCapability.Destroy), out error)
+            ? Written(await writes.DeleteAsync(request.Namespace, id, checkIndex), request)
             : Rejected(error);
     }
 
-    private static async ValueTask<Outcome<Variable>> ReadVariableAsync(WriteRequest request)
+    private static async ValueTask<Outcome<Variable>> ReadVariableAsync(string id, WriteRequest request)
     {
-        if (request.Id.Length == 0)
+        if (id.Length == 0)
         {
             return VariableErrors.MissingPath;
         }
@@ -79,7 +88,7 @@ internal sealed class VariableEndpoints(VariableReads variables, VariableWrites 
 
         var ns = request.Query.Get("namespace").Length > 0 || body.Namespace.Length == 0 ? request.Namespace : body.Namespace;
         return body.Items is { Count: > 0 } items
-            ? new Variable { Namespace = ns, Path = request.Id, Items = items }
+            ? new Variable { Namespace = ns, Path = id, Items = items }
             : VariableErrors.MissingItems;
     }
 
@@ -113,89 +122,4 @@ internal sealed class VariableEndpoints(VariableReads variables, VariableWrites 
             ? Response.Written<Variable>(stored, static variable => variable.ModifyIndex)
             : Response.NoContent(change.Index);
     }
-}
-
-/// <summary>The API document of the endpoints of variables.</summary>
-internal static class VariableDocs
-{
-    public static readonly EndpointDoc List = new("List variables")
-    {
-        Description = "The variables that the caller may list, ordered by namespace and path, without their items.",
-        Parameters = [ParameterDoc.Text("prefix", "The beginning of the path.", "app/"), CommonDocs.Namespaces, .. CommonDocs.Page],
-        Responses = [ResponseDoc.Read("The variables.", new Example($"[{{{Metadata}}}]")), .. CommonDocs.PageErrors],
-    };
-
-    public static readonly EndpointDoc Find = new("Read a variable")
-    {
-        Parameters = [Path, CommonDocs.Namespace],
-        Responses =
-        [
-            ResponseDoc.Read("The variable.", Sample),
-            CommonDocs.Error("The variable does not exist", VariableErrors.NotFound) with { Headers = HeaderDoc.ReadMeta },
-            CommonDocs.Error("The path is empty", VariableErrors.MissingPath),
-        ],
-    };
-
-    public static readonly EndpointDoc Put = new("Create or replace a variable")
-    {
-        Description = "All items are replaced.",
-        Parameters = [Path, CheckIndex, Namespace],
-        Body = new(
-            "The path of the URL replaces the Path, and a namespace in the query replaces the Namespace.",
-            new Example("""{"Items": {"user": "db", "password": "example"}}""", typeof(VariableRequest))),
-        Responses =
-        [
-            ResponseDoc.Written("The variable.", Sample),
-            Conflict,
-            CommonDocs.Error("The path is empty", VariableErrors.MissingPath),
-            CommonDocs.Error("Items is missing", VariableErrors.MissingItems),
-            CommonDocs.Error("cas is not a number", VariableErrors.BadCheckIndex("strconv.ParseUint: parsing \"x\": invalid syntax")),
-            CommonDocs.Error("The path is not valid", VariableErrors.InvalidPath("a b")),
-            CommonDocs.Error("The path is reserved", VariableErrors.ReservedPath),
-            .. CommonDocs.BodyErrors,
-        ],
-    };
-
-    public static readonly EndpointDoc Delete = new("Delete a variable")
-    {
-        Description = "If the variable does not exist, the request succeeds, too.",
-        Parameters = [Path, CheckIndex, Namespace],
-        Responses =
-        [
-            new(204, "The variable no longer exists.", "", "") { Headers = [HeaderDoc.Index] },
-            Conflict,
-            CommonDocs.Error("The path is empty", VariableErrors.MissingPath),
-            CommonDocs.Error("cas is not a number", VariableErrors.BadCheckIndex("strconv.ParseUint: parsing \"x\": invalid syntax")),
-        ],
-    };
-
-    private const string Metadata = """
-        "Namespace": "default", "Path": "app/db", "Lock": null, "CreateIndex": 31, "CreateTime": 1767225600000000000, "ModifyIndex": 42, "ModifyTime": 1767225660000000000
-        """;
-
-    private static Example Sample => new($$$"""{{{{Metadata}}}, "Items": {"user": "db", "password": "example"}}""", typeof(Variable));
-
-    private static ParameterDoc Path => ParameterDoc.Path("id", "The path of the variable.", "app/db");
-
-    private static ParameterDoc Namespace => ParameterDoc.Text("namespace", "The namespace of the variable.", "default");
-
-    private static ParameterDoc CheckIndex =>
-        ParameterDoc.Number(
-            "cas",
-            "Write only if the variable has this ModifyIndex. With 0, write only if the variable does not exist.",
-            "42");
-
-    private static ResponseDoc Conflict => CommonDocs.Error(
-        "The variable has another ModifyIndex. The body is its JSON, with the items if the caller may read them.",
-        VariableErrors.Conflict(new()
-        {
-            Namespace = "default",
-            Path = "app/db",
-            CreateIndex = 31,
-            CreateTime = 1767225600000000000,
-            ModifyIndex = 42,
-            ModifyTime = 1767225660000000000,
-        }))
-        with
-    { Headers = [HeaderDoc.Index] };
 }

@@ -1,4 +1,5 @@
-using Microsoft.AspNetCore.Routing;
+using NomadNodes.Hosting;
+using NomadNodes.Http;
 
 namespace NomadNodes.Tests.Acl;
 
@@ -47,11 +48,8 @@ public sealed class AclGateTests(AclServer server) : IClassFixture<AclServer>
         Assert.Empty(open);
     }
 
-    private IEnumerable<(string Method, string Path)> Endpoints() => server.App.Endpoints.OfType<RouteEndpoint>()
-        .Select(endpoint =>
-            (
-                Path: "/" + endpoint.RoutePattern.RawText!.Trim('/'),
-                Methods: endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? []))
+    private static IEnumerable<(string Method, string Path)> Endpoints() => SharedPipeline.Endpoints
+        .Select(endpoint => (Path: GoRouting.TemplateOf(endpoint), Methods: EndpointDocSource.MethodsOf(endpoint)))
         .Where(endpoint => endpoint.Path.StartsWith("/v1/", StringComparison.Ordinal))
         .SelectMany(endpoint => endpoint.Methods.Select(method => (method, endpoint.Path)));
 }

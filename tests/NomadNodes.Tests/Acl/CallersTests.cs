@@ -2,6 +2,7 @@ using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 
@@ -17,12 +18,12 @@ public sealed class CallersTests : IDisposable
     private readonly EventLog _events = new(10, TimeProvider.System);
     private readonly StateStore _store;
     private readonly Callers _callers;
-    private bool _isEnabled = true;
+    private readonly CurrentMode _mode = new(new ServerSettings { Acl = new AclSettings { Enabled = true } });
 
     public CallersTests()
     {
         _store = StateStore.Open(new MemoryStorage(), new WatchRegistry(), _events, _clock, Guid.NewGuid, null, out _);
-        _callers = new Callers(_store, _clock, () => _isEnabled);
+        _callers = new Callers(_store, _clock, _mode);
     }
 
     public void Dispose()
@@ -37,7 +38,7 @@ public sealed class CallersTests : IDisposable
     [InlineData(Secret)]
     public void Resolve_GrantsEveryPermission_WhileAclsAreOff(string secret)
     {
-        _isEnabled = false;
+        _mode.Value = _mode.Value with { Acl = false };
 
         Assert.Same(Caller.Unrestricted, Value(_callers.Resolve(secret)));
         var before = GC.GetAllocatedBytesForCurrentThread();

@@ -12,12 +12,14 @@ namespace NomadNodes.Tests.Agent;
 public sealed class SigningKeyTests : IDisposable
 {
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
+    private readonly ClusterLifetime _lifetime = new(TimeProvider.System);
     private readonly SigningKey _key;
 
-    public SigningKeyTests() => _key = new SigningKey(_store, TimeProvider.System);
+    public SigningKeyTests() => _key = new SigningKey(_store, _lifetime);
 
     public void Dispose()
     {
+        _lifetime.Dispose();
         _key.Dispose();
         _store.Dispose();
     }

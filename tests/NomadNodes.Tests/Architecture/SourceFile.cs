@@ -3,20 +3,23 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Architecture;
 
-/// <summary>A source file of the server, and the rooms that it uses.</summary>
+/// <summary>A source file of the server, and the folders that it uses.</summary>
 internal sealed partial record SourceFile(string Path, string Text)
 {
     public static IReadOnlyList<SourceFile> All { get; } = ReadAll();
 
-    /// <summary>The folder. Settings and Errors are public namespaces inside of other folders, and count as separate rooms.</summary>
-    public string Room => InnerRoom().Match(Text) is { Success: true } inner ? inner.Groups[1].Value : Path[..Path.IndexOf('/')];
+    public string Folder => Path[..Path.IndexOf('/')];
+
+    public string Namespace => Declaration().Match(Text).Groups[1].Value;
 
     public string Name => System.IO.Path.GetFileNameWithoutExtension(Path);
 
+    public bool IsDocs => Name.EndsWith("Docs", StringComparison.Ordinal);
+
     public bool IsEndpoint => Name.EndsWith("Endpoints", StringComparison.Ordinal);
 
-    /// <summary>The rooms whose namespaces this file names, in a using directive or in full.</summary>
-    public IEnumerable<string> UsedRooms => Mention().Matches(Text).Select(match => match.Groups[1].Value).Distinct();
+    /// <summary>The folders whose namespaces this file names, in a using directive or in full.</summary>
+    public IEnumerable<string> UsedFolders => Mention().Matches(Text).Select(match => match.Groups[1].Value).Distinct();
 
     public IReadOnlySet<string> Words => Word().Matches(Text).Select(match => match.Value).ToHashSet();
 
@@ -31,8 +34,8 @@ internal sealed partial record SourceFile(string Path, string Text)
             .Select(path => new SourceFile(path, File.ReadAllText(System.IO.Path.Combine(root, path))))];
     }
 
-    [GeneratedRegex(@"^namespace NomadNodes\.(Settings|Errors);", RegexOptions.Multiline)]
-    private static partial Regex InnerRoom();
+    [GeneratedRegex(@"^namespace ([\w.]+)", RegexOptions.Multiline)]
+    private static partial Regex Declaration();
 
     // Names of resources and loggers follow a quote, and paths follow a slash.
     [GeneratedRegex(@"(?<![""/])\bNomadNodes\.([A-Z][A-Za-z]+)")]

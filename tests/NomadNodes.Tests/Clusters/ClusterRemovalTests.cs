@@ -1,6 +1,8 @@
 using System.Net;
 using System.Runtime.CompilerServices;
+using NomadNodes.Emulator;
 using NomadNodes.Hosting;
+using NomadNodes.State;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Clusters;
@@ -15,7 +17,7 @@ public sealed class ClusterRemovalTests : ClusterServer
         await MakeAsync("a");
         var waiting = AskAsync(A, "GET", "/v1/nodes?index=100&wait=300s");
         using var stream = RawStreamOf(A);
-        await Until.HoldsAsync(() => ClusterOf("a")!.Blocking.Runs > 0);
+        await Until.HoldsAsync(() => ClusterOf("a")!.Get<BlockingQuery>().Runs > 0);
         await ControlAsync(A, "GET", "/_emulator/requests/wait?path=/v1/event/stream&status=200&timeout=60s");
 
         await Server.ControlAsync("DELETE", "/_emulator/clusters/a");
@@ -37,7 +39,7 @@ public sealed class ClusterRemovalTests : ClusterServer
         var listening = AskAsync(A, "GET", "/v1/agent/monitor?plain=true");
         var cluster = ClusterOf("a")!;
         await ControlAsync(A, "GET", "/_emulator/requests/wait?count=2&timeout=60s");
-        await Until.HoldsAsync(() => cluster.Traffic.Journal.HasWaiters);
+        await Until.HoldsAsync(() => cluster.Get<RequestJournal>().HasWaiters);
 
         await Server.ControlAsync("DELETE", "/_emulator/clusters/a");
 
@@ -89,7 +91,7 @@ public sealed class ClusterRemovalTests : ClusterServer
         server.Client.DefaultRequestHeaders.Host = A;
         var waiting = server.SendAsync("GET", "/v1/nodes?index=100&wait=300s");
         var cluster = server.App.Clusters.Find("a")!.Cluster;
-        await Until.HoldsAsync(() => cluster.Blocking.Runs > 0);
+        await Until.HoldsAsync(() => cluster.Get<BlockingQuery>().Runs > 0);
 
         await server.App.DisposeAsync();
 
@@ -121,7 +123,7 @@ public sealed class ClusterRemovalTests : ClusterServer
         await MakeAsync("a");
         await ControlAsync(A, "PUT", "/_emulator/nodes", """{"Name": "web"}""");
         await AskAsync(A, "GET", "/_emulator/state");
-        var cluster = new WeakReference(ClusterOf("a"));
+        var cluster = new WeakReference(ClusterOf("a")!.Store);
         await Server.ControlAsync("DELETE", "/_emulator/clusters/a");
         return cluster;
     }

@@ -50,6 +50,6 @@ public sealed class ManyServersTests
         await using var app = await TestServer.StartAsync();
         using var client = new HttpClient { BaseAddress = app.Address };
         await client.GetStringAsync("/v1/nodes");
-        return new WeakReference(app.Cluster);
+        return new WeakReference(app.Cluster.Store);
     }
 }

@@ -1,6 +1,7 @@
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using NomadNodes.Settings;
+using NomadNodes.Emulator;
+using NomadNodes.Hosting;
+using NomadNodes.Http;
 
 namespace NomadNodes.Tests.Documents;
 
@@ -10,18 +11,11 @@ public sealed class CompatibilityTests
     private const string EveryPath = "every one of these";
 
     [Fact]
-    public async Task Table_HasExactlyTheEndpointsOfTheServer()
+    public void Table_HasExactlyTheEndpointsOfTheServer()
     {
-        await using var app = await ServerApp.StartAsync(new ServerSettings
-        {
-            Http = new HttpSettings { Port = 0 },
-            Data = new DataSettings { Directory = "" },
-            Log = new LogSettings { Level = LogDetail.Off },
-        });
-
         var written = CompatibilityTable.Rows.Where(row => row.IsEndpoint && row.IsThere).SelectMany(row => row.Endpoints);
 
-        Assert.Equal(app.Endpoints.SelectMany(Describe).Order(StringComparer.Ordinal), written.Order(StringComparer.Ordinal));
+        Assert.Equal(SharedPipeline.Endpoints.SelectMany(Describe).Order(StringComparer.Ordinal), written.Order(StringComparer.Ordinal));
     }
 
     [Fact]
@@ -49,13 +43,11 @@ public sealed class CompatibilityTests
     public void Table_SaysHow_IfSomethingIsPartlyThere() =>
         Assert.All(CompatibilityTable.Rows, row => Assert.Matches(@"^(yes|no|(yes|no|partly) \(.+\))$", row.Status));
 
-    private static IEnumerable<string> Describe(Endpoint endpoint)
+    private static IEnumerable<string> Describe(RouteEndpoint endpoint)
     {
-        var path = "/"
-            + ((RouteEndpoint)endpoint)
-                .RoutePattern.RawText!.Trim('/')
-                .Replace("{", ":", StringComparison.Ordinal)
-                .Replace("}", "", StringComparison.Ordinal);
-        return (endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? []).Select(method => $"{method} {path}");
+        var path = GoRouting.TemplateOf(endpoint).Replace("{", ":", StringComparison.Ordinal).Replace("}", "", StringComparison.Ordinal);
+        return endpoint.Metadata.GetMetadata<DashboardEndpoint>() is null
+            ? EndpointDocSource.MethodsOf(endpoint).Select(method => $"{method} {path}")
+            : [];
     }
 }

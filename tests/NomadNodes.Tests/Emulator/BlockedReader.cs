@@ -1,3 +1,5 @@
+using NomadNodes.State;
+
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>A blocking query that has begun to wait.</summary>
@@ -14,7 +16,7 @@ internal sealed class BlockedReader
     /// <param name="index">An index that is not below that of the current response, so that the reader waits.</param>
     public static async Task<BlockedReader> StartAsync(ControlServer server, string path, ulong index)
     {
-        var runs = server.App.Cluster.Blocking.Runs;
+        var runs = server.App.Cluster.Get<BlockingQuery>().Runs;
         var reader = new BlockedReader(server.Client.GetStringAsync($"{path}{(path.Contains('?') ? '&' : '?')}index={index}&wait=300s"));
         await WaitForRunsAsync(server, runs + 1);
         return reader;
@@ -22,5 +24,5 @@ internal sealed class BlockedReader
 
     /// <summary>Waits until queries have run a number of times. It polls, because there is no notification.</summary>
     public static Task WaitForRunsAsync(ControlServer server, long runs) => Task.Run(() =>
-        Assert.True(SpinWait.SpinUntil(() => server.App.Cluster.Blocking.Runs >= runs, MaxWait), "The query did not run."));
+        Assert.True(SpinWait.SpinUntil(() => server.App.Cluster.Get<BlockingQuery>().Runs >= runs, MaxWait), "The query did not run."));
 }

@@ -1,8 +1,6 @@
 using System.Net;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
-using Microsoft.Extensions.DependencyInjection;
 using NomadNodes.Emulator;
 using NomadNodes.Settings;
 
@@ -117,11 +115,7 @@ public sealed class GuardSettingsTests
     private static async Task<int> StatusAsync(
         ControlSettings settings, string? address, string host = "localhost", (string Name, string Value)[]? headers = null)
     {
-        using var services = new ServiceCollection().BuildServiceProvider();
-        var app = new ApplicationBuilder(services);
-        ControlGuard.Use(app, settings);
-        app.Run(_ => Task.CompletedTask);
-        var context = new DefaultHttpContext { RequestServices = services };
+        var context = new DefaultHttpContext();
         context.Features.Get<IHttpRequestFeature>()!.RawTarget = "/_emulator";
         context.Request.Path = "/_emulator";
         context.Request.Scheme = "http";
@@ -132,7 +126,7 @@ public sealed class GuardSettingsTests
         }
 
         context.Connection.RemoteIpAddress = address is null ? null : IPAddress.Parse(address);
-        await app.Build()(context);
+        await new ControlGuard(new ServerSettings { Control = settings }).InvokeAsync(context, _ => Task.CompletedTask);
         return context.Response.StatusCode;
     }
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Tests.Emulator;
@@ -129,7 +130,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     {
         await SilenceAsync(true);
         await _server.ControlAsync(method, path);
-        Assert.Equal(0, _server.App.Cluster.Services.Nodes.AgentStates.Count);
+        Assert.Equal(0, _server.App.Cluster.Get<NodeAgentStates>().Count);
 
         await _server.RegisterAsync(more: ", \"Status\": \"ready\"");
         await AdvanceAsync("1h");

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using NomadNodes.Settings;
+using NomadNodes.State;
 using NomadNodes.Tests.Storage;
 
 namespace NomadNodes.Tests.Emulator;
@@ -98,7 +99,7 @@ public sealed class SnapshotTests : ControlTest
         await Server.ControlAsync("PUT", Snapshot);
         await Server.RegisterAsync(ControlServer.OtherId);
         var reader = await BlockedReader.StartAsync(Server, "/v1/nodes", 9);
-        var runs = Server.App.Cluster.Blocking.Runs;
+        var runs = Server.App.Cluster.Get<BlockingQuery>().Runs;
 
         await Server.ControlAsync("POST", $"{Snapshot}/restore");
         await BlockedReader.WaitForRunsAsync(Server, runs + 1);

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
+using NomadNodes.State;
 using NomadNodes.Tests.State;
 using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
@@ -178,7 +179,7 @@ public sealed class StateTests : IAsyncLifetime
         var exported = (await _server.SendAsync("GET", State)).Text;
         await _server.RegisterAsync(ControlServer.OtherId);
         var reader = await BlockedReader.StartAsync(_server, "/v1/nodes", 9);
-        var runs = _server.App.Cluster.Blocking.Runs;
+        var runs = _server.App.Cluster.Get<BlockingQuery>().Runs;
 
         await _server.ControlAsync("PUT", State, exported);
         await BlockedReader.WaitForRunsAsync(_server, runs + 1);

@@ -1,5 +1,7 @@
 using Microsoft.Extensions.Time.Testing;
+using NomadNodes.Emulator;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Tests.State;
 using NomadNodes.Tests.Support;
 
@@ -166,7 +168,7 @@ public sealed class EventStreamApiTests : IAsyncLifetime
         await RegisterAsync(1);
         using var stream = await OpenAsync("");
         Assert.Equal("8", IndexOf(await NextAsync(stream)));
-        await App.Cluster.Services.Emulator.Resets.ResetAsync(new NomadNodes.Emulator.ModeOverrides());
+        await App.Cluster.Get<ClusterResets>().ResetAsync(new NomadNodes.Emulator.ModeOverrides());
 
         Assert.Null(await NextAsync(stream));
         using var later = await OpenAsync("");
@@ -222,6 +224,6 @@ public sealed class EventStreamApiTests : IAsyncLifetime
     private async Task RegisterAsync(int number, string pool = "default")
     {
         var node = new Node { ID = IdOf(number), Name = $"node-{number}", NodePool = pool };
-        Assert.Null((await App.Cluster.Services.Nodes.Agents.RegisterAsync([node])).Error);
+        Assert.Null((await App.Cluster.Get<NodeAgents>().RegisterAsync([node])).Error);
     }
 }

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Authentication;
 using NomadNodes.Events;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;
@@ -33,18 +34,17 @@ public sealed class StreamTurnsTests
         using var store = StateWrites.Open(new MemoryStorage());
         using var log = new EventLog(1, new FakeTimeProvider());
         Assert.True(TopicSelection.Parse([]).Succeeded(out var topics, out _));
-        // The stream authorizes its client again just before it writes.
-        var callers = new Callers(store, TimeProvider.System, () =>
-        {
-            seen = TaskScheduler.Current;
-            return false;
-        });
+        var callers = new Callers(store, TimeProvider.System, new CurrentMode(new ServerSettings()));
         using var stream = new EventStream(
             log.Follow(0, static () => { }),
             new EventFilter(topics, "default"),
             new EventAccess(callers, new EventStreamRequest(true, 0, topics, "default"), []));
 
-        await Task.Run(() => stream.SendAsync(_ => ValueTask.FromResult(false)));
+        await Task.Run(() => stream.SendAsync(_ =>
+        {
+            seen = TaskScheduler.Current;
+            return ValueTask.FromResult(false);
+        }));
 
         Assert.NotNull(seen);
         Assert.NotSame(TaskScheduler.Default, seen);

@@ -1,4 +1,5 @@
 using System.Net;
+using NomadNodes.Simulation;
 using NomadNodes.Tests.Acl;
 
 namespace NomadNodes.Tests.Http;
@@ -117,9 +118,9 @@ public sealed class AclAccessTests : IAsyncLifetime
         var lasting = (await _server.ControlAsync("PUT", "/v1/acl/token", """{"Type": "management"}""")).GetProperty("AccessorID").GetString();
         _server.Clock.Advance(TimeSpan.FromMinutes(11));
 
-        var index = await _server.App.Cluster.Services.Garbage.CollectAsync(NomadNodes.Simulation.GarbageThresholds.Default);
+        var index = await _server.App.Cluster.Get<GarbageWrites>().CollectAsync(NomadNodes.Simulation.GarbageThresholds.Default);
         Assert.Equal((0ul, 4), (index, (await _server.ControlAsync("GET", "/v1/acl/tokens")).GetArrayLength()));
-        index = await _server.App.Cluster.Services.Garbage.CollectAsync(NomadNodes.Simulation.GarbageThresholds.Forced);
+        index = await _server.App.Cluster.Get<GarbageWrites>().CollectAsync(NomadNodes.Simulation.GarbageThresholds.Forced);
 
         // One write for the region's tokens, one for all regions'.
         Assert.Equal(13ul, index);

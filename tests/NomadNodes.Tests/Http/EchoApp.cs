@@ -10,6 +10,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Http;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Tests.Http;
 
@@ -31,15 +32,17 @@ internal sealed class EchoApp : IAsyncDisposable
         var log = new ListLogger();
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.Logging.SetMinimumLevel(LogLevel.Debug).AddProvider(log);
-        builder.Services.AddRouting();
+        builder.Services.AddNomadHttp().AddSingleton(new ServerSettings()).AddSingleton(UrlSecrets.None);
         builder.WebHost.UseKestrelCore();
         builder.Services.Configure<KestrelServerOptions>(
             options => KestrelSetup.Configure(options, IPAddress.Loopback, 0, maxBodySize: 1024));
         var app = builder.Build();
-        var routes = new EndpointRoutes(app.Services);
-        (map ?? MapEchoes)(routes);
-        app.UseNomadHttp(routes, new RequestCounters(), ResponseHeaders.None);
-        app.RunEndpoint();
+        app.UseMiddleware<ExceptionHandling>();
+        app.UseGoRouting();
+        var root = app.MapGroup("").WithGoRoutes();
+        root.MapUiPages();
+        (map ?? MapEchoes)(root);
+        MapEcho(app, "/_emulator/nodes/{id}", "control", "GET");
         await app.StartAsync();
         return new EchoApp(app) { Log = log };
     }
@@ -79,7 +82,6 @@ internal sealed class EchoApp : IAsyncDisposable
         MapEcho(app, "/v1/deep/{id}/b", "b");
         MapEcho(app, "/v1/deep/{id}/a/b", "a-b");
         MapEcho(app, "/.well-known/jwks.json", "jwks", "GET");
-        MapEcho(app, "/_emulator/nodes/{id}", "control", "GET");
         app.MapGet("/v1/fails", IResult () => throw new InvalidOperationException("the secret reason"));
     }
 }

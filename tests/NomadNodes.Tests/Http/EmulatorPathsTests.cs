@@ -1,93 +1,52 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.DependencyInjection;
-using NomadNodes.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Http;
 
-public sealed class EmulatorPathsTests
+/// <summary>The paths that a real server does not have are routed by the ordinary rules of ASP.NET Core.</summary>
+public sealed class EmulatorPathsTests : IAsyncLifetime
 {
-    private static readonly EndpointRoutes Routes = Map(
-        ("GET", "/_emulator/"),
-        ("GET", "/_emulator/nodes"),
-        ("PUT", "/_emulator/nodes"),
-        ("POST", "/_emulator/nodes/scale"),
-        ("GET", "/_emulator/node/{id}/"),
-        ("PUT", "/_emulator/node/{id}/status"),
-        ("POST", "/_emulator/x/{name}/restore"),
-        ("GET", "/_emulator/x/all"),
-        ("GET", "/openapi/v1.json"),
-        ("GET", "/v1/nodes"));
+    private ServerApp? _app;
+
+    public async Task InitializeAsync() => _app = await TestServer.StartAsync();
+
+    public async Task DisposeAsync() => await _app!.DisposeAsync();
 
     [Theory]
-    [InlineData("GET", "/_emulator", "GET /_emulator/")]
-    [InlineData("GET", "/_emulator/", "GET /_emulator/")]
-    [InlineData("GET", "/_emulator/NODES", "GET /_emulator/nodes")]
-    [InlineData("PUT", "/_emulator/nodes/", "PUT /_emulator/nodes")]
-    [InlineData("POST", "/_emulator/nodes/scale", "POST /_emulator/nodes/scale")]
-    [InlineData("GET", "/_emulator/node/a b", "GET /_emulator/node/{id}/ id=a b")]
-    [InlineData("GET", "/_emulator/node/ä%", "GET /_emulator/node/{id}/ id=ä%")]
-    [InlineData("PUT", "/_emulator/node/status/status", "PUT /_emulator/node/{id}/status id=status")]
-    [InlineData("PUT", "/_emulator/Node/x/Status/", "PUT /_emulator/node/{id}/status id=x")]
-    [InlineData("GET", "/_emulator/x/all", "GET /_emulator/x/all")]
-    [InlineData("POST", "/_emulator/x/all/restore", "POST /_emulator/x/{name}/restore name=all")]
-    [InlineData("GET", "/openapi/v1.json", "GET /openapi/v1.json")]
-    [InlineData("GET", "/_emulator/node", null)]
-    [InlineData("GET", "/_emulator/node/a/b", null)]
-    [InlineData("GET", "/_emulator//nodes", null)]
-    [InlineData("PUT", "/_emulator/node//status", null)]
-    [InlineData("GET", "/_emulator/nodes/x", null)]
-    [InlineData("GET", "/_emulator/nodes/scale/x", null)]
-    [InlineData("GET", "/swagger/index.html", null)]
-    public async Task Endpoint_IsFoundByPathAndMethod(string method, string path, string? expected)
+    [InlineData("GET /_emulator", "\"Version\"")]
+    [InlineData("GET /_emulator/", "\"Version\"")]
+    [InlineData("GET /_emulator/HEALTH", "\"ok\"")]
+    [InlineData("GET /_emulator/health/", "\"ok\"")]
+    [InlineData("GET /_emulator/node/a%20b", "'a b' is not a full node ID")]
+    [InlineData("GET /_emulator/Node/%C3%A4%25/", "'ä%' is not a full node ID")]
+    [InlineData("PUT /_emulator/node/expire/expire", "'expire' is not a full node ID")]
+    [InlineData("GET /openapi/v1.json", "\"openapi\"")]
+    [InlineData("GET /_emulator/node", "does not have this endpoint")]
+    [InlineData("GET /_emulator/node/a/b", "does not have this endpoint")]
+    [InlineData("GET /_emulator//health", "does not have this endpoint")]
+    [InlineData("PUT /_emulator/node//status", "does not have this endpoint")]
+    [InlineData("GET /_emulator/nodes/scale/x", "does not have this endpoint")]
+    public void Endpoint_IsFoundByPathAndMethod(string line, string expected) =>
+        Assert.Contains(expected, RawHttp.Exchange(_app!.Address.Port, line).Text, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("DELETE /_emulator/clock", "GET, PUT")]
+    [InlineData("get /_emulator/clock", "GET, PUT")]
+    [InlineData("HEAD /_emulator/nodes/scale", "POST")]
+    public void OtherMethod_GetsTheMethodsThatThePathHas(string line, string allowed)
     {
-        var context = await RouteAsync(method, path);
+        var response = RawHttp.Exchange(_app!.Address.Port, line);
 
-        var found = context.GetEndpoint()?.DisplayName;
-
-        Assert.Equal(
-            expected,
-            found is null ? null : string.Join(' ', [found, .. context.Request.RouteValues.Select(value => $"{value.Key}={value.Value}")]));
-        Assert.Equal(200, context.Response.StatusCode);
+        Assert.Equal((405, allowed), (response.Status, response.Header("Allow")));
     }
 
     [Theory]
-    [InlineData("DELETE", "/_emulator/nodes", "GET, PUT")]
-    [InlineData("get", "/_emulator/nodes", "GET, PUT")]
-    [InlineData("HEAD", "/_emulator/nodes/scale", "POST")]
-    public async Task OtherMethod_GetsTheMethodsThatThePathHas(string method, string path, string allowed)
+    [InlineData("GET /_EMULATOR/health")]
+    [InlineData("GET /_emulator/../v1/nodes")]
+    [InlineData("GET /swagger/../v1/node")]
+    public void Path_DoesNotCrossBetweenNomadsRoutesAndOurs(string line)
     {
-        var context = await RouteAsync(method, path);
+        var response = RawHttp.Exchange(_app!.Address.Port, line);
 
-        var endpoint = context.GetEndpoint()!;
-        await endpoint.RequestDelegate!(context);
-
-        Assert.Equal(405, context.Response.StatusCode);
-        Assert.Equal(allowed, context.Response.Headers.Allow.ToString());
-        Assert.NotNull(endpoint.Metadata.GetMetadata<Marker>());
+        Assert.Equal((404, ""), (response.Status, response.Text));
     }
-
-    private static async Task<HttpContext> RouteAsync(string method, string path)
-    {
-        var context = new DefaultHttpContext();
-        (context.Request.Method, context.Request.Path) = (method, path);
-        await new GoMux(_ => Task.CompletedTask, Routes, new RequestCounters(), ResponseHeaders.None).InvokeAsync(context);
-        return context;
-    }
-
-    private static EndpointRoutes Map(params (string Method, string Path)[] endpoints)
-    {
-        using var services = new ServiceCollection().BuildServiceProvider();
-        var routes = new EndpointRoutes(services);
-        foreach (var (method, path) in endpoints)
-        {
-            routes.MapMethods(path, [method], _ => Task.CompletedTask).WithMetadata(new Marker()).WithDisplayName($"{method} {path}");
-        }
-
-        // The endpoints are made from the services at the first look.
-        _ = routes.All;
-        return routes;
-    }
-
-    private sealed class Marker;
 }

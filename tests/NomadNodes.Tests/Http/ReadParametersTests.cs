@@ -16,7 +16,7 @@ public sealed class ReadParametersTests
 
         Assert.Equal(("r", true, "p", "n", -2), (read.Region, read.Stale, read.Prefix, read.Namespace, read.PerPage));
         Assert.Equal(("t", "f", true, 60_000_000_000L, 7UL), (read.NextToken, read.Filter, read.Reverse, read.Wait, read.Index));
-        Assert.True(read.Pretty);
+        Assert.True(Response.IsPretty(read.Query));
         Assert.Equal("1", read.Query.Get("os"));
     }
 
@@ -29,7 +29,7 @@ public sealed class ReadParametersTests
 
             Assert.Equal(("", false, "", "default", 0), (read.Region, read.Stale, read.Prefix, read.Namespace, read.PerPage));
             Assert.Equal(("", "", false, 0L, 0UL), (read.NextToken, read.Filter, read.Reverse, read.Wait, read.Index));
-            Assert.False(read.Pretty);
+            Assert.False(Response.IsPretty(read.Query));
         }
     }
 
@@ -83,8 +83,8 @@ public sealed class ReadParametersTests
     [InlineData("Pretty", false)]
     public void Pretty_IsTrue_IfPresentAndNotExactly0(string query, bool expected)
     {
-        Assert.Equal(expected, Bound(query).Pretty);
-        Assert.Equal(expected, WriteParameters.Bind(Requests.Get("/v1/nodes?" + query)).Pretty);
+        Assert.Equal(expected, Response.IsPretty(Bound(query).Query));
+        Assert.Equal(expected, Response.IsPretty(WriteParameters.Bind(Requests.Get("/v1/nodes?" + query)).Query));
     }
 
     [Theory]
@@ -110,7 +110,7 @@ public sealed class ReadParametersTests
 
         var write = WriteParameters.Bind(Requests.Get(target, ("X-Nomad-Token", "secret")));
 
-        Assert.Equal(("r", "n", "i", "secret", false), (write.Region, write.Namespace, write.IdempotencyToken, write.Token, write.Pretty));
+        Assert.Equal(("r", "n", "i", "secret"), (write.Region, write.Namespace, write.IdempotencyToken, write.Token));
         Assert.Equal("4", write.Query.Get("cas"));
     }
 

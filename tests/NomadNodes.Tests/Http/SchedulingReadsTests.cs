@@ -118,14 +118,14 @@ public sealed class SchedulingReadsTests : IAsyncLifetime
     public async Task Reader_IsWokenByWhatItReads_AndByNothingElse(string path)
     {
         var reader = await BlockedReader.StartAsync(_server, path, 10);
-        var runs = _server.App.Cluster.Blocking.Runs;
+        var runs = _server.App.Cluster.Get<BlockingQuery>().Runs;
         await _server.App.Cluster.Store.WriteAsync(PutOthers);
-        Assert.Equal(runs, _server.App.Cluster.Blocking.Runs);
+        Assert.Equal(runs, _server.App.Cluster.Get<BlockingQuery>().Runs);
 
         await _server.App.Cluster.Store.WriteAsync(TouchWeb);
 
         Assert.NotEmpty(await reader.Response);
-        Assert.Equal(runs + 1, _server.App.Cluster.Blocking.Runs);
+        Assert.Equal(runs + 1, _server.App.Cluster.Get<BlockingQuery>().Runs);
     }
 
     [Theory]
@@ -140,7 +140,7 @@ public sealed class SchedulingReadsTests : IAsyncLifetime
     public async Task ReaderOfWhatDoesNotExist_IsWokenByItsNeighbours(string path)
     {
         _ = await BlockedReader.StartAsync(_server, path, 10);
-        var runs = _server.App.Cluster.Blocking.Runs;
+        var runs = _server.App.Cluster.Get<BlockingQuery>().Runs;
 
         await _server.App.Cluster.Store.WriteAsync(TouchWeb);
 

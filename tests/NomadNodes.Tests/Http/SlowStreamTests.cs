@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Tests.State;
 using NomadNodes.Tests.Support;
@@ -52,10 +53,9 @@ public sealed class SlowStreamTests : IAsyncLifetime
     public async Task Stream_IsCutOff_IfItsClientTakesNothingForFortySeconds()
     {
         using var slow = await OpenAsync();
-        for (var i = 0; i < Writes; i++)
-        {
-            await RegisterAsync();
-        }
+        // One line that no buffer holds, so that its write cannot complete between two checks.
+        var meta = new Dictionary<string, string> { ["text"] = new('x', 16 << 20) };
+        Assert.Null((await App.Cluster.Get<NodeAgents>().RegisterAsync([new Node { Meta = meta }])).Error);
 
         await Until.HoldsAsync(() =>
         {
@@ -82,5 +82,5 @@ public sealed class SlowStreamTests : IAsyncLifetime
     }
 
     private async Task RegisterAsync() =>
-        Assert.Null((await App.Cluster.Services.Nodes.Agents.RegisterAsync([new Node { Meta = HalfMegabyte }])).Error);
+        Assert.Null((await App.Cluster.Get<NodeAgents>().RegisterAsync([new Node { Meta = HalfMegabyte }])).Error);
 }

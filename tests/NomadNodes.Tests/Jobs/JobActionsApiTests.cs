@@ -100,13 +100,13 @@ public sealed class JobActionsApiTests : IAsyncLifetime
         var order = new JobRegistrationRequest(JobCanonical.Of(SentJobs.Read(SentJobs.OfGroup("\"Count\":1")), "global", "default"));
 
         Assert.Throws<OperationCanceledException>(() =>
-            Server.App.Cluster.Services.Jobs.Plans.Plan(order, aborted: new CancellationToken(canceled: true)));
+            Server.App.Cluster.Get<JobPlans>().Plan(order, aborted: new CancellationToken(canceled: true)));
     }
 
     [Fact]
     public async Task Plan_IsCancelled_WhenTheServerStops()
     {
-        Server.App.Cluster.EndWaits();
+        Server.App.Cluster.Lifecycle.EndWaits();
 
         Assert.Equal(
             (HttpStatusCode.ServiceUnavailable, "The server is stopping."),

@@ -1,6 +1,7 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Namespaces;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;
@@ -15,7 +16,8 @@ public sealed class NamespaceWritesTests : IDisposable
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
     private readonly NamespaceWrites _namespaces;
 
-    public NamespaceWritesTests() => _namespaces = new NamespaceWrites(_store, "eu-1");
+    public NamespaceWritesTests() =>
+        _namespaces = new NamespaceWrites(_store, new ServerSettings { Agent = new AgentSettings { Region = "eu-1" } });
 
     /// <summary>A request and its errors in the expected order.</summary>
     public static TheoryData<string, int, string, string[]> Errors => new()

@@ -1,6 +1,7 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.NodePools;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;
@@ -13,9 +14,10 @@ public sealed class NodePoolWritesTests : IDisposable
 
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
     private readonly NodePoolWrites _pools;
-    private bool _acceptsConfiguration;
+    private readonly CurrentMode _mode = new(new ServerSettings { Edition = Edition.Community });
 
-    public NodePoolWritesTests() => _pools = new NodePoolWrites(_store, () => _acceptsConfiguration, "eu-1");
+    public NodePoolWritesTests() =>
+        _pools = new NodePoolWrites(_store, _mode, new ServerSettings { Agent = new AgentSettings { Region = "eu-1" } });
 
     /// <summary>The name, the pool of the only node, the error, and whether it uses up an index.</summary>
     public static TheoryData<string, string, int, string, bool> InvalidRequests => new()
@@ -75,7 +77,7 @@ public sealed class NodePoolWritesTests : IDisposable
         Assert.Same(NodePoolErrors.Unlicensed, (await _pools.UpsertAsync(pool)).Error);
         Assert.Equal(StateWrites.Fresh, _store.Current.Index);
 
-        _acceptsConfiguration = true;
+        _mode.Value = _mode.Value with { Edition = Edition.Enterprise };
         Assert.Equal(First, Value(await _pools.UpsertAsync(pool)));
     }
 

@@ -4,6 +4,7 @@ using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Scheduling;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;
@@ -26,7 +27,8 @@ public sealed class FollowingReadersTests : IDisposable
 
     public FollowingReadersTests()
     {
-        _agents = new NodeAgents(_store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid);
+        _agents = new NodeAgents(
+            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid, new ServerSettings());
         _blocking = new BlockingQuery(_store.Watches, TimeProvider.System, new Random(1));
         _reads = new NodeReads(_store, _blocking);
     }

@@ -3,6 +3,7 @@ using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Scheduling;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;
@@ -15,7 +16,8 @@ public sealed class NodeAgentsTests : IDisposable
     private readonly NodeAgents _agents;
 
     public NodeAgentsTests() =>
-        _agents = new NodeAgents(_store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid);
+        _agents = new NodeAgents(
+            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid, new ServerSettings());
 
     private Node Stored => Find(0)!;
 

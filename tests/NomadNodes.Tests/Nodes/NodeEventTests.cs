@@ -2,6 +2,7 @@ using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Scheduling;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;
@@ -23,7 +24,8 @@ public sealed class NodeEventTests : IDisposable
     public NodeEventTests()
     {
         _store = StateStore.Open(new MemoryStorage(), new WatchRegistry(), _log, new FakeTimeProvider(), Guid.NewGuid, null, out _);
-        _agents = new NodeAgents(_store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid);
+        _agents = new NodeAgents(
+            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid, new ServerSettings());
     }
 
     [Fact]

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.OpenApi;
+using NomadNodes.Emulator;
+using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
@@ -17,8 +19,7 @@ public sealed class ApiDocumentTests
     [Fact]
     public async Task CheckedInDocument_IsWhatTheEndpointsSay()
     {
-        await using var app = await TestServer.StartAsync();
-        var made = await ApiDocumentMaker.MakeAsync(app.Endpoints);
+        var made = await ApiDocumentMaker.MakeAsync([.. SharedPipeline.Endpoints]);
         var copy = Path.Combine(AppContext.BaseDirectory, "openapi-v1.json");
         await File.WriteAllTextAsync(copy, made);
 
@@ -35,19 +36,17 @@ public sealed class ApiDocumentTests
         var document = await ReadAsync(app);
 
         var said = document.Paths.SelectMany(path => path.Value.Operations!.Keys.Select(method => $"{method} {path.Key}"));
-        var there = app.Endpoints.OfType<RouteEndpoint>().Where(IsOurs).SelectMany(EndpointNames);
+        var there = SharedPipeline.Endpoints.Where(IsOurs).SelectMany(EndpointNames);
 
         Assert.Equal(there.Order(StringComparer.Ordinal), said.Order(StringComparer.Ordinal));
     }
 
     [Fact]
-    public async Task EveryEndpoint_DescribesItself()
+    public void EveryEndpoint_DescribesItself()
     {
-        await using var app = await TestServer.StartAsync();
-
         Assert.All(
-            app.Endpoints.OfType<RouteEndpoint>().Where(IsOurs),
-            endpoint => Assert.NotNull(endpoint.Metadata.GetMetadata<EndpointDocSource>()?.Doc));
+            SharedPipeline.Endpoints.Where(IsOurs),
+            endpoint => Assert.NotNull(EndpointDocSource.DocOf(endpoint)));
     }
 
     [Fact]
@@ -163,10 +162,10 @@ public sealed class ApiDocumentTests
 
     // Routes that reject the remaining methods are not endpoints.
     private static bool IsOurs(RouteEndpoint endpoint) =>
-        endpoint.Metadata.GetMetadata<HttpMethodMetadata>() is not null
+        EndpointDocSource.MethodsOf(endpoint).Count > 0
+        && endpoint.Metadata.GetMetadata<DashboardEndpoint>() is null
         && !endpoint.RoutePattern.RawText!.Contains("openapi", StringComparison.Ordinal);
 
     private static IEnumerable<string> EndpointNames(RouteEndpoint endpoint) =>
-        (endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? [])
-            .Select(method => $"{method} /{endpoint.RoutePattern.RawText!.Trim('/')}");
+        EndpointDocSource.MethodsOf(endpoint).Select(method => $"{method} {GoRouting.TemplateOf(endpoint)}");
 }

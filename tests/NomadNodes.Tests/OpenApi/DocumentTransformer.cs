@@ -30,21 +30,21 @@ internal sealed class DocumentTransformer(IReadOnlyList<Endpoint> endpoints) : I
 
     private static void Add(OpenApiDocument document, RouteEndpoint endpoint, OperationMaker operations)
     {
-        if (endpoint.Metadata.GetMetadata<EndpointDocSource>()?.Doc is not { } doc)
+        if (EndpointDocSource.DocOf(endpoint) is not { } doc)
         {
             return;
         }
 
         var tag = endpoint.Metadata.GetMetadata<ITagsMetadata>()?.Tags[0] ?? "Other";
         document.Tags!.Add(new OpenApiTag { Name = tag });
-        var path = "/" + endpoint.RoutePattern.RawText!.Trim('/');
+        var path = GoRouting.TemplateOf(endpoint);
         if (!document.Paths.TryGetValue(path, out var item))
         {
             item = new OpenApiPathItem { Operations = [] };
             document.Paths.Add(path, item);
         }
 
-        foreach (var method in endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? [])
+        foreach (var method in EndpointDocSource.MethodsOf(endpoint))
         {
             item.Operations!.Add(HttpMethod.Parse(method), operations.Make(OperationId.Of(method, path), doc, tag));
         }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using NomadNodes.Settings;
+using NomadNodes.Simulation;
 using NomadNodes.Tests.Simulation;
 
 namespace NomadNodes.Tests.Processes;
@@ -47,8 +48,8 @@ public sealed class CrashTests : IDisposable
                 Clock = new ClockSettings { Mode = ClockMode.Manual },
                 Log = new LogSettings { Level = LogDetail.Off },
             });
-            await server.Cluster.SettleAsync(CancellationToken.None);
-            SettledState.Check(server.Cluster.Store.Current, server.Cluster.Clock.Clock.GetUtcNow());
+            await server.Cluster.Lifecycle.SettleAsync(CancellationToken.None);
+            SettledState.Check(server.Cluster.Store.Current, server.Cluster.Get<ClockDriver>().Clock.GetUtcNow());
         }
     }
 

@@ -106,7 +106,7 @@ public sealed class ProbeCommandTests : IAsyncLifetime
     [Fact]
     public async Task Probe_IsNotTrafficOfATest()
     {
-        _server.App.Cluster.Traffic.Faults.Clear();
+        _server.App.Cluster.Get<FaultRules>().Clear();
         using (var request = new HttpRequestMessage(HttpMethod.Put, "/_emulator/faults")
         {
             Content = new StringContent("""{"Name": "f", "Status": 500, "Count": 1}"""),
@@ -118,8 +118,8 @@ public sealed class ProbeCommandTests : IAsyncLifetime
 
         Assert.Equal((0, ""), await ProbeAsync("t", $"{_server.App.Address}v1/nodes"));
 
-        Assert.Equal(0, _server.App.Cluster.Traffic.Faults.List().Single().Applied);
-        Assert.Empty(_server.App.Cluster.Traffic.Journal.Read(new JournalQuery()).Entries);
+        Assert.Equal(0, _server.App.Cluster.Get<FaultRules>().List().Single().Applied);
+        Assert.Empty(_server.App.Cluster.Get<RequestJournal>().Read(new JournalQuery()).Entries);
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using NomadNodes.Deployments;
 using NomadNodes.Model;
 
 namespace NomadNodes.Tests.Simulation;
@@ -64,7 +65,7 @@ public sealed class AutoRevertTests
     {
         var deployment = cluster.Deployments[0];
         var alloc = Assert.Single(cluster.Live, alloc => alloc.DeploymentID == deployment.ID);
-        var outcome = await cluster.Bench.Services.Deployments.Health
+        var outcome = await cluster.Bench.Get<DeploymentHealth>()
             .SetAsync(new DeploymentAllocHealthRequest { DeploymentID = deployment.ID, UnhealthyAllocationIDs = [alloc.ID] });
         Assert.Null(outcome.Error);
     }

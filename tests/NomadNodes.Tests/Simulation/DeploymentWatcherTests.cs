@@ -1,3 +1,4 @@
+using NomadNodes.Jobs;
 using NomadNodes.Model;
 
 namespace NomadNodes.Tests.Simulation;
@@ -123,7 +124,7 @@ public sealed class DeploymentWatcherTests
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
         await cluster.RegisterAsync(Rolling);
 
-        await cluster.Bench.Services.Jobs.Writes.DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
         await cluster.AdvanceAsync(60);
 
         Assert.Equal(

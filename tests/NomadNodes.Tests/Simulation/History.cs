@@ -1,4 +1,4 @@
-using NomadNodes.Hosting;
+using Microsoft.Extensions.DependencyInjection;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
@@ -10,7 +10,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Simulation;
 
 /// <summary>Random actions of operators and machines on a cluster. The same seed gives the same actions.</summary>
-internal sealed class History(StateStore store, ClusterServices services, ClockDriver clock, int seed)
+internal sealed class History(StateStore store, IServiceProvider services, ClockDriver clock, int seed)
 {
     private const int MostJobs = 12;
     private const int MostNodes = 24;
@@ -40,7 +40,7 @@ internal sealed class History(StateStore store, ClusterServices services, ClockD
     {
         foreach (var node in Tables.RecordsOf(store.Current.Nodes))
         {
-            await services.Nodes.Agents.SetSilentAsync(UuidKey.Of(node.ID), silent: false);
+            await Get<NodeAgents>().SetSilentAsync(UuidKey.Of(node.ID), silent: false);
         }
 
         await AdvanceAsync(TimeSpan.FromHours(3));
@@ -55,16 +55,16 @@ internal sealed class History(StateStore store, ClusterServices services, ClockD
     private Task CallAsync() => _random.Next(20) switch
     {
         < 4 => RegisterJobAsync(),
-        4 => services.Jobs.Writes.DeregisterAsync("default", $"job-{_random.Next(MostJobs)}", purge: _random.Next(3) == 0),
+        4 => Get<JobWrites>().DeregisterAsync("default", $"job-{_random.Next(MostJobs)}", purge: _random.Next(3) == 0),
         < 7 => RegisterNodeAsync(_random.Next(MostNodes)),
-        7 => OnNodeAsync(id => services.Nodes.Agents.SetSilentAsync(UuidKey.Of(id), silent: true)),
-        < 10 => OnNodeAsync(id => services.Nodes.Agents.SetSilentAsync(UuidKey.Of(id), silent: false)),
+        7 => OnNodeAsync(id => Get<NodeAgents>().SetSilentAsync(UuidKey.Of(id), silent: true)),
+        < 10 => OnNodeAsync(id => Get<NodeAgents>().SetSilentAsync(UuidKey.Of(id), silent: false)),
         10 => OnNodeAsync(DrainAsync),
-        11 => OnNodeAsync(id => services.Nodes.Writes.DrainAsync(id, new DrainChange(null, MarkEligible: true, null, ""))),
+        11 => OnNodeAsync(id => Get<NodeWrites>().DrainAsync(id, new DrainChange(null, MarkEligible: true, null, ""))),
         < 14 => OnNodeAsync(id =>
-            services.Nodes.Writes.SetEligibilityAsync(id, _random.Next(3) == 0 ? NodeEligibility.Ineligible : NodeEligibility.Eligible)),
-        14 when _random.Next(3) == 0 => OnNodeAsync(services.Nodes.Writes.PurgeAsync),
-        15 when _random.Next(6) == 0 => services.Garbage.CollectAsync(GarbageThresholds.Forced),
+            Get<NodeWrites>().SetEligibilityAsync(id, _random.Next(3) == 0 ? NodeEligibility.Ineligible : NodeEligibility.Eligible)),
+        14 when _random.Next(3) == 0 => OnNodeAsync(Get<NodeWrites>().PurgeAsync),
+        15 when _random.Next(6) == 0 => Get<GarbageWrites>().CollectAsync(GarbageThresholds.Forced),
         _ => AdvanceAsync(
             RandomJob.Pick(
                 _random,
@@ -84,7 +84,7 @@ internal sealed class History(StateStore store, ClusterServices services, ClockD
             job = known with { TaskGroups = [known.TaskGroups![0] with { Count = job.TaskGroups![0].Count }], Stop = false };
         }
 
-        var outcome = await services.Jobs.Writes.RegisterAsync(new JobRegistrationRequest(job));
+        var outcome = await Get<JobWrites>().RegisterAsync(new JobRegistrationRequest(job));
         Assert.Null(outcome.Error);
     }
 
@@ -96,13 +96,13 @@ internal sealed class History(StateStore store, ClusterServices services, ClockD
             NodePool = number % 5 == 0 ? "gpu" : NodePool.Default,
             SecretID = Guid.Empty.ToString(),
         };
-        await services.Nodes.Agents.RegisterAsync([node]);
+        await Get<NodeAgents>().RegisterAsync([node]);
     }
 
     private Task DrainAsync(string id)
     {
         var deadline = RandomJob.Pick(_random, -1L, 0L, 30 * Make.Second, 1800 * Make.Second);
-        return services.Nodes.Writes.DrainAsync(
+        return Get<NodeWrites>().DrainAsync(
             id,
             new DrainChange(new DrainSpec(deadline, IgnoreSystemJobs: _random.Next(2) == 0), MarkEligible: false, null, ""));
     }
@@ -115,4 +115,7 @@ internal sealed class History(StateStore store, ClusterServices services, ClockD
             await call(nodes[_random.Next(nodes.Count)].ID);
         }
     }
+
+    private T Get<T>()
+        where T : notnull => services.GetRequiredService<T>();
 }

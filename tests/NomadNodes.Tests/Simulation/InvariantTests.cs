@@ -1,5 +1,4 @@
 using NomadNodes.Settings;
-using NomadNodes.Simulation;
 
 namespace NomadNodes.Tests.Simulation;
 
@@ -14,9 +13,7 @@ public sealed class InvariantTests
         var simulation = new SimulationSettings { Seed = seed, Jitter = 0.5 };
         var auditor = new Auditor();
         var drains = new DrainAuditor();
-        var bench = new SimulationBench(
-            new ServerSettings { Simulation = simulation },
-            [.. SimulationComponents.All(simulation, localClient: null), auditor, drains]);
+        var bench = SimulationBench.WithAll(new ServerSettings { Simulation = simulation }, auditor, drains);
         await bench.InitializeAsync();
         var history = new History(bench.Store, bench.Services, bench.Driver, seed);
 

@@ -2,7 +2,6 @@ using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
-using NomadNodes.Simulation;
 using NomadNodes.State;
 using NomadNodes.Tests.Jobs;
 using NomadNodes.Tests.Scheduling;
@@ -14,8 +13,7 @@ internal sealed class LiveCluster : IAsyncDisposable
 {
     private static readonly SimulationSettings Simulation = new() { Seed = 1 };
 
-    private readonly SimulationBench _bench =
-        new(new ServerSettings { Simulation = Simulation }, [.. SimulationComponents.All(Simulation, localClient: null)]);
+    private readonly SimulationBench _bench = SimulationBench.WithAll(new ServerSettings { Simulation = Simulation });
 
     public SimulationBench Bench => _bench;
 
@@ -42,7 +40,7 @@ internal sealed class LiveCluster : IAsyncDisposable
     }
 
     public Task RegisterNodeAsync(int number) =>
-        _bench.Services.Nodes.Agents.RegisterAsync([Make.Node(number) with { SecretID = Guid.Empty.ToString() }]);
+        _bench.Get<NodeAgents>().RegisterAsync([Make.Node(number) with { SecretID = Guid.Empty.ToString() }]);
 
     /// <summary>
     /// Registers a job <c>web</c> of one group <c>g</c> with further members of the group, the job and the task, and lets the scheduler
@@ -51,7 +49,7 @@ internal sealed class LiveCluster : IAsyncDisposable
     public async Task RegisterAsync(string group, string members = "", string task = "")
     {
         var job = JobCanonical.Of(SentJobs.Read(SentJobs.OfGroup(group, members, task)), "global", "default");
-        Assert.Null((await _bench.Services.Jobs.Writes.RegisterAsync(new JobRegistrationRequest(job))).Error);
+        Assert.Null((await _bench.Get<JobWrites>().RegisterAsync(new JobRegistrationRequest(job))).Error);
         await _bench.SettleAsync();
     }
 
@@ -59,12 +57,12 @@ internal sealed class LiveCluster : IAsyncDisposable
 
     public async Task SilenceAsync(int number, bool silent)
     {
-        await _bench.Services.Nodes.Agents.SetSilentAsync(UuidKey.Of(Make.Node(number).ID), silent);
+        await _bench.Get<NodeAgents>().SetSilentAsync(UuidKey.Of(Make.Node(number).ID), silent);
         await _bench.SettleAsync();
     }
 
     public Task DrainAsync(int number, DrainSpec spec) =>
-        _bench.Services.Nodes.Writes.DrainAsync(Make.Node(number).ID, new DrainChange(spec, MarkEligible: false, null, ""));
+        _bench.Get<NodeWrites>().DrainAsync(Make.Node(number).ID, new DrainChange(spec, MarkEligible: false, null, ""));
 
     public Node? FindNode(int number) => State.Nodes.Find(UuidKey.Of(Make.Node(number).ID))?.Record;
 

@@ -1,5 +1,6 @@
-using Microsoft.Extensions.Logging.Abstractions;
+using NomadNodes.Emulator;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
@@ -97,7 +98,7 @@ public sealed class OwnNodeTests : IAsyncLifetime
         await Bench.AdvanceAsync(Second);
         var first = Assert.Single(Nodes());
 
-        await Bench.Services.Nodes.Writes.PurgeAsync(first.ID);
+        await Bench.Get<NodeWrites>().PurgeAsync(first.ID);
         await Bench.AdvanceAsync(Second - TimeSpan.FromMilliseconds(1));
         Assert.Equal(0, Bench.Store.Current.Nodes.Count);
         await Bench.AdvanceAsync(TimeSpan.FromMilliseconds(1));
@@ -114,7 +115,7 @@ public sealed class OwnNodeTests : IAsyncLifetime
         Listen();
         await Bench.AdvanceAsync(Second);
 
-        await Bench.Services.Emulator.Resets.ResetAsync(new());
+        await Bench.Get<ClusterResets>().ResetAsync(new());
         await Bench.AdvanceAsync(Second);
 
         Assert.Equal(NodeStatus.Ready, Assert.Single(Nodes()).Status);
@@ -128,7 +129,7 @@ public sealed class OwnNodeTests : IAsyncLifetime
         await Bench.AdvanceAsync(Second);
         var id = Assert.Single(Nodes()).ID;
 
-        await Bench.Services.Nodes.Agents.ReportStatusAsync(UuidKey.Of(id), NodeStatus.Down);
+        await Bench.Get<NodeAgents>().ReportStatusAsync(UuidKey.Of(id), NodeStatus.Down);
         await Bench.AdvanceAsync(10 * Second);
 
         Assert.Equal(NodeStatus.Down, Assert.Single(Nodes()).Status);
@@ -136,8 +137,8 @@ public sealed class OwnNodeTests : IAsyncLifetime
 
     private async Task StartAsync(ServerSettings settings)
     {
-        _part = new LocalClient(settings, NullLogger.Instance);
-        _bench = new SimulationBench(settings, _part);
+        _bench = SimulationBench.With<LocalClient>(settings with { Client = settings.Client with { Enabled = true } });
+        _part = (LocalClient)_bench.Get<ISimulationComponent>();
         await _bench.InitializeAsync();
     }
 

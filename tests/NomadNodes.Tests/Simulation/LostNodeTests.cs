@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.State;
 
 namespace NomadNodes.Tests.Simulation;
@@ -42,7 +43,7 @@ public sealed class LostNodeTests
         await cluster.RegisterAsync(Group("service", ",\"Disconnect\":{\"StopOnClientAfter\":600000000000}"), task: Hour);
         await cluster.AdvanceAsync(60);
         await cluster.RegisterNodeAsync(2);
-        await cluster.Bench.Services.Nodes.Agents.ExpireAsync(UuidKey.Of(cluster.FindNode(1)!.ID));
+        await cluster.Bench.Get<NodeAgents>().ExpireAsync(UuidKey.Of(cluster.FindNode(1)!.ID));
 
         await cluster.AdvanceAsync(seconds);
 

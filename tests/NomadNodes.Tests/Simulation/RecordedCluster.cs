@@ -1,8 +1,8 @@
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
-using NomadNodes.Emulator;
 using NomadNodes.Hosting;
 using NomadNodes.Settings;
+using NomadNodes.Simulation;
 using NomadNodes.State;
 using NomadNodes.Tests.Support;
 
@@ -11,16 +11,18 @@ namespace NomadNodes.Tests.Simulation;
 /// <summary>A cluster in memory with a manual clock, and all its events.</summary>
 internal sealed class RecordedCluster : IAsyncDisposable
 {
+    private readonly ServiceProvider _root;
     private readonly Cluster _cluster;
     private readonly EventFollower _follower;
     private readonly EventNode _start;
 
-    private RecordedCluster(Cluster cluster, int calls)
+    private RecordedCluster(ServiceProvider root, Cluster cluster, int calls)
     {
+        _root = root;
         _cluster = cluster;
         _follower = cluster.Store.Events.Follow(0, static () => { });
         _start = _follower.ReadUpTo!;
-        History = new History(cluster.Store, cluster.Services, cluster.Clock, calls);
+        History = new History(cluster.Store, cluster.Services, cluster.Get<ClockDriver>(), calls);
     }
 
     public History History { get; }
@@ -38,14 +40,14 @@ internal sealed class RecordedCluster : IAsyncDisposable
             Clock = new ClockSettings { Mode = ClockMode.Manual },
             Simulation = new SimulationSettings { Seed = seed, Jitter = 0.5 },
         };
-        return new RecordedCluster(
-            await Cluster.OpenAsync(
-                settings,
-                new FakeTimeProvider(TestTime.Start),
-                new FakeTimeProvider(TestTime.Start),
-                new SeedCatalog(settings),
-                NullLoggerFactory.Instance),
-            calls);
+        var options = new ServerOptions(settings)
+        {
+            Time = new FakeTimeProvider(TestTime.Start),
+            StreamTime = new FakeTimeProvider(TestTime.Start),
+        };
+        var root = new ServiceCollection().AddLogging().AddNomadServices(options).BuildServiceProvider(validateScopes: true);
+        var cluster = await Cluster.OpenAsync(root.GetRequiredService<IServiceScopeFactory>(), new ClusterOptions("", settings));
+        return new RecordedCluster(root, cluster, calls);
     }
 
     /// <summary>The lines of the event stream: index, types, keys and payloads.</summary>
@@ -61,5 +63,6 @@ internal sealed class RecordedCluster : IAsyncDisposable
     {
         _follower.Dispose();
         await _cluster.DisposeAsync();
+        await _root.DisposeAsync();
     }
 }

@@ -1,4 +1,5 @@
 using NomadNodes.Settings;
+using NomadNodes.Simulation;
 using NomadNodes.Tests.Emulator;
 
 namespace NomadNodes.Tests.Simulation;
@@ -73,7 +74,8 @@ public sealed class SameHistoryTests : IAsyncLifetime
     {
         using var client = await ClientOfAsync(cluster);
         var hosted = _server.App.Clusters.Find(cluster)!.Cluster;
-        var history = new HttpHistory(client, seed, () => SettledState.Check(hosted.Store.Current, hosted.Clock.Clock.GetUtcNow()));
+        var clock = hosted.Get<SimulatedClock>();
+        var history = new HttpHistory(client, seed, () => SettledState.Check(hosted.Store.Current, clock.GetUtcNow()));
         await history.PlayAsync(Requests);
         using var removed = await _server.Client.DeleteAsync($"/_emulator/clusters/{cluster}");
         Assert.True(removed.IsSuccessStatusCode);

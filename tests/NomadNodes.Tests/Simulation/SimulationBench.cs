@@ -1,4 +1,4 @@
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.DependencyInjection;
 using NomadNodes.Hosting;
 using NomadNodes.Model;
 using NomadNodes.Settings;
@@ -14,49 +14,57 @@ namespace NomadNodes.Tests.Simulation;
 /// </summary>
 internal sealed class SimulationBench : IAsyncLifetime
 {
+    private readonly ServiceProvider _root;
+    private readonly AsyncServiceScope _scope;
+
     public SimulationBench(params ISimulationComponent[] components)
-        : this(new ServerSettings(), components)
+        : this(new ServerSettings(), keeps: _ => false, components)
     {
     }
 
-    public SimulationBench(ServerSettings settings, params ISimulationComponent[] components)
+    private SimulationBench(ServerSettings settings, Func<Type, bool> keeps, ISimulationComponent[] more)
     {
-        Clock = new SimulatedClock(settings.Clock with { Mode = ClockMode.Manual }, RealTime);
-        var random = new SeededRandom(settings.Simulation.Seed ?? 1);
-        Store = StateStore.Open(Storage, new WatchRegistry(), new EventLog(100, RealTime), Clock, random.NewId, seed: null, out _);
-        Services = new ClusterServices(
-            Store,
-            new BlockingQuery(Store.Watches, RealTime, new Random(1)),
-            settings with { Seed = "empty" },
-            Clock,
-            Clock,
-            random,
-            NullLoggerFactory.Instance);
-        Loop = new SimulationLoop(components, Store, Services, Clock, RealTime, NullLogger.Instance);
-        Services.Nodes.AgentStates.Changed = Loop.OnAgentChanged;
-        Driver = new ClockDriver(Clock, Loop);
+        settings = settings with { Seed = "empty" };
+        var services = new ServiceCollection()
+            .AddLogging()
+            .AddNomadServices(new ServerOptions(settings) { Time = RealTime, StreamTime = RealTime })
+            .AddScoped(_ => new SimulatedClock(settings.Clock with { Mode = ClockMode.Manual }, RealTime))
+            .AddScoped(_ => new SeededRandom(settings.Simulation.Seed ?? 1))
+            .AddScoped(_ =>
+                StateStore.Open(Storage, new WatchRegistry(), Get<EventLog>(), Clock, Get<Func<Guid>>(), seed: null, out var _));
+        var others = services.Where(one => one.ServiceType == typeof(ISimulationComponent) && !keeps(one.ImplementationType!)).ToList();
+        others.ForEach(other => services.Remove(other));
+        Array.ForEach(more, component => services.AddSingleton(component));
+        _root = services.BuildServiceProvider(validateScopes: true);
+        _scope = _root.CreateAsyncScope();
+        Get<ClusterOptionsAccessor>().Value = new ClusterOptions("", settings);
     }
 
     public ManualTimeProvider RealTime { get; } = new();
 
     public HeldStorage Storage { get; } = new();
 
-    public SimulatedClock Clock { get; }
+    public IServiceProvider Services => _scope.ServiceProvider;
 
-    public StateStore Store { get; }
+    public SimulatedClock Clock => Get<SimulatedClock>();
 
-    public ClusterServices Services { get; }
+    public StateStore Store => field ??= Get<StateStore>();
 
-    public SimulationLoop Loop { get; }
+    public SimulationLoop Loop => field ??= Get<SimulationLoop>();
 
-    public ClockDriver Driver { get; }
+    public ClockDriver Driver => Get<ClockDriver>();
+
+    /// <summary>Creates a cluster with one of the server's components.</summary>
+    public static SimulationBench With<TComponent>(ServerSettings settings) => new(settings, type => type == typeof(TComponent), []);
+
+    /// <summary>Creates a cluster with all components of the server, and further ones after them.</summary>
+    public static SimulationBench WithAll(ServerSettings settings, params ISimulationComponent[] more) => new(settings, _ => true, more);
+
+    public T Get<T>()
+        where T : notnull => Services.GetRequiredService<T>();
 
     /// <summary>Starts the loop. Earlier writes are part of the initial state.</summary>
-    public async Task InitializeAsync()
-    {
-        await Store.ObserveAsync(new CommitObservers(Services.Nodes.AgentStates, Loop));
-        Loop.Start();
-    }
+    public Task InitializeAsync() => Get<ClusterLifecycle>().StartSimulationAsync();
 
     /// <summary>Advances the clock and completes all work that is due.</summary>
     public async Task AdvanceAsync(TimeSpan by)
@@ -69,11 +77,7 @@ internal sealed class SimulationBench : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        Loop.Stop();
-        Store.Dispose();
-        await Loop.DisposeAsync();
-        Store.Events.Dispose();
-        Driver.Dispose();
-        Clock.Dispose();
+        await _scope.DisposeAsync();
+        await _root.DisposeAsync();
     }
 }

@@ -1,3 +1,5 @@
+using NomadNodes.Emulator;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.Storage;
@@ -34,7 +36,7 @@ public sealed class SimulationHostTests
         await using var bench = await StartAsync(part);
         await bench.Store.PutAsync(1);
         await bench.Store.PutAsync(2);
-        await bench.Services.Emulator.Resets.ResetAsync(new());
+        await bench.Get<ClusterResets>().ResetAsync(new());
 
         await bench.SettleAsync();
 
@@ -44,16 +46,18 @@ public sealed class SimulationHostTests
     [Fact]
     public async Task Settling_WaitsForWhatAPartWrote_AndForWhatThatLeadsTo()
     {
-        await using var bench = await StartAsync(new ScriptedComponent(static async context =>
+        NodeAgents? agents = null;
+        await using var bench = await StartAsync(new ScriptedComponent(async context =>
         {
             if (context.Snapshot.Nodes.Count is 0 or >= 5)
             {
                 return StepResult.Idle;
             }
 
-            await context.Services.Nodes.Agents.RegisterAsync([StateWrites.Node(context.Snapshot.Nodes.Count)]);
+            await agents!.RegisterAsync([StateWrites.Node(context.Snapshot.Nodes.Count)]);
             return StepResult.Acted;
         }));
+        agents = bench.Get<NodeAgents>();
 
         await bench.Store.PutAsync(0);
         await bench.SettleAsync();
@@ -246,7 +250,7 @@ public sealed class SimulationHostTests
         await using var bench = await StartAsync(part);
         await inside.Task.WaitAsync(Timeouts.Long);
 
-        var reset = bench.Services.Emulator.Resets.ResetAsync(new());
+        var reset = bench.Get<ClusterResets>().ResetAsync(new());
         await bench.Store.PutAsync(1);
         Assert.False(reset.IsCompleted);
         goOn.SetResult();
@@ -273,7 +277,7 @@ public sealed class SimulationHostTests
         await bench.Store.PutAsync(1);
         await inside.Task.WaitAsync(Timeouts.Long);
 
-        await bench.Services.Emulator.Resets.ResetAsync(new()).WaitAsync(Timeouts.Long);
+        await bench.Get<ClusterResets>().ResetAsync(new()).WaitAsync(Timeouts.Long);
         await bench.SettleAsync();
 
         Assert.Equal([1, 0], seen.SkipWhile(count => count == 0).Distinct());

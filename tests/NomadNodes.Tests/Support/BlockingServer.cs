@@ -2,6 +2,7 @@ using System.Globalization;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
+using NomadNodes.State;
 
 namespace NomadNodes.Tests.Support;
 
@@ -22,11 +23,11 @@ internal sealed class BlockingServer : IAsyncDisposable
 
     public ManualTimeProvider Clock { get; }
 
-    public NodeAgents Agents => _app.Cluster.Services.Nodes.Agents;
+    public NodeAgents Agents => _app.Cluster.Get<NodeAgents>();
 
-    public long Runs => _app.Cluster.Blocking.Runs;
+    public long Runs => _app.Cluster.Get<BlockingQuery>().Runs;
 
-    public int Waiting => _app.Cluster.Blocking.Waiting;
+    public int Waiting => _app.Cluster.Get<BlockingQuery>().Waiting;
 
     public static async Task<BlockingServer> StartAsync()
     {

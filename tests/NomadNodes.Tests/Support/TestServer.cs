@@ -1,3 +1,4 @@
+using NomadNodes.Hosting;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Tests.Support;
@@ -17,5 +18,6 @@ internal static class TestServer
     /// <param name="settings">The settings, or null for the default ones above.</param>
     /// <param name="realTime">The system's when null.</param>
     internal static Task<ServerApp> StartAsync(ServerSettings? settings = null, TimeProvider? realTime = null) =>
-        ServerApp.StartAsync(settings ?? Settings, TimeProvider.System, realTime ?? TimeProvider.System);
+        ServerApp.StartAsync(
+            new ServerOptions(settings ?? Settings) { StreamTime = realTime ?? TimeProvider.System, ValidatesServices = true }, log: null);
 }

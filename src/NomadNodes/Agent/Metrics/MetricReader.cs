@@ -6,12 +6,13 @@ using NomadNodes.State;
 namespace NomadNodes.Agent;
 
 /// <summary>Reads the metrics of this process and its cluster. Each read looks at every node, evaluation and job once.</summary>
-internal sealed class MetricReader(StateStore store, BlockingQuery blocking, TimeProvider clock, NodeLoad load, TelemetrySettings telemetry)
+internal sealed class MetricReader(
+    StateStore store, BlockingQuery blocking, [ClusterTime] TimeProvider clock, NodeLoad load, ServerSettings settings)
 {
     private readonly long _start = Stopwatch.GetTimestamp();
 
     /// <summary>Gets whether metrics are available in Prometheus' format. Nomad: the setting is prometheus_metrics.</summary>
-    public bool HasPrometheus => telemetry.PrometheusMetrics;
+    public bool HasPrometheus => settings.Telemetry.PrometheusMetrics;
 
     /// <summary>Reads the metrics.</summary>
     /// <param name="requests">The number of requests.</param>
@@ -31,8 +32,8 @@ internal sealed class MetricReader(StateStore store, BlockingQuery blocking, Tim
         .. ProcessMetrics.Gauges(),
         .. ServerMetrics.Of(state, blocking.Waiting),
         .. JobMetrics.Of(state),
-        .. telemetry.PublishNodeMetrics ? NodeMetrics.Of(state, load) : [],
-        .. telemetry.PublishAllocationMetrics ? AllocationMetrics.Of(state, load) : [],
+        .. settings.Telemetry.PublishNodeMetrics ? NodeMetrics.Of(state, load) : [],
+        .. settings.Telemetry.PublishAllocationMetrics ? AllocationMetrics.Of(state, load) : [],
     ];
 
     private IEnumerable<Metric> Counters(long requests) =>

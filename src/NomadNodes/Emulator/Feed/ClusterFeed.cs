@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Text.Json;
-using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Scheduling;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
@@ -12,7 +12,14 @@ namespace NomadNodes.Emulator;
 
 /// <summary>Finds what has changed in a cluster since the last call. Each open feed has its own instance.</summary>
 internal sealed class ClusterFeed(
-    ClusterServices cluster, ClockDriver clock, Traffic traffic, IClusterDirectory clusters, RequestCounters counters)
+    StateStore store,
+    CurrentMode current,
+    NamedSnapshots snapshots,
+    NodeAgentStates agents,
+    SimulatedClock clock,
+    Traffic traffic,
+    IClusterDirectory clusters,
+    RequestCounters counters)
 {
     // A browser paints the first nodes while the next ones are on their way.
     private const int RowsInLine = 5000;
@@ -34,11 +41,11 @@ internal sealed class ClusterFeed(
     /// <summary>Returns the lines that describe the changes.</summary>
     public IEnumerable<FeedLine> ReadChanges()
     {
-        var state = cluster.Store.Current;
+        var state = store.Current;
         var (nodes, removedNodes) = ReadNodes(state);
         var (jobs, removedJobs) = ReadJobs(state);
         var (requests, firstRequest) = ReadRequests();
-        var mode = cluster.Emulator.Resets.Mode;
+        var mode = current.Value;
         var line = new FeedLine
         {
             Cluster = IfChanged("cluster", new FeedCluster(ProductVersion.Text, NameOf(mode.Edition), NameOf(mode.Simulation), mode.Acl)),
@@ -52,9 +59,7 @@ internal sealed class ClusterFeed(
             FirstRequest = firstRequest,
             UnknownRequests = IfChanged("unknown", counters.Unknown.ToDictionary()),
             Faults = IfChanged("faults", traffic.Faults.List().Select(FaultView.Of).ToList()),
-            Snapshots = IfChanged(
-                "snapshots",
-                cluster.Emulator.Snapshots.All.Select(saved => new FeedSnapshot(saved.Name, saved.State.Index)).ToList()),
+            Snapshots = IfChanged("snapshots", snapshots.All.Select(saved => new FeedSnapshot(saved.Name, saved.State.Index)).ToList()),
             Clusters = IfChanged("clusters", clusters.Names.ToList()),
         };
         if (line == new FeedLine())
@@ -100,7 +105,7 @@ internal sealed class ClusterFeed(
             }
         }
 
-        var silent = cluster.Nodes.AgentStates.ToDictionary().Where(agent => agent.Value.Silent).Select(agent => agent.Key).ToHashSet();
+        var silent = agents.ToDictionary().Where(agent => agent.Value.Silent).Select(agent => agent.Key).ToHashSet();
         keys.UnionWith(_silent.Except(silent).Concat(silent.Except(_silent)));
         (_nodes, _allocs, _silent) = (state.Nodes.Rows, state.Allocs.Rows, silent);
         return (
@@ -253,12 +258,11 @@ internal sealed class ClusterFeed(
     // The time of a running clock is sent when it jumps or something else about the clock changes; the reader can count on by itself.
     private FeedClock? ReadClock()
     {
-        var source = clock.Clock;
         var clockNow = new FeedClock(
-            NameOf(source.Mode), source.Scale, source.GetUtcNow(), source.Mode is ClockMode.Manual ? source.NextDue : null);
-        var isManual = source.Mode is ClockMode.Manual;
+            NameOf(clock.Mode), clock.Scale, clock.GetUtcNow(), clock.Mode is ClockMode.Manual ? clock.NextDue : null);
+        var isManual = clock.Mode is ClockMode.Manual;
         if (IfChanged("clock", isManual ? clockNow : clockNow with { Now = default }) is null
-            && (isManual || !HasJumped(clockNow.Now, source.Mode is ClockMode.Scaled ? source.Scale : 1)))
+            && (isManual || !HasJumped(clockNow.Now, clock.Mode is ClockMode.Scaled ? clock.Scale : 1)))
         {
             return null;
         }

@@ -3,9 +3,8 @@ using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using NomadNodes.Hosting;
 using NomadNodes.Http;
-using NomadNodes.Simulation;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -22,29 +21,15 @@ internal static class FeedControl
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
-    private static readonly EndpointDoc Doc = ControlDocs.Call(
-        "Follow the cluster",
-        "JSON lines: first the whole cluster, then the changes, collected for 100 ms. Members that have not changed are left out. "
-            + "The response goes on until the client closes it.",
-        null,
-        ControlDocs.Response("The lines.", new Example(
-            """{"Index": 22, "Clock": {"Mode": "real", "Scale": 1, "Now": "2026-11-22T04:11:28+00:00"}, "Nodes": [{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "NodePool": "prod-eng", "Datacenter": "dc1", "NodeClass": "", "State": "draining", "Silent": false, "Allocs": 2, "Load": 0.25}]}""",
-            typeof(FeedLine))));
+    public static void MapFeed(this RouteGroupBuilder control) => control.MapGet("/feed", Follow).Describe(() => FeedDocs.Follow);
 
-    public static void MapFeed(
-        this IEndpointRouteBuilder control,
-        ClusterServices cluster,
-        ClockDriver clock,
-        Traffic traffic,
-        IClusterDirectory clusters,
-        RequestCounters counters) =>
-        control.MapGet("/feed", context => SendAsync(context, cluster, new ClusterFeed(cluster, clock, traffic, clusters, counters)))
-            .Describe(() => Doc);
+    private static Response Follow(ClusterFeed feed, ClusterLifetime lifetime) =>
+        Response.Custom(context => SendAsync(context, feed, lifetime.Stopping));
 
-    private static async Task SendAsync(HttpContext context, ClusterServices cluster, ClusterFeed feed)
+    private static async Task SendAsync(HttpContext context, ClusterFeed feed, CancellationToken stopping)
     {
         var lines = LineStream.Begin(context);
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, cluster.Ending);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
         using var timer = new PeriodicTimer(Interval);
         try
         {

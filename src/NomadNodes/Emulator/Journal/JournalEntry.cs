@@ -11,7 +11,7 @@ namespace NomadNodes.Emulator;
 /// <param name="journal">The journal, which is notified after each change.</param>
 /// <param name="request">The request data.</param>
 /// <param name="response">The response, which is read when it begins.</param>
-internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest request, HttpResponse response)
+internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest request, HttpResponse response) : IBodyRecorder
 {
     /// <summary>The status of a request that has ended without a response.</summary>
     public const int NoResponse = 0;

@@ -1,88 +1,53 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using NomadNodes.Hosting;
 using NomadNodes.Http;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>The endpoint that waits for clients with blocking queries: GET /_emulator/requests/watchers.</summary>
+/// <summary>The endpoint that waits for clients with blocking queries.</summary>
 internal static class WatcherControl
 {
-    public static void MapWatchers(this IEndpointRouteBuilder control, ClusterServices cluster, RequestJournal journal) =>
-        control.MapGet("/requests/watchers", context => WaitAsync(context, cluster, journal)).Describe(() => WatcherDocs.Wait);
+    public static void MapWatchers(this RouteGroupBuilder control) =>
+        control.MapGet("/requests/watchers", WaitAsync).Describe(() => WatcherDocs.Wait);
 
-    private static async Task WaitAsync(HttpContext context, ClusterServices cluster, RequestJournal journal)
+    private static async Task<ControlResult<WatcherList>> WaitAsync(
+        HttpRequest request, BlockingQuery blocking, RequestJournal journal, ClusterLifetime lifetime, CancellationToken aborted)
     {
         var errors = new List<string>();
-        var (path, count, timeout) = RequestsQuery.ReadWatchers(context.Request.Query, errors);
+        var (path, count, timeout) = RequestsQuery.ReadWatchers(request.Query, errors);
         if (errors.Count > 0)
         {
-            await ControlJson.RejectAsync(context, errors);
-            return;
+            return new ControlError(errors);
         }
 
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, cluster.Ending);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(aborted, lifetime.Stopping);
         end.CancelAfter(timeout);
-        var targets = await cluster.Blocking.WaitForReadersAsync(target => path?.Matches(RawTarget.Path(target)) ?? true, count, end.Token);
+        var targets = await blocking.WaitForReadersAsync(target => path?.Matches(RawTarget.Path(target)) ?? true, count, end.Token);
         if (targets.Count >= count)
         {
-            await ControlJson.WriteAsync(context, new { Watchers = targets.Select(Describe) });
+            return new WatcherList(targets.Select(WatcherView.Of));
         }
-        else if (cluster.Ending.IsCancellationRequested)
-        {
-            await ControlJson.RejectAsync(context, ["The server is stopping."], StatusCodes.Status503ServiceUnavailable);
-        }
-        else
-        {
-            var result =
-                $"{targets.Count} of {count} clients had seen the present state and waited for changes within {DurationText.Of(timeout)}.";
-            await ControlJson.RejectAsync(context, MissedRequests.Describe(journal, result), StatusCodes.Status408RequestTimeout);
-        }
-    }
 
-    private static object Describe(string target)
-    {
-        var shown = SecretQuery.Redact(target);
-        return new { Path = RawTarget.Path(shown).ToString(), Query = RawTarget.Query(shown).TrimStart('?').ToString() };
+        if (lifetime.Stopping.IsCancellationRequested)
+        {
+            return ClusterErrors.Stopping;
+        }
+
+        var result =
+            $"{targets.Count} of {count} clients had seen the present state and waited for changes within {DurationText.Of(timeout)}.";
+        return new ControlError(MissedRequests.Describe(journal, result), StatusCodes.Status408RequestTimeout);
     }
 }
 
-/// <summary>The API document of the endpoint that waits for clients.</summary>
-internal static class WatcherDocs
+internal sealed record WatcherList(IEnumerable<WatcherView> Watchers);
+
+internal sealed record WatcherView(string Path, string Query)
 {
-    public static readonly EndpointDoc Wait = new("Wait for clients that watch")
+    public static WatcherView Of(string target)
     {
-        Description = "Returns when the given number of blocking queries have seen every earlier change and wait for the next one. "
-            + "Call it after a change to let a watching client process it. The timeout is in real time, also with a manual clock.",
-        Parameters =
-        [
-            ParameterDoc.Text("path", "Blocking queries for these paths; * matches any text.", "/v1/nodes"),
-            ParameterDoc.Number("count", "The number of clients.", "1"),
-            ParameterDoc.Text("timeout", "How long to wait: 30s by default, at most 1h.", "5s"),
-            ControlDocs.Token,
-        ],
-        Responses =
-        [
-            ControlDocs.Response("The clients wait.", """{"Watchers": [{"Path": "/v1/nodes", "Query": "index=21"}]}"""),
-            new ResponseDoc(
-                400,
-                "All validation errors",
-                ResponseDoc.Json,
-                new Example("""{"Errors": ["count: 'x' is not a whole number between 1 and 1000000."]}""", typeof(ErrorsResponse))),
-            new ResponseDoc(
-                408,
-                "Too few clients wait",
-                ResponseDoc.Json,
-                new Example(
-                    """{"Errors": ["0 of 1 clients had seen the present state and waited for changes within 5s. The journal contains 1 request:", "1: GET /v1/nodes: 200"]}""",
-                    typeof(ErrorsResponse))),
-            new ResponseDoc(
-                503,
-                "The server is stopping",
-                ResponseDoc.Json,
-                new Example("""{"Errors": ["The server is stopping."]}""", typeof(ErrorsResponse))),
-            ControlDocs.Rejected,
-        ],
-    };
+        var shown = SecretQuery.Redact(target);
+        return new WatcherView(RawTarget.Path(shown).ToString(), RawTarget.Query(shown).TrimStart('?').ToString());
+    }
 }

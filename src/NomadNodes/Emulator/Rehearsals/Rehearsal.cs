@@ -1,27 +1,30 @@
 using NomadNodes.Evaluations;
-using NomadNodes.Hosting;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
+using NomadNodes.Settings;
+using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Drains nodes of a copied cluster with a manual clock, and records how many allocations of each job run.</summary>
-/// <param name="copy">The copied cluster, which only the rehearsal uses.</param>
-/// <param name="nodes">The nodes to drain.</param>
-internal sealed class Rehearsal(Cluster copy, IReadOnlyList<Node> nodes)
+/// <summary>Drains nodes in a temporary cluster with a manual clock, and records how many allocations of each job run.</summary>
+internal sealed class Rehearsal(StateStore store, NamedSnapshots snapshots, CurrentMode mode, NodeWrites writes, ClockDriver driver)
 {
     private readonly Dictionary<GroupKey, GroupRecord> _groups = [];
     private readonly List<RehearsalStep> _timeline = [];
-    private readonly DateTimeOffset _start = copy.Clock.Clock.GetUtcNow();
+    private readonly DateTimeOffset _start = driver.Clock.GetUtcNow();
 
+    /// <param name="saved">The state to begin with.</param>
+    /// <param name="nodes">The nodes to drain.</param>
     /// <param name="drain">The drain to start on each node.</param>
     /// <param name="longest">The time on the cluster's clock after which the rehearsal ends, whether or not the drains have.</param>
     /// <param name="cancellation">Ends the rehearsal early.</param>
-    public async Task<RehearsalReport> RunAsync(DrainSpec drain, TimeSpan longest, CancellationToken cancellation)
+    public async Task<RehearsalReport> RunAsync(
+        NamedSnapshot saved, IReadOnlyList<Node> nodes, DrainSpec drain, TimeSpan longest, CancellationToken cancellation)
     {
-        await copy.Clock.AdvanceAsync(TimeSpan.Zero, cancellation);
-        var before = copy.Store.Current;
+        await snapshots.RestoreAsync(saved with { Mode = mode.Value, ManualTime = _start });
+        await driver.AdvanceAsync(TimeSpan.Zero, cancellation);
+        var before = store.Current;
         foreach (var node in nodes)
         {
             foreach (var alloc in before.AllocsOnNode(UuidKey.Of(node.ID)))
@@ -36,14 +39,14 @@ internal sealed class Rehearsal(Cluster copy, IReadOnlyList<Node> nodes)
         Observe();
         foreach (var node in nodes)
         {
-            await copy.Services.Nodes.Writes.DrainAsync(node.ID, new DrainChange(drain, MarkEligible: false, Meta: null, AccessorId: ""));
+            await writes.DrainAsync(node.ID, new DrainChange(drain, MarkEligible: false, Meta: null, AccessorId: ""));
         }
 
-        await copy.Clock.AdvanceAsync(TimeSpan.Zero, cancellation);
+        await driver.AdvanceAsync(TimeSpan.Zero, cancellation);
         Observe();
-        while (!IsOver() && copy.Clock.Clock.NextDue is { } next && next - _start <= longest)
+        while (!IsOver(nodes) && driver.Clock.NextDue is { } next && next - _start <= longest)
         {
-            if (!(await copy.Clock.AdvanceAsync(next - copy.Clock.Clock.GetUtcNow(), cancellation)).Succeeded(out _, out _))
+            if (!(await driver.AdvanceAsync(next - driver.Clock.GetUtcNow(), cancellation)).Succeeded(out _, out _))
             {
                 // The clock cannot go that far, or the server is stopping.
                 break;
@@ -52,19 +55,19 @@ internal sealed class Rehearsal(Cluster copy, IReadOnlyList<Node> nodes)
             Observe();
         }
 
-        return Report();
+        return Report(nodes);
     }
 
-    private TimeSpan Elapsed => copy.Clock.Clock.GetUtcNow() - _start;
+    private TimeSpan Elapsed => driver.Clock.GetUtcNow() - _start;
 
-    private bool IsDraining(Node node) => copy.Store.Current.Nodes.Find(UuidKey.Of(node.ID))?.Record.DrainStrategy is not null;
+    private bool IsDraining(Node node) => store.Current.Nodes.Find(UuidKey.Of(node.ID))?.Record.DrainStrategy is not null;
 
     /// <summary>The drains have ended, and what they moved runs again or has no place.</summary>
-    private bool IsOver() => !nodes.Any(IsDraining) && _groups.Values.All(group => group.Unsettled == 0);
+    private bool IsOver(IReadOnlyList<Node> nodes) => !nodes.Any(IsDraining) && _groups.Values.All(group => group.Unsettled == 0);
 
     private void Observe()
     {
-        var state = copy.Store.Current;
+        var state = store.Current;
         foreach (var (key, group) in _groups)
         {
             var job = new JobKey(key.Namespace, key.JobID);
@@ -90,9 +93,9 @@ internal sealed class Rehearsal(Cluster copy, IReadOnlyList<Node> nodes)
         }
     }
 
-    private RehearsalReport Report()
+    private RehearsalReport Report(IReadOnlyList<Node> nodes)
     {
-        var state = copy.Store.Current;
+        var state = store.Current;
         var jobs = _groups
             .OrderBy(group => group.Key.ToString(), StringComparer.Ordinal)
             .Select(group => new RehearsalJob(

@@ -1,23 +1,24 @@
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
-using NomadNodes.Hosting;
 using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>GET /_emulator/seeds: the seeds that a reset can choose.</summary>
+/// <summary>The endpoints for the seeds that a reset can choose, and for their JSON schema.</summary>
 internal static class SeedControl
 {
-    private static readonly EndpointDoc Doc = ControlDocs.Call(
-        "List the seeds",
-        "The names that a reset and a new cluster accept. Default is the seed of a reset that names none.",
-        null,
-        ControlDocs.Response("The names.", """{"Seeds": ["demo", "empty"], "Default": "demo"}"""));
+    public static void MapSeeds(this RouteGroupBuilder control)
+    {
+        control.MapGet("/seeds", List).Describe(() => SeedDocs.List);
+        control.MapGet("/schema/seed.json", GetSchema).Describe(() => SeedDocs.Schema);
+    }
 
-    public static void MapSeeds(this IEndpointRouteBuilder control, ClusterServices cluster) =>
-        control.MapGet(
-            "/seeds",
-            context => ControlJson.WriteAsync(
-                context,
-                new { Seeds = cluster.Emulator.Resets.SeedNames, Default = cluster.Emulator.Resets.DefaultSeed })).Describe(() => Doc);
+    private static ControlResult<SeedList> List(ClusterResets resets) => new SeedList(resets.SeedNames, resets.DefaultSeed);
+
+    private static FileStreamHttpResult GetSchema() =>
+        TypedResults.Stream(EmbeddedFiles.Open("NomadNodes.Seeds.seed.schema.json"), "application/schema+json");
 }
+
+internal sealed record SeedList(IReadOnlyList<string> Seeds, string Default);

@@ -1,10 +1,11 @@
+using System.Reflection;
 using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.State;
 
 namespace NomadNodes.Http;
 
-/// <summary>Parameters and errors that many endpoints share. <see cref="EndpointMap"/> adds those of all reads and writes.</summary>
+/// <summary>Parameters and errors that many endpoints share.</summary>
 internal static class CommonDocs
 {
     private static readonly IReadOnlyList<ParameterDoc> Read =
@@ -87,9 +88,16 @@ internal static class CommonDocs
 
     public static ResponseDoc Error(string description, ApiError error) => ResponseDoc.Error(error.Status, description, error.Text);
 
-    public static EndpointDoc OfRead(EndpointDoc doc) => Complete(doc, Read, ReadErrors);
-
-    public static EndpointDoc OfWrite(EndpointDoc doc) => doc.HasReadParameters ? OfRead(doc) : Complete(doc, Write, []);
+    /// <summary>Adds the parameters and errors of the type of request that an endpoint's handler takes.</summary>
+    public static EndpointDoc Complete(EndpointDoc doc, MethodInfo? handler)
+    {
+        var request = handler?.GetParameters()
+            .Select(parameter => parameter.ParameterType)
+            .FirstOrDefault(type => type.IsAssignableTo(typeof(EndpointRequest)));
+        return request is null ? doc
+            : request.IsAssignableTo(typeof(ReadRequest)) || doc.HasReadParameters ? Complete(doc, Read, ReadErrors)
+            : Complete(request == typeof(PlainRequest) ? doc with { AcceptsAnyRegion = true } : doc, Write, []);
+    }
 
     /// <summary>If the endpoint describes a common parameter itself, its description is used.</summary>
     private static EndpointDoc Complete(EndpointDoc doc, IReadOnlyList<ParameterDoc> parameters, IReadOnlyList<ResponseDoc> errors)

@@ -1,4 +1,7 @@
+using System.Reflection;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 
 namespace NomadNodes.Http;
 
@@ -31,7 +34,16 @@ internal sealed record EndpointDoc(string Summary)
 /// <summary>The metadata of an endpoint that creates its description in the API document.</summary>
 internal sealed class EndpointDocSource(Func<EndpointDoc> doc)
 {
-    public EndpointDoc Doc => doc();
+    /// <summary>Gets the complete description of an endpoint, or null if it has none.</summary>
+    public static EndpointDoc? DocOf(Endpoint endpoint) => endpoint.Metadata.GetMetadata<EndpointDocSource>() is { } source
+        ? CommonDocs.Complete(source.Create(), endpoint.Metadata.GetMetadata<MethodInfo>())
+        : null;
+
+    /// <summary>Gets the methods that the API document shows. A read that accepts every method is shown as GET.</summary>
+    public static IReadOnlyList<string> MethodsOf(Endpoint endpoint) => endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods
+        ?? (endpoint.Metadata.GetMetadata<EndpointDocSource>() is null ? [] : [HttpMethods.Get]);
+
+    private EndpointDoc Create() => doc();
 }
 
 /// <summary>The description of a parameter in the path, the query or a header.</summary>

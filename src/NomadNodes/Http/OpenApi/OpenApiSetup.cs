@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 
 namespace NomadNodes.Http;
@@ -17,18 +18,17 @@ internal static class OpenApiSetup
 
     private static readonly PathString Page = "/swagger";
 
-    public static void MapApiDocument(this IEndpointRouteBuilder app) => app.MapGet(Document, WriteDocumentAsync);
+    public static void MapApiDocument(this IEndpointRouteBuilder app) => app.MapGet(Document, GetDocument);
 
-    public static void UseApiPage(this IApplicationBuilder app, Func<IServiceProvider> services) => app.Use(next =>
+    public static void UseApiPage(this IApplicationBuilder app) => app.Use(next =>
     {
-        var page = new Lazy<RequestDelegate>(() => PageOver(services(), next));
+        var page = new Lazy<RequestDelegate>(() => PageOver(app.New(), next));
         return context => context.Request.Path.StartsWithSegments(Page) ? page.Value(context) : next(context);
     });
 
     // Creates the page at the first request, so that it does not slow down the start.
-    private static RequestDelegate PageOver(IServiceProvider services, RequestDelegate next)
+    private static RequestDelegate PageOver(IApplicationBuilder branch, RequestDelegate next)
     {
-        var branch = new ApplicationBuilder(services);
         branch.UseSwaggerUI(page =>
         {
             page.RoutePrefix = Page.Value!.TrimStart('/');
@@ -39,11 +39,6 @@ internal static class OpenApiSetup
         return branch.Build();
     }
 
-    private static async Task WriteDocumentAsync(HttpContext context)
-    {
-        context.Response.ContentType = "application/json; charset=utf-8";
-        await using var document = typeof(OpenApiSetup).Assembly.GetManifestResourceStream(Resource)
-            ?? throw new InvalidOperationException("The API document is not in the assembly.");
-        await document.CopyToAsync(context.Response.Body, context.RequestAborted);
-    }
+    private static FileStreamHttpResult GetDocument() =>
+        TypedResults.Stream(EmbeddedFiles.Open(Resource), "application/json; charset=utf-8");
 }

@@ -1,24 +1,29 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using NomadNodes.Authentication;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.Jobs;
 
 /// <summary>The endpoints that scale jobs. See https://developer.hashicorp.com/nomad/api-docs/scaling-policies.</summary>
-internal sealed class ScalingEndpoints(ScalingReads reads, JobScaling scaling)
+internal static class ScalingEndpoints
 {
     // Nomad: the permission to list and to read jobs is as good.
     private const NamespaceCapability Jobs = NamespaceCapability.ListJobs | NamespaceCapability.ReadJob;
 
-    public void Map(EndpointMap map)
+    public static void MapScaling(this RouteGroupBuilder v1)
     {
-        map.Read("/v1/scaling/policies", ListAsync, () => ScalingDocs.List);
-        map.Read("/v1/scaling/policy/{id}", FindAsync, () => ScalingDocs.Find);
-        map.Read("/v1/job/{id}/scale", StatusAsync, () => ScalingDocs.Status);
-        map.Write("/v1/job/{id}/scale", ScaleAsync, () => ScalingDocs.Scale);
+        var group = v1.MapGroup("").WithTags("Scaling");
+        group.MapGet("/scaling/policies", ListAsync).Describe(() => ScalingDocs.List);
+        group.MapGet("/scaling/policy/{id}", FindAsync).Describe(() => ScalingDocs.Find);
+        group.MapGet("/job/{id}/scale", StatusAsync).Describe(() => ScalingDocs.Status);
+        group.MapMethods("/job/{id}/scale", PutOrPost, ScaleAsync).Describe(() => ScalingDocs.Scale);
     }
 
-    private async ValueTask<Response> ListAsync(ReadRequest request)
+    private static async Task<Response> ListAsync(ReadRequest request, ScalingReads reads)
     {
         if (!request.Authenticate(out var caller, out var error))
         {
@@ -43,33 +48,33 @@ internal sealed class ScalingEndpoints(ScalingReads reads, JobScaling scaling)
             && (type.Length == 0 || policy.Type == type);
     }
 
-    private async ValueTask<Response> FindAsync(ReadRequest request)
+    private static async Task<Response> FindAsync(string id, ReadRequest request, ScalingReads reads)
     {
         if (!request.Authenticate(out var caller, out var error))
         {
             return error;
         }
 
-        return CanRead(caller.Permissions, reads.NamespaceOfPolicy(request.Id) ?? request.Namespace, NamespaceCapability.ReadScalingPolicy)
-            ? Response.Find(await reads.FindPolicyAsync(request.Id, request.Options, request.Aborted), ScalingErrors.PolicyNotFound)
+        return CanRead(caller.Permissions, reads.NamespaceOfPolicy(id) ?? request.Namespace, NamespaceCapability.ReadScalingPolicy)
+            ? Response.Find(await reads.FindPolicyAsync(id, request.Options, request.Aborted), ScalingErrors.PolicyNotFound)
             : AclErrors.PermissionDenied;
     }
 
-    private async ValueTask<Response> StatusAsync(ReadRequest request) =>
+    private static async Task<Response> StatusAsync(string id, ReadRequest request, ScalingReads reads) =>
         request.Authorize(
             Permission.OneInNamespace(request.Namespace, NamespaceCapability.ReadJob | NamespaceCapability.ReadJobScaling),
             out var error)
-            ? Response.Find(await reads.FindScaleAsync(request.Namespace, request.Id, request.Options, request.Aborted), JobErrors.NotFound)
+            ? Response.Find(await reads.FindScaleAsync(request.Namespace, id, request.Options, request.Aborted), JobErrors.NotFound)
             : error;
 
-    private async ValueTask<Response> ScaleAsync(WriteRequest request)
+    private static async Task<Response> ScaleAsync(string id, WriteRequest request, JobScaling scaling)
     {
         if (!(await request.ReadBodyAsync(JobScaleRequest.Form)).Succeeded(out var body, out var error))
         {
             return error;
         }
 
-        if (body.Target?.GetValueOrDefault("Job") is { Length: > 0 } job && job != request.Id)
+        if (body.Target?.GetValueOrDefault("Job") is { Length: > 0 } job && job != id)
         {
             return ScalingErrors.JobMismatch;
         }
@@ -87,76 +92,10 @@ internal sealed class ScalingEndpoints(ScalingReads reads, JobScaling scaling)
         }
 
         return Response.Written(
-            await scaling.ScaleAsync(request.Namespace, request.Id, body, request.Allows(Permission.Management)),
+            await scaling.ScaleAsync(request.Namespace, id, body, request.Allows(Permission.Management)),
             static response => response.Index);
     }
 
     private static bool CanRead(Permissions permissions, string ns, NamespaceCapability capability) =>
         permissions.Allow(Permission.Namespace(ns, capability)) || permissions.Allow(Permission.Namespace(ns, Jobs));
-}
-
-/// <summary>The endpoints of scaling in the API document.</summary>
-internal static class ScalingDocs
-{
-    private const string Stub = """{"ID": "50591761-f100-c874-77a2-7773d0207f2b", "Enabled": true, "Type": "horizontal", "Target": {"Namespace": "default", "Job": "web", "Group": "g"}, "CreateIndex": 10, "ModifyIndex": 10}""";
-
-    public static readonly EndpointDoc List = new("List scaling policies")
-    {
-        Description = "The policies of the task groups that have a scaling block.",
-        Parameters =
-        [
-            ParameterDoc.Text("job", "The policies of this job only.", "web"),
-            ParameterDoc.Text("type", "The policies of this type only.", "horizontal"),
-            CommonDocs.Namespaces,
-        ],
-        Responses = [ResponseDoc.Read("The policies.", $"[{Stub}]")],
-    };
-
-    public static readonly EndpointDoc Find = new("Read a scaling policy")
-    {
-        Parameters = [ParameterDoc.Path("id", "The policy's ID.", "50591761-f100-c874-77a2-7773d0207f2b")],
-        Responses =
-        [
-            ResponseDoc.Read(
-                "The policy.",
-                """{"ID": "50591761-f100-c874-77a2-7773d0207f2b", "Type": "horizontal", "Target": {"Namespace": "default", "Job": "web", "Group": "g"}, "Policy": null, "Min": 1, "Max": 5, "Enabled": true, "CreateIndex": 10, "ModifyIndex": 10}"""),
-            CommonDocs.Error("The policy does not exist", ScalingErrors.PolicyNotFound) with { Headers = HeaderDoc.ReadMeta },
-        ],
-    };
-
-    public static readonly EndpointDoc Status = new("Read the scale of a job")
-    {
-        Description = "The desired and the actual number of allocations of each task group, with its last 20 scaling events.",
-        Parameters = [Id, CommonDocs.Namespace],
-        Responses =
-        [
-            ResponseDoc.Read(
-                "The scale.",
-                """{"JobID": "web", "Namespace": "default", "JobCreateIndex": 10, "JobModifyIndex": 14, "JobStopped": false, "TaskGroups": {"g": {"Desired": 3, "Placed": 3, "Running": 3, "Healthy": 3, "Unhealthy": 0, "Events": null}}}"""),
-            CommonDocs.Error("The job does not exist", JobErrors.NotFound) with { Headers = HeaderDoc.ReadMeta },
-        ],
-    };
-
-    public static readonly EndpointDoc Scale = new("Scale a task group")
-    {
-        Description = "With Count, the job gets a new version and an evaluation. Without it, only a scaling event is stored, as a note.",
-        Parameters = [Id, ParameterDoc.Text("namespace", "The job's namespace.", "default")],
-        Body = new(
-            "The group and its new count.",
-            new Example("""{"Target": {"Group": "g"}, "Count": 3, "Message": "more load"}""", typeof(JobScaleRequest))),
-        Responses =
-        [
-            ResponseDoc.Written(
-                "Done.",
-                """{"EvalID": "33fc8593-9545-9c17-ef7c-e3cefee5fe03", "EvalCreateIndex": 15, "JobModifyIndex": 14, "Warnings": "", "Index": 16, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
-            CommonDocs.Error("The job does not exist", ScalingErrors.NoJob("web")),
-            CommonDocs.Error("The body names no group", ScalingErrors.GroupMissing),
-            CommonDocs.Error("The job has no such group", ScalingErrors.NoGroup("g")),
-            CommonDocs.Error("The count is outside the group's scaling policy", ScalingErrors.AboveMaximum(6, 5)),
-            CommonDocs.Error("A deployment of the job is running", ScalingErrors.DeploymentIsActive),
-            .. CommonDocs.BodyErrors,
-        ],
-    };
-
-    private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the job. It can contain slashes.", "web");
 }

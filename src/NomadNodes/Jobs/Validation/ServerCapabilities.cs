@@ -9,4 +9,7 @@ namespace NomadNodes.Jobs;
 internal sealed record ServerCapabilities(JobLimits Limits, bool HasVault, Func<bool> IsEnterprise)
 {
     public static readonly ServerCapabilities Default = new(JobLimits.Default, HasVault: true, () => true);
+
+    public static ServerCapabilities From(ServerSettings settings, CurrentMode mode) =>
+        new(settings.AgentFile.Jobs, settings.Integrations.Vault, () => mode.IsEnterprise);
 }

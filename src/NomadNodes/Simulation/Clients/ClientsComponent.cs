@@ -1,5 +1,6 @@
 using NomadNodes.Allocations;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.State;
 
@@ -9,7 +10,7 @@ namespace NomadNodes.Simulation;
 /// Simulates the clients of all nodes. They start and stop allocations, report their health, and end those whose tasks exit. A silent
 /// client does nothing.
 /// </summary>
-internal sealed class ClientsComponent(SimulationSettings settings) : ISimulationComponent
+internal sealed class ClientsComponent(ClientWrites writes, NodeAgentStates agents, SimulationSettings settings) : ISimulationComponent
 {
     // The limit keeps a write short, so that other writes do not wait long.
     private const int MaxReports = 512;
@@ -68,7 +69,7 @@ internal sealed class ClientsComponent(SimulationSettings settings) : ISimulatio
 
         try
         {
-            await context.Services.Allocations.Clients.ReportAsync(due);
+            await writes.ReportAsync(due);
             return StepResult.Acted;
         }
         catch
@@ -143,7 +144,7 @@ internal sealed class ClientsComponent(SimulationSettings settings) : ISimulatio
             }
 
             var node = UuidKey.Of(context.Snapshot.Allocs.Find(id)!.Record.NodeID);
-            if (context.Services.Nodes.AgentStates.Of(node).Silent)
+            if (agents.Of(node).Silent)
             {
                 _silentReports.Add(id);
                 continue;

@@ -100,11 +100,7 @@ internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop) : I
     }
 
     /// <summary>Also disposes the clock, whose timer would otherwise continue.</summary>
-    public void Dispose()
-    {
-        _turn.Dispose();
-        clock.Dispose();
-    }
+    public void Dispose() => _turn.Dispose();
 
     private static ApiError? ErrorFor(DateTimeOffset now, TimeSpan by) =>
         by > Longest || now + by > SettingsCheck.LatestTime ? ClockErrors.TooFar(Longest, SettingsCheck.LatestTime) : null;

@@ -38,6 +38,9 @@ internal sealed class SimulatedClock : TimeProvider, IResettableClock, IDisposab
             static clock => ((SimulatedClock)clock!).OnAlarm(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
+    /// <summary>Gets the source of real time.</summary>
+    public TimeProvider Real => _real;
+
     public ClockMode Mode => _rate.Mode;
 
     /// <summary>Gets whether the clock is manual, or held while it is being advanced.</summary>

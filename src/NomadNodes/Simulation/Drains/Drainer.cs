@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Simulation;
@@ -7,8 +8,8 @@ namespace NomadNodes.Simulation;
 /// Moves allocations from draining nodes and completes the drains. After a commit, it checks only changed draining nodes, the allocations
 /// on them, and their jobs.
 /// </summary>
-/// <param name="idleDelay">The minimum duration of a drain without allocations to move. Nomad needs milliseconds.</param>
-internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
+/// <param name="settings">Has the minimum duration of a drain without allocations to move. Nomad needs milliseconds.</param>
+internal sealed class Drainer(DrainWrites writes, SimulationSettings settings) : ISimulationComponent
 {
     private readonly HashSet<UuidKey> _changedNodes = [];
     private readonly HashSet<UuidKey> _changedAllocs = [];
@@ -63,7 +64,7 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         CheckDeadlines(context);
         if (_moves.IsDue(context.Now))
         {
-            return await MoveAsync(context);
+            return await MoveAsync();
         }
 
         return _ends.TryPeek(context.Now, out var id)
@@ -124,7 +125,7 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         var allocs = context.Snapshot.AllocsOnNode(id);
         if (DrainPlanner.IsDone(allocs))
         {
-            _ends.Set(id, DueTime.After(context.Now, idleDelay));
+            _ends.Set(id, DueTime.After(context.Now, settings.DrainDelay));
         }
 
         foreach (var job in allocs.Where(alloc => !alloc.IsTerminal).Select(JobOf).Distinct())
@@ -224,9 +225,9 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         }
     }
 
-    private async ValueTask<StepResult> MoveAsync(SimulationContext context)
+    private async ValueTask<StepResult> MoveAsync()
     {
-        await context.Services.DrainWrites.WriteAsync([.. _moves.Marks], [.. _moves.Nodes.Select(DrainEnd.AtDeadline)]);
+        await writes.WriteAsync([.. _moves.Marks], [.. _moves.Nodes.Select(DrainEnd.AtDeadline)]);
         _moves.Clear();
         return StepResult.Acted;
     }
@@ -236,7 +237,7 @@ internal sealed class Drainer(TimeSpan idleDelay) : ISimulationComponent
         var allocs = context.Snapshot.AllocsOnNode(id);
         if (context.Snapshot.Nodes.Find(id)?.Record is { } node && DrainPlanner.IsDone(allocs))
         {
-            await context.Services.DrainWrites.WriteAsync(DrainPlanner.Last(node, allocs), [DrainEnd.WhenDone(id, _draining[id])]);
+            await writes.WriteAsync(DrainPlanner.Last(node, allocs), [DrainEnd.WhenDone(id, _draining[id])]);
 
             // The write has no effect if the drain was cancelled in the meantime. An equal drain may have begun since.
             Forget(id);

@@ -1,5 +1,6 @@
 using NomadNodes.Model;
 using NomadNodes.Scheduling;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Simulation;
@@ -8,12 +9,12 @@ namespace NomadNodes.Simulation;
 /// Passes evaluations to the scheduler, one at a time. Pending evaluations are processed at once or at their time. Blocked evaluations are
 /// processed when a node becomes usable or resources become free.
 /// </summary>
-/// <param name="delay">
-/// The delay of an idle scheduler on the cluster's clock, after the registration of a job or the failure of an allocation. Nomad needs some
+/// <param name="settings">
+/// Has an idle scheduler's delay on the cluster's clock, after the registration of a job or the failure of an allocation. Nomad needs some
 /// milliseconds, so that a client can read the job as it was registered, and the new evaluation as the latest one. Changes of nodes are
 /// processed without a delay. If the clock stands still, there is no delay, because it would never end.
 /// </param>
-internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
+internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettings settings) : ISimulationComponent
 {
     // The time since which the scheduler has been busy, or null if it is idle.
     private DateTimeOffset? _busySince;
@@ -75,7 +76,7 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
 
         if (_blocked.Superseded.Count > 0)
         {
-            return await CancelAsync(context);
+            return await CancelAsync();
         }
 
         while (_delayed.TryPeek(context.Now, out var due))
@@ -104,9 +105,9 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
             && context.Snapshot.Evals.Find(id)?.Record.TriggeredBy
                 is EvalTrigger.JobRegister or EvalTrigger.JobDeregister or EvalTrigger.AllocFailure;
         // The delay also ends if the date was set back.
-        if (waits && context.Now >= since && context.Now < since + delay)
+        if (waits && context.Now >= since && context.Now < since + settings.SchedulingDelay)
         {
-            return StepResult.Until(since + delay);
+            return StepResult.Until(since + settings.SchedulingDelay);
         }
 
         await ProcessAsync(context, id);
@@ -128,9 +129,9 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
         }
     }
 
-    private async ValueTask<StepResult> CancelAsync(SimulationContext context)
+    private async ValueTask<StepResult> CancelAsync()
     {
-        await context.Services.EvaluationWrites.CancelAsync([.. _blocked.Superseded]);
+        await writes.CancelAsync([.. _blocked.Superseded]);
         _blocked.Superseded.Clear();
         return StepResult.Acted;
     }
@@ -226,7 +227,7 @@ internal sealed class EvaluationBroker(TimeSpan delay) : ISimulationComponent
         var decided = Decide(context.Snapshot, eval);
         if (decided.ChangesState)
         {
-            await context.Services.EvaluationWrites.WriteAsync(id, context.Snapshot, decided, Decide);
+            await writes.WriteAsync(id, context.Snapshot, decided, Decide);
         }
 
         SchedulingDecision Decide(Snapshot state, Evaluation current)

@@ -50,7 +50,7 @@ public sealed class RequestsTests : JournalTest
     public async Task Duration_IsAGoDuration_OnceTheResponseHasEnded()
     {
         await Server.SendAsync("GET", "/v1/nodes");
-        var entry = Assert.Single(Server.App.Cluster.Traffic.Journal.Read(new JournalQuery()).Entries);
+        var entry = Assert.Single(Server.App.Cluster.Get<RequestJournal>().Read(new JournalQuery()).Entries);
         await Until.HoldsAsync(() => entry.Duration is not null);
 
         Assert.Matches(@"^[0-9.]+(µs|ms|s)$", Assert.Single(await JournalAsync()).GetProperty("Duration").GetString());

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.Time.Testing;
+using NomadNodes.Emulator;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -191,5 +192,5 @@ public sealed class RequestsWaitTests : IAsyncLifetime
         return wait;
     }
 
-    private Task WaitersAsync() => Timeouts.WaitUntilAsync(() => _server.App.Cluster.Traffic.Journal.HasWaiters);
+    private Task WaitersAsync() => Timeouts.WaitUntilAsync(() => _server.App.Cluster.Get<RequestJournal>().HasWaiters);
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using NomadNodes.State;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -52,7 +53,7 @@ public sealed class WatcherCallTests : ControlTest
         var server = await ControlServer.StartAsync(settings => settings);
         using var client = new HttpClient { BaseAddress = server.App.Address };
         var wait = client.GetAsync(new Uri($"{Path}?path=/v1/nodes&timeout=1h", UriKind.Relative));
-        await Timeouts.WaitUntilAsync(() => server.App.Cluster.Blocking.IsWaitingForReaders);
+        await Timeouts.WaitUntilAsync(() => server.App.Cluster.Get<BlockingQuery>().IsWaitingForReaders);
 
         await server.DisposeAsync();
 

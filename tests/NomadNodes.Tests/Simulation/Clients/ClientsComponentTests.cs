@@ -1,3 +1,4 @@
+using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.State;
 
@@ -20,7 +21,7 @@ public sealed class ClientsPartTests
         await cluster.AdvanceAsync(0.5);
         Assert.Equal(("running", true), StateOf(cluster));
 
-        await cluster.Bench.Services.Jobs.Writes.DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
         await cluster.AdvanceAsync(0.29);
         Assert.Equal("running", StateOf(cluster).Status);
         await cluster.AdvanceAsync(0.01);

@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 using NomadNodes.Storage;
@@ -13,7 +14,7 @@ public sealed class DrainerTests : IAsyncLifetime
     private static readonly DrainStrategy Gentle = new();
     private static readonly DrainStrategy Forced = new() { Deadline = -1 };
 
-    private readonly SimulationBench _bench = new(new Drainer(Delay));
+    private readonly SimulationBench _bench = CreateBench();
 
     private StateStore Store => _bench.Store;
 
@@ -123,7 +124,7 @@ public sealed class DrainerTests : IAsyncLifetime
     [Fact]
     public async Task Nodes_ThatDrainAlready_ArePickedUpAtTheStart()
     {
-        await using var bench = new SimulationBench(new Drainer(Delay));
+        await using var bench = CreateBench();
         await bench.Store.WriteAsync(write => Put(write, 1, Gentle));
         await bench.InitializeAsync();
 
@@ -167,6 +168,9 @@ public sealed class DrainerTests : IAsyncLifetime
     }
 
     public Task DisposeAsync() => _bench.DisposeAsync();
+
+    private static SimulationBench CreateBench() =>
+        SimulationBench.With<Drainer>(new ServerSettings { Simulation = new SimulationSettings { DrainDelay = Delay } });
 
     private static ulong Put(WriteTransaction write, int number, DrainStrategy? strategy, string name = "")
     {

@@ -1,5 +1,8 @@
+using NomadNodes.Agent;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
+using NomadNodes.Scheduling;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
@@ -64,7 +67,7 @@ public sealed class EvaluationBrokerTests
         await using var cluster = await LiveCluster.StartAsync();
         await cluster.RegisterAsync(Large);
 
-        await cluster.Bench.Services.Jobs.Writes.DeregisterAsync("default", "web", purge);
+        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge);
         await cluster.Bench.SettleAsync();
 
         Assert.All(cluster.Evals, eval => Assert.True(eval.IsTerminal));
@@ -91,7 +94,7 @@ public sealed class EvaluationBrokerTests
         await cluster.RegisterAsync(Large);
         var node = Make.Node(1) with { SecretID = Guid.Empty.ToString() };
 
-        await cluster.Bench.Services.Nodes.Agents
+        await cluster.Bench.Get<NodeAgents>()
             .RegisterAsync([node with { NodeResources = node.NodeResources! with { Disk = new NodeDiskResources { DiskMB = 200_000 } } }]);
         await cluster.Bench.SettleAsync();
 
@@ -102,7 +105,7 @@ public sealed class EvaluationBrokerTests
     public async Task Evaluations_PileUp_WhileTheBrokerIsPaused()
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
-        await cluster.Bench.Services.Agent.Configurations
+        await cluster.Bench.Get<OperatorConfigurations>()
             .SetAsync(new OperatorSchedulerConfiguration { PauseEvalBroker = true }, expected: null);
 
         await cluster.RegisterAsync(Large);
@@ -112,7 +115,7 @@ public sealed class EvaluationBrokerTests
         Assert.Empty(cluster.Live);
         Assert.Equal([EvalStatus.Pending, EvalStatus.Pending], cluster.Evals.Select(eval => eval.Status));
 
-        await cluster.Bench.Services.Agent.Configurations.SetAsync(new OperatorSchedulerConfiguration(), expected: null);
+        await cluster.Bench.Get<OperatorConfigurations>().SetAsync(new OperatorSchedulerConfiguration(), expected: null);
         await cluster.Bench.SettleAsync();
 
         Assert.Equal(2, cluster.Live.Count);
@@ -126,7 +129,7 @@ public sealed class EvaluationBrokerTests
         await cluster.RegisterAsync("\"Count\":1", "\"Type\":\"system\"");
         await cluster.AdvanceAsync(1);
         await cluster.SilenceAsync(1, silent: true);
-        await cluster.Bench.Services.Jobs.Writes.DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
         await cluster.AdvanceAsync(1);
         Assert.Equal(("stop", "running"), cluster.AllocState());
 
@@ -142,7 +145,7 @@ public sealed class EvaluationBrokerTests
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
         var full = Make.Node(2) with { SecretID = Guid.Empty.ToString() };
-        await cluster.Bench.Services.Nodes.Agents
+        await cluster.Bench.Get<NodeAgents>()
             .RegisterAsync([full with { NodeResources = full.NodeResources! with { Memory = new NodeMemoryResources { MemoryMB = 1 } } }]);
 
         await cluster.RegisterAsync($"\"Count\":1,\"Update\":{update}", "\"Type\":\"system\"", "\"Config\":{\"run_for\":\"1s\"}");
@@ -159,14 +162,14 @@ public sealed class EvaluationBrokerTests
     {
         // Without components, so that nothing else takes the evaluation.
         var bench = new SimulationBench();
-        await bench.Services.Nodes.Agents.RegisterAsync([Make.Node(1) with { SecretID = Guid.Empty.ToString() }]);
+        await bench.Get<NodeAgents>().RegisterAsync([Make.Node(1) with { SecretID = Guid.Empty.ToString() }]);
         Assert.Null(
-            (await bench.Services.Jobs.Writes
+            (await bench.Get<JobWrites>()
                 .RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple($"\"Type\":\"{type}\""))))).Error);
-        var broker = new EvaluationBroker(TimeSpan.Zero);
+        var broker = new EvaluationBroker(bench.Get<EvaluationWrites>(), new SimulationSettings { SchedulingDelay = TimeSpan.Zero });
         broker.OnReplaced(bench.Store.Current);
         var context = new SimulationContext(
-            bench.Store.Current, bench.Clock.GetUtcNow(), TimeStandsStill: true, SimulationMode.Auto, bench.Services, new SeededRandom(1));
+            bench.Store.Current, bench.Clock.GetUtcNow(), TimeStandsStill: true, SimulationMode.Auto, new SeededRandom(1));
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(async () =>
             await broker.StepAsync(context with { Cancellation = new CancellationToken(canceled: true) }));
@@ -182,12 +185,12 @@ public sealed class EvaluationBrokerTests
     {
         await using var cluster = await LiveCluster.StartAsync();
         var node = Make.Node(1) with { SecretID = Guid.Empty.ToString() };
-        await cluster.Bench.Services.Nodes.Agents
+        await cluster.Bench.Get<NodeAgents>()
             .RegisterAsync([node with { NodeResources = node.NodeResources! with { Memory = new NodeMemoryResources { MemoryMB = 1 } } }]);
         await cluster.RegisterAsync("\"Count\":1", "\"Type\":\"system\"");
         Assert.Empty(cluster.Live);
 
-        await cluster.Bench.Services.Nodes.Agents.RegisterAsync([node]);
+        await cluster.Bench.Get<NodeAgents>().RegisterAsync([node]);
         await cluster.Bench.SettleAsync();
 
         Assert.Single(cluster.Live);

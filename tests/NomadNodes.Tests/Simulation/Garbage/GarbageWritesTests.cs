@@ -1,4 +1,5 @@
 using NomadNodes.Allocations;
+using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
@@ -23,7 +24,7 @@ public sealed class GarbageWritesTests
         await cluster.RegisterAsync(type == "service" ? group + ",\"Update\":{\"MaxParallel\":0}" : group, $"\"Type\":\"{type}\"");
         if (stop)
         {
-            await cluster.Bench.Services.Jobs.Writes.DeregisterAsync("default", "web", purge: false);
+            await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
         }
 
         await cluster.AdvanceAsync(hours * 3600);
@@ -49,13 +50,13 @@ public sealed class GarbageWritesTests
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
         await cluster.RegisterAsync(Plain);
         await cluster.AdvanceAsync(1);
-        await cluster.Bench.Services.Jobs.Writes.DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
         await cluster.AdvanceAsync(0.1);
 
-        await cluster.Bench.Services.Garbage.CollectAsync(GarbageThresholds.Forced);
+        await cluster.Bench.Get<GarbageWrites>().CollectAsync(GarbageThresholds.Forced);
         Assert.Equal(("stop", "running"), cluster.AllocState());
         await cluster.AdvanceAsync(1);
-        await cluster.Bench.Services.Garbage.CollectAsync(GarbageThresholds.Forced);
+        await cluster.Bench.Get<GarbageWrites>().CollectAsync(GarbageThresholds.Forced);
 
         Assert.Empty(Tables.RecordsOf(cluster.State.Allocs));
         Assert.Null(cluster.FindJob());
@@ -70,7 +71,7 @@ public sealed class GarbageWritesTests
         await cluster.AdvanceAsync(0.1);
         Assert.Equal(("stop", "pending"), cluster.AllocState());
 
-        await cluster.Bench.Services.Garbage.CollectAsync(GarbageThresholds.Forced);
+        await cluster.Bench.Get<GarbageWrites>().CollectAsync(GarbageThresholds.Forced);
 
         Assert.Empty(Tables.RecordsOf(cluster.State.Allocs));
         Assert.Equal(0, Assert.Single(Tables.RecordsOf(cluster.State.JobSummaries)).Summary!.Values.Single().Starting);
@@ -86,7 +87,7 @@ public sealed class GarbageWritesTests
         await cluster.AdvanceAsync(60);
         Assert.Contains(Tables.RecordsOf(cluster.State.Allocs), alloc => alloc.IsTerminal);
 
-        await cluster.Bench.Services.Garbage.CollectAsync(GarbageThresholds.Forced);
+        await cluster.Bench.Get<GarbageWrites>().CollectAsync(GarbageThresholds.Forced);
 
         Assert.Equal(cluster.Live, Tables.RecordsOf(cluster.State.Allocs));
         Assert.Equal(2, cluster.Live.Count);
@@ -101,10 +102,10 @@ public sealed class GarbageWritesTests
         await cluster.RegisterAsync("\"Count\":2", "\"Type\":\"batch\"", "\"Config\":{\"run_for\":\"3600s\"}");
         await cluster.AdvanceAsync(1);
         var done = cluster.Live[0];
-        await cluster.Bench.Services.Allocations.Clients.ReportAsync(
+        await cluster.Bench.Get<ClientWrites>().ReportAsync(
             [new NodeReport(UuidKey.Of(Make.Node(1).ID), [new ClientUpdate(done.ID, AllocClientStatus.Complete, null, done.TaskStates)])]);
 
-        await cluster.Bench.Services.Garbage.CollectAsync(GarbageThresholds.Forced);
+        await cluster.Bench.Get<GarbageWrites>().CollectAsync(GarbageThresholds.Forced);
         await cluster.RegisterAsync("\"Count\":2", "\"Type\":\"batch\"", "\"Config\":{\"run_for\":\"3600s\"}");
 
         Assert.Equal(["complete", "running"], Tables.RecordsOf(cluster.State.Allocs).Select(alloc => alloc.ClientStatus).Order());

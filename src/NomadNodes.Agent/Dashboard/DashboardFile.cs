@@ -1,0 +1,50 @@
+using System.Collections.Frozen;
+using System.Reflection;
+
+namespace NomadNodes.Cli.Dashboard;
+
+/// <summary>Sends a file of the dashboard, which is a resource of this program.</summary>
+internal sealed class DashboardFile(string name) : IResult
+{
+    private const string Prefix = "Dashboard.";
+
+    private static readonly Assembly Program = typeof(DashboardFile).Assembly;
+
+    private static readonly FrozenSet<string> Names =
+        Program.GetManifestResourceNames()
+            .Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
+            .Select(name => name[Prefix.Length..])
+            .ToFrozenSet();
+
+    private static readonly string Version = $"\"{Program.ManifestModule.ModuleVersionId:N}\"";
+
+    public static IResult? Find(string name) => Names.Contains(name) ? new DashboardFile(name) : null;
+
+    public async Task ExecuteAsync(HttpContext httpContext)
+    {
+        var response = httpContext.Response;
+        // The page can change the cluster: no other page may show it in a frame, and it runs only its own files.
+        response.Headers.ContentSecurityPolicy = "default-src 'self'; frame-ancestors 'none'";
+        response.Headers.XContentTypeOptions = "nosniff";
+        response.Headers.CacheControl = "no-cache";
+        response.Headers.ETag = Version;
+        if (httpContext.Request.Headers.IfNoneMatch == Version)
+        {
+            response.StatusCode = StatusCodes.Status304NotModified;
+            return;
+        }
+
+        response.ContentType = TypeOf(name);
+        await using var content = Program.GetManifestResourceStream(Prefix + name)!;
+        response.ContentLength = content.Length;
+        await content.CopyToAsync(response.Body, httpContext.RequestAborted);
+    }
+
+    private static string TypeOf(string name) => Path.GetExtension(name) switch
+    {
+        ".html" => "text/html; charset=utf-8",
+        ".js" => "text/javascript; charset=utf-8",
+        ".css" => "text/css; charset=utf-8",
+        _ => "image/svg+xml",
+    };
+}

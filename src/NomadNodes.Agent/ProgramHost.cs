@@ -1,0 +1,37 @@
+using NomadNodes.Cli.Dashboard;
+using NomadNodes.Cli.Logging;
+using NomadNodes.Emulator;
+using NomadNodes.Hosting;
+using NomadNodes.Settings;
+
+namespace NomadNodes.Cli;
+
+/// <summary>The application of the program: the server of the library, with Serilog and the dashboard.</summary>
+internal static class ProgramHost
+{
+    private static readonly string[] HostKeys = [HostDefaults.ApplicationKey, HostDefaults.EnvironmentKey, HostDefaults.ContentRootKey];
+
+    public static Task<ServerApp> StartAsync(ServerSettings settings)
+    {
+        var builder = NomadHost.CreateBuilder();
+        builder.AddNomad(new ServerOptions(settings));
+        builder.Logging.AddSerilogOutput(settings.Log);
+        builder.Services.AddSingleton(new DashboardSource(DashboardFile.Find));
+
+        var app = builder.Build();
+        app.UseNomad();
+        return ServerApp.StartAsync(app);
+    }
+
+    /// <summary>
+    /// Removes the arguments that a test host, such as WebApplicationFactory, adds: its own keys, and an empty value for each section.
+    /// </summary>
+    public static string[] WithoutHostArguments(string[] args)
+    {
+        bool Has(string start) => Array.Exists(args, argument => argument.StartsWith(start, StringComparison.Ordinal));
+        bool IsOfHost(string argument) => argument.Split('=', 2) is [['-', '-', .. var key], var value]
+            && (HostKeys.Contains(key) || (value.Length == 0 && Has($"--{key}:")));
+
+        return Has($"--{HostDefaults.ApplicationKey}=") ? Array.FindAll(args, argument => !IsOfHost(argument)) : args;
+    }
+}

@@ -1,0 +1,12 @@
+using Microsoft.Extensions.DependencyInjection;
+
+namespace NomadNodes.Allocations;
+
+internal static class AllocationSetup
+{
+    public static IServiceCollection AddAllocations(this IServiceCollection services) => services
+        .AddScoped<AllocationReads>()
+        .AddScoped<AllocationStops>()
+        .AddScoped<ClientWrites>()
+        .AddScoped<DirectPlacementWrites>();
+}

@@ -1,0 +1,12 @@
+using Microsoft.Extensions.DependencyInjection;
+
+namespace NomadNodes.Deployments;
+
+internal static class DeploymentSetup
+{
+    public static IServiceCollection AddDeployments(this IServiceCollection services) => services
+        .AddScoped<DeploymentReads>()
+        .AddScoped<DeploymentWrites>()
+        .AddScoped<DeploymentActions>()
+        .AddScoped<DeploymentHealth>();
+}

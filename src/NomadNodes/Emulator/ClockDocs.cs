@@ -1,0 +1,32 @@
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The API document of the endpoints of the clock.</summary>
+internal static class ClockDocs
+{
+    private const string Changed = """{"Index": 22, "Mode": "manual", "Scale": 1, "Now": "2026-01-01T00:01:30+00:00"}""";
+
+    public static readonly EndpointDoc Show = ControlDocs.Call(
+        "Show the cluster's clock",
+        "Mode is real, scaled or manual, or provider if the clock follows the TimeProvider of a .NET test.",
+        null,
+        ControlDocs.Response("The clock.", """{"Mode": "manual", "Scale": 1, "Now": "2026-01-01T00:00:00+00:00"}"""));
+
+    public static readonly EndpointDoc Change = ControlDocs.Call(
+        "Set the clock",
+        "Members that are left out do not change. The clock advances to a later Now. An earlier Now is rejected with 400. "
+            + "A reset restores the server's settings.",
+        new BodyDoc(
+            "How time passes: real, scaled (Scale times faster) or manual.",
+            new Example("""{"Mode": "scaled", "Scale": 60}""", typeof(ClockRequest))),
+        ControlDocs.Response("The clock, and the cluster's index.", Changed),
+        "Mode: 'fast' is not one of real, scaled, manual.");
+
+    public static readonly EndpointDoc Advance = ControlDocs.Call(
+        "Advance the clock",
+        "Everything that is due until then happens in order and is complete when the call returns. 0s completes what is due now.",
+        new BodyDoc("A duration, such as 500ms, 90s or 1h30m.", new Example("""{"By": "90s"}""", typeof(AdvanceRequest))),
+        ControlDocs.Response("The clock, and the cluster's index.", Changed),
+        "By: 'soon' is not a valid duration. Use 500ms, 90s or 1h30m.");
+}

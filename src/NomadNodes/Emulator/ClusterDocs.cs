@@ -1,0 +1,49 @@
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The API document of the endpoints that manage clusters.</summary>
+internal static class ClusterDocs
+{
+    private const string One = """{"Name": "suite-1", "Host": "suite-1.localhost:4646", "Address": "http://suite-1.localhost:4646"}""";
+
+    public static readonly EndpointDoc List = ControlDocs.Call(
+        "List the clusters besides the default one", "", null, ControlDocs.Response("By name.", $$"""{"Clusters": [{{One}}]}"""));
+
+    public static readonly EndpointDoc Add = Named(
+        "Create a cluster",
+        "It is in memory and has its own state, clock and events. Send requests to its Host, or name it in the header X-Emulator-Cluster. "
+            + "With a Port (0 is any free one), it also has an Address that needs neither. "
+            + "Members that are left out have the values of the server's settings.",
+        ControlDocs.Response("The cluster is ready.", One),
+        "The cluster 'suite-1' exists already.",
+        409,
+        new BodyDoc(
+            "The cluster's options.",
+            new Example(
+                """{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false, "Port": 0, "Clock": {"Mode": "manual", "Now": "2026-01-01T00:00:00Z"}}""",
+                typeof(ClusterRequest)),
+            Required: false));
+
+    public static readonly EndpointDoc Remove = Named(
+        "Remove a cluster",
+        "Its blocking queries return and its event streams end first.",
+        ControlDocs.Response("Removed.", """{"Name": "suite-1"}"""),
+        "The cluster 'suite-1' does not exist. There are no clusters.",
+        404);
+
+    private static EndpointDoc Named(string summary, string description, ResponseDoc done, string error, int status, BodyDoc? body = null)
+    {
+        var doc = ControlDocs.Named(summary, description, "The cluster's name, as in a host name.", "suite-1", done, error, body);
+        return doc with
+        {
+            Responses =
+            [
+                .. doc.Responses.Select(response =>
+                    response.Status == 404
+                        ? response with { Status = status, Description = "A cluster with this name exists already, or does not exist" }
+                        : response),
+            ],
+        };
+    }
+}

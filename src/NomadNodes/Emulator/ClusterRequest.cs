@@ -1,0 +1,33 @@
+using FluentValidation;
+using NomadNodes.Settings;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The body of POST /_emulator/clusters/:name. Missing members have the values of the server's settings.</summary>
+internal sealed class ClusterRequest : ModeRequest
+{
+    public static IValidator<ClusterRequest> Rules { get; } = new Validator();
+
+    public ClockRequest? Clock { get; set; }
+
+    public int? Port { get; set; }
+
+    /// <summary>Creates the options. The request must be valid.</summary>
+    public NewClusterOptions ToOptions() => new(ToOverrides(), Clock?.ParsedMode, Clock?.Scale, Clock?.ParsedNow, Port);
+
+    private sealed class Validator : ModeValidator<ClusterRequest>
+    {
+        public Validator()
+        {
+            RuleFor(request => request.Port)
+                .Must(port => port is null or (>= 0 and <= 65535))
+                .WithMessage("Port: {PropertyValue} is not between 0 (any free port) and 65535.");
+            When(request => request.Clock is not null, () =>
+            {
+                RuleFor(request => request.Clock!).SetValidator(ClockRequest.Rules).OverridePropertyName("Clock");
+                RuleFor(request => request.Clock!.Now).Null().When(request => request.Clock!.ParsedMode is not ClockMode.Manual)
+                    .WithMessage("Now: is only valid with the Mode manual. Other clocks start at the real time.");
+            });
+        }
+    }
+}

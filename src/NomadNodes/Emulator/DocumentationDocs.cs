@@ -1,0 +1,21 @@
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The API document of the endpoints for the documentation.</summary>
+internal static class DocumentationDocs
+{
+    public static readonly EndpointDoc List = ControlDocs.Call(
+        "List the pages of the documentation",
+        "An HTML page with links.",
+        null,
+        new ResponseDoc(200, "The pages.", "text/html", "<ul>…</ul>"));
+
+    public static readonly EndpointDoc Show = ControlDocs.Named(
+        "Read a page of the documentation",
+        "Markdown, sent as plain text so that browsers show it.",
+        "The page's name.",
+        "control-api.md",
+        new ResponseDoc(200, "The page.", "text/plain", "# The control API"),
+        "The page 'x' does not exist. The pages are README.md, control-api.md.");
+}

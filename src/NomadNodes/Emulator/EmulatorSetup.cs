@@ -1,0 +1,18 @@
+using Microsoft.Extensions.DependencyInjection;
+
+namespace NomadNodes.Emulator;
+
+internal static class EmulatorSetup
+{
+    public static IServiceCollection AddEmulator(this IServiceCollection services) => services
+        .AddScoped<ClusterResets>()
+        .AddScoped<ClusterStates>()
+        .AddScoped<NamedSnapshots>()
+        .AddScoped<Fleet>()
+        .AddScoped<Rehearsal>()
+        .AddTransient<ClusterFeed>()
+        .AddScoped<Traffic>()
+        .AddScoped<StartPage>()
+        .AddScoped<TrafficMiddleware>()
+        .AddScoped<ControlGuard>();
+}

@@ -1,0 +1,16 @@
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The API document of the feed.</summary>
+internal static class FeedDocs
+{
+    public static readonly EndpointDoc Follow = ControlDocs.Call(
+        "Follow the cluster",
+        "JSON lines: first the whole cluster, then the changes, collected for 100 ms. Members that have not changed are left out. "
+            + "The response goes on until the client closes it.",
+        null,
+        ControlDocs.Response("The lines.", new Example(
+            """{"Index": 22, "Clock": {"Mode": "real", "Scale": 1, "Now": "2026-11-22T04:11:28+00:00"}, "Nodes": [{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "NodePool": "prod-eng", "Datacenter": "dc1", "NodeClass": "", "State": "draining", "Silent": false, "Allocs": 2, "Load": 0.25}]}""",
+            typeof(FeedLine))));
+}

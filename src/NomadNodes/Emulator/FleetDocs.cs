@@ -1,0 +1,17 @@
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The API document of the endpoint for the fleet.</summary>
+internal static class FleetDocs
+{
+    public static readonly EndpointDoc Scale = ControlDocs.Call(
+        "Set the size of the fleet",
+        "Adds or removes numbered nodes until the fleet has Count of them. New nodes follow Template; "
+            + "nodes with the highest numbers are removed first. Other nodes do not change.",
+        new BodyDoc(
+            "The size, a template for new nodes, and their node pools by weight.",
+            new Example("""{"Count": 5000, "Template": {"Datacenter": "dc2"}, "Pools": {"default": 3, "gpu": 1}}""", typeof(FleetPlan))),
+        ControlDocs.Response("Done.", new Example("""{"Index": 5007, "Count": 5000, "Added": 5000, "Removed": 0}""", typeof(FleetChange))),
+        "Count: -1 is not a whole number between 0 and 100000.");
+}

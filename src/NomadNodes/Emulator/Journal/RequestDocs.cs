@@ -1,0 +1,84 @@
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The API document of the endpoints of the request journal.</summary>
+internal static class RequestDocs
+{
+    private const string Found =
+        """{"Requests": [{"Sequence": 1, "Time": "2026-11-22T09:45:00+00:00", "Method": "PUT", "Path": "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Query": "namespace=default", "Headers": {"Host": "localhost:4646"}, "Body": "{\"MarkEligible\": true}", "BodyTruncated": false, "Token": "", "Fault": "", "Status": 200, "Index": 22, "Duration": "1.2ms"}], "Last": 1, "Dropped": 0}""";
+
+    private static readonly ParameterDoc[] Filters =
+    [
+        ParameterDoc.Text("method", "Requests with this method, in any letter case.", "PUT"),
+        ParameterDoc.Text("path", "Requests for these paths; * matches any text.", "/v1/node/*"),
+        ParameterDoc.Number("status", "Requests with this response status; 0 for requests without a response.", "200"),
+        ParameterDoc.Text("token", "Requests with the ACL token that has this accessor ID.", "7a5f1f4b-0f3c-4f6e-9a0a-0d8b6a4f2c11"),
+        ParameterDoc.Text("pointer", "Requests whose JSON body has a value at this JSON pointer.", "/MarkEligible"),
+        ParameterDoc.Text("equals", "The value at the pointer: a text as it is, anything else as JSON.", "true"),
+        ParameterDoc.Number("after", "Requests with a higher Sequence.", "0"),
+        ParameterDoc.Switch("pending", "Requests that wait for their response (true) or do not (false).", "false"),
+    ];
+
+    private static readonly ResponseDoc Wrong = new(
+        400,
+        "All validation errors",
+        ResponseDoc.Json,
+        new Example("""{"Errors": ["pending: 'x' is not true or false."]}""", typeof(ErrorsResponse)));
+
+    private static readonly ResponseDoc Off = new(
+        409,
+        "The request journal is off",
+        ResponseDoc.Json,
+        new Example(
+            """{"Errors": ["The request journal is off, because the setting Journal:Capacity is 0. Start the server with a larger one."]}""",
+            typeof(ErrorsResponse)));
+
+    public static readonly EndpointDoc List = new("List the recorded requests")
+    {
+        Description = "The newest requests to Nomad's API, oldest first, recorded from their arrival on: "
+            + "Status is null until the response begins, Duration until it ends. Secrets are removed.",
+        Parameters = [.. Filters, ControlDocs.Token],
+        Responses = [ControlDocs.Response("The requests that match all filters.", Found), Wrong, Off, ControlDocs.Rejected],
+    };
+
+    public static readonly EndpointDoc Wait = new("Wait for requests")
+    {
+        Description = "Returns when the given number of requests match all filters, including earlier ones. "
+            + "The timeout is in real time, also with a manual clock.",
+        Parameters =
+        [
+            ParameterDoc.Number("count", "The number of requests.", "1"),
+            ParameterDoc.Text("timeout", "How long to wait: 30s by default, at most 1h.", "5s"),
+            .. Filters,
+            ControlDocs.Token,
+        ],
+        Responses =
+        [
+            ControlDocs.Response("The requests arrived.", Found),
+            Wrong,
+            new ResponseDoc(
+                408,
+                "Too few requests arrived in time",
+                ResponseDoc.Json,
+                new Example(
+                    """{"Errors": ["0 of 1 requests that match arrived within 5s. The journal contains 1 request:", "1: GET /v1/nodes: 200"]}""",
+                    typeof(ErrorsResponse))),
+            Off,
+            new ResponseDoc(
+                503,
+                "The server is stopping",
+                ResponseDoc.Json,
+                new Example("""{"Errors": ["The server is stopping."]}""", typeof(ErrorsResponse))),
+            ControlDocs.Rejected,
+        ],
+    };
+
+    public static readonly EndpointDoc Clear = new("Delete the recorded requests")
+    {
+        Description = "Sequence continues from its last value.",
+        Parameters = [ControlDocs.Token],
+        Responses =
+            [ControlDocs.Response("The empty journal.", """{"Requests": [], "Last": 17, "Dropped": 0}"""), Off, ControlDocs.Rejected],
+    };
+}

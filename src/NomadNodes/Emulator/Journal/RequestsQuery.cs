@@ -1,0 +1,176 @@
+using System.Globalization;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Primitives;
+using NomadNodes.Http;
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Parses the parameters of the endpoints that read the journal.</summary>
+internal sealed class RequestsQuery
+{
+    private static readonly string[] Filters = ["method", "path", "status", "token", "pointer", "equals", "after", "pending"];
+    // For these parameters, an empty text is valid: it stands for the whole body or for an empty value.
+    private static readonly string[] Emptiable = ["pointer", "equals"];
+    private static readonly string[] Waits = [.. Filters, "count", "timeout"];
+    private static readonly string[] Watchers = ["path", "count", "timeout"];
+    private const int MaxWatchers = 1_000_000;
+    private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan LongestWait = TimeSpan.FromHours(1);
+
+    private readonly IQueryCollection _query;
+    private readonly List<string> _errors;
+
+    private RequestsQuery(IQueryCollection query, List<string> errors)
+    {
+        _query = query;
+        _errors = errors;
+    }
+
+    /// <summary>Parses the filter. If there are errors, the result must not be used.</summary>
+    public static JournalQuery Read(IQueryCollection query, List<string> errors)
+    {
+        var reader = new RequestsQuery(query, errors);
+        reader.RejectOthers(Filters);
+        return reader.ReadFilters();
+    }
+
+    /// <summary>Parses the filter, the number of requests to wait for and the timeout.</summary>
+    /// <param name="query">The parameters.</param>
+    /// <param name="most">The maximum number of requests.</param>
+    /// <param name="errors">Receives the validation errors.</param>
+    public static (JournalQuery Query, int Count, TimeSpan Timeout) ReadWait(IQueryCollection query, int most, List<string> errors)
+    {
+        var reader = new RequestsQuery(query, errors);
+        reader.RejectOthers(Waits);
+        return (reader.ReadFilters(), reader.ReadCount(most), reader.ReadTimeout());
+    }
+
+    /// <summary>Reads which watchers are waited for, how many and how long.</summary>
+    public static (PathPattern? Path, int Count, TimeSpan Timeout) ReadWatchers(IQueryCollection query, List<string> errors)
+    {
+        var reader = new RequestsQuery(query, errors);
+        reader.RejectOthers(Watchers);
+        return (reader.ReadPath(), reader.ReadCount(MaxWatchers), reader.ReadTimeout());
+    }
+
+    private JournalQuery ReadFilters()
+    {
+        var pointer = Text("pointer");
+        if (pointer is null && Text("equals") is not null)
+        {
+            _errors.Add("equals: needs a pointer. Add pointer=/Some/Member.");
+        }
+
+        return new JournalQuery
+        {
+            Method = Text("method"),
+            Path = ReadPath(),
+            Status = (int?)Number("status", 0, 599),
+            Token = Text("token"),
+            After = Number("after", 0, long.MaxValue) ?? 0,
+            IsPending = ReadPending(),
+            Pointer = pointer is null
+                ? null
+                : JsonPointer.Parse(pointer)
+                    ?? Reject<JsonPointer>(
+                        $"pointer: '{pointer}' is not a valid JSON pointer. Use a form such as /Node/ID or /Nodes/0/Name."),
+            Value = Text("equals"),
+        };
+    }
+
+    private PathPattern? ReadPath()
+    {
+        if (Text("path") is not { } path)
+        {
+            return null;
+        }
+
+        return path.Length > 0 && path[0] is '/' or '*' && !path.Contains('?')
+            ? new PathPattern(path)
+            : Reject<PathPattern>(
+                $"path: '{path}' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.");
+    }
+
+    private bool? ReadPending()
+    {
+        if (Text("pending") is not { } text)
+        {
+            return null;
+        }
+
+        if (bool.TryParse(text, out var pending))
+        {
+            return pending;
+        }
+
+        _errors.Add($"pending: '{text}' is not true or false.");
+        return null;
+    }
+
+    private int ReadCount(int most) => (int)(Number("count", 1, most) ?? 1);
+
+    private TimeSpan ReadTimeout()
+    {
+        if (Text("timeout") is not { } text)
+        {
+            return DefaultWait;
+        }
+
+        if (DurationText.Parse(text) is { } timeout && timeout <= LongestWait)
+        {
+            return timeout;
+        }
+
+        _errors.Add($"timeout: '{text}' is not a valid duration. Use 0s to {LongestWait.TotalHours}h, such as 500ms or 30s.");
+        return default;
+    }
+
+    private long? Number(string name, long least, long most)
+    {
+        if (Text(name) is not { } text)
+        {
+            return null;
+        }
+
+        if (long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most)
+        {
+            return number;
+        }
+
+        _errors.Add($"{name}: '{text}' is not a whole number between {least} and {most}.");
+        return null;
+    }
+
+    // The validation reports all other empty parameters.
+    private string? Text(string name) =>
+        _query.TryGetValue(name, out var values) && (values[0] is { Length: > 0 } || Emptiable.Contains(name)) ? values[0] ?? "" : null;
+
+    private T? Reject<T>(string error)
+        where T : class
+    {
+        _errors.Add(error);
+        return null;
+    }
+
+    private void RejectOthers(string[] known)
+    {
+        foreach (var (name, values) in _query)
+        {
+            if (!known.Contains(name, StringComparer.OrdinalIgnoreCase))
+            {
+                _errors.Add(
+                    $"{name}: is not a known parameter. "
+                        + $"{(Suggestion.Nearest(name, known) is { } nearest ? $"Did you mean {nearest}?" : $"The parameters are {string.Join(", ", known)}.")}");
+            }
+            else if (StringValues.IsNullOrEmpty(values) && !Emptiable.Contains(name, StringComparer.OrdinalIgnoreCase))
+            {
+                _errors.Add($"{name}: is empty. Give it a value or leave it out.");
+            }
+            else if (values.Count > 1)
+            {
+                _errors.Add($"{name}: occurs {values.Count} times. Send it once.");
+            }
+        }
+    }
+}

@@ -1,0 +1,33 @@
+using FluentValidation;
+using NomadNodes.Settings;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The options of a reset or a new cluster. Null stands for the value in the server's settings.</summary>
+internal class ModeRequest
+{
+    public string? Seed { get; set; }
+
+    public string? Simulation { get; set; }
+
+    public string? Edition { get; set; }
+
+    public bool? Acl { get; set; }
+
+    /// <summary>Creates the options. The request must be valid.</summary>
+    public ModeOverrides ToOverrides() => new(Seed, Parse<SimulationMode>(Simulation), Parse<Edition>(Edition), Acl);
+
+    private static T? Parse<T>(string? text)
+        where T : struct, Enum => text is null ? null : (T?)ChoiceNames.Parse(typeof(T), text);
+}
+
+/// <summary>Validates the options except the seed, which is validated when it is read.</summary>
+internal class ModeValidator<T> : AbstractValidator<T>
+    where T : ModeRequest
+{
+    public ModeValidator()
+    {
+        RuleFor(request => request.Simulation).MustBeChoice(typeof(SimulationMode), nameof(ModeRequest.Simulation));
+        RuleFor(request => request.Edition).MustBeChoice(typeof(Edition), nameof(ModeRequest.Edition));
+    }
+}

@@ -1,0 +1,76 @@
+using NomadNodes.Http;
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The API document of the endpoints that act as the client of a node.</summary>
+internal static class NodeControlDocs
+{
+    private const string View =
+        """{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Status": "ready", "Silent": false, "Reachable": true, "LastHeartbeat": null}""";
+
+    public static readonly EndpointDoc Show = ControlDocs.Node(
+        "Show how a node's client behaves",
+        "Whether it is silent, whether the server can reach it, and when it sent its last heartbeat.",
+        null,
+        ControlDocs.Response("The client.", View));
+
+    public static readonly EndpointDoc Status = ControlDocs.Node(
+        "Report a node's status",
+        "Index is 0 if the node had this status already.",
+        new BodyDoc("initializing, ready, down or disconnected.", new Example("""{"Status": "ready"}""", typeof(StatusRequest))),
+        ControlDocs.Index("Done."));
+
+    public static readonly EndpointDoc Events = ControlDocs.Node(
+        "Report node events",
+        "An event without a Timestamp gets the current time.",
+        new BodyDoc(
+            "A list of events.",
+            new Example("""[{"Message": "disk full", "Subsystem": "Storage", "Details": {"volume": "data"}}]""", typeof(NodeEvent))),
+        ControlDocs.Index("Done."));
+
+    public static readonly EndpointDoc Heartbeat = ControlDocs.Node(
+        "Send a heartbeat",
+        "The node becomes ready, as after the heartbeat of a real client. Returns 409 for a silent node.",
+        new BodyDoc("An empty object or no body.", "{}", Required: false),
+        ControlDocs.Index("Done."));
+
+    public static readonly EndpointDoc Expire = ControlDocs.Node(
+        "Expire a node's heartbeat",
+        "The node goes down now, as if no heartbeat had arrived within its TTL.",
+        new BodyDoc("An empty object or no body.", "{}", Required: false),
+        ControlDocs.Index("Done."));
+
+    public static readonly EndpointDoc Silence = ControlDocs.Node(
+        "Stop or resume a node's heartbeats",
+        "A silent node goes down when its TTL is over.",
+        new BodyDoc("Silent or not.", new Example("""{"Silent": true}""", typeof(SilenceRequest))),
+        ControlDocs.Response("The client.", View));
+
+    public static readonly EndpointDoc Reachable = ControlDocs.Node(
+        "Make a node's client reachable or unreachable",
+        "Requests that the server forwards to an unreachable client fail.",
+        new BodyDoc("Reachable or not.", new Example("""{"Reachable": false}""", typeof(ReachableRequest))),
+        ControlDocs.Response("The client.", View));
+
+    public static readonly EndpointDoc Remove = ControlDocs.Node(
+        "Remove a node", "Its client does not register again.", null, ControlDocs.Index("Done."));
+
+    public static readonly EndpointDoc Register = new("Register nodes, as their clients would")
+    {
+        Description = "One node, a list, or an object with Nodes and Fill. Either all nodes register or none. ID, Name, Datacenter and "
+            + "SecretID are generated if they are left out. With Fill, so are the attributes and resources of a typical machine.",
+        Parameters = [ControlDocs.Token],
+        Body = new BodyDoc(
+            "The nodes.",
+            new Example("""{"Nodes": [{"Name": "web-1", "NodePool": "gpu", "Status": "ready"}], "Fill": true}""", typeof(NodesRequest))),
+        Responses =
+        [
+            ControlDocs.Response(
+                "Registered. Index is that of the last node.",
+                """{"Index": 22, "Nodes": [{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "SecretID": "46b6f5b4-0d4c-4b0b-9a58-6a1c5f1d4f11"}]}"""),
+            ControlDocs.Invalid("Nodes[0].Status: 'up' is not one of initializing, ready, down, disconnected."),
+            ControlDocs.Rejected,
+        ],
+    };
+}

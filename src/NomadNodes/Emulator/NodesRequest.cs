@@ -1,0 +1,65 @@
+using System.Text.Json;
+using Microsoft.AspNetCore.Routing;
+using NomadNodes.Model;
+using NomadNodes.Nodes;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The body of PUT /_emulator/nodes: one node, a list of nodes, or <c>{"Nodes": […], "Fill": true}</c>.</summary>
+internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool IsAlone = false) : IControlRequest<NodesRequest>
+{
+    private static readonly string[] Members = [nameof(Nodes), nameof(Fill)];
+
+    public static NodesRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors)
+    {
+        if (body.IsEmpty)
+        {
+            errors.Add("The body is empty. Send a node, a list of nodes, or {\"Nodes\": […], \"Fill\": true}.");
+            return null;
+        }
+
+        var request = CheckedJson.Parse(body, errors, Read);
+        if (request is not null)
+        {
+            errors.AddRange(NodeValidation.ValidateSent(request.Nodes, request.IsAlone));
+        }
+
+        return request;
+    }
+
+    private static NodesRequest? Read(JsonElement root, DocumentErrors errors)
+    {
+        switch (root.ValueKind)
+        {
+            case JsonValueKind.Array:
+                return new NodesRequest(DocumentNode.ReadList(root, errors), false);
+            case JsonValueKind.Object when CheckedJson.FindMember(root, nameof(Nodes)) is { } nodes:
+                return ReadWrapped(root, nodes, errors);
+            case JsonValueKind.Object:
+                return CheckedJson.Read(root, ModelJson.Default.Node, "", errors) is { } node
+                    ? new NodesRequest([DocumentNode.Complete(node, root, "", errors)], false, IsAlone: true)
+                    : null;
+            default:
+                errors.Add("The body is not a JSON object or list.");
+                return null;
+        }
+    }
+
+    private static NodesRequest ReadWrapped(JsonElement root, JsonElement nodes, DocumentErrors errors)
+    {
+        CheckedJson.RejectOthers(root, Members, errors);
+        var fill = CheckedJson.FindMember(root, nameof(Fill))?.ValueKind;
+        if (fill is not (null or JsonValueKind.True or JsonValueKind.False))
+        {
+            errors.Add("Fill: is not true or false.");
+        }
+
+        if (nodes.ValueKind == JsonValueKind.Array)
+        {
+            return new NodesRequest(DocumentNode.ReadList(nodes, errors), fill == JsonValueKind.True);
+        }
+
+        errors.Add("Nodes: is not a list.");
+        return new NodesRequest([], false);
+    }
+}

@@ -1,0 +1,90 @@
+using FluentValidation;
+using NomadNodes.Errors;
+using NomadNodes.Model;
+using NomadNodes.Simulation;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Body of POST /_emulator/rehearse.</summary>
+internal sealed class RehearseRequest : IControlRequest<RehearseRequest>
+{
+    private const string Hour = "1h";
+    private const string Day = "24h";
+
+    public static IValidator<RehearseRequest> Rules { get; } = new Validator();
+
+    /// <summary>An expression as GET /v1/nodes accepts it.</summary>
+    public string? Filter { get; set; }
+
+    /// <summary>IDs of nodes, in full.</summary>
+    public IReadOnlyList<string>? Nodes { get; set; }
+
+    /// <summary>The deadline of the drain; 0s for none.</summary>
+    public string? Deadline { get; set; }
+
+    public bool IgnoreSystemJobs { get; set; }
+
+    /// <summary>The longest time to rehearse, on the cluster's clock.</summary>
+    public string? Longest { get; set; }
+
+    internal long DeadlineNanoseconds => DurationText.ParseNanoseconds(Deadline ?? Hour)!.Value;
+
+    internal TimeSpan ParsedLongest => DurationText.Parse(Longest ?? Day)!.Value;
+
+    /// <summary>Finds the nodes.</summary>
+    internal Outcome<IReadOnlyList<Node>> Select(Snapshot state)
+    {
+        if (Nodes is not null)
+        {
+            var found = Nodes.Select(id => UuidKey.OfOrNull(id) is { } key ? state.Nodes.Find(key)?.Record : null).ToList();
+            var missing = found.IndexOf(null);
+            return missing < 0
+                ? found.OfType<Node>().ToList()
+                : new ApiError(400, $"Nodes[{missing}]: the node '{Nodes[missing]}' does not exist.");
+        }
+
+        if (!RowFilter<Node>.Create(Filter!, NodeFilterType.Instance).Succeeded(out var filter, out var unreadable))
+        {
+            return new ApiError(400, $"Filter: {unreadable!.Text}");
+        }
+
+        var all = Tables.RecordsOf(state.Nodes).ToArray();
+        var matches = new bool[all.Length];
+        filter.Match(all, matches, out var failed);
+        if (failed is not null)
+        {
+            return new ApiError(400, $"Filter: {failed.Text}");
+        }
+
+        var selected = all.Where((_, i) => matches[i]).ToList();
+        return selected.Count > 0 ? selected : new ApiError(400, $"Filter: no node matches '{Filter}'.");
+    }
+
+    public static RehearseRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) => ControlBody.ParseObject(body, errors, Rules);
+
+    private sealed class Validator : AbstractValidator<RehearseRequest>
+    {
+        public Validator()
+        {
+            RuleFor(request => request.Filter)
+                .NotEmpty()
+                .When(request => request.Nodes is null or [])
+                .WithMessage(
+                    """Filter: is missing. Select nodes with a Filter such as "NodePool == \"gpu\"", or list their IDs in Nodes.""");
+            RuleFor(request => request.Filter)
+                .Null()
+                .When(request => request.Nodes is { Count: > 0 })
+                .WithMessage("Filter: cannot be combined with Nodes.");
+            RuleFor(request => request.Deadline)
+                .Must(IsDuration)
+                .WithMessage("Deadline: '{PropertyValue}' is not a valid duration. Use 30m or 1h, or 0s for no deadline.");
+            RuleFor(request => request.Longest).Must(text => text is null || DurationText.Parse(text) <= ClockDriver.Longest)
+                .WithMessage(
+                    $"Longest: '{{PropertyValue}}' is not a valid duration. "
+                        + $"Use 24h, for example, and at most {ClockDriver.Longest.TotalHours}h.");
+        }
+
+        private static bool IsDuration(string? text) => text is null || DurationText.Parse(text) is not null;
+    }
+}

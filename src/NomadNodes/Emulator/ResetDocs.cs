@@ -1,0 +1,19 @@
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The API document of the reset.</summary>
+internal static class ResetDocs
+{
+    public static readonly EndpointDoc Reset = new("Reset the cluster to its seed")
+    {
+        Description = "Blocking queries return the new state at once, and event streams end. "
+            + "Members that are left out have the values of the server's settings.",
+        Parameters = [ControlDocs.Token],
+        Body = new BodyDoc(
+            "Options that apply until the next reset.",
+            new Example("""{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false}""", typeof(ModeRequest)),
+            Required: false),
+        Responses = [ControlDocs.Index("Done."), ControlDocs.Invalid("Seed: 'x' is not one of demo, empty."), ControlDocs.Rejected],
+    };
+}

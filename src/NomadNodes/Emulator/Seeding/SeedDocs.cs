@@ -1,0 +1,19 @@
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The API document of the endpoints for seeds.</summary>
+internal static class SeedDocs
+{
+    public static readonly EndpointDoc List = ControlDocs.Call(
+        "List the seeds",
+        "The names that a reset and a new cluster accept. Default is the seed of a reset that names none.",
+        null,
+        ControlDocs.Response("The names.", """{"Seeds": ["demo", "empty"], "Default": "demo"}"""));
+
+    public static readonly EndpointDoc Schema = ControlDocs.Call(
+        "Get the JSON schema of seeds and exported states",
+        "",
+        null,
+        ControlDocs.Response("The schema.", """{"$schema": "https://json-schema.org/draft/2020-12/schema"}"""));
+}

@@ -1,0 +1,39 @@
+using NomadNodes.Http;
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The API document of the endpoints that manage named snapshots.</summary>
+internal static class SnapshotDocs
+{
+    public static readonly EndpointDoc List = ControlDocs.Call(
+        "List the named snapshots", "", null, ControlDocs.Response("By name.", """{"Snapshots": [{"Name": "before", "Index": 22}]}"""));
+
+    public static readonly EndpointDoc Show = Named(
+        "Export a snapshot as one document",
+        "In the form of GET /_emulator/state.",
+        ControlDocs.Response("The state.", new Example("""{"Index": 22, "NodePools": [], "Nodes": []}""", typeof(StateDocument))),
+        ControlDocs.Secrets);
+
+    public static readonly EndpointDoc Keep = Named(
+        "Save the current state as a snapshot",
+        "Includes how clients behave, and the time of a manual clock. Replaces a snapshot with the same name. "
+            + "Snapshots survive resets, and are lost when the server stops.",
+        ControlDocs.Response("Saved.", """{"Name": "before", "Index": 22}"""));
+
+    public static readonly EndpointDoc Restore = Named(
+        "Restore a snapshot",
+        "Blocking queries return if the restored index is above theirs, and otherwise wait on, as on a real server. "
+            + "A manual clock returns to the time of the snapshot.",
+        ControlDocs.Index("Done."));
+
+    public static readonly EndpointDoc Remove = Named(
+        "Delete a snapshot", "", ControlDocs.Index("Deleted. The cluster's state does not change."));
+
+    private static EndpointDoc Named(string summary, string description, ResponseDoc done, params ParameterDoc[] more)
+    {
+        var doc = ControlDocs.Named(
+            summary, description, "The snapshot's name.", "before", done, "The snapshot 'x' does not exist. There are no snapshots.");
+        return doc with { Parameters = [.. doc.Parameters, .. more] };
+    }
+}

@@ -1,0 +1,81 @@
+using NomadNodes.Emulator;
+using NomadNodes.Nodes;
+using NomadNodes.Settings;
+using NomadNodes.Simulation;
+using NomadNodes.State;
+
+namespace NomadNodes.Hosting;
+
+/// <summary>Starts and stops the parts of a cluster that act without a request.</summary>
+internal sealed class ClusterLifecycle(
+    ClusterOptions options,
+    StateStore store,
+    NodeAgentStates agents,
+    IEnumerable<ISimulationComponent> components,
+    SimulationLoop simulation,
+    ClockDriver clock,
+    Traffic traffic,
+    ClusterLifetime lifetime) : IDisposable
+{
+    private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Gets a task that completes when the start is complete. Requests wait for it.</summary>
+    public Task Started => _started.Task;
+
+    /// <summary>Gets what advances the cluster to the time of another provider before each request, or null if it follows none.</summary>
+    public ClockFollower? Follower { get; } = options.Followed is { } followed ? new ClockFollower(followed, clock) : null;
+
+    public async Task StartSimulationAsync()
+    {
+        agents.Changed = simulation.OnAgentChanged;
+        await store.ObserveAsync(new CommitObservers(agents, simulation));
+        simulation.Start();
+    }
+
+    /// <summary>Starts the components that need the address of the server.</summary>
+    public async Task OnListeningAsync(Uri address)
+    {
+        foreach (var client in components.OfType<LocalClient>())
+        {
+            simulation.Post(() => client.SetAddress(address));
+        }
+
+        await SettleAsync(CancellationToken.None);
+        _started.TrySetResult();
+    }
+
+    /// <summary>
+    /// With a manual clock, waits until the simulation has nothing left to do at the current time, so that the results do not depend on
+    /// the speed of the machine. Never fails: the simulation logs and repeats a write that could not be saved.
+    /// </summary>
+    public async Task SettleAsync(CancellationToken cancellation)
+    {
+        if (clock.Clock.Mode is not ClockMode.Manual)
+        {
+            return;
+        }
+
+        try
+        {
+            await store.WaitForWritesAsync();
+            await simulation.SettleAsync(cancellation);
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+        }
+    }
+
+    /// <summary>Ends all blocking queries and event streams, and prevents new ones, because the cluster is stopping.</summary>
+    public void EndWaits()
+    {
+        Follower?.Dispose();
+        _started.TrySetResult();
+        traffic.EndWaits();
+        simulation.Stop();
+        store.EndWaits();
+        lifetime.Stop();
+    }
+
+    // The scope disposes this service before those that it uses.
+    public void Dispose() => EndWaits();
+}

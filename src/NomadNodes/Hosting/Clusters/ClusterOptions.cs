@@ -1,0 +1,19 @@
+using NomadNodes.Settings;
+
+namespace NomadNodes.Hosting;
+
+/// <summary>What distinguishes a cluster from the other clusters of its server.</summary>
+/// <param name="Name">The name, or an empty string for a cluster that requests cannot name.</param>
+/// <param name="Settings">The validated settings.</param>
+/// <param name="Followed">The provider of the cluster's time, or null to use the clock of the settings.</param>
+internal sealed record ClusterOptions(string Name, ServerSettings Settings, TimeProvider? Followed = null);
+
+/// <summary>Passes the options of a cluster into its scope.</summary>
+internal sealed class ClusterOptionsAccessor
+{
+    public ClusterOptions Value
+    {
+        get => field ?? throw new InvalidOperationException("The scope does not belong to a cluster.");
+        set;
+    }
+}

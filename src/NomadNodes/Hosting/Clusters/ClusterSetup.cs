@@ -1,0 +1,69 @@
+using Microsoft.Extensions.DependencyInjection;
+using NomadNodes.Authentication;
+using NomadNodes.Emulator;
+using NomadNodes.Http;
+using NomadNodes.Jobs;
+using NomadNodes.Model;
+using NomadNodes.Settings;
+using NomadNodes.Simulation;
+using NomadNodes.State;
+
+namespace NomadNodes.Hosting;
+
+/// <summary>Registers the clusters of a server, and the services that are created from the options of a cluster.</summary>
+internal static class ClusterSetup
+{
+    public static IServiceCollection AddClusters(this IServiceCollection services, ServerOptions server) => services
+        .AddSingleton(server)
+        .AddSingleton(new SeedCatalog(server.Settings))
+        .AddSingleton(new DashboardSource(FindFile: null))
+        .AddSingleton<ClusterSelection, SelectionByName>()
+        .AddSingleton<ClusterDirectory>()
+        .AddSingleton<IClusterDirectory>(static root => root.Get<ClusterDirectory>())
+        .AddSingleton<DefaultCluster>()
+        .AddHostedService(static root => root.Get<DefaultCluster>())
+        .AddScoped<ClusterLifecycle>()
+        .AddScoped<SimulationMiddleware>()
+        .AddClusterSettings()
+        .AddTimeAndIds(server)
+        .AddState(server)
+        .AddTraffic(server);
+
+    private static IServiceCollection AddClusterSettings(this IServiceCollection services) => services
+        .AddScoped<ClusterOptionsAccessor>()
+        .AddScoped(static cluster => cluster.Get<ClusterOptionsAccessor>().Value)
+        .AddScoped(static cluster => new ClusterName(cluster.Get<ClusterOptions>().Name))
+        .AddScoped(static cluster => cluster.Get<ClusterOptions>().Settings)
+        .AddScoped(static cluster => cluster.Settings().Simulation)
+        .AddScoped(static cluster => cluster.Settings().AgentFile.Jobs)
+        .AddScoped(static cluster => ServerFacts.From(cluster.Settings()))
+        .AddScoped(static cluster => ServerCapabilities.From(cluster.Settings(), cluster.Get<CurrentMode>()))
+        .AddScoped<CurrentMode>();
+
+    private static IServiceCollection AddTimeAndIds(this IServiceCollection services, ServerOptions server) => services
+        .AddScoped(cluster => new SimulatedClock(cluster.Settings().Clock, server.Time, cluster.Get<ClusterOptions>().Followed))
+        .AddKeyedScoped<TimeProvider>(ClusterTimeAttribute.ServiceKey, static (cluster, _) => cluster.Get<SimulatedClock>())
+        .AddScoped<IResettableClock>(static cluster => cluster.Get<SimulatedClock>())
+        .AddScoped(static cluster => new SeededRandom(cluster.Settings().Simulation.Seed))
+        .AddScoped<Func<Guid>>(static cluster => cluster.Get<SeededRandom>().NewId)
+        .AddScoped<ClusterLifetime>();
+
+    private static IServiceCollection AddState(this IServiceCollection services, ServerOptions server) => services
+        .AddScoped(cluster => new EventLog(cluster.Settings().Events.BufferSize, server.StreamTime))
+        .AddScoped<StateOpener>()
+        .AddScoped(static cluster => cluster.Get<StateOpener>().Open())
+        .AddScoped(cluster => new BlockingQuery(
+            cluster.Get<StateStore>().Watches,
+            cluster.Settings().Clock.Waits is ClockWaits.Virtual ? cluster.Get<SimulatedClock>() : server.Time,
+            cluster.Get<SeededRandom>().NewRandom()));
+
+    private static IServiceCollection AddTraffic(this IServiceCollection services, ServerOptions server) => services
+        .AddScoped(cluster => new RequestJournal(cluster.Settings().Journal.Capacity, server.Time))
+        .AddScoped(cluster => new FaultRules(cluster.Get<SeededRandom>().Fraction, server.Time))
+        .AddScoped(static cluster => new UrlSecrets(cluster.Get<Callers>().IsSecret));
+
+    private static ServerSettings Settings(this IServiceProvider cluster) => cluster.Get<ServerSettings>();
+
+    private static T Get<T>(this IServiceProvider services)
+        where T : notnull => services.GetRequiredService<T>();
+}

@@ -1,0 +1,72 @@
+using System.Net;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Hosting.Server;
+using Microsoft.AspNetCore.Hosting.Server.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using NomadNodes.Http;
+using NomadNodes.Settings;
+
+namespace NomadNodes.Hosting;
+
+/// <summary>Configures the host and Kestrel for one port.</summary>
+internal static class WebServerSetup
+{
+    // The time for requests that do not wait. Blocking queries end immediately when their cluster stops.
+    public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
+
+    /// <param name="tls">The TLS options, or null for plain HTTP.</param>
+    public static void AddWebServer(this WebApplicationBuilder builder, HttpSettings http, HttpsConnectionAdapterOptions? tls)
+    {
+        builder.WebHost
+            .UseKestrelCore()
+            .ConfigureKestrel(kestrel =>
+                KestrelSetup.Configure(kestrel, SettingsCheck.ParseAddress(http.Address)!, http.Port, http.MaxBodyBytes, tls))
+            .UseSockets(KestrelSetup.Configure);
+        builder.Services
+            .Configure<HostOptions>(static host => host.ShutdownTimeout = StopTimeout)
+            .AddSingleton(new ListenerOptions(http, tls))
+            .AddSingleton<ServerAddress>()
+            .AddSingleton<IHostLifetime, LifetimeWithoutSignals>()
+            .RemoveAll<IConnectionListenerFactory>()
+            .AddSingleton<IConnectionListenerFactory>(services =>
+            {
+                var logs = services.GetRequiredService<ILoggerFactory>();
+                var maxConnections = ConnectionLimit.Of(http.MaxConnections, logs.CreateLogger("http"));
+                return new LimitedListenerFactory(services.GetRequiredService<IOptions<SocketTransportOptions>>(), maxConnections, logs);
+            });
+    }
+
+    /// <summary>The default lifetime would take SIGINT and SIGTERM from a test's process. The program handles them as Nomad does.</summary>
+    private sealed class LifetimeWithoutSignals : IHostLifetime
+    {
+        public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    }
+}
+
+/// <param name="Tls">The TLS options, or null for plain HTTP.</param>
+internal sealed record ListenerOptions(HttpSettings Http, HttpsConnectionAdapterOptions? Tls);
+
+/// <summary>The address of a web server that has started.</summary>
+internal sealed class ServerAddress(IServer server, ListenerOptions listener)
+{
+    /// <summary>Gets the address with the actual port. A test host without a socket has the address of the settings.</summary>
+    public Uri Value => server.Features.Get<IServerAddressesFeature>()?.Addresses.SingleOrDefault() is { } bound
+        ? new Uri(bound)
+        : new UriBuilder(Uri.UriSchemeHttp, listener.Http.Address, listener.Http.Port).Uri;
+
+    /// <summary>Gets the address for clients. If the server listens on all addresses, it has the given host name.</summary>
+    public Uri For(string host) =>
+        IPAddress.TryParse(Value.Host.Trim('[', ']'), out var ip) && (ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any))
+            ? new UriBuilder(Value) { Host = host }.Uri
+            : Value;
+}

@@ -1,0 +1,19 @@
+using NomadNodes.Settings;
+
+namespace NomadNodes.Hosting;
+
+/// <summary>The settings of a server and its sources of time. The settings of a cluster can differ, and are a scoped service.</summary>
+internal sealed record ServerOptions(ServerSettings Settings)
+{
+    /// <summary>Gets the source of real time, which the clocks of clusters use.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    /// <summary>Gets the source of time for the heartbeats of event streams.</summary>
+    public TimeProvider StreamTime { get; init; } = TimeProvider.System;
+
+    /// <summary>Gets the provider that decides the time of clusters without clock options, or null if the settings do.</summary>
+    public TimeProvider? Followed { get; init; }
+
+    /// <summary>Gets whether the container validates its services and their scopes. Tests of the server use this.</summary>
+    public bool ValidatesServices { get; init; }
+}

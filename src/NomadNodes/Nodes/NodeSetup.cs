@@ -1,0 +1,19 @@
+using Microsoft.Extensions.DependencyInjection;
+
+namespace NomadNodes.Nodes;
+
+internal static class NodeSetup
+{
+    public static IServiceCollection AddNodes(this IServiceCollection services) => services
+        .AddScoped<NodeReads>()
+        .AddScoped<NodeWrites>()
+        .AddScoped<NodeAgentStates>()
+        .AddScoped<NodeAgents>()
+        .AddScoped<NodeClientFinder>()
+        .AddScoped<NodeLoad>()
+        .AddScoped<HostStats>()
+        .AddScoped<AllocationStats>()
+        .AddScoped<NodeMetadata>()
+        .AddScoped<NodeTokens>()
+        .AddScoped<SigningKey>();
+}

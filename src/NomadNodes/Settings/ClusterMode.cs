@@ -1,0 +1,15 @@
+namespace NomadNodes.Settings;
+
+/// <summary>The options of a cluster that a reset can change.</summary>
+internal sealed record ClusterMode(SimulationMode Simulation, Edition Edition, bool Acl)
+{
+    public static ClusterMode From(ServerSettings settings) => new(settings.Simulation.Mode, settings.Edition, settings.Acl.Enabled);
+}
+
+/// <summary>The options of a cluster that are in effect: those of its settings, of its last reset, or of a restored snapshot.</summary>
+internal sealed class CurrentMode(ServerSettings settings)
+{
+    public ClusterMode Value { get; set; } = ClusterMode.From(settings);
+
+    public bool IsEnterprise => Value.Edition is Edition.Enterprise;
+}

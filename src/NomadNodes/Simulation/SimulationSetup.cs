@@ -1,0 +1,23 @@
+using Microsoft.Extensions.DependencyInjection;
+
+namespace NomadNodes.Simulation;
+
+internal static class SimulationSetup
+{
+    public static IServiceCollection AddSimulation(this IServiceCollection services) => services
+        .AddScoped<StepGate>()
+        .AddScoped<SimulationLoop>()
+        .AddScoped<ClockDriver>()
+        .AddScoped<DrainWrites>()
+        .AddScoped<GarbageWrites>()
+        .AddScoped<GarbageRequests>()
+        // The components run in this order. Nomad: a drain is completed before the scheduler has processed its evaluations.
+        .AddScoped<ISimulationComponent, Drainer>()
+        .AddScoped<ISimulationComponent, EvaluationBroker>()
+        .AddScoped<ISimulationComponent, Heartbeats>()
+        .AddScoped<ISimulationComponent, DeploymentWatcher>()
+        .AddScoped<ISimulationComponent, PeriodicLauncher>()
+        .AddScoped<ISimulationComponent, ClientsComponent>()
+        .AddScoped<ISimulationComponent, GarbageCollector>()
+        .AddScoped<ISimulationComponent, LocalClient>();
+}

@@ -1,0 +1,10 @@
+using Microsoft.Extensions.DependencyInjection;
+
+namespace NomadNodes.Variables;
+
+internal static class VariableSetup
+{
+    public static IServiceCollection AddVariables(this IServiceCollection services) => services
+        .AddScoped<VariableReads>()
+        .AddScoped<VariableWrites>();
+}
