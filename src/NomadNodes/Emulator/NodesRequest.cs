@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Microsoft.AspNetCore.Routing;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 

@@ -1,5 +1,4 @@
 using FluentValidation;
-using NomadNodes.Model;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Emulator;

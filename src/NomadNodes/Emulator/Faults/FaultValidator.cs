@@ -1,5 +1,4 @@
 using FluentValidation;
-using Microsoft.Extensions.Primitives;
 using NomadNodes.Http;
 using NomadNodes.Model;
 

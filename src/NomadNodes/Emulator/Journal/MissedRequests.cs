@@ -1,6 +1,4 @@
 using System.Globalization;
-using NomadNodes.Http;
-using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
 

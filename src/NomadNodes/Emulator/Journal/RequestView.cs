@@ -1,5 +1,4 @@
 using System.Globalization;
-using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
 
