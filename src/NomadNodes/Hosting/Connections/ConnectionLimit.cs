@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Globalization;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Settings;
@@ -14,6 +15,10 @@ internal static partial class ConnectionLimit
     // The default setting is far above what a test uses, and above what most systems allow.
     private const long Plenty = 10_000;
 
+    private static readonly TimeSpan CountLifetime = TimeSpan.FromSeconds(1);
+
+    private static FileCount? _latest;
+
     /// <summary>Gets the connections of all servers in this process, which share one limit for open files.</summary>
     public static ConnectionCount Process { get; } = new();
 
@@ -28,7 +33,7 @@ internal static partial class ConnectionLimit
             return setting;
         }
 
-        var possible = Within(files, Directory.GetFileSystemEntries(OpenFiles).Length - (int)Process.Open);
+        var possible = Within(files, CountOtherFiles());
         Process.Possible = possible;
         if (possible >= setting)
         {
@@ -58,11 +63,24 @@ internal static partial class ConnectionLimit
     /// <summary>Reserves a quarter for data files and for connections that are accepted only to be closed.</summary>
     internal static long Within(long files, int open) => Math.Max(1, (files * 3 / 4) - open);
 
+    // Counting takes a tenth of a start, and tests start many servers in a row.
+    private static int CountOtherFiles()
+    {
+        if (_latest is not { } count || Stopwatch.GetElapsedTime(count.Timestamp) > CountLifetime)
+        {
+            _latest = count = new FileCount(Directory.GetFileSystemEntries(OpenFiles).Length - (int)Process.Open, Stopwatch.GetTimestamp());
+        }
+
+        return count.Files;
+    }
+
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "The server accepts {Possible} connections at the same time instead of {Setting} (Http:Limits:MaxConnections), "
             + "because the process can open {Files} files. Raise that limit (ulimit -n) for more.")]
     private static partial void LogLimited(ILogger logger, long possible, long setting, long files);
+
+    private sealed record FileCount(int Files, long Timestamp);
 }
 
 /// <summary>Counts connections until their sockets are closed.</summary>
