@@ -1,12 +1,13 @@
 using NomadNodes.Cli.Dashboard;
 using NomadNodes.Cli.Logging;
+using NomadNodes.Cli.OpenApi;
 using NomadNodes.Emulator;
 using NomadNodes.Hosting;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Cli;
 
-/// <summary>The application of the program: the server of the library, with Serilog and the dashboard.</summary>
+/// <summary>The application of the program: the server of the library, with Serilog, the dashboard and the API document.</summary>
 internal static class ProgramHost
 {
     private static readonly string[] HostKeys = [HostDefaults.ApplicationKey, HostDefaults.EnvironmentKey, HostDefaults.ContentRootKey];
@@ -17,9 +18,11 @@ internal static class ProgramHost
         builder.AddNomad(new ServerOptions(settings));
         builder.Logging.AddSerilogOutput(settings.Log);
         builder.Services.AddSingleton(new DashboardSource(DashboardFile.Find));
+        builder.Services.AddGeneratedApiDocument();
 
         var app = builder.Build();
         app.UseNomad();
+        app.MapGeneratedApiDocument();
         return ServerApp.StartAsync(app);
     }
 

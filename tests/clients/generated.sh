@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Generates clients from the API document with openapi-typescript and with NSwag, compiles three calls with each, and makes them.
+# Generates clients from the API document with openapi-typescript and with NSwag, compiles some calls with each, and makes them.
 # usage: tests/clients/generated.sh ADDRESS of a server with a demo seed
 set -euo pipefail
 address=${1:?"usage: tests/clients/generated.sh ADDRESS"}

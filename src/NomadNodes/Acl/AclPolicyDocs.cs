@@ -25,7 +25,11 @@ internal static class AclPolicyDocs
     public static readonly EndpointDoc Self = new("List the caller's policies")
     {
         Description = "The response is null if the caller has no policies.",
-        Responses = [ResponseDoc.Read("The policies.", Stub), CommonDocs.Error("ACLs are disabled", AclErrors.Disabled)],
+        Responses =
+        [
+            ResponseDoc.Read("The policies.", Stub with { CanBeNull = true }),
+            CommonDocs.Error("ACLs are disabled", AclErrors.Disabled),
+        ],
     };
 
     public static readonly EndpointDoc Find = new("Read a policy")

@@ -1,3 +1,4 @@
+using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Nodes;
 
@@ -14,11 +15,23 @@ internal static class AgentDocs
         ParameterDoc.Text("server_id", "The ID or name of the server that should respond, or leader.", "leader"),
     ];
 
-    public static readonly EndpointDoc Self = StatusDocs.Plain(
-        "Read the agent",
-        "The configuration (Nomad's defaults with the settings of this server), the membership and the statistics of the agent. "
-            + "All statistics are texts.",
-        """{"config": {"Region": "global", "Datacenter": "dc1"}, "member": {"Name": "nomadnodes.global", "Status": "alive"}, "stats": {"nomad": {"server": "true", "leader": "true"}}}""");
+    public static readonly ResponseDoc BadToken =
+        CommonDocs.Error("The token has expired or is malformed", ServerErrors.BadToken(new ApiError(500, "ACL token expired")));
+
+    public static readonly EndpointDoc Self = new("Read the agent")
+    {
+        Description = "The configuration (Nomad's defaults with the settings of this server), the membership and the statistics of the "
+            + "agent. All statistics are texts.",
+        Responses =
+        [
+            new ResponseDoc(
+                200,
+                "The request succeeded.",
+                ResponseDoc.Json,
+                """{"config": {"Region": "global", "Datacenter": "dc1"}, "member": {"Name": "nomadnodes.global", "Status": "alive"}, "stats": {"nomad": {"server": "true", "leader": "true"}}}"""),
+            BadToken,
+        ],
+    };
 
     public static readonly EndpointDoc Members = StatusDocs.Plain(
         "List the servers of the cluster", "A cluster has one server.",
@@ -58,6 +71,7 @@ internal static class AgentDocs
                 """{"AgentID": "f7476465-4d6e-c0de-26d0-e383c49be941", "HostData": {"OS": "Linux"}}"""),
             CommonDocs.Error("The node does not exist", ClientErrors.UnknownNode(400, NodeId)),
             CommonDocs.Error("The server does not exist", MonitorErrors.UnknownServer("x")),
+            BadToken,
         ],
     };
 
@@ -155,7 +169,7 @@ internal static class AgentDocs
     {
         AcceptsAnyRegion = true,
         Description = "The request has no effect, because settings are read only at the start. It requires agent:write.",
-        Responses = [new ResponseDoc(200, "The request was accepted.", "", "")],
+        Responses = [new ResponseDoc(200, "The request was accepted.", "", ""), BadToken],
     };
 
     private static EndpointDoc Read(string summary, string description, string example) => new(summary)

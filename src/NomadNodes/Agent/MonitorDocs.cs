@@ -24,9 +24,10 @@ internal static class MonitorDocs
         [
             new ResponseDoc(
                 200,
-                "The lines in base64 or, with plain=true, as text.",
+                "The lines in base64.",
                 ResponseDoc.Json,
                 """{"Data": "MjAyNi0xMS0yMlQwMTo0NToyNC45MzdaIFtERUJVR10gaHR0cDogR0VUIC92MS9ub2Rlcwo="}"""),
+            new ResponseDoc(200, "The lines, with plain=true.", ResponseDoc.PlainText, "2026-11-22T01:45:24.937Z [INFO]  agent: started"),
             CommonDocs.Error("The log level is unknown", MonitorErrors.UnknownLevel("loud")),
             CommonDocs.Error("log_json is not a boolean", MonitorErrors.BadLogJson("strconv.ParseBool: parsing \"x\": invalid syntax")),
             CommonDocs.Error("plain is not a boolean", MonitorErrors.BadPlain("strconv.ParseBool: parsing \"x\": invalid syntax")),

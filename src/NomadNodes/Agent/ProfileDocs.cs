@@ -19,6 +19,7 @@ internal static class ProfileDocs
             new ResponseDoc(200, "The statistics.", ResponseDoc.PlainText, "nomadnodes"),
             CommonDocs.Error("The profile does not exist", ServerErrors.NoProfile("x")),
             CommonDocs.Error("The server does not exist", ServerErrors.UnknownServer("x.global")),
+            AgentDocs.BadToken,
         ],
     };
 }

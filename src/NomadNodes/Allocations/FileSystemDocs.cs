@@ -24,6 +24,7 @@ internal static class FileSystemDocs
                 "The folders.",
                 ResponseDoc.Json,
                 """[{"Name": "alloc", "IsDir": true, "Size": 4096, "FileMode": "drwxrwxrwx", "ModTime": "2026-11-22T01:45:24.937Z", "ContentType": ""}]"""),
+            new ResponseDoc(200, "The error of an action that streams.", ResponseDoc.PlainText, "Permission denied"),
             CommonDocs.Error("The ID of the allocation is missing", FileSystemErrors.NoAllocation),
             CommonDocs.Error("The name of the task is missing", FileSystemErrors.NoTask),
             CommonDocs.Error("The type of the log is not valid", FileSystemErrors.NoLogType),

@@ -8,19 +8,19 @@ internal static class ControlDocs
     public static readonly ParameterDoc Secrets = ParameterDoc.Switch(
         "secrets", "Whether to include the secrets of nodes and tokens. The default is false.", "false");
 
-    public static ParameterDoc Token =>
-        ParameterDoc.Header("X-Emulator-Token", "Required if the setting Control:Token is not empty.", "secret");
-
     public static ResponseDoc Rejected => new(
         403,
         "The caller may not use the control API",
         ResponseDoc.Json,
-        new Example("""{"Errors": ["The control API accepts requests from this machine only."]}""", typeof(ErrorsResponse)));
+        new Example("""{"Errors": ["The control API accepts requests from this machine only."]}""", typeof(ErrorsResponse)))
+    {
+        SharedAs = "ControlDenied",
+    };
 
     public static EndpointDoc Node(string summary, string description, BodyDoc? body, ResponseDoc done) => new(summary)
     {
         Description = description,
-        Parameters = [ParameterDoc.Path("id", "The node's ID, in full.", "f7476465-4d6e-c0de-26d0-e383c49be941"), Token],
+        Parameters = [ParameterDoc.Path("id", "The node's ID, in full.", "f7476465-4d6e-c0de-26d0-e383c49be941")],
         Body = body,
         Responses =
         [
@@ -39,7 +39,6 @@ internal static class ControlDocs
         new(summary)
         {
             Description = description,
-            Parameters = [Token],
             Body = body,
             Responses = error is null ? [done, Rejected] : [done, Invalid(error), Rejected],
         };
@@ -50,7 +49,7 @@ internal static class ControlDocs
         new(summary)
         {
             Description = description,
-            Parameters = [ParameterDoc.Path("name", what, example), Token],
+            Parameters = [ParameterDoc.Path("name", what, example)],
             Body = body,
             Responses =
             [

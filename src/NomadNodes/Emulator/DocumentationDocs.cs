@@ -16,6 +16,6 @@ internal static class DocumentationDocs
         "Markdown, sent as plain text so that browsers show it.",
         "The page's name.",
         "control-api.md",
-        new ResponseDoc(200, "The page.", "text/plain", "# The control API"),
+        new ResponseDoc(200, "The page.", ResponseDoc.PlainText, "# The control API"),
         "The page 'x' does not exist. The pages are README.md, control-api.md.");
 }

@@ -7,7 +7,7 @@ namespace NomadNodes.Emulator;
 internal static class NodeControlDocs
 {
     private const string View =
-        """{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Status": "ready", "Silent": false, "Reachable": true, "LastHeartbeat": null}""";
+        """{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "Status": "ready", "Silent": false, "Reachable": true, "LastHeartbeat": null}""";
 
     public static readonly EndpointDoc Show = ControlDocs.Node(
         "Show how a node's client behaves",
@@ -60,7 +60,6 @@ internal static class NodeControlDocs
     {
         Description = "One node, a list, or an object with Nodes and Fill. Either all nodes register or none. ID, Name, Datacenter and "
             + "SecretID are generated if they are left out. With Fill, so are the attributes and resources of a typical machine.",
-        Parameters = [ControlDocs.Token],
         Body = new BodyDoc(
             "The nodes.",
             new Example("""{"Nodes": [{"Name": "web-1", "NodePool": "gpu", "Status": "ready"}], "Fill": true}""", typeof(NodesRequest))),

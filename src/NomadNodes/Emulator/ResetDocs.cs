@@ -9,7 +9,6 @@ internal static class ResetDocs
     {
         Description = "Blocking queries return the new state at once, and event streams end. "
             + "Members that are left out have the values of the server's settings.",
-        Parameters = [ControlDocs.Token],
         Body = new BodyDoc(
             "Options that apply until the next reset.",
             new Example("""{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false}""", typeof(ModeRequest)),

@@ -10,7 +10,7 @@ internal static class StateDocs
     {
         Description =
             "Any server can import it. On import without secrets, existing nodes and tokens keep theirs, and others get new ones.",
-        Parameters = [ControlDocs.Secrets, ControlDocs.Token],
+        Parameters = [ControlDocs.Secrets],
         Responses =
         [
             ControlDocs.Response("The state.", new Example("""{"Index": 21, "NodePools": [], "Nodes": []}""", typeof(StateDocument))),
@@ -22,7 +22,6 @@ internal static class StateDocs
     public static readonly EndpointDoc Import = new("Replace the whole state")
     {
         Description = "An exported document, or a seed with node pools, nodes, namespaces, jobs and allocations.",
-        Parameters = [ControlDocs.Token],
         Body = new BodyDoc(
             "The state.",
             new Example(

@@ -7,19 +7,17 @@ internal static class StatusControlDocs
 {
     public static readonly EndpointDoc Status = new("Show the server's version, mode and counts")
     {
-        Parameters = [ControlDocs.Token],
         Responses =
         [
             ControlDocs.Response(
                 "The server.",
-                """{"Version": "0.1.0", "Edition": "enterprise", "Simulation": "auto", "Acl": false, "Index": 21, "Counts": {"Nodes": 12, "NodePools": 4}, "Clock": {"Mode": "real", "Scale": 1, "Now": "2026-11-22T04:11:28+00:00"}, "Uptime": "4.0s", "Links": ["/v1/nodes"]}"""),
+                """{"Version": "0.1.0", "Edition": "enterprise", "Simulation": "auto", "Acl": false, "Index": 21, "Counts": {"Nodes": 12, "NodePools": 4}, "Clock": {"Mode": "real", "Scale": 1, "Now": "2026-11-22T04:11:28+00:00"}, "Uptime": "4.0s", "Requests": {"Count": 3, "Unknown": {}}, "Links": ["/v1/nodes"]}"""),
             ControlDocs.Rejected,
         ],
     };
 
     public static readonly EndpointDoc Health = new("Check that the server is ready")
     {
-        Parameters = [ControlDocs.Token],
         Responses =
         [
             ControlDocs.Response("It is ready.", """{"Status": "ok"}"""),

@@ -63,7 +63,7 @@ internal static class JobDocs
     {
         Description = "The response is null if the job has no deployment.",
         Parameters = [Id, CommonDocs.Namespace],
-        Responses = [ResponseDoc.Read("The deployment.", JobExamples.Deployment)],
+        Responses = [ResponseDoc.Read("The deployment.", JobExamples.Deployment with { CanBeNull = true })],
     };
 
     public static readonly EndpointDoc Statuses = new("List jobs with their allocations and deployments")
@@ -80,7 +80,10 @@ internal static class JobDocs
         [
             ResponseDoc.Read(
                 "The jobs.",
-                """[{"ID": "web", "Namespace": "default", "Name": "web", "Type": "service", "NodePool": "default", "Datacenters": ["dc1"], "Priority": 50, "Version": 0, "SubmitTime": 1795311890585302414, "ModifyIndex": 14, "Allocs": [{"ID": "554510e5-0b1f-8f3a-9d7c-2f6f1f3f9a01", "Group": "g", "ClientStatus": "running", "NodeID": "f7476465-4d6e-c0de-26d0-e383c49be941", "DeploymentStatus": {"Canary": false, "Healthy": true}, "JobVersion": 0, "FollowupEvalID": "", "HasPausedTask": false}], "GroupCountSum": 1, "ChildStatuses": null, "ParentID": "", "LatestDeployment": null, "Stop": false, "IsPack": false, "Status": "running"}]""",
+                new Example("""[{"ID": "web", "Namespace": "default", "Name": "web", "Type": "service", "NodePool": "default", "Datacenters": ["dc1"], "Priority": 50, "Version": 0, "SubmitTime": 1795311890585302414, "ModifyIndex": 14, "Allocs": [{"ID": "554510e5-0b1f-8f3a-9d7c-2f6f1f3f9a01", "Group": "g", "ClientStatus": "running", "NodeID": "f7476465-4d6e-c0de-26d0-e383c49be941", "DeploymentStatus": {"Canary": false, "Healthy": true}, "JobVersion": 0, "FollowupEvalID": "", "HasPausedTask": false}], "GroupCountSum": 1, "ChildStatuses": null, "ParentID": "", "LatestDeployment": null, "Stop": false, "IsPack": false, "Status": "running"}]""")
+                {
+                    Members = new Dictionary<string, Type> { ["Healthy"] = typeof(bool?) },
+                },
                 HeaderDoc.NextToken),
             CommonDocs.Error(
                 "include_children is not a bool",

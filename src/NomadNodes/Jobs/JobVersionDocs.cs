@@ -1,4 +1,5 @@
 using NomadNodes.Http;
+using NomadNodes.Model;
 
 namespace NomadNodes.Jobs;
 
@@ -20,7 +21,10 @@ internal static class JobVersionDocs
         [
             ResponseDoc.Read(
                 "The versions.",
-                $$"""{"Versions": [{{JobExamples.Job.Json}}], "Diffs": null, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}"""),
+                new Example($$"""{"Versions": [{{JobExamples.Job.Json}}], "Diffs": null, "Index": 12, "LastContact": 0, "KnownLeader": true, "NextToken": ""}""")
+                {
+                    Members = new Dictionary<string, Type> { ["Versions"] = typeof(Job) },
+                }),
             CommonDocs.Error("The job does not exist", JobErrors.VersionsNotFound) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("The job does not have this version", VersionErrors.NoVersion(9)),
             CommonDocs.Error("No version has this tag", VersionErrors.NoTag("good")),
@@ -53,6 +57,7 @@ internal static class JobVersionDocs
             Tagged("""{"Name": "good", "Description": "works", "TaggedTime": 1797533251700432136, "Index": 15, "LastContact": 0, "KnownLeader": false, "NextToken": ""}"""),
             CommonDocs.Error("The job does not have this version", VersionErrors.NoVersionOfJob("web", 7)),
             CommonDocs.Error("Another version has the tag", VersionErrors.TagIsTaken("web", "good")),
+            NoTagInPath,
             .. CommonDocs.BodyErrors,
         ],
     };
@@ -64,6 +69,7 @@ internal static class JobVersionDocs
         [
             Tagged("""{"Name": "", "Description": "", "TaggedTime": 0, "Index": 20, "LastContact": 0, "KnownLeader": false, "NextToken": ""}"""),
             CommonDocs.Error("No version has the tag", VersionErrors.NoTagOfJob("web", "good")),
+            NoTagInPath,
         ],
     };
 
@@ -92,6 +98,8 @@ internal static class JobVersionDocs
     private static ParameterDoc Tag => ParameterDoc.Path("id", "The job's ID, /versions/ and the tag.", "web/versions/good");
 
     private static ParameterDoc Namespace => ParameterDoc.Text("namespace", "The namespace of the job.", "default");
+
+    private static ResponseDoc NoTagInPath => new(404, "The path does not have /versions/ and a tag.", "", "");
 
     private static ResponseDoc Tagged(string example) => new(200, "Done.", ResponseDoc.Json, example);
 }

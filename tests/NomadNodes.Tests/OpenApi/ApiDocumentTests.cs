@@ -12,22 +12,7 @@ namespace NomadNodes.Tests.OpenApi;
 /// <summary>Compares /openapi/v1.json with the routes of the server.</summary>
 public sealed class ApiDocumentTests
 {
-    private static readonly string CheckedIn = Repository.PathOf("src", "NomadNodes", "Http", "OpenApi", "v1.json");
-
-    private static readonly JsonElement Document = JsonSerializer.Deserialize<JsonElement>(File.ReadAllText(CheckedIn));
-
-    [Fact]
-    public async Task CheckedInDocument_IsWhatTheEndpointsSay()
-    {
-        var made = await ApiDocumentMaker.MakeAsync([.. SharedPipeline.Endpoints]);
-        var copy = Path.Combine(AppContext.BaseDirectory, "openapi-v1.json");
-        await File.WriteAllTextAsync(copy, made);
-
-        Assert.True(
-            made == await File.ReadAllTextAsync(CheckedIn),
-            "The endpoints' descriptions have changed, and the API document has not. "
-                + $"Look at the difference and copy {copy} to {CheckedIn}.");
-    }
+    private static readonly JsonElement Document = CheckedInDocument.Root;
 
     [Fact]
     public async Task Document_HasExactlyTheEndpointsOfTheServer()
@@ -61,7 +46,7 @@ public sealed class ApiDocumentTests
             Assert.NotEmpty(operation.Summary!);
             Assert.Equal(
                 path.Contains('{', StringComparison.Ordinal),
-                operation.Parameters!.Any(parameter => parameter.In == ParameterLocation.Path));
+                (operation.Parameters ?? []).Any(parameter => parameter.In == ParameterLocation.Path));
             // Some requests are always rejected, so they have only errors.
             Assert.NotEmpty(operation.Responses!);
             Assert.Contains(operation.Responses!.Keys, status => status[0] is '4' or '5' || status == "204");
@@ -85,6 +70,33 @@ public sealed class ApiDocumentTests
     }
 
     [Fact]
+    public async Task CommonParametersAndErrors_AreReferences()
+    {
+        await using var app = await TestServer.StartAsync();
+        var list = (await ReadAsync(app)).Paths["/v1/nodes"].Operations![HttpMethod.Get];
+
+        var reverse = Assert.IsType<OpenApiParameterReference>(list.Parameters!.Single(parameter => parameter.Name == "reverse"));
+        Assert.Equal(JsonSchemaType.Boolean, reverse.Schema!.Type);
+        Assert.All(
+            list.Responses!.Where(response => response.Key != "200"),
+            error => Assert.Equal(["text/plain"], Assert.IsType<OpenApiResponseReference>(error.Value).Content!.Keys));
+    }
+
+    [Fact]
+    public async Task Tokens_AreOptionalSecuritySchemes()
+    {
+        await using var app = await TestServer.StartAsync();
+        var document = await ReadAsync(app);
+        static IEnumerable<string?> Names(IList<OpenApiSecurityRequirement>? security) =>
+            security!.Select(one => one.Keys.Select(scheme => scheme.Name ?? scheme.Scheme).SingleOrDefault());
+
+        Assert.Equal(["X-Nomad-Token", "bearer", null], Names(document.Security));
+        Assert.Equal(["X-Emulator-Token", null], Names(document.Paths["/_emulator/reset"].Operations![HttpMethod.Post].Security));
+        Assert.DoesNotContain(
+            Operations(document).SelectMany(one => one.Operation.Parameters ?? []), one => one.In == ParameterLocation.Header);
+    }
+
+    [Fact]
     public void EveryOperation_HasAnIdOfItsOwn()
     {
         var ids = Operations().Select(operation => operation.GetProperty("operationId").GetString()).ToArray();
@@ -97,7 +109,8 @@ public sealed class ApiDocumentTests
     {
         var schema = new SchemaCheck(Document);
         var bodies = Operations()
-            .SelectMany(operation => operation.GetProperty("responses").EnumerateObject().Select(response => response.Value)
+            .SelectMany(operation => operation.GetProperty("responses").EnumerateObject()
+                .Select(response => CheckedInDocument.Resolve(response.Value))
                 .Concat(operation.TryGetProperty("requestBody", out var request) ? [request] : []))
             .SelectMany(body => body.TryGetProperty("content", out var content) ? content.EnumerateObject().Select(one => one.Value) : []);
 
@@ -117,6 +130,10 @@ public sealed class ApiDocumentTests
         "Drivers",
         """{"type":["null","object"],"additionalProperties":{"$ref":"#/components/schemas/DriverInfo"}}""")]
     [InlineData("DrainRequest", "DrainSpec", """{"oneOf":[{"$ref":"#/components/schemas/DrainSpecRequest"},{"type":"null"}]}""")]
+    [InlineData("DeviceAttribute", "String", """{"type":["null","string"]}""")]
+    [InlineData("NodePoolRequest", "NodeIdentityTTL", """{"type":["null","integer","string"],"format":"int64"}""")]
+    [InlineData("RequestView", "Index", """{"type":["null","integer"],"format":"int64"}""")]
+    [InlineData("IndexResponse", "Warnings", """{"type":"array","items":{"type":"string"}}""")]
     [InlineData("FleetPlan", "Pools", """{"type":"object","additionalProperties":{"type":"number","format":"double"}}""")]
     public void Schema_FollowsFromTheDeclaration(string name, string member, string schema) => Assert.Equal(
         schema,

@@ -16,3 +16,17 @@ Console.WriteLine($"drained with index {drained.Index}");
 
 var fleet = await nomad.PostEmulatorNodesScaleAsync(new FleetPlan { Count = 30 });
 Console.WriteLine($"{fleet.Added} nodes added");
+
+try
+{
+    await nomad.GetNodeByIdAsync("00000000-0000-0000-0000-000000000000");
+    throw new InvalidOperationException("A node that does not exist was found.");
+}
+catch (ApiException<string> error) when (error is { StatusCode: 404, Result: "node not found" })
+{
+    Console.WriteLine($"an unknown node: {error.Result}");
+}
+
+// These responses have members that are null.
+Console.WriteLine($"{(await nomad.GetJobsStatusesAsync()).Count} jobs");
+Console.WriteLine($"{(await nomad.GetEmulatorRequestsAsync()).Requests.Count} requests");

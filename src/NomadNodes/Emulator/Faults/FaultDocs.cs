@@ -37,7 +37,7 @@ internal static class FaultDocs
 
     public static readonly EndpointDoc Remove = new("Remove one fault rule")
     {
-        Parameters = [ParameterDoc.Path("id", "The rule's name.", "slow"), ControlDocs.Token],
+        Parameters = [ParameterDoc.Path("id", "The rule's name.", "slow")],
         Responses =
         [
             All,

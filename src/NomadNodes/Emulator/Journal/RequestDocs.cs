@@ -38,7 +38,7 @@ internal static class RequestDocs
     {
         Description = "The newest requests to Nomad's API, oldest first, recorded from their arrival on: "
             + "Status is null until the response begins, Duration until it ends. Secrets are removed.",
-        Parameters = [.. Filters, ControlDocs.Token],
+        Parameters = Filters,
         Responses = [ControlDocs.Response("The requests that match all filters.", Found), Wrong, Off, ControlDocs.Rejected],
     };
 
@@ -51,7 +51,6 @@ internal static class RequestDocs
             ParameterDoc.Number("count", "The number of requests.", "1"),
             ParameterDoc.Text("timeout", "How long to wait: 30s by default, at most 1h.", "5s"),
             .. Filters,
-            ControlDocs.Token,
         ],
         Responses =
         [
@@ -77,7 +76,6 @@ internal static class RequestDocs
     public static readonly EndpointDoc Clear = new("Delete the recorded requests")
     {
         Description = "Sequence continues from its last value.",
-        Parameters = [ControlDocs.Token],
         Responses =
             [ControlDocs.Response("The empty journal.", """{"Requests": [], "Last": 17, "Dropped": 0}"""), Off, ControlDocs.Rejected],
     };

@@ -15,5 +15,5 @@ internal static class SeedDocs
         "Get the JSON schema of seeds and exported states",
         "",
         null,
-        ControlDocs.Response("The schema.", """{"$schema": "https://json-schema.org/draft/2020-12/schema"}"""));
+        new ResponseDoc(200, "The schema.", "application/schema+json", """{"$schema": "https://json-schema.org/draft/2020-12/schema"}"""));
 }

@@ -46,14 +46,17 @@ internal sealed class EndpointDocSource(Func<EndpointDoc> doc)
     private EndpointDoc Create() => doc();
 }
 
-/// <summary>The description of a parameter in the path, the query or a header.</summary>
+/// <summary>The description of a parameter in the path or the query.</summary>
 /// <param name="Name">The name in the request.</param>
-/// <param name="In">The location, as OpenAPI names it: <c>path</c>, <c>query</c> or <c>header</c>.</param>
+/// <param name="In">The location, as OpenAPI names it: <c>path</c> or <c>query</c>.</param>
 /// <param name="Type">The JSON type of the value.</param>
 /// <param name="Description">The effect, the default, and the response to a value that is not valid.</param>
 /// <param name="Example">A valid value.</param>
 internal sealed record ParameterDoc(string Name, string In, string Type, string Description, string Example)
 {
+    /// <summary>Gets the name among the document's components, if many endpoints have the parameter.</summary>
+    public string? SharedAs { get; init; }
+
     public static ParameterDoc Path(string name, string description, string example) => new(name, "path", "string", description, example);
 
     public static ParameterDoc Text(string name, string description, string example) => new(name, "query", "string", description, example);
@@ -63,9 +66,6 @@ internal sealed record ParameterDoc(string Name, string In, string Type, string 
 
     public static ParameterDoc Switch(string name, string description, string example) =>
         new(name, "query", "boolean", description, example);
-
-    public static ParameterDoc Header(string name, string description, string example) =>
-        new(name, "header", "string", description, example);
 }
 
 /// <summary>A request body in JSON.</summary>
@@ -82,7 +82,12 @@ internal sealed record BodyDoc(string Description, Example Example, bool Require
 internal sealed record ResponseDoc(int Status, string Description, string ContentType, Example Example)
 {
     public const string Json = "application/json";
-    public const string PlainText = "text/plain; charset=utf-8";
+
+    // With a charset, NSwag's clients read the text as JSON.
+    public const string PlainText = "text/plain";
+
+    /// <summary>Gets the name among the document's components, if many endpoints have the response.</summary>
+    public string? SharedAs { get; init; }
 
     /// <summary>Gets the headers that clients read.</summary>
     public IReadOnlyList<HeaderDoc> Headers { get; init; } = [];
@@ -124,6 +129,12 @@ internal sealed record HeaderDoc(string Name, string Description, string Example
 /// <param name="Name">Nomad's name of the schema, if <paramref name="Type"/> is a stub.</param>
 internal sealed record Example(string Json, Type? Type = null, string? Name = null)
 {
+    /// <summary>Gets whether the whole body can be null.</summary>
+    public bool CanBeNull { get; init; }
+
+    /// <summary>Gets the types of members, at any depth, that the text does not show completely. A list has its elements' type.</summary>
+    public IReadOnlyDictionary<string, Type>? Members { get; init; }
+
     public static implicit operator Example(string json) => new(json);
 
     public Example AsList() => this with { Json = $"[{Json}]" };

@@ -11,14 +11,15 @@ namespace NomadNodes.Http;
 /// </summary>
 internal static class OpenApiSetup
 {
-    private const string Document = "/openapi/v1.json";
+    public const string Document = "/openapi/v1.json";
 
-    // ApiDocumentTests generates this file from the descriptions of the endpoints.
+    // A copy of the program's document. The package that generates it would collide with those of a user's service.
     private const string Resource = "NomadNodes.OpenApi.v1.json";
 
     private static readonly PathString Page = "/swagger";
 
-    public static void MapApiDocument(this IEndpointRouteBuilder app) => app.MapGet(Document, GetDocument);
+    /// <summary>Maps the embedded document. An endpoint that the host maps to the same path takes precedence.</summary>
+    public static void MapApiDocument(this IEndpointRouteBuilder app) => app.MapGet(Document, GetDocument).WithOrder(1);
 
     public static void UseApiPage(this IApplicationBuilder app) => app.Use(next =>
     {

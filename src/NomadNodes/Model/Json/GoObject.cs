@@ -10,13 +10,15 @@ namespace NomadNodes.Model;
 /// <param name="type">
 /// The name of the type as Go prints it, such as <c>api.DrainSpec</c>, or <c>struct { … }</c> for an anonymous type.
 /// </param>
-internal sealed class GoObject<T>(string type) : GoKind<T>(type)
+internal sealed class GoObject<T>(string type) : GoKind<T>(type), IGoObject
     where T : class, new()
 {
     private readonly string _name = NameOf(type);
     private readonly List<GoMember<T>> _members = [];
 
     public override T Zero => new();
+
+    public IEnumerable<string[]> MemberPaths => _members.Select(member => member.Path);
 
     public GoObject<T> String(string name, Action<T, string> set, string type = "string") =>
         Member(name, new StringKind(type), static _ => "", set);
@@ -145,6 +147,13 @@ internal sealed class GoObject<T>(string type) : GoKind<T>(type)
         _members.Add(member);
         return this;
     }
+}
+
+/// <summary>What the generators of schemas need to know of a <see cref="GoObject{T}"/>.</summary>
+internal interface IGoObject
+{
+    /// <summary>Gets the <see cref="GoMember{T}.Path"/> of each member.</summary>
+    IEnumerable<string[]> MemberPaths { get; }
 }
 
 internal delegate void MemberReader<T>(ref GoReader reader, T target);

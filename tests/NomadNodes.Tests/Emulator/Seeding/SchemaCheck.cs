@@ -7,7 +7,7 @@ namespace NomadNodes.Tests.Emulator;
 /// </summary>
 internal sealed class SchemaCheck(JsonElement schema)
 {
-    private static readonly HashSet<string> Silent = ["$schema", "$defs", "title", "description", "properties", "format"];
+    private static readonly HashSet<string> Silent = ["$schema", "$comment", "$defs", "title", "description", "properties", "format"];
 
     /// <summary>Gets the positions at which the document does not match the schema.</summary>
     public IReadOnlyList<string> Validate(JsonElement document) => Validate(document, schema);

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using NomadNodes.Emulator;
 using NomadNodes.Model;
+using NomadNodes.SeedSchema;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -22,16 +23,9 @@ public sealed class SeedSchemaTests : ControlTest
     ];
 
     [Fact]
-    public void Schema_SaysWhatTheReaderTakes()
-    {
-        var made = SeedSchemaMaker.Make();
-        var copy = Path.Combine(AppContext.BaseDirectory, "seed.schema.json");
-        System.IO.File.WriteAllText(copy, made);
-
-        Assert.True(
-            made == System.IO.File.ReadAllText(File),
-            $"What reads seeds has changed, and the schema has not. Look at the difference and copy {copy} to {File}.");
-    }
+    public void Schema_SaysWhatTheReaderTakes() => Assert.True(
+        SeedSchemaMaker.Make() == System.IO.File.ReadAllText(File),
+        $"What reads seeds has changed, and the schema has not. Run: {SeedSchemaMaker.Command}");
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -1,4 +1,4 @@
-namespace NomadNodes.Tests.OpenApi;
+namespace NomadNodes.Cli.OpenApi;
 
 /// <summary>
 /// The name of an operation, which generated clients give their method. It follows from method and path alone, so that it stays when a

@@ -1,13 +1,11 @@
-using System.Collections;
 using System.Reflection;
-using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 using NomadNodes.Model;
 
-namespace NomadNodes.Tests.Emulator;
+namespace NomadNodes.SeedSchema;
 
 /// <summary>
 /// Generates the JSON schema of seeds from the types of the reader, so it has every known member. Only the descriptions are written by
@@ -15,6 +13,8 @@ namespace NomadNodes.Tests.Emulator;
 /// </summary>
 internal sealed class SeedSchemaMaker
 {
+    public const string Command = "dotnet run --project tools/NomadNodes.SeedSchema -- src/NomadNodes/Seeds/seed.schema.json";
+
     private static readonly Dictionary<string, string> Members = new()
     {
         ["Index"] = "Only in an exported state: the index of its last write. With it, the document is whole and put in place as it is; "
@@ -81,6 +81,7 @@ internal sealed class SeedSchemaMaker
         return new JsonObject
         {
             ["$schema"] = "https://json-schema.org/draft/2020-12/schema",
+            ["$comment"] = $"This file is generated. Do not edit it; run: {Command}",
             ["title"] = "A seed of NomadNodes, or a state that it exported",
             ["description"] = "What a server, a reset or a cluster starts with. Names are Nomad's; the server reads them in any case, "
                 + "and passes over members of nodes, pools and the like that it does not know.",
@@ -153,10 +154,11 @@ internal sealed class SeedSchemaMaker
             return MapOf(Sent(bare.GetGenericArguments()[1]));
         }
 
-        return bare.GetField("Form", BindingFlags.Public | BindingFlags.Static)?.GetValue(null) is { } form
+        return bare.GetField("Form", BindingFlags.Public | BindingFlags.Static)?.GetValue(null) is IGoObject form
             ? Reference(
                 "Sent" + bare.Name.Replace("Request", "", StringComparison.Ordinal),
-                () => NamesOf(form).Select(name => (name, bare.GetProperty(name) is { } own ? Sent(own.PropertyType) : [])))
+                () => form.MemberPaths.Select(path => path[^1])
+                    .Select(name => (name, bare.GetProperty(name) is { } own ? Sent(own.PropertyType) : [])))
             : [];
     }
 
@@ -219,10 +221,6 @@ internal sealed class SeedSchemaMaker
 
     // Members with an initializer have no setter.
     private static bool IsInit(Type type, string name) => type.GetProperty(name)?.SetMethod is not null;
-
-    private static IEnumerable<string> NamesOf(object form) =>
-        ((IEnumerable)form.GetType().GetField("_members", BindingFlags.NonPublic | BindingFlags.Instance)!.GetValue(form)!)
-        .Cast<object>().Select(member => Encoding.ASCII.GetString((byte[])member.GetType().GetProperty("Name")!.GetValue(member)!));
 
     private static JsonObject Sorted(JsonObject definitions) =>
         new(

@@ -1,19 +1,19 @@
 using System.Collections;
 using System.Reflection;
-using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.OpenApi;
+using NomadNodes.Emulator;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Tests.OpenApi;
+namespace NomadNodes.Cli.OpenApi;
 
 /// <summary>Makes the schemas of the API document. The types that declare requests and records become named schemas.</summary>
 internal sealed class SchemaMaker(OpenApiDocument document)
 {
-    private static readonly NullabilityInfoContext Nullability = new();
+    private readonly NullabilityInfoContext _nullability = new();
 
     // PUT and POST share the description of an endpoint.
     private readonly Dictionary<string, string> _namesOfShown = [];
@@ -24,32 +24,42 @@ internal sealed class SchemaMaker(OpenApiDocument document)
     public IOpenApiSchema OfRequest(Example example, string operation) =>
         example.Type is { } type
             ? ListIf(Parse(example) is JsonArray, (IOpenApiSchema?)Scalar(type) ?? Sent(type))
-            : Shown(Parse(example), operation + "Request");
+            : Shown(example, operation + "Request");
 
     /// <summary>The schema of a response's body.</summary>
     /// <param name="example">The body.</param>
     /// <param name="operation">Names the schema if no type does.</param>
     public IOpenApiSchema OfResponse(Example example, string operation)
     {
-        var node = Parse(example);
-        if (example.Type is not { } type)
-        {
-            return Shown(node, operation + "Response");
-        }
-
-        // An exported state has the stored form of its records, and is also the body of an import.
-        if (type == typeof(StateDocument))
-        {
-            return Sent(type);
-        }
-
-        var sample = (node as JsonArray)?[0] ?? node;
-        var schema = example.Name is { } stub ? Component(stub, () => Stub(type)) : Scalar(type) ?? Record(type, sample);
-        return ListIf(node is JsonArray, schema);
+        var schema = example.Type is { } type ? Typed(type, Parse(example), example.Name) : Shown(example, operation + "Response");
+        return example.CanBeNull ? OrNull(schema) : schema;
     }
 
-    private IOpenApiSchema Shown(JsonNode? body, string name)
+    /// <summary>The schema of a response of the control API.</summary>
+    /// <param name="type">The type of the body.</param>
+    /// <param name="hasWarnings">Whether the response can have warnings about the request's body.</param>
+    public IOpenApiSchema OfControlResponse(Type type, bool hasWarnings)
     {
+        // An exported state has the stored form of its records, and is also the body of an import.
+        var schema = type == typeof(StateDocument) ? Sent(type) : Serialized(type);
+        if (hasWarnings)
+        {
+            var warnings = new OpenApiSchema { Type = JsonSchemaType.Array, Items = Scalar(typeof(string)) };
+            document.Components!.Schemas![type.Name].Properties!.TryAdd("Warnings", warnings);
+        }
+
+        return schema;
+    }
+
+    private IOpenApiSchema Typed(Type type, JsonNode? body, string? stub = null)
+    {
+        var sample = (body as JsonArray)?[0] ?? body;
+        return ListIf(body is JsonArray, stub is null ? Scalar(type) ?? Record(type, sample) : Component(stub, () => Stub(type)));
+    }
+
+    private IOpenApiSchema Shown(Example example, string name)
+    {
+        var body = Parse(example);
         var element = body is JsonArray { Count: > 0 } list ? list[0] : body;
         if (element is not JsonObject { Count: > 0 })
         {
@@ -57,8 +67,25 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         }
 
         _namesOfShown.TryAdd(element.ToJsonString(), char.ToUpperInvariant(name[0]) + name[1..]);
-        return ListIf(body is JsonArray, Component(_namesOfShown[element.ToJsonString()], () => (OpenApiSchema)ExampleSchema.Of(element)));
+        return ListIf(body is JsonArray, Component(_namesOfShown[element.ToJsonString()], () => ExampleSchema.Of(element, Declared)));
+
+        IOpenApiSchema? Declared(string member, JsonNode? value) => example.Members?.GetValueOrDefault(member) is not { } type ? null
+            : Nullable.GetUnderlyingType(type) is { } bare ? OrNull(Typed(bare, value))
+            : Typed(type, value);
     }
+
+    /// <summary>A type as System.Text.Json writes it. Some responses leave out members that are null, so those are not required.</summary>
+    private OpenApiSchemaReference Serialized(Type type) => Component(type.Name, () =>
+    {
+        var members = ControlJson.Options.GetTypeInfo(type).Properties.Where(member => member.Get is not null).ToList();
+        return new OpenApiSchema
+        {
+            Type = JsonSchemaType.Object,
+            Properties = members.ToDictionary(
+                member => member.Name, member => Value((PropertyInfo)member.AttributeProvider!, null, (child, _) => Serialized(child))),
+            Required = members.Where(member => !member.IsGetNullable).Select(member => member.Name).ToHashSet(),
+        };
+    });
 
     private static IOpenApiSchema ListIf(bool isList, IOpenApiSchema schema) =>
         isList ? new OpenApiSchema { Type = JsonSchemaType.Array, Items = schema } : schema;
@@ -67,8 +94,7 @@ internal sealed class SchemaMaker(OpenApiDocument document)
 
     private OpenApiSchemaReference Component(string name, Func<OpenApiSchema> make)
     {
-        document.Components ??= new OpenApiComponents();
-        document.Components.Schemas ??= new SortedDictionary<string, IOpenApiSchema>(StringComparer.Ordinal);
+        document.Components!.Schemas ??= new SortedDictionary<string, IOpenApiSchema>(StringComparer.Ordinal);
         if (!document.Components.Schemas.ContainsKey(name))
         {
             // There already when a member refers to it.
@@ -98,10 +124,11 @@ internal sealed class SchemaMaker(OpenApiDocument document)
     private OpenApiSchema Written(Type type, JsonObject all, JsonObject always) => new()
     {
         Type = JsonSchemaType.Object,
-        Properties = all.ToDictionary(
-            member => member.Key,
-            member =>
-                type.GetProperty(member.Key) is { } property ? Value(property, member.Value, Record) : ExampleSchema.Of(member.Value)),
+        Properties = all.ToDictionary(member => member.Key, member =>
+        {
+            var schema = type.GetProperty(member.Key) is { } own ? Value(own, member.Value, Record) : ExampleSchema.Of(member.Value);
+            return always.TryGetPropertyValue(member.Key, out var least) && least is null ? OrNull(schema) : schema;
+        }),
         Required = always.Select(member => member.Key).ToHashSet(),
     };
 
@@ -110,27 +137,33 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         Component(typeof(IWireForm).IsAssignableFrom(type) ? type.Name + "Input" : type.Name, () => new OpenApiSchema
         {
             Type = JsonSchemaType.Object,
-            Properties = SentMembers(type).ToDictionary(
-                member => member.Name,
-                member => member.Property is { } property ? Value(property, null, (child, _) => Sent(child)) : new OpenApiSchema()),
+            Properties = SentMembers(type).ToDictionary(member => member.Name, member => SentValue(member.Property)),
         });
+
+    private IOpenApiSchema SentValue(PropertyInfo? property) => property switch
+    {
+        null => new OpenApiSchema(),
+        // Nomad: a time to live is a number of nanoseconds or a Go duration.
+        _ when property.PropertyType == typeof(object) && property.Name.EndsWith("TTL", StringComparison.Ordinal) =>
+            new OpenApiSchema { Type = JsonSchemaType.Integer | JsonSchemaType.String | JsonSchemaType.Null, Format = "int64" },
+        _ => Value(property, null, (child, _) => Sent(child)),
+    };
 
     private static IEnumerable<(string Name, PropertyInfo? Property)> SentMembers(Type type)
     {
-        if (type.GetField("Form", BindingFlags.Public | BindingFlags.Static)?.GetValue(null) is not { } form)
+        if (type.GetField("Form", BindingFlags.Public | BindingFlags.Static)?.GetValue(null) is not IGoObject form)
         {
             return type.GetProperties()
                 .Where(property => property.SetMethod is not null)
                 .Select(property => (property.Name, (PropertyInfo?)property));
         }
 
-        var members = (IEnumerable)form.GetType().GetField("_members", BindingFlags.NonPublic | BindingFlags.Instance)!.GetValue(form)!;
-        return members.Cast<object>().Select(member => (string[])member.GetType().GetProperty("Path")!.GetValue(member)!)
+        return form.MemberPaths
             .Select(path => (path[^1], type.GetProperty(path[^1]) ?? type.GetProperty(path[0])?.PropertyType.GetProperty(path[^1])));
     }
 
-    private static IOpenApiSchema Value(PropertyInfo property, JsonNode? sample, Func<Type, JsonNode?, IOpenApiSchema> nested) =>
-        Value(Nullability.Create(property), sample, nested);
+    private IOpenApiSchema Value(PropertyInfo property, JsonNode? sample, Func<Type, JsonNode?, IOpenApiSchema> nested) =>
+        Value(_nullability.Create(property), sample, nested);
 
     /// <param name="declared">The type, and whether it can be null.</param>
     /// <param name="sample">The JSON of a record, or null for a request.</param>
@@ -184,14 +217,14 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         if (Scalar(type) is { } scalar)
         {
             return scalar.Type is not { } expected
-                || ExampleSchema.Of(sample) is OpenApiSchema { Type: { } written } && written == expected;
+                || ExampleSchema.Of(sample).Type == expected;
         }
 
         return type.IsAssignableTo(typeof(IEnumerable)) && MapValue(type) is null ? sample is JsonArray : sample is JsonObject;
     }
 
     // Weights of pools and the like keep their order in a list of pairs.
-    private static Type? MapValue(Type type) => type.GetInterfaces().Append(type).FirstOrDefault(one =>
+    public static Type? MapValue(Type type) => type.GetInterfaces().Append(type).FirstOrDefault(one =>
         one.IsGenericType
         && one.GetGenericTypeDefinition() == typeof(IEnumerable<>)
         && one.GetGenericArguments()[0] is { IsGenericType: true } pair
@@ -231,73 +264,4 @@ internal sealed class SchemaMaker(OpenApiDocument document)
 
     private static JsonObject ObjectOf(Action<GoWriter> write) =>
         JsonNode.Parse(Encoding.UTF8.GetString(WireBytes.Of(write, static (w, write) => write(w))))!.AsObject();
-
-    /// <summary>Records made to see what is written of them.</summary>
-    private static class Specimen
-    {
-        public static object Empty(Type type) =>
-            type.GetConstructor(Type.EmptyTypes) is { } make ? make.Invoke(null) : RuntimeHelpers.GetUninitializedObject(type);
-
-        /// <summary>A record in which everything is there: lists and maps have one element.</summary>
-        public static object Of(Type type)
-        {
-            var record = Empty(type);
-            foreach (var property in type.GetProperties().Where(property => property.SetMethod is not null))
-            {
-                property.SetValue(record, Filled(property.PropertyType));
-            }
-
-            return record;
-        }
-
-        private static object? Filled(Type type)
-        {
-            var bare = Nullable.GetUnderlyingType(type) ?? type;
-            if (bare == typeof(string))
-            {
-                return "x";
-            }
-
-            if (bare == typeof(Timestamp))
-            {
-                return Timestamp.FromUnixSeconds(1);
-            }
-
-            if (bare == typeof(bool))
-            {
-                return true;
-            }
-
-            if (bare == typeof(AnyValue))
-            {
-                return new AnyValue("x");
-            }
-
-            if (bare.IsPrimitive)
-            {
-                return Convert.ChangeType(1, bare, null);
-            }
-
-            if (bare.IsArray)
-            {
-                return OneOf(bare.GetElementType()!);
-            }
-
-            if (MapValue(bare) is { } value)
-            {
-                var map = (IDictionary)Activator.CreateInstance(typeof(Dictionary<,>).MakeGenericType(typeof(string), value))!;
-                map["x"] = Filled(value);
-                return map;
-            }
-
-            return bare.IsAssignableTo(typeof(IEnumerable)) ? OneOf(bare.GetGenericArguments()[0]) : Of(bare);
-        }
-
-        private static Array OneOf(Type element)
-        {
-            var list = Array.CreateInstance(element, 1);
-            list.SetValue(Filled(element), 0);
-            return list;
-        }
-    }
 }

@@ -1,0 +1,50 @@
+using System.Net;
+using NomadNodes.Tests.Program;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.OpenApi;
+
+/// <summary>The document that the program generates, against the copy that the library serves.</summary>
+public sealed class GeneratedDocumentTests(ProgramHostTests.Factory program) : IClassFixture<ProgramHostTests.Factory>
+{
+    private const string Document = "/openapi/v1.json";
+
+    private readonly HttpClient _client = program.CreateDefaultClient();
+
+    [Fact]
+    public async Task EmbeddedCopy_EqualsTheDocumentOfTheProgram()
+    {
+        await using var library = await TestServer.StartAsync();
+        using var client = new HttpClient { BaseAddress = library.Address };
+        var generated = await _client.GetStringAsync(Document);
+        var copy = Path.Combine(AppContext.BaseDirectory, "openapi-v1.json");
+        await File.WriteAllTextAsync(copy, generated);
+
+        Assert.True(
+            generated == await client.GetStringAsync(Document),
+            $"The endpoints have changed, and the embedded document has not. Look at the difference, and copy {copy} "
+                + $"(or {Document} of a running program) to {CheckedInDocument.Path}.");
+    }
+
+    // Only the generator looks at the name. Without this test, the one above could compare the copy with itself.
+    [Fact]
+    public async Task Program_DoesNotServeTheCopy()
+    {
+        using var response = await _client.GetAsync($"{Document}?documentName=other");
+
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+    }
+
+    [Theory]
+    [InlineData("HEAD")]
+    [InlineData("POST")]
+    [InlineData("DELETE")]
+    public async Task OtherMethod_IsNotAllowed(string method)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Parse(method), Document);
+
+        using var response = await _client.SendAsync(request);
+
+        Assert.Equal((HttpStatusCode.MethodNotAllowed, "GET"), (response.StatusCode, response.Content.Headers.Allow.Single()));
+    }
+}

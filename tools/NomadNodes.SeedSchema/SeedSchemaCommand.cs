@@ -1,0 +1,16 @@
+namespace NomadNodes.SeedSchema;
+
+internal static class SeedSchemaCommand
+{
+    private static int Main(string[] args)
+    {
+        if (args is not [var file])
+        {
+            Console.Error.WriteLine($"usage: {SeedSchemaMaker.Command}");
+            return 2;
+        }
+
+        File.WriteAllText(file, SeedSchemaMaker.Make());
+        return 0;
+    }
+}
