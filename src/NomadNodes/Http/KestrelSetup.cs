@@ -19,6 +19,9 @@ internal static class KestrelSetup
     /// <summary>The limit for data that waits for a slow client.</summary>
     private const int ResponseBufferSize = 256 * 1024;
 
+    /// <summary>The size of an alert record with the AEAD ciphers of TLS 1.2. With TLS 1.3, it is shorter.</summary>
+    private const int LongestTlsAlert = 31;
+
     /// <summary>Configures the limits and the endpoint of the server.</summary>
     /// <param name="options">The options of this server. Nothing is read from the environment.</param>
     /// <param name="address">The IP address to listen on.</param>
@@ -45,13 +48,14 @@ internal static class KestrelSetup
         });
     }
 
-    internal static void Configure(SocketTransportOptions options)
+    internal static void Configure(SocketTransportOptions options, bool hasTls)
     {
         // Allows a burst of connections, for example if all clients of a fleet reconnect at once.
         options.Backlog = 4096;
         // Nomad: a write is applied even if its client closes the connection at once. Kestrel discards what it has not read when it sees
-        // the end of a connection. With this limit, the socket is read again only after all earlier data was read.
-        options.MaxReadBufferSize = 1;
+        // the end of a connection. With this limit, the socket is read again only after all earlier data was read. With TLS, a
+        // client that leaves first sends an alert, which nothing reads while a query blocks. The alert must not hide the end.
+        options.MaxReadBufferSize = hasTls ? LongestTlsAlert + 1 : 1;
     }
 
     private static void Configure(KestrelServerLimits limits, long? maxBodySize)

@@ -34,7 +34,7 @@ public sealed class KestrelSetupTests(EchoFixture server) : IClassFixture<EchoFi
     public void Configure_MakesRoomForABurstOfConnections()
     {
         var options = new SocketTransportOptions();
-        KestrelSetup.Configure(options);
+        KestrelSetup.Configure(options, hasTls: false);
 
         Assert.Equal(4096, options.Backlog);
     }

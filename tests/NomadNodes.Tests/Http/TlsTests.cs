@@ -1,7 +1,12 @@
 using System.Net;
 using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using NomadNodes.Settings;
+using NomadNodes.State;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Http;
 
@@ -65,6 +70,43 @@ public sealed class TlsTests : IDisposable
         Assert.StartsWith("Http:Tls:KeyFile: ", Assert.Single(error.Faults), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(SslProtocols.Tls12)]
+    [InlineData(SslProtocols.Tls13)]
+    public async Task BlockingQuery_Ends_WhenItsClientLeaves(SslProtocols protocol)
+    {
+        await using var app = await StartAsync(Tls);
+        var blocking = app.Cluster.Get<BlockingQuery>();
+        await using (var connection = await ConnectAsync(app, protocol))
+        {
+            await connection.WriteAsync("GET /v1/nodes?index=999999 HTTP/1.1\r\nHost: localhost\r\n\r\n"u8.ToArray());
+            await Timeouts.WaitUntilAsync(() => blocking.Waiting == 1);
+            await connection.ShutdownAsync();
+        }
+
+        await Timeouts.WaitUntilAsync(() => blocking.Waiting == 0);
+    }
+
+    [Theory]
+    [InlineData(SslProtocols.Tls12)]
+    [InlineData(SslProtocols.Tls13)]
+    public async Task Write_IsApplied_IfItsClientClosesAtOnce(SslProtocols protocol)
+    {
+        const int Writes = 20;
+        await using var app = await StartAsync(Tls);
+        var before = app.Cluster.Store.Current.NodePools.Count;
+
+        for (var number = 0; number < Writes; number++)
+        {
+            await using var connection = await ConnectAsync(app, protocol);
+            await connection.WriteAsync(Encoding.ASCII.GetBytes(
+                $"PUT /v1/node/pools HTTP/1.1\r\nHost: localhost\r\nContent-Length: 14\r\n\r\n{{\"Name\":\"p{number:00}\"}}"));
+            await connection.ShutdownAsync();
+        }
+
+        await Timeouts.WaitUntilAsync(() => app.Cluster.Store.Current.NodePools.Count == before + Writes);
+    }
+
     public void Dispose() => _certificates.Dispose();
 
     private TlsSettings Tls => new() { CertFile = _certificates.LeafFile, KeyFile = _certificates.LeafKeyFile };
@@ -75,6 +117,22 @@ public sealed class TlsTests : IDisposable
         Data = new DataSettings { Directory = "" },
         Log = new LogSettings { Level = LogDetail.Off },
     });
+
+    private async Task<SslStream> ConnectAsync(ServerApp app, SslProtocols protocol)
+    {
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        await socket.ConnectAsync(app.Address.Host, app.Address.Port);
+        var chain = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
+        chain.CustomTrustStore.Add(_certificates.Root);
+        var stream = new SslStream(new NetworkStream(socket, ownsSocket: true));
+        await stream.AuthenticateAsClientAsync(new SslClientAuthenticationOptions
+        {
+            TargetHost = app.Address.Host,
+            CertificateChainPolicy = chain,
+            EnabledSslProtocols = protocol,
+        });
+        return stream;
+    }
 
     private HttpClient ClientOf(ServerApp app, X509Certificate2? certificate = null, X509Certificate2? root = null)
     {

@@ -20,7 +20,7 @@ internal static class FaultResponse
             await BufferBodyAsync(context.Request);
         }
 
-        // A write is applied even if its client has left, as on a slow server.
+        // The delay ends when the client leaves. A write is then still applied.
         if (!await fault.DelayAsync(context.RequestAborted) && HttpMethods.IsGet(context.Request.Method))
         {
             return;

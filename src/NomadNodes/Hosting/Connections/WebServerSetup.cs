@@ -29,7 +29,7 @@ internal static class WebServerSetup
             .UseKestrelCore()
             .ConfigureKestrel(kestrel =>
                 KestrelSetup.Configure(kestrel, SettingsCheck.ParseAddress(http.Address)!, http.Port, http.MaxBodyBytes, tls))
-            .UseSockets(KestrelSetup.Configure);
+            .UseSockets(sockets => KestrelSetup.Configure(sockets, hasTls: tls is not null));
         builder.Services
             .Configure<HostOptions>(static host => host.ShutdownTimeout = StopTimeout)
             .AddSingleton(new ListenerOptions(http, tls))
