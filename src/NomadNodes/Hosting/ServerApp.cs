@@ -91,9 +91,7 @@ public sealed class ServerApp : IAsyncDisposable
     {
         var builder = NomadHost.CreateBuilder().AddNomad(options);
         builder.Logging.AddLines(options.Settings.Log, log ?? Console.WriteLine);
-        var app = builder.Build();
-        app.Run(SharedPipeline.Handler);
-        return await StartAsync(app);
+        return await StartAsync(await SharedPipeline.BuildAsync(builder));
     }
 
     /// <summary>Starts an application that was built with <see cref="NomadHost.AddNomad"/>. If that fails, it is disposed.</summary>

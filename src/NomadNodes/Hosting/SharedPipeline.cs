@@ -13,10 +13,23 @@ internal static class SharedPipeline
 {
     private static readonly Lazy<(RequestDelegate Handler, IEndpointRouteBuilder Routes)> Built = new(Build);
 
-    public static RequestDelegate Handler => Built.Value.Handler;
-
     public static IEnumerable<RouteEndpoint> Endpoints =>
         Built.Value.Routes.DataSources.SelectMany(source => source.Endpoints).Cast<RouteEndpoint>();
+
+    /// <summary>Builds an application that passes its requests to the pipeline.</summary>
+    public static Task<WebApplication> BuildAsync(WebApplicationBuilder builder)
+    {
+        // WebApplicationFactory takes a host that is built in its execution context for that of the service under test.
+        using (ExecutionContext.SuppressFlow())
+        {
+            return Task.Run(() =>
+            {
+                var app = builder.Build();
+                app.Run(Built.Value.Handler);
+                return app;
+            });
+        }
+    }
 
     private static (RequestDelegate, IEndpointRouteBuilder) Build()
     {

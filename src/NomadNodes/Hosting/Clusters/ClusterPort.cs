@@ -17,8 +17,7 @@ internal sealed class ClusterPort(WebApplication app, Uri address) : IAsyncDispo
         var builder = NomadHost.CreateBuilder();
         builder.AddWebServer(listener.Http, listener.Tls);
         builder.Services.AddSingleton(logs).AddSingleton(selection);
-        var app = builder.Build();
-        app.Run(SharedPipeline.Handler);
+        var app = await SharedPipeline.BuildAsync(builder);
         try
         {
             await app.StartAsync();

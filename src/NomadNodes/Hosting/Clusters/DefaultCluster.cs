@@ -45,7 +45,8 @@ internal sealed class DefaultCluster(
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    // The requests at the ports of other clusters need the container, which is disposed next.
+    public Task StoppedAsync(CancellationToken cancellationToken) => others.DisposeAsync().AsTask();
 
     public ValueTask DisposeAsync() => _cluster?.DisposeAsync() ?? default;
 }

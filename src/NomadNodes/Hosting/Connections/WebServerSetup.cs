@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Connections;
@@ -19,6 +20,8 @@ namespace NomadNodes.Hosting;
 /// <summary>Configures the host and Kestrel for one port.</summary>
 internal static class WebServerSetup
 {
+    private const string DiagnosticsName = "NomadNodes";
+
     // The time for requests that do not wait. Blocking queries end immediately when their cluster stops.
     public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
@@ -34,6 +37,9 @@ internal static class WebServerSetup
             .Configure<HostOptions>(static host => host.ShutdownTimeout = StopTimeout)
             .AddSingleton(new ListenerOptions(http, tls))
             .AddSingleton<ServerAddress>()
+            // With the names of ASP.NET Core, the server's requests would appear in the traces of the service under test.
+            .AddSingleton(static _ => new ActivitySource(DiagnosticsName))
+            .AddSingleton(static _ => new DiagnosticListener(DiagnosticsName))
             .AddSingleton<IHostLifetime, LifetimeWithoutSignals>()
             .RemoveAll<IConnectionListenerFactory>()
             .AddSingleton<IConnectionListenerFactory>(services =>
