@@ -14,6 +14,10 @@ internal interface IBodyRecorder
 /// <param name="Of">Creates the whole response.</param>
 internal sealed record ErrorForm(Func<ApiError, IResult> Of);
 
+/// <summary>The feature of a request whose wait follows a manual clock.</summary>
+/// <param name="Timestamp">The time of its arrival on that clock.</param>
+internal sealed record Arrival(long Timestamp);
+
 internal static class UnseenRequests
 {
     /// <summary>Gets whether the client asked to be left out of the journal, as the handles of a test do.</summary>

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Microsoft.AspNetCore.Hosting;
 using NomadNodes.Emulator;
 using NomadNodes.Tests.Program;
 using NomadNodes.Tests.Support;

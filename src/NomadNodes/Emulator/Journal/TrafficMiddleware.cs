@@ -1,5 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
+using NomadNodes.Settings;
+using NomadNodes.Simulation;
 
 namespace NomadNodes.Emulator;
 
@@ -7,7 +9,7 @@ namespace NomadNodes.Emulator;
 /// Records requests to Nomad's API in the journal, and applies fault rules to them. Requests to emulator paths and requests of the fixture
 /// are excluded, because they do not belong to the system under test.
 /// </summary>
-internal sealed class TrafficMiddleware(Traffic traffic) : IMiddleware
+internal sealed class TrafficMiddleware(Traffic traffic, SimulatedClock clock, ServerSettings settings) : IMiddleware
 {
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
@@ -16,6 +18,12 @@ internal sealed class TrafficMiddleware(Traffic traffic) : IMiddleware
         if (EmulatorPaths.Contains(path) || context.Request.IsUnseen())
         {
             return next(context);
+        }
+
+        // A test can advance the clock as soon as the journal shows the request, so the wait counts from before that.
+        if (settings.Clock.Waits is ClockWaits.Virtual && clock is { Mode: ClockMode.Manual, IsFollowing: false })
+        {
+            context.Features.Set(new Arrival(clock.GetTimestamp()));
         }
 
         var token = traffic.TokenOf(context.Request);

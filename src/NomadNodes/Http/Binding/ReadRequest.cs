@@ -37,7 +37,11 @@ internal class ReadRequest : EndpointRequest, IBoundArgument
 
     /// <summary>Gets the options of the blocking query and the permissions of the authenticated caller.</summary>
     public ReadOptions Options =>
-        (Caller is { } caller ? _parameters.ToReadOptions(caller) : _parameters.ToReadOptions()) with { Target = WatchedTarget };
+        (Caller is { } caller ? _parameters.ToReadOptions(caller) : _parameters.ToReadOptions()) with
+        {
+            Target = WatchedTarget,
+            Arrival = _parameters.Index == 0 ? null : Context.Features.Get<Arrival>()?.Timestamp,
+        };
 
     /// <summary>Gets the page and the order of the list.</summary>
     public ListOptions List => _parameters.ToListOptions();

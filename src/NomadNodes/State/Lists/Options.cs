@@ -13,6 +13,9 @@ internal readonly record struct ReadOptions(ulong Index, TimeSpan Wait)
     /// </summary>
     public string? Target { get; init; }
 
+    /// <summary>Gets the timestamp from which the wait counts, or null if it counts from the first run of the query.</summary>
+    public long? Arrival { get; init; }
+
     /// <summary>
     /// Gets the permissions of the caller. Objects in namespaces that the caller may not read are left out. Null stands for a caller who
     /// may read everything.

@@ -39,7 +39,7 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
 
     /// <summary>Runs a query with the options of a request. See the other overload.</summary>
     public ValueTask<TResult> RunAsync<TResult>(IBlockingQuery<TResult> query, in ReadOptions options, CancellationToken aborted) =>
-        RunAsync(query, options.Index, options.Wait, aborted, options.Target);
+        RunAsync(query, options.Index, options.Wait, aborted, options.Target, options.Arrival);
 
     /// <summary>
     /// Waits until a number of readers have seen every change that was written before the call, and wait for the next one. Returns the
@@ -85,8 +85,9 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
     /// </param>
     /// <param name="aborted">A token that is cancelled if the client closes the connection.</param>
     /// <param name="target">The target of the request, or null to hide the reader from <see cref="WaitForReadersAsync"/>.</param>
+    /// <param name="arrival">The timestamp from which the wait counts, or null for the present.</param>
     public ValueTask<TResult> RunAsync<TResult>(
-        IBlockingQuery<TResult> query, ulong index, TimeSpan wait, CancellationToken aborted, string? target = null)
+        IBlockingQuery<TResult> query, ulong index, TimeSpan wait, CancellationToken aborted, string? target = null, long? arrival = null)
     {
         if (index == 0)
         {
@@ -101,7 +102,7 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
             var response = Run(query);
             if (query.IndexOf(response) <= index)
             {
-                return WaitAsync(query, waiter, response, index, wait, aborted);
+                return WaitAsync(query, waiter, response, index, WaitLeft(wait, arrival), aborted);
             }
 
             watches.Unregister(waiter);
@@ -114,12 +115,18 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
         }
     }
 
+    private TimeSpan WaitLeft(TimeSpan wait, long? arrival)
+    {
+        var left = Jittered(wait) - (arrival is { } since ? time.GetElapsedTime(since) : TimeSpan.Zero);
+        return left > TimeSpan.Zero ? left : TimeSpan.Zero;
+    }
+
     private async ValueTask<TResult> WaitAsync<TResult>(
         IBlockingQuery<TResult> query, Waiter waiter, TResult response, ulong index, TimeSpan wait, CancellationToken aborted)
     {
         var stop = aborted.UnsafeRegister(static w => ((Waiter)w!).Complete(WaitOutcome.Stopped), waiter);
         var deadline = time.CreateTimer(
-            static w => ((Waiter)w!).Complete(WaitOutcome.Deadline), waiter, Jittered(wait), Timeout.InfiniteTimeSpan);
+            static w => ((Waiter)w!).Complete(WaitOutcome.Deadline), waiter, wait, Timeout.InfiniteTimeSpan);
         lock (_waitersLock)
         {
             _waiters.Add(waiter);
