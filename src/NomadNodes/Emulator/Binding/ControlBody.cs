@@ -40,8 +40,11 @@ internal sealed class ControlBody<T>(T? value, IResult? rejection) : IBoundArgum
 /// <summary>The body of a control call, for handlers that need the cluster to read it.</summary>
 internal sealed class ControlBody : IBoundArgument
 {
-    // The limit for the initial buffer, because the Content-Length header can be wrong.
+    // The Content-Length header can be wrong, so the buffer is at most this large, or a multiple of the bytes that have arrived.
     private const int MaxInitialBuffer = 1024 * 1024;
+    private const int MaxGrowth = 8;
+
+    private const int InitialBufferWithoutLength = 4096;
 
     public ReadOnlyMemory<byte> Bytes { get; private init; }
 
@@ -54,9 +57,7 @@ internal sealed class ControlBody : IBoundArgument
     {
         try
         {
-            var buffer = new MemoryStream((int)Math.Min(context.Request.ContentLength ?? 0, MaxInitialBuffer));
-            await context.Request.Body.CopyToAsync(buffer);
-            var body = new ControlBody { Bytes = buffer.GetBuffer().AsMemory(0, (int)buffer.Length) };
+            var body = new ControlBody { Bytes = await ReadAsync(context.Request) };
             context.Features.Set(body.Errors);
             return body;
         }
@@ -79,6 +80,27 @@ internal sealed class ControlBody : IBoundArgument
         }
 
         return request;
+    }
+
+    private static async Task<ReadOnlyMemory<byte>> ReadAsync(HttpRequest request)
+    {
+        // The additional byte lets the last read find the end without a larger buffer.
+        var expected = Math.Min(request.ContentLength ?? 0, Array.MaxLength) + 1;
+        var buffer = new byte[request.ContentLength is null ? InitialBufferWithoutLength : Math.Min(expected, MaxInitialBuffer)];
+        var length = 0;
+        while (await request.Body.ReadAsync(buffer.AsMemory(length)) is > 0 and var read)
+        {
+            length += read;
+            if (length == buffer.Length)
+            {
+                var size = length < expected ? Math.Min(expected, (long)length * MaxGrowth) : 2L * length;
+                var larger = GC.AllocateUninitializedArray<byte>(checked((int)size));
+                buffer.CopyTo(larger, 0);
+                buffer = larger;
+            }
+        }
+
+        return buffer.AsMemory(0, length);
     }
 
     private static T? ReadObject<T>(JsonElement root, DocumentErrors errors)
