@@ -8,6 +8,7 @@ namespace NomadNodes.Emulator;
 internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool IsAlone = false) : IControlRequest<NodesRequest>
 {
     private static readonly string[] Members = [nameof(Nodes), nameof(Fill)];
+    private static readonly StoredMembers StoredMembers = new(Members);
 
     public static NodesRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors)
     {
@@ -17,13 +18,42 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
             return null;
         }
 
-        var request = CheckedJson.Parse(body, errors, Read);
+        var request = ReadIfFlawless(body) ?? CheckedJson.Parse(body, errors, Read);
         if (request is not null)
         {
             errors.AddRange(NodeValidation.ValidateSent(request.Nodes, request.IsAlone));
         }
 
         return request;
+    }
+
+    // Most of the time for a long list would be spent on its JsonDocument, which only errors and warnings need.
+    private static NodesRequest? ReadIfFlawless(ReadOnlyMemory<byte> body) =>
+        DocumentText.TryDecode(body, out var text, out _) ? StoredReader.ReadStrictly(text.Span, ReadListOrWrapped) : null;
+
+    private static NodesRequest? ReadListOrWrapped(ref StoredReader reader)
+    {
+        if (!reader.IsAt('{'))
+        {
+            return DocumentNode.ReadList(ref reader) is { } list ? new NodesRequest(list, false) : null;
+        }
+
+        IReadOnlyList<Node>? nodes = null;
+        var (fill, member, seen) = (false, -1, 0UL);
+        reader.BeginObject();
+        while (reader.NextMember(StoredMembers, ref member, ref seen))
+        {
+            if (Members[member] == nameof(Fill))
+            {
+                fill = reader.Bool();
+            }
+            else
+            {
+                nodes = DocumentNode.ReadList(ref reader);
+            }
+        }
+
+        return nodes is null ? null : new NodesRequest(nodes, fill);
     }
 
     private static NodesRequest? Read(JsonElement root, DocumentErrors errors)

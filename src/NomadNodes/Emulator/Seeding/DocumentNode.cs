@@ -35,7 +35,14 @@ internal sealed class DocumentNode
     /// <param name="list">The documents of the nodes.</param>
     /// <param name="errors">Receives the validation errors and the warnings.</param>
     public static IReadOnlyList<Node> ReadList(JsonElement list, DocumentErrors errors) =>
-        CompleteAll(ReadIfFlawless(list) ?? CheckedJson.ReadList(list, ModelJson.Default.Node, "Nodes", errors), list, errors);
+        StoredReader.ReadStrictly(JsonMarshal.GetRawUtf8Value(list), ReadList)
+            ?? CompleteAll(CheckedJson.ReadList(list, ModelJson.Default.Node, "Nodes", errors), list, errors);
+
+    /// <summary>
+    /// Reads a list for <see cref="StoredReader.ReadStrictly"/>, in a fraction of the time that <see cref="CheckedJson"/> needs. Only that
+    /// class can describe errors and warnings.
+    /// </summary>
+    public static IReadOnlyList<Node>? ReadList(ref StoredReader reader) => reader.List(ReadNode);
 
     /// <summary>Adds the values of these members to a node. Existing values take precedence.</summary>
     /// <param name="node">The node without these members.</param>
@@ -70,25 +77,12 @@ internal sealed class DocumentNode
             ? [.. list.EnumerateArray().Select((element, i) => Complete(nodes[i], element, $"Nodes[{i}]", errors))]
             : nodes;
 
-    /// <summary>
-    /// Reads a list in a fraction of the time that <see cref="CheckedJson"/> needs. Returns null if there is an error or a warning, which
-    /// only that class can describe.
-    /// </summary>
-    private static List<Node>? ReadIfFlawless(JsonElement list)
+    private static Node? ReadNode(ref StoredReader reader)
     {
-        var nodes = new List<Node>(list.GetArrayLength());
-        var shared = new SharedValues();
-        foreach (var element in list.EnumerateArray())
-        {
-            if (StoredReader.ReadStrictly(JsonMarshal.GetRawUtf8Value(element), Node.ReadStored, shared, Members) is not { } node)
-            {
-                return null;
-            }
-
-            nodes.Add(node);
-        }
-
-        return nodes;
+        var node = reader.WithExtras(Node.ReadStored, Members, out var extras);
+        return node is null || extras is null
+            ? node
+            : JsonSerializer.Deserialize(extras, DocumentNodeJson.Default.DocumentNode)!.Complete(node);
     }
 
     private static bool IsMember(JsonProperty member)

@@ -17,12 +17,16 @@ internal ref struct StoredReader
 {
     private const int LongestTime = 64;
 
+    // A reader of a single value does not know its depth in the document, which must stay below the limit of JsonDocument.
+    private const int MaxStrictDepth = 32;
+
     private readonly SharedValues _shared;
     private ReadOnlySpan<byte> _rest;
     private bool _isInSentBlock;
     private bool _isStrict;
-    private StoredMembers? _rootMembers;
-    private IReadOnlyList<string> _ignoredInRoot = [];
+    private StoredMembers? _extendedRecord;
+    private IReadOnlyList<string> _extraNames = [];
+    private List<string>? _extras;
 
     // The length of the rest after the last value that was left out.
     private int _leftOutAt = -1;
@@ -60,26 +64,43 @@ internal ref struct StoredReader
     }
 
     /// <summary>
-    /// Reads a record that a user has sent. Returns null if it has a value of a wrong type or anything that <see cref="MemberCheck"/>
-    /// reports: an unknown or duplicate member, or a null element.
+    /// Reads a document that a user has sent. Returns null if it is not plain JSON, has a value of a wrong type, or has anything that
+    /// <see cref="MemberCheck"/> reports: an unknown or duplicate member, or a null element.
     /// </summary>
-    /// <param name="json">The record, whose syntax must be valid.</param>
-    /// <param name="read">The generated method of the record.</param>
-    /// <param name="shared">The objects of earlier records of the request.</param>
-    /// <param name="ignored">The members of the record that other code reads.</param>
-    public static T? ReadStrictly<T>(ReadOnlySpan<byte> json, StoredRead<T> read, SharedValues shared, IReadOnlyList<string> ignored)
+    /// <param name="document">The document, which must be valid UTF-8.</param>
+    /// <param name="read">Reads the root.</param>
+    public static T? ReadStrictly<T>(ReadOnlySpan<byte> document, StoredRead<T> read)
         where T : class
     {
-        var reader = new StoredReader(json, shared) { _isStrict = true, _ignoredInRoot = ignored };
+        var reader = new StoredReader(document, new SharedValues()) { _isStrict = true };
         try
         {
-            return read(ref reader);
+            reader.SkipSpace();
+            var value = read(ref reader);
+            reader.SkipSpace();
+            return reader._rest.IsEmpty ? value : null;
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
             return null;
         }
     }
+
+    /// <summary>Reads a record whose object can have extra members, which other code reads.</summary>
+    /// <param name="read">The generated method of the record.</param>
+    /// <param name="names">The names of the extra members.</param>
+    /// <param name="extras">A JSON object with the extra members, or null if there are none.</param>
+    public T? WithExtras<T>(StoredRead<T> read, IReadOnlyList<string> names, out string? extras)
+    {
+        (_extendedRecord, _extraNames, _extras) = (null, names, null);
+        var record = read(ref this);
+        extras = _extras is null ? null : $"{{{string.Join(',', _extras)}}}";
+        _extraNames = [];
+        return record;
+    }
+
+    /// <summary>Gets whether the next value begins with the sign.</summary>
+    public readonly bool IsAt(char sign) => !_rest.IsEmpty && _rest[0] == sign;
 
     /// <summary>Begins an object. Returns false if the value is null.</summary>
     public bool BeginObject() => Skip('{') || NullOrMismatch<bool>();
@@ -90,7 +111,7 @@ internal ref struct StoredReader
     /// <param name="seen">One bit for each member that the object had so far.</param>
     public bool NextMember(StoredMembers members, ref int member, ref ulong seen)
     {
-        _rootMembers ??= members;
+        _extendedRecord ??= members;
         for (var isFirst = member < 0; NextItem('}', isFirst); isFirst = false)
         {
             // This version writes the members in the order of their declaration.
@@ -105,8 +126,14 @@ internal ref struct StoredReader
                 return true;
             }
 
-            Require(!_isStrict || (members == _rootMembers && _ignoredInRoot.Contains(name)));
+            var isExtra = members == _extendedRecord && _extraNames.Contains(name);
+            Require(!_isStrict || isExtra);
+            var value = _rest;
             SkipValue();
+            if (isExtra)
+            {
+                (_extras ??= []).Add($"\"{name}\":{Encoding.UTF8.GetString(value[..^_rest.Length])}");
+            }
         }
 
         return false;
@@ -132,6 +159,8 @@ internal ref struct StoredReader
 
     public double Float()
     {
+        // Utf8Parser accepts more than JSON does, such as .5 and 5.
+        Require(!_isStrict || PeekToken().TokenType is JsonTokenType.Number);
         if (!Utf8Parser.TryParse(_rest, out double number, out var length) || !double.IsFinite(number))
         {
             return Mismatch<double>();
@@ -368,7 +397,7 @@ internal ref struct StoredReader
 
     private readonly Utf8JsonReader PeekToken()
     {
-        var json = new Utf8JsonReader(_rest);
+        var json = new Utf8JsonReader(_rest, _isStrict ? new JsonReaderOptions { MaxDepth = MaxStrictDepth } : default);
         json.Read();
         return json;
     }
@@ -380,10 +409,11 @@ internal ref struct StoredReader
         _rest = _rest[(int)json.BytesConsumed..];
     }
 
-    /// <summary>Skips the digits of a number, unless a fraction or an exponent follows.</summary>
+    /// <summary>Skips the digits of a number, unless a fraction or an exponent follows, or JSON does not allow its beginning.</summary>
     private bool SkipInteger(int length)
     {
-        if (_rest[length..] is [(byte)'.' or (byte)'e' or (byte)'E', ..])
+        if (_rest[length..] is [(byte)'.' or (byte)'e' or (byte)'E', ..]
+            || _rest[..length] is [(byte)'+', ..] or [(byte)'0', _, ..] or [(byte)'-', (byte)'0', _, ..])
         {
             return false;
         }
@@ -400,8 +430,6 @@ internal ref struct StoredReader
             _rest = _rest[1..];
         }
     }
-
-    private readonly bool IsAt(char sign) => !_rest.IsEmpty && _rest[0] == sign;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool Skip(char sign)

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using NomadNodes.Emulator;
 using NomadNodes.Model;
@@ -33,11 +34,53 @@ public sealed class NodeListReadingTests
     public void CompleteNodes_AreReadAlike_AndShareWhatIsEqual()
     {
         var node = NodeFiller.Fill(new Node { ID = "f7476465-4d6e-c0de-26d0-e383c49be941" });
-        var response = System.Text.Encoding.UTF8.GetString(WireBytes.Of(node));
+        var response = Encoding.UTF8.GetString(WireBytes.Of(node));
 
         var nodes = AssertSameResult($"[{response},{response},{JsonSerializer.Serialize(node, ModelJson.Default.Node)}]");
 
         Assert.Same(nodes[0].Drivers, nodes[1].Drivers);
+    }
+
+    [Theory]
+    [InlineData("""[{"CreateIndex": 01}]""")]
+    [InlineData("""[{"CreateIndex": +1}]""")]
+    [InlineData("""[{"StatusUpdatedAt": -01}]""")]
+    [InlineData("""[{"NodeResources": {"Devices": [{"Attributes": {"a": {"Float": .5}}}]}}]""")]
+    [InlineData("""[{"NodeResources": {"Devices": [{"Attributes": {"a": {"Float": 5.}}}]}}]""")]
+    [InlineData("""[{"Drain": truth}]""")]
+    [InlineData("[{}] []")]
+    [InlineData("[{} {}]")]
+    [InlineData("[{}")]
+    [InlineData("""{"Nodes": []""")]
+    public void Request_WithWrongSyntax_IsRejected(string body) => AssertInvalidJson(body);
+
+    [Fact]
+    public void Request_ThatIsTooDeep_IsRejected() =>
+        AssertInvalidJson("""[{"Resources": {"a": """ + new string('[', 62) + new string(']', 62) + "}}]");
+
+    [Theory]
+    [InlineData("""[{"Name": "a", "Drain": true}]""", false)]
+    [InlineData("""{"Nodes": [{"Name": "a", "Drain": true}]}""", false)]
+    [InlineData(""" { "fill": true, "nodes": [{"Drain": true, "Name": "a"}] } """, true)]
+    [InlineData("""{"Nodes": [{"Name": "a", "Drain": true}, /* a comment */], "Fill": true}""", true)]
+    public void Request_HasTheSameNodes_InEachForm(string body, bool fill)
+    {
+        DocumentErrors errors = [];
+
+        var request = NodesRequest.Parse(Encoding.UTF8.GetBytes(body), errors);
+
+        Assert.Empty(errors);
+        var node = Assert.Single(request!.Nodes);
+        Assert.Equal(("a", NodeEligibility.Ineligible, fill), (node.Name, node.SchedulingEligibility, request.Fill));
+    }
+
+    private static void AssertInvalidJson(string body)
+    {
+        DocumentErrors errors = [];
+
+        Assert.Null(NodesRequest.Parse(Encoding.UTF8.GetBytes(body), errors));
+
+        Assert.Contains("is not valid JSON", Assert.Single(errors), StringComparison.Ordinal);
     }
 
     private static IReadOnlyList<Node> AssertSameResult(string json)
