@@ -13,8 +13,11 @@ internal sealed class CandidateNodes
     internal CandidateNodes(Job job, IEnumerable<KnownNode> nodes)
     {
         Nodes = [.. nodes.Where(known => IsCandidate(job, known.Node))];
+        Kinds = new int[Nodes.Length];
+        var firstOfKind = new Dictionary<string, int>();
         for (var i = 0; i < Nodes.Length; i++)
         {
+            Kinds[i] = firstOfKind.TryAdd(Nodes[i].Kind, i) ? i : firstOfKind[Nodes[i].Kind];
             var node = Nodes[i].Node;
             _indexes[node.ID] = i;
             _perDatacenter[node.Datacenter] = _perDatacenter.GetValueOrDefault(node.Datacenter) + 1;
@@ -22,6 +25,9 @@ internal sealed class CandidateNodes
     }
 
     internal KnownNode[] Nodes { get; }
+
+    /// <summary>Gets for each node the index of the first node with the same <see cref="KnownNode.Kind"/>.</summary>
+    internal int[] Kinds { get; }
 
     internal IReadOnlyDictionary<string, long> PerDatacenter => _perDatacenter;
 
@@ -41,6 +47,11 @@ internal sealed class KnownNode(Node node)
     internal Node Node => node;
 
     internal NodeCapacity Capacity => field ??= new NodeCapacity(node);
+
+    /// <summary>Gets a text that is the same for nodes with the same computed class and the same usable drivers.</summary>
+    internal string Kind => field ??= node.ComputedClass.Length == 0
+        ? node.ID
+        : string.Concat(Drivers.On(node).Prepend(node.ComputedClass).Select(name => $"{name.Length}={name}"));
 
     /// <summary>Gets or sets the usage by the stored allocations, or null if it is not known. Plans must not change it.</summary>
     internal NodeUsage? Usage { get; set; }

@@ -6,6 +6,8 @@ internal static class Drivers
 {
     internal const string MissingText = "missing drivers";
 
+    private const string AttributePrefix = "driver.";
+
     internal static string? Missing(HashSet<string> drivers, Node node)
     {
         foreach (var driver in drivers)
@@ -19,6 +21,13 @@ internal static class Drivers
         return null;
     }
 
+    /// <summary>Gets the names of all drivers that tasks can use on a node.</summary>
+    internal static IEnumerable<string> On(Node node) => (node.Attributes?.Keys ?? [])
+        .Where(key => key.StartsWith(AttributePrefix, StringComparison.Ordinal))
+        .Select(key => key[AttributePrefix.Length..])
+        .Concat(node.Drivers?.Keys ?? [])
+        .Where(driver => Has(node, driver));
+
     /// <summary>
     /// Nomad: the health that the client reports for the driver is used. The attribute is used only without such a report.
     /// </summary>
@@ -29,6 +38,6 @@ internal static class Drivers
             return info is { Detected: true, Healthy: true };
         }
 
-        return GoBool.IsTrue(node.Attributes?.GetValueOrDefault("driver." + driver));
+        return GoBool.IsTrue(node.Attributes?.GetValueOrDefault(AttributePrefix + driver));
     }
 }

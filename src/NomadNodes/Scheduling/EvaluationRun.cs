@@ -152,7 +152,12 @@ internal sealed class EvaluationRun
         var context = new PlacementContext(job, State.CandidatesFor(job), Inputs.Random, configuration, _presence, FindNode, UsageOf);
         foreach (var alloc in Allocs)
         {
-            context.Candidate(alloc.NodeID)?.Involve();
+            var node = context.Candidate(alloc.NodeID);
+            node?.Involve();
+            if (node is not null && Plan.Ends(alloc.ID))
+            {
+                node.Detach();
+            }
         }
 
         return context;

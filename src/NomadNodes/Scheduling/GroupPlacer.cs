@@ -106,10 +106,14 @@ internal sealed class GroupPlacer
         {
             _filtered = new MetricsBuilder();
             var feasible = new List<PlacementNode>(_context.Nodes.Length);
+            var isFeasibleKind = new bool[_context.Nodes.Length];
+            var dependsOnKindOnly = _feasibility.DependsOnKindOnly;
             foreach (var node in _version is null ? _context.Nodes : Array.FindAll(_context.Nodes, node => _version.Reaches(node.Node)))
             {
-                if (_feasibility.Infeasible(node.Node) is not { } reason)
+                var kind = _context.KindOf(node);
+                if (isFeasibleKind[kind] || _feasibility.Infeasible(node.Node) is not { } reason)
                 {
+                    isFeasibleKind[kind] = dependsOnKindOnly;
                     feasible.Add(node);
                     continue;
                 }

@@ -36,9 +36,10 @@ internal sealed class HostRequirements
         _missingCsiVolumes = csi.Count > 0 ? $"missing CSI volume(s) {string.Join(", ", csi)}" : null;
     }
 
-    // Most groups require nothing, and each evaluation asks for every node.
-    internal string? Missing(Node node) =>
-        _volumes.Count + _devices.Count + _ports.Count == 0 && _missingCsiVolumes is null && UsesHostNetwork ? null : FindMissing(node);
+    /// <summary>Gets whether the group requires nothing, like most groups.</summary>
+    internal bool IsEmpty => _volumes.Count + _devices.Count + _ports.Count == 0 && _missingCsiVolumes is null && UsesHostNetwork;
+
+    internal string? Missing(Node node) => IsEmpty ? null : FindMissing(node);
 
     private bool UsesHostNetwork => _networkMode is "" or "none" or "host";
 

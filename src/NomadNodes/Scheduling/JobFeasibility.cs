@@ -24,6 +24,8 @@ internal sealed class JobFeasibility
 
     internal bool Escapes => _memo.Escapes || _groups.Values.Any(group => group.Memo.Escapes);
 
+    internal ClassMemo Memo => _memo;
+
     internal GroupFeasibility Group(TaskGroup group)
     {
         if (!_groups.TryGetValue(group.Name, out var known))
@@ -87,6 +89,9 @@ internal sealed class GroupFeasibility
     }
 
     internal ClassMemo Memo { get; }
+
+    /// <summary>Gets whether all nodes of a <see cref="KnownNode.Kind"/> match if one of them does.</summary>
+    internal bool DependsOnKindOnly => !_job.Memo.Escapes && !Memo.Escapes && _host.IsEmpty;
 
     /// <summary>Gets the reason why the node does not match, in the form of the metrics, or null if it does.</summary>
     internal string? Infeasible(Node node)

@@ -25,6 +25,15 @@ internal sealed class NodeUsage
 
     internal static string DeviceKey(string vendor, string type, string name, string id) => $"{vendor}/{type}/{name}/{id}";
 
+    internal NodeUsage Copy() => new()
+    {
+        Used = Used,
+        Allocs = Allocs,
+        _ports = _ports is null ? null : [.. _ports],
+        _cores = _cores is null ? null : [.. _cores],
+        _devices = _devices is null ? null : [.. _devices],
+    };
+
     internal void Add(Allocation alloc)
     {
         Used += Amount.Of(alloc);

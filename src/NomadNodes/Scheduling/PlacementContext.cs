@@ -6,6 +6,7 @@ namespace NomadNodes.Scheduling;
 internal sealed class PlacementContext
 {
     private readonly CandidateNodes _candidates;
+    private readonly int[] _indexByPosition;
     private readonly PlacementNode[] _byIndex;
     private readonly List<PlacementNode> _changes = [];
 
@@ -28,7 +29,7 @@ internal sealed class PlacementContext
         FindNode = findNode;
         Feasibility = new JobFeasibility(job);
         _candidates = candidates;
-        var order = Enumerable.Range(0, candidates.Nodes.Length).ToArray();
+        var order = _indexByPosition = Enumerable.Range(0, candidates.Nodes.Length).ToArray();
         random.Shuffle(order);
         (Nodes, _byIndex) = (new PlacementNode[order.Length], new PlacementNode[order.Length]);
         for (var position = 0; position < order.Length; position++)
@@ -59,6 +60,9 @@ internal sealed class PlacementContext
 
     /// <summary>Returns null if the node is not a candidate.</summary>
     internal PlacementNode? Candidate(string nodeId) => _candidates.IndexOf(nodeId) is { } index ? _byIndex[index] : null;
+
+    /// <summary>Gets a number below the count of nodes that is the same for nodes of one <see cref="KnownNode.Kind"/>.</summary>
+    internal int KindOf(PlacementNode node) => _candidates.Kinds[_indexByPosition[node.Position]];
 }
 
 /// <summary>The counts of the candidate nodes in the metrics.</summary>
@@ -73,6 +77,7 @@ internal sealed record PlacementPool(string Name, long Nodes, IReadOnlyDictionar
 internal sealed class PlacementNode(KnownNode known, int position, Func<Node, NodeUsage> load, List<PlacementNode> changes)
 {
     private NodeUsage? _usage;
+    private bool _isChanged;
 
     internal Node Node => known.Node;
 
@@ -83,16 +88,26 @@ internal sealed class PlacementNode(KnownNode known, int position, Func<Node, No
     /// <summary>Gets whether the job has allocations on the node. A plan does not affect other nodes.</summary>
     internal bool IsInvolved { get; private set; }
 
-    /// <summary>Gets the used resources. They are calculated when they are first needed, and then updated.</summary>
-    internal NodeUsage Usage => IsInvolved ? _usage ??= load(Node) : known.Usage ??= load(Node);
+    /// <summary>Gets the used resources. Until the plan changes them, they are those that all evaluations share.</summary>
+    internal NodeUsage Usage => _usage ??= _isChanged ? load(Node) : known.Usage ??= load(Node);
 
     /// <summary>Records that the job has an allocation on the node.</summary>
     internal void Involve() => IsInvolved = true;
+
+    /// <summary>Records that the plan changes the usage, so that it cannot be shared.</summary>
+    internal void Detach()
+    {
+        if (!_isChanged)
+        {
+            (_isChanged, _usage) = (true, _usage?.Copy());
+        }
+    }
 
     /// <summary>Adds an allocation that the plan places.</summary>
     internal void Place(Allocation alloc)
     {
         Involve();
+        Detach();
         Usage.Add(alloc);
         changes.Add(this);
     }
@@ -100,6 +115,7 @@ internal sealed class PlacementNode(KnownNode known, int position, Func<Node, No
     /// <summary>Removes an allocation that the plan stops.</summary>
     internal void Free(Allocation alloc)
     {
+        Detach();
         _usage?.Remove(alloc);
         changes.Add(this);
     }
@@ -107,6 +123,7 @@ internal sealed class PlacementNode(KnownNode known, int position, Func<Node, No
     /// <summary>Adds an allocation again that the plan no longer stops.</summary>
     internal void Restore(Allocation alloc)
     {
+        Detach();
         _usage?.Add(alloc);
         changes.Add(this);
     }

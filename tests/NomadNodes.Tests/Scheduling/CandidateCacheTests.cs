@@ -47,6 +47,33 @@ public sealed class CandidateCacheTests
         Assert.Empty(_cache.For(Anywhere with { Datacenters = ["dc9"] }, cluster.State).Nodes);
     }
 
+    [Fact]
+    public void Kinds_DependOnTheClassAndTheUsableDrivers()
+    {
+        (string Class, bool Healthy)[] nodes = [("a", true), ("a", false), ("b", true), ("a", true), ("", true), ("", true)];
+
+        var candidates = new CandidateNodes(Anywhere, nodes.Select((node, i) => new KnownNode(Make.Node(i) with
+        {
+            ComputedClass = node.Class,
+            Drivers = new Dictionary<string, DriverInfo> { ["exec"] = new() { Detected = true, Healthy = node.Healthy } },
+        })));
+
+        Assert.Equal([0, 1, 2, 0, 4, 5], candidates.Kinds);
+    }
+
+    [Fact]
+    public void Usage_IsShared_UntilAPlanChangesIt()
+    {
+        var known = new KnownNode(Make.Node(1));
+        var node = new PlacementNode(known, 0, _ => new NodeUsage(), []);
+        node.Involve();
+        Assert.Same(node.Usage, known.Usage);
+
+        node.Place(new Allocation());
+
+        Assert.Equal((1, 0), (node.Usage.Allocs, known.Usage!.Allocs));
+    }
+
     private static IEnumerable<string> IdsOf(params int[] numbers) => numbers.Select(number => Make.Node(number).ID);
 
     private static IEnumerable<string> Ids(CandidateNodes candidates) => candidates.Nodes.Select(known => known.Node.ID);
