@@ -157,7 +157,7 @@ internal sealed class SeedSchemaMaker
         return bare.GetField("Form", BindingFlags.Public | BindingFlags.Static)?.GetValue(null) is IGoObject form
             ? Reference(
                 "Sent" + bare.Name.Replace("Request", "", StringComparison.Ordinal),
-                () => form.MemberPaths.Select(path => path[^1])
+                () => form.Members.Select(member => member.Path[^1])
                     .Select(name => (name, bare.GetProperty(name) is { } own ? Sent(own.PropertyType) : [])))
             : [];
     }

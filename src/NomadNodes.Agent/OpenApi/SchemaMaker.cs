@@ -137,30 +137,33 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         Component(typeof(IWireForm).IsAssignableFrom(type) ? type.Name + "Input" : type.Name, () => new OpenApiSchema
         {
             Type = JsonSchemaType.Object,
-            Properties = SentMembers(type).ToDictionary(member => member.Name, member => SentValue(member.Property)),
+            Properties = FormOf(type) is { } form
+                ? form.Members.ToDictionary(member => member.Path[^1], member => SentMember(type, member.Path, member.Type))
+                : type.GetProperties().Where(property => property.SetMethod is not null).ToDictionary(property => property.Name, SentValue),
         });
 
-    private IOpenApiSchema SentValue(PropertyInfo? property) => property switch
+    /// <summary>A member without a property of its name has the type as which it is read. Go accepts null for every member.</summary>
+    private IOpenApiSchema SentMember(Type owner, string[] path, Type read) =>
+        (owner.GetProperty(path[^1]) ?? owner.GetProperty(path[0])?.PropertyType.GetProperty(path[^1])) is { } property
+            ? SentValue(property)
+            : OrNull(ReadAs(Nullable.GetUnderlyingType(read) ?? read));
+
+    private IOpenApiSchema ReadAs(Type type) => type.GenericTypeArguments switch
     {
-        null => new OpenApiSchema(),
-        // Nomad: a time to live is a number of nanoseconds or a Go duration.
-        _ when property.PropertyType == typeof(object) && property.Name.EndsWith("TTL", StringComparison.Ordinal) =>
-            new OpenApiSchema { Type = JsonSchemaType.Integer | JsonSchemaType.String | JsonSchemaType.Null, Format = "int64" },
-        _ => Value(property, null, (child, _) => Sent(child)),
+        [var element] when type.IsAssignableTo(typeof(IList)) => ListIf(true, ReadAs(element)),
+        [_, var value] when MapValue(type) is not null =>
+            new OpenApiSchema { Type = JsonSchemaType.Object, AdditionalProperties = ReadAs(value) },
+        _ => FormOf(type) is null ? Scalar(type) ?? new OpenApiSchema() : Sent(type),
     };
 
-    private static IEnumerable<(string Name, PropertyInfo? Property)> SentMembers(Type type)
-    {
-        if (type.GetField("Form", BindingFlags.Public | BindingFlags.Static)?.GetValue(null) is not IGoObject form)
-        {
-            return type.GetProperties()
-                .Where(property => property.SetMethod is not null)
-                .Select(property => (property.Name, (PropertyInfo?)property));
-        }
+    // Nomad: a time to live is a number of nanoseconds or a Go duration.
+    private IOpenApiSchema SentValue(PropertyInfo property) =>
+        property.PropertyType == typeof(object) && property.Name.EndsWith("TTL", StringComparison.Ordinal)
+            ? new OpenApiSchema { Type = JsonSchemaType.Integer | JsonSchemaType.String | JsonSchemaType.Null, Format = "int64" }
+            : Value(property, null, (child, _) => Sent(child));
 
-        return form.MemberPaths
-            .Select(path => (path[^1], type.GetProperty(path[^1]) ?? type.GetProperty(path[0])?.PropertyType.GetProperty(path[^1])));
-    }
+    private static IGoObject? FormOf(Type type) =>
+        type.GetField("Form", BindingFlags.Public | BindingFlags.Static)?.GetValue(null) as IGoObject;
 
     private IOpenApiSchema Value(PropertyInfo property, JsonNode? sample, Func<Type, JsonNode?, IOpenApiSchema> nested) =>
         Value(_nullability.Create(property), sample, nested);

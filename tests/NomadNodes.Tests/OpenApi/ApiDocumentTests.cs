@@ -132,6 +132,8 @@ public sealed class ApiDocumentTests
     [InlineData("DrainRequest", "DrainSpec", """{"oneOf":[{"$ref":"#/components/schemas/DrainSpecRequest"},{"type":"null"}]}""")]
     [InlineData("DeviceAttribute", "String", """{"type":["null","string"]}""")]
     [InlineData("NodePoolRequest", "NodeIdentityTTL", """{"type":["null","integer","string"],"format":"int64"}""")]
+    [InlineData("JobPlanRequest", "Job", """{"oneOf":[{"$ref":"#/components/schemas/JobRequest"},{"type":"null"}]}""")]
+    [InlineData("SchedulerWorkersRequest", "enabled_schedulers", """{"type":["null","array"],"items":{"type":"string"}}""")]
     [InlineData("RequestView", "Index", """{"type":["null","integer"],"format":"int64"}""")]
     [InlineData("IndexResponse", "Warnings", """{"type":"array","items":{"type":"string"}}""")]
     [InlineData("FleetPlan", "Pools", """{"type":"object","additionalProperties":{"type":"number","format":"double"}}""")]

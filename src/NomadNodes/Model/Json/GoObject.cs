@@ -18,7 +18,7 @@ internal sealed class GoObject<T>(string type) : GoKind<T>(type), IGoObject
 
     public override T Zero => new();
 
-    public IEnumerable<string[]> MemberPaths => _members.Select(member => member.Path);
+    public IEnumerable<(string[] Path, Type Type)> Members => _members.Select(member => (member.Path, member.Type));
 
     public GoObject<T> String(string name, Action<T, string> set, string type = "string") =>
         Member(name, new StringKind(type), static _ => "", set);
@@ -61,7 +61,7 @@ internal sealed class GoObject<T>(string type) : GoKind<T>(type), IGoObject
     /// <param name="get">Gets the existing value, for types that merge values.</param>
     /// <param name="set">Sets the member.</param>
     public GoObject<T> Member<V>(string name, GoKind<V> kind, Func<T, V> get, Action<T, V> set) =>
-        Add(new([name], (ref GoReader reader, T target) =>
+        Add(new([name], typeof(V), (ref GoReader reader, T target) =>
         {
             var value = get(target);
             if (kind.TryRead(ref reader, ref value))
@@ -82,7 +82,7 @@ internal sealed class GoObject<T>(string type) : GoKind<T>(type), IGoObject
     {
         foreach (var member in form._members)
         {
-            Add(new([name, .. member.Path], (ref GoReader reader, T target) => member.Read(ref reader, get(target))));
+            Add(new([name, .. member.Path], member.Type, (ref GoReader reader, T target) => member.Read(ref reader, get(target))));
         }
 
         return this;
@@ -152,8 +152,8 @@ internal sealed class GoObject<T>(string type) : GoKind<T>(type), IGoObject
 /// <summary>What the generators of schemas need to know of a <see cref="GoObject{T}"/>.</summary>
 internal interface IGoObject
 {
-    /// <summary>Gets the <see cref="GoMember{T}.Path"/> of each member.</summary>
-    IEnumerable<string[]> MemberPaths { get; }
+    /// <summary>Gets the path of each member, and the type as which its value is read.</summary>
+    IEnumerable<(string[] Path, Type Type)> Members { get; }
 }
 
 internal delegate void MemberReader<T>(ref GoReader reader, T target);
@@ -163,9 +163,11 @@ internal delegate void MemberReader<T>(ref GoReader reader, T target);
 /// The names of the embedded structs that contain the member, the outermost first, followed by the name of the member.
 /// </param>
 /// <param name="read">Reads the next value and sets the member.</param>
-internal sealed class GoMember<T>(string[] path, MemberReader<T> read)
+internal sealed class GoMember<T>(string[] path, Type type, MemberReader<T> read)
 {
     public string[] Path { get; } = path;
+
+    public Type Type { get; } = type;
 
     public byte[] Name { get; } = Encoding.ASCII.GetBytes(path[^1]);
 
