@@ -16,7 +16,7 @@ internal sealed class AclTokenReads(StateStore store, BlockingQuery blocking)
             return AclErrors.LookupFailed(reason);
         }
 
-        if (!RowFilter<ACLToken>.Create(filterText, ACLTokenFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<ACLToken>.Create(filterText, () => ACLTokenFilterType.Instance).Succeeded(out var filter, out var error))
         {
             return error;
         }

@@ -16,7 +16,7 @@ internal sealed class AllocationReads(StateStore store, BlockingQuery blocking)
             return new(AllocationErrors.LookupFailed(reason));
         }
 
-        if (!RowFilter<Allocation>.Create(list.Filter, AllocationFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<Allocation>.Create(list.Filter, () => AllocationFilterType.Instance).Succeeded(out var filter, out var error))
         {
             return new(error);
         }

@@ -15,7 +15,7 @@ internal sealed class DeploymentReads(StateStore store, BlockingQuery blocking)
             return new(DeploymentErrors.PrefixFailed(reason));
         }
 
-        return RowFilter<Deployment>.Create(request.Filter, DeploymentFilterType.Instance).Succeeded(out var filter, out var error)
+        return RowFilter<Deployment>.Create(request.Filter, () => DeploymentFilterType.Instance).Succeeded(out var filter, out var error)
             ? blocking.RunAsync(
                 new CreationListQuery<Deployment>(
                     store,

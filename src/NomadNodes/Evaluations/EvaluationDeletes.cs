@@ -41,7 +41,7 @@ internal sealed class EvaluationDeletes(StateStore store)
     /// <param name="ns">The namespace, or <c>*</c> for all namespaces.</param>
     public Task<Outcome<EvaluationsDeleted>> DeleteAsync(string filterText, string ns) => DeleteAsync(write =>
     {
-        if (!RowFilter<Evaluation>.Create(filterText, EvaluationFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<Evaluation>.Create(filterText, () => EvaluationFilterType.Instance).Succeeded(out var filter, out var error))
         {
             return error;
         }

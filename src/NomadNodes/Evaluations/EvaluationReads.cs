@@ -24,7 +24,7 @@ internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking)
             return new(EvaluationErrors.PrefixFailed(reason));
         }
 
-        if (!RowFilter<Evaluation>.Create(list.Filter, EvaluationFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<Evaluation>.Create(list.Filter, () => EvaluationFilterType.Instance).Succeeded(out var filter, out var error))
         {
             return new(error);
         }
@@ -87,7 +87,7 @@ internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking)
             return EvaluationErrors.PrefixFailed(reason);
         }
 
-        if (!RowFilter<Evaluation>.Create(filterText, EvaluationFilterType.Instance).Succeeded(out var filter, out _))
+        if (!RowFilter<Evaluation>.Create(filterText, () => EvaluationFilterType.Instance).Succeeded(out var filter, out _))
         {
             return EvaluationErrors.FilterUnreadable(Filter.TryParse(RawText.Bytes(filterText), out _, out var error) ? "" : error);
         }

@@ -9,7 +9,7 @@ internal sealed class JobReads(StateStore store, BlockingQuery blocking)
 {
     public ValueTask<Outcome<ListResult>> ListAsync(JobListRequest request, ReadOptions options, CancellationToken aborted)
     {
-        return RowFilter<Job>.Create(request.Filter, JobFilterType.Instance).Succeeded(out var filter, out var error)
+        return RowFilter<Job>.Create(request.Filter, () => JobFilterType.Instance).Succeeded(out var filter, out var error)
             ? blocking.RunAsync(
                 new JobListQuery(store, request, options.Narrow(filter, static job => job.Namespace, NamespaceCapability.ListJobs)),
                 options,

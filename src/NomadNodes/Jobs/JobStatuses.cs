@@ -13,7 +13,7 @@ internal sealed class JobStatuses(StateStore store, BlockingQuery blocking)
     public ValueTask<Outcome<ListResult>> ListAsync(
         JobStatusesSelection selection, string filterText, ReadOptions options, CancellationToken aborted)
     {
-        if (!RowFilter<Job>.Create(filterText, JobFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<Job>.Create(filterText, () => JobFilterType.Instance).Succeeded(out var filter, out var error))
         {
             return new(JobStatusesQuery.ToServerError(error));
         }

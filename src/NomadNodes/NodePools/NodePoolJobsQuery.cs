@@ -36,7 +36,7 @@ internal sealed class NodePoolJobsQuery(StateStore store, string pool, JobListRe
             return new ListResult(0, ListPage.Empty);
         }
 
-        if (!RowFilter<Job>.Create(request.Filter, JobFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<Job>.Create(request.Filter, () => JobFilterType.Instance).Succeeded(out var filter, out var error))
         {
             return error;
         }

@@ -31,7 +31,7 @@ internal sealed class NodePoolNodesQuery(StateStore store, string pool, NodeList
             return new ListResult(0, ListPage.Empty);
         }
 
-        if (!RowFilter<Node>.Create(request.Filter, NodeFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<Node>.Create(request.Filter, () => NodeFilterType.Instance).Succeeded(out var filter, out var error))
         {
             return error;
         }

@@ -11,7 +11,7 @@ internal sealed class NodePoolReads(StateStore store, BlockingQuery blocking)
 {
     public async ValueTask<Outcome<ListResult>> ListAsync(NodePoolListRequest request, ReadOptions options, CancellationToken aborted)
     {
-        if (!RowFilter<NodePool>.Create(request.Filter, NodePoolFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<NodePool>.Create(request.Filter, () => NodePoolFilterType.Instance).Succeeded(out var filter, out var error))
         {
             return error;
         }

@@ -15,7 +15,7 @@ internal sealed class NodeReads(StateStore store, BlockingQuery blocking)
             return new(NodeErrors.LookupFailed(reason));
         }
 
-        return RowFilter<Node>.Create(request.Filter, NodeFilterType.Instance).Succeeded(out var filter, out var error)
+        return RowFilter<Node>.Create(request.Filter, () => NodeFilterType.Instance).Succeeded(out var filter, out var error)
             ? blocking.RunAsync(new NodeListQuery(store, request, prefix, filter), options, aborted)
             : new(error);
     }

@@ -47,7 +47,8 @@ internal sealed class ServiceReads(StateStore store, BlockingQuery blocking)
         InstancePage page,
         ReadOptions options,
         CancellationToken aborted) =>
-        RowFilter<ServiceRegistration>.Create(page.Filter, ServiceRegistrationFilterType.Instance).Succeeded(out var filter, out var error)
+        RowFilter<ServiceRegistration>.Create(page.Filter, () => ServiceRegistrationFilterType.Instance)
+            .Succeeded(out var filter, out var error)
             ? blocking.RunAsync(new ServiceInstancesQuery(store, watch, select, filter, page.Options), options.Index, options.Wait, aborted)
             : new(error);
 }

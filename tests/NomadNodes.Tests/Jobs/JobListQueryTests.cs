@@ -78,7 +78,8 @@ public sealed class JobListQueryTests : IAsyncLifetime
     public void Filter_SeesTheStoredJob()
     {
         var filter =
-            Value(RowFilter<Job>.Create("any TaskGroups as g { any g.Tasks as t { t.Config.run_for == \"1s\" } }", JobFilterType.Instance));
+            Value(RowFilter<Job>.Create(
+                "any TaskGroups as g { any g.Tasks as t { t.Config.run_for == \"1s\" } }", () => JobFilterType.Instance));
 
         Assert.Equal(
             ["api", "apx", "web/1"],

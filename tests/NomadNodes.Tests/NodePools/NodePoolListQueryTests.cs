@@ -96,5 +96,5 @@ public sealed class NodePoolListQueryTests : IAsyncLifetime
     private ListResult Run(string prefix, string filter, ListOptions options) => Value(Query(prefix, filter, options).Run());
 
     private NodePoolListQuery Query(string prefix, string filter, ListOptions options) => new(
-        _store, new NodePoolListRequest(prefix, filter, options), Value(RowFilter<NodePool>.Create(filter, NodePoolFilterType.Instance)));
+        _store, new NodePoolListRequest(prefix, filter, options), Value(RowFilter<NodePool>.Create(filter, () => NodePoolFilterType.Instance)));
 }

@@ -44,7 +44,7 @@ internal sealed class RehearseRequest : IControlRequest<RehearseRequest>
                 : new ApiError(400, $"Nodes[{missing}]: the node '{Nodes[missing]}' does not exist.");
         }
 
-        if (!RowFilter<Node>.Create(Filter!, NodeFilterType.Instance).Succeeded(out var filter, out var unreadable))
+        if (!RowFilter<Node>.Create(Filter!, () => NodeFilterType.Instance).Succeeded(out var filter, out var unreadable))
         {
             return new ApiError(400, $"Filter: {unreadable!.Text}");
         }

@@ -20,8 +20,8 @@ internal readonly struct RowFilter<T>
     /// The decoded text of the parameter, or an empty string for no filter. It can contain placeholders for raw bytes
     /// (<see cref="RawText"/>).
     /// </param>
-    /// <param name="type">The description of the records for filters.</param>
-    public static Outcome<RowFilter<T>> Create(string text, FilterType<T> type)
+    /// <param name="type">Gets the description of the records, which is large and is created only for the first filter.</param>
+    public static Outcome<RowFilter<T>> Create(string text, Func<FilterType<T>> type)
     {
         if (text.Length == 0)
         {
@@ -29,7 +29,7 @@ internal readonly struct RowFilter<T>
         }
 
         return Filter.TryParse(RawText.Bytes(text), out var expression, out var error)
-            ? new RowFilter<T>(expression.Compile(type), null)
+            ? new RowFilter<T>(expression.Compile(type()), null)
             : ListErrors.FilterUnreadable(error);
     }
 

@@ -186,7 +186,7 @@ public sealed class CreationListQueryTests : IAsyncLifetime
             CreationLists.Allocs,
             new(ns, prefix, filter, options),
             range,
-            Value(RowFilter<Allocation>.Create(filter, AllocationFilterType.Instance)),
+            Value(RowFilter<Allocation>.Create(filter, () => AllocationFilterType.Instance)),
             null,
             null);
     }

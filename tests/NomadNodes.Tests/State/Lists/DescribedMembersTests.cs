@@ -77,7 +77,7 @@ public sealed class DescribedMembersTests
 
     private static bool IsDescribed<T>(FilterType<T> type, T record, string path)
     {
-        if (!RowFilter<T>.Create($"{path} is empty", type).Succeeded(out var filter, out var error))
+        if (!RowFilter<T>.Create($"{path} is empty", () => type).Succeeded(out var filter, out var error))
         {
             throw new InvalidOperationException(error.Text);
         }

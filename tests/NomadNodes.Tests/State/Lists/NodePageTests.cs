@@ -190,7 +190,7 @@ public sealed class NodePageTests : IDisposable
     private NodeListQuery Query(string prefix, ListOptions options, JudgedFilter? filter, NodeListFields fields)
     {
         Assert.True(UuidPrefix.TryParse(prefix, out var parsed, out _));
-        Assert.True(RowFilter<Node>.Create(filter?.Text ?? "", NodeFilterType.Instance).Succeeded(out var rows, out _));
+        Assert.True(RowFilter<Node>.Create(filter?.Text ?? "", () => NodeFilterType.Instance).Succeeded(out var rows, out _));
         return new NodeListQuery(_store, new NodeListRequest(prefix, "", fields, options), parsed, rows);
     }
 }
