@@ -8,8 +8,10 @@ namespace NomadNodes.Emulator;
 /// <param name="settings">The settings, which can name a folder with additional seeds.</param>
 internal sealed partial class SeedCatalog(ServerSettings settings)
 {
-    // The demo seed is read when it is first used. It never changes, so clusters can share its objects.
-    private readonly Lazy<StateDocument> _demo = new(DemoSeed.Read);
+    // The demo seed never changes, so clusters can share its objects. If the start needs it, it is read while the host is built.
+    private readonly Lazy<Task<StateDocument>> _demo = settings is { Seed: SeedFiles.Demo, Data.Directory: "" }
+        ? new(Task.Run(DemoSeed.Read))
+        : new(static () => Task.FromResult(DemoSeed.Read()));
 
     /// <summary>Reads a seed in its current version.</summary>
     /// <param name="name">The name of the seed, or null for the seed of the settings.</param>
@@ -20,7 +22,7 @@ internal sealed partial class SeedCatalog(ServerSettings settings)
         var wanted = name ?? settings.Seed;
         if (wanted == SeedFiles.Demo)
         {
-            return _demo.Value;
+            return _demo.Value.GetAwaiter().GetResult();
         }
 
         if (wanted == SeedFiles.Empty)
