@@ -23,25 +23,20 @@ internal sealed class ControlGuard(ServerSettings server) : IMiddleware
 
     private readonly ControlSettings _settings = server.Control;
 
+    // The check of the endpoint covers all spellings of a path. The check of the path covers unknown endpoints, so that their responses
+    // reveal nothing.
+    public static bool IsControl(HttpContext context) =>
+        context.GetEndpoint()?.Metadata.GetMetadata<ControlEndpoint>() is not null
+        || context.Request.Path.StartsWithSegments(ControlApi.Prefix, StringComparison.OrdinalIgnoreCase);
+
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
-        if (!IsControl(context))
-        {
-            return next(context);
-        }
-
         context.Features.Set(JsonForm);
         return ErrorFor(context) is { } error ? SendAsync(context, error.Status, error.Reason) : RunAsync(context, next);
     }
 
     private static Task SendAsync(HttpContext context, int status, string reason) =>
         new ControlError([reason], status).ExecuteAsync(context);
-
-    // The check of the endpoint covers all spellings of a path. The check of the path covers unknown endpoints, so that their responses
-    // reveal nothing.
-    private static bool IsControl(HttpContext context) =>
-        context.GetEndpoint()?.Metadata.GetMetadata<ControlEndpoint>() is not null
-        || context.Request.Path.StartsWithSegments(ControlApi.Prefix, StringComparison.OrdinalIgnoreCase);
 
     private static async Task RunAsync(HttpContext context, RequestDelegate next)
     {

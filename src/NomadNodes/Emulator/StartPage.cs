@@ -13,13 +13,13 @@ internal sealed class StartPage(ServerSettings settings, DashboardSource dashboa
 {
     private const string Html = "text/html";
 
+    public static bool IsBrowserAtRoot(HttpContext context) =>
+        context.Request is { Path.Value: "/" } request
+        && (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
+        && AcceptsHtml(request.Headers.Accept.ToString());
+
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
-        if (!IsBrowserAtRoot(context.Request))
-        {
-            return next(context);
-        }
-
         if (!dashboard.IsAvailable(settings.Control))
         {
             return WriteAsync(context.Response, Encoding.UTF8.GetBytes(Text(settings.Control.Access is not ControlAccess.Off)));
@@ -29,11 +29,6 @@ internal sealed class StartPage(ServerSettings settings, DashboardSource dashboa
         context.Response.Redirect(DashboardControl.Address);
         return Task.CompletedTask;
     }
-
-    private static bool IsBrowserAtRoot(HttpRequest request) =>
-        request.Path.Value == "/"
-        && (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
-        && AcceptsHtml(request.Headers.Accept.ToString());
 
     // Clients that accept every type, such as curl, do not request a page.
     private static bool AcceptsHtml(string accept) => accept.Split(',').Any(part =>

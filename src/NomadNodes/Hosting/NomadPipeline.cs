@@ -1,4 +1,6 @@
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
 using NomadNodes.Acl;
 using NomadNodes.Agent;
 using NomadNodes.Allocations;
@@ -21,21 +23,36 @@ namespace NomadNodes.Hosting;
 /// </summary>
 internal static class NomadPipeline
 {
-    public static WebApplication UseNomad(this WebApplication app)
+    public static WebApplication UseNomad(this WebApplication app) => app.UseClusterSelection().UseClusterPipeline();
+
+    public static WebApplication UseClusterSelection(this WebApplication app)
     {
-        app.UseMiddleware<ClusterSelection>();
+        // UseMiddleware would create a scope for each request only to find this singleton.
+        app.Use(app.Services.GetRequiredService<ClusterSelection>().InvokeAsync);
+        return app;
+    }
+
+    public static WebApplication UseClusterPipeline(this WebApplication app)
+    {
+        IEndpointRouteBuilder routes = app;
+        routes.DataSources.Add(new RouteTable(routes, MapEndpoints));
+
         // First in the cluster, so that the log has the final result.
         app.UseMiddleware<RequestLog>();
         // Before the journal: a person who opens the address is not a client of the cluster.
-        app.UseMiddleware<StartPage>();
+        app.UseWhen(StartPage.IsBrowserAtRoot, static root => root.UseMiddleware<StartPage>());
         // Before all code that responds to clients, so that the journal contains what they receive.
         app.UseMiddleware<TrafficMiddleware>();
         app.UseMiddleware<ExceptionHandling>();
         app.UseGoRouting();
-        app.UseMiddleware<ControlGuard>();
+        app.UseWhen(ControlGuard.IsControl, static control => control.UseMiddleware<ControlGuard>());
         app.UseApiPage();
         app.UseMiddleware<SimulationMiddleware>();
+        return app;
+    }
 
+    private static void MapEndpoints(IEndpointRouteBuilder app)
+    {
         var root = app.MapGroup("").WithGoRoutes().RejectMalformedArguments();
         var v1 = root.MapGroup("/v1");
         v1.MapNodes();
@@ -76,6 +93,5 @@ internal static class NomadPipeline
 
         app.MapControl();
         app.MapApiDocument();
-        return app;
     }
 }

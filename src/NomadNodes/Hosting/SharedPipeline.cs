@@ -25,7 +25,7 @@ internal static class SharedPipeline
             return Task.Run(() =>
             {
                 var app = builder.Build();
-                app.Run(Built.Value.Handler);
+                app.UseClusterSelection().Run(Built.Value.Handler);
                 return app;
             });
         }
@@ -33,7 +33,7 @@ internal static class SharedPipeline
 
     private static (RequestDelegate, IEndpointRouteBuilder) Build()
     {
-        var app = NomadHost.CreateBuilder().AddNomad(new ServerOptions(new ServerSettings())).Build().UseNomad();
+        var app = NomadHost.CreateBuilder().AddNomad(new ServerOptions(new ServerSettings())).Build().UseClusterPipeline();
         // A host adds this middleware when it starts.
         return (app.UseEndpoints(static _ => { }).Build(), app);
     }

@@ -5,7 +5,7 @@ using NomadNodes.Settings;
 namespace NomadNodes.Hosting;
 
 /// <summary>Selects the cluster of a request, and makes the cluster's scope the source of the request's services.</summary>
-internal abstract class ClusterSelection : IMiddleware
+internal abstract class ClusterSelection
 {
     public abstract Task InvokeAsync(HttpContext context, RequestDelegate next);
 
