@@ -9,7 +9,7 @@ public sealed record FaultRule
     /// <summary>Gets the name of the rule. The server generates one if it is null.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Gets the method of the requests to match, or null for any method.</summary>
+    /// <summary>Gets the method of the requests to match, or null for any method. <c>WRITE</c> is PUT or POST.</summary>
     public string? Method { get; init; }
 
     /// <summary>
@@ -19,6 +19,20 @@ public sealed record FaultRule
 
     /// <summary>Gets the accessor ID of the token of the requests to match, or null for any token.</summary>
     public string? Token { get; init; }
+
+    /// <summary>
+    /// Gets conditions on parameters by their names. The value <c>*</c> stands for any value, and null for a parameter that is absent.
+    /// </summary>
+    public IReadOnlyDictionary<string, string?>? Query { get; init; }
+
+    /// <summary>Gets conditions on the headers of the request, in the form of <see cref="Query"/>.</summary>
+    public IReadOnlyDictionary<string, string?>? RequestHeaders { get; init; }
+
+    /// <summary>Gets a JSON pointer to a value that the body must have, such as <c>/DrainSpec/Deadline</c>.</summary>
+    public string? BodyPointer { get; init; }
+
+    /// <summary>Gets the value at <see cref="BodyPointer"/>, or null for any value.</summary>
+    public string? EqualTo { get; init; }
 
     /// <summary>
     /// Gets the probability, from 0 to 1, that the rule applies to a matching request. The default is 1. The random values depend on the

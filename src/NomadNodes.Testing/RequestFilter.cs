@@ -3,11 +3,19 @@ namespace NomadNodes.Testing;
 /// <summary>A filter for the request journal. A request matches if it meets all conditions that are set.</summary>
 public sealed record RequestFilter
 {
-    /// <summary>Gets the HTTP method. It is not case-sensitive.</summary>
+    /// <summary>Gets the HTTP method. It is not case-sensitive. <c>WRITE</c> is PUT or POST, which are the same to Nomad.</summary>
     public string? Method { get; init; }
 
     /// <summary>Gets the path, in which <c>*</c> stands for any text, such as <c>/v1/node/*/drain</c>.</summary>
     public string? Path { get; init; }
+
+    /// <summary>
+    /// Gets conditions on parameters by their names. The value <c>*</c> stands for any value, and null for a parameter that is absent.
+    /// </summary>
+    public IReadOnlyDictionary<string, string?>? Query { get; init; }
+
+    /// <summary>Gets conditions on the headers of the request, in the form of <see cref="Query"/>.</summary>
+    public IReadOnlyDictionary<string, string?>? Headers { get; init; }
 
     /// <summary>Gets the status code of the response.</summary>
     public int? Status { get; init; }

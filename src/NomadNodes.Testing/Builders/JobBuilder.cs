@@ -22,6 +22,9 @@ public sealed class JobBuilder
         WithResources(100, 64);
     }
 
+    /// <summary>Gets whether the test has set a member by its name.</summary>
+    internal bool HasRawMembers { get; private set; }
+
     /// <summary>Sets the type of the job: <c>service</c> (the default), <c>batch</c>, <c>system</c> or <c>sysbatch</c>.</summary>
     public JobBuilder OfType(string type)
     {
@@ -31,23 +34,23 @@ public sealed class JobBuilder
             _group.Remove("Count");
         }
 
-        return With("Type", type);
+        return Set("Type", type);
     }
 
     /// <summary>Sets the node pool of the job. The default is <c>default</c>.</summary>
-    public JobBuilder InPool(string pool) => With("NodePool", pool);
+    public JobBuilder InPool(string pool) => Set("NodePool", pool);
 
     /// <summary>Sets the namespace of the job, which must exist. The default is <c>default</c>.</summary>
-    public JobBuilder InNamespace(string name) => With("Namespace", name);
+    public JobBuilder InNamespace(string name) => Set("Namespace", name);
 
     /// <summary>
     /// Sets the datacenters in which the job may run. The wildcards <c>*</c> and <c>?</c> are supported. The default is <c>*</c>.
     /// </summary>
     public JobBuilder InDatacenters(params string[] datacenters) =>
-        With("Datacenters", new JsonArray([.. datacenters.Select(name => JsonValue.Create(name))]));
+        Set("Datacenters", new JsonArray([.. datacenters.Select(name => JsonValue.Create(name))]));
 
     /// <summary>Sets the priority of the job, from 1 to 100. The default is 50.</summary>
-    public JobBuilder WithPriority(int priority) => With("Priority", priority);
+    public JobBuilder WithPriority(int priority) => Set("Priority", priority);
 
     /// <summary>Sets the number of allocations. The default is 1.</summary>
     public JobBuilder WithCount(int count)
@@ -91,6 +94,21 @@ public sealed class JobBuilder
         return this;
     }
 
+    /// <summary>Sets the block <c>migrate</c>, which decides how a drain moves the allocations of a service.</summary>
+    /// <param name="maxParallel">The number of allocations that move at a time. Nomad's default is 1.</param>
+    /// <param name="minHealthyTime">The time that a replacement must run to be healthy, or null for Nomad's default of 10 s.</param>
+    /// <param name="healthyDeadline">The time in which a replacement must become healthy, or null for Nomad's default of 5 min.</param>
+    public JobBuilder WithMigrate(int maxParallel, TimeSpan? minHealthyTime = null, TimeSpan? healthyDeadline = null)
+    {
+        _group["Migrate"] = new JsonObject
+        {
+            ["MaxParallel"] = maxParallel,
+            ["MinHealthyTime"] = minHealthyTime?.Ticks * TimeSpan.NanosecondsPerTick,
+            ["HealthyDeadline"] = healthyDeadline?.Ticks * TimeSpan.NanosecondsPerTick,
+        };
+        return this;
+    }
+
     /// <summary>
     /// Makes the task exit after some time on the cluster's clock. By default, the task of a batch job runs for 10 s, and a service never
     /// exits.
@@ -104,19 +122,26 @@ public sealed class JobBuilder
         return this;
     }
 
-    /// <summary>Sets a member of the job by its name in Nomad's API.</summary>
+    /// <summary>Sets a member of the job by its name in Nomad's API. The handle rejects a misspelled name.</summary>
     public JobBuilder With(string member, JsonNode? value)
     {
-        _job[member] = value;
-        return this;
+        HasRawMembers = true;
+        return Set(member, value);
     }
 
-    /// <summary>Sets a member of the group by its name in Nomad's API.</summary>
+    /// <summary>Sets a member of the group by its name in Nomad's API. The handle rejects a misspelled name.</summary>
     public JobBuilder WithInGroup(string member, JsonNode? value)
     {
+        HasRawMembers = true;
         _group[member] = value;
         return this;
     }
 
     internal JsonObject ToJson() => (JsonObject)_job.DeepClone();
+
+    private JobBuilder Set(string member, JsonNode? value)
+    {
+        _job[member] = value;
+        return this;
+    }
 }

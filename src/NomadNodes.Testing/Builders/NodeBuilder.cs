@@ -13,27 +13,30 @@ public sealed class NodeBuilder
     {
     }
 
+    /// <summary>Gets whether the test has set a member by its name.</summary>
+    internal bool HasRawMembers { get; private set; }
+
     /// <summary>Sets the ID of the node.</summary>
     /// <param name="id">A UUID. The ID of an existing node registers that node again.</param>
-    public NodeBuilder WithId(string id) => With("ID", id);
+    public NodeBuilder WithId(string id) => Set("ID", id);
 
     /// <summary>Sets the name of the node. The default is a generated name.</summary>
-    public NodeBuilder Named(string name) => With("Name", name);
+    public NodeBuilder Named(string name) => Set("Name", name);
 
     /// <summary>Sets the node pool. The pool is created if it does not exist.</summary>
-    public NodeBuilder InPool(string pool) => With("NodePool", pool);
+    public NodeBuilder InPool(string pool) => Set("NodePool", pool);
 
     /// <summary>Sets the datacenter. The default is <c>dc1</c>.</summary>
-    public NodeBuilder InDatacenter(string datacenter) => With("Datacenter", datacenter);
+    public NodeBuilder InDatacenter(string datacenter) => Set("Datacenter", datacenter);
 
     /// <summary>Sets the node class, a free text that constraints of jobs can refer to.</summary>
-    public NodeBuilder WithClass(string nodeClass) => With("NodeClass", nodeClass);
+    public NodeBuilder WithClass(string nodeClass) => Set("NodeClass", nodeClass);
 
     /// <summary>Sets the status: <c>ready</c> (the default), <c>initializing</c>, <c>down</c> or <c>disconnected</c>.</summary>
-    public NodeBuilder WithStatus(string status) => With("Status", status);
+    public NodeBuilder WithStatus(string status) => Set("Status", status);
 
     /// <summary>Makes the node ineligible for new allocations.</summary>
-    public NodeBuilder Ineligible() => With("SchedulingEligibility", "ineligible");
+    public NodeBuilder Ineligible() => Set("SchedulingEligibility", "ineligible");
 
     /// <summary>Adds an entry to the metadata of the node.</summary>
     public NodeBuilder WithMeta(string key, string value) => WithEntry("Meta", key, value);
@@ -45,7 +48,7 @@ public sealed class NodeBuilder
     /// <param name="cpu">The CPU in MHz.</param>
     /// <param name="memory">The memory in MB.</param>
     /// <param name="disk">The disk space in MB.</param>
-    public NodeBuilder WithResources(int cpu, int memory, int disk = 100_000) => With("NodeResources", new JsonObject
+    public NodeBuilder WithResources(int cpu, int memory, int disk = 100_000) => Set("NodeResources", new JsonObject
     {
         ["Cpu"] = new JsonObject { ["CpuShares"] = cpu },
         ["Memory"] = new JsonObject { ["MemoryMB"] = memory },
@@ -54,11 +57,11 @@ public sealed class NodeBuilder
         ["MaxDynamicPort"] = 32_000,
     });
 
-    /// <summary>Sets a member of the node by its name in Nomad's API.</summary>
+    /// <summary>Sets a member of the node by its name in Nomad's API. The handle rejects a misspelled name.</summary>
     public NodeBuilder With(string member, JsonNode? value)
     {
-        _node[member] = value;
-        return this;
+        HasRawMembers = true;
+        return Set(member, value);
     }
 
     internal JsonNode ToJson() => _node.DeepClone();
@@ -71,6 +74,12 @@ public sealed class NodeBuilder
         }
 
         entries[key] = value;
+        return this;
+    }
+
+    private NodeBuilder Set(string member, JsonNode? value)
+    {
+        _node[member] = value;
         return this;
     }
 }

@@ -9,8 +9,11 @@ public sealed class PoolBuilder
 
     internal PoolBuilder(string name) => _pool = new JsonObject { ["Name"] = name };
 
+    /// <summary>Gets whether the test has set a member by its name.</summary>
+    internal bool HasRawMembers { get; private set; }
+
     /// <summary>Sets the description of the pool.</summary>
-    public PoolBuilder WithDescription(string description) => With("Description", description);
+    public PoolBuilder WithDescription(string description) => Set("Description", description);
 
     /// <summary>Adds an entry to the metadata of the pool.</summary>
     public PoolBuilder WithMeta(string key, string value)
@@ -35,15 +38,21 @@ public sealed class PoolBuilder
             scheduler["MemoryOversubscriptionEnabled"] = memoryOversubscription;
         }
 
-        return With("SchedulerConfiguration", scheduler);
+        return Set("SchedulerConfiguration", scheduler);
     }
 
-    /// <summary>Sets a member of the pool by its name in Nomad's API.</summary>
+    /// <summary>Sets a member of the pool by its name in Nomad's API. The handle rejects a misspelled name.</summary>
     public PoolBuilder With(string member, JsonNode? value)
+    {
+        HasRawMembers = true;
+        return Set(member, value);
+    }
+
+    internal JsonNode ToJson() => _pool.DeepClone();
+
+    private PoolBuilder Set(string member, JsonNode? value)
     {
         _pool[member] = value;
         return this;
     }
-
-    internal JsonNode ToJson() => _pool.DeepClone();
 }

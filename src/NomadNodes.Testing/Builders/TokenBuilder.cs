@@ -17,11 +17,14 @@ public sealed class TokenBuilder
     /// <summary>Gets the policies to create before the token.</summary>
     internal IReadOnlyList<(string Name, string Rules)> Rules => _rules;
 
+    /// <summary>Gets whether the test has set a member by its name.</summary>
+    internal bool HasRawMembers { get; private set; }
+
     /// <summary>Sets the name of the token.</summary>
-    public TokenBuilder Named(string name) => With("Name", name);
+    public TokenBuilder Named(string name) => Set("Name", name);
 
     /// <summary>Makes the token a management token, which has all permissions and no policies.</summary>
-    public TokenBuilder Management() => With("Type", "management");
+    public TokenBuilder Management() => Set("Type", "management");
 
     /// <summary>Adds an existing policy to the token.</summary>
     public TokenBuilder WithPolicy(string name)
@@ -40,13 +43,13 @@ public sealed class TokenBuilder
     }
 
     /// <summary>Sets the time until the token expires, on the cluster's clock. The time must be between one minute and one day.</summary>
-    public TokenBuilder ExpiringAfter(TimeSpan time) => With("ExpirationTTL", GoDurationText.Of(time));
+    public TokenBuilder ExpiringAfter(TimeSpan time) => Set("ExpirationTTL", GoDurationText.Of(time));
 
-    /// <summary>Sets a member of the token by its name in Nomad's API.</summary>
+    /// <summary>Sets a member of the token by its name in Nomad's API. The handle rejects a misspelled name.</summary>
     public TokenBuilder With(string member, JsonNode? value)
     {
-        _token[member] = value;
-        return this;
+        HasRawMembers = true;
+        return Set(member, value);
     }
 
     internal JsonNode ToJson()
@@ -58,5 +61,11 @@ public sealed class TokenBuilder
         }
 
         return token;
+    }
+
+    private TokenBuilder Set(string member, JsonNode? value)
+    {
+        _token[member] = value;
+        return this;
     }
 }

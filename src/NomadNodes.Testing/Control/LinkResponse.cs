@@ -35,6 +35,9 @@ internal sealed class LinkResponse
 
     public string Text => Encoding.UTF8.GetString(_body);
 
+    /// <summary>Gets the errors as one text, in which all but the first are indented.</summary>
+    public string ErrorLines => string.Join(Environment.NewLine + "  ", Errors());
+
     private bool IsControl => _path.StartsWith("/_emulator", StringComparison.Ordinal);
 
     public static async Task<LinkResponse> ReadAsync(

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -83,6 +84,16 @@ internal sealed class ServerLink : IDisposable
     {
         var response = await ExchangeAsync(HttpMethod.Get, path, null, cancellationToken);
         return response.IsMissing ? null : response.Checked().Read<T>();
+    }
+
+    /// <summary>Calls an endpoint that gives a verdict.</summary>
+    /// <exception cref="NomadAssertionException">The check has failed.</exception>
+    public async Task<LinkResponse> CheckAsync(string path, CancellationToken cancellationToken)
+    {
+        var response = await ExchangeAsync(HttpMethod.Get, path, null, cancellationToken);
+        return response.Status is HttpStatusCode.ExpectationFailed
+            ? throw new NomadAssertionException(response.ErrorLines)
+            : response.Checked();
     }
 
     /// <summary>Sends a request and checks that it succeeded.</summary>

@@ -1,13 +1,10 @@
 using System.Globalization;
-using NomadNodes.Testing.Records;
 
 namespace NomadNodes.Testing.Control;
 
 /// <summary>Waits with blocking queries. The server responds when the data changes, so no polling or sleeping is necessary.</summary>
 internal static class Watching
 {
-    private static readonly TimeSpan HintPatience = TimeSpan.FromSeconds(5);
-
     /// <summary>Reads a path until its value meets a condition.</summary>
     /// <param name="link">The connection to the server.</param>
     /// <param name="path">A path under /v1 that supports blocking queries.</param>
@@ -16,6 +13,7 @@ internal static class Watching
     /// <param name="timeout">The timeout in real time, or null to use the default of the link.</param>
     /// <param name="cancellationToken">A token that cancels the wait.</param>
     /// <param name="explain">Finds the reason for a timeout, or returns null if there is none.</param>
+    /// <param name="node">The ID of the only node whose drain can be the reason, or null for all nodes.</param>
     /// <exception cref="NomadTimeoutException">The condition was not met in time.</exception>
     public static async Task<T?> WaitAsync<T>(
         this ServerLink link,
@@ -24,7 +22,8 @@ internal static class Watching
         string what,
         TimeSpan? timeout,
         CancellationToken cancellationToken,
-        Func<CancellationToken, Task<string?>>? explain = null)
+        Func<CancellationToken, Task<string?>>? explain = null,
+        string? node = null)
         where T : class
     {
         var patience = PatienceOf(link, timeout);
@@ -46,8 +45,8 @@ internal static class Watching
         }
         catch (OperationCanceledException) when (deadline.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {
-            throw new NomadTimeoutException(
-                what, patience, seen?.Text, $"Last state: {ShortText.Of(value)}.", await HintAsync(link, cancellationToken, explain));
+            var hint = await TimeoutHints.FindAsync(link, cancellationToken, explain, node);
+            throw new NomadTimeoutException(what, patience, seen?.Text, $"Last state: {ShortText.Of(value)}.", hint);
         }
     }
 
@@ -61,43 +60,6 @@ internal static class Watching
         }
 
         return timeout ?? link.Patience;
-    }
-
-    /// <summary>Finds a probable reason for a timeout, such as a job that does not fit or a manual clock.</summary>
-    public static async Task<string?> HintAsync(
-        ServerLink link, CancellationToken cancellationToken, Func<CancellationToken, Task<string?>>? explain = null)
-    {
-        using var brief = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        brief.CancelAfter(HintPatience);
-        try
-        {
-            if (explain is not null && await explain(brief.Token) is { } reason)
-            {
-                return reason;
-            }
-
-            var status = await link.GetAsync<ServerStatus>("/_emulator", brief.Token);
-            if (status.Clock.Mode == "manual")
-            {
-                return $"The cluster has a manual clock, which is at {status.Clock.Now:O}. Advance it with Clock.AdvanceAsync.";
-            }
-
-            if (status.Clock.Mode == "provider")
-            {
-                return $"The cluster's clock follows the TimeProvider of the test, which is at {status.Clock.Now:O}. "
-                    + "Advance it, for example with FakeTimeProvider.Advance.";
-            }
-
-            return status.Simulation == "manual"
-                ? "The simulation is in manual mode, so nodes and clients do nothing by themselves. "
-                    + "Call Allocations.RunAsync or Nodes.ExpireAsync, for example."
-                : null;
-        }
-        catch (Exception error) when (error is NomadControlException or OperationCanceledException)
-        {
-            // The hint is optional. The caller reports the timeout without it.
-            return null;
-        }
     }
 
     // A query with index 0 does not wait. A reset can lower the index, so each query uses the index of the last response. If the reset

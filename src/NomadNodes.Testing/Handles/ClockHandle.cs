@@ -52,8 +52,9 @@ public sealed class ClockHandle
         {
             if (clock.Now >= end)
             {
+                var hint = await TimeoutHints.FindAsync(_link, cancellationToken, isAdvancing: true);
                 throw new NomadTimeoutException(
-                    "the condition", $"{longest} of the cluster's time", "", $"The clock is at {clock.Now:O}.", hint: null);
+                    "the condition", $"{longest} of the cluster's time", "", $"The clock is at {clock.Now:O}.", hint);
             }
 
             var body = new JsonObject { ["By"] = GoDurationText.Of(end - clock.Now), ["To"] = "next" };

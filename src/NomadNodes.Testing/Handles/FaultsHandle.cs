@@ -33,6 +33,13 @@ public sealed class FaultsHandle
     public async Task<IReadOnlyList<FaultRule>> ListAsync(CancellationToken cancellationToken = default) =>
         (await _link.GetAsync<RuleList>(Path, cancellationToken)).Faults;
 
+    /// <summary>Checks that rules were applied at least once. The exception lists the nearest requests and how they differ.</summary>
+    /// <param name="name">The name of one rule, or null for all rules.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <exception cref="NomadAssertionException">A rule was never applied, or there is no such rule.</exception>
+    public Task ShouldHaveAppliedAsync(string? name = null, CancellationToken cancellationToken = default) =>
+        _link.CheckAsync(LinkPath.WithQuery(Path + "/check", ("name", name)), cancellationToken);
+
     /// <summary>Removes a rule.</summary>
     /// <exception cref="NomadControlException">The rule does not exist.</exception>
     public Task RemoveAsync(string name, CancellationToken cancellationToken = default) =>

@@ -26,7 +26,13 @@ public sealed class JobsHandle
         ArgumentException.ThrowIfNullOrWhiteSpace(id);
         var job = new JobBuilder(id);
         build?.Invoke(job);
-        return RegisterAsync(job.ToJson(), cancellationToken);
+        return CheckAndRegisterAsync();
+
+        async Task<NomadJob> CheckAndRegisterAsync()
+        {
+            await _link.CheckSpellingAsync("Job", job.HasRawMembers ? job.ToJson() : null, cancellationToken);
+            return await RegisterAsync(job.ToJson(), cancellationToken);
+        }
     }
 
     /// <summary>
@@ -162,7 +168,7 @@ public sealed class JobsHandle
         }
         catch (NomadTimeoutException error)
         {
-            var reason = await Watching.HintAsync(_link, cancellationToken, Explain(job.ID, job.Namespace));
+            var reason = await TimeoutHints.FindAsync(_link, cancellationToken, Explain(job.ID, job.Namespace), isAdvancing: true);
             var allocations = await AllocationsAsync(job.ID, job.Namespace, cancellationToken);
             throw new NomadTimeoutException(
                 $"job {job.ID}",

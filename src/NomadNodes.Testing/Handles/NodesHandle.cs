@@ -25,13 +25,16 @@ public sealed class NodesHandle
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(count, 1);
         var nodes = new JsonArray();
+        var hasRawMembers = false;
         for (var i = 0; i < count; i++)
         {
             var node = new NodeBuilder();
             build?.Invoke(node, i);
             nodes.Add(node.ToJson());
+            hasRawMembers |= node.HasRawMembers;
         }
 
+        await _link.CheckSpellingAsync("Node", hasRawMembers ? nodes : null, cancellationToken);
         return await RegisterAsync(new JsonObject { ["Nodes"] = nodes, ["Fill"] = true }, cancellationToken);
     }
 
@@ -59,6 +62,7 @@ public sealed class NodesHandle
     {
         var node = new NodeBuilder();
         template?.Invoke(node);
+        await _link.CheckSpellingAsync("Node", node.HasRawMembers ? node.ToJson() : null, cancellationToken);
         var request = new JsonObject { ["Count"] = count, ["Template"] = node.ToJson() };
         if (pools is not null)
         {
@@ -131,6 +135,17 @@ public sealed class NodesHandle
     public Task<NomadAgent> SetReachableAsync(string id, bool reachable, CancellationToken cancellationToken = default) =>
         _link.PutAsync<NomadAgent>(ControlPathOf(id) + "/reachable", new JsonObject { ["Reachable"] = reachable }, cancellationToken);
 
+    /// <summary>
+    /// Sets the usage of the machine in <c>/v1/client/stats</c> and the metrics, each from 0 to 1. A value that is null is simulated.
+    /// </summary>
+    public Task SetUsageAsync(
+        string id, double? cpu = null, double? memory = null, double? disk = null, CancellationToken cancellationToken = default) =>
+        _link.SendAsync(
+            HttpMethod.Put,
+            ControlPathOf(id) + "/usage",
+            new JsonObject { ["Cpu"] = cpu, ["Memory"] = memory, ["Disk"] = disk },
+            cancellationToken);
+
     /// <summary>Removes the node.</summary>
     public Task<ulong> RemoveAsync(string id, CancellationToken cancellationToken = default) =>
         _link.WriteAsync(HttpMethod.Delete, ControlPathOf(id), null, cancellationToken);
@@ -150,6 +165,10 @@ public sealed class NodesHandle
         var spec = new JsonObject { ["Deadline"] = nanoseconds, ["IgnoreSystemJobs"] = ignoreSystemJobs };
         return _link.SendAsync(HttpMethod.Put, PathOf(id) + "/drain", new JsonObject { ["DrainSpec"] = spec }, cancellationToken);
     }
+
+    /// <summary>Gets the drains that have not ended, and what they wait for.</summary>
+    public async Task<IReadOnlyList<NomadDrain>> DrainsAsync(CancellationToken cancellationToken = default) =>
+        (await _link.GetAsync<DrainList>("/_emulator/drains", cancellationToken)).Drains;
 
     /// <summary>Cancels the drain of a node. The node stays ineligible.</summary>
     public Task CancelDrainAsync(string id, CancellationToken cancellationToken = default) =>
@@ -175,7 +194,7 @@ public sealed class NodesHandle
     {
         ArgumentNullException.ThrowIfNull(isIt);
         var node = await _link.WaitAsync<NomadNode>(
-            PathOf(id), node => node is null || isIt(node), $"node {id}", timeout, cancellationToken);
+            PathOf(id), node => node is null || isIt(node), $"node {id}", timeout, cancellationToken, node: id);
         return node ?? await GetAsync(id, cancellationToken);
     }
 
@@ -200,6 +219,8 @@ public sealed class NodesHandle
 
     private Task<ulong> ActAsync(string id, string call, JsonNode? body, CancellationToken cancellationToken) =>
         _link.WriteAsync(HttpMethod.Put, $"{ControlPathOf(id)}/{call}", body, cancellationToken);
+
+    private sealed record DrainList(IReadOnlyList<NomadDrain> Drains);
 
     private sealed record Registered(ulong Index, IReadOnlyList<RegisteredNode> Nodes);
 

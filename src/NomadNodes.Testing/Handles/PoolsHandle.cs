@@ -17,6 +17,7 @@ public sealed class PoolsHandle
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
         var pool = new PoolBuilder(name);
         build?.Invoke(pool);
+        await _link.CheckSpellingAsync("NodePool", pool.HasRawMembers ? pool.ToJson() : null, cancellationToken);
         await _link.SendAsync(HttpMethod.Put, "/v1/node/pools", pool.ToJson(), cancellationToken);
         return await GetAsync(name, cancellationToken);
     }

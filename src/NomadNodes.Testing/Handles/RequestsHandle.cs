@@ -12,13 +12,11 @@ public sealed class RequestsHandle
 {
     private const string Path = "/_emulator/requests";
 
-    private const int MaxListed = 20;
-
     private readonly ServerLink _link;
 
     internal RequestsHandle(ServerLink link) => _link = link;
 
-    /// <summary>Gets the recorded requests, oldest first.</summary>
+    /// <summary>Gets the requests that the journal still has, oldest first. To count requests, use <see cref="CountAsync"/>.</summary>
     public async Task<IReadOnlyList<RecordedRequest>> ListAsync(
         RequestFilter? filter = null, CancellationToken cancellationToken = default) =>
         (await _link.GetAsync<Journal>(LinkPath.WithQuery(Path, Parameters(filter)), cancellationToken)).Requests;
@@ -27,7 +25,7 @@ public sealed class RequestsHandle
     /// Waits until the journal contains a number of matching requests, including earlier ones. A blocking query counts while it is still
     /// waiting.
     /// </summary>
-    /// <param name="method">The HTTP method.</param>
+    /// <param name="method">The HTTP method, or <c>WRITE</c> for PUT and POST.</param>
     /// <param name="path">The path, in which <c>*</c> stands for any text.</param>
     /// <param name="count">The number of requests.</param>
     /// <param name="timeout">The timeout in real time, or null to use <see cref="NomadServerOptions.Patience"/> (30 s by default).</param>
@@ -50,7 +48,7 @@ public sealed class RequestsHandle
             HttpMethod.Get, LinkPath.WithQuery(Path + "/wait", [.. Parameters(filter), .. terms]), null, cancellationToken);
         if (response.Status is HttpStatusCode.RequestTimeout)
         {
-            throw new NomadTimeoutException(Describe(filter, count), patience, response.Text, ErrorsOf(response), hint: null);
+            throw new NomadTimeoutException(Describe(filter, count), patience, response.Text, response.ErrorLines, hint: null);
         }
 
         return response.Checked().Read<Journal>().Requests;
@@ -78,45 +76,39 @@ public sealed class RequestsHandle
         if (response.Status is HttpStatusCode.RequestTimeout)
         {
             throw new NomadTimeoutException(
-                $"{count} client(s) that watch {path}", patience, response.Text, ErrorsOf(response), hint: null);
+                $"{count} client(s) that watch {path}", patience, response.Text, response.ErrorLines, hint: null);
         }
 
         response.Checked();
     }
 
-    /// <summary>Checks that the journal contains a request. The exception lists the requests that arrived instead.</summary>
-    /// <param name="method">The HTTP method.</param>
+    /// <summary>Checks that the journal contains a request. The exception lists the nearest requests and how they differ.</summary>
+    /// <param name="method">The HTTP method, or <c>WRITE</c> for PUT and POST.</param>
     /// <param name="path">The path, in which <c>*</c> stands for any text.</param>
     /// <param name="count">The exact number of requests, or null for one or more.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <returns>The matching requests, oldest first.</returns>
-    /// <exception cref="NomadAssertionException">The number of matching requests is different.</exception>
+    /// <exception cref="NomadAssertionException">The number is different, or dropped requests could change it.</exception>
     public Task<IReadOnlyList<RecordedRequest>> ShouldHaveAsync(
         string method, string path, int? count = null, CancellationToken cancellationToken = default) =>
         ShouldHaveAsync(new RequestFilter { Method = method, Path = path }, count, cancellationToken);
 
     /// <summary>
-    /// Checks that the journal contains requests that match a filter. The exception lists the requests that arrived instead.
+    /// Checks that the journal contains requests that match a filter. The exception lists the nearest requests and how they differ.
     /// </summary>
-    /// <exception cref="NomadAssertionException">The number of matching requests is different.</exception>
+    /// <exception cref="NomadAssertionException">The number is different, or dropped requests could change it.</exception>
     public async Task<IReadOnlyList<RecordedRequest>> ShouldHaveAsync(
         RequestFilter filter, int? count = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(filter);
-        var found = await ListAsync(filter, cancellationToken);
-        if (count is null ? found.Count > 0 : found.Count == count)
-        {
-            return found;
-        }
-
-        var all = await ListAsync(null, cancellationToken);
-        var requests = all.Count == 0
-            ? "The journal is empty."
-            : $"The journal contains:{string.Concat(all.TakeLast(MaxListed).Select(one => $"{Environment.NewLine}  {one}"))}";
-        throw new NomadAssertionException(
-            $"Expected {count?.ToString(CultureInfo.InvariantCulture) ?? "at least 1"} request(s) {NameOf(filter)}, "
-                + $"but found {found.Count}. {requests}");
+        (string, string?)[] parameters = [.. Parameters(filter), ("count", count?.ToString(CultureInfo.InvariantCulture))];
+        return (await _link.CheckAsync(LinkPath.WithQuery(Path + "/check", parameters), cancellationToken)).Read<Journal>().Requests;
     }
+
+    /// <summary>Counts the requests that match a filter.</summary>
+    /// <exception cref="NomadAssertionException">The journal has dropped requests that could match.</exception>
+    public async Task<int> CountAsync(RequestFilter? filter = null, CancellationToken cancellationToken = default) =>
+        (await _link.CheckAsync(LinkPath.WithQuery(Path + "/count", Parameters(filter)), cancellationToken)).Read<Counted>().Count;
 
     /// <summary>Removes all recorded requests.</summary>
     public Task ClearAsync(CancellationToken cancellationToken = default) =>
@@ -126,6 +118,8 @@ public sealed class RequestsHandle
     [
         ("method", filter.Method),
         ("path", filter.Path),
+        ("query", filter.Query is null ? null : LinkJson.NodeOf(filter.Query).ToJsonString()),
+        ("headers", filter.Headers is null ? null : LinkJson.NodeOf(filter.Headers).ToJsonString()),
         ("status", filter.Status?.ToString(CultureInfo.InvariantCulture)),
         ("token", filter.Token),
         ("pointer", filter.BodyPointer),
@@ -138,7 +132,7 @@ public sealed class RequestsHandle
 
     private static string NameOf(RequestFilter filter) => $"{filter.Method ?? "of any method"} {filter.Path ?? "of any path"}";
 
-    private static string ErrorsOf(LinkResponse response) => string.Join(Environment.NewLine + "  ", response.Errors());
+    private sealed record Counted(int Count);
 
     private sealed record Journal(IReadOnlyList<RecordedRequest> Requests);
 }

@@ -18,6 +18,7 @@ public sealed class TokensHandle
         ArgumentNullException.ThrowIfNull(build);
         var token = new TokenBuilder();
         build(token);
+        await _link.CheckSpellingAsync("Token", token.HasRawMembers ? token.ToJson() : null, cancellationToken);
         foreach (var (name, rules) in token.Rules)
         {
             await PutPolicyAsync(name, rules, cancellationToken);

@@ -42,6 +42,9 @@ public sealed record RecordedRequest
     /// <summary>Gets the status code of the response. It is null while the request is waiting, and 0 if there was no response.</summary>
     public int? Status { get; init; }
 
+    /// <summary>Gets the text of a response with status 400 or more, or an empty string.</summary>
+    public string Error { get; init => field = value ?? ""; } = "";
+
     /// <summary>Gets the X-Nomad-Index header of the response.</summary>
     public ulong? Index { get; init; }
 
@@ -61,5 +64,5 @@ public sealed record RecordedRequest
     /// <summary>Returns the request and the status of its response in one short line.</summary>
     public override string ToString() =>
         $"{Sequence}: {Method} {Path}{(Query.Length > 0 ? "?" : "")}{Query}: "
-        + $"{Status switch { null => "waiting for the response", 0 => "no response", var status => $"{status}" }}";
+        + $"{Status switch { null => "waiting for the response", 0 => "no response", var status => $"{status} {Error}".TrimEnd() }}";
 }

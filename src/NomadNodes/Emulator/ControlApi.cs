@@ -24,10 +24,13 @@ internal static class ControlApi
         control.MapPlacements();
         control.MapFaults();
         control.MapRequests();
+        control.MapRequestChecks();
         control.MapWatchers();
         control.MapClusters();
         control.MapFeed();
+        control.MapDrains();
         control.MapRehearsals();
+        control.MapSpelling();
         control.MapSeeds();
         control.MapDocumentation();
         control.MapDashboard();

@@ -68,6 +68,9 @@ internal static class ControlDocs
 
     public static ResponseDoc Response(string description, Example example) => new(200, description, ResponseDoc.Json, example);
 
+    public static ResponseDoc Unmet(string error) =>
+        new(417, "The check has failed", ResponseDoc.Json, new Example($$"""{"Errors": ["{{error}}"]}""", typeof(ErrorsResponse)));
+
     public static ResponseDoc Invalid(string error) =>
         new(400, "All validation errors", ResponseDoc.Json, new Example($$"""{"Errors": ["{{error}}"]}""", typeof(ErrorsResponse)));
 }

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using FluentValidation;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 
 namespace NomadNodes.Emulator;
 
@@ -32,6 +33,34 @@ internal sealed class ReachableRequest : IControlRequest<ReachableRequest>
     private sealed class Validator : AbstractValidator<ReachableRequest>
     {
         public Validator() => RuleFor(request => request.Reachable).NotNull().WithMessage("Reachable: is missing. Use true or false.");
+    }
+}
+
+/// <summary>The body of PUT /_emulator/node/:id/usage.</summary>
+internal sealed class UsageRequest : IControlRequest<UsageRequest>
+{
+    public static IValidator<UsageRequest> Rules { get; } = new Validator();
+
+    public double? Cpu { get; set; }
+
+    public double? Memory { get; set; }
+
+    public double? Disk { get; set; }
+
+    public static UsageRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) => ControlBody.ParseObject(body, errors, Rules);
+
+    public HostUsage ToUsage() => new(Cpu, Memory, Disk);
+
+    private sealed class Validator : AbstractValidator<UsageRequest>
+    {
+        private const string NoShare = "{PropertyName}: {PropertyValue} is not between 0 and 1. Use 0.9 for 90 %.";
+
+        public Validator()
+        {
+            RuleFor(request => request.Cpu).InclusiveBetween(0, 1).WithMessage(NoShare);
+            RuleFor(request => request.Memory).InclusiveBetween(0, 1).WithMessage(NoShare);
+            RuleFor(request => request.Disk).InclusiveBetween(0, 1).WithMessage(NoShare);
+        }
     }
 }
 

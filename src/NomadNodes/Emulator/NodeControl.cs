@@ -21,6 +21,7 @@ internal static class NodeControl
         node.MapPut("/expire", ExpireAsync).Describe(() => NodeControlDocs.Expire);
         node.MapPut("/silence", SetSilentAsync).Describe(() => NodeControlDocs.Silence);
         node.MapPut("/reachable", SetReachableAsync).Describe(() => NodeControlDocs.Reachable);
+        node.MapPut("/usage", SetUsageAsync).Describe(() => NodeControlDocs.Usage);
         node.MapDelete("", RemoveAsync).Describe(() => NodeControlDocs.Remove);
     }
 
@@ -59,6 +60,9 @@ internal static class NodeControl
     private static async Task<ControlResult<NodeAgentResponse>> SetReachableAsync(
         ControlBody<ReachableRequest> body, NodeId node, NodeAgents agents) =>
         (await agents.SetReachableAsync(node.Key, body.Value.Reachable!.Value)).ToResult(NodeAgentResponse.Of);
+
+    private static async Task<ControlResult<HostUsage>> SetUsageAsync(ControlBody<UsageRequest> body, NodeId node, NodeAgents agents) =>
+        (await agents.SetUsageAsync(node.Key, body.Value.ToUsage())).ToResult(view => view.Agent.Usage);
 
     private static async Task<ControlResult<IndexResponse>> RemoveAsync(NodeId node, NodeAgents agents) =>
         (await agents.RemoveAsync(node.Key)).ToResult();

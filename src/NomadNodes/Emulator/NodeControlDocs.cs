@@ -1,5 +1,6 @@
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 
 namespace NomadNodes.Emulator;
 
@@ -52,6 +53,12 @@ internal static class NodeControlDocs
         "Requests that the server forwards to an unreachable client fail.",
         new BodyDoc("Reachable or not.", new Example("""{"Reachable": false}""", typeof(ReachableRequest))),
         ControlDocs.Response("The client.", View));
+
+    public static readonly EndpointDoc Usage = ControlDocs.Node(
+        "Set the usage of a node's machine",
+        "GET /v1/client/stats and the metrics report it. A member that is left out is simulated.",
+        new BodyDoc("Shares from 0 to 1.", new Example("""{"Cpu": 0.9, "Memory": 0.5, "Disk": 0.25}""", typeof(UsageRequest))),
+        ControlDocs.Response("The usage.", new Example("""{"Cpu": 0.9, "Memory": 0.5, "Disk": 0.25}""", typeof(HostUsage))));
 
     public static readonly EndpointDoc Remove = ControlDocs.Node(
         "Remove a node", "Its client does not register again.", null, ControlDocs.Index("Done."));

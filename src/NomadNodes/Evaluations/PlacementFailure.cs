@@ -5,26 +5,26 @@ namespace NomadNodes.Evaluations;
 /// <summary>Describes in one line why the scheduler found no node.</summary>
 internal static class PlacementFailure
 {
-    /// <summary>Returns a text such as "3 nodes evaluated, excluded: missing drivers (2), exhausted: memory (1)".</summary>
-    public static string Describe(AllocMetric metric)
+    /// <summary>Returns a text such as "3 nodes evaluated, exhausted: memory (1), excluded: missing drivers (2)".</summary>
+    public static string Describe(AllocMetric metric) => metric.NodesEvaluated == 0
+        ? Reasons(metric)
+        : $"{metric.NodesEvaluated} {(metric.NodesEvaluated == 1 ? "node" : "nodes")} evaluated, {Reasons(metric)}";
+
+    /// <summary>Returns the text without the number of nodes.</summary>
+    public static string Reasons(AllocMetric metric)
     {
-        if (metric.NodesEvaluated == 0)
-        {
-            return $"no eligible node in the node pool {metric.NodePool} and the job's datacenters";
-        }
-
-        List<string> parts = [$"{metric.NodesEvaluated} {(metric.NodesEvaluated == 1 ? "node" : "nodes")} evaluated"];
-        Add("excluded", metric.ConstraintFiltered);
-        Add("exhausted", metric.DimensionExhausted);
-        return string.Join(", ", parts);
-
-        void Add(string word, IReadOnlyDictionary<string, long>? reasons)
-        {
-            if (reasons is { Count: > 0 })
-            {
-                parts.Add(
-                    $"{word}: {string.Join(", ", reasons.OrderByDescending(reason => reason.Value).ThenBy(reason => reason.Key, StringComparer.Ordinal).Select(reason => $"{reason.Key} ({reason.Value})"))}");
-            }
-        }
+        string?[] parts = [Part("exhausted", metric.DimensionExhausted), Part("excluded", metric.ConstraintFiltered)];
+        return metric.NodesEvaluated == 0 ? $"no eligible node in the node pool {metric.NodePool} and the job's datacenters"
+            : parts is [null, null] ? "none fits"
+            : string.Join(", ", parts.OfType<string>());
     }
+
+    private static string? Part(string word, IReadOnlyDictionary<string, long>? reasons) => reasons is not { Count: > 0 }
+        ? null
+        : $"{word}: " + string.Join(
+            ", ",
+            reasons
+                .OrderByDescending(reason => reason.Value)
+                .ThenBy(reason => reason.Key, StringComparer.Ordinal)
+                .Select(reason => $"{reason.Key} ({reason.Value})"));
 }

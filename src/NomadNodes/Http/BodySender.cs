@@ -23,6 +23,7 @@ internal static class BodySender
             return SendPlainAsync(context, body);
         }
 
+        ErrorText.Keep(context, body);
         return body.Length == 0
             ? SendCompressedAsync(context, new SingleBody(Compression.Nothing(coding)), coding)
             : SendAndDisposeAsync(context, Compression.Compress(body, coding), coding);
@@ -33,11 +34,18 @@ internal static class BodySender
         where TBody : IBody
     {
         context.Response.Headers.ContentEncoding = coding.Header();
-        return SendPlainAsync(context, body);
+        return SendBytesAsync(context, body);
     }
 
     /// <summary>Sends a body without compression, whatever the request accepts.</summary>
     internal static Task SendPlainAsync<TBody>(HttpContext context, TBody body)
+        where TBody : IBody
+    {
+        ErrorText.Keep(context, body);
+        return SendBytesAsync(context, body);
+    }
+
+    private static Task SendBytesAsync<TBody>(HttpContext context, TBody body)
         where TBody : IBody
     {
         if (body.Length <= LengthLimit)

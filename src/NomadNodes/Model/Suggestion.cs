@@ -3,6 +3,9 @@ namespace NomadNodes.Model;
 /// <summary>Finds the allowed name that is most similar to a misspelled one.</summary>
 internal static class Suggestion
 {
+    /// <summary>The words with which a suggestion begins.</summary>
+    public const string Question = "Did you mean";
+
     // All allowed names are shorter. The limit is necessary because the time of a comparison is quadratic.
     private const int MaxLength = 64;
 
@@ -27,7 +30,7 @@ internal static class Suggestion
     /// Gets a sentence for the end of an error message, which begins with a space. It is empty if no allowed name is similar.
     /// </summary>
     public static string Sentence(string name, IEnumerable<string> allowed) =>
-        Nearest(name, allowed) is { } nearest ? $" Did you mean {nearest}?" : "";
+        Nearest(name, allowed) is { } nearest ? $" {Question} {nearest}?" : "";
 
     /// <summary>Gets the error message for a value that is not allowed, with the allowed values and a suggestion.</summary>
     /// <param name="place">The name of the member or setting.</param>
@@ -48,7 +51,7 @@ internal static class Suggestion
     public static string NotFound(string kind, string name, IReadOnlyCollection<string> names)
     {
         var advice = names.Count == 0 ? $"There are no {kind}s."
-            : Nearest(name, names) is { } nearest ? $"Did you mean {nearest}?" : $"The {kind}s are {string.Join(", ", names)}.";
+            : Nearest(name, names) is { } nearest ? $"{Question} {nearest}?" : $"The {kind}s are {string.Join(", ", names)}.";
         return $"The {kind} '{name}' does not exist. {advice}";
     }
 

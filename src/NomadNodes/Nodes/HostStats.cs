@@ -86,7 +86,6 @@ internal readonly record struct HostFigures(
     public const string Mountpoint = "/";
 
     private const long MiB = 1L << 20;
-    private const double DiskShare = 0.31;
 
     // The seconds between the start of a machine and the start of its client.
     private const long UptimeBefore = 600;
@@ -103,7 +102,7 @@ internal readonly record struct HostFigures(
 
     public static HostFigures Of(Node node, NodeLoad load)
     {
-        var (cpu, memory) = load.Of(node);
+        var (cpu, memory, diskShare) = load.Of(node);
         var resources = node.NodeResources;
         var total = (resources?.Memory?.MemoryMB ?? 0) * MiB;
         var disk = (resources?.Disk?.DiskMB ?? 0) * MiB;
@@ -116,7 +115,7 @@ internal readonly record struct HostFigures(
             (long)(memory * total),
             node.Attributes?.GetValueOrDefault("unique.storage.volume") ?? "/dev/sda1",
             disk,
-            (long)(DiskShare * disk),
+            (long)(diskShare * disk),
             Math.Max(1, (node.StatusUpdatedAt == 0 ? 1 : now - node.StatusUpdatedAt) + UptimeBefore));
     }
 }

@@ -22,4 +22,9 @@ internal sealed record NodeAgentState
 
     /// <summary>Gets the time of the last heartbeat, or null before the first one.</summary>
     public DateTimeOffset? LastHeartbeat { get; init; }
+
+    public HostUsage Usage { get; init; } = new();
 }
+
+/// <summary>The usage that a test has set for a machine, each from 0 to 1. A value that is null is simulated.</summary>
+internal sealed record HostUsage(double? Cpu = null, double? Memory = null, double? Disk = null);

@@ -29,6 +29,8 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
 
     public void SetReachable(UuidKey id, bool reachable) => Change(id, state => state with { Reachable = reachable });
 
+    public void SetUsage(UuidKey id, HostUsage usage) => Change(id, state => state with { Usage = usage });
+
     public void SetMetadata(UuidKey id, ClientMetadata metadata) => Change(id, state => state with { Metadata = metadata });
 
     /// <summary>Records a heartbeat.</summary>

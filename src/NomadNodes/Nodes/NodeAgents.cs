@@ -122,6 +122,9 @@ internal sealed class NodeAgents(
     public Task<Outcome<NodeAgentView>> SetReachableAsync(UuidKey id, bool reachable) =>
         ChangeAgentAsync(id, () => states.SetReachable(id, reachable));
 
+    public Task<Outcome<NodeAgentView>> SetUsageAsync(UuidKey id, HostUsage usage) =>
+        ChangeAgentAsync(id, () => states.SetUsage(id, usage));
+
     public Task<Outcome<NodeAgentView>> FindAsync(UuidKey id) => Task.FromResult<Outcome<NodeAgentView>>(
         store.Current.Nodes.Find(id) is { } row ? new NodeAgentView(row.Record, states.Of(id)) : NodeAgentErrors.NodeNotFound);
 

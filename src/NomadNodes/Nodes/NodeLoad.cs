@@ -4,23 +4,26 @@ using NomadNodes.State;
 namespace NomadNodes.Nodes;
 
 /// <summary>Calculates the load of a simulated machine from its allocations and a value that changes with the cluster's clock.</summary>
-internal sealed class NodeLoad(StateStore store, [ClusterTime] TimeProvider clock, SeededRandom random)
+internal sealed class NodeLoad(StateStore store, [ClusterTime] TimeProvider clock, SeededRandom random, NodeAgentStates agents)
 {
     private const double Idle = 0.06;
+    private const double DiskShare = 0.31;
     private const double WaveHeight = 0.04;
     private const double WaveSeconds = 90;
 
     public DateTimeOffset Now => clock.GetUtcNow();
 
-    /// <summary>Gets the CPU and memory usage of a node, each from 0 to 1.</summary>
-    public (double Cpu, double Memory) Of(Node node)
+    /// <summary>Gets the CPU, memory and disk usage of a node, each from 0 to 1.</summary>
+    public (double Cpu, double Memory, double Disk) Of(Node node)
     {
         var key = UuidKey.Of(node.ID);
         var (cpu, memory) = SumRequested(store.Current, key);
         var wave = WaveOf(key);
+        var set = agents.Of(key).Usage;
         return (
-            Share(cpu, node.NodeResources?.Cpu?.CpuShares ?? 0, wave),
-            Share(memory, node.NodeResources?.Memory?.MemoryMB ?? 0, wave / 2));
+            set.Cpu ?? Share(cpu, node.NodeResources?.Cpu?.CpuShares ?? 0, wave),
+            set.Memory ?? Share(memory, node.NodeResources?.Memory?.MemoryMB ?? 0, wave / 2),
+            set.Disk ?? DiskShare);
     }
 
     /// <summary>Gets the share of its requested resources that an allocation uses, from 0 to 1.</summary>

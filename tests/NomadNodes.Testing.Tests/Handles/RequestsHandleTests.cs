@@ -60,7 +60,8 @@ public sealed class RequestsHandleTests
 
         Assert.Single(found);
         Assert.Equal(
-            $"Expected 2 request(s) PUT /v1/node/*/drain, but found 0. The journal contains:{Environment.NewLine}  1: GET /v1/nodes: 200",
+            $"Expected 2 request(s) PUT /v1/node/*/drain, but found 0. The journal contains 1 request:{Environment.NewLine}"
+                + "  1: GET /v1/nodes: 200 (GET, not PUT; another path)",
             error.Message);
     }
 

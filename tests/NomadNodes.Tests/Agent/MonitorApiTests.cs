@@ -26,7 +26,7 @@ public sealed class MonitorApiTests : IAsyncLifetime
         var text = await ReadFramesAsync(response, "/v1/regions");
 
         Assert.Equal("application/json", response.Content.Headers.ContentType!.ToString());
-        Assert.Matches(@"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z \[DEBUG\] http: GET /v1/regions 200 [0-9.]+ ms index \n$", text);
+        Assert.Matches(@"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z \[DEBUG\] http: GET /v1/regions 200 [0-9.]+ ms\n$", text);
     }
 
     [Fact]

@@ -19,7 +19,7 @@ public sealed class LogTests : IDisposable
 
         Assert.Collection(
             lines,
-            line => Assert.Matches(RequestLine("/v1/nodes", "200", "[0-9]+"), line),
+            line => Assert.Matches(RequestLine("/v1/nodes", "200", " index [0-9]+"), line),
             line => Assert.Matches(RequestLine("/nowhere", "404", ""), line));
     }
 
@@ -88,8 +88,8 @@ public sealed class LogTests : IDisposable
         using var missing = await client.GetAsync(new Uri("/nowhere", UriKind.Relative));
     }
 
-    private static Regex RequestLine(string path, string status, string index) =>
-        new($@"^\d{{4}}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{{3}}\S* \[DBUG\] GET {path} {status} \d+\.\d\d ms index {index}$");
+    private static Regex RequestLine(string path, string status, string end) =>
+        new($@"^\d{{4}}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{{3}}\S* \[DBUG\] GET {path} {status} \d+\.\d\d ms{end}$");
 
     /// <summary>The lines between the banner and the goodbye.</summary>
     private Task<IReadOnlyList<string>> LinesAsync(params string[] args) => LinesAsync(args, AskTwiceAsync);

@@ -11,6 +11,7 @@ internal static class FaultControl
     {
         var faults = control.MapGroup("/faults");
         faults.MapGet("", List).Describe(() => FaultDocs.List);
+        faults.MapGet("/check", Check).Describe(() => FaultDocs.Check);
         faults.MapPut("", Replace).Describe(() => FaultDocs.Replace);
         faults.MapPost("", Add).Describe(() => FaultDocs.Add);
         faults.MapDelete("", Clear).Describe(() => FaultDocs.Clear);
@@ -18,6 +19,24 @@ internal static class FaultControl
     }
 
     private static ControlResult<FaultList> List(FaultRules rules) => new FaultList(rules.List().Select(FaultView.Of));
+
+    private static ControlResult<FaultList> Check(string? name, FaultRules rules, RequestJournal journal)
+    {
+        var all = rules.List();
+        List<FaultCount> selected = [.. all.Where(count => name is null || count.Rule.Name == name)];
+        List<string> unused =
+        [
+            .. selected
+                .Where(count => count.Applied == 0)
+                .SelectMany(count => MissedRequests.Nearest(journal, count.Rule.ToSelector(), count.DescribeUnused())),
+        ];
+        if (selected.Count == 0)
+        {
+            unused.Add(name is null ? "There are no rules." : FaultErrors.NotFound(name, [.. all.Select(one => one.Rule.Name)]).Text);
+        }
+
+        return unused.Count > 0 ? ControlError.Unmet(unused) : List(rules);
+    }
 
     private static ControlResult<FaultList> Replace(ControlBody<FaultsRequest> body, FaultRules rules) =>
         rules.Replace(body.Value.Rules) is { } error ? error : List(rules);

@@ -6,7 +6,8 @@ namespace NomadNodes.Emulator;
 internal static class FaultDocs
 {
     private const string Members =
-        "Requests to match: Method, Path (* matches any text; the default is every path of Nomad's API), Token (an accessor ID), "
+        "Requests to match: Method (WRITE is PUT or POST), Path (* matches any text; the default is every path of Nomad's API), "
+        + "Token (an accessor ID), Query and RequestHeaders (* is any value, null is absent), BodyPointer with EqualTo, "
         + "Probability, Skip, Count. "
         + "Effects: Delay, Jitter, Status with Text, NoLeader, Drop, Truncate, Index or IndexOffset, KnownLeader, LastContact, Headers.";
 
@@ -34,6 +35,18 @@ internal static class FaultDocs
 
     public static readonly EndpointDoc Clear = ControlDocs.Call(
         "Remove all fault rules", "Requests that a rule delays continue at once.", null, All);
+
+    public static readonly EndpointDoc Check = new("Check that fault rules were applied")
+    {
+        Description = "Fails for each rule that has affected no request, with the nearest requests. It also fails if there is no rule.",
+        Parameters = [ParameterDoc.Text("name", "The name of one rule. The default is all rules.", "slow")],
+        Responses =
+        [
+            All,
+            ControlDocs.Unmet("The fault rule 'slow' for requests PUT /v1/node/* was never applied. The journal contains 0 requests."),
+            ControlDocs.Rejected,
+        ],
+    };
 
     public static readonly EndpointDoc Remove = new("Remove one fault rule")
     {

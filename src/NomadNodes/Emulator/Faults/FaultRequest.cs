@@ -21,6 +21,20 @@ internal class FaultRequest
     public string? Token { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [HoldsNulls]
+    public Dictionary<string, string?>? Query { get; set; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [HoldsNulls]
+    public Dictionary<string, string?>? RequestHeaders { get; set; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? BodyPointer { get; set; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? EqualTo { get; set; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? Probability { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -72,6 +86,10 @@ internal class FaultRequest
         Method = Method,
         Path = Path,
         Token = Token,
+        Query = Query,
+        RequestHeaders = RequestHeaders,
+        BodyPointer = BodyPointer,
+        EqualTo = EqualTo,
         Probability = Probability ?? 1,
         Skip = Skip ?? 0,
         Count = Count,
@@ -178,6 +196,10 @@ internal sealed class FaultView : FaultRequest
         Method = rule.Method,
         Path = rule.Path,
         Token = rule.Token,
+        Query = rule.Query,
+        RequestHeaders = rule.RequestHeaders,
+        BodyPointer = rule.BodyPointer,
+        EqualTo = rule.EqualTo,
         Probability = rule.Probability < 1 ? rule.Probability : null,
         Skip = rule.Skip > 0 ? rule.Skip : null,
         Count = rule.Count,

@@ -26,7 +26,7 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
         RuleFor(rule => rule.Name).Must(name => name is null || IsName(name))
             .WithMessage($"Name: '{{PropertyValue}}' is not a valid name. Use up to {LongestName} letters, digits, '-', '_' and '.'.");
         RuleFor(rule => rule.Method).Must(method => method is null || (method.Length > 0 && method.All(char.IsAsciiLetter)))
-            .WithMessage("Method: '{PropertyValue}' is not a valid HTTP method. Use GET, PUT, POST or DELETE.");
+            .WithMessage("Method: '{PropertyValue}' is not a valid HTTP method. Use GET, DELETE, or WRITE for PUT and POST.");
         RuleFor(rule => rule.Path).Must(path => path is null || (path.Length > 0 && path[0] is '/' or '*' && !path.Contains('?')))
             .WithMessage(
                 "Path: '{PropertyValue}' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.");
@@ -35,6 +35,14 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
                 "Path: '{PropertyValue}' is not a path of Nomad's API. Faults affect only requests to Nomad's API, such as /v1/nodes.");
         RuleFor(rule => rule.Token).Must(token => token is null || UuidKey.IsCanonical(token))
             .WithMessage("Token: is not the accessor ID of an ACL token. Use a UUID, not the token's secret.");
+        RuleFor(rule => rule).Custom((rule, context) => NamedCondition.ErrorsOf(rule.Query, nameof(rule.Query))
+            .Concat(NamedCondition.ErrorsOf(rule.RequestHeaders, nameof(rule.RequestHeaders)))
+            .ToList()
+            .ForEach(context.AddFailure));
+        RuleFor(rule => rule.BodyPointer).Must(pointer => pointer is null || JsonPointer.Parse(pointer) is not null)
+            .WithMessage("BodyPointer: '{PropertyValue}' is not a valid JSON pointer. Use a form such as /DrainSpec/Deadline.");
+        RuleFor(rule => rule.EqualTo).Must((rule, value) => value is null || rule.BodyPointer is not null)
+            .WithMessage("EqualTo: needs a BodyPointer, such as /Eligibility.");
         RuleFor(rule => rule.Probability)
             .Must(share => share is null or (>= 0 and <= 1))
             .WithMessage("Probability: {PropertyValue} is not between 0 and 1.");

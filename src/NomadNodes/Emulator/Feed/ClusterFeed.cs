@@ -151,6 +151,7 @@ internal sealed class ClusterFeed(
 
     private IEnumerable<FeedDrain> DrainsOf(Snapshot state)
     {
+        var waits = new DrainWaits(state);
         foreach (var key in _draining)
         {
             if (state.Nodes.Find(key)?.Record is not { DrainStrategy: { } drain } node)
@@ -172,7 +173,8 @@ internal sealed class ClusterFeed(
                 moved,
                 remaining,
                 drain.StartedAt.ToDateTimeOffset(),
-                drain.ForceDeadline.IsZero ? null : drain.ForceDeadline.ToDateTimeOffset());
+                drain.ForceDeadline.IsZero ? null : drain.ForceDeadline.ToDateTimeOffset(),
+                [.. waits.Of(node).Select(wait => wait.Text)]);
         }
     }
 
@@ -252,7 +254,8 @@ internal sealed class ClusterFeed(
             request.Target,
             entry.Status,
             entry.Duration?.TotalSeconds,
-            request.Fault ?? "");
+            request.Fault ?? "",
+            entry.Error ?? "");
     }
 
     // The time of a running clock is sent when it jumps or something else about the clock changes; the reader can count on by itself.

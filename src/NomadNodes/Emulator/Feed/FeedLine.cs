@@ -74,7 +74,9 @@ internal sealed record FeedNode(
 /// <param name="Remaining">The number of allocations that still have to leave the node.</param>
 /// <param name="Started">The time at which the drain started.</param>
 /// <param name="Deadline">The time at which the remaining allocations are stopped; null without a deadline.</param>
-internal sealed record FeedDrain(string ID, string Name, int Moved, int Remaining, DateTimeOffset Started, DateTimeOffset? Deadline);
+/// <param name="WaitsFor">What the drain waits for.</param>
+internal sealed record FeedDrain(
+    string ID, string Name, int Moved, int Remaining, DateTimeOffset Started, DateTimeOffset? Deadline, IReadOnlyList<string> WaitsFor);
 
 /// <summary>The name of a job.</summary>
 internal sealed record FeedJobName(string Namespace, string ID);
@@ -110,8 +112,9 @@ internal sealed record FeedJob(
 /// <param name="Status">Null until the response begins; 0 if there was none.</param>
 /// <param name="Duration">In seconds; null until the response ends.</param>
 /// <param name="Fault">The name of the fault rule that was applied; empty if none was.</param>
+/// <param name="Error">The text of a response with status 400 or more; otherwise empty.</param>
 internal sealed record FeedRequest(
-    long Sequence, DateTimeOffset Time, string Method, string Target, int? Status, double? Duration, string Fault);
+    long Sequence, DateTimeOffset Time, string Method, string Target, int? Status, double? Duration, string Fault, string Error);
 
 /// <summary>A named snapshot.</summary>
 internal sealed record FeedSnapshot(string Name, ulong Index);

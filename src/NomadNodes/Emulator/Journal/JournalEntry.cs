@@ -21,6 +21,7 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
     private HttpResponse? _response = response;
     private volatile JournalBody? _body;
     private volatile string? _index;
+    private volatile string? _error;
     private volatile int _status = None;
     private long _duration = None;
 
@@ -34,6 +35,9 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
 
     /// <summary>Gets the status of the response, or null until the response begins.</summary>
     public int? Status => _status == None ? null : _status;
+
+    /// <summary>Gets the text of a response with status 400 or more, or null.</summary>
+    public string? Error => _error;
 
     /// <summary>Gets the X-Nomad-Index header of the response, or null.</summary>
     public string? Index => _index;
@@ -61,6 +65,7 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
         // A blocking query whose client has left still writes its last result, which nobody receives.
         var isLost = response.HttpContext.RequestAborted.IsCancellationRequested;
         _index = !isLost && response.Headers.TryGetValue("X-Nomad-Index", out var index) ? index.ToString() : null;
+        _error = !isLost && ErrorText.Of(response) is { } error ? journal.Secrets.Hide(error) : null;
         _status = isLost ? NoResponse : response.StatusCode;
         journal.NotifyWaiters();
     }

@@ -1,20 +1,10 @@
-using NomadNodes.Http;
-
 namespace NomadNodes.Emulator;
 
-/// <summary>A filter for the journal. A request matches if it meets all conditions that are not null.</summary>
-internal sealed record JournalQuery
+/// <summary>A filter for the journal, which can also select by the response.</summary>
+internal sealed record JournalQuery : RequestSelector
 {
-    /// <summary>Gets the method, which is not case-sensitive.</summary>
-    public string? Method { get; init; }
-
-    public PathPattern? Path { get; init; }
-
     /// <summary>Gets the status, or 0 for requests without a response.</summary>
     public int? Status { get; init; }
-
-    /// <summary>Gets the accessor ID of the token.</summary>
-    public string? Token { get; init; }
 
     /// <summary>Gets the sequence number after which requests match.</summary>
     public long After { get; init; }
@@ -22,43 +12,37 @@ internal sealed record JournalQuery
     /// <summary>Gets whether the request is still waiting for its response.</summary>
     public bool? IsPending { get; init; }
 
-    /// <summary>Gets the position of a value in the body.</summary>
-    public JsonPointer? Pointer { get; init; }
+    public bool Matches(JournalEntry entry) => MatchesWithoutBody(entry) && MatchesBody(entry.Body);
 
-    /// <summary>Gets the value as a string or as JSON text. Null stands for any value.</summary>
-    public string? Value { get; init; }
+    /// <summary>Checks whether the result depends on a part of a body that the journal does not have.</summary>
+    public bool IsUndecided(JournalEntry entry) => Pointer is not null && entry.Body is { IsCut: true } && MatchesWithoutBody(entry);
 
-    // The cheapest conditions are checked first, and the body is parsed last.
-    public bool Matches(JournalEntry entry)
+    public override IEnumerable<string> Mismatches(JournalEntry entry)
     {
-        var request = entry.Request;
-        return entry.Sequence > After
-            && (IsPending is null || IsPending == entry.Status is null)
-            && (Status is null || Status == entry.Status)
-            && (Method is null || Method.Equals(request.Method, StringComparison.OrdinalIgnoreCase))
-            && (Token is null || Token.Equals(request.Token, StringComparison.OrdinalIgnoreCase))
-            && (Path is null || Path.Matches(request.Path))
-            && (Pointer is null || HasValue(entry.Body));
+        string?[] own =
+        [
+            entry.Sequence > After ? null : $"not after request {After}",
+            HasState(entry) ? null : IsPending is true ? "has its response" : "has no response yet",
+            HasStatus(entry) ? null : entry.Status is { } status ? $"status {status}, not {Status}" : "has no status yet",
+        ];
+        return base.Mismatches(entry).Concat(own.OfType<string>());
     }
 
-    private bool HasValue(JournalBody? body)
+    protected override IEnumerable<string> Details()
     {
-        if (body?.TryParse(out var document) is not true)
-        {
-            return false;
-        }
-
-        using (document)
-        {
-            try
-            {
-                return Pointer!.FindOrNull(document.RootElement) is { } found && (Value is null || JsonPointer.TextOf(found) == Value);
-            }
-            catch (InvalidOperationException)
-            {
-                // The value is an escaped unpaired surrogate, which no filter can contain.
-                return false;
-            }
-        }
+        string?[] own =
+        [
+            Status is null ? null : $"with status {Status}",
+            IsPending switch { true => "waiting for the response", false => "with a response", null => null },
+            After == 0 ? null : $"after request {After}",
+        ];
+        return base.Details().Concat(own.OfType<string>());
     }
+
+    private bool MatchesWithoutBody(JournalEntry entry) =>
+        entry.Sequence > After && HasState(entry) && HasStatus(entry) && MatchesHead(entry.Request);
+
+    private bool HasState(JournalEntry entry) => IsPending is null || IsPending == entry.Status is null;
+
+    private bool HasStatus(JournalEntry entry) => Status is null || Status == entry.Status;
 }

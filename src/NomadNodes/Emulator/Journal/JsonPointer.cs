@@ -9,18 +9,19 @@ namespace NomadNodes.Emulator;
 internal sealed class JsonPointer
 {
     private readonly string[] _steps;
+    private readonly string _text;
 
-    private JsonPointer(string[] steps) => _steps = steps;
+    private JsonPointer(string text, string[] steps) => (_text, _steps) = (text, steps);
 
     /// <returns>The pointer, or null if the text is not valid.</returns>
     public static JsonPointer? Parse(string text)
     {
         if (text.Length == 0)
         {
-            return new JsonPointer([]);
+            return new JsonPointer(text, []);
         }
 
-        return text[0] == '/' && HasGoodEscapes(text) ? new JsonPointer([.. text[1..].Split('/').Select(Unescape)]) : null;
+        return text[0] == '/' && HasGoodEscapes(text) ? new JsonPointer(text, [.. text[1..].Split('/').Select(Unescape)]) : null;
     }
 
     /// <summary>Gets a string unchanged, and the JSON text of every other value.</summary>
@@ -42,6 +43,8 @@ internal sealed class JsonPointer
 
         return at;
     }
+
+    public override string ToString() => _text.Length == 0 ? "a JSON value" : _text;
 
     private static JsonElement? Below(JsonElement at, string step) => at.ValueKind switch
     {

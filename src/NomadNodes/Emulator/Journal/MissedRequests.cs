@@ -2,30 +2,39 @@ using System.Globalization;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Describes the recorded requests after a timeout, to help the user find the reason.</summary>
+/// <summary>Describes recorded requests after a timeout or a failed check, to help the user find the reason.</summary>
 internal static class MissedRequests
 {
-    // Only the latest requests are included, because the user can list the others.
-    private const int Shown = 10;
-
-    /// <param name="journal">The journal with the recorded requests.</param>
-    /// <param name="found">The number of matching requests.</param>
-    /// <param name="wanted">The expected number of requests.</param>
-    /// <param name="timeout">The timeout.</param>
-    public static IReadOnlyList<string> Describe(RequestJournal journal, int found, int wanted, TimeSpan timeout) =>
-        Describe(journal, $"{found} of {wanted} requests that match arrived within {DurationText.Of(timeout)}.");
+    // The user can list the others.
+    public const int Shown = 10;
 
     /// <param name="journal">The journal whose latest requests are listed.</param>
     /// <param name="result">A sentence that describes the reason of the timeout.</param>
     public static IReadOnlyList<string> Describe(RequestJournal journal, string result)
     {
         var all = journal.Read(new JournalQuery()).Entries;
-        var first = $"{result} The journal contains {all.Count} "
-            + $"{(all.Count == 1 ? "request" : "requests")}{(all.Count > Shown ? $"; the newest {Shown}" : "")}{(all.Count > 0 ? ":" : ".")}";
-        return [first, .. all.Skip(all.Count - Shown).Select(Describe)];
+        return [$"{result} {Extent(all.Count, "newest")}", .. all.TakeLast(Shown).Select(Describe)];
     }
 
-    private static string Describe(JournalEntry entry)
+    /// <summary>Lists the requests that come nearest to a selector, each with the conditions that do not hold.</summary>
+    /// <param name="result">A sentence that says what is missing.</param>
+    public static IReadOnlyList<string> Nearest(RequestJournal journal, RequestSelector selector, string result)
+    {
+        var page = journal.Read(new JournalQuery());
+        var nearest = page.Entries
+            .Select(entry => (Entry: entry, IsElsewhere: !selector.HasPath(entry.Request), Mismatches: selector.Mismatches(entry).ToList()))
+            .OrderBy(one => (one.IsElsewhere, one.Mismatches.Count, -one.Entry.Sequence))
+            .Take(Shown)
+            .OrderBy(one => (one.IsElsewhere, one.Mismatches.Count, one.Entry.Sequence))
+            .Select(one => Describe(one.Entry) + (one.Mismatches.Count == 0 ? "" : $" ({string.Join("; ", one.Mismatches)})"));
+        var dropped = page.Dropped == 0 ? "" : $" {Dropped(journal, page)}";
+        return [$"{result}{dropped} {Extent(page.Entries.Count, "nearest")}", .. nearest];
+    }
+
+    public static string Dropped(RequestJournal journal, JournalPage page) =>
+        $"The journal has dropped {Requests(page.Dropped)}, because Journal:Capacity is {journal.Capacity}.";
+
+    public static string Describe(JournalEntry entry)
     {
         var became = entry.Status switch
         {
@@ -33,6 +42,12 @@ internal static class MissedRequests
             JournalEntry.NoResponse => "no response",
             var status => status.Value.ToString(CultureInfo.InvariantCulture),
         };
-        return $"{entry.Sequence}: {entry.Request.Method} {entry.Request.Target}: {became}";
+        var error = NamedCondition.Shorten(entry.Error?.ReplaceLineEndings(" ") ?? "");
+        return $"{entry.Sequence}: {entry.Request.Method} {entry.Request.Target}: {became} {error}".TrimEnd();
     }
+
+    private static string Extent(int count, string which) =>
+        $"The journal contains {Requests(count)}{(count > Shown ? $"; the {which} {Shown}" : "")}{(count > 0 ? ":" : ".")}";
+
+    private static string Requests(long count) => $"{count} {(count == 1 ? "request" : "requests")}";
 }

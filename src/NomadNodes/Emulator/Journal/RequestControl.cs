@@ -54,13 +54,14 @@ internal static class RequestControl
             return RequestList.Of(page, journal);
         }
 
+        var result = $"{page.Entries.Count} of {count} requests that match arrived within {DurationText.Of(timeout)}.";
         return page.IsEnded
             ? new ControlError([Stopping], StatusCodes.Status503ServiceUnavailable)
-            : new ControlError(MissedRequests.Describe(journal, page.Entries.Count, count, timeout), StatusCodes.Status408RequestTimeout);
+            : new ControlError(MissedRequests.Nearest(journal, query, result), StatusCodes.Status408RequestTimeout);
     }
 
     /// <summary>Returns null if the journal is enabled and the parameters are valid.</summary>
-    private static ControlError? ErrorFor(RequestJournal journal, List<string> errors) =>
+    public static ControlError? ErrorFor(RequestJournal journal, List<string> errors) =>
         journal.Capacity == 0 ? new ControlError([Off], StatusCodes.Status409Conflict)
         : errors.Count > 0 ? new ControlError(errors)
         : null;

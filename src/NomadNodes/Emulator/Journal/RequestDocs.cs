@@ -6,12 +6,14 @@ namespace NomadNodes.Emulator;
 internal static class RequestDocs
 {
     private const string Found =
-        """{"Requests": [{"Sequence": 1, "Time": "2026-11-22T09:45:00+00:00", "Method": "PUT", "Path": "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Query": "namespace=default", "Headers": {"Host": "localhost:4646"}, "Body": "{\"MarkEligible\": true}", "BodyTruncated": false, "Token": "", "Fault": "", "Status": 200, "Index": 22, "Duration": "1.2ms"}], "Last": 1, "Dropped": 0}""";
+        """{"Requests": [{"Sequence": 1, "Time": "2026-11-22T09:45:00+00:00", "Method": "PUT", "Path": "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Query": "namespace=default", "Headers": {"Host": "localhost:4646"}, "Body": "{\"MarkEligible\": true}", "BodyTruncated": false, "Token": "", "Fault": "", "Status": 200, "Error": "", "Index": 22, "Duration": "1.2ms"}], "Last": 1, "Dropped": 0}""";
 
     private static readonly ParameterDoc[] Filters =
     [
-        ParameterDoc.Text("method", "Requests with this method, in any letter case.", "PUT"),
+        ParameterDoc.Text("method", "Requests with this method, in any letter case. WRITE is PUT or POST.", "WRITE"),
         ParameterDoc.Text("path", "Requests for these paths; * matches any text.", "/v1/node/*"),
+        ParameterDoc.Text("query", "Parameters as a JSON object. * is any value, and null is absent.", """{"index": "*"}"""),
+        ParameterDoc.Text("headers", "Headers as a JSON object. * is any value, and null is absent.", """{"User-Agent": "*"}"""),
         ParameterDoc.Number("status", "Requests with this response status; 0 for requests without a response.", "200"),
         ParameterDoc.Text("token", "Requests with the ACL token that has this accessor ID.", "7a5f1f4b-0f3c-4f6e-9a0a-0d8b6a4f2c11"),
         ParameterDoc.Text("pointer", "Requests whose JSON body has a value at this JSON pointer.", "/MarkEligible"),
@@ -61,7 +63,7 @@ internal static class RequestDocs
                 "Too few requests arrived in time",
                 ResponseDoc.Json,
                 new Example(
-                    """{"Errors": ["0 of 1 requests that match arrived within 5s. The journal contains 1 request:", "1: GET /v1/nodes: 200"]}""",
+                    """{"Errors": ["0 of 1 requests that match arrived within 5s. The journal contains 1 request:", "1: GET /v1/nodes: 200 (another path)"]}""",
                     typeof(ErrorsResponse))),
             Off,
             new ResponseDoc(
@@ -69,6 +71,35 @@ internal static class RequestDocs
                 "The server is stopping",
                 ResponseDoc.Json,
                 new Example("""{"Errors": ["The server is stopping."]}""", typeof(ErrorsResponse))),
+            ControlDocs.Rejected,
+        ],
+    };
+
+    public static readonly EndpointDoc Count = new("Count the recorded requests")
+    {
+        Description = "Fails if the journal has dropped requests that could match.",
+        Parameters = Filters,
+        Responses =
+        [
+            ControlDocs.Response("The number of requests that match all filters.", """{"Count": 1}"""),
+            Wrong,
+            Off,
+            ControlDocs.Unmet("The number of requests GET /v1/nodes is not known. The journal has dropped 3 requests."),
+            ControlDocs.Rejected,
+        ],
+    };
+
+    public static readonly EndpointDoc Check = new("Check that requests were sent")
+    {
+        Description = "Fails with the nearest requests and the conditions that they do not meet. "
+            + "It also fails if the journal has dropped requests that could change the result.",
+        Parameters = [ParameterDoc.Number("count", "The exact number of requests. The default is at least one.", "1"), .. Filters],
+        Responses =
+        [
+            ControlDocs.Response("The requests that match all filters.", Found),
+            Wrong,
+            Off,
+            ControlDocs.Unmet("Expected 1 request(s) WRITE /v1/node/*/drain, but found 0. The journal contains 0 requests."),
             ControlDocs.Rejected,
         ],
     };

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
 
@@ -22,6 +23,9 @@ internal sealed class RequestJournal(int capacity, TimeProvider time)
     private bool _isEnded;
 
     public int Capacity => capacity;
+
+    /// <summary>Gets what removes secrets from the texts of errors.</summary>
+    public UrlSecrets Secrets { get; init; } = UrlSecrets.None;
 
     /// <summary>Gets whether a reader has waited since the last change.</summary>
     public bool HasWaiters => Volatile.Read(ref _change) is not null;

@@ -22,6 +22,7 @@ internal sealed record RequestView(
     string Token,
     string Fault,
     int? Status,
+    string Error,
     ulong? Index,
     string? Duration)
 {
@@ -41,6 +42,7 @@ internal sealed record RequestView(
             request.Token,
             request.Fault ?? "",
             entry.Status,
+            entry.Error ?? "",
             ulong.TryParse(entry.Index, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : null,
             duration is { } time ? DurationText.Of(time) : null);
     }

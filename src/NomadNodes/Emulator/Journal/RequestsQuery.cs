@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using NomadNodes.Http;
@@ -9,7 +10,8 @@ namespace NomadNodes.Emulator;
 /// <summary>Parses the parameters of the endpoints that read the journal.</summary>
 internal sealed class RequestsQuery
 {
-    private static readonly string[] Filters = ["method", "path", "status", "token", "pointer", "equals", "after", "pending"];
+    private static readonly string[] Filters =
+        ["method", "path", "query", "headers", "status", "token", "pointer", "equals", "after", "pending"];
     // For these parameters, an empty text is valid: it stands for the whole body or for an empty value.
     private static readonly string[] Emptiable = ["pointer", "equals"];
     private static readonly string[] Waits = [.. Filters, "count", "timeout"];
@@ -46,6 +48,14 @@ internal sealed class RequestsQuery
         return (reader.ReadFilters(), reader.ReadCount(most), reader.ReadTimeout());
     }
 
+    /// <summary>Parses the filter and the exact number of requests, which is null for at least one.</summary>
+    public static (JournalQuery Query, long? Count) ReadCheck(IQueryCollection query, List<string> errors)
+    {
+        var reader = new RequestsQuery(query, errors);
+        reader.RejectOthers([.. Filters, "count"]);
+        return (reader.ReadFilters(), reader.Number("count", 0, int.MaxValue));
+    }
+
     /// <summary>Reads which watchers are waited for, how many and how long.</summary>
     public static (PathPattern? Path, int Count, TimeSpan Timeout) ReadWatchers(IQueryCollection query, List<string> errors)
     {
@@ -66,6 +76,8 @@ internal sealed class RequestsQuery
         {
             Method = Text("method"),
             Path = ReadPath(),
+            Query = ReadConditions("query", """{"index": "*"}"""),
+            Headers = ReadConditions("headers", """{"User-Agent": "*"}"""),
             Status = (int?)Number("status", 0, 599),
             Token = Text("token"),
             After = Number("after", 0, long.MaxValue) ?? 0,
@@ -77,6 +89,22 @@ internal sealed class RequestsQuery
                         $"pointer: '{pointer}' is not a valid JSON pointer. Use a form such as /Node/ID or /Nodes/0/Name."),
             Value = Text("equals"),
         };
+    }
+
+    private IReadOnlyList<NamedCondition> ReadConditions(string name, string example)
+    {
+        try
+        {
+            var conditions =
+                Text(name) is { } json ? JsonSerializer.Deserialize<Dictionary<string, string?>>(json, ControlJson.Options) : null;
+            _errors.AddRange(NamedCondition.ErrorsOf(conditions, name));
+            return NamedCondition.ListOf(conditions);
+        }
+        catch (JsonException)
+        {
+            _errors.Add($"{name}: is not a JSON object of texts. Use a form such as {example}: * is any value, and null is absent.");
+            return [];
+        }
     }
 
     private PathPattern? ReadPath()

@@ -1,11 +1,13 @@
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
 using NomadNodes.Authentication;
 using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
 
 /// <summary>The request journal and the fault rules of one cluster.</summary>
-internal sealed class Traffic(RequestJournal journal, FaultRules faults, Callers callers, UrlSecrets secrets)
+internal sealed partial class Traffic(
+    RequestJournal journal, FaultRules faults, Callers callers, UrlSecrets secrets, ILogger<FaultRules> log)
 {
     public RequestJournal Journal => journal;
 
@@ -23,6 +25,12 @@ internal sealed class Traffic(RequestJournal journal, FaultRules faults, Callers
     /// <summary>Ends all waits and delays, because the server is stopping.</summary>
     public void EndWaits()
     {
+        // A test whose fault never happened has passed without testing it.
+        foreach (var unused in faults.List().Where(count => count.Applied == 0).Select(count => count.DescribeUnused()))
+        {
+            LogUnused(log, unused);
+        }
+
         faults.End();
         journal.End();
     }
@@ -30,4 +38,7 @@ internal sealed class Traffic(RequestJournal journal, FaultRules faults, Callers
     /// <summary>Gets the accessor ID of a request's token. It is empty if there is no token or if it is unknown.</summary>
     public string TokenOf(HttpRequest request) =>
         RequestToken.Of(request) is { Length: > 0 } secret ? callers.AccessorOf(secret) ?? "" : "";
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
+    private static partial void LogUnused(ILogger logger, string warning);
 }

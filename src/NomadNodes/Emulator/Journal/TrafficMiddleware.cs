@@ -14,8 +14,7 @@ internal sealed class TrafficMiddleware(Traffic traffic, SimulatedClock clock, S
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         var target = RawTarget.Of(context);
-        var path = RawTarget.Path(target);
-        if (EmulatorPaths.Contains(path) || context.Request.IsUnseen())
+        if (EmulatorPaths.Contains(RawTarget.Path(target)) || context.Request.IsUnseen())
         {
             return next(context);
         }
@@ -27,7 +26,26 @@ internal sealed class TrafficMiddleware(Traffic traffic, SimulatedClock clock, S
         }
 
         var token = traffic.TokenOf(context.Request);
-        var fault = traffic.Faults.Match(context.Request.Method, path, token);
+        if (traffic.Faults.IsEmpty)
+        {
+            return RunAsync(context, target, token, fault: null, next);
+        }
+
+        var request = new ArrivedRequest(0, context.Request.Method, target, [.. context.Request.Headers], token, Fault: null);
+        return traffic.Faults.NeedsBody(request)
+            ? ReadBodyAndRunAsync(context, request, next)
+            : RunAsync(context, target, token, traffic.Faults.Match(request), next);
+    }
+
+    private async Task ReadBodyAndRunAsync(HttpContext context, ArrivedRequest request, RequestDelegate next)
+    {
+        var body = new BodyCopy();
+        await UnreadBody.TakeAsync(context, body);
+        await RunAsync(context, request.Target, request.Token, traffic.Faults.Match(request, body.Value), next);
+    }
+
+    private Task RunAsync(HttpContext context, string target, string token, AppliedFault? fault, RequestDelegate next)
+    {
         var entry = traffic.Journal.Begin(
             context, traffic.Journal.Capacity == 0 ? "" : traffic.Secrets.Hide(target), token, fault?.Rule.Name);
         // The code that reads the body needs the entry. GET requests have no body, so they do not need this feature.
@@ -76,5 +94,12 @@ internal sealed class TrafficMiddleware(Traffic traffic, SimulatedClock clock, S
         {
             entry.End();
         }
+    }
+
+    private sealed class BodyCopy : IBodyRecorder
+    {
+        public JournalBody? Value { get; private set; }
+
+        public void Take(ReadOnlyMemory<byte> body) => Value = JournalBody.Of(body);
     }
 }

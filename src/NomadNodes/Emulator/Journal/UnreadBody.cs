@@ -1,5 +1,6 @@
 using System.Buffers;
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
 
@@ -7,9 +8,9 @@ namespace NomadNodes.Emulator;
 internal static class UnreadBody
 {
     /// <summary>Waits for the body, up to the journal's limit, and records it without consuming it.</summary>
-    /// <param name="entry">The entry in the journal, or null if the journal is disabled.</param>
+    /// <param name="entry">Receives the body. It is null if the journal is disabled.</param>
     /// <returns>False if the client has closed the connection.</returns>
-    public static async Task<bool> TakeAsync(HttpContext context, JournalEntry? entry)
+    public static async Task<bool> TakeAsync(HttpContext context, IBodyRecorder? entry)
     {
         if (entry is null || context.Request.ContentLength is 0 || HttpMethods.IsGet(context.Request.Method))
         {
@@ -65,7 +66,7 @@ internal static class UnreadBody
         }
     }
 
-    private static async Task ReadAsync(HttpContext context, JournalEntry entry)
+    private static async Task ReadAsync(HttpContext context, IBodyRecorder entry)
     {
         var reader = context.Request.BodyReader;
         while (true)

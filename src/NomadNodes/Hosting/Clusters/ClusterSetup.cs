@@ -58,7 +58,7 @@ internal static class ClusterSetup
             cluster.Get<SeededRandom>().NewRandom()));
 
     private static IServiceCollection AddTraffic(this IServiceCollection services, ServerOptions server) => services
-        .AddScoped(cluster => new RequestJournal(cluster.Settings().Journal.Capacity, server.Time))
+        .AddScoped(cluster => new RequestJournal(cluster.Settings().Journal.Capacity, server.Time) { Secrets = cluster.Get<UrlSecrets>() })
         .AddScoped(cluster => new FaultRules(cluster.Get<SeededRandom>().Fraction, server.Time))
         .AddScoped(static cluster => new UrlSecrets(cluster.Get<Callers>().IsSecret));
 

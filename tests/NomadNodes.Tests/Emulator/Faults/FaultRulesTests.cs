@@ -30,7 +30,7 @@ public sealed class FaultRulesTests
     {
         _rules.Replace([new FaultRule { Method = method, Path = path, Token = token, Drop = true }]);
 
-        Assert.Equal(applies, _rules.Match("PUT", "/v1/node/n1/drain", Token) is not null);
+        Assert.Equal(applies, Match("PUT", "/v1/node/n1/drain", Token) is not null);
     }
 
     [Theory]
@@ -63,7 +63,7 @@ public sealed class FaultRulesTests
             new FaultRule { Name = "c", Drop = true },
             new FaultRule { Name = "d", Drop = true }]);
 
-        Assert.Equal(["b", "c"], Enumerable.Range(0, 2).Select(_ => _rules.Match("GET", "/v1/nodes", "")!.Rule.Name));
+        Assert.Equal(["b", "c"], Enumerable.Range(0, 2).Select(_ => Match("GET", "/v1/nodes", "")!.Rule.Name));
         Assert.Equal([(0L, 0L), (2L, 1L), (1L, 1L), (0L, 0L)], _rules.List().Select(count => (count.Matched, count.Applied)));
     }
 
@@ -95,7 +95,7 @@ public sealed class FaultRulesTests
     {
         _rules.Replace([new FaultRule { Delay = TimeSpan.FromSeconds(1), Jitter = TimeSpan.FromSeconds(2) }]);
 
-        var delays = Enumerable.Range(0, 100).Select(_ => _rules.Match("GET", "/v1/nodes", "")!.Delay.TotalSeconds).ToList();
+        var delays = Enumerable.Range(0, 100).Select(_ => Match("GET", "/v1/nodes", "")!.Delay.TotalSeconds).ToList();
 
         Assert.All(delays, delay => Assert.InRange(delay, 1, 3));
         Assert.Equal(100, delays.Distinct().Count());
@@ -226,12 +226,15 @@ public sealed class FaultRulesTests
         Assert.Equal(100, applied.Sum());
     }
 
-    private bool Applies(string path = "/v1/nodes") => _rules.Match("GET", path, "") is not null;
+    private AppliedFault? Match(string method, string path, string token) =>
+        _rules.Match(new ArrivedRequest(0, method, path, [], token, Fault: null));
+
+    private bool Applies(string path = "/v1/nodes") => Match("GET", path, "") is not null;
 
     private Task<bool> Delay(CancellationToken gone = default)
     {
         _rules.Replace([new FaultRule { Name = "slow", Delay = TimeSpan.FromMilliseconds(250) }]);
-        return _rules.Match("GET", "/v1/nodes", "")!.DelayAsync(gone);
+        return Match("GET", "/v1/nodes", "")!.DelayAsync(gone);
     }
 
     private List<bool> DrawsOfANewRule()

@@ -24,7 +24,8 @@ public sealed class FaultValidationTests : FaultTest
     [InlineData("""{"Method": "GET", "Drop": false, "NoLeader": false, "Headers": {}}""", NoEffect)]
     [InlineData("""{"Name": "a/b", "Drop": true}""", "Name: 'a/b' is not a valid name. Use up to 100 letters, digits, '-', '_' and '.'.")]
     [InlineData("""{"Name": "", "Drop": true}""", "Name: '' is not a valid name. Use up to 100 letters, digits, '-', '_' and '.'.")]
-    [InlineData("""{"Method": "G ET", "Drop": true}""", "Method: 'G ET' is not a valid HTTP method. Use GET, PUT, POST or DELETE.")]
+    [InlineData(
+        """{"Method": "G ET", "Drop": true}""", "Method: 'G ET' is not a valid HTTP method. Use GET, DELETE, or WRITE for PUT and POST.")]
     [InlineData("""{"Path": "v1/nodes", "Drop": true}""", "Path: 'v1/nodes' " + NoPath)]
     [InlineData("""{"Path": "/v1/nodes?index=1", "Drop": true}""", "Path: '/v1/nodes?index=1' " + NoPath)]
     [InlineData(

@@ -98,7 +98,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Wait_ReportsTheNewest_IfThereWereMany()
+    public async Task Wait_ReportsTheNearest_IfThereWereMany()
     {
         for (var i = 0; i < 15; i++)
         {
@@ -107,8 +107,8 @@ public sealed class RequestsWaitTests : IAsyncLifetime
 
         var errors = await ErrorsAsync(HttpStatusCode.RequestTimeout, "?path=/v1/nodes&timeout=0s");
 
-        Assert.Equal("0 of 1 requests that match arrived within 0s. The journal contains 15 requests; the newest 10:", errors[0]);
-        Assert.Equal(["6: GET /v1/regions: 200", "15: GET /v1/regions: 200"], [errors[1], errors[^1]]);
+        Assert.Equal("0 of 1 requests that match arrived within 0s. The journal contains 15 requests; the nearest 10:", errors[0]);
+        Assert.Equal(["6: GET /v1/regions: 200 (another path)", "15: GET /v1/regions: 200 (another path)"], [errors[1], errors[^1]]);
     }
 
     [Fact]
@@ -165,7 +165,8 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     public async Task List_IsRejected_IfItsParametersDoNotFit() =>
         Assert.Equal(
             [
-                "count: is not a known parameter. The parameters are method, path, status, token, pointer, equals, after, pending.",
+                "count: is not a known parameter. The parameters are "
+                    + "method, path, query, headers, status, token, pointer, equals, after, pending.",
                 "after: '-1' is not a whole number between 0 and 9223372036854775807.",
             ],
             await _server.ErrorsAsync(HttpStatusCode.BadRequest, "GET", "/_emulator/requests?count=1&after=-1"));

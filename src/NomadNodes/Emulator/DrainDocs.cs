@@ -1,0 +1,15 @@
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The API document of the endpoint that explains drains.</summary>
+internal static class DrainDocs
+{
+    public static readonly EndpointDoc List = ControlDocs.Call(
+        "List the drains and what they wait for",
+        "A drain is Stuck if only its deadline or a change of the cluster ends it.",
+        null,
+        ControlDocs.Response("The drains that have not ended.", new Example(
+            """{"Drains": [{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "Deadline": "2026-01-01T01:00:00+00:00", "Stuck": true, "WaitsFor": ["web: no node for the replacement, exhausted: cpu (1)"]}]}""",
+            typeof(DrainList))));
+}

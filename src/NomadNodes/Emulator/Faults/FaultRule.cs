@@ -1,0 +1,91 @@
+using NomadNodes.Errors;
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>A fault rule. Only the first rule that applies to a request has an effect.</summary>
+internal sealed record FaultRule
+{
+    /// <summary>Gets the name, which is unique in the cluster. If it is empty, a name is generated.</summary>
+    public string Name { get; init; } = "";
+
+    /// <summary>Gets the method, which is not case-sensitive, WRITE for PUT and POST, or null for all methods.</summary>
+    public string? Method { get; init; }
+
+    /// <summary>Gets the path without the query, in which <c>*</c> stands for any text. Null stands for all paths under /v1.</summary>
+    public string? Path { get; init; }
+
+    /// <summary>Gets the accessor ID of the request's token, or null for all requests.</summary>
+    public string? Token { get; init; }
+
+    /// <summary>Gets the conditions on parameters (see <see cref="NamedCondition"/>).</summary>
+    public Dictionary<string, string?>? Query { get; init; }
+
+    /// <summary>Gets the conditions on the headers of the request.</summary>
+    public Dictionary<string, string?>? RequestHeaders { get; init; }
+
+    /// <summary>Gets the position of a value that the body must have, or null for all bodies.</summary>
+    public string? BodyPointer { get; init; }
+
+    /// <summary>Gets the value at <see cref="BodyPointer"/>, or null for any value.</summary>
+    public string? EqualTo { get; init; }
+
+    /// <summary>Gets the probability, from 0 to 1, that the rule applies to a matching request.</summary>
+    public double Probability { get; init; } = 1;
+
+    /// <summary>Gets the number of matching requests to skip.</summary>
+    public int Skip { get; init; }
+
+    /// <summary>Gets how many times the rule applies, or null for no limit.</summary>
+    public int? Count { get; init; }
+
+    /// <summary>Gets the real time to wait before any other effect.</summary>
+    public TimeSpan Delay { get; init; }
+
+    /// <summary>Gets the maximum of a random time that is added to the delay.</summary>
+    public TimeSpan Jitter { get; init; }
+
+    /// <summary>Gets the status of a response that replaces the normal one. The request has no other effect.</summary>
+    public int? Status { get; init; }
+
+    /// <summary>Gets the body of that response, or null for the usual text of the status.</summary>
+    public string? Text { get; init; }
+
+    /// <summary>Gets headers that replace those of the response. An empty value removes the header.</summary>
+    public IReadOnlyDictionary<string, string> Headers { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>Gets whether the connection is closed without a response. The request has no other effect.</summary>
+    public bool Drop { get; init; }
+
+    /// <summary>
+    /// Gets the number of bytes of the body after which the connection is closed. Compressed bytes are counted if the response is
+    /// compressed.
+    /// </summary>
+    public long? Truncate { get; init; }
+
+    /// <summary>Gets the value of X-Nomad-Index for responses that have this header.</summary>
+    public ulong? Index { get; init; }
+
+    /// <summary>Gets a number to add to X-Nomad-Index for responses that have this header. The result is never below 0.</summary>
+    public long? IndexOffset { get; init; }
+
+    /// <summary>Gets the value of X-Nomad-KnownLeader for responses that have this header.</summary>
+    public bool? KnownLeader { get; init; }
+
+    /// <summary>Gets the value of X-Nomad-LastContact for responses that have this header.</summary>
+    public TimeSpan? LastContact { get; init; }
+
+    /// <summary>Gets whether to respond like a server without a leader. The request has no other effect.</summary>
+    public bool NoLeader { get; init; }
+
+    public RequestSelector ToSelector() => new()
+    {
+        Method = Method,
+        Path = new PathPattern(Path ?? "/v1/*"),
+        Token = Token,
+        Query = NamedCondition.ListOf(Query),
+        Headers = NamedCondition.ListOf(RequestHeaders),
+        Pointer = BodyPointer is null ? null : JsonPointer.Parse(BodyPointer),
+        Value = EqualTo,
+    };
+}

@@ -1,0 +1,72 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The endpoints that give a verdict on the recorded requests. They give none if the journal lacks the evidence.</summary>
+internal static class RequestCheckControl
+{
+    public static void MapRequestChecks(this RouteGroupBuilder control)
+    {
+        control.MapGet("/requests/count", Count).Describe(() => RequestDocs.Count);
+        control.MapGet("/requests/check", Check).Describe(() => RequestDocs.Check);
+    }
+
+    private static ControlResult<RequestCount> Count(HttpRequest request, RequestJournal journal)
+    {
+        var errors = new List<string>();
+        var query = RequestsQuery.Read(request.Query, errors);
+        if (RequestControl.ErrorFor(journal, errors) is { } error)
+        {
+            return error;
+        }
+
+        var page = journal.Read(query);
+        return MissingEvidence(journal, query, page) is { } missing ? missing : new RequestCount(page.Entries.Count);
+    }
+
+    private static ControlResult<RequestList> Check(HttpRequest request, RequestJournal journal)
+    {
+        var errors = new List<string>();
+        var (query, count) = RequestsQuery.ReadCheck(request.Query, errors);
+        if (RequestControl.ErrorFor(journal, errors) is { } error)
+        {
+            return error;
+        }
+
+        var page = journal.Read(query);
+        var found = page.Entries.Count;
+        var result = $"Expected {(object?)count ?? "at least 1"} request(s) {query.Describe()}, but found {found}";
+        if (found > count)
+        {
+            return ControlError.Unmet([$"{result}:", .. page.Entries.Take(MissedRequests.Shown).Select(MissedRequests.Describe)]);
+        }
+
+        // Further requests cannot change that there is at least one.
+        if ((count is not null || found == 0) && MissingEvidence(journal, query, page) is { } missing)
+        {
+            return missing;
+        }
+
+        return found < (count ?? 1)
+            ? ControlError.Unmet(MissedRequests.Nearest(journal, query, $"{result}."))
+            : RequestList.Of(page, journal);
+    }
+
+    private static ControlError? MissingEvidence(RequestJournal journal, JournalQuery query, JournalPage page)
+    {
+        var unknown = $"The number of requests {query.Describe()} is not known.";
+        if (page.Dropped > 0 && query.After < page.First - 1)
+        {
+            return ControlError.Unmet([$"{unknown} {MissedRequests.Dropped(journal, page)} Raise it, or clear the journal earlier."]);
+        }
+
+        return query.Pointer is not null && journal.Read(new JournalQuery()).Entries.FirstOrDefault(query.IsUndecided) is { } cut
+            ? ControlError.Unmet([$"{unknown} The journal has only the first {JournalBody.Limit} bytes of body {cut.Sequence}."])
+            : null;
+    }
+}
+
+internal sealed record RequestCount(int Count);

@@ -1,0 +1,110 @@
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Conditions on what a client has sent, for fault rules and journal filters. A condition that is null always holds.</summary>
+internal record RequestSelector
+{
+    /// <summary>The method that stands for PUT and POST, which are the same to Nomad.</summary>
+    public const string Write = "WRITE";
+
+    /// <summary>Gets the method, which is not case-sensitive, or <see cref="Write"/>.</summary>
+    public string? Method { get; init; }
+
+    public PathPattern? Path { get; init; }
+
+    /// <summary>Gets the accessor ID of the token.</summary>
+    public string? Token { get; init; }
+
+    public IReadOnlyList<NamedCondition> Query { get; init; } = [];
+
+    public IReadOnlyList<NamedCondition> Headers { get; init; } = [];
+
+    /// <summary>Gets the position of a value in the body.</summary>
+    public JsonPointer? Pointer { get; init; }
+
+    /// <summary>Gets the value at the pointer as a string or as JSON text. Null stands for any value.</summary>
+    public string? Value { get; init; }
+
+    /// <summary>Checks all conditions except that on the body, which is the most expensive one.</summary>
+    public bool MatchesHead(ArrivedRequest request) =>
+        HasMethod(request) && HasToken(request) && HasPath(request) && HasQuery(request) && HasHeaders(request);
+
+    public bool MatchesBody(JournalBody? body) => Pointer is null || (ValueIn(body) is { } found && (Value is null || found == Value));
+
+    /// <summary>Names the requests with all conditions, such as "GET /v1/nodes with the parameter index".</summary>
+    public string Describe() => $"{Method ?? "of any method"} {Path?.ToString() ?? "of any path"} {string.Join(", ", Details())}".TrimEnd();
+
+    /// <summary>Describes each condition that does not hold for a request.</summary>
+    public virtual IEnumerable<string> Mismatches(JournalEntry entry)
+    {
+        var request = entry.Request;
+        string?[] mismatches =
+        [
+            HasMethod(request) ? null : $"{request.Method}, not {Method}",
+            HasPath(request) ? null : "another path",
+            HasToken(request) ? null : request.Token.Length == 0 ? "no known token" : $"the token {request.Token}",
+            .. Query.Select(condition => condition.Mismatch("parameter", ParameterOf(request, condition.Name))),
+            .. Headers.Select(condition => condition.Mismatch("header", HeaderOf(request, condition.Name))),
+            MatchesBody(entry.Body) ? null
+            : ValueIn(entry.Body) is { } found ? $"{Pointer} is '{NamedCondition.Shorten(found)}', not '{Value}'"
+            : $"no {Pointer} in the body",
+        ];
+        return mismatches.OfType<string>();
+    }
+
+    public bool HasPath(ArrivedRequest request) => Path is null || Path.Matches(request.Path);
+
+    protected virtual IEnumerable<string> Details()
+    {
+        string?[] details =
+        [
+            Token is null ? null : $"with the token {Token}",
+            .. Query.Select(condition => condition.Describe("parameter")),
+            .. Headers.Select(condition => condition.Describe("header")),
+            Pointer is null ? null : $"with {Pointer}{(Value is null ? "" : $" = '{Value}'")} in the body",
+        ];
+        return details.OfType<string>();
+    }
+
+    private static List<string> ParameterOf(ArrivedRequest request, string name) => GoQuery.Parse(request.Target).All(name);
+
+    private static List<string> HeaderOf(ArrivedRequest request, string name) =>
+    [
+        .. request.Headers
+            .Where(header => header.Key.Equals(name, StringComparison.OrdinalIgnoreCase))
+            .SelectMany(header => header.Value.OfType<string>()),
+    ];
+
+    private bool HasMethod(ArrivedRequest request) =>
+        Method is null
+        || Method.Equals(request.Method, StringComparison.OrdinalIgnoreCase)
+        || (request.Method is "PUT" or "POST" && Method.Equals(Write, StringComparison.OrdinalIgnoreCase));
+
+    private bool HasToken(ArrivedRequest request) => Token is null || Token.Equals(request.Token, StringComparison.OrdinalIgnoreCase);
+
+    private bool HasQuery(ArrivedRequest request) => Query.All(condition => condition.HoldsFor(ParameterOf(request, condition.Name)));
+
+    private bool HasHeaders(ArrivedRequest request) => Headers.All(condition => condition.HoldsFor(HeaderOf(request, condition.Name)));
+
+    private string? ValueIn(JournalBody? body)
+    {
+        if (body?.TryParse(out var document) is not true)
+        {
+            return null;
+        }
+
+        using (document)
+        {
+            try
+            {
+                return Pointer!.FindOrNull(document.RootElement) is { } found ? JsonPointer.TextOf(found) : null;
+            }
+            catch (InvalidOperationException)
+            {
+                // The value is an escaped unpaired surrogate, which is equal to no text.
+                return Value is null ? "" : null;
+            }
+        }
+    }
+}

@@ -1,0 +1,82 @@
+using NomadNodes.Evaluations;
+using NomadNodes.Model;
+using NomadNodes.State;
+
+namespace NomadNodes.Simulation;
+
+/// <summary>Explains what the drains in one state wait for. The control API, the fixture, the dashboard and rehearsals show it.</summary>
+internal sealed class DrainWaits(Snapshot state)
+{
+    private const string NoNode = "no node for the replacement";
+
+    // Many draining nodes have allocations of the same group.
+    private readonly Dictionary<(JobKey Job, string Group), AllocMetric?> _failures = [];
+    private readonly Dictionary<string, bool> _hasEligibleNode = [];
+
+    /// <summary>Gets one reason for each task group that holds up the drain of a node.</summary>
+    public IReadOnlyList<DrainWait> Of(Node node)
+    {
+        List<DrainWait> waits =
+        [
+            .. state.AllocsOnNode(UuidKey.Of(node.ID))
+                .Where(alloc => !DrainPlanner.IsDone([alloc]))
+                .GroupBy(alloc => (alloc.Namespace, alloc.JobID, alloc.TaskGroup))
+                .Select(group => Explain([.. group]))
+                .OrderBy(wait => wait.Text, StringComparer.Ordinal),
+        ];
+        return waits.Count > 0 ? waits : [new DrainWait("no allocation is left to move; the drainer has not ended the drain", false)];
+    }
+
+    /// <summary>Gets why the scheduler has found no node for allocations of a group, or null if all have one.</summary>
+    public AllocMetric? FailureOf(JobKey job, string group)
+    {
+        if (!_failures.TryGetValue((job, group), out var failure))
+        {
+            _failures[(job, group)] = failure = state.EvalsOfJob(job)
+                .Where(eval => eval.Status == EvalStatus.Blocked)
+                .Select(eval => eval.FailedTGAllocs?.GetValueOrDefault(group))
+                .FirstOrDefault(metric => metric is not null);
+        }
+
+        return failure;
+    }
+
+    private DrainWait Explain(List<Allocation> allocs)
+    {
+        var key = new JobKey(allocs[0].Namespace, allocs[0].JobID);
+        var job = state.Jobs.Find(key)?.Record ?? allocs[0].Job;
+        var group = job?.TaskGroups?.FirstOrDefault(one => one.Name == allocs[0].TaskGroup);
+        var name = (key.Namespace == "default" ? "" : $"{key.Namespace}/")
+            + key.ID
+            + (job?.TaskGroups?.Count == 1 ? "" : $".{allocs[0].TaskGroup}");
+        var stopping = allocs.Count(alloc => alloc.IsServerTerminal || alloc.IsMigrating);
+        var parallel = group?.Migrate?.MaxParallel ?? 1;
+        var (reason, isStuck) =
+            stopping == allocs.Count ? ($"{Allocations(stopping)} stopping", false)
+            : job?.Type != JobType.Service ? ($"{Allocations(allocs.Count)} running a batch job, until its end or the deadline", false)
+            : parallel == 0 ? ("migrate has max_parallel 0, so nothing moves before the deadline", true)
+            : FailureOf(key, allocs[0].TaskGroup) is { } failure ? ($"{NoNode}, {PlacementFailure.Reasons(failure)}", true)
+            : !HasEligibleNode(job.NodePool) ? ($"{NoNode}, no eligible node in the node pool {job.NodePool}", allocs.Count > parallel)
+            : ($"{Allocations(allocs.Count - stopping)} waiting to move; {parallel} at a time, when the replacements are healthy", false);
+        return new DrainWait($"{name}: {reason}", isStuck);
+    }
+
+    private static string Allocations(int count) => count == 1 ? "1 allocation is" : $"{count} allocations are";
+
+    // This is known before the scheduler has tried, for example while a manual clock stands still.
+    private bool HasEligibleNode(string pool)
+    {
+        if (!_hasEligibleNode.TryGetValue(pool, out var has))
+        {
+            _hasEligibleNode[pool] = has = state.Nodes.Rows.Records().Any(node =>
+                node is { Status: NodeStatus.Ready, SchedulingEligibility: NodeEligibility.Eligible }
+                && (pool == "all" || node.NodePool == pool));
+        }
+
+        return has;
+    }
+}
+
+/// <param name="Text">The task group and the reason.</param>
+/// <param name="IsStuck">Whether only the deadline or a change of the cluster ends the wait.</param>
+internal sealed record DrainWait(string Text, bool IsStuck);
