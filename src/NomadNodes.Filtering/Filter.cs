@@ -37,12 +37,25 @@ public static class Filter
     /// <param name="expression">The parsed expression.</param>
     /// <param name="error">The message that <see cref="FilterSyntaxException"/> would have.</param>
     public static bool TryParse(
-        ReadOnlySpan<byte> utf8, [NotNullWhen(true)] out FilterExpression? expression, [NotNullWhen(false)] out string? error)
+        ReadOnlySpan<byte> utf8, [NotNullWhen(true)] out FilterExpression? expression, [NotNullWhen(false)] out string? error) =>
+        TryParse(utf8, FilterDialect.None, out expression, out error);
+
+    /// <summary>Tries to parse an expression as an older version of Nomad does.</summary>
+    /// <param name="utf8">The expression in UTF-8. Bytes that are not valid UTF-8 cause errors.</param>
+    /// <param name="dialect">The parts of the language that the version does not have.</param>
+    /// <param name="expression">The parsed expression.</param>
+    /// <param name="error">The message that <see cref="FilterSyntaxException"/> would have.</param>
+    public static bool TryParse(
+        ReadOnlySpan<byte> utf8,
+        FilterDialect dialect,
+        [NotNullWhen(true)] out FilterExpression? expression,
+        [NotNullWhen(false)] out string? error)
     {
         var source = new SourceText(utf8.ToArray());
-        var tokens = new GrammarMachine(FilterGrammar.Program, source).Run(out var syntaxError);
+        var grammar = dialect.HasFlag(FilterDialect.WithoutIsNil) ? FilterGrammar.ProgramWithoutIsNil : FilterGrammar.Program;
+        var tokens = new GrammarMachine(grammar, source).Run(out var syntaxError);
         var tree = tokens is null ? null : new TreeBuilder(source, tokens).Build(out syntaxError);
-        expression = tree is null ? null : new FilterExpression(tree);
+        expression = tree is null ? null : new FilterExpression(tree, dialect);
         error = tree is null ? syntaxError : null;
         return tree is not null;
     }

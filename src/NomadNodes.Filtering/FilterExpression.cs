@@ -8,8 +8,9 @@ namespace NomadNodes.Filtering;
 public sealed class FilterExpression
 {
     private readonly Expression _tree;
+    private readonly FilterDialect _dialect;
 
-    internal FilterExpression(Expression tree) => _tree = tree;
+    internal FilterExpression(Expression tree, FilterDialect dialect) => (_tree, _dialect) = (tree, dialect);
 
     /// <summary>
     /// Compiles the expression for a type of record. As in Nomad, a member that the type does not have causes an error only when an
@@ -18,7 +19,7 @@ public sealed class FilterExpression
     public FilterPredicate<T> Compile<T>(FilterType<T> type)
     {
         ArgumentNullException.ThrowIfNull(type);
-        var compiler = new Compiler(type);
+        var compiler = new Compiler(type, _dialect);
         var test = compiler.Compile(_tree);
         return new FilterPredicate<T>(type, test, test.ToBatchTest(type), compiler.Collections);
     }

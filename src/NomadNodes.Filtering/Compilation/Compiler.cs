@@ -4,7 +4,7 @@ using NomadNodes.Filtering.Tree;
 namespace NomadNodes.Filtering.Compilation;
 
 /// <summary>Compiles an expression to tests for a type of record.</summary>
-internal sealed class Compiler(FilterType record)
+internal sealed class Compiler(FilterType record, FilterDialect dialect)
 {
     /// <summary>Gets the number of collections, each of which needs a binding during the evaluation.</summary>
     public int Collections { get; private set; }
@@ -33,11 +33,11 @@ internal sealed class Compiler(FilterType record)
         return new CollectionTest(path, collection, inner.Slot, Compile(collection.Body, inner));
     }
 
-    private static MatchTest CompileMatch(Match match, CompiledPath path) => match.Operator switch
+    private MatchTest CompileMatch(Match match, CompiledPath path) => match.Operator switch
     {
         MatchOperator.Equal => new EqualTest(path, match.Negated, new MatchValue(match.Value)),
         MatchOperator.Contains => new ContainsTest(path, match.Negated, new MatchValue(match.Value)),
-        MatchOperator.Matches => new MatchesTest(path, match.Negated, match.Value),
+        MatchOperator.Matches => new MatchesTest(path, match.Negated, match.Value, dialect),
         MatchOperator.IsEmpty => new IsEmptyTest(path, match.Negated),
         _ => new IsNilTest(path, match.Negated),
     };

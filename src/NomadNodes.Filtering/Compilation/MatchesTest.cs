@@ -7,9 +7,9 @@ namespace NomadNodes.Filtering.Compilation;
 /// <summary>
 /// The operator <c>matches</c>. The pattern is compiled for the first value, because its errors are not reported earlier.
 /// </summary>
-internal sealed class MatchesTest(CompiledPath path, bool negated, string pattern) : MatchTest(path, negated)
+internal sealed class MatchesTest(CompiledPath path, bool negated, string pattern, FilterDialect dialect) : MatchTest(path, negated)
 {
-    private readonly Lazy<PatternResult> _pattern = new(() => Pattern.Compile(pattern));
+    private readonly Lazy<PatternResult> _pattern = new(() => Pattern.Compile(pattern, dialect));
 
     public override Func<string?, BatchResult> BatchTestOfText() =>
         text => _pattern.Value.Pattern?.IsMatch(text ?? "") is { } matches ? ResultOf(matches) : BatchResult.Unsure;

@@ -13,14 +13,16 @@ internal static class FilterGrammar
     private static readonly Part Blank = Rule.Whitespace;
     private static readonly Part MaybeBlank = Optional(Rule.Whitespace);
 
-    public static GrammarProgram Program { get; } = Build();
+    public static GrammarProgram Program { get; } = Build(hasIsNil: true);
 
-    private static GrammarProgram Build()
+    public static GrammarProgram ProgramWithoutIsNil => field ??= Build(hasIsNil: false);
+
+    private static GrammarProgram Build(bool hasIsNil)
     {
         var code = new Assembler();
         AddLogic(code);
         AddCollections(code);
-        AddMatches(code);
+        AddMatches(code, hasIsNil);
         AddOperators(code);
         AddSelectors(code);
         AddLiterals(code);
@@ -66,7 +68,7 @@ internal static class FilterGrammar
             Action(Named(Rule.Identifier))));
     }
 
-    private static void AddMatches(Assembler code)
+    private static void AddMatches(Assembler code, bool hasIsNil)
     {
         code.AddRule(Rule.MatchExpression, Choice(Rule.MatchSelectorOpValue, Rule.MatchSelectorOp, Rule.MatchValueOpSelector));
         code.AddRule(Rule.MatchSelectorOpValue, Action(
@@ -76,7 +78,9 @@ internal static class FilterGrammar
             Named(Rule.Value)));
         code.AddRule(Rule.MatchSelectorOp, Action(
             Named(Rule.Selector),
-            Named(Choice(Rule.MatchIsEmpty, Rule.MatchIsNotEmpty, Rule.MatchIsNil, Rule.MatchIsNotNil))));
+            Named(hasIsNil
+                ? Choice(Rule.MatchIsEmpty, Rule.MatchIsNotEmpty, Rule.MatchIsNil, Rule.MatchIsNotNil)
+                : Choice(Rule.MatchIsEmpty, Rule.MatchIsNotEmpty))));
         code.AddRule(Rule.MatchValueOpSelector, Choice(
             Action(Named(Rule.Value), Named(Choice(Rule.MatchIn, Rule.MatchNotIn)), Named(Rule.Selector)),
             Sequence(Rule.Value, Choice(Rule.MatchIn, Rule.MatchNotIn), Not(Rule.Selector), new ErrorPart("Invalid selector"))));

@@ -1,7 +1,7 @@
 namespace NomadNodes.Filtering.Patterns;
 
 /// <summary>Parses the names and flags of groups after <c>(?</c>.</summary>
-internal sealed class GroupReader(PatternCursor cursor)
+internal sealed class GroupReader(PatternCursor cursor, FilterDialect dialect)
 {
     /// <summary>Parses the beginning of a group.</summary>
     /// <param name="flags">The current flags, which a group without a name can change.</param>
@@ -10,7 +10,8 @@ internal sealed class GroupReader(PatternCursor cursor)
     public bool TryRead(ref PatternFlags flags, out bool opens, out bool captures)
     {
         opens = true;
-        captures = (cursor.StartsWith("(?P<") || cursor.StartsWith("(?<")) && cursor.Rest.Length > 3;
+        var isShort = cursor.StartsWith("(?<") && !dialect.HasFlag(FilterDialect.WithoutShortNamedGroups);
+        captures = (cursor.StartsWith("(?P<") || isShort) && cursor.Rest.Length > 3;
         return captures ? TryReadName() : TryReadFlags(ref flags, out opens);
     }
 

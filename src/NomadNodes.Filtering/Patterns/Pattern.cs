@@ -19,9 +19,9 @@ internal sealed class Pattern
 
     private Pattern(Regex regex, Alphabet alphabet) => (_regex, _alphabet) = (regex, alphabet);
 
-    public static PatternResult Compile(string text)
+    public static PatternResult Compile(string text, FilterDialect dialect = FilterDialect.None)
     {
-        var node = PatternParser.Parse(text, out var error);
+        var node = PatternParser.Parse(text, out var error, dialect);
         if (node is null)
         {
             return new PatternResult(null, error);

@@ -8,20 +8,22 @@ internal sealed class PatternParser
 
     private readonly PatternCursor _cursor;
     private readonly ClassReader _classes;
+    private readonly FilterDialect _dialect;
     private readonly Stack<OpenGroup> _outer = new();
     private OpenGroup _group = new(PatternFlags.None, captures: false);
     private PatternFlags _flags;
 
-    private PatternParser(string pattern)
+    private PatternParser(string pattern, FilterDialect dialect)
     {
+        _dialect = dialect;
         _cursor = new PatternCursor(pattern);
         _classes = new ClassReader(_cursor);
     }
 
     /// <summary>Returns the tree, or null and RE2's error text.</summary>
-    public static Node? Parse(string pattern, out string? error)
+    public static Node? Parse(string pattern, out string? error, FilterDialect dialect = FilterDialect.None)
     {
-        var parser = new PatternParser(pattern);
+        var parser = new PatternParser(pattern, dialect);
         var root = parser.Parse();
         error = parser._cursor.Error;
         return error is null ? root : null;
@@ -147,7 +149,7 @@ internal sealed class PatternParser
         {
             _cursor.At++;
         }
-        else if (!new GroupReader(_cursor).TryRead(ref _flags, out opens, out captures))
+        else if (!new GroupReader(_cursor, _dialect).TryRead(ref _flags, out opens, out captures))
         {
             return false;
         }
