@@ -70,6 +70,17 @@ public static class NomadNodesResourceBuilderExtensions
         return builder;
     }
 
+    /// <summary>Sets the version of Nomad as which nodes and node pools respond.</summary>
+    /// <param name="builder">The server.</param>
+    /// <param name="version">One of <see cref="NomadVersions.Names"/>, or a full version such as <c>1.9.7</c>.</param>
+    public static IResourceBuilder<NomadNodesResource> WithNomadVersion(this IResourceBuilder<NomadNodesResource> builder, string version)
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+        ArgumentException.ThrowIfNullOrWhiteSpace(version);
+        builder.Resource.Configure += options => options.NomadVersion = version;
+        return builder;
+    }
+
     /// <summary>
     /// Sets the environment variables with which Nomad's clients find the server: NOMAD_ADDR, and NOMAD_TOKEN and NOMAD_REGION if they have
     /// a value. They are not set in a deployment, where the service uses a real cluster.

@@ -3,14 +3,18 @@ namespace NomadNodes.Records;
 /// <summary>Generates the filter type of a record, with the Go types that appear in Nomad's error texts.</summary>
 internal static class FilterSource
 {
-    /// <summary>The properties of an embedded Go struct are also members of that struct.</summary>
+    /// <summary>
+    /// The properties of an embedded Go struct are also members of that struct. A member of older versions is a field of their struct,
+    /// even if it is not stored.
+    /// </summary>
     public static IEnumerable<string> MembersOf(RecordDeclaration record) => record.Stored
+        .Concat(record.Written.Where(p => p.IsJsonOnly && p.IsOnlyInOlderVersions))
         .Where(p => p.IsInFilters)
         .GroupBy(p => p.EmbeddedIn ?? p.Name)
         .Select(group => group.First().EmbeddedIn is { } goName
-            ? $".Struct(\"{goName.Substring(goName.LastIndexOf('.') + 1)}\", static r => r, "
-                + $"FilterTypes.Struct<{record.FullName}>(\"{goName}\", static m => m{string.Concat(group.Select(Member))}))"
-            : Member(group.First()));
+            ? $"m.Struct(\"{goName.Substring(goName.LastIndexOf('.') + 1)}\", static r => r, "
+                + $"FilterTypes.Struct<{record.FullName}>(\"{goName}\", m => m{string.Concat(group.Select(Member))}));"
+            : group.First().IfExistsIn("v", $"m{Member(group.First())};"));
 
     private static string Member(RecordProperty p) => p switch
     {
@@ -63,6 +67,6 @@ internal static class FilterSource
         },
         Shape.List => $"FilterTypes.List({ElementOf(type.Element!)})",
         Shape.Map => $"FilterTypes.Map({ElementOf(type.Element!)})",
-        _ => $"{type.Name}FilterType.Instance",
+        _ => $"{type.Name}FilterType.In(v)",
     };
 }

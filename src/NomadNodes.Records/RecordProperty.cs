@@ -17,6 +17,7 @@ internal sealed class RecordProperty
             && property.SetMethod is not null;
         JsonName = jsonOnly?.ConstructorArguments.FirstOrDefault().Value as string ?? property.Name;
         OmitEmpty = Find("OmitEmptyAttribute") is not null;
+        KeepsEmptyIn = Find("OmitEmptyAttribute")?.NamedArguments.FirstOrDefault().Value.Value;
         IsOptionalInRequest = Find("OptionalInRequestAttribute") is not null;
         IsIgnoredInRequest = Find("IgnoredInRequestAttribute") is not null;
         IsInFilters = Find("NotInFiltersAttribute") is null;
@@ -53,11 +54,16 @@ internal sealed class RecordProperty
 
     public bool OmitEmpty { get; }
 
+    /// <summary>Gets the value of the rule under which an empty value is not left out, or null.</summary>
+    public object? KeepsEmptyIn { get; }
+
     public bool IsOptionalInRequest { get; }
 
     public bool IsIgnoredInRequest { get; }
 
     public bool IsInFilters { get; }
+
+    public bool IsOnlyInOlderVersions => Find("UntilAttribute") is not null;
 
     public int ResponseOrder { get; }
 
@@ -74,6 +80,17 @@ internal sealed class RecordProperty
         type.GetMembers().OfType<IPropertySymbol>().Where(p => !p.IsImplicitlyDeclared && !p.IsIndexer)
             .Select(p => new RecordProperty(p))
             .ToList();
+
+    /// <summary>Makes a statement depend on whether a version has the property.</summary>
+    /// <param name="version">The expression of the version.</param>
+    public string IfExistsIn(string version, string statement)
+    {
+        var conditions = Condition("Since").Concat(Condition("Until")).ToList();
+        return conditions.Count == 0 ? statement : $"if ({string.Join(" && ", conditions)}) {{ {statement} }}";
+
+        IEnumerable<string> Condition(string name) =>
+            Find(name + "Attribute") is { } limit ? [$"{version}.Is{name}((ApiVersion){limit.ConstructorArguments[0].Value})"] : [];
+    }
 
     private AttributeData? Find(string name) => _property.GetAttributes().FirstOrDefault(a => a.AttributeClass?.Name == name);
 }

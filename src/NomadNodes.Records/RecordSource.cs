@@ -19,8 +19,15 @@ internal static class RecordSource
 
             internal static class {{record.Name}}FilterType
             {
-                public static FilterType<{{record.Name}}> Instance { get; } = FilterTypes.Struct<{{record.Name}}>("{{record.GoName}}", static m => m
-        {{Lines(FilterSource.MembersOf(record))}});
+                public static FilterType<{{record.Name}}> Instance { get; } = Create(ApiVersion.Default);
+
+                public static FilterType<{{record.Name}}> In(ApiVersion v) => v == ApiVersion.Default ? Instance : Create(v);
+
+                private static FilterType<{{record.Name}}> Create(ApiVersion v) =>
+                    FilterTypes.Struct<{{record.Name}}>("{{record.GoName}}", m =>
+                {
+        {{Lines(FilterSource.MembersOf(record))}}
+                });
             }
         }
         {{(record.RequestGoName is null ? "" : RequestSource.Of(record))}}
@@ -38,12 +45,20 @@ internal static class RecordSource
                 {{method}}(GoWriter w)
                 {
                     w.BeginObject();
-        {{Lines(written.Select(p => $"w.{WriterMethod(p)}(\"{p.JsonName}\"u8, {p.Name});"))}}
+        {{Lines(written.Select(p => p.IfExistsIn("w.Version", Statement(p))))}}
                     w.EndObject();
                 }
         """;
 
-    private static string WriterMethod(RecordProperty property) => property.OmitEmpty ? "OmitEmpty" : property.Type switch
+    private static string Statement(RecordProperty p) => p switch
+    {
+        { KeepsEmptyIn: { } rule } => $"if (w.Version.Has((ApiVersion){rule})) {Call(WriterMethod(p), p)} else {Call("OmitEmpty", p)}",
+        _ => Call(p.OmitEmpty ? "OmitEmpty" : WriterMethod(p), p),
+    };
+
+    private static string Call(string method, RecordProperty p) => $"w.{method}(\"{p.JsonName}\"u8, {p.Name});";
+
+    private static string WriterMethod(RecordProperty property) => property.Type switch
     {
         { Shape: Shape.List, Element.Shape: Shape.Signed or Shape.Unsigned } => "Numbers",
         { Shape: Shape.List } => "List",

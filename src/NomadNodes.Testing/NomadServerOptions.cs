@@ -81,8 +81,14 @@ public sealed class NomadServerOptions
     public string? Region { get; set; }
 
     /// <summary>
-    /// Gets or sets the version of Nomad that the agent, the members and generated nodes report, such as <c>1.10.5</c>. The default is the
-    /// version that the server imitates.
+    /// Gets or sets the version of Nomad as which nodes and node pools respond: one of <see cref="NomadVersions.Names"/>, or a full version
+    /// such as <c>1.9.7</c>. The default is <c>2.0</c>.
+    /// </summary>
+    public string? NomadVersion { get; set; }
+
+    /// <summary>
+    /// Gets or sets the version of Nomad that the agent, the members and generated nodes report, such as <c>1.10.5</c>. It is only a label.
+    /// The default is <see cref="NomadVersion"/>.
     /// </summary>
     public string? Version { get; set; }
 
@@ -151,6 +157,7 @@ public sealed class NomadServerOptions
             Edition = Edition,
             Log = new LogSettings { Level = Log is null ? LogDetail.Off : LogLevel },
         };
+        settings = settings with { NomadVersion = NomadVersion ?? settings.NomadVersion };
         return Adjust is null ? settings : Adjust(settings);
     }
 
@@ -177,11 +184,7 @@ public sealed class NomadServerOptions
     private AgentSettings AgentSettings()
     {
         var defaults = new AgentSettings();
-        return defaults with
-        {
-            Region = Region ?? defaults.Region,
-            Datacenter = Datacenter ?? defaults.Datacenter,
-            Version = Version ?? defaults.Version,
-        };
+        var agent = defaults with { Region = Region ?? defaults.Region, Datacenter = Datacenter ?? defaults.Datacenter };
+        return Version is null ? agent : agent with { Version = Version };
     }
 }

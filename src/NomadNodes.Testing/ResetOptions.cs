@@ -13,4 +13,7 @@ public sealed class ResetOptions
 
     /// <summary>Gets or sets the edition, which decides whether node pools accept a SchedulerConfiguration.</summary>
     public Edition? Edition { get; set; }
+
+    /// <summary>Gets or sets the version of Nomad as which nodes and node pools respond, such as <c>1.9</c>.</summary>
+    public string? NomadVersion { get; set; }
 }

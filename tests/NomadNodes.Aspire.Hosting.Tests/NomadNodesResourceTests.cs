@@ -27,7 +27,7 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
             o.Acl = true;
             o.Token = Token;
             o.Region = "eu";
-        }).WithSeed("demo");
+        }).WithSeed("demo").WithNomadVersion("1.9");
         _broken = builder.AddNomadNodes("broken").WithSeed("missing.json");
         _client = builder.AddExecutable("client", "true", ".").WithExplicitStart().WithReference(_nomad);
         _app = await builder.BuildAsync(_patience);
@@ -42,6 +42,7 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
         var healthy = await _app.ResourceNotifications.WaitForResourceHealthyAsync("cluster", _patience);
         var server = await _nomad.Resource.GetServerAsync(_patience);
         Assert.Equal(_app.GetEndpoint("cluster"), server.Address);
+        Assert.Equal("1.9", (await server.State.StatusAsync(_patience)).NomadVersion);
         Assert.Equal(server.Address, new Uri(Assert.Single(healthy.Snapshot.Urls).Url));
 
         var context = _app.Services.GetRequiredService<DistributedApplicationExecutionContext>();

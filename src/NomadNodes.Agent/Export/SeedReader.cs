@@ -252,7 +252,8 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
             : "";
         var members = unsupported.Count > 0 ? $" Left out because NomadNodes does not support them: {string.Join(", ", unsupported)}." : "";
         return $"Exported from {cluster.Address}: {read}. Not included: node secrets, ACL tokens, variables, drains, "
-            + $"history{jobs}.{redacted}{members}{await DescribeForbiddenAsync()}{await DescribeRegionAsync(seed)}";
+            + $"history{jobs}.{redacted}{members}{await DescribeForbiddenAsync()}{await RemoteVersion.DescribeAsync(cluster)}"
+            + await DescribeRegionAsync(seed);
     }
 
     private async Task<string> DescribeForbiddenAsync()

@@ -35,7 +35,7 @@ internal static class AgentOutput
                 ("Node Id", app.ServerId),
                 ("Region", $"{settings.Agent.Region} (DC: {settings.Agent.Datacenter})"),
                 ("Server", "true"),
-                ("Version", NomadVersion.Text),
+                ("Version", EmulatedVersion.Parse(settings.NomadVersion)!.Label),
             }.Select(line => $"{line.Name.PadLeft(NameWidth)}: {line.Value}"),
             "",
             "==> Nomad agent started! Log data will stream in below:",

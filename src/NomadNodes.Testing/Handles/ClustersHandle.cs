@@ -80,6 +80,11 @@ public sealed class ClustersHandle
             body["Edition"] = LinkJson.NameOf(options.Edition);
         }
 
+        if (options.NomadVersion is not null)
+        {
+            body["NomadVersion"] = options.NomadVersion;
+        }
+
         if (options.Acl is not null)
         {
             body["Acl"] = options.Acl;

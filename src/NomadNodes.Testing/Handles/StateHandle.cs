@@ -48,6 +48,11 @@ public sealed class StateHandle
             body["Edition"] = LinkJson.NameOf(options.Edition);
         }
 
+        if (options.NomadVersion is not null)
+        {
+            body["NomadVersion"] = options.NomadVersion;
+        }
+
         await _link.SendAsync(HttpMethod.Post, "/_emulator/reset", body, cancellationToken);
         if (options.Seed is null)
         {

@@ -39,11 +39,18 @@ internal static class AgentEndpoints
     private static Response Read(PlainRequest request, Func<byte[]> body) =>
         request.AuthorizeInAnyRegion(Permission.AgentRead, ServerErrors.RejectedToken, out var error) ? Response.Json(body()) : error;
 
-    private static Response ReadSelf(PlainRequest request, AgentSelf self)
+    private static Response ReadSelf(PlainRequest request, AgentSelf self, Callers callers)
     {
         if (!request.AuthorizeInAnyRegion(Permission.AgentRead, ServerErrors.BadToken, out var error))
         {
             return error;
+        }
+
+        if (request.Version.Has(VersionRules.AgentSelfRefusesNodeSecret)
+            && callers.Identify(request.Token).Succeeded(out var caller, out _)
+            && caller.Node is not null)
+        {
+            return AclErrors.NoToken;
         }
 
         var connection = request.Context.Connection;

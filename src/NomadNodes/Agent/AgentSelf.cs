@@ -45,7 +45,7 @@ internal sealed class AgentSelf(ServerSettings settings, StateStore store, Curre
     /// <param name="http">The address at which the request arrived.</param>
     public byte[] Describe((string Host, int Port) http) => Bytes(new JsonObject
     {
-        ["config"] = AgentConfiguration.Of(settings, _facts, http, mode.Value.Acl),
+        ["config"] = AgentConfiguration.Of(mode.Settings, _facts, http, mode.Value.Acl),
         // Nomad: the members of this object are sorted by name.
         ["member"] = new JsonObject(
             Member()
@@ -99,7 +99,7 @@ internal sealed class AgentSelf(ServerSettings settings, StateStore store, Curre
     private static string Text(IFormattable number) => number.ToString(null, CultureInfo.InvariantCulture);
 
     /// <summary>Gets the version of Nomad that the server reports.</summary>
-    public string Version => settings.Agent.Version;
+    public string Version => mode.Settings.Agent.Version;
 
     private JsonObject Member() => new()
     {

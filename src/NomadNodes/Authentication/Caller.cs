@@ -13,7 +13,7 @@ namespace NomadNodes.Authentication;
 internal sealed record Caller(Permissions Permissions, string Identity, ACLToken? Token, Node? Node = null)
 {
     /// <summary>Gets the caller of all requests if ACLs are disabled.</summary>
-    public static Caller Unrestricted { get; } = new(Permissions.Management, "token:acls-disabled", ACLToken.Disabled);
+    public static Caller Unrestricted { get; } = new(Permissions.Management, DrainMetadata.AccessorWithoutAcls, ACLToken.Disabled);
 
     public bool IsManagement => Permissions.IsManagement;
 

@@ -56,13 +56,14 @@ internal sealed class ClusterResets(
     public async Task<ulong> ResetAsync(ModeOverrides overrides, StateDocument seed)
     {
         using var pause = await gate.EnterAsync();
+        var next = overrides.ApplyTo(ClusterMode.From(settings));
         try
         {
-            var snapshot = await store.ReplaceAsync((previous, _) => Begin(seed, previous), published: () =>
+            var snapshot = await store.ReplaceAsync((previous, _) => Begin(seed, previous, next.Version), published: () =>
             {
                 clock.Reset();
                 agents.Clear();
-                mode.Value = overrides.ApplyTo(ClusterMode.From(settings));
+                mode.Value = next;
                 traffic.Reset();
             });
             return snapshot.Index;
@@ -75,7 +76,7 @@ internal sealed class ClusterResets(
         }
     }
 
-    private Snapshot Begin(StateDocument seed, Snapshot previous)
+    private Snapshot Begin(StateDocument seed, Snapshot previous, EmulatedVersion version)
     {
         random.BeginAt(seed.Index ?? 0);
         // At a start, these IDs are generated first. The server keeps its identity, but the following IDs must be the same as after a
@@ -85,14 +86,18 @@ internal sealed class ClusterResets(
             _ = ClusterIdentity.Create(random.NewId);
         }
 
-        return SeededState.Create(seed, previous, clock.ResetTime(), random.NewId, settings, settings.AgentFile.Scheduler);
+        return SeededState.Create(
+            seed, previous, clock.ResetTime(), random.NewId, settings.Reporting(version), settings.AgentFile.Scheduler);
     }
 }
 
 /// <summary>The options of a reset, which apply until the next one. Null stands for the value in the server's settings.</summary>
 internal sealed record ModeOverrides(string? Seed = null, SimulationMode? Simulation = null, Edition? Edition = null, bool? Acl = null)
 {
-    public ClusterMode ApplyTo(ClusterMode mode) => new(Simulation ?? mode.Simulation, Edition ?? mode.Edition, Acl ?? mode.Acl);
+    public EmulatedVersion? Version { get; init; }
+
+    public ClusterMode ApplyTo(ClusterMode mode) =>
+        new(Simulation ?? mode.Simulation, Edition ?? mode.Edition, Acl ?? mode.Acl) { Version = Version ?? mode.Version };
 }
 
 /// <summary>The options of a new cluster. Null stands for the value in the server's settings.</summary>
@@ -110,6 +115,7 @@ internal sealed record NewClusterOptions(
         Data = server.Data with { Directory = "" },
         Seed = Mode.Seed ?? server.Seed,
         Edition = Mode.Edition ?? server.Edition,
+        NomadVersion = Mode.Version?.Text ?? server.NomadVersion,
         Acl = server.Acl with { Enabled = Mode.Acl ?? server.Acl.Enabled },
         Simulation = server.Simulation with { Mode = Mode.Simulation ?? server.Simulation.Mode },
         Clock = server.Clock with

@@ -7,7 +7,7 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>Exports and imports the whole state as a document.</summary>
-internal sealed class ClusterStates(StateStore store, StepGate gate, NodeAgentStates agents, SeededRandom random, ServerSettings settings)
+internal sealed class ClusterStates(StateStore store, StepGate gate, NodeAgentStates agents, SeededRandom random, CurrentMode mode)
 {
     /// <summary>Exports the state.</summary>
     /// <param name="withSecrets">Whether to include the secrets of nodes and tokens.</param>
@@ -28,7 +28,7 @@ internal sealed class ClusterStates(StateStore store, StepGate gate, NodeAgentSt
             : ExportedState.ToSnapshot(ExportedStateSecrets.Complete(document, store.Current, random.NewId));
         using var pause = await gate.EnterAsync();
         var snapshot = await store.ReplaceAsync(
-            (previous, clock) => whole ?? SeededState.Create(document, previous, clock, random.NewId, settings),
+            (previous, clock) => whole ?? SeededState.Create(document, previous, clock, random.NewId, mode.Settings),
             ReplacementKind.Restore,
             Forget);
         return snapshot.Index;

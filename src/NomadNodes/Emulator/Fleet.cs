@@ -9,7 +9,7 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>Changes the number of nodes in a generated fleet.</summary>
-internal sealed class Fleet(StateStore store, NodeEvaluations evaluations, SeededRandom random, ServerSettings settings)
+internal sealed class Fleet(StateStore store, NodeEvaluations evaluations, SeededRandom random, CurrentMode mode)
 {
     /// <summary>The maximum number of nodes.</summary>
     public const int MaxNodes = 100_000;
@@ -99,6 +99,7 @@ internal sealed class Fleet(StateStore store, NodeEvaluations evaluations, Seede
     {
         var pool = plan.Pools.Count == 0 ? plan.Template.NodePool : ChoosePool(plan.Pools, random.Fraction(FleetNames.IdOf(number), 0));
         var template = plan.Template with { NodePool = pool };
+        var settings = mode.Settings;
         return new(FleetNames.Create(number, template, () => secret, settings.Agent.Release, settings.Integrations));
     }
 

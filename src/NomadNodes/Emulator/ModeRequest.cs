@@ -1,4 +1,5 @@
 using FluentValidation;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Emulator;
@@ -14,8 +15,13 @@ internal class ModeRequest
 
     public bool? Acl { get; set; }
 
+    public string? NomadVersion { get; set; }
+
     /// <summary>Creates the options. The request must be valid.</summary>
-    public ModeOverrides ToOverrides() => new(Seed, Parse<SimulationMode>(Simulation), Parse<Edition>(Edition), Acl);
+    public ModeOverrides ToOverrides() => new(Seed, Parse<SimulationMode>(Simulation), Parse<Edition>(Edition), Acl)
+    {
+        Version = NomadVersion is null ? null : EmulatedVersion.Parse(NomadVersion),
+    };
 
     private static T? Parse<T>(string? text)
         where T : struct, Enum => text is null ? null : (T?)ChoiceNames.Parse(typeof(T), text);
@@ -29,5 +35,8 @@ internal class ModeValidator<T> : AbstractValidator<T>
     {
         RuleFor(request => request.Simulation).MustBeChoice(typeof(SimulationMode), nameof(ModeRequest.Simulation));
         RuleFor(request => request.Edition).MustBeChoice(typeof(Edition), nameof(ModeRequest.Edition));
+        RuleFor(request => request.NomadVersion)
+            .Must(text => text is null || EmulatedVersion.Parse(text) is not null)
+            .WithMessage((_, text) => EmulatedVersion.ErrorFor(text!));
     }
 }

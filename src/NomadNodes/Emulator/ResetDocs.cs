@@ -11,7 +11,9 @@ internal static class ResetDocs
             + "Members that are left out have the values of the server's settings.",
         Body = new BodyDoc(
             "Options that apply until the next reset.",
-            new Example("""{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false}""", typeof(ModeRequest)),
+            new Example(
+                """{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false, "NomadVersion": "1.9"}""",
+                typeof(ModeRequest)),
             Required: false),
         Responses = [ControlDocs.Index("Done."), ControlDocs.Invalid("Seed: 'x' is not one of demo, empty."), ControlDocs.Rejected],
     };

@@ -9,7 +9,7 @@ namespace NomadNodes.Emulator;
 /// <summary>
 /// A page with links for users who open the server's address in a browser. Other clients receive the redirect of a real server.
 /// </summary>
-internal sealed class StartPage(ServerSettings settings, DashboardSource dashboard) : IMiddleware
+internal sealed class StartPage(ServerSettings settings, CurrentMode mode, DashboardSource dashboard) : IMiddleware
 {
     private const string Html = "text/html";
 
@@ -47,13 +47,13 @@ internal sealed class StartPage(ServerSettings settings, DashboardSource dashboa
         }
     }
 
-    private static string Text(bool hasControl) => $"""
+    private string Text(bool hasControl) => $"""
         <!DOCTYPE html>
         <html lang="en">
         <head><meta charset="utf-8"><title>NomadNodes</title></head>
         <body>
         <h1>NomadNodes {ProductVersion.Text}</h1>
-        <p>This server responds like a Nomad v{NomadVersion.Text} cluster. It does not include Nomad's web interface.</p>
+        <p>This server responds like a Nomad v{mode.Value.Version.Label} cluster. It does not include Nomad's web interface.</p>
         <ul>
         <li><a href="/swagger/index.html">API description</a>: all requests, to read and to try out</li>
         {(hasControl ? ControlLinks : "<li>The control API and the documentation are off (setting Control:Access).</li>")}

@@ -32,6 +32,7 @@ internal static class StatusControl
         var (state, mode) = (store.Current, current.Value);
         return new ServerStatus(
             ProductVersion.Text,
+            mode.Version.Text,
             mode.Edition.ToString().ToLowerInvariant(),
             mode.Simulation.ToString().ToLowerInvariant(),
             mode.Acl,
@@ -56,6 +57,7 @@ internal static class StatusControl
 
 internal sealed record ServerStatus(
     string Version,
+    string NomadVersion,
     string Edition,
     string Simulation,
     bool Acl,

@@ -29,6 +29,9 @@ public static class RequestErrors
     public static ApiError TooManyConnections { get; } =
         new(429, "Your IP is issuing too many concurrent connections, please rate limit your calls\n");
 
+    /// <summary>Nomad: the handler has panicked, and Go closes the connection without a response.</summary>
+    internal static ApiError NoResponse { get; } = new(0, "");
+
     /// <param name="text">The text of Go's decoder.</param>
     public static ApiError UnreadableBody(string text) => new(400, text);
 

@@ -2,13 +2,16 @@ using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Filtering;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Evaluations;
 
 /// <summary>Reads of evaluations: the list and one evaluation.</summary>
-internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking)
+internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking, CurrentMode mode)
 {
+    private OlderEvaluations? Older => mode.ApiVersion.Has(VersionRules.NodeEvaluationsHaveNoPlanDetails) ? new(store) : null;
+
     /// <summary>Nomad: status and job select evaluations before the page is created. They cannot be combined with a filter.</summary>
     public ValueTask<Outcome<ListResult>> ListAsync(EvaluationListRequest request, ReadOptions options, CancellationToken aborted)
     {
@@ -36,7 +39,7 @@ internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking)
             prefix,
             options.Narrow(filter, static eval => eval.Namespace, NamespaceCapability.ReadJob),
             chooses ? IsWanted(request) : null,
-            null);
+            Older);
         return blocking.RunAsync(query, options, aborted);
     }
 
@@ -60,7 +63,7 @@ internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking)
         }
 
         var response = await blocking.RunAsync(
-            new RowQuery<UuidKey, Evaluation>(store, Schemas.Evals, static state => state.Evals, key),
+            new RowQuery<UuidKey, Evaluation>(store, Schemas.Evals, static state => state.Evals, key, Older is { } older ? older.ToJson : null),
             options,
             aborted);
         return withRelated && key is { } present ? WithRelated(response, present) : response;
@@ -74,7 +77,8 @@ internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking)
             return response;
         }
 
-        return new RowResult(eval.ModifyIndex, WireBytes.Of(eval with { RelatedEvals = RelatedEvaluations.Of(state, eval) }));
+        var related = eval with { RelatedEvals = RelatedEvaluations.Of(state, eval) };
+        return new RowResult(eval.ModifyIndex, Older?.ToJson(related) ?? WireBytes.Of(related));
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using NomadNodes.Model;
 using NomadNodes.State;
 
 namespace NomadNodes.Events;
@@ -10,7 +11,9 @@ namespace NomadNodes.Events;
 /// <param name="canSee">
 /// Returns whether the client may see an event. It is used with all namespaces. Null means that the client may see all events.
 /// </param>
-internal sealed class EventFilter(TopicSelection topics, string namespaceName, Func<ClusterEvent, bool>? canSee = null)
+/// <param name="version">The version whose form the events have.</param>
+internal sealed class EventFilter(
+    TopicSelection topics, string namespaceName, Func<ClusterEvent, bool>? canSee = null, ApiVersion version = default)
 {
     private const string AnyNamespace = "*";
 
@@ -35,7 +38,7 @@ internal sealed class EventFilter(TopicSelection topics, string namespaceName, F
             isEmpty &= times == 0;
         }
 
-        return isWhole ? batch.Line.Whole : isEmpty ? default : Select(batch);
+        return isWhole ? batch.LineIn(version).Whole : isEmpty ? default : Select(batch);
     }
 
     private byte[] Select(EventBatch batch)
@@ -45,7 +48,7 @@ internal sealed class EventFilter(TopicSelection topics, string namespaceName, F
         {
             for (var times = TimesSent(batch.Events[i]); times > 0; times--)
             {
-                selected.Add(batch.Line.Events[i]);
+                selected.Add(batch.LineIn(version).Events[i]);
             }
         }
 

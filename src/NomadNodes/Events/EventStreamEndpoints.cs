@@ -31,12 +31,23 @@ internal static class EventStreamEndpoints
         }
 
         var stream = new EventStreamRequest(request.ValidateRegion(out _), request.Options.Index, topics, request.Namespace, request.Token);
-        return Response.Custom(context => SendAsync(context, stream, events));
+        var version = request.Version;
+        return events.RefusalOf(stream) is { } refusal
+            ? Refuse(refusal, version)
+            : Response.Custom(context => SendAsync(context, stream, events, version));
     }
 
-    private static async Task SendAsync(HttpContext context, EventStreamRequest request, EventStreams events)
+    private static Response Refuse(ApiError refusal, ApiVersion version) =>
+        !version.Has(VersionRules.StreamRefusalIsServerErrorDeclaredAsJson) ? refusal : Response.Custom(context =>
+        {
+            context.Response.StatusCode = refusal.Status;
+            return ResponseWriter.WriteAsync(context, ResponseWriter.Json, RawText.Bytes(refusal.Text));
+        });
+
+    private static async Task SendAsync(HttpContext context, EventStreamRequest request, EventStreams events, ApiVersion version)
     {
         var lines = LineStream.Begin(context);
+        using var compressed = OlderFraming.Apply(context, version);
         using var stream = events.Open(request, lines.CutOff);
         if (stream.IsSilent)
         {
@@ -44,6 +55,6 @@ internal static class EventStreamEndpoints
         }
 
         await using var gone = context.RequestAborted.UnsafeRegister(static stream => ((EventStream)stream!).End(), stream);
-        await stream.SendAsync(lines.WriteAsync);
+        await stream.SendAsync(compressed is null ? lines.WriteAsync : compressed.WriteAsync);
     }
 }

@@ -1,25 +1,61 @@
 using NomadNodes.Authentication;
+using NomadNodes.Errors;
+using NomadNodes.Http;
+using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Events;
 
 /// <summary>Opens event streams.</summary>
-internal sealed class EventStreams(StateStore store, Callers callers)
+internal sealed class EventStreams(StateStore store, Callers callers, CurrentMode mode)
 {
+    /// <summary>Gets the error with which an older version refuses a stream, or null if the stream begins.</summary>
+    public ApiError? RefusalOf(EventStreamRequest request)
+    {
+        var version = mode.ApiVersion;
+        if (!version.Has(VersionRules.StreamWithoutPermissionIsRefused))
+        {
+            return null;
+        }
+
+        if (!request.IsRegionKnown)
+        {
+            return RegionErrors.NoPath;
+        }
+
+        if (!callers.Resolve(request.Token).Succeeded(out var caller, out var error))
+        {
+            return error;
+        }
+
+        if (AccessOf(request).IsAuthorized() && !(caller.Node is not null && version.Has(VersionRules.StreamRefusesNodeSecret)))
+        {
+            return null;
+        }
+
+        return version.Has(VersionRules.StreamRefusalIsServerErrorDeclaredAsJson)
+            ? AclErrors.PermissionDenied with { Status = 500 }
+            : AclErrors.PermissionDenied;
+    }
+
     /// <summary>Opens a stream. Nomad: a stream without the permission stays open and sends no events.</summary>
     /// <param name="request">The events to send.</param>
     /// <param name="cutOff">Closes the connection of a client that no longer reads. It is called at most once, from any thread.</param>
     public EventStream Open(EventStreamRequest request, Action cutOff)
     {
-        var access = new EventAccess(callers, request, [.. Tables.RecordsOf(store.Current.Namespaces).Select(ns => ns.Name)]);
+        var access = AccessOf(request);
         if (!request.IsRegionKnown || !access.IsAuthorized())
         {
             return new EventStream(store.Events.Follow(request.Index, cutOff, StreamSelector.None), null);
         }
 
-        var filter = new EventFilter(request.Topics, request.Namespace, access.CanSee);
+        var filter = new EventFilter(request.Topics, request.Namespace, access.CanSee, mode.ApiVersion);
         return new EventStream(store.Events.Follow(request.Index, cutOff, new StreamSelector(filter, callers.IsEnabled)), filter, access);
     }
+
+    private EventAccess AccessOf(EventStreamRequest request) =>
+        new(callers, request, [.. Tables.RecordsOf(store.Current.Namespaces).Select(ns => ns.Name)]);
 }
 
 /// <summary>The parameters of an event stream.</summary>

@@ -20,6 +20,11 @@ public static class StartBanner
                 : $"  browser  {app.Address} has links to the API description and the documentation",
             $"  edition  {settings.Edition.ToString().ToLowerInvariant()}, ACLs {(settings.Acl.Enabled ? "on" : "off")}",
         };
+        if (EmulatedVersion.Parse(settings.NomadVersion) is { Api: not ApiVersion.Default } older)
+        {
+            lines.Add($"  version  nodes and node pools respond as Nomad {older.Label}, everything else as {EmulatedVersion.DefaultText}");
+        }
+
         if (FindWarning(settings) is { } warning)
         {
             lines.Add($"  WARNING  {warning}");

@@ -11,8 +11,10 @@ namespace NomadNodes.Http;
 /// Authenticates and authorizes requests. Every endpoint calls it once, after it has read its parameters and its body and before it does
 /// anything else. Nomad: the region is checked before the token, and both before IDs, filters and contents.
 /// </summary>
-internal sealed class Access(RegionRule region, Callers callers)
+internal sealed class Access(RegionRule region, Callers callers, CurrentMode mode)
 {
+    public ApiVersion Version => mode.ApiVersion;
+
     public bool IsEnabled => callers.IsEnabled;
 
     /// <summary>Authenticates the caller. Returns an error for an unknown region or a token that is not valid.</summary>

@@ -32,7 +32,7 @@ internal static class Compression
         return compressed;
     }
 
-    private static Stream Compressor(ContentCoding coding, BufferStream target) => coding == ContentCoding.Gzip
+    internal static Stream Compressor(ContentCoding coding, BufferStream target) => coding == ContentCoding.Gzip
         ? new GZipStream(target, CompressionLevel.Fastest)
         : new DeflateStream(target, CompressionLevel.Fastest);
 }

@@ -56,10 +56,10 @@ internal abstract class Response : IResult
         query.IsCompletedSuccessfully ? Find(query.Result, missing) : new PendingResponse(query.AsTask(), missing);
 
     /// <summary>Returns the object of a write. Nomad: the response to a failed write has no index.</summary>
-    public static Response Written<T>(Outcome<T> outcome, Func<T, ulong> indexOf)
+    public static Response Written<T>(Outcome<T> outcome, Func<T, ulong> indexOf, ApiVersion version = default)
         where T : IWireForm =>
         outcome.Succeeded(out var response, out var error)
-            ? new BodyResponse { Index = indexOf(response), Body = WireBytes.Of(response) }
+            ? new BodyResponse { Index = indexOf(response), Body = WireBytes.In(version, response) }
             : error;
 
     /// <summary>Returns the same with the headers of a read. Nomad: a few writes have them, and say that no leader is known.</summary>

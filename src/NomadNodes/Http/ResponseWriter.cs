@@ -11,8 +11,8 @@ namespace NomadNodes.Http;
 internal static class ResponseWriter
 {
     private static readonly StringValues VaryAcceptEncoding = "Accept-Encoding";
-    private static readonly StringValues Json = "application/json";
-    private static readonly StringValues PlainText = "text/plain; charset=utf-8";
+    internal static readonly StringValues Json = "application/json";
+    internal static readonly StringValues PlainText = "text/plain; charset=utf-8";
 
     /// <summary>
     /// Sets the header that every response has. Nomad: the compression middleware is the outermost one, so a 404 has the header, too.
@@ -25,7 +25,9 @@ internal static class ResponseWriter
     internal static Task WriteErrorAsync(HttpContext context, ApiError error)
     {
         context.Response.StatusCode = error.Status;
-        return WriteAsync(context, PlainText, RawText.Bytes(error.Text));
+        return ReferenceEquals(error, RequestErrors.NoResponse)
+            ? OlderRequest.CloseConnectionAsync(context)
+            : WriteAsync(context, PlainText, RawText.Bytes(error.Text));
     }
 
     /// <summary>

@@ -1,6 +1,8 @@
+using System.Diagnostics.CodeAnalysis;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
@@ -81,7 +83,7 @@ internal static class NodePoolEndpoints
     /// <summary>Nomad: a name in the path must match the name in the body, unless it is empty.</summary>
     private static async Task<Response> UpsertAsync(string id, WriteRequest request, NodePoolWrites writes)
     {
-        if (!(await request.ReadBodyAsync(NodePoolRequest.Form)).Succeeded(out var body, out var error)
+        if (!(await request.ReadBodyAsync(NodePoolRequest.FormIn(request.Version))).Succeeded(out var body, out var error)
             || !NodePoolRules.Read(body).Succeeded(out var pool, out error))
         {
             return error;
@@ -92,13 +94,23 @@ internal static class NodePoolEndpoints
             return NodePoolErrors.PathMismatch;
         }
 
-        return request.AuthorizeInAuthoritativeRegion(Permission.NodePool(pool.Name, NodePoolCapability.Write), out error)
+        return Authorize(request, Permission.NodePool(pool.Name, NodePoolCapability.Write), out error)
             ? Response.Written(await writes.UpsertAsync(pool))
             : error;
     }
 
     private static async Task<Response> DeleteAsync(string id, WriteRequest request, NodePoolWrites writes) =>
-        request.AuthorizeInAuthoritativeRegion(Permission.NodePool(id, NodePoolCapability.Delete), out var error)
+        Authorize(request, Permission.NodePool(id, NodePoolCapability.Delete), out var error)
             ? Response.Written(await writes.DeleteAsync(id))
             : error;
+
+    private static bool Authorize(WriteRequest request, in Permission permission, [NotNullWhen(false)] out ApiError? error)
+    {
+        if (request.Version.Has(VersionRules.PoolWritesIgnoreRegion))
+        {
+            request.IgnoreRegion();
+        }
+
+        return request.AuthorizeInAuthoritativeRegion(permission, out error);
+    }
 }

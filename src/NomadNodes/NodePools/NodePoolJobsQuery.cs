@@ -1,6 +1,7 @@
 using NomadNodes.Errors;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.NodePools;
@@ -10,7 +11,9 @@ namespace NomadNodes.NodePools;
 /// order cannot be reversed. For a pool that does not exist, the list is empty, the index is 0 and the filter is not parsed. With one
 /// namespace, the filter is applied to the jobs of all pools, and a change of any of these jobs wakes the reader.
 /// </summary>
-internal sealed class NodePoolJobsQuery(StateStore store, string pool, JobListRequest request, ReadOptions options = default)
+/// <param name="mode">Has the version, which a reset can change while the reader waits. Null stands for the default version.</param>
+internal sealed class NodePoolJobsQuery(
+    StateStore store, string pool, JobListRequest request, ReadOptions options = default, CurrentMode? mode = null)
     : IBlockingQuery<Outcome<ListResult>>
 {
     public void Watch(ref WatchSet keys)
@@ -36,15 +39,17 @@ internal sealed class NodePoolJobsQuery(StateStore store, string pool, JobListRe
             return new ListResult(0, ListPage.Empty);
         }
 
-        if (!RowFilter<Job>.Create(request.Filter, () => JobFilterType.Instance).Succeeded(out var filter, out var error))
+        var version = mode?.ApiVersion ?? ApiVersion.Default;
+        if (!RowFilter<Job>.Create(request.Filter, version, JobFilterType.In).Succeeded(out var filter, out var error))
         {
             return error;
         }
 
         var narrowed = options.Narrow(filter, static job => job.Namespace, NamespaceCapability.ListJobs);
+        var down = request.Options.Reverse && !version.Has(VersionRules.PoolJobsAreNeverReversed);
         return request.IsOfAllNamespaces
             ? JobScan.Page(state, request, narrowed, down: false, IsInPool)
-            : JobScan.Page(state, request, narrowed.And(IsInPool), request.Options.Reverse, null);
+            : JobScan.Page(state, request, narrowed.And(IsInPool), down, null);
     }
 
     private bool IsInPool(Job job) => job.NodePool == pool;

@@ -1,11 +1,13 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.NodePools;
 
 /// <summary>Lists node pools by name, in ascending or descending order. Nomad: the index is the index of the table, at least 1.</summary>
-internal sealed class NodePoolListQuery(StateStore store, NodePoolListRequest request, RowFilter<NodePool> filter)
+/// <param name="mode">Has the version, which a reset can change while the reader waits. Null stands for the default version.</param>
+internal sealed class NodePoolListQuery(StateStore store, NodePoolListRequest request, RowFilter<NodePool> filter, CurrentMode? mode = null)
     : IBlockingQuery<Outcome<ListResult>>
 {
     public void Watch(ref WatchSet keys)
@@ -17,7 +19,7 @@ internal sealed class NodePoolListQuery(StateStore store, NodePoolListRequest re
     public Outcome<ListResult> Run()
     {
         var pools = store.Current.NodePools;
-        var page = new Paginator<TextKey, NodePool>(request.Options, static pool => pool.Name, filter, null);
+        var page = new Paginator<TextKey, NodePool>(request.Options, static pool => pool.Name, filter, OlderPoolElements.For(mode));
         if (request.Options.Reverse)
         {
             AddDescending(pools.Rows, ref page);
@@ -66,4 +68,14 @@ internal sealed record NodePoolListRequest(string Prefix, string Filter, ListOpt
 {
     /// <summary>Gets the permissions of the caller. The list contains only pools that the caller may read.</summary>
     public Permissions Permissions { get; init; } = Permissions.Management;
+}
+
+/// <summary>Writes node pools as an older version does.</summary>
+internal sealed class OlderPoolElements(ApiVersion version) : IElementWriter<NodePool>
+{
+    /// <summary>Gets the writer, or null if the stored JSON is that of the cluster's version.</summary>
+    public static OlderPoolElements? For(CurrentMode? mode) =>
+        mode is { ApiVersion: not ApiVersion.Default and var version } ? new(version) : null;
+
+    public ReadOnlyMemory<byte> Write(NodePool record) => WireBytes.In(version, record.In(version));
 }

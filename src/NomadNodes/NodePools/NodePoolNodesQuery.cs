@@ -1,6 +1,7 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.NodePools;
@@ -9,10 +10,10 @@ namespace NomadNodes.NodePools;
 /// Lists the nodes of a pool. Nomad: the pool <c>all</c> contains every node. For a pool that does not exist, the list is empty, the index
 /// is 0 and the filter is not parsed.
 /// </summary>
-internal sealed class NodePoolNodesQuery(StateStore store, string pool, NodeListRequest request) : IBlockingQuery<Outcome<ListResult>>
+/// <param name="mode">Has the version, which a reset can change while the reader waits. Null stands for the default version.</param>
+internal sealed class NodePoolNodesQuery(StateStore store, string pool, NodeListRequest request, CurrentMode? mode = null)
+    : IBlockingQuery<Outcome<ListResult>>
 {
-    private readonly NodeElements? _elements = NodeElements.For(request.Fields);
-
     public void Watch(ref WatchSet keys)
     {
         keys.Add(WatchKey.Exact(StateTable.NodePools, pool));
@@ -31,12 +32,13 @@ internal sealed class NodePoolNodesQuery(StateStore store, string pool, NodeList
             return new ListResult(0, ListPage.Empty);
         }
 
-        if (!RowFilter<Node>.Create(request.Filter, () => NodeFilterType.Instance).Succeeded(out var filter, out var error))
+        var version = mode?.ApiVersion ?? ApiVersion.Default;
+        if (!request.FilterIn(version).Succeeded(out var filter, out var error))
         {
             return error;
         }
 
-        var page = new Paginator<UuidKey, Node>(request.Options, static node => node.ID, filter, _elements);
+        var page = new Paginator<UuidKey, Node>(request.Options, static node => node.ID, filter, NodeElements.For(request.Fields, version));
         foreach (var leaf in state.Nodes.Rows.Leaves())
         {
             if (!Add(leaf, ref page))

@@ -2,16 +2,18 @@ using NomadNodes.Errors;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.NodePools;
 
 /// <summary>Reads of node pools: the list, one pool, and a pool's nodes and jobs.</summary>
-internal sealed class NodePoolReads(StateStore store, BlockingQuery blocking)
+internal sealed class NodePoolReads(StateStore store, BlockingQuery blocking, CurrentMode mode)
 {
     public async ValueTask<Outcome<ListResult>> ListAsync(NodePoolListRequest request, ReadOptions options, CancellationToken aborted)
     {
-        if (!RowFilter<NodePool>.Create(request.Filter, () => NodePoolFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<NodePool>.Create(request.Filter, mode.ApiVersion, NodePoolFilterType.In, OlderRecords.In)
+            .Succeeded(out var filter, out var error))
         {
             return error;
         }
@@ -21,24 +23,24 @@ internal sealed class NodePoolReads(StateStore store, BlockingQuery blocking)
             filter = filter.And(pool => request.Permissions.Allow(Permission.NodePool(pool.Name, NodePoolCapability.Read)));
         }
 
-        return await blocking.RunAsync(new NodePoolListQuery(store, request, filter), options, aborted);
+        return await blocking.RunAsync(new NodePoolListQuery(store, request, filter, mode), options, aborted);
     }
 
     public async ValueTask<Outcome<RowResult>> FindAsync(string name, ReadOptions options, CancellationToken aborted)
     {
-        return await blocking.RunAsync(new NodePoolQuery(store, name), options, aborted);
+        return await blocking.RunAsync(new NodePoolQuery(store, name, mode), options, aborted);
     }
 
     public async ValueTask<Outcome<ListResult>> NodesAsync(
         string name, NodeListRequest request, ReadOptions options, CancellationToken aborted)
     {
-        return await blocking.RunAsync(new NodePoolNodesQuery(store, name, request), options, aborted);
+        return await blocking.RunAsync(new NodePoolNodesQuery(store, name, request, mode), options, aborted);
     }
 
     public async ValueTask<Outcome<ListResult>> JobsAsync(
         string name, JobListRequest request, ReadOptions options, CancellationToken aborted)
     {
-        return await blocking.RunAsync(new NodePoolJobsQuery(store, name, request, options), options, aborted);
+        return await blocking.RunAsync(new NodePoolJobsQuery(store, name, request, options, mode), options, aborted);
     }
 }
 
@@ -46,7 +48,8 @@ internal sealed class NodePoolReads(StateStore store, BlockingQuery blocking)
 /// Finds a node pool. Nomad: only changes of the pool itself wake the reader. If the pool does not exist, changes of pools with similar
 /// names do, too.
 /// </summary>
-internal sealed class NodePoolQuery(StateStore store, string name) : IBlockingQuery<RowResult>
+/// <param name="mode">Has the version, which a reset can change while the reader waits. Null stands for the default version.</param>
+internal sealed class NodePoolQuery(StateStore store, string name, CurrentMode? mode = null) : IBlockingQuery<RowResult>
 {
     public void Watch(ref WatchSet keys)
     {
@@ -59,9 +62,14 @@ internal sealed class NodePoolQuery(StateStore store, string name) : IBlockingQu
     public RowResult Run()
     {
         var pools = store.Current.NodePools;
-        return pools.Find(new TextKey(name)) is { } row
-            ? new RowResult(row.Record.ModifyIndex, null, row)
-            : new RowResult(Math.Max(1, pools.Index), null);
+        if (pools.Find(new TextKey(name)) is not { } row)
+        {
+            return new RowResult(Math.Max(1, pools.Index), null);
+        }
+
+        return OlderPoolElements.For(mode) is { } older
+            ? new RowResult(row.Record.ModifyIndex, older.Write(row.Record))
+            : new RowResult(row.Record.ModifyIndex, null, row);
     }
 
     public ulong IndexOf(RowResult response) => response.Index;

@@ -15,7 +15,7 @@ internal sealed class NodeAgents(
     NodeAgentStates states,
     NodeEvaluations evaluations,
     Func<Guid> newId,
-    ServerSettings settings)
+    CurrentMode mode)
 {
     /// <summary>
     /// Registers either all nodes or none in one write. Each node has a separate index, in the given order. Required values that are
@@ -24,6 +24,7 @@ internal sealed class NodeAgents(
     public Task<Outcome<RegisteredNodes>> RegisterAsync(IReadOnlyList<Node> nodes, bool fill = false) =>
         store.WriteAsync<Outcome<RegisteredNodes>>(write =>
         {
+            var settings = mode.Settings;
             var registered = new List<Node>(nodes.Count);
             foreach (var requested in nodes)
             {

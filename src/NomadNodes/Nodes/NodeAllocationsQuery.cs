@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Nodes;
@@ -8,7 +9,9 @@ namespace NomadNodes.Nodes;
 /// before the others, then by ID. The index is the highest index of the allocations. If there are none, it is the index of the table, at
 /// least 1, and changes of neighbouring nodes wake the reader.
 /// </summary>
-internal sealed class NodeAllocationsQuery(StateStore store, string idPrefix, ReadOptions options = default) : IBlockingQuery<ListResult>
+/// <param name="mode">Has the version, which a reset can change while the reader waits. Null stands for the default version.</param>
+internal sealed class NodeAllocationsQuery(StateStore store, string idPrefix, ReadOptions options = default, CurrentMode? mode = null)
+    : IBlockingQuery<ListResult>
 {
     private readonly UuidTextRange? _nodes = UuidTextRange.Of(idPrefix);
 
@@ -44,6 +47,7 @@ internal sealed class NodeAllocationsQuery(StateStore store, string idPrefix, Re
         ref ulong index)
     {
         var finished = new List<ReadOnlyMemory<byte>>();
+        var version = mode?.ApiVersion ?? ApiVersion.Default;
         UuidKey? node = null;
         foreach (var (key, row) in rows.LowerBound(new(range.First, default)).Ascending())
         {
@@ -61,7 +65,7 @@ internal sealed class NodeAllocationsQuery(StateStore store, string idPrefix, Re
             // Nomad: allocations that the caller may not see are left out, but they count for the index.
             if (options.Shows(row.Record.Namespace, NamespaceCapability.ReadJob))
             {
-                (row.Record.IsTerminal ? finished : pieces).Add(row.CachedFull);
+                (row.Record.IsTerminal ? finished : pieces).Add(version is ApiVersion.Default ? row.CachedFull : WireBytes.In(version, row.Record));
             }
 
             index = Math.Max(index, row.Record.ModifyIndex);

@@ -55,6 +55,7 @@ internal static class NodeEndpoints
     private static Response Find(string id, ReadRequest request, NodeReads nodes)
     {
         if (!request.Authenticate(out _, out var error)
+            || (request.Version.Has(VersionRules.PermissionIsCheckedBeforeNodeId) && !request.Require(Permission.NodeRead, out error))
             || !NodeReads.TryParseId(id, out var key, out error)
             || !request.Require(Permission.NodeRead, out error))
         {
@@ -94,7 +95,7 @@ internal static class NodeEndpoints
             return NodeErrors.EventNotAllowed;
         }
 
-        return Response.Written(await writes.SetEligibilityAsync(nodeId, body.Eligibility), static response => response.Index);
+        return Response.Written(await writes.SetEligibilityAsync(nodeId, body.Eligibility, request.Version), static response => response.Index);
     }
 
     /// <summary>Nomad: a node can drain itself.</summary>
@@ -106,7 +107,9 @@ internal static class NodeEndpoints
             return error;
         }
 
-        var isItself = caller.Node is { } node && node.ID.Equals(id, StringComparison.OrdinalIgnoreCase);
+        var isItself = caller.Node is { } node
+            && node.ID.Equals(id, StringComparison.OrdinalIgnoreCase)
+            && !request.Version.Has(VersionRules.NodeCannotDrainItself);
         if (!isItself && !request.Require(Permission.NodeWrite, out error))
         {
             return error;
@@ -116,19 +119,19 @@ internal static class NodeEndpoints
         var identity = caller.Identity.Length > 0 ? caller.Identity : $":{request.Context.Connection.RemoteIpAddress}";
         var spec = body.DrainSpec is { } sent ? new DrainSpec(sent.Deadline, sent.IgnoreSystemJobs) : null;
         return Response.Written(
-            await writes.DrainAsync(id, new DrainChange(spec, body.MarkEligible, body.Meta, identity)),
+            await writes.DrainAsync(id, new DrainChange(spec, body.MarkEligible, body.Meta, identity), request.Version),
             static response => response.Index);
     }
 
     /// <summary>Nomad: the body is not read.</summary>
     private static async Task<Response> EvaluateAsync(string id, WriteRequest request, NodeWrites writes) =>
         request.Authorize(Permission.NodeWrite, out var error)
-            ? Response.Written(await writes.EvaluateAsync(id), static response => response.Index)
+            ? Response.Written(await writes.EvaluateAsync(id, request.Version), static response => response.Index, request.Version)
             : error;
 
     /// <summary>Nomad: the body is not read.</summary>
     private static async Task<Response> PurgeAsync(string id, WriteRequest request, NodeWrites writes) =>
         request.Authorize(Permission.NodeWrite, out var error)
-            ? Response.Written(await writes.PurgeAsync(id), static response => response.Index)
+            ? Response.Written(await writes.PurgeAsync(id, request.Version), static response => response.Index, request.Version)
             : error;
 }

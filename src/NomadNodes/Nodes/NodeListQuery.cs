@@ -1,5 +1,7 @@
+using System.Collections.Concurrent;
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Nodes;
@@ -7,11 +9,11 @@ namespace NomadNodes.Nodes;
 /// <summary>
 /// Lists nodes by ID. Nomad: with a prefix, only nodes with that prefix wake the reader, but the index is the index of the table.
 /// </summary>
-internal sealed class NodeListQuery(StateStore store, NodeListRequest request, UuidPrefix prefix, RowFilter<Node> filter)
+/// <param name="mode">Has the version, which a reset can change while the reader waits. Null stands for the default version.</param>
+internal sealed class NodeListQuery(
+    StateStore store, NodeListRequest request, UuidPrefix prefix, RowFilter<Node> filter, CurrentMode? mode = null)
     : IBlockingQuery<Outcome<ListResult>>
 {
-    private readonly NodeElements? _elements = NodeElements.For(request.Fields);
-
     public void Watch(ref WatchSet keys)
     {
         Span<byte> bytes = stackalloc byte[UuidKey.ByteCount];
@@ -29,16 +31,17 @@ internal sealed class NodeListQuery(StateStore store, NodeListRequest request, U
             return new ListResult(nodes.Index, ListPage.Empty);
         }
 
-        return IsWholeTable ? new ListResult(nodes.Index, WholeList.Of(nodes.Rows)) : Page(nodes);
+        var elements = NodeElements.For(request.Fields, mode?.ApiVersion ?? ApiVersion.Default);
+        return IsWholeTable && elements is null ? new ListResult(nodes.Index, WholeList.Of(nodes.Rows)) : Page(nodes, elements);
     }
 
     public ulong IndexOf(Outcome<ListResult> response) => response.Succeeded(out var list, out _) ? list.Index : ulong.MaxValue;
 
-    private bool IsWholeTable => prefix.Length == 0 && filter.IsNone && _elements is null && request.Options.IsWhole;
+    private bool IsWholeTable => prefix.Length == 0 && filter.IsNone && request.Options.IsWhole;
 
-    private Outcome<ListResult> Page(Table<UuidKey, Node> nodes)
+    private Outcome<ListResult> Page(Table<UuidKey, Node> nodes, NodeElements? elements)
     {
-        var page = new Paginator<UuidKey, Node>(request.Options, static node => node.ID, filter, _elements);
+        var page = new Paginator<UuidKey, Node>(request.Options, static node => node.ID, filter, elements);
         for (var at = nodes.Rows.LowerBound(Start()); at.IsValid; at.MoveToNextLeaf())
         {
             var end = EndOfPrefix(at.Leaf, at.Index);
@@ -79,9 +82,13 @@ internal sealed class NodeListQuery(StateStore store, NodeListRequest request, U
 }
 
 /// <summary>A request for a list of nodes.</summary>
-internal sealed record NodeListRequest(string Prefix, string Filter, NodeListFields Fields, ListOptions Options);
+internal sealed record NodeListRequest(string Prefix, string Filter, NodeListFields Fields, ListOptions Options)
+{
+    public Outcome<RowFilter<Node>> FilterIn(ApiVersion version) =>
+        RowFilter<Node>.Create(Filter, version, NodeFilterType.In, OlderRecords.In);
+}
 
-/// <summary>Writes the stubs of nodes, with members that are included only on request.</summary>
+/// <summary>Writes the stubs of nodes, with members that are included only on request, or as an older version does.</summary>
 internal sealed class NodeElements : IElementWriter<Node>
 {
     private static readonly NodeElements Resources = new(NodeListFields.Resources);
@@ -89,14 +96,16 @@ internal sealed class NodeElements : IElementWriter<Node>
     private static readonly NodeElements Both = new(NodeListFields.Resources | NodeListFields.OS);
 
     private readonly NodeListFields _fields;
+    private readonly ApiVersion _version;
 
-    private NodeElements(NodeListFields fields) => _fields = fields;
+    private NodeElements(NodeListFields fields, ApiVersion version = ApiVersion.Default) => (_fields, _version) = (fields, version);
 
     public bool IsCached => true;
 
     /// <summary>Gets the writer for the members, or null if the stored elements have them all.</summary>
-    public static NodeElements? For(NodeListFields fields) => fields switch
+    public static NodeElements? For(NodeListFields fields, ApiVersion version) => fields switch
     {
+        _ when version is not ApiVersion.Default => Older.Of(fields, version),
         NodeListFields.None => null,
         NodeListFields.Resources => Resources,
         NodeListFields.OS => OS,
@@ -104,5 +113,14 @@ internal sealed class NodeElements : IElementWriter<Node>
     };
 
     public ReadOnlyMemory<byte> Write(Node record) =>
-        WireBytes.Of((record, _fields), static (w, one) => NodeStub.Write(w, one.record, one._fields));
+        WireBytes.In(_version, (Node: record.In(_version), _fields), static (w, one) => NodeStub.Write(w, one.Node, one._fields));
+
+    // Leaves keep elements by their writer, so each version has its own.
+    private static class Older
+    {
+        private static readonly ConcurrentDictionary<(NodeListFields Fields, ApiVersion Version), NodeElements> Writers = new();
+
+        public static NodeElements Of(NodeListFields fields, ApiVersion version) =>
+            Writers.GetOrAdd((fields, version), static key => new(key.Fields, key.Version));
+    }
 }

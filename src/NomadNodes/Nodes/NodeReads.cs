@@ -1,13 +1,17 @@
 using System.Diagnostics.CodeAnalysis;
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Nodes;
 
 /// <summary>Reads of nodes: the list, one node, and a node's allocations.</summary>
-internal sealed class NodeReads(StateStore store, BlockingQuery blocking)
+internal sealed class NodeReads(StateStore store, BlockingQuery blocking, CurrentMode mode)
 {
+    private readonly Func<Node, byte[]?> _writeOlder = node =>
+        mode.ApiVersion is not ApiVersion.Default and var version ? WireBytes.In(version, NodeCanonical.Copied(node).In(version)) : null;
+
     public ValueTask<Outcome<ListResult>> ListAsync(NodeListRequest request, ReadOptions options, CancellationToken aborted)
     {
         if (!UuidPrefix.TryParse(request.Prefix, out var prefix, out var reason))
@@ -15,13 +19,14 @@ internal sealed class NodeReads(StateStore store, BlockingQuery blocking)
             return new(NodeErrors.LookupFailed(reason));
         }
 
-        return RowFilter<Node>.Create(request.Filter, () => NodeFilterType.Instance).Succeeded(out var filter, out var error)
-            ? blocking.RunAsync(new NodeListQuery(store, request, prefix, filter), options, aborted)
+        return request.FilterIn(mode.ApiVersion).Succeeded(out var filter, out var error)
+            ? blocking.RunAsync(new NodeListQuery(store, request, prefix, filter, mode), options, aborted)
             : new(error);
     }
 
     public ValueTask<RowResult> FindAsync(UuidKey? id, ReadOptions options, CancellationToken aborted) =>
-        blocking.RunAsync(new RowQuery<UuidKey, Node>(store, Schemas.Nodes, static state => state.Nodes, id), options, aborted);
+        blocking.RunAsync(
+            new RowQuery<UuidKey, Node>(store, Schemas.Nodes, static state => state.Nodes, id, _writeOlder), options, aborted);
 
     /// <summary>Checks whether a text is the ID of a node.</summary>
     public static bool TryParseId(string id, out UuidKey? key, [NotNullWhen(false)] out ApiError? error)
@@ -43,6 +48,6 @@ internal sealed class NodeReads(StateStore store, BlockingQuery blocking)
             return NodeErrors.MissingId;
         }
 
-        return await blocking.RunAsync(new NodeAllocationsQuery(store, id.ToLowerInvariant(), options), options, aborted);
+        return await blocking.RunAsync(new NodeAllocationsQuery(store, id.ToLowerInvariant(), options, mode), options, aborted);
     }
 }

@@ -37,8 +37,12 @@ internal sealed record NodeUpdateResponse : IWireForm
         w.Member("NumNodes"u8, (long)NumNodes);
         w.List("Servers"u8, Servers);
         w.Member("SchedulingEligibility"u8, SchedulingEligibility);
-        w.Name("SignedIdentity"u8);
-        w.Null();
+        if (!w.Version.Has(VersionRules.NodeUpdateHasNoSignedIdentity))
+        {
+            w.Name("SignedIdentity"u8);
+            w.Null();
+        }
+
         w.Member("Index"u8, Index);
         w.Member("LastContact"u8, 0L);
         w.Member("KnownLeader"u8, false);

@@ -10,7 +10,7 @@ namespace NomadNodes.Nodes;
 internal sealed class NodeWrites(StateStore store, NodeEvaluations evaluations, ServerFacts facts)
 {
     /// <summary>Nomad: if the node already has the value, nothing is written, and the index is 0.</summary>
-    public Task<Outcome<NodeChangeResponse>> SetEligibilityAsync(string id, string eligibility) =>
+    public Task<Outcome<NodeChangeResponse>> SetEligibilityAsync(string id, string eligibility, ApiVersion version = default) =>
         store.WriteAsync<Outcome<NodeChangeResponse>>(write =>
         {
             if (!NodeEligibility.IsValid(eligibility))
@@ -36,12 +36,14 @@ internal sealed class NodeWrites(StateStore store, NodeEvaluations evaluations, 
             var index = write.NextIndex();
             var changed = NodeEligibilityRules.Apply(node, eligibility, index, write.Now);
             NodeChange.Put(write, changed, EventType.NodeEligibility);
-            var created = eligibility == NodeEligibility.Eligible ? evaluations.Create(write, changed, index) : CreatedEvaluations.None;
+            var created = eligibility == NodeEligibility.Eligible
+                ? evaluations.Create(write, changed, index, version)
+                : CreatedEvaluations.None;
             return new NodeChangeResponse(0, created.Ids, created.Index, index);
         });
 
     /// <summary>Nomad: this is always a write, even if it changes nothing.</summary>
-    public Task<Outcome<NodeChangeResponse>> DrainAsync(string id, DrainChange request) =>
+    public Task<Outcome<NodeChangeResponse>> DrainAsync(string id, DrainChange request, ApiVersion version = default) =>
         store.WriteAsync<Outcome<NodeChangeResponse>>(write =>
         {
             if (!Find(write, id).Succeeded(out var node, out var error))
@@ -52,44 +54,52 @@ internal sealed class NodeWrites(StateStore store, NodeEvaluations evaluations, 
             var index = write.NextIndex();
             var changed = NodeDrainRules.Apply(node, request, index, write.Now);
             NodeChange.Put(write, changed, EventType.NodeDrain);
-            var created = IsUsableAgain(node, changed) ? evaluations.Create(write, changed, index) : CreatedEvaluations.None;
+            var created = IsUsableAgain(node, changed) ? evaluations.Create(write, changed, index, version) : CreatedEvaluations.None;
             return new NodeChangeResponse(index, created.Ids, created.Index, index);
         });
 
     /// <summary>Nomad: if the node has no allocations and no job concerns it, nothing is written, and the index is 0.</summary>
-    public Task<Outcome<NodeUpdateResponse>> EvaluateAsync(string id) => store.WriteAsync<Outcome<NodeUpdateResponse>>(write =>
-    {
-        if (!Find(write, id).Succeeded(out var node, out var error))
+    public Task<Outcome<NodeUpdateResponse>> EvaluateAsync(string id, ApiVersion version = default) =>
+        store.WriteAsync<Outcome<NodeUpdateResponse>>(write =>
         {
-            return error;
-        }
+            if (!Find(write, id).Succeeded(out var node, out var error))
+            {
+                return error;
+            }
 
-        var created = evaluations.Create(write, node, node.ModifyIndex);
-        return new NodeUpdateResponse
+            var created = evaluations.Create(write, node, node.ModifyIndex, version);
+            return new NodeUpdateResponse
+            {
+                EvalIDs = created.Ids,
+                EvalCreateIndex = created.Index,
+                Index = created.Index,
+                LeaderRPCAddr = facts.RpcAddress,
+                NumNodes = write.Nodes.Count,
+                Servers = [new NodeServerInfo(facts.RpcAddress, facts.Datacenter)],
+                SchedulingEligibility = node.SchedulingEligibility,
+            };
+        });
+
+    public Task<Outcome<NodeUpdateResponse>> PurgeAsync(string id, ApiVersion version = default) =>
+        store.WriteAsync<Outcome<NodeUpdateResponse>>(write =>
         {
-            EvalIDs = created.Ids,
-            EvalCreateIndex = created.Index,
-            Index = created.Index,
-            LeaderRPCAddr = facts.RpcAddress,
-            NumNodes = write.Nodes.Count,
-            Servers = [new NodeServerInfo(facts.RpcAddress, facts.Datacenter)],
-            SchedulingEligibility = node.SchedulingEligibility,
-        };
-    });
+            if (!Find(write, id).Succeeded(out var node, out var error))
+            {
+                return error;
+            }
 
-    public Task<Outcome<NodeUpdateResponse>> PurgeAsync(string id) => store.WriteAsync<Outcome<NodeUpdateResponse>>(write =>
-    {
-        if (!Find(write, id).Succeeded(out var node, out var error))
-        {
-            return error;
-        }
-
-        var index = write.NextIndex();
-        // Nomad: no event.
-        write.Nodes.Remove(UuidKey.Of(node.ID), index);
-        var created = evaluations.Create(write, node, index);
-        return new NodeUpdateResponse { EvalIDs = created.Ids, EvalCreateIndex = created.Index, NodeModifyIndex = index, Index = index };
-    });
+            var index = write.NextIndex();
+            // Nomad: no event.
+            write.Nodes.Remove(UuidKey.Of(node.ID), index);
+            var created = evaluations.Create(write, node, index, version);
+            return new NodeUpdateResponse
+            {
+                EvalIDs = created.Ids,
+                EvalCreateIndex = created.Index,
+                NodeModifyIndex = index,
+                Index = index,
+            };
+        });
 
     private static bool IsUsableAgain(Node before, Node after) =>
         before.SchedulingEligibility != NodeEligibility.Eligible

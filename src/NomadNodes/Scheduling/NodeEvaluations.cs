@@ -14,7 +14,8 @@ internal sealed class NodeEvaluations(Func<Guid> newId)
     /// <param name="write">The write that has changed the node.</param>
     /// <param name="node">The node after the change, or before its removal.</param>
     /// <param name="nodeModifyIndex">The index of the change.</param>
-    public CreatedEvaluations Create(WriteTransaction write, Node node, ulong nodeModifyIndex)
+    /// <param name="version">The version whose rules select the jobs.</param>
+    public CreatedEvaluations Create(WriteTransaction write, Node node, ulong nodeModifyIndex, ApiVersion version = default)
     {
         if (write.Jobs.Count == 0 && write.Allocs.Count == 0)
         {
@@ -22,7 +23,7 @@ internal sealed class NodeEvaluations(Func<Guid> newId)
         }
 
         List<Allocation> allocs = [.. write.AllocsOnNode(UuidKey.Of(node.ID))];
-        var jobs = JobsOf(write, node, allocs);
+        var jobs = JobsOf(write, node, allocs, version);
         if (allocs.Count == 0 && jobs.Count == 0)
         {
             return CreatedEvaluations.None;
@@ -49,13 +50,13 @@ internal sealed class NodeEvaluations(Func<Guid> newId)
     }
 
     // Nomad: live allocations come first, and then the order is by ID.
-    private static List<Job> JobsOf(WriteTransaction write, Node node, List<Allocation> allocs)
+    private static List<Job> JobsOf(WriteTransaction write, Node node, List<Allocation> allocs, ApiVersion version)
     {
         var seen = new HashSet<JobKey>();
         List<Job> jobs = [];
         foreach (var alloc in allocs.OrderBy(alloc => alloc.IsTerminal))
         {
-            if (alloc.Job is { } job && IsRelevant(alloc, job) && seen.Add(new JobKey(alloc.Namespace, alloc.JobID)))
+            if (alloc.Job is { } job && IsRelevant(alloc, job, version) && seen.Add(new JobKey(alloc.Namespace, alloc.JobID)))
             {
                 jobs.Add(job);
             }
@@ -63,7 +64,8 @@ internal sealed class NodeEvaluations(Func<Guid> newId)
 
         foreach (var job in write.Jobs.Rows().Records())
         {
-            if (job.Type == JobType.System && !job.Stop && job.Reaches(node) && seen.Add(new JobKey(job.Namespace, job.ID)))
+            var isActive = !job.Stop || version.Has(VersionRules.EndedJobsAreEvaluated);
+            if (job.Type == JobType.System && isActive && job.Reaches(node) && seen.Add(new JobKey(job.Namespace, job.ID)))
             {
                 jobs.Add(job);
             }
@@ -72,8 +74,10 @@ internal sealed class NodeEvaluations(Func<Guid> newId)
         return jobs;
     }
 
-    private static bool IsRelevant(Allocation alloc, Job job) => job.Type switch
+    private static bool IsRelevant(Allocation alloc, Job job, ApiVersion version) => job.Type switch
     {
+        JobType.Sysbatch => version.Has(VersionRules.SysbatchJobsAreEvaluated),
+        _ when version.Has(VersionRules.EndedJobsAreEvaluated) => true,
         JobType.Service => !(alloc.IsServerTerminal && alloc.IsClientTerminal),
         JobType.Batch => !alloc.IsClientTerminal,
         _ => false,

@@ -1,9 +1,14 @@
+using NomadNodes.Model;
+
 namespace NomadNodes.Settings;
 
 /// <summary>The options of a cluster that a reset can change.</summary>
 internal sealed record ClusterMode(SimulationMode Simulation, Edition Edition, bool Acl)
 {
-    public static ClusterMode From(ServerSettings settings) => new(settings.Simulation.Mode, settings.Edition, settings.Acl.Enabled);
+    public EmulatedVersion Version { get; init; } = EmulatedVersion.Default;
+
+    public static ClusterMode From(ServerSettings settings) =>
+        new(settings.Simulation.Mode, settings.Edition, settings.Acl.Enabled) { Version = EmulatedVersion.Parse(settings.NomadVersion)! };
 }
 
 /// <summary>The options of a cluster that are in effect: those of its settings, of its last reset, or of a restored snapshot.</summary>
@@ -12,4 +17,9 @@ internal sealed class CurrentMode(ServerSettings settings)
     public ClusterMode Value { get; set; } = ClusterMode.From(settings);
 
     public bool IsEnterprise => Value.Edition is Edition.Enterprise;
+
+    public ApiVersion ApiVersion => Value.Version.Api;
+
+    /// <summary>Gets the settings of the cluster with the version that its agent reports.</summary>
+    public ServerSettings Settings => settings.Reporting(Value.Version);
 }

@@ -43,8 +43,21 @@ public sealed record ServerSettings
     /// <summary>Gets the edition, which decides whether node pools accept a SchedulerConfiguration.</summary>
     public Edition Edition { get; init; } = Edition.Enterprise;
 
+    /// <summary>
+    /// Gets the version of Nomad as which nodes and node pools respond: <c>1.6</c>, <c>1.7</c>, <c>1.9</c>, <c>1.11</c>, <c>2.0</c> (the
+    /// default), or a full version of one of them, such as <c>1.9.7</c>.
+    /// </summary>
+    public string NomadVersion { get; init; } = EmulatedVersion.DefaultText;
+
     /// <summary>Gets the settings from the configuration files of <c>nomadnodes agent</c>.</summary>
     internal AgentFileSettings AgentFile { get; init; } = AgentFileSettings.None;
+
+    /// <summary>Gets these settings with the version that the agent reports under an emulated version.</summary>
+    internal ServerSettings Reporting(EmulatedVersion version) =>
+        Agent.GivenVersion is not null || Agent.Version == version.Label ? this : this with
+        {
+            Agent = Agent with { Version = version.Label },
+        };
 }
 
 /// <summary>The settings of the HTTP server.</summary>
@@ -113,8 +126,14 @@ public sealed record AgentSettings
 
     public string Datacenter { get; init; } = "dc1";
 
-    /// <summary>Gets the version of Nomad that the agent, the members and new nodes report.</summary>
-    public string Version { get; init; } = NomadVersion.Text;
+    /// <summary>
+    /// Gets the version of Nomad that the agent, the members and new nodes report. It is only a label. Unless it is set, they report
+    /// <see cref="ServerSettings.NomadVersion"/>.
+    /// </summary>
+    public string Version { get => GivenVersion ?? NomadVersion.Text; init => GivenVersion = value; }
+
+    /// <summary>Gets <see cref="Version"/>, or null if it was not set.</summary>
+    internal string? GivenVersion { get; init; }
 
     /// <summary>Gets the version without its pre-release, which nodes report.</summary>
     internal string Release => Version.Split('-', '+')[0];

@@ -35,7 +35,7 @@ public static class SettingsBinder
                 Name = reader.Text("Agent:Name", defaults.Agent.Name),
                 Region = reader.Text("Agent:Region", defaults.Agent.Region),
                 Datacenter = reader.Text("Agent:Datacenter", defaults.Agent.Datacenter),
-                Version = reader.Text("Agent:Version", defaults.Agent.Version),
+                GivenVersion = reader.Text("Agent:Version", "") is { Length: > 0 } version ? version : null,
             },
             Client = BindClient(reader, defaults.Client),
             Simulation = BindSimulation(reader, defaults.Simulation),
@@ -64,6 +64,7 @@ public static class SettingsBinder
             },
             Seed = reader.Text("Seed", defaults.Seed),
             Edition = reader.Choice("Edition", defaults.Edition),
+            NomadVersion = reader.Text("NomadVersion", defaults.NomadVersion),
         };
         reader.RejectUnknownKeys();
         return (settings, [.. reader.Errors, .. SettingsCheck.FaultsOf(settings)]);

@@ -99,6 +99,11 @@ public static class SettingsCheck
         Expect(
             SoftwareVersion.Parse(settings.Agent.Version, strict: true) is { GivenSegments: 3 },
             $"Agent:Version: '{settings.Agent.Version}' is not a version such as 1.10.5 or {NomadVersion.Text}.");
+        if (EmulatedVersion.Parse(settings.NomadVersion) is null)
+        {
+            errors.Add(EmulatedVersion.ErrorFor(settings.NomadVersion));
+        }
+
         return errors;
     }
 

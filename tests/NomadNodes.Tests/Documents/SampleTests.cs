@@ -32,6 +32,20 @@ public sealed class SampleTests
     }
 
     [Fact]
+    public async Task Node_HasAllThatTheDocumentationShows_WithoutExceptions_AsNomad16()
+    {
+        await using var server = await DedicatedServer.StartAsync(settings => settings with { Seed = "demo", NomadVersion = "1.6" });
+        var samples = Sample.All.Where(sample => sample.Path == "/v1/node/:id").ToList();
+
+        Assert.Contains(samples, sample => sample.Members.Any(member => member is { Path: "Resources/CPU", IsFilled: true }));
+        foreach (var sample in samples)
+        {
+            var response = await server.Server.ControlAsync(sample.Method, sample.Target);
+            Assert.Empty(sample.Members.Where(member => !member.IsIn(response)).Select(member => $"{sample.Target}: {member}"));
+        }
+    }
+
+    [Fact]
     public void Samples_AreThere() => Assert.True(Sample.All.Count > 20 && Sample.All.Sum(sample => sample.Members.Count) > 500);
 
     [Fact]

@@ -32,7 +32,7 @@ internal sealed class EchoApp : IAsyncDisposable
         var log = new ListLogger();
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.Logging.SetMinimumLevel(LogLevel.Debug).AddProvider(log);
-        builder.Services.AddNomadHttp().AddSingleton(new ServerSettings()).AddSingleton(UrlSecrets.None);
+        builder.Services.AddNomadHttp().AddSingleton(new ServerSettings()).AddSingleton(UrlSecrets.None).AddSingleton<CurrentMode>();
         builder.WebHost.UseKestrelCore();
         builder.Services.Configure<KestrelServerOptions>(
             options => KestrelSetup.Configure(options, IPAddress.Loopback, 0, maxBodySize: 1024));

@@ -28,9 +28,9 @@ public sealed class FollowingReadersTests : IDisposable
     public FollowingReadersTests()
     {
         _agents = new NodeAgents(
-            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid, new ServerSettings());
+            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid, new CurrentMode(new()));
         _blocking = new BlockingQuery(_store.Watches, TimeProvider.System, new Random(1));
-        _reads = new NodeReads(_store, _blocking);
+        _reads = new NodeReads(_store, _blocking, new CurrentMode(new()));
     }
 
     [Theory]

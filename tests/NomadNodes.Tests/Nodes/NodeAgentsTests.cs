@@ -17,7 +17,7 @@ public sealed class NodeAgentsTests : IDisposable
 
     public NodeAgentsTests() =>
         _agents = new NodeAgents(
-            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid, new ServerSettings());
+            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid, new CurrentMode(new()));
 
     private Node Stored => Find(0)!;
 

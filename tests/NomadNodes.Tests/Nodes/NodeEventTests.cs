@@ -25,7 +25,7 @@ public sealed class NodeEventTests : IDisposable
     {
         _store = StateStore.Open(new MemoryStorage(), new WatchRegistry(), _log, new FakeTimeProvider(), Guid.NewGuid, null, out _);
         _agents = new NodeAgents(
-            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid, new ServerSettings());
+            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid, new CurrentMode(new()));
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public sealed class NodeEventTests : IDisposable
     private List<string> Published() =>
         [.. Batches().SelectMany(batch => batch.Events.Select(one => $"{one.Index} {one.Topic} {one.Type} {one.Key}"))];
 
-    private string LastLine() => Batches()[^1].Line.Whole.Text();
+    private string LastLine() => Batches()[^1].LineIn(default).Whole.Text();
 
     private List<EventBatch> Batches()
     {

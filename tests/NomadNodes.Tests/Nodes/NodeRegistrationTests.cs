@@ -32,6 +32,8 @@ public sealed class NodeRegistrationTests
         StatusDescription = "said by the agent",
         SchedulingEligibility = NodeEligibility.Ineligible,
         NodePool = "gpu",
+        Resources = new Resources { CPU = 2 },
+        Reserved = new Resources { CPU = 1 },
         DrainStrategy = new DrainStrategy { Deadline = 1 },
         LastDrain = new DrainMetadata { Status = DrainStatus.Complete },
         LastMissedHeartbeatIndex = 91,

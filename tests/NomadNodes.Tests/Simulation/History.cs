@@ -63,7 +63,7 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
         11 => OnNodeAsync(id => Get<NodeWrites>().DrainAsync(id, new DrainChange(null, MarkEligible: true, null, ""))),
         < 14 => OnNodeAsync(id =>
             Get<NodeWrites>().SetEligibilityAsync(id, _random.Next(3) == 0 ? NodeEligibility.Ineligible : NodeEligibility.Eligible)),
-        14 when _random.Next(3) == 0 => OnNodeAsync(Get<NodeWrites>().PurgeAsync),
+        14 when _random.Next(3) == 0 => OnNodeAsync(id => Get<NodeWrites>().PurgeAsync(id)),
         15 when _random.Next(6) == 0 => Get<GarbageWrites>().CollectAsync(GarbageThresholds.Forced),
         _ => AdvanceAsync(
             RandomJob.Pick(

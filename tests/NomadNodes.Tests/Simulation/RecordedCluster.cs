@@ -55,7 +55,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
     {
         for (var node = _start.Next; node is not null; node = node.Next)
         {
-            yield return System.Text.Encoding.UTF8.GetString(node.Batch!.Line.Whole.Span);
+            yield return System.Text.Encoding.UTF8.GetString(node.Batch!.LineIn(default).Whole.Span);
         }
     }
 

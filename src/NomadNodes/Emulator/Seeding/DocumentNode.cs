@@ -27,10 +27,6 @@ internal sealed class DocumentNode
 
     public bool? Drain { get; init; }
 
-    public LegacyResources? Resources { get; init; }
-
-    public LegacyResources? Reserved { get; init; }
-
     /// <summary>Reads a list of nodes, and adds the values of these members.</summary>
     /// <param name="list">The documents of the nodes.</param>
     /// <param name="errors">Receives the validation errors and the warnings.</param>
@@ -51,6 +47,7 @@ internal sealed class DocumentNode
     /// <param name="errors">Receives the validation errors.</param>
     public static Node Complete(Node node, JsonElement element, string place, DocumentErrors errors)
     {
+        node = LegacyResources.Complete(node);
         var members = element.EnumerateObject().Where(IsMember).ToList();
         if (members.Count == 0)
         {
@@ -79,7 +76,7 @@ internal sealed class DocumentNode
 
     private static Node? ReadNode(ref StoredReader reader)
     {
-        var node = reader.WithExtras(Node.ReadStored, Members, out var extras);
+        var node = reader.WithExtras(Node.ReadStored, Members, out var extras) is { } read ? LegacyResources.Complete(read) : null;
         return node is null || extras is null
             ? node
             : JsonSerializer.Deserialize(extras, DocumentNodeJson.Default.DocumentNode)!.Complete(node);
@@ -134,40 +131,39 @@ internal sealed class DocumentNode
         SchedulingEligibility = node.SchedulingEligibility.Length == 0 && Drain is true
             ? NodeEligibility.Ineligible
             : node.SchedulingEligibility,
-        NodeResources = node.NodeResources ?? Resources?.ToNodeResources(),
-        ReservedResources = node.ReservedResources ?? Reserved?.ToReservedResources(),
     };
 }
 
-/// <summary>The resources or the reserved resources of a node in the form of Nomad 0.8.</summary>
-internal sealed class LegacyResources
+/// <summary>Derives the current forms of a node's resources from Resources and Reserved, which are all that Nomad 0.8 has.</summary>
+internal static class LegacyResources
 {
-    public long CPU { get; init; }
-
-    public long MemoryMB { get; init; }
-
-    public long DiskMB { get; init; }
-
-    public IReadOnlyList<NetworkResource>? Networks { get; init; }
-
-    public NodeResources ToNodeResources() => new()
+    // Agents of 1.7 to 1.9 send zeros, which say nothing about the node.
+    public static Node Complete(Node node) => IsBlank(node.Resources) && IsBlank(node.Reserved) ? node : node with
     {
-        Cpu = new NodeCpuResources { CpuShares = CPU },
-        Memory = new NodeMemoryResources { MemoryMB = MemoryMB },
-        Disk = new NodeDiskResources { DiskMB = DiskMB },
-        Networks = Networks,
+        NodeResources = node.NodeResources ?? node.Resources?.ToNodeResources(),
+        ReservedResources = node.ReservedResources ?? node.Reserved?.ToReservedResources(),
     };
 
-    public NodeReservedResources ToReservedResources() => new()
+    private static bool IsBlank(Resources? sent) => sent is null || sent == Resources.Empty;
+
+    private static NodeResources ToNodeResources(this Resources sent) => new()
     {
-        Cpu = new NodeReservedCpuResources { CpuShares = CPU },
-        Memory = new NodeMemoryResources { MemoryMB = MemoryMB },
-        Disk = new NodeDiskResources { DiskMB = DiskMB },
+        Cpu = new NodeCpuResources { CpuShares = sent.CPU },
+        Memory = new NodeMemoryResources { MemoryMB = sent.MemoryMB },
+        Disk = new NodeDiskResources { DiskMB = sent.DiskMB },
+        Networks = sent.Networks,
+    };
+
+    private static NodeReservedResources ToReservedResources(this Resources sent) => new()
+    {
+        Cpu = new NodeReservedCpuResources { CpuShares = sent.CPU },
+        Memory = new NodeMemoryResources { MemoryMB = sent.MemoryMB },
+        Disk = new NodeDiskResources { DiskMB = sent.DiskMB },
         Networks = new NodeReservedNetworkResources
         {
             ReservedHostPorts = string.Join(
                 ',',
-                (Networks ?? []).SelectMany(network => network.ReservedPorts ?? []).Select(port => port.Value).Distinct()),
+                (sent.Networks ?? []).SelectMany(network => network.ReservedPorts ?? []).Select(port => port.Value).Distinct()),
         },
     };
 }

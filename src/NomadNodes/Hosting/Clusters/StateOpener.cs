@@ -9,7 +9,7 @@ namespace NomadNodes.Hosting;
 
 /// <summary>Opens the state of a cluster. A new state is created from the seed.</summary>
 internal sealed class StateOpener(
-    ServerSettings settings, EventLog events, [ClusterTime] TimeProvider clock, SeededRandom random, SeedCatalog seeds, ILoggerFactory logs)
+    CurrentMode mode, EventLog events, [ClusterTime] TimeProvider clock, SeededRandom random, SeedCatalog seeds, ILoggerFactory logs)
 {
     /// <summary>Gets whether the state was created from the seed at this start. If not, it was loaded from the data directory.</summary>
     public bool IsFromSeed { get; private set; }
@@ -18,7 +18,7 @@ internal sealed class StateOpener(
     /// <exception cref="SettingsException">The seed is not valid.</exception>
     public StateStore Open()
     {
-        var storage = OpenStorage(settings.Data);
+        var storage = OpenStorage(mode.Settings.Data);
         try
         {
             var store = StateStore.Open(storage, new WatchRegistry(), events, clock, random.NewId, Seed, out var isNew);
@@ -39,6 +39,7 @@ internal sealed class StateOpener(
 
     private Snapshot Seed(Snapshot fresh)
     {
+        var settings = mode.Settings;
         var errors = new DocumentErrors();
         var seed = seeds.Read(settings.Seed, errors) ?? throw new SettingsException(errors);
         SeedCatalog.LogWarnings(errors, logs);

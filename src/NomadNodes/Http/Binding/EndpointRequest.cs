@@ -28,15 +28,23 @@ internal abstract class EndpointRequest(HttpContext context, Access access)
     /// <summary>Gets the query, for parameters that only some endpoints have.</summary>
     public abstract GoQuery Query { get; }
 
+    /// <summary>Gets the version as which the cluster responds.</summary>
+    public ApiVersion Version => access.Version;
+
     /// <summary>Gets whether ACLs are enabled.</summary>
     public bool HasAcl => access.IsEnabled;
 
     /// <summary>Checks the region and the token. Endpoints that return only data that the caller may see need no further check.</summary>
     public bool Authenticate([NotNullWhen(true)] out Caller? caller, [NotNullWhen(false)] out ApiError? error)
     {
-        var succeeded = access.Authenticate(Region, Token).Succeeded(out caller, out error);
-        Caller = caller;
-        return succeeded;
+        if (!access.Authenticate(Region, Token).Succeeded(out caller, out error))
+        {
+            Caller = null;
+            return false;
+        }
+
+        Caller = caller = InVersion(caller);
+        return true;
     }
 
     /// <summary>Authenticates the caller and checks that they have the permission.</summary>
@@ -116,6 +124,12 @@ internal abstract class EndpointRequest(HttpContext context, Access access)
     protected Caller? Caller { get; private set; }
 
     protected Access Access => access;
+
+    /// <summary>Gives the secret of a node the permissions that it has on nodes and node pools in the cluster's version.</summary>
+    protected Caller InVersion(Caller caller) =>
+        caller.Node is not null && OlderRequest.VersionOf(context).Has(VersionRules.NodeSecretHasAllPermissions)
+            ? caller with { Permissions = Permissions.Management }
+            : caller;
 
     protected static Access AccessOf(HttpContext context) => context.RequestServices.GetRequiredService<Access>();
 }

@@ -55,7 +55,7 @@ internal sealed class ReadParameters
             return token.Length == 0 ? None : new ReadParameters { Token = token };
         }
 
-        if (!TryStale(query, out var stale))
+        if (!TryStale(query, out var stale) && !OlderRequest.ContinuesAfterBadStale(context))
         {
             return RequestErrors.InvalidStale;
         }
@@ -63,7 +63,12 @@ internal sealed class ReadParameters
         var perPage = 0;
         if (query.Get("per_page") is { Length: > 0 } size && !GoInt.TryParseInt32(size, out perPage))
         {
-            return RequestErrors.InvalidPerPage;
+            if (!OlderRequest.VersionOf(context).Has(VersionRules.BadPerPageIsIgnored))
+            {
+                return RequestErrors.InvalidPerPage;
+            }
+
+            perPage = 0;
         }
 
         var wait = 0L;
@@ -98,7 +103,7 @@ internal sealed class ReadParameters
     /// <summary>Gets what an endpoint can still read of a request with a malformed parameter.</summary>
     internal static ReadParameters OnlyQueryOf(HttpContext context) => new() { Token = "", Query = GoQuery.Parse(RawTarget.Of(context)) };
 
-    private static bool TryStale(in GoQuery query, out bool stale)
+    internal static bool TryStale(in GoQuery query, out bool stale)
     {
         stale = query.Has("stale");
         return !stale || query.Get("stale") is not { Length: > 0 } text || GoBool.TryParse(text, out stale, out _);

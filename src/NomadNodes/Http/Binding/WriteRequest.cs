@@ -26,8 +26,9 @@ internal sealed class WriteRequest(HttpContext context) : PlainRequest(context)
 {
     private string _regionOfBody = "";
     private string _tokenOfBody = "";
+    private bool _ignoresRegion;
 
-    public override string Region => base.Region.Length > 0 ? base.Region : _regionOfBody;
+    public override string Region => _ignoresRegion ? "" : base.Region.Length > 0 ? base.Region : _regionOfBody;
 
     public override string Token => base.Token.Length > 0 ? base.Token : _tokenOfBody;
 
@@ -47,6 +48,9 @@ internal sealed class WriteRequest(HttpContext context) : PlainRequest(context)
     /// <summary>Nomad: the body of some writes can contain the region and the token, if the query and the headers do not.</summary>
     public void CompleteFrom(string region, string token) => (_regionOfBody, _tokenOfBody) = (region, token);
 
+    /// <summary>Treats the request as one for the server's region.</summary>
+    public void IgnoreRegion() => _ignoresRegion = true;
+
     /// <summary>
     /// Authorizes the request, for writes that Nomad forwards to the authoritative region. This server is in that region, whatever region
     /// the request names.
@@ -54,7 +58,7 @@ internal sealed class WriteRequest(HttpContext context) : PlainRequest(context)
     public bool AuthorizeInAuthoritativeRegion(in Permission permission, [NotNullWhen(false)] out ApiError? error)
     {
         error = Access.AuthenticateInAuthoritativeRegion(Region, Token).Succeeded(out var caller, out var rejected)
-            ? Access.ErrorFor(caller, permission)
+            ? Access.ErrorFor(InVersion(caller), permission)
             : rejected;
         return error is null;
     }

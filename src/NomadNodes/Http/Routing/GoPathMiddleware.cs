@@ -1,10 +1,12 @@
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Errors;
+using NomadNodes.Model;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Http;
 
 /// <summary>Runs before routing, and gives it the path and the method as Go's router sees them.</summary>
-internal sealed class GoPathMiddleware(RequestCounters counters) : IMiddleware
+internal sealed class GoPathMiddleware(RequestCounters counters, CurrentMode mode) : IMiddleware
 {
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
@@ -24,9 +26,14 @@ internal sealed class GoPathMiddleware(RequestCounters counters) : IMiddleware
             }
 
             ResponseWriter.Prepare(context.Response);
+            if (mode.ApiVersion is not ApiVersion.Default and var version)
+            {
+                next = OlderRequest.Begin(context, version, next);
+            }
+
             if (!GoPath.IsPlain(path))
             {
-                SetPath(context, GoPath.Escaped(path.ToString()));
+                SetPath(context, path.ToString());
             }
         }
 
@@ -35,15 +42,17 @@ internal sealed class GoPathMiddleware(RequestCounters counters) : IMiddleware
     }
 
     /// <summary>Replaces Kestrel's path, which has lost its dot segments. Slashes and percent signs in a segment stay escaped.</summary>
-    private static void SetPath(HttpContext context, string escaped)
+    private static void SetPath(HttpContext context, string path)
     {
+        var isDecodedFirst = OlderRequest.VersionOf(context).Has(VersionRules.PathIsDecodedBeforeRouting);
+        var escaped = isDecodedFirst ? GoPath.Escape(PercentText.Decode(path, plusIsSpace: false)) : GoPath.Escaped(path);
         var clean = GoPath.Clean(escaped);
         var segments = clean.Split('/').Select(segment => PercentText.Decode(segment, plusIsSpace: false));
         context.Request.Path = new PathString(string.Join('/', segments.Select(Protect)));
         if (clean != escaped)
         {
             // Go escapes the path a second time here: /v1//a%20b redirects to /v1/a%2520b.
-            context.Features.Set(new UncleanPath(GoPath.Escape(clean)));
+            context.Features.Set(new UncleanPath(isDecodedFirst ? clean : GoPath.Escape(clean)));
         }
     }
 

@@ -88,6 +88,19 @@ internal sealed class GoObject<T>(string type) : GoKind<T>(type), IGoObject
         return this;
     }
 
+    /// <summary>Describes the embedded struct without the outer one.</summary>
+    /// <param name="name">The name of its type as Go prints it.</param>
+    public GoObject<T> OnlyEmbedded(string name)
+    {
+        var form = new GoObject<T>(name);
+        foreach (var member in _members.Where(member => member.Path.Length > 1))
+        {
+            form.Add(new(member.Path[1..], member.Type, member.Read));
+        }
+
+        return form;
+    }
+
     public override bool TryRead(ref GoReader reader, ref T value)
     {
         if (reader.Peek() != '{')

@@ -15,6 +15,9 @@ internal sealed class GoWriter(IBufferWriter<byte> output)
     private int _used;
     private bool _comma;
 
+    /// <summary>Gets or sets the version whose members records write.</summary>
+    internal ApiVersion Version { get; set; }
+
     internal void Flush()
     {
         output.Advance(_used);

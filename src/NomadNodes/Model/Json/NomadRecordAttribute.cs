@@ -62,7 +62,11 @@ internal sealed class OptionalInRequestAttribute : Attribute;
 
 /// <summary>Marks a property that JSON does not contain if it is empty.</summary>
 [AttributeUsage(AttributeTargets.Property)]
-internal sealed class OmitEmptyAttribute : Attribute;
+internal sealed class OmitEmptyAttribute : Attribute
+{
+    /// <summary>Gets the one of <see cref="VersionRules"/> under which JSON always contains the property.</summary>
+    public ApiVersion Unless { get; init; }
+}
 
 /// <summary>
 /// Marks a property that many records have the same value of. When they are loaded, equal values become one object

@@ -18,12 +18,18 @@ internal static class WireBytes
     public static byte[] Of<T>(T record)
         where T : IWireForm => Of(record, static (w, record) => record.WriteTo(w));
 
-    public static byte[] Of<T>(T record, Action<GoWriter, T> write)
+    public static byte[] Of<T>(T record, Action<GoWriter, T> write) => In(ApiVersion.Default, record, write);
+
+    public static byte[] In<T>(ApiVersion version, T record)
+        where T : IWireForm => In(version, record, static (w, record) => record.WriteTo(w));
+
+    public static byte[] In<T>(ApiVersion version, T record, Action<GoWriter, T> write)
     {
         // The buffer is put back only after success, so that neither a failed nor a nested call leaves bytes in another result.
         var scratch = _scratch ?? new Scratch();
         _scratch = null;
         scratch.Buffer.ResetWrittenCount();
+        scratch.Writer.Version = version;
         write(scratch.Writer, record);
         scratch.Writer.Flush();
         _scratch = scratch;
@@ -51,7 +57,7 @@ internal static class HtmlEscape
     {
         // A nested call of WireBytes would allocate a larger buffer.
         var buffer = new ArrayBufferWriter<byte>(512);
-        var unescaped = new GoWriter(buffer);
+        var unescaped = new GoWriter(buffer) { Version = w.Version };
         write(unescaped);
         unescaped.Flush();
         w.Raw(Of(buffer.WrittenSpan.ToArray()));

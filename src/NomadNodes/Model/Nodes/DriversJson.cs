@@ -15,7 +15,7 @@ internal static class DriversJson
     /// <summary>Writes the member. The generated writers prefer this overload to the one for all maps.</summary>
     internal static void Map(this GoWriter w, ReadOnlySpan<byte> name, IReadOnlyDictionary<string, DriverInfo>? drivers)
     {
-        if (drivers is null || !ReferenceEquals(drivers, _lastDrivers))
+        if (drivers is null || !ReferenceEquals(drivers, _lastDrivers) || w.Version is not ApiVersion.Default)
         {
             (_lastDrivers, _lastJson) = (drivers, null);
             w.Map<DriverInfo>(name, drivers);

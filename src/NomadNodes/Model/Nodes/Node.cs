@@ -4,7 +4,7 @@ namespace NomadNodes.Model;
 
 /// <summary>A stored client node. Its JSON has no secret, an additional member Drain, and its members in alphabetical order.</summary>
 [NomadRecord("structs.Node", AlphabeticalJson = true)]
-[ReadElsewhere("Address", "Version", "Drain", "Resources", "Reserved")]
+[ReadElsewhere("Address", "Version", "Drain")]
 internal sealed partial record Node
 {
     public string ID { get; init => field = value ?? ""; } = "";
@@ -30,6 +30,14 @@ internal sealed partial record Node
     public NodeResources? NodeResources { get; init; }
 
     [SharedWhenLoaded] public NodeReservedResources? ReservedResources { get; init; }
+
+    /// <summary>Gets the older form of <see cref="NodeResources"/>, or null if the agent did not send it.</summary>
+    [Until(ApiVersion.V1_9), JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Resources? Resources { get; init; }
+
+    /// <summary>Gets the older form of <see cref="ReservedResources"/>, or null if the agent did not send it.</summary>
+    [Until(ApiVersion.V1_9), JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Resources? Reserved { get; init; }
 
     public IReadOnlyDictionary<string, string>? Links { get; init; }
 
@@ -79,20 +87,20 @@ internal sealed partial record Node
 
     public IReadOnlyDictionary<string, HostVolume>? HostVolumes { get; init; }
 
-    public bool GCVolumesOnNodeGC { get; init; }
+    [Since(ApiVersion.V1_11)] public bool GCVolumesOnNodeGC { get; init; }
 
     public IReadOnlyDictionary<string, HostNetwork>? HostNetworks { get; init; }
 
     public DrainMetadata? LastDrain { get; init; }
 
     /// <summary>Gets the maximum number of allocations, or 0 for no limit.</summary>
-    public long NodeMaxAllocs { get; init; }
+    [Since(ApiVersion.V1_11)] public long NodeMaxAllocs { get; init; }
 
     public ulong LastMissedHeartbeatIndex { get; init; }
 
     public ulong LastAllocUpdateIndex { get; init; }
 
-    public string IdentitySigningKeyID { get; init => field = value ?? ""; } = "";
+    [Since(ApiVersion.V1_11)] public string IdentitySigningKeyID { get; init => field = value ?? ""; } = "";
 
     public ulong CreateIndex { get; init; }
 
@@ -123,7 +131,7 @@ internal sealed partial record HostVolume
     public bool ReadOnly { get; init; }
 
     /// <summary>Gets the ID. It is empty for a volume in the client's configuration.</summary>
-    public string ID { get; init => field = value ?? ""; } = "";
+    [Since(ApiVersion.V1_11)] public string ID { get; init => field = value ?? ""; } = "";
 }
 
 [NomadRecord("structs.ClientHostNetworkConfig")]

@@ -25,7 +25,7 @@ internal sealed partial record NodePool
     public NodePoolSchedulerConfiguration? SchedulerConfiguration { get; init; }
 
     /// <summary>The value is in nanoseconds.</summary>
-    [GoType("time.Duration")] public long NodeIdentityTTL { get; init; }
+    [Since(ApiVersion.V1_11), GoType("time.Duration")] public long NodeIdentityTTL { get; init; }
 
     /// <summary>
     /// Gets the hash that <see cref="NodePoolHash"/> calculates. It is null for node pools that the server has created itself.
@@ -64,9 +64,9 @@ internal sealed partial record NodePool
 /// </summary>
 internal static class NodePoolHash
 {
-    internal static byte[] Compute(NodePool pool)
+    internal static byte[] Compute(NodePool pool, bool withTtl = true)
     {
-        var text = new StringBuilder(pool.Name).Append(pool.Description).Append(GoDuration.Format(pool.NodeIdentityTTL));
+        var text = new StringBuilder(pool.Name).Append(pool.Description).Append(withTtl ? GoDuration.Format(pool.NodeIdentityTTL) : "");
         if (pool.SchedulerConfiguration is { } configuration)
         {
             Append(text, configuration);
@@ -111,6 +111,12 @@ internal sealed partial record NodePoolSchedulerConfiguration
 /// <summary>The body of a request to create or replace a node pool.</summary>
 internal sealed partial class NodePoolRequest
 {
+    private static GoObject<NodePoolRequest>? _formWithoutTtl;
+
+    /// <summary>Nomad: versions without a TTL read the body into the pool itself, which the texts of type errors show.</summary>
+    public static GoObject<NodePoolRequest> FormIn(ApiVersion version) =>
+        version.Has(VersionRules.PoolsIgnoreIdentityTtl) ? _formWithoutTtl ??= Form.OnlyEmbedded("structs.NodePool") : Form;
+
     /// <summary>
     /// Converts the TTL. Nomad: a number is a number of nanoseconds, and its fraction is ignored. A text is a Go duration, which is parsed
     /// after the rest of the body was validated. An empty text and all other values are 0, which stands for the default of 24 hours.

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace NomadNodes.Model;
 
 [NomadRecord("structs.NodeResources")]
@@ -6,7 +8,13 @@ internal sealed partial record NodeResources
     [SharedWhenLoaded]
     public NodeCpuResources Cpu { get; init => field = value ?? NodeCpuResources.Empty; } = NodeCpuResources.Empty;
 
-    [SharedWhenLoaded]
+    /// <summary>
+    /// Gets the Cpu that the agent sent, if the values of the topology have replaced it. It is stored for versions that show it.
+    /// </summary>
+    [SharedWhenLoaded, JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal NodeCpuResources? SentCpu { get; init; }
+
+    [Since(ApiVersion.V1_7), SharedWhenLoaded]
     public NodeProcessorResources Processors { get; init => field = value ?? NodeProcessorResources.Empty; } = NodeProcessorResources.Empty;
 
     public NodeMemoryResources Memory { get; init => field = value ?? NodeMemoryResources.Empty; } = NodeMemoryResources.Empty;

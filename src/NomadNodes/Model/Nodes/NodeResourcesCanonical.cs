@@ -7,12 +7,17 @@ internal static class NodeResourcesCanonical
 {
     private const string DefaultAlias = "default";
 
-    internal static NodeResources Registered(NodeResources sent) => sent with
+    internal static NodeResources Registered(NodeResources sent)
     {
-        Cpu = CpuTopology.Cpu(sent),
-        Processors = Processors(sent),
-        NodeNetworks = sent.NodeNetworks ?? NodeNetworks(sent.Networks),
-    };
+        var cpu = CpuTopology.Cpu(sent);
+        return sent with
+        {
+            Cpu = cpu,
+            SentCpu = ReferenceEquals(cpu, sent.Cpu) || sent.Cpu == NodeCpuResources.Empty ? null : sent.Cpu,
+            Processors = Processors(sent),
+            NodeNetworks = sent.NodeNetworks ?? NodeNetworks(sent.Networks),
+        };
+    }
 
     internal static NodeResources Copied(NodeResources stored)
     {
@@ -23,7 +28,12 @@ internal static class NodeResourcesCanonical
             return stored;
         }
 
-        return stored with { Cpu = cpu, Networks = emptyNetworks ? null : stored.Networks };
+        return stored with
+        {
+            Cpu = cpu,
+            SentCpu = ReferenceEquals(cpu, stored.Cpu) ? stored.SentCpu : stored.Cpu,
+            Networks = emptyNetworks ? null : stored.Networks,
+        };
     }
 
     private static NodeProcessorResources Processors(NodeResources sent)

@@ -29,11 +29,16 @@ internal sealed class ClusterEvent : IWireForm
     /// </summary>
     public required IWireForm Payload { get; init; }
 
+    /// <summary>Writes the event. Only nodes and node pools have the forms of older versions.</summary>
+    public byte[] ToJson(ApiVersion version) =>
+        WireBytes.In(Topic is EventTopic.Node or EventTopic.NodePool ? version : ApiVersion.Default, this);
+
     public void WriteTo(GoWriter w)
     {
         w.BeginObject();
         w.Member("Topic"u8, Topic);
-        w.Member("Type"u8, Type);
+        var isCalledDrain = w.Version.Has(VersionRules.EligibilityEventIsNodeDrain) && Type == EventType.NodeEligibility;
+        w.Member("Type"u8, isCalledDrain ? EventType.NodeDrain : Type);
         w.Member("Key"u8, Key);
         w.Member("Namespace"u8, Namespace);
         w.List("FilterKeys"u8, FilterKeys);

@@ -8,9 +8,11 @@ namespace NomadNodes.State;
 /// <param name="Events">The part of each event in the JSON.</param>
 internal sealed record EventLine(ReadOnlyMemory<byte> Whole, IReadOnlyList<ReadOnlyMemory<byte>> Events)
 {
-    public static EventLine Of(EventBatch batch)
+    public ApiVersion Version { get; private init; }
+
+    public static EventLine Of(EventBatch batch, ApiVersion version = default)
     {
-        var written = batch.Events.Select(one => new ReadOnlyMemory<byte>(WireBytes.Of(one))).ToArray();
+        var written = batch.Events.Select(one => new ReadOnlyMemory<byte>(one.ToJson(version))).ToArray();
         var whole = Join(batch.Index, written);
         var events = new ReadOnlyMemory<byte>[written.Length];
         var start = Head(batch.Index).Length;
@@ -20,7 +22,7 @@ internal sealed record EventLine(ReadOnlyMemory<byte> Whole, IReadOnlyList<ReadO
             start += written[i].Length + 1;
         }
 
-        return new EventLine(whole, events);
+        return new EventLine(whole, events) { Version = version };
     }
 
     /// <summary>Creates a line that contains only some events of a batch.</summary>

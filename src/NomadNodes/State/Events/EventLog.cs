@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using NomadNodes.Model;
 
 namespace NomadNodes.State;
 
@@ -162,8 +163,9 @@ internal sealed class EventBatch(ulong index, IReadOnlyList<ClusterEvent> events
     public IReadOnlyList<ClusterEvent> Events { get; } = events;
 
     /// <summary>
-    /// Gets the line. It is created for the first reader, and all readers share it. Two readers can create it at the same time with the
-    /// same content.
+    /// Gets the line. It is created for the first reader, and all readers share it, because a cluster has one version at a time. Two
+    /// readers can create it at the same time with the same content. A heartbeat is the same in all versions.
     /// </summary>
-    public EventLine Line => _line ??= EventLine.Of(this);
+    public EventLine LineIn(ApiVersion version) =>
+        _line is { } line && (line.Version == version || ReferenceEquals(this, Heartbeat)) ? line : _line = EventLine.Of(this, version);
 }

@@ -36,7 +36,7 @@ internal sealed class EventRecorder(WriteTransaction write)
     /// <param name="type">A value of <see cref="EventType"/>.</param>
     /// <param name="pool">The node pool after the change, or before its deletion.</param>
     public void NodePool(string type, NodePool pool) =>
-        Tell(EventTopic.NodePool, type, pool.Name, new NamedPayload(EventTopic.NodePool, pool));
+        Tell(EventTopic.NodePool, type, pool.Name, new NodePoolPayload(pool));
 
     /// <param name="type">A value of <see cref="EventType"/>.</param>
     /// <param name="job">The job after the change, or before its removal.</param>
@@ -188,7 +188,18 @@ internal sealed class NodePayload(Node node) : IWireForm
     public void WriteTo(GoWriter w)
     {
         w.BeginObject();
-        w.Member("Node"u8, NodeCanonical.Copied(node));
+        w.Member("Node"u8, NodeCanonical.Copied(node).In(w.Version));
+        w.EndObject();
+    }
+}
+
+/// <summary>The payload for a node pool, in the form of its endpoint.</summary>
+internal sealed class NodePoolPayload(NodePool pool) : IWireForm
+{
+    public void WriteTo(GoWriter w)
+    {
+        w.BeginObject();
+        w.Member("NodePool"u8, pool.In(w.Version));
         w.EndObject();
     }
 }

@@ -51,7 +51,9 @@ internal readonly record struct ListOptions(int PerPage, string NextToken, bool 
 /// <param name="schema">The schema of the table.</param>
 /// <param name="tableOf">Gets the table from a snapshot.</param>
 /// <param name="key">The key, or null for a valid text that cannot be a key.</param>
-internal sealed class RowQuery<TKey, T>(StateStore store, TableSchema<TKey, T> schema, Func<Snapshot, Table<TKey, T>> tableOf, TKey? key)
+/// <param name="writeOlder">Writes the record, or returns null if the JSON of its row is that of the cluster's version.</param>
+internal sealed class RowQuery<TKey, T>(
+    StateStore store, TableSchema<TKey, T> schema, Func<Snapshot, Table<TKey, T>> tableOf, TKey? key, Func<T, byte[]?>? writeOlder = null)
     : IBlockingQuery<RowResult>
     where TKey : struct, IComparable<TKey>
     where T : class
@@ -73,9 +75,13 @@ internal sealed class RowQuery<TKey, T>(StateStore store, TableSchema<TKey, T> s
     public RowResult Run()
     {
         var table = tableOf(store.Current);
-        return key is { } known && table.Find(known) is { } row
-            ? new(schema.IndexesOf(row.Record).Modify, null, row)
-            : new(table.Index, null);
+        if (key is not { } known || table.Find(known) is not { } row)
+        {
+            return new(table.Index, null);
+        }
+
+        var index = schema.IndexesOf(row.Record).Modify;
+        return writeOlder?.Invoke(row.Record) is { } older ? new(index, older) : new(index, null, row);
     }
 
     public ulong IndexOf(RowResult response) => response.Index;

@@ -10,10 +10,12 @@ internal readonly struct RowFilter<T>
 {
     private readonly FilterPredicate<T>? _predicate;
     private readonly Func<T, bool>? _select;
+    private readonly OlderFilter<T>? _older;
 
-    private RowFilter(FilterPredicate<T>? predicate, Func<T, bool>? select) => (_predicate, _select) = (predicate, select);
+    private RowFilter(FilterPredicate<T>? predicate, Func<T, bool>? select, OlderFilter<T>? older = null) =>
+        (_predicate, _select, _older) = (predicate, select, older);
 
-    public bool IsNone => _predicate is null && _select is null;
+    public bool IsNone => _predicate is null && _select is null && _older is null;
 
     /// <summary>Parses and compiles a filter.</summary>
     /// <param name="text">
@@ -21,23 +23,32 @@ internal readonly struct RowFilter<T>
     /// (<see cref="RawText"/>).
     /// </param>
     /// <param name="type">Gets the description of the records, which is large and is created only for the first filter.</param>
-    public static Outcome<RowFilter<T>> Create(string text, Func<FilterType<T>> type)
+    public static Outcome<RowFilter<T>> Create(string text, Func<FilterType<T>> type) =>
+        text.Length == 0 ? default(RowFilter<T>) : Compile(text, type());
+
+    /// <summary>Parses and compiles a filter as a version of Nomad does.</summary>
+    /// <param name="text">The decoded text of the parameter, or an empty string for no filter.</param>
+    /// <param name="version">The version.</param>
+    /// <param name="typeIn">Gets the description of the records in a version.</param>
+    /// <param name="view">Gives a record the values of an older version (<see cref="OlderRecords"/>), or null if they are the same.</param>
+    public static Outcome<RowFilter<T>> Create(
+        string text, ApiVersion version, Func<ApiVersion, FilterType<T>> typeIn, Func<T, ApiVersion, T>? view = null)
     {
-        if (text.Length == 0)
+        if (text.Length == 0 || version is ApiVersion.Default)
         {
-            return default(RowFilter<T>);
+            return text.Length == 0 ? default(RowFilter<T>) : Compile(text, typeIn(version));
         }
 
-        return Filter.TryParse(RawText.Bytes(text), out var expression, out var error)
-            ? new RowFilter<T>(expression.Compile(type()), null)
-            : ListErrors.FilterUnreadable(error);
+        return OlderFilter<T>.Create(text, version, typeIn, view).Succeeded(out var older, out var error)
+            ? new RowFilter<T>(null, null, older)
+            : error;
     }
 
     /// <summary>
     /// Adds a condition, such as the permissions of the caller. Nomad: the filter is evaluated first, so its error is returned even for an
     /// element that the caller may not read.
     /// </summary>
-    public RowFilter<T> And(Func<T, bool> select) => new(_predicate, select);
+    public RowFilter<T> And(Func<T, bool> select) => new(_predicate, select, _older);
 
     /// <summary>
     /// Evaluates the filter for several records, which takes less time than one after another. Returns the number of evaluated records. It
@@ -47,6 +58,11 @@ internal readonly struct RowFilter<T>
     /// <param name="error">The error of the first record that could not be evaluated, or null.</param>
     public int Match(ReadOnlySpan<T> records, Span<bool> matches, out ApiError? error)
     {
+        if (_older is not null)
+        {
+            return MatchEach(records, matches, out error);
+        }
+
         error = null;
         var judged = records.Length;
         if (_predicate is null)
@@ -73,6 +89,11 @@ internal readonly struct RowFilter<T>
     /// <summary>Returns false and an error if the evaluation fails, which ends the request.</summary>
     public bool Matches(T record, out ApiError? error)
     {
+        if (_older is not null)
+        {
+            return _older.Matches(record, _select, out error);
+        }
+
         error = null;
         if (_predicate is null)
         {
@@ -86,5 +107,25 @@ internal readonly struct RowFilter<T>
         }
 
         return result.IsMatch && (_select is null || _select(record));
+    }
+
+    private static Outcome<RowFilter<T>> Compile(string text, FilterType<T> type) =>
+        Filter.TryParse(RawText.Bytes(text), out var expression, out var error)
+            ? new RowFilter<T>(expression.Compile(type), null)
+            : ListErrors.FilterUnreadable(error);
+
+    private int MatchEach(ReadOnlySpan<T> records, Span<bool> matches, out ApiError? error)
+    {
+        error = null;
+        for (var i = 0; i < records.Length; i++)
+        {
+            matches[i] = Matches(records[i], out error);
+            if (error is not null)
+            {
+                return i;
+            }
+        }
+
+        return records.Length;
     }
 }

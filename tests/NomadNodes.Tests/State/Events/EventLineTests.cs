@@ -17,26 +17,26 @@ public sealed class EventLineTests
 
     [Fact]
     public void Line_IsTheWholeBatch() =>
-        Assert.Equal($$"""{"Index":7,"Events":[{{First}},{{Second}}]}""" + "\n", Batch.Line.Whole.Text());
+        Assert.Equal($$"""{"Index":7,"Events":[{{First}},{{Second}}]}""" + "\n", Batch.LineIn(default).Whole.Text());
 
     [Fact]
-    public void Line_KnowsItsEvents() => Assert.Equal([First, Second], Batch.Line.Events.Select(one => one.Text()));
+    public void Line_KnowsItsEvents() => Assert.Equal([First, Second], Batch.LineIn(default).Events.Select(one => one.Text()));
 
     [Fact]
     public void Line_IsMadeOnce()
     {
         var batch = Sample.Batch(7);
 
-        Assert.Same(batch.Line, batch.Line);
+        Assert.Same(batch.LineIn(default), batch.LineIn(default));
     }
 
     [Fact]
-    public void Heartbeat_IsAnEmptyObject() => Assert.Equal("{}\n", EventBatch.Heartbeat.Line.Whole.Text());
+    public void Heartbeat_IsAnEmptyObject() => Assert.Equal("{}\n", EventBatch.Heartbeat.LineIn(default).Whole.Text());
 
     [Fact]
     public void Join_RepeatsEvents_IfTheyAreGivenTwice()
     {
-        var second = Batch.Line.Events[1];
+        var second = Batch.LineIn(default).Events[1];
 
         Assert.Equal(
             $$"""{"Index":7,"Events":[{{Second}},{{Second}}]}""" + "\n",

@@ -11,7 +11,12 @@ public sealed class DescribedMembersTests
     private const string Unknown = "couldn't find key";
 
     [Fact]
-    public void Node_IsDescribedAsAWhole() => Assert.Equal([], Undescribed(NodeFilterType.Instance, new Node()));
+    public void Node_HasTheMembersOfItsVersion()
+    {
+        Assert.Equal(["Resources", "Reserved"], Undescribed(NodeFilterType.Instance, new Node()));
+        Assert.Equal(
+            ["GCVolumesOnNodeGC", "NodeMaxAllocs", "IdentitySigningKeyID"], Undescribed(NodeFilterType.In(ApiVersion.V1_9), new Node()));
+    }
 
     [Fact]
     public void NodePool_IsDescribedAsAWhole() => Assert.Equal([], Undescribed(NodePoolFilterType.Instance, new NodePool()));

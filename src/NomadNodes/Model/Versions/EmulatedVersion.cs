@@ -1,0 +1,63 @@
+namespace NomadNodes.Model;
+
+/// <summary>A valid value of the setting NomadVersion.</summary>
+/// <param name="Text">The value, such as <c>1.9</c> or <c>1.9.3</c>.</param>
+/// <param name="Api">The column of <see cref="VersionRules"/>.</param>
+/// <param name="Label">The full version that the agent reports.</param>
+internal sealed record EmulatedVersion(string Text, ApiVersion Api, string Label)
+{
+    public const string DefaultText = "2.0";
+
+    public static EmulatedVersion Default { get; } = new(DefaultText, ApiVersion.Default, NomadVersion.Text);
+
+    /// <summary>Gets the first two numbers of each supported version, oldest first.</summary>
+    public static IEnumerable<string> Names => VersionRules.Columns.Select(static column => NameOf(Recorded(column.Release)));
+
+    /// <summary>Returns null if the text is not a supported version.</summary>
+    public static EmulatedVersion? Parse(string text) => text == DefaultText ? Default : Find(text);
+
+    /// <summary>Explains why a text is not a supported version.</summary>
+    public static string ErrorFor(string text) => NeighboursOf(text) is var (older, newer)
+        ? $"NomadVersion: '{text}' is not supported, because there are no recordings of it. Use a neighbour: {older} or {newer}."
+        : $"NomadVersion: '{text}' is not one of {string.Join(", ", Names)}, or a full version of one of them such as 1.9.7.";
+
+    /// <summary>Gets the supported versions before and after one that is not supported, or null if it is not between two.</summary>
+    public static (string Older, string Newer)? NeighboursOf(string text)
+    {
+        if (Read(text) is not { } version)
+        {
+            return null;
+        }
+
+        var recorded = VersionRules.Columns.Select(static column => Recorded(column.Release)).ToList();
+        var newer = recorded.FindIndex(one => one.CompareSegments(version) > 0);
+        return newer > 0 ? (NameOf(recorded[newer - 1]), NameOf(recorded[newer])) : null;
+    }
+
+    private static EmulatedVersion? Find(string text)
+    {
+        if (Read(text) is not { } version)
+        {
+            return null;
+        }
+
+        foreach (var (api, release) in VersionRules.Columns)
+        {
+            if (NameOf(Recorded(release)) == NameOf(version))
+            {
+                return new(text, api, version.GivenSegments == 2 ? release : text.TrimStart('v'));
+            }
+        }
+
+        return null;
+    }
+
+    private static SoftwareVersion? Read(string text) =>
+        SoftwareVersion.Parse(text, strict: true) is ({ GivenSegments: 3 } or { GivenSegments: 2, IsPrerelease: false }) and var version
+            ? version
+            : null;
+
+    private static SoftwareVersion Recorded(string release) => SoftwareVersion.Parse(release, strict: true)!;
+
+    private static string NameOf(SoftwareVersion version) => $"{version.Segment(0)}.{version.Segment(1)}";
+}

@@ -1,0 +1,47 @@
+namespace NomadNodes.Model;
+
+/// <summary>
+/// Gives a stored record the values that an older version shows in responses and filters. The result is never stored, so the data does
+/// not depend on the version.
+/// </summary>
+internal static class OlderRecords
+{
+    public static Node In(this Node node, ApiVersion version) => version is ApiVersion.Default ? node : node with
+    {
+        Resources = node.Resources ?? (version.Has(VersionRules.AgentsFillResources) ? SumsOf(node.NodeResources) : Resources.Empty),
+        Reserved = node.Reserved ?? (version.Has(VersionRules.AgentsFillResources) ? SumsOf(node.ReservedResources) : Resources.Empty),
+        NodeResources = node.NodeResources?.In(version),
+        LastDrain = node.LastDrain is { AccessorID: DrainMetadata.AccessorWithoutAcls } drain
+            && version.Has(VersionRules.DrainWithoutAclsHasNoAccessor)
+            ? drain with { AccessorID = "" }
+            : node.LastDrain,
+    };
+
+    public static NodePool In(this NodePool pool, ApiVersion version) =>
+        version.Has(VersionRules.PoolsIgnoreIdentityTtl) && pool.Hash is not null
+            ? pool with { Hash = NodePoolHash.Compute(pool, withTtl: false) }
+            : pool;
+
+    private static NodeResources In(this NodeResources resources, ApiVersion version) => resources with
+    {
+        Cpu = version.Has(VersionRules.CpuStaysAsSent) ? resources.SentCpu ?? resources.Cpu : resources.Cpu,
+        Processors = version.Has(VersionRules.EmptyTopologyIsNull) && resources.Processors.Topology == Topology.Empty
+            ? NodeProcessorResources.Empty
+            : resources.Processors,
+    };
+
+    private static Resources SumsOf(NodeResources? resources) => resources is null ? Resources.Empty : new()
+    {
+        CPU = resources.Cpu.CpuShares,
+        MemoryMB = resources.Memory.MemoryMB,
+        DiskMB = resources.Disk.DiskMB,
+        Networks = resources.Networks,
+    };
+
+    private static Resources SumsOf(NodeReservedResources? reserved) => reserved is null ? Resources.Empty : new()
+    {
+        CPU = reserved.Cpu.CpuShares,
+        MemoryMB = reserved.Memory.MemoryMB,
+        DiskMB = reserved.Disk.DiskMB,
+    };
+}

@@ -1,0 +1,76 @@
+using static NomadNodes.Model.ApiVersion;
+
+namespace NomadNodes.Model;
+
+/// <summary>
+/// The columns of <see cref="VersionRules"/>: a version of Nomad or, in a rule, several. A newer version has a higher bit. The default
+/// version has none, because every rule is a difference from it.
+/// </summary>
+[Flags]
+internal enum ApiVersion : byte
+{
+    Default = 0,
+    V1_6 = 1,
+    V1_7 = 2,
+    V1_9 = 4,
+    V1_11 = 8,
+}
+
+/// <summary>
+/// How older versions differ on nodes and node pools. Each rule lists the versions for which it holds. A member that only some versions
+/// have says so itself, with <see cref="SinceAttribute"/> or <see cref="UntilAttribute"/>.
+/// </summary>
+internal static class VersionRules
+{
+    /// <summary>Gets the recorded release of each column, oldest first.</summary>
+    public static IReadOnlyList<(ApiVersion Version, string Release)> Columns { get; } =
+        [(V1_6, "1.6.3"), (V1_7, "1.7.7"), (V1_9, "1.9.7"), (V1_11, "1.11.3"), (Default, NomadVersion.Text)];
+
+    // The event stream.
+    public const ApiVersion EligibilityEventIsNodeDrain = V1_6 | V1_7 | V1_9 | V1_11;
+    public const ApiVersion StreamWithoutPermissionIsRefused = V1_6 | V1_7 | V1_9;
+    public const ApiVersion StreamRefusalIsServerErrorDeclaredAsJson = V1_6 | V1_7;
+    public const ApiVersion StreamRefusesNodeSecret = V1_6 | V1_7;
+    public const ApiVersion StreamKeepsConnectionAndIsCompressed = V1_6 | V1_7 | V1_9;
+    public const ApiVersion StreamHasNoChunks = V1_11;
+
+    // Filters.
+    public const ApiVersion FilterHasNoIsNil = V1_6 | V1_7 | V1_9;
+    public const ApiVersion IsEmptyWithoutLengthClosesConnection = V1_6 | V1_7 | V1_9;
+    public const ApiVersion FilterSkipsRowsOutsideTheList = V1_6 | V1_7 | V1_9;
+    public const ApiVersion FilterErrorsAreCapitalized = V1_6 | V1_7 | V1_9;
+    public const ApiVersion NamedGroupsNeedP = V1_6;
+    public const ApiVersion CpuTypeIsNotLegacy = V1_6;
+
+    // The values of members.
+    public const ApiVersion AgentsFillResources = V1_6;
+    public const ApiVersion CpuStaysAsSent = V1_6;
+    public const ApiVersion EmptyTopologyIsNull = V1_7 | V1_9;
+    public const ApiVersion TopologyHasNodeIds = V1_7;
+    public const ApiVersion NetworksHaveEmptyMembers = V1_6 | V1_7;
+    public const ApiVersion DrainWithoutAclsHasNoAccessor = V1_6;
+    public const ApiVersion NodeUpdateHasNoSignedIdentity = V1_6 | V1_7 | V1_9;
+    public const ApiVersion PoolsIgnoreIdentityTtl = V1_6 | V1_7 | V1_9;
+
+    // Parameters.
+    public const ApiVersion BadPerPageIsIgnored = V1_6 | V1_7;
+    public const ApiVersion RequestContinuesAfterBadStale = V1_6 | V1_7;
+    public const ApiVersion PoolJobsAreNeverReversed = V1_6 | V1_7;
+    public const ApiVersion PoolWritesIgnoreRegion = V1_6;
+
+    // HTTP.
+    public const ApiVersion RedirectsArePermanent = V1_6 | V1_7 | V1_9;
+    public const ApiVersion PathIsDecodedBeforeRouting = V1_6 | V1_7;
+    public const ApiVersion CompressedErrorHasNoContentType = V1_6 | V1_7;
+
+    // ACLs.
+    public const ApiVersion PermissionIsCheckedBeforeNodeId = V1_6 | V1_7 | V1_9 | V1_11;
+    public const ApiVersion AgentSelfRefusesNodeSecret = V1_6 | V1_7 | V1_9;
+    public const ApiVersion NodeSecretHasAllPermissions = V1_6;
+    public const ApiVersion NodeCannotDrainItself = V1_7;
+
+    // The evaluations that a write of a node creates.
+    public const ApiVersion EndedJobsAreEvaluated = V1_6 | V1_7 | V1_9;
+    public const ApiVersion SysbatchJobsAreEvaluated = V1_6 | V1_7;
+    public const ApiVersion NodeEvaluationsHaveNoPlanDetails = V1_6 | V1_7 | V1_9;
+}

@@ -1,0 +1,117 @@
+using System.Net;
+using Microsoft.Extensions.Configuration;
+using NomadNodes.Cli.Export;
+using NomadNodes.Settings;
+using NomadNodes.Tests.Emulator;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Versions;
+
+/// <summary>How a version is chosen, and where it is reported.</summary>
+public sealed class VersionSettingTests
+{
+    private const string NoRecordings = "is not supported, because there are no recordings of it. Use a neighbour:";
+    private const string NotOneOf = "is not one of 1.6, 1.7, 1.9, 1.11, 2.0, or a full version of one of them such as 1.9.7.";
+
+    [Theory]
+    [InlineData("1.8", NoRecordings + " 1.7 or 1.9.")]
+    [InlineData("1.8.0", NoRecordings + " 1.7 or 1.9.")]
+    [InlineData("1.10.5", NoRecordings + " 1.9 or 1.11.")]
+    [InlineData("1.5", NotOneOf)]
+    [InlineData("2.1", NotOneOf)]
+    [InlineData("2", NotOneOf)]
+    [InlineData("1.9.7.1", NotOneOf)]
+    [InlineData("latest", NotOneOf)]
+    public async Task Version_IsRefusedEverywhere_IfItIsNotSupported(string version, string reason)
+    {
+        string[] expected = [$"NomadVersion: '{version}' {reason}"];
+        var body = $$"""{"NomadVersion": "{{version}}"}""";
+        await using var own = await DedicatedServer.StartAsync();
+
+        Assert.Equal(expected, Bind(version, label: null).Faults);
+        Assert.Equal(expected, await own.Server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", body));
+        Assert.Equal(expected, await own.Server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/clusters/a", body));
+    }
+
+    [Theory]
+    [InlineData(null, null, "2.0.6-dev", "2.0.6", false)]
+    [InlineData("2.0.1", null, "2.0.1", "2.0.1", false)]
+    [InlineData("1.9", null, "1.9.7", "1.9.7", true)]
+    [InlineData("v1.7.2+ent", null, "1.7.2+ent", "1.7.2", true)]
+    [InlineData("1.9", "2.0.6-dev", "2.0.6-dev", "2.0.6", true)]
+    [InlineData(null, "1.9.7", "1.9.7", "1.9.7", false)]
+    public async Task Label_FollowsTheVersion_UnlessItIsSet(string? version, string? label, string ofAgent, string ofNodes, bool isOlder)
+    {
+        var (bound, errors) = Bind(version, label);
+        await using var own = await DedicatedServer.StartAsync(
+            settings => settings with { NomadVersion = bound.NomadVersion, Agent = bound.Agent });
+        await own.Server.ControlAsync("POST", "/_emulator/nodes/scale", """{"Count": 1}""");
+
+        var node = (await own.Server.ControlAsync("GET", "/v1/nodes"))[0];
+
+        Assert.Empty(errors);
+        Assert.Equal((ofAgent, ofNodes), (await LabelAsync(own.Server), node.GetProperty("Version").GetString()));
+        Assert.Equal(isOlder, (await own.Server.ReadNodeAsync(node.GetProperty("ID").GetString()!)).TryGetProperty("Resources", out _));
+    }
+
+    [Fact]
+    public async Task Version_LastsUntilTheNextReset_AndIsPartOfASnapshot()
+    {
+        await using var own = await DedicatedServer.StartAsync(settings => settings with { NomadVersion = "1.11" });
+        var server = own.Server;
+
+        await server.ControlAsync("POST", "/_emulator/reset", """{"NomadVersion": "1.6"}""");
+        await server.ControlAsync("PUT", "/_emulator/snapshots/old");
+        Assert.Equal("1.6", (await server.ControlAsync("GET", "/_emulator")).GetProperty("NomadVersion").GetString());
+
+        await server.ControlAsync("POST", "/_emulator/reset");
+        Assert.Equal("1.11.3", await LabelAsync(server));
+
+        await server.ControlAsync("POST", "/_emulator/snapshots/old/restore");
+        Assert.Equal("1.6.3", await LabelAsync(server));
+    }
+
+    [Fact]
+    public async Task GeneratedNodes_OfASeed_ReportTheVersionOfTheStartAndOfTheReset()
+    {
+        var seed = Path.Combine(Path.GetTempPath(), $"nomadnodes-{Guid.NewGuid():N}.json");
+        await File.WriteAllTextAsync(seed, """{"Fleet": {"Count": 1}}""");
+        try
+        {
+            await using var own = await DedicatedServer.StartAsync(settings => settings with { Seed = seed, NomadVersion = "1.7" });
+            Assert.Equal("1.7.7", (await own.Server.ControlAsync("GET", "/v1/nodes"))[0].GetProperty("Version").GetString());
+            Assert.Contains("respond as Nomad 1.7.7", StartBanner.Of(own.Server.App), StringComparison.Ordinal);
+
+            await own.Server.ControlAsync("POST", "/_emulator/reset", """{"NomadVersion": "2.0"}""");
+            Assert.Equal("2.0.6", (await own.Server.ControlAsync("GET", "/v1/nodes"))[0].GetProperty("Version").GetString());
+        }
+        finally
+        {
+            File.Delete(seed);
+        }
+    }
+
+    [Theory]
+    [InlineData("2.0", null, "The cluster runs Nomad 2.0.6-dev.")]
+    [InlineData("1.6", null, "The cluster runs Nomad 1.6.3. Start the server with --NomadVersion 1.6.3.")]
+    [InlineData("1.9", "1.8.4", "The cluster runs Nomad 1.8.4. The nearest values of --NomadVersion are 1.7 and 1.9.")]
+    [InlineData("1.6", "1.4.0", "The cluster runs Nomad 1.4.0. NomadNodes does not emulate this version.")]
+    public async Task Export_SaysWhichVersionItRead(string version, string? label, string expected)
+    {
+        await using var own = await DedicatedServer.StartAsync(
+            settings => settings with { Seed = "demo", NomadVersion = version, Agent = Bind(version, label).Settings.Agent });
+        using var summary = new StringWriter();
+
+        var code = await ExportCommand.RunAsync(
+            ["--from", own.Server.App.Address.ToString()], _ => null, TimeProvider.System, TextWriter.Null, summary);
+
+        Assert.Equal(0, code);
+        Assert.EndsWith(expected, summary.ToString().TrimEnd(), StringComparison.Ordinal);
+    }
+
+    private static (ServerSettings Settings, IReadOnlyList<string> Faults) Bind(string? version, string? label) => SettingsBinder.Bind(
+        new ConfigurationBuilder().AddInMemoryCollection([new("NomadVersion", version), new("Agent:Version", label)]).Build());
+
+    private static async Task<string?> LabelAsync(ControlServer server) =>
+        (await server.ControlAsync("GET", "/v1/agent/self")).GetProperty("member").GetProperty("Tags").GetProperty("build").GetString();
+}
