@@ -6,7 +6,7 @@ namespace NomadNodes.Conformance;
 /// <summary>The server must respond to every recorded request as the real one did.</summary>
 public sealed class RecordedConversationsTests(Replays replays) : IClassFixture<Replays>
 {
-    public static TheoryData<string> Recordings => [.. RecordingFiles.All.Select(one => one.Id)];
+    public static TheoryData<string> Recordings => [.. RecordingFiles.All.Concat(RecordingFiles.OfOlderVersions).Select(one => one.Id)];
 
     [Theory]
     [MemberData(nameof(Recordings))]

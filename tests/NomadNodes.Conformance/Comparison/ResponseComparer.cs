@@ -10,10 +10,12 @@ internal sealed class ResponseComparer
 {
     private readonly IndexOrder _indexes;
     private readonly TextComparer _texts;
+    private readonly bool _isPlain;
 
     /// <summary>Reads the IDs that the scenario chooses itself (<see cref="Recording.Inputs"/>).</summary>
-    public ResponseComparer(string inputs)
+    public ResponseComparer(string inputs, bool isPlain = false)
     {
+        _isPlain = isPlain;
         _indexes = new IndexOrder(Problems);
         _texts = new TextComparer(Problems, inputs);
     }
@@ -73,7 +75,8 @@ internal sealed class ResponseComparer
 
     private void CompareBody(string where, ResponseData recorded, string seen, Looseness loose)
     {
-        if (IsJson(recorded))
+        // Older versions declare the text of a refused stream as JSON.
+        if (IsJson(recorded) && TryParse(recorded.Body, out _))
         {
             CompareJson(where, recorded.Body, seen, loose);
         }
@@ -91,7 +94,7 @@ internal sealed class ResponseComparer
             return;
         }
 
-        var values = new ValueComparer(Problems, _indexes, _texts, loose);
+        var values = new ValueComparer(Problems, _indexes, _texts, loose, _isPlain);
         values.Compare(where + " ", "", loose.Shape ? JsonShape.Of(want) : want, loose.Shape ? JsonShape.Of(got) : got);
         if (loose.IsNone ? !JsonLayout.Same(recorded, seen) : !JsonLayout.Alike(recorded, seen))
         {

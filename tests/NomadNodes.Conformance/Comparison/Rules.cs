@@ -30,6 +30,10 @@ internal static partial class Rules
         "ResourcesExhausted", "Summary", "TaskStates", "Tasks", "TaskResources", "Config", "Env", "Static", "Dynamic", "Claims", "stats",
         "nomad", "raft", "runtime", "serf", "client", "config", "TaskEvents", "Options", "Devices", "NetworkStatus");
 
+    /// <summary>Members that a plain build leaves out if they are null.</summary>
+    public static bool IsLeftOutByPlainBuilds(string key) =>
+        key is "Attributes" or "NodeResources" or "ReservedResources" or "Meta" or "ControllerInfo" or "NodeInfo" or "AllocatedResources";
+
     /// <summary>Times: only zero or not counts.</summary>
     public static bool IsTime(string key) => TimeNumbers.Contains(key);
 

@@ -1,7 +1,7 @@
 namespace NomadNodes.Conformance.Comparison;
 
 /// <summary>Compares two JSON values of one response.</summary>
-internal sealed class ValueComparer(Problems problems, IndexOrder indexes, TextComparer texts, Looseness loose)
+internal sealed class ValueComparer(Problems problems, IndexOrder indexes, TextComparer texts, Looseness loose, bool isPlain)
 {
     private readonly ItemOrder _order = new(texts, loose);
 
@@ -49,7 +49,13 @@ internal sealed class ValueComparer(Problems problems, IndexOrder indexes, TextC
     {
         var wanted = ByName(want);
         var seen = ByName(got);
-        if (wanted.Count == seen.Count && wanted.Keys.All(seen.ContainsKey))
+        if (isPlain)
+        {
+            seen = seen
+                .Where(one => wanted.ContainsKey(one.Key) || one.Value.Kind != JsonKind.Null || !Rules.IsLeftOutByPlainBuilds(one.Key))
+                .ToDictionary(StringComparer.Ordinal);
+        }
+        else if (wanted.Count == seen.Count && wanted.Keys.All(seen.ContainsKey))
         {
             CompareNames(where, key, want, got);
         }

@@ -31,6 +31,12 @@ internal sealed class ByteReader(Stream source)
         }
     }
 
+    public async Task<bool> IsAtEndAsync(CancellationToken stop)
+    {
+        await SomeAsync(0, stop);
+        return _start == _end;
+    }
+
     /// <summary>Waits for data and returns it. It is valid until the next call, and empty at the end of the connection.</summary>
     public async Task<ReadOnlyMemory<byte>> SomeAsync(long atMost, CancellationToken stop)
     {

@@ -7,7 +7,7 @@ namespace NomadNodes.Conformance.Http;
 internal sealed class RawClient(Uri server)
 {
     /// <exception cref="TimeoutException">No complete response arrived in that time.</exception>
-    /// <exception cref="IOException">The connection was closed. A rejected connection causes a SocketException.</exception>
+    /// <exception cref="IOException">The connection was closed within a response. A rejected connection causes a SocketException.</exception>
     public async Task<ResponseData> SendAsync(RawRequest request, TimeSpan within, CancellationToken stop)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(stop);
@@ -28,6 +28,11 @@ internal sealed class RawClient(Uri server)
     private async Task<ResponseData> ExchangeAsync(RawRequest request, CancellationToken stop)
     {
         using var connection = await OpenAsync(request, stop);
+        if (await connection.Response.IsAtEndAsync(stop))
+        {
+            return new ResponseData(0, new Dictionary<string, string>(), "closed without a response");
+        }
+
         var head = await connection.Response.HeadAsync(stop);
         var body = await connection.Response.BodyAsync(request.Method, head, stop);
         return new ResponseData(head.Status, head.Kept(Rules.Headers), LooseUtf8.Decode(body));

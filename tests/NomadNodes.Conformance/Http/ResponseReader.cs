@@ -8,6 +8,9 @@ internal sealed class ResponseReader(Stream source)
 {
     private readonly ByteReader _bytes = new(source);
 
+    /// <summary>Waits for data. Returns true if the server closes the connection instead.</summary>
+    public Task<bool> IsAtEndAsync(CancellationToken stop) => _bytes.IsAtEndAsync(stop);
+
     /// <summary>Reads the head of the final response, after interim ones such as 100 Continue.</summary>
     /// <exception cref="InvalidDataException">The response is not valid HTTP.</exception>
     public async Task<ResponseHead> HeadAsync(CancellationToken stop)

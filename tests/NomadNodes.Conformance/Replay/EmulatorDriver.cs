@@ -13,8 +13,10 @@ internal sealed class EmulatorDriver(RawClient client, CancellationToken stop)
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(60);
     private static readonly Dictionary<string, string> Headers = new() { ["Content-Type"] = "application/json" };
 
-    public Task ResetAsync(bool acl) => ControlAsync(
-        "POST", "/reset", JsonSerializer.Serialize(new { Seed = "empty", Simulation = "manual", Edition = "community", Acl = acl }));
+    public Task ResetAsync(bool acl, string? version) => ControlAsync(
+        "POST",
+        "/reset",
+        JsonSerializer.Serialize(new { Seed = "empty", Simulation = "manual", Edition = "community", Acl = acl, NomadVersion = version }));
 
     public Task RegisterAsync(string node) => ControlAsync("PUT", "/nodes", node);
 

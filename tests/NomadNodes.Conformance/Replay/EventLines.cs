@@ -31,10 +31,10 @@ internal sealed class EventLines
     }
 
     /// <summary>Returns at the first heartbeat, when the server is known to listen, and at the latest after ten seconds.</summary>
-    public static async Task<EventLines> OpenAsync(RawClient client, RawRequest request, CancellationToken stop)
+    public static async Task<EventLines> OpenAsync(RawClient client, RawRequest request, IReadOnlyList<string> keep, CancellationToken stop)
     {
         var stream = new EventLines();
-        var reading = stream.ReadAsync(client, request, stop);
+        var reading = stream.ReadAsync(client, request, keep, stop);
         await Task.WhenAny(stream._ready.Task, reading, Task.Delay(TimeSpan.FromSeconds(10), stop));
         return stream;
     }
@@ -50,7 +50,7 @@ internal sealed class EventLines
         }
     }
 
-    private async Task ReadAsync(RawClient client, RawRequest request, CancellationToken stop)
+    private async Task ReadAsync(RawClient client, RawRequest request, IReadOnlyList<string> keep, CancellationToken stop)
     {
         try
         {
@@ -58,7 +58,13 @@ internal sealed class EventLines
             var head = await connection.Response.HeadAsync(stop);
             lock (_gate)
             {
-                _head = new ResponseData(head.Status, head.Kept(Rules.StreamHeaders), "");
+                _head = new ResponseData(head.Status, head.Kept(Rules.StreamHeaders.Union(keep)), "");
+            }
+
+            // Recordings have only the headers of a compressed stream.
+            if (head.Headers.ContainsKey("Content-Encoding"))
+            {
+                return;
             }
 
             await foreach (var piece in connection.Response.PiecesAsync(request.Method, head, stop))

@@ -19,7 +19,10 @@ public sealed class Replays : IAsyncDisposable
     private readonly Lazy<Task> _all;
 
     public Replays()
-        : this(RecordingFiles.All, _ => ServerUnderTest.StartAsync(), together: ServerUnderTest.External is null)
+        : this(
+            [.. RecordingFiles.All, .. RecordingFiles.OfOlderVersions],
+            _ => ServerUnderTest.StartAsync(),
+            together: ServerUnderTest.External is null)
     {
     }
 

@@ -32,7 +32,7 @@ internal sealed class Scenario
         _recording = recording;
         _client = new RawClient(server);
         _driver = new EmulatorDriver(_client, stop);
-        _comparer = new ResponseComparer(recording.Inputs);
+        _comparer = new ResponseComparer(recording.Inputs, recording.IsPlain);
         _stop = stop;
     }
 
@@ -58,7 +58,7 @@ internal sealed class Scenario
 
     private async Task RunAsync()
     {
-        await _driver.ResetAsync(_recording.Acl);
+        await _driver.ResetAsync(_recording.Acl, _recording.Version);
         foreach (var step in _recording.Steps)
         {
             await RunAsync(step);
@@ -169,7 +169,8 @@ internal sealed class Scenario
         Meet(step, response);
     }
 
-    private async Task StreamAsync(Step step) => _streams[step.Label!] = await EventLines.OpenAsync(_client, RequestOf(step), _stop);
+    private async Task StreamAsync(Step step) =>
+        _streams[step.Label!] = await EventLines.OpenAsync(_client, RequestOf(step), step.Keep, _stop);
 
     private async Task LinesAsync(Step step)
     {

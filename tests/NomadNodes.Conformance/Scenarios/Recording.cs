@@ -11,6 +11,12 @@ internal sealed record Recording(string Id, string Name, bool Acl, IReadOnlyList
     /// </summary>
     public string Inputs { get; } = string.Join('\n', Steps.Select(step => step.Input));
 
+    /// <summary>Gets the version of the recorded server, or null for the default one.</summary>
+    public string? Version { get; init; }
+
+    /// <summary>Gets whether the server was a plain build, which sorts members and leaves out some nulls, unlike a release.</summary>
+    public bool IsPlain { get; init; }
+
     /// <summary>The least time that a replay takes, by the waits it prescribes.</summary>
     public TimeSpan Waits => Steps.Aggregate(TimeSpan.Zero, (sum, step) => sum + WaitOf(step));
 
@@ -25,7 +31,14 @@ internal sealed record Recording(string Id, string Name, bool Acl, IReadOnlyList
         var document = JsonSerializer.Deserialize<JsonElement>(json);
         var acl = document.TryGetProperty("server", out var server) && server.TryGetProperty("acl", out var on) && on.GetBoolean();
         var steps = document.GetProperty("steps").EnumerateArray().Select((step, number) => new Step(number, step));
-        return new Recording(id, document.GetProperty("name").GetString()!, acl, [.. steps]);
+        return new Recording(id, document.GetProperty("name").GetString()!, acl, [.. steps])
+        {
+            Version = Text("version"),
+            IsPlain = Text("build") == "plain",
+        };
+
+        string? Text(string name) =>
+            server.ValueKind == JsonValueKind.Object && server.TryGetProperty(name, out var value) ? value.GetString() : null;
     }
 
     private static TimeSpan WaitOf(Step step) => step.Do switch

@@ -7,7 +7,12 @@ internal static class RecordingFiles
 
     private static readonly Lazy<IReadOnlyList<Recording>> Recordings = new(() => [.. Files(Folder).Select(Recording.Read)]);
 
+    private static readonly Lazy<IReadOnlyList<Recording>> Older = new(() => [.. Files(Folder + "-versions").Select(Recording.Read)]);
+
     public static IReadOnlyList<Recording> All => Recordings.Value;
+
+    /// <summary>Gets the recordings of the same scenarios on older versions. Each version has a folder.</summary>
+    public static IReadOnlyList<Recording> OfOlderVersions => Older.Value;
 
     public static string RepositoryRoot { get; } = FindRoot();
 

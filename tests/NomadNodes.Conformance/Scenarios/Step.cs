@@ -28,6 +28,10 @@ internal sealed class Step(int number, JsonElement source)
     public IReadOnlyList<string> Loose { get; } =
         source.TryGetProperty("loose", out var loose) ? [.. loose.EnumerateArray().Select(one => one.GetString()!)] : [];
 
+    /// <summary>Gets the names of further headers of a stream that are compared.</summary>
+    public IReadOnlyList<string> Keep { get; } =
+        source.TryGetProperty("keep", out var keep) ? [.. keep.EnumerateArray().Select(one => one.GetString()!)] : [];
+
     public IReadOnlyDictionary<string, string> Headers { get; } =
         source.TryGetProperty("headers", out var headers) ? HeadersOf(headers) : new Dictionary<string, string>();
 

@@ -139,6 +139,20 @@ public sealed class ResponseComparerTests
         Assert.Equal(alike, comparer.Problems.Lines.Count == 0);
     }
 
+    [Theory]
+    [InlineData("""{"A":1,"B":2}""", """{"B":2,"Meta":null,"A":1}""", true)]
+    [InlineData("""{"A":1}""", """{"A":1,"Meta":{}}""", false)]
+    [InlineData("""{"A":1}""", """{"A":1,"B":null}""", false)]
+    [InlineData("""{"A":1,"Meta":null}""", """{"A":1}""", false)]
+    [InlineData("Permission denied", "Permission denied", true)]
+    [InlineData("Permission denied", "{}", false)]
+    public void PlainBuild_DiffersOnlyInOrderAndSomeNulls(string recorded, string seen, bool alike)
+    {
+        var comparer = new ResponseComparer("", isPlain: true);
+        comparer.Compare("x", Json(recorded), Json(seen), Looseness.None);
+        Assert.Equal(alike, comparer.Problems.Lines.Count == 0);
+    }
+
     [Fact]
     public void Status_IsComparedFirst_AndEvenIfEverythingElseIsLoose()
     {

@@ -40,9 +40,11 @@ public sealed class RawClientTests
     [InlineData("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nshort")]
     [InlineData("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n9\r\nshort")]
     [InlineData("HTTP/1.1 200 OK\r\nContent-")]
-    [InlineData("")]
     public async Task Response_IsAnError_IfConnectionEndsWithinIt(string response) =>
         await Assert.ThrowsAsync<EndOfStreamException>(() => ExchangeAsync("GET", response));
+
+    [Fact]
+    public async Task Status_IsZero_IfConnectionEndsBeforeTheResponse() => Assert.Equal(0, (await ExchangeAsync("GET", "")).Status);
 
     [Theory]
     [InlineData("SSH-2.0\r\n\r\n")]
