@@ -1,4 +1,3 @@
-using NomadNodes.Errors;
 using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
