@@ -26,6 +26,7 @@ public sealed class NomadServer : IAsyncDisposable
         Tokens = new TokensHandle(link);
         Clock = new ClockHandle(link);
         Faults = new FaultsHandle(link);
+        Condition = new ConditionHandle(link);
         Requests = new RequestsHandle(link);
         Snapshots = new SnapshotsHandle(link, after);
         State = new StateHandle(link, after);
@@ -73,6 +74,9 @@ public sealed class NomadServer : IAsyncDisposable
 
     /// <summary>Gets a handle that injects faults into the responses to clients.</summary>
     public FaultsHandle Faults { get; }
+
+    /// <summary>Gets a handle that starts elections, and lets the server lag or lose its quorum.</summary>
+    public ConditionHandle Condition { get; }
 
     /// <summary>Gets a handle that reads the request journal.</summary>
     public RequestsHandle Requests { get; }

@@ -92,6 +92,12 @@ public sealed class NomadServerOptions
     /// </summary>
     public string? Version { get; set; }
 
+    /// <summary>
+    /// Gets or sets the number of open connections from one address after which the next one gets status 429. Nomad's default is 100. The
+    /// connections of the fixture do not count. The default is 0, which stands for no limit.
+    /// </summary>
+    public int MaxConnectionsPerClient { get; set; }
+
     /// <summary>Gets or sets the datacenter of the server. The default is <c>dc1</c>.</summary>
     public string? Datacenter { get; set; }
 
@@ -147,7 +153,7 @@ public sealed class NomadServerOptions
 
         var settings = new ServerSettings
         {
-            Http = new HttpSettings { Port = 0 },
+            Http = new HttpSettings { Port = 0, MaxConnectionsPerClient = MaxConnectionsPerClient },
             Data = new DataSettings { Directory = "" },
             Acl = new AclSettings { Enabled = Acl },
             Clock = ClockSettings(),

@@ -139,6 +139,13 @@ withPage("a request leads to a fault rule", async (page, server) => {
   await page.getByText("No requests yet").waitFor();
 });
 
+withPage("the header shows the condition of the server", async (page, server) => {
+  await server.send("PUT", "/_emulator/condition", { Follower: true, Lagging: true });
+  await page.getByLabel("Condition of the server").getByText("follower, lagging").waitFor();
+  await server.send("PUT", "/_emulator/condition", {});
+  await page.getByLabel("Condition of the server").waitFor({ state: "hidden" });
+});
+
 withPage("jobs are registered, scaled, failed, placed and stopped", async (page, server) => {
   await tab(page, "Jobs");
   await page.getByRole("button", { name: "Register a job…" }).click();

@@ -11,6 +11,7 @@ internal static class PlanSettings
         ("Http:Address", ["bind_addr"]),
         ("Http:Address", ["addresses", "http"]),
         ("Http:Port", ["ports", "http"]),
+        ("Http:Limits:MaxConnectionsPerClient", ["limits", "http_max_conns_per_client"]),
         ("Agent:Name", ["name"]),
         ("Agent:Region", ["region"]),
         ("Agent:Datacenter", ["datacenter"]),

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using NomadNodes.Testing.Control;
 using NomadNodes.Testing.Records;
 
@@ -26,6 +27,17 @@ public sealed class SnapshotsHandle
     public async Task RestoreAsync(string name, CancellationToken cancellationToken = default)
     {
         await _link.SendAsync(HttpMethod.Post, PathOf(name) + "/restore", null, cancellationToken);
+        await _reseeding.EnsureTokenAsync(_link, cancellationToken);
+    }
+
+    /// <summary>
+    /// Restores a snapshot as <c>nomad operator snapshot restore</c> does: the indexes of the data go back, and the next write gets one
+    /// above every earlier index. The clock and the agents of nodes go on.
+    /// </summary>
+    /// <exception cref="NomadControlException">The snapshot does not exist.</exception>
+    public async Task RestoreAsNomadAsync(string name, CancellationToken cancellationToken = default)
+    {
+        await _link.SendAsync(HttpMethod.Post, PathOf(name) + "/restore", new JsonObject { ["AsNomad"] = true }, cancellationToken);
         await _reseeding.EnsureTokenAsync(_link, cancellationToken);
     }
 

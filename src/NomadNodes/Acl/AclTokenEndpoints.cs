@@ -34,7 +34,9 @@ internal static class AclTokenEndpoints
 
     private static async Task<Response> BootstrapAsync(WriteRequest request, AclBootstrap bootstrap)
     {
-        if (!(await ReadSecretAsync(request)).Succeeded(out var secret, out var error) || !request.RequireAcl(out error))
+        if (!(await ReadSecretAsync(request)).Succeeded(out var secret, out var error)
+            || !request.RequireAcl(out error)
+            || !request.ReachLeader(out error))
         {
             return error;
         }

@@ -27,6 +27,11 @@ internal static class AgentConfiguration
             config["BindAddr"] = http.Host;
         }
 
+        if (settings.Http.MaxConnectionsPerClient > 0)
+        {
+            config["Limits"]!["HTTPMaxConnsPerClient"] = settings.Http.MaxConnectionsPerClient;
+        }
+
         config["ACL"]!["Enabled"] = acl;
         config["Server"]!["EventBufferSize"] = settings.Events.BufferSize;
         config["Client"]!["Enabled"] = settings.Client.Enabled;

@@ -5,6 +5,7 @@ using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.State;
 using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.Agent;
@@ -60,9 +61,14 @@ internal static class AgentEndpoints
     private static Response ListMembers(ReadRequest request, AgentSelf self) =>
         request.AuthorizeInAnyRegion(Permission.NodeRead, out var error) ? Response.Json(self.Members()) : error;
 
-    private static Response ReadHealth(ReadRequest request, AgentSelf self)
+    /// <summary>Nomad: a server is healthy if it can find the leader.</summary>
+    private static Response ReadHealth(ReadRequest request, AgentSelf self, ServerSet servers)
     {
-        var report = AgentHealth.Report(request.Query.Has("type") ? request.Query.All("type") : null, self.HasClient, out var isHealthy);
+        var report = AgentHealth.Report(
+            request.Query.Has("type") ? request.Query.All("type") : null,
+            self.HasClient,
+            out var isHealthy,
+            () => !request.ReachLeader(out var error) ? error.Text : servers.Describe().Leader is null ? "no leader" : null);
         return isHealthy ? Response.Json(report) : ServerErrors.Unhealthy(System.Text.Encoding.UTF8.GetString(report));
     }
 

@@ -11,17 +11,19 @@ internal static class AgentHealth
     /// <param name="types">The requested roles, or null for the roles of the agent. Unknown roles are ignored.</param>
     /// <param name="hasClient">Whether the agent is also a client.</param>
     /// <param name="isHealthy">Whether all requested roles are healthy.</param>
-    public static byte[] Report(IReadOnlyList<string>? types, bool hasClient, out bool isHealthy)
+    /// <param name="checkServer">Returns why the server has no leader, or null. It is called only if that role is requested.</param>
+    public static byte[] Report(IReadOnlyList<string>? types, bool hasClient, out bool isHealthy, Func<string?>? checkServer = null)
     {
         var roles = new[] { Client, Server }.Where(role => types?.Contains(role) ?? (role == Server || hasClient)).ToList();
-        var healthy = isHealthy = hasClient || !roles.Contains(Client);
+        var trouble = roles.Contains(Server) ? checkServer?.Invoke() : null;
+        var healthy = isHealthy = trouble is null && (hasClient || !roles.Contains(Client));
         return WireBytes.Of(roles, (w, roles) =>
         {
             w.BeginObject();
             foreach (var role in roles)
             {
                 w.Name(role);
-                Write(w, role == Server || hasClient ? "ok" : "client not enabled", healthy);
+                Write(w, role == Server ? trouble ?? "ok" : hasClient ? "ok" : "client not enabled", healthy);
             }
 
             w.EndObject();

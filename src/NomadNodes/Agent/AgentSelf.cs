@@ -4,14 +4,15 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging;
+using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Agent;
 
-/// <summary>Describes the agent and its cluster, which has one server.</summary>
-internal sealed class AgentSelf(ServerSettings settings, StateStore store, CurrentMode mode) : IDisposable
+/// <summary>Describes the agent and its cluster.</summary>
+internal sealed class AgentSelf(ServerSettings settings, StateStore store, CurrentMode mode, ServerSet servers) : IDisposable
 {
     private static readonly JsonSerializerOptions Plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
@@ -60,7 +61,7 @@ internal sealed class AgentSelf(ServerSettings settings, StateStore store, Curre
         ["ServerName"] = settings.Agent.Name,
         ["ServerRegion"] = settings.Agent.Region,
         ["ServerDC"] = settings.Agent.Datacenter,
-        ["Members"] = new JsonArray([Member(), .. _members.Others]),
+        ["Members"] = new JsonArray([.. Servers(), .. _members.Others]),
     });
 
     /// <summary>Gets the sorted regions of all members.</summary>
@@ -98,16 +99,26 @@ internal sealed class AgentSelf(ServerSettings settings, StateStore store, Curre
 
     private static string Text(IFormattable number) => number.ToString(null, CultureInfo.InvariantCulture);
 
+    private static string Text(bool value) => value ? "true" : "false";
+
     /// <summary>Gets the version of Nomad that the server reports.</summary>
     public string Version => mode.Settings.Agent.Version;
 
-    private JsonObject Member() => new()
+    private JsonObject Member() => Servers().First();
+
+    private IEnumerable<JsonObject> Servers()
     {
-        ["Name"] = MemberName,
+        var members = servers.Describe().Members;
+        return members.Select(server => MemberOf(server, members.Count));
+    }
+
+    private JsonObject MemberOf(ServerView server, int count) => new()
+    {
+        ["Name"] = server.Name,
         ["Addr"] = _facts.SerfHost,
-        ["Port"] = _facts.SerfPort,
-        ["Tags"] = Tags(),
-        ["Status"] = "alive",
+        ["Port"] = server.SerfPort,
+        ["Tags"] = Tags(server, count),
+        ["Status"] = server.Status,
         ["ProtocolMin"] = 1,
         ["ProtocolMax"] = 5,
         ["ProtocolCur"] = 2,
@@ -116,38 +127,54 @@ internal sealed class AgentSelf(ServerSettings settings, StateStore store, Curre
         ["DelegateCur"] = 4,
     };
 
-    private JsonObject Tags() => new()
+    private JsonObject Tags(ServerView server, int count)
     {
-        ["role"] = "nomad",
-        ["region"] = settings.Agent.Region,
-        ["dc"] = settings.Agent.Datacenter,
-        ["build"] = Version,
-        ["revision"] = "",
-        ["vsn"] = "1",
-        ["raft_vsn"] = "3",
-        ["id"] = Id,
-        ["rpc_addr"] = _facts.RpcHost,
-        ["port"] = Text(_facts.RpcPort),
-        ["bootstrap"] = "1",
-        ["expect"] = "1",
-    };
+        var tags = new JsonObject
+        {
+            ["role"] = "nomad",
+            ["region"] = settings.Agent.Region,
+            ["dc"] = settings.Agent.Datacenter,
+            ["build"] = Version,
+            ["revision"] = "",
+            ["vsn"] = "1",
+            ["raft_vsn"] = "3",
+            ["id"] = server.Id,
+            ["rpc_addr"] = _facts.RpcHost,
+            ["port"] = Text(server.RpcPort),
+        };
+        if (count == 1)
+        {
+            tags["bootstrap"] = "1";
+        }
+
+        tags["expect"] = Text(count);
+        return tags;
+    }
 
     private JsonObject Stats()
     {
         var index = Text(store.Current.Index);
+        var view = servers.Describe();
+        var isLeader = view.Leader == view.Self;
+        var state = isLeader ? "Leader" : view.Leader is null ? "Candidate" : "Follower";
+        var contact = isLeader ? "0" : GoDuration.Format((long)view.LastContact.TotalNanoseconds);
+        var voters = string.Join(' ', view.Peers.Select(peer => $"{{Suffrage:Voter ID:{peer.Id} Address:{peer.Address}}}"));
         var stats = new JsonObject
         {
-            ["nomad"] = Object("server=true leader=true bootstrap=true known_regions=1 leader_addr=" + RpcAddress),
+            ["nomad"] = Object(
+                $"server=true leader={Text(isLeader)} bootstrap={Text(view.Members.Count == 1)} known_regions=1 "
+                + $"leader_addr={view.Leader?.Address}"),
             ["raft"] = Object(
-                $"state=Leader num_peers=0 term=2 last_log_term=2 last_contact=0 fsm_pending=0 applied_index={index} commit_index={index} "
-                + $"last_log_index={index} "
+                $"state={state} num_peers={view.Peers.Count - 1} term={view.Term} last_log_term={view.Term} last_contact={contact} "
+                + $"fsm_pending=0 applied_index={index} commit_index={index} last_log_index={index} "
                 + "last_snapshot_index=0 last_snapshot_term=0 latest_configuration_index=0 protocol_version=3 protocol_version_min=0 "
                 + "protocol_version_max=3 "
                 + "snapshot_version_min=0 snapshot_version_max=1 logstore_backend=boltdb",
-                ("latest_configuration", $"[{{Suffrage:Voter ID:{Id} Address:{RpcAddress}}}]")),
+                ("latest_configuration", $"[{voters}]")),
             ["serf"] = Object(
-                "members=1 failed=0 left=0 health_score=0 member_time=1 event_time=1 query_time=1 intent_queue=0 event_queue=0 "
-                    + "query_queue=0 coordinate_resets=0 encrypted=false"),
+                $"members={view.Members.Count} failed={view.Members.Count(member => member.Status == ServerView.Failed)} "
+                    + $"left={view.Members.Count - view.Peers.Count} health_score=0 member_time=1 event_time=1 query_time=1 "
+                    + "intent_queue=0 event_queue=0 query_queue=0 coordinate_resets=0 encrypted=false"),
             ["runtime"] = Object(
                 $"cpu_count={Text(Environment.ProcessorCount)} max_procs={Text(Environment.ProcessorCount)} "
                 + $"goroutines={Text(ThreadPool.ThreadCount)} kernel.name=linux "

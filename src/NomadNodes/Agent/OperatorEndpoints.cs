@@ -1,10 +1,12 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Text;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.State;
 using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.Agent;
@@ -26,15 +28,12 @@ internal static class OperatorEndpoints
             .Describe(() => OperatorDocs.Autopilot);
         group.MapPut("/operator/autopilot/configuration", SetAutopilotAsync).Describe(() => OperatorDocs.SetAutopilot);
         group.Map("/operator/autopilot/configuration", Response () => OperatorErrors.WrongMethod);
-        group.MapGet(
-                "/operator/autopilot/health",
-                (ReadRequest request, AgentSelf self) =>
-                    Read(request, Permission.OperatorRead, () => WireBytes.Of(self, ServerForms.Health)))
-            .Describe(() => OperatorDocs.AutopilotHealth);
+        group.MapGet("/operator/autopilot/health", ReadHealth).Describe(() => OperatorDocs.AutopilotHealth);
         group.Map("/operator/autopilot/health", Response () => OperatorErrors.WrongMethod);
         group.MapGet(
                 "/operator/raft/configuration",
-                (ReadRequest request, AgentSelf self) => Read(request, Permission.Management, () => WireBytes.Of(self, ServerForms.Raft)))
+                (ReadRequest request, ServerSet servers) =>
+                    Read(request, Permission.Management, () => WireBytes.Of(servers.Describe(), ServerForms.Raft)))
             .Describe(() => OperatorDocs.Raft);
         group.Map("/operator/raft/configuration", () => Response.WithoutText(StatusCodes.Status405MethodNotAllowed));
         group.MapDelete("/operator/raft/peer", RemovePeer).Describe(() => OperatorDocs.RemovePeer);
@@ -45,6 +44,18 @@ internal static class OperatorEndpoints
 
     private static Response Read(ReadRequest request, in Permission permission, Func<byte[]> body) =>
         request.Authorize(permission, out var error) ? Response.Json(body()) : error;
+
+    private static Response ReadHealth(ReadRequest request, ServerSet servers, AgentSelf self)
+    {
+        if (!request.Authorize(Permission.OperatorRead, out var error))
+        {
+            return error;
+        }
+
+        var view = servers.Describe();
+        var report = WireBytes.Of((view, self), ServerForms.Health);
+        return view.IsHealthy ? Response.Json(report) : OperatorErrors.Unhealthy(Encoding.UTF8.GetString(report));
+    }
 
     private static Response ReadScheduler(ReadRequest request, OperatorConfigurations configurations)
     {
@@ -130,7 +141,7 @@ internal static class OperatorEndpoints
         return error is null;
     }
 
-    /// <summary>A cluster has one server, so there is no other server to remove.</summary>
+    /// <summary>There is no other server that could be removed.</summary>
     private static Response RemovePeer(WriteRequest request)
     {
         if (request.Query.Has("address"))

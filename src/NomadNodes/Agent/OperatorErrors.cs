@@ -14,6 +14,9 @@ internal static class OperatorErrors
     public static readonly ApiError PeerByAddress =
         new(400, "Removing a peer by address is not supported in the current raft protocol version");
 
+    /// <param name="report">The health of the servers as JSON. Nomad: it is sent as plain text.</param>
+    public static ApiError Unhealthy(string report) => new(429, report);
+
     public static ApiError SchedulerUnreadable(ApiError error) => new(400, "Error parsing scheduler config: " + error.Text);
 
     public static ApiError AutopilotUnreadable(ApiError error) => new(400, "Error parsing autopilot config: " + error.Text);

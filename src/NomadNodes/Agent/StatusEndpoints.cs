@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.State;
 
 namespace NomadNodes.Agent;
 
@@ -12,12 +13,8 @@ internal static class StatusEndpoints
     public static void MapStatus(this RouteGroupBuilder v1)
     {
         var group = v1.MapGroup("").WithTags("Status");
-        group.MapGet(
-                "/status/leader",
-                (ReadRequest request, AgentSelf self) => Read(request, WireBytes.Of(self.RpcAddress, static (w, text) => w.Text(text))))
-            .Describe(() => StatusDocs.Leader);
-        group.MapGet("/status/peers", (ReadRequest request, AgentSelf self) => Read(request, ListOf([self.RpcAddress])))
-            .Describe(() => StatusDocs.Peers);
+        group.MapGet("/status/leader", ReadLeader).Describe(() => StatusDocs.Leader);
+        group.MapGet("/status/peers", ListPeers).Describe(() => StatusDocs.Peers);
         // Nomad: every server knows the regions, so the region of the request is not checked.
         group.MapGet("/regions", (ReadRequest _, AgentSelf self) => Response.Json(ListOf(self.Regions())))
             .Describe(() => StatusDocs.Regions);
@@ -35,5 +32,10 @@ internal static class StatusEndpoints
         w.EndArray();
     });
 
-    private static Response Read(ReadRequest request, byte[] body) => request.ValidateRegion(out var error) ? Response.Json(body) : error;
+    private static Response ReadLeader(ReadRequest request, ServerSet servers) => request.ValidateRegion(out var error)
+        ? Response.Json(WireBytes.Of(servers.Describe().Leader?.Address ?? "", static (w, text) => w.Text(text)))
+        : error;
+
+    private static Response ListPeers(ReadRequest request, ServerSet servers) =>
+        request.ValidateRegion(out var error) ? Response.Json(ListOf([.. servers.Describe().Peers.Select(peer => peer.Address)])) : error;
 }

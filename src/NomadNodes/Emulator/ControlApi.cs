@@ -23,6 +23,7 @@ internal static class ControlApi
         control.MapClients();
         control.MapPlacements();
         control.MapFaults();
+        control.MapCondition();
         control.MapRequests();
         control.MapRequestChecks();
         control.MapWatchers();

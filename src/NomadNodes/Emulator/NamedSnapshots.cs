@@ -22,6 +22,7 @@ internal sealed class NamedSnapshots(
     CurrentMode mode,
     SeededRandom random,
     IResettableClock clock,
+    ConditionChanges condition,
     ServerSettings settings)
 {
     private readonly ConcurrentDictionary<string, NamedSnapshot> _snapshots = new(StringComparer.Ordinal);
@@ -67,7 +68,43 @@ internal sealed class NamedSnapshots(
         return snapshot.State.Index;
     }
 
+    /// <summary>
+    /// Restores only what the servers store, as <c>nomad operator snapshot restore</c> does. Nomad: the indexes of the data go back, but no
+    /// index is used twice. The time and the agents go on. Returns the index of the snapshot.
+    /// </summary>
+    public async Task<Outcome<ulong>> RestoreAsNomadAsync(string name)
+    {
+        if (!Find(name).Succeeded(out var snapshot, out var error))
+        {
+            return error;
+        }
+
+        using var pause = await gate.EnterAsync();
+        await store.ReplaceAsync(
+            (_, time) => WithHashedPools(snapshot.State, time) with { Index = Math.Max(store.HighestIndex, snapshot.State.Index) },
+            ReplacementKind.Restore,
+            () =>
+            {
+                agents.Restore(agents.ToDictionary().Where(agent => snapshot.State.Nodes.Find(agent.Key) is not null));
+                condition.OnRestored(store.Current.Index);
+            });
+        agents.NotifyAll();
+        return snapshot.State.Index;
+    }
+
     public Outcome<ulong> Remove(string name) => _snapshots.TryRemove(name, out _) ? store.Current.Index : Missing(name);
+
+    /// <summary>Nomad: the node pools that the server has created itself get their hash in a restore.</summary>
+    private static Snapshot WithHashedPools(Snapshot state, TimeProvider time)
+    {
+        var write = new WriteTransaction(state, time);
+        foreach (var pool in Tables.RecordsOf(state.NodePools).Where(pool => pool.Hash is null))
+        {
+            write.NodePools.PutQuietly(pool with { Hash = NodePoolHash.Compute(pool) });
+        }
+
+        return write.ToSnapshot();
+    }
 
     private NamedSnapshot Capture(string name) => new(name, store.Current, mode.Value, agents.ToDictionary(), clock.ManualTime);
 

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
+using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
 
@@ -30,11 +31,20 @@ internal static class SnapshotControl
         (await snapshots.SaveAsync(path.Name)).ToResult(SnapshotView.Of);
 
     private static async Task<ControlResult<IndexResponse>> RestoreAsync(
-        SnapshotPath path, ControlBody<NoRequest> _, NamedSnapshots snapshots) =>
-        (await snapshots.RestoreAsync(path.Name)).ToResult();
+        SnapshotPath path, ControlBody<RestoreRequest> body, NamedSnapshots snapshots) =>
+        (await (body.Value.AsNomad ? snapshots.RestoreAsNomadAsync(path.Name) : snapshots.RestoreAsync(path.Name))).ToResult();
 
     private static ControlResult<IndexResponse> Remove(SnapshotPath path, NamedSnapshots snapshots) =>
         snapshots.Remove(path.Name).ToResult();
+}
+
+/// <summary>The body of POST /_emulator/snapshots/:name/restore, which can be missing.</summary>
+internal sealed class RestoreRequest : IControlRequest<RestoreRequest>
+{
+    public bool AsNomad { get; set; }
+
+    public static RestoreRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) =>
+        ControlBody.ParseObject<RestoreRequest>(body, errors);
 }
 
 internal sealed record SnapshotList(IEnumerable<SnapshotView> Snapshots);

@@ -25,7 +25,13 @@ internal static class SnapshotDocs
         "Restore a snapshot",
         "Blocking queries return if the restored index is above theirs, and otherwise wait on, as on a real server. "
             + "A manual clock returns to the time of the snapshot.",
-        ControlDocs.Index("Done."));
+        ControlDocs.Index("Done.")) with
+    {
+        Body = new BodyDoc(
+            "Optional. With AsNomad, the next write gets an index above every earlier one, and the clock and the clients go on.",
+            new Example("""{"AsNomad": false}""", typeof(RestoreRequest)),
+            Required: false),
+    };
 
     public static readonly EndpointDoc Remove = Named(
         "Delete a snapshot", "", ControlDocs.Index("Deleted. The cluster's state does not change."));

@@ -4,6 +4,7 @@ using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Settings;
+using NomadNodes.State;
 
 namespace NomadNodes.Http;
 
@@ -19,17 +20,19 @@ internal sealed class Access(RegionRule region, Callers callers, CurrentMode mod
 
     /// <summary>Authenticates the caller. Returns an error for an unknown region or a token that is not valid.</summary>
     public Outcome<Caller> Authenticate(string regionName, string token) =>
-        region.ErrorFor(regionName) is { } error ? error : callers.Resolve(token);
+        ErrorForRegion(regionName) is { } error ? error : callers.Resolve(token);
 
     /// <summary>
     /// Authenticates the caller like <see cref="Authenticate"/>, but the error describes what is wrong with the token. Endpoints for the
     /// token itself use it.
     /// </summary>
     public Outcome<Caller> Identify(string regionName, string token) =>
-        region.ErrorFor(regionName) is { } error ? error : callers.Identify(token);
+        ErrorForRegion(regionName) is { } error ? error : callers.Identify(token);
 
-    /// <summary>Returns null if the region is known.</summary>
-    public ApiError? ErrorForRegion(string regionName) => region.ErrorFor(regionName);
+    /// <summary>
+    /// Returns null if the region is known and its leader responds. Nomad: this is the point at which a request is passed to the leader.
+    /// </summary>
+    public ApiError? ErrorForRegion(string regionName) => region.ErrorFor(regionName) ?? ServerCall.Current?.Forward();
 
     /// <summary>
     /// Nomad: if ACLs are enabled, some writes go to the authoritative region, whatever region the request names. This server is always in

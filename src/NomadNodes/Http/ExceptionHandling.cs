@@ -23,6 +23,10 @@ internal sealed partial class ExceptionHandling(ILogger<ExceptionHandling> logge
             var path = PathOf(context);
             LogAborted(logger, context.Request.Method, path);
         }
+        catch (WaitFailedException failure)
+        {
+            await RespondAsync(context, failure.Error);
+        }
         catch (BadHttpRequestException error)
         {
             var path = PathOf(context);

@@ -28,7 +28,8 @@ internal static class KestrelSetup
     /// <param name="port">The port, or 0 for any free port.</param>
     /// <param name="maxBodySize">The maximum size of a request body in bytes, or null for no limit, as on a real server.</param>
     /// <param name="tls">The TLS options, or null for plain HTTP.</param>
-    internal static void Configure(
+    /// <returns>The endpoint, for middleware that runs after TLS.</returns>
+    internal static ListenOptions Configure(
         KestrelServerOptions options, IPAddress address, int port, long? maxBodySize, HttpsConnectionAdapterOptions? tls = null)
     {
         options.AddServerHeader = false;
@@ -38,14 +39,17 @@ internal static class KestrelSetup
         options.RequestHeaderEncodingSelector = static _ => Encoding.Latin1;
         options.ResponseHeaderEncodingSelector = static _ => HeaderText.Encoding;
         Configure(options.Limits, maxBodySize);
+        ListenOptions? endpoint = null;
         options.Listen(address, port, listen =>
         {
+            endpoint = listen;
             listen.Protocols = HttpProtocols.Http1;
             if (tls is not null)
             {
                 listen.UseHttps(tls);
             }
         });
+        return endpoint!;
     }
 
     internal static void Configure(SocketTransportOptions options, bool hasTls)

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
+using NomadNodes.State;
 
 namespace NomadNodes.Http;
 
@@ -19,8 +20,10 @@ internal readonly record struct QueryMeta(ulong Index, long LastContact = 0, boo
     {
         var headers = response.Headers;
         SetIndex(response, Index);
-        headers["X-Nomad-Knownleader"] = KnownLeader ? True : False;
-        headers["X-Nomad-Lastcontact"] = LastContact == 0 ? Zero : LastContact.ToString(CultureInfo.InvariantCulture);
+        var contact = LeaderContact.For(Index);
+        var milliseconds = LastContact + (long)contact.Elapsed.TotalMilliseconds;
+        headers["X-Nomad-Knownleader"] = KnownLeader && contact.IsKnown ? True : False;
+        headers["X-Nomad-Lastcontact"] = milliseconds == 0 ? Zero : milliseconds.ToString(CultureInfo.InvariantCulture);
         if (!string.IsNullOrEmpty(NextToken))
         {
             headers["X-Nomad-Nexttoken"] = HeaderText.Of(NextToken);

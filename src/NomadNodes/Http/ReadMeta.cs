@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.State;
 
 namespace NomadNodes.Http;
 
@@ -7,9 +8,10 @@ internal static class ReadMeta
 {
     public static void Write(GoWriter w, ulong index)
     {
+        var contact = LeaderContact.For(index);
         w.Member("Index"u8, index);
-        w.Member("LastContact"u8, 0L);
-        w.Member("KnownLeader"u8, true);
+        w.Member("LastContact"u8, (long)contact.Elapsed.TotalNanoseconds);
+        w.Member("KnownLeader"u8, contact.IsKnown);
         w.Member("NextToken"u8, "");
     }
 }

@@ -25,6 +25,9 @@ internal sealed class RequestCounters(UrlSecrets secrets)
 
     public void Count() => Interlocked.Increment(ref _requests);
 
+    /// <summary>Takes back the count of a request that is about to pass the pipeline again.</summary>
+    public void Uncount() => Interlocked.Decrement(ref _requests);
+
     public void CountUnknown(HttpContext context)
     {
         var path = RawTarget.Path(RawTarget.Of(context)).ToString();

@@ -24,6 +24,7 @@ internal static class ResponseWriter
 
     internal static Task WriteErrorAsync(HttpContext context, ApiError error)
     {
+        error = ServerCall.Current?.Relay(error) ?? error;
         context.Response.StatusCode = error.Status;
         return ReferenceEquals(error, RequestErrors.NoResponse)
             ? OlderRequest.CloseConnectionAsync(context)

@@ -7,7 +7,7 @@ using NomadNodes.State;
 namespace NomadNodes.Nodes;
 
 /// <summary>The writes of operators: eligibility, drain, evaluation and purge.</summary>
-internal sealed class NodeWrites(StateStore store, NodeEvaluations evaluations, ServerFacts facts)
+internal sealed class NodeWrites(StateStore store, NodeEvaluations evaluations, ServerFacts facts, ServerSet? servers = null)
 {
     /// <summary>Nomad: if the node already has the value, nothing is written, and the index is 0.</summary>
     public Task<Outcome<NodeChangeResponse>> SetEligibilityAsync(string id, string eligibility, ApiVersion version = default) =>
@@ -68,14 +68,16 @@ internal sealed class NodeWrites(StateStore store, NodeEvaluations evaluations, 
             }
 
             var created = evaluations.Create(write, node, node.ModifyIndex, version);
+            var cluster = servers?.Describe();
+            var peers = cluster?.Peers.Select(peer => peer.Address) ?? [facts.RpcAddress];
             return new NodeUpdateResponse
             {
                 EvalIDs = created.Ids,
                 EvalCreateIndex = created.Index,
                 Index = created.Index,
-                LeaderRPCAddr = facts.RpcAddress,
+                LeaderRPCAddr = cluster?.Leader?.Address ?? facts.RpcAddress,
                 NumNodes = write.Nodes.Count,
-                Servers = [new NodeServerInfo(facts.RpcAddress, facts.Datacenter)],
+                Servers = [.. peers.Select(address => new NodeServerInfo(address, facts.Datacenter))],
                 SchedulingEligibility = node.SchedulingEligibility,
             };
         });

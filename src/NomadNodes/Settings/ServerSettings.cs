@@ -75,6 +75,9 @@ public sealed record HttpSettings
     /// <summary>Gets the maximum number of open connections.</summary>
     public long MaxConnections { get; init; } = 100_000;
 
+    /// <summary>Gets the number of open connections from one address after which the next one gets status 429, or 0 for no limit.</summary>
+    public long MaxConnectionsPerClient { get; init; }
+
     public TlsSettings Tls { get; init; } = new();
 }
 

@@ -76,6 +76,7 @@ public static class SettingsBinder
         Port = ToInt(reader.Number("Http:Port", defaults.Port)),
         MaxBodyBytes = reader.Number("Http:Limits:MaxBodyBytes", defaults.MaxBodyBytes),
         MaxConnections = reader.Number("Http:Limits:MaxConnections", defaults.MaxConnections),
+        MaxConnectionsPerClient = reader.Number("Http:Limits:MaxConnectionsPerClient", defaults.MaxConnectionsPerClient),
         Tls = new TlsSettings
         {
             CertFile = reader.Text("Http:Tls:CertFile", defaults.Tls.CertFile),

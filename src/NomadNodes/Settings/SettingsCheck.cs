@@ -37,6 +37,9 @@ public static class SettingsCheck
         Expect(http.Port is >= 0 and <= 65535, $"Http:Port: {http.Port} is not between 0 (any free port) and 65535.");
         Expect(http.MaxBodyBytes > 0, $"Http:Limits:MaxBodyBytes: {http.MaxBodyBytes} is too small. Use 1 or more.");
         Expect(http.MaxConnections > 0, $"Http:Limits:MaxConnections: {http.MaxConnections} is too small. Use 1 or more.");
+        Expect(
+            http.MaxConnectionsPerClient >= 0,
+            $"Http:Limits:MaxConnectionsPerClient: {http.MaxConnectionsPerClient} is negative. Use 1 or more, or 0 for no limit.");
         var tls = http.Tls;
         Expect(
             (tls.CertFile.Length > 0) == (tls.KeyFile.Length > 0),

@@ -11,9 +11,13 @@ namespace NomadNodes.Simulation;
 /// </summary>
 internal sealed class Heartbeats(NodeAgents agents, NodeAgentStates states, SimulationSettings settings) : ISimulationComponent
 {
+    /// <summary>Nomad: a new leader does not know the last heartbeats, and gives every node this time for its next one.</summary>
+    private static readonly TimeSpan FailoverTtl = TimeSpan.FromMinutes(5);
+
     private readonly HashSet<UuidKey> _changed = [];
     private readonly Dictionary<UuidKey, HeartbeatPlan> _plans = [];
     private readonly KeyedPriorityQueue<UuidKey, DateTimeOffset> _due = new();
+    private DateTimeOffset? _electedAt;
 
     public string Name => "heartbeats";
 
@@ -24,6 +28,7 @@ internal sealed class Heartbeats(NodeAgents agents, NodeAgentStates states, Simu
         _changed.ClearAndShrink();
         _plans.Clear();
         _due.Clear();
+        _electedAt = null;
         foreach (var (key, row) in snapshot.Nodes.Rows)
         {
             if (row.Record.LastMissedHeartbeatIndex > 0)
@@ -34,6 +39,8 @@ internal sealed class Heartbeats(NodeAgents agents, NodeAgentStates states, Simu
     }
 
     public void OnAgentChanged(UuidKey node) => _changed.Add(node);
+
+    public void OnLeaderElected(DateTimeOffset now) => _electedAt = now;
 
     public async ValueTask<StepResult> StepAsync(SimulationContext context)
     {
@@ -46,6 +53,7 @@ internal sealed class Heartbeats(NodeAgents agents, NodeAgentStates states, Simu
         }
 
         _changed.ClearAndShrink();
+        ExtendAfterElection();
         if (!_due.TryPeek(context.Now, out var due))
         {
             return StepResult.Until(_due.Next);
@@ -56,6 +64,20 @@ internal sealed class Heartbeats(NodeAgents agents, NodeAgentStates states, Simu
         // The commit causes another step if there are more events.
         Forget(due);
         return StepResult.Acted;
+    }
+
+    private void ExtendAfterElection()
+    {
+        if (_electedAt is not { } elected)
+        {
+            return;
+        }
+
+        _electedAt = null;
+        foreach (var (id, _) in _plans.Where(plan => !plan.Value.IsReturn).OrderBy(plan => plan.Key))
+        {
+            _due.Set(id, DueTime.After(elected, FailoverTtl));
+        }
     }
 
     private void Check(UuidKey id, SimulationContext context)

@@ -38,6 +38,11 @@ internal interface ISimulationComponent
     {
     }
 
+    /// <summary>Called after an election or a loss of the quorum has ended. There were no steps meanwhile.</summary>
+    void OnLeaderElected(DateTimeOffset now)
+    {
+    }
+
     /// <summary>
     /// Executes at most one write, or returns the time of the next step. If it throws, nothing was saved. The loop then logs the exception
     /// and calls the method again later, so recorded work must be removed only after it was saved.

@@ -27,6 +27,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
     private readonly ILogger _log;
     private Task _running = Task.CompletedTask;
     private int _isStopped;
+    private bool _isLeaderless;
 
     /// <param name="components">The components in the order in which they run.</param>
     public SimulationLoop(
@@ -56,6 +57,19 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
     }));
 
     public void OnAgentChanged(UuidKey node) => Post(() => _runners.ForEach(runner => runner.Component.OnAgentChanged(node)));
+
+    /// <summary>Pauses all components, because their work is that of the leader.</summary>
+    public void OnLeaderLost() => Post(() => _isLeaderless = true);
+
+    public void OnLeaderElected()
+    {
+        var now = _clock.GetUtcNow();
+        Post(() =>
+        {
+            _isLeaderless = false;
+            _runners.ForEach(runner => runner.Component.OnLeaderElected(now));
+        });
+    }
 
     /// <summary>
     /// Runs a callback between two steps and then checks all components. It can be called from any thread, and the callbacks run in order.
@@ -169,7 +183,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
             {
                 Cancellation = cancellation,
             };
-            var result = await runner.Component.StepAsync(context);
+            var result = _isLeaderless ? StepResult.Idle : await runner.Component.StepAsync(context);
             if (!result.HasActed)
             {
                 runner.WakeAt(result.Next);

@@ -17,8 +17,10 @@ internal sealed class StateStore : IDisposable
     private readonly WriteQueue _queue = new();
     private readonly Thread _writer;
     private volatile Snapshot _current;
+    private volatile Snapshot? _frozen;
     private volatile ICommitObserver? _observer;
     private volatile bool _lastSaveFailed;
+    private ulong _highestReplaced;
 
     private StateStore(IStateStorage storage, Snapshot snapshot, WatchRegistry watches, EventLog events, TimeProvider clock)
     {
@@ -31,7 +33,11 @@ internal sealed class StateStore : IDisposable
         _writer.Start();
     }
 
-    public Snapshot Current => _current;
+    /// <summary>Gets the newest state, or the frozen one for the requests that <see cref="Freeze"/> concerns.</summary>
+    public Snapshot Current => _frozen is { } frozen && ServerCall.Current?.ReadsFrozenState is true ? frozen : _current;
+
+    /// <summary>Gets the highest index since the start or the last reset. It is above the current one after a restore.</summary>
+    public ulong HighestIndex => Math.Max(_highestReplaced, _current.Index);
 
     public WatchRegistry Watches { get; }
 
@@ -130,6 +136,27 @@ internal sealed class StateStore : IDisposable
         var pending = new PendingReplacement(make, kind, published);
         _queue.Add(pending);
         return pending.Completion;
+    }
+
+    /// <summary>
+    /// Keeps the present state for stale reads, and holds back new events, as on a server that new writes do not reach. It must be called
+    /// on the writer's thread.
+    /// </summary>
+    public void Freeze()
+    {
+        _frozen ??= _current;
+        Events.Pause();
+    }
+
+    /// <summary>Lets stale reads and event streams catch up. It must be called on the writer's thread.</summary>
+    public void Thaw()
+    {
+        if (_frozen is not null)
+        {
+            _frozen = null;
+            Watches.SignalAll();
+            Events.Resume();
+        }
     }
 
     /// <summary>Ends all waits and streams, saves the pending writes, ends the writer's thread and closes the storage.</summary>
@@ -259,6 +286,7 @@ internal sealed class StateStore : IDisposable
                 Save(WholeState.ToBatch(_current, next));
             }
 
+            _highestReplaced = replacement.Kind is ReplacementKind.Restore ? HighestIndex : 0;
             _current = next;
             Commits++;
         }

@@ -217,11 +217,11 @@ public sealed class SnapshotTests : ControlTest
         await Server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/snapshots/" + path));
 
     [Theory]
-    [InlineData("PUT", Snapshot)]
-    [InlineData("POST", $"{Snapshot}/restore")]
-    public async Task Call_IsRejected_IfItsBodyHasMembers(string method, string path) =>
+    [InlineData("PUT", Snapshot, "Send an empty object or no body.")]
+    [InlineData("POST", $"{Snapshot}/restore", "The members are AsNomad.")]
+    public async Task Call_IsRejected_IfItsBodyHasOtherMembers(string method, string path, string hint) =>
         Assert.Equal(
-            ["Index: is not a known member. Send an empty object or no body."],
+            [$"Index: is not a known member. {hint}"],
             await Server.ErrorsAsync(HttpStatusCode.BadRequest, method, path, """{"Index": 8}"""));
 
     private async Task<string> ReadStateAsync() => (await Server.SendAsync("GET", "/_emulator/state")).Text;

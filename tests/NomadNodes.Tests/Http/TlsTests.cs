@@ -107,13 +107,23 @@ public sealed class TlsTests : IDisposable
         await Timeouts.WaitUntilAsync(() => app.Cluster.Store.Current.NodePools.Count == before + Writes);
     }
 
+    [Fact]
+    public async Task ExcessConnection_IsRejectedAfterTheHandshake()
+    {
+        await using var app = await StartAsync(Tls, maxConnectionsPerClient: 1);
+        await using var first = await ConnectAsync(app, SslProtocols.Tls13);
+        using var client = ClientOf(app);
+
+        Assert.Equal(HttpStatusCode.TooManyRequests, (await client.GetAsync(new Uri("/v1/nodes", UriKind.Relative))).StatusCode);
+    }
+
     public void Dispose() => _certificates.Dispose();
 
     private TlsSettings Tls => new() { CertFile = _certificates.LeafFile, KeyFile = _certificates.LeafKeyFile };
 
-    private static Task<ServerApp> StartAsync(TlsSettings tls) => ServerApp.StartAsync(new ServerSettings
+    private static Task<ServerApp> StartAsync(TlsSettings tls, int maxConnectionsPerClient = 0) => ServerApp.StartAsync(new ServerSettings
     {
-        Http = new HttpSettings { Port = 0, Tls = tls },
+        Http = new HttpSettings { Port = 0, Tls = tls, MaxConnectionsPerClient = maxConnectionsPerClient },
         Data = new DataSettings { Directory = "" },
         Log = new LogSettings { Level = LogDetail.Off },
     });

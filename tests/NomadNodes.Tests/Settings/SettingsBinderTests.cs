@@ -12,6 +12,7 @@ public sealed class SettingsBinderTests
         { "Http:Port", "65535", s => s.Http.Port, 65535 },
         { "Http:Limits:MaxBodyBytes", "5000000000", s => s.Http.MaxBodyBytes, 5_000_000_000L },
         { "Http:Limits:MaxConnections", "1", s => s.Http.MaxConnections, 1L },
+        { "Http:Limits:MaxConnectionsPerClient", "100", s => s.Http.MaxConnectionsPerClient, 100L },
         { "Data:Directory", "", s => s.Data.Directory, "" },
         { "Data:Directory", "/some where", s => s.Data.Directory, "/some where" },
         { "Data:Synchronous", "normal", s => s.Data.Synchronous, Durability.Normal },
@@ -83,6 +84,10 @@ public sealed class SettingsBinderTests
     [InlineData("Http:Address", "", "Http:Address: '' is not an IP address (such as 127.0.0.1, 0.0.0.0, ::1) or localhost.")]
     [InlineData("Http:Limits:MaxBodyBytes", "0", "Http:Limits:MaxBodyBytes: 0 is too small. Use 1 or more.")]
     [InlineData("Http:Limits:MaxConnections", "-5", "Http:Limits:MaxConnections: -5 is too small. Use 1 or more.")]
+    [InlineData(
+        "Http:Limits:MaxConnectionsPerClient",
+        "-1",
+        "Http:Limits:MaxConnectionsPerClient: -1 is negative. Use 1 or more, or 0 for no limit.")]
     [InlineData("Data:Synchronous", "extra", "Data:Synchronous: 'extra' is not one of off, normal, full.")]
     [InlineData("Data:Synchronous", "2", "Data:Synchronous: '2' is not one of off, normal, full.")]
     [InlineData("Seed", "Demo", "Seed: 'Demo' is not a file and not one of demo, empty. Did you mean demo?")]
@@ -122,7 +127,7 @@ public sealed class SettingsBinderTests
     [InlineData("Http:Prot", "Did you mean Http:Port?")]
     [InlineData("Port", "Did you mean Http:Port?")]
     [InlineData("HTTP_PORT", "Did you mean Http:Port? In an environment variable, write it as Http__Port.")]
-    [InlineData("Http:Limits:Speed", "The settings are Http:Address, Http:Limits:MaxBodyBytes, Http:Limits:MaxConnections, Http:Port, ")]
+    [InlineData("Http:Limits:Speed", "The settings are Http:Address, Http:Limits:MaxBodyBytes, Http:Limits:MaxConnections, ")]
     [InlineData("Http", "The settings are Acl:Enabled, Agent:Datacenter, ")]
     public void UnknownKey_IsOneError_ThatNamesTheSettingThatWasMeant(string key, string advice)
     {

@@ -12,7 +12,7 @@ import { request } from "./api.js";
 export const model = {
   isConnected: false,
   index: 0,
-  /** @type {{Version: string, Edition: string, Simulation: string, Acl: boolean} | null} */ cluster: null,
+  /** @type {{Version: string, Edition: string, Simulation: string, Acl: boolean, MaxConnectionsPerClient: number} | null} */ cluster: null,
   /** @type {Clock | null} */ clock: null,
   /** When the clock was read, in the page's own time. */ clockReadAt: 0,
   /** @type {Map<string, FeedNode>} */ nodes: new Map(),
@@ -21,6 +21,7 @@ export const model = {
   /** @type {Map<number, Request>} */ requests: new Map(),
   /** @type {Record<string, number>} */ unknown: {},
   /** @type {Fault[]} */ faults: [],
+  /** The condition of the server in a few words. */ condition: "",
   /** @type {{Name: string, Index: number}[]} */ snapshots: [],
   /** @type {string[]} */ clusters: [],
 };
@@ -86,6 +87,7 @@ function apply(line) {
   for (const entry of line.Requests ?? []) { model.requests.set(entry.Sequence, entry); changed("requests"); }
   if (line.UnknownRequests) { model.unknown = line.UnknownRequests; changed("requests"); }
   if (line.Faults) { model.faults = line.Faults; changed("faults"); }
+  if (line.Condition !== undefined) { model.condition = line.Condition; changed("state"); }
   if (line.Snapshots) { model.snapshots = line.Snapshots; changed("state"); }
   if (line.Clusters) { model.clusters = line.Clusters; changed("state"); }
 }

@@ -15,10 +15,11 @@ customElements.define("nn-header", class extends HTMLElement {
 
   connectedCallback() {
     this.innerHTML = `<header><h1><a href="#fleet"><img src="icon.svg" alt="" width="18" height="18"> NomadNodes</a></h1><span class="cluster"></span>
-      <output class="counts" aria-label="Nodes by state"></output><output class="faults"></output>
+      <output class="counts" aria-label="Nodes by state"></output><output class="condition" aria-label="Condition of the server"></output><output class="faults"></output>
       <div class="clock" role="group" aria-label="Clock of the cluster"></div></header>`;
     on(["nodes", "connection"], () => this.#showCounts());
     on(["state"], () => this.#showCluster());
+    on(["state"], () => this.#showCondition());
     on(["faults"], () => render(this.#part(".faults"), html`${model.faults.length > 0 && html`<a href="#faults" class="badge">${plural(model.faults.length, "fault rule")} active</a>`}`));
     on(["clock"], () => this.#showClock());
     setInterval(() => this.#tick(), 250);
@@ -53,6 +54,12 @@ customElements.define("nn-header", class extends HTMLElement {
     const names = [...new Set([...model.clusters, ...cluster ? [cluster] : []])];
     render(this.#part(".cluster"), html`${names.length > 0 && html`
       <select aria-label="Cluster"><option value="">default cluster</option>${names.map(name => html`<option ${name === cluster && html`selected`}>${name}</option>`)}</select>`}`);
+  }
+
+  #showCondition() {
+    const limit = model.cluster?.MaxConnectionsPerClient;
+    render(this.#part(".condition"), html`${model.condition && html`<span class="badge error">${model.condition}</span>`}${Boolean(limit) && html`
+      <span class="badge">${plural(limit ?? 0, "connection")} per client</span>`}`);
   }
 
   #showClock() {

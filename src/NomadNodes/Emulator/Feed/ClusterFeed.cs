@@ -19,6 +19,7 @@ internal sealed class ClusterFeed(
     SimulatedClock clock,
     Traffic traffic,
     IClusterDirectory clusters,
+    ServerSettings settings,
     RequestCounters counters)
 {
     // A browser paints the first nodes while the next ones are on their way.
@@ -48,7 +49,10 @@ internal sealed class ClusterFeed(
         var mode = current.Value;
         var line = new FeedLine
         {
-            Cluster = IfChanged("cluster", new FeedCluster(ProductVersion.Text, NameOf(mode.Edition), NameOf(mode.Simulation), mode.Acl)),
+            Cluster = IfChanged(
+                "cluster",
+                new FeedCluster(
+                    ProductVersion.Text, NameOf(mode.Edition), NameOf(mode.Simulation), mode.Acl, settings.Http.MaxConnectionsPerClient)),
             Clock = ReadClock(),
             Nodes = OrNull(nodes.Take(RowsInLine)),
             RemovedNodes = OrNull(removedNodes),
@@ -59,6 +63,7 @@ internal sealed class ClusterFeed(
             FirstRequest = firstRequest,
             UnknownRequests = IfChanged("unknown", counters.Unknown.ToDictionary()),
             Faults = IfChanged("faults", traffic.Faults.List().Select(FaultView.Of).ToList()),
+            Condition = IfChanged("condition", traffic.Condition.Label ?? ""),
             Snapshots = IfChanged("snapshots", snapshots.All.Select(saved => new FeedSnapshot(saved.Name, saved.State.Index)).ToList()),
             Clusters = IfChanged("clusters", clusters.Names.ToList()),
         };

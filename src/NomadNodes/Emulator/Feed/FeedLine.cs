@@ -37,6 +37,9 @@ internal sealed record FeedLine
     /// <summary>All fault rules, as GET /_emulator/faults returns them.</summary>
     public IReadOnlyList<FaultView>? Faults { get; init; }
 
+    /// <summary>The condition of the server in a few words; empty if there is none.</summary>
+    public string? Condition { get; init; }
+
     /// <summary>The names and indexes of all named snapshots.</summary>
     public IReadOnlyList<FeedSnapshot>? Snapshots { get; init; }
 
@@ -44,8 +47,8 @@ internal sealed record FeedLine
     public IReadOnlyList<string>? Clusters { get; init; }
 }
 
-/// <summary>The cluster's mode, as GET /_emulator shows it.</summary>
-internal sealed record FeedCluster(string Version, string Edition, string Simulation, bool Acl);
+/// <summary>The cluster's mode, as GET /_emulator shows it, and its limit for connections; 0 if there is none.</summary>
+internal sealed record FeedCluster(string Version, string Edition, string Simulation, bool Acl, long MaxConnectionsPerClient);
 
 /// <summary>The cluster's clock.</summary>
 /// <param name="Mode">real, scaled or manual.</param>

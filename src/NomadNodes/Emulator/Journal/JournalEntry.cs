@@ -30,6 +30,9 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
 
     public ArrivedRequest Request => request;
 
+    /// <summary>Gets or sets the condition of the server that has affected the request, or null.</summary>
+    public string? Condition { get; set; }
+
     /// <summary>Gets the body, or null until the endpoint has read it.</summary>
     public JournalBody? Body => _body;
 

@@ -5,20 +5,23 @@ using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>The request journal and the fault rules of one cluster.</summary>
+/// <summary>The request journal, the fault rules and the condition of one cluster.</summary>
 internal sealed partial class Traffic(
-    RequestJournal journal, FaultRules faults, Callers callers, UrlSecrets secrets, ILogger<FaultRules> log)
+    RequestJournal journal, FaultRules faults, ConditionChanges condition, Callers callers, UrlSecrets secrets, ILogger<FaultRules> log)
 {
     public RequestJournal Journal => journal;
 
     public FaultRules Faults => faults;
 
+    public ConditionChanges Condition => condition;
+
     public UrlSecrets Secrets => secrets;
 
-    /// <summary>Clears the journal and the fault rules, as in a new cluster.</summary>
+    /// <summary>Clears the journal, the fault rules and the condition, as in a new cluster.</summary>
     public void Reset()
     {
         faults.Reset();
+        condition.Reset();
         journal.Clear();
     }
 
@@ -32,7 +35,17 @@ internal sealed partial class Traffic(
         }
 
         faults.End();
+        condition.EndWaits();
         journal.End();
+    }
+
+    /// <summary>Records a request whose connection exceeds the limit of its client.</summary>
+    public void RecordExcess(HttpContext context)
+    {
+        context.Response.StatusCode = StatusCodes.Status429TooManyRequests;
+        var entry = journal.Begin(context, secrets.Hide(RawTarget.Of(context)), TokenOf(context.Request));
+        entry?.Condition = "connection limit";
+        entry?.End();
     }
 
     /// <summary>Gets the accessor ID of a request's token. It is empty if there is no token or if it is unknown.</summary>

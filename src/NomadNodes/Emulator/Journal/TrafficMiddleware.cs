@@ -6,15 +6,26 @@ using NomadNodes.Simulation;
 namespace NomadNodes.Emulator;
 
 /// <summary>
-/// Records requests to Nomad's API in the journal, and applies fault rules to them. Requests to emulator paths and requests of the fixture
-/// are excluded, because they do not belong to the system under test.
+/// Records requests to Nomad's API in the journal, and applies fault rules and the condition of the server to them. Requests to emulator
+/// paths and requests of the fixture are excluded, because they do not belong to the system under test.
 /// </summary>
-internal sealed class TrafficMiddleware(Traffic traffic, SimulatedClock clock, ServerSettings settings) : IMiddleware
+internal sealed class TrafficMiddleware(Traffic traffic, ClientCalls calls, SimulatedClock clock, ServerSettings settings) : IMiddleware
 {
+    /// <summary>Gets whether a request belongs to the system under test.</summary>
+    public static bool IsOfClient(HttpContext context) => IsOfClient(context.Request, RawTarget.Path(RawTarget.Of(context)));
+
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         var target = RawTarget.Of(context);
-        if (EmulatorPaths.Contains(RawTarget.Path(target)) || context.Request.IsUnseen())
+        var path = RawTarget.Path(target);
+        var isOfClient = IsOfClient(context.Request, path);
+        if (calls.LimitsConnections)
+        {
+            // Nomad: event streams do not count.
+            context.Features.Get<ClientConnection>()?.SetCounted(isOfClient && path is not LeaderRoutes.EventStream);
+        }
+
+        if (!isOfClient)
         {
             return next(context);
         }
@@ -46,17 +57,22 @@ internal sealed class TrafficMiddleware(Traffic traffic, SimulatedClock clock, S
 
     private Task RunAsync(HttpContext context, string target, string token, AppliedFault? fault, RequestDelegate next)
     {
+        var call = calls.Begin(context, target, fault);
         var entry = traffic.Journal.Begin(
             context, traffic.Journal.Capacity == 0 ? "" : traffic.Secrets.Hide(target), token, fault?.Rule.Name);
+        entry?.Condition = traffic.Condition.Label;
+        call?.Entry = entry;
         // The code that reads the body needs the entry. GET requests have no body, so they do not need this feature.
         if (entry is not null && !HttpMethods.IsGet(context.Request.Method))
         {
             context.Features.Set<IBodyRecorder>(entry);
         }
 
-        var response = fault is null ? next(context) : FaultResponse.SendAsync(context, fault, entry, next);
+        var response = call?.RunAsync(next) ?? (fault is null ? next(context) : FaultResponse.SendAsync(context, fault, entry, next));
         return entry is null ? response : EndWith(response, context, entry);
     }
+
+    private static bool IsOfClient(HttpRequest request, ReadOnlySpan<char> path) => !EmulatorPaths.Contains(path) && !request.IsUnseen();
 
     private static Task EndWith(Task response, HttpContext context, JournalEntry entry)
     {

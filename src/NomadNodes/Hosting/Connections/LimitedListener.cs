@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
+using NomadNodes.Http;
 
 namespace NomadNodes.Hosting;
 
@@ -19,11 +20,15 @@ internal sealed partial class LimitedListenerFactory(IOptions<SocketTransportOpt
 
     internal ConnectionCount Process { get; init; } = ConnectionLimit.Process;
 
+    /// <summary>Gets the limit for the connections of one client, or 0 if there is none.</summary>
+    internal long MaxPerClient { get; init; }
+
     public async ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
         new LimitedListener(
             await _sockets.BindAsync(endpoint, cancellationToken),
             new ConnectionCount { Possible = maxConnections },
             Process,
+            MaxPerClient > 0 ? new ClientConnections(MaxPerClient) : null,
             log.CreateLogger("http"));
 
     [LoggerMessage(
@@ -31,7 +36,8 @@ internal sealed partial class LimitedListenerFactory(IOptions<SocketTransportOpt
         Message = "A new connection was closed, because the limit of {Limit} is reached. Raise Http:Limits:MaxConnections for more.")]
     private static partial void LogRejected(ILogger logger, long limit);
 
-    private sealed class LimitedListener(IConnectionListener sockets, ConnectionCount port, ConnectionCount process, ILogger log)
+    private sealed class LimitedListener(
+        IConnectionListener sockets, ConnectionCount port, ConnectionCount process, ClientConnections? clients, ILogger log)
         : IConnectionListener
     {
         public EndPoint EndPoint => sockets.EndPoint;
@@ -44,6 +50,12 @@ internal sealed partial class LimitedListenerFactory(IOptions<SocketTransportOpt
                 var (fitsPort, fitsProcess) = (port.Add(), process.Add());
                 if (fitsPort && fitsProcess)
                 {
+                    // Only here do connections have the order in which the client has opened them.
+                    if (clients is not null && socket.RemoteEndPoint is IPEndPoint client)
+                    {
+                        socket.Features.Set(clients.Accept(client.Address));
+                    }
+
                     return connection;
                 }
 
@@ -117,6 +129,7 @@ internal sealed partial class LimitedListenerFactory(IOptions<SocketTransportOpt
         {
             // A client can connect again as soon as it sees the end.
             port.Remove();
+            socket.Features.Get<ClientConnection>()?.SetCounted(false);
             try
             {
                 await socket.DisposeAsync();

@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection;
@@ -30,8 +31,7 @@ internal static class WebServerSetup
     {
         builder.WebHost
             .UseKestrelCore()
-            .ConfigureKestrel(kestrel =>
-                KestrelSetup.Configure(kestrel, SettingsCheck.ParseAddress(http.Address)!, http.Port, http.MaxBodyBytes, tls))
+            .ConfigureKestrel(kestrel => Configure(kestrel, http, tls))
             .UseSockets(sockets => KestrelSetup.Configure(sockets, hasTls: tls is not null));
         builder.Services
             .Configure<HostOptions>(static host => host.ShutdownTimeout = StopTimeout)
@@ -46,8 +46,24 @@ internal static class WebServerSetup
             {
                 var logs = services.GetRequiredService<ILoggerFactory>();
                 var maxConnections = ConnectionLimit.Of(http.MaxConnections, logs.CreateLogger("http"));
-                return new LimitedListenerFactory(services.GetRequiredService<IOptions<SocketTransportOptions>>(), maxConnections, logs);
+                return new LimitedListenerFactory(services.GetRequiredService<IOptions<SocketTransportOptions>>(), maxConnections, logs)
+                {
+                    MaxPerClient = http.MaxConnectionsPerClient,
+                };
             });
+    }
+
+    private static void Configure(KestrelServerOptions kestrel, HttpSettings http, HttpsConnectionAdapterOptions? tls)
+    {
+        var listen = KestrelSetup.Configure(kestrel, SettingsCheck.ParseAddress(http.Address)!, http.Port, http.MaxBodyBytes, tls);
+        if (http.MaxConnectionsPerClient > 0)
+        {
+            listen.Use(next =>
+            {
+                var excess = ActivatorUtilities.CreateInstance<ExcessConnections>(listen.ApplicationServices);
+                return connection => excess.InvokeAsync(connection, next);
+            });
+        }
     }
 
     /// <summary>The default lifetime would take SIGINT and SIGTERM from a test's process. The program handles them as Nomad does.</summary>

@@ -110,6 +110,13 @@ internal abstract class EndpointRequest(HttpContext context, Access access)
         return error is null;
     }
 
+    /// <summary>Checks that the leader responds, for endpoints that check neither the region nor the token.</summary>
+    public bool ReachLeader([NotNullWhen(false)] out ApiError? error)
+    {
+        error = access.ErrorForRegion("");
+        return error is null;
+    }
+
     /// <summary>Gets whether the authenticated caller has the permission, for responses that depend on it.</summary>
     public bool Allows(in Permission permission) => Caller?.Permissions.Allow(permission) == true;
 

@@ -123,6 +123,22 @@ internal sealed class SimulatedClock : TimeProvider, IResettableClock, IDisposab
         }
     }
 
+    /// <summary>Schedules a callback for a value of <see cref="GetTimestamp"/>, which an advance can already have passed.</summary>
+    public DueEntry ScheduleAt(long timestamp, Action callback)
+    {
+        lock (_lock)
+        {
+            return Add(timestamp, callback);
+        }
+    }
+
+    /// <summary>Gets the timestamp that the clock has once it has caught up with the provider that it follows.</summary>
+    public long GetCaughtUpTimestamp()
+    {
+        var (rate, real) = (_rate, RealTicks);
+        return rate.TicksAt(real) + (_followed is null ? 0 : Math.Max(0, (_followed.GetUtcNow() - UtcAt(rate, real)).Ticks));
+    }
+
     public void Cancel(DueEntry entry)
     {
         // The timer does not change, because an unnecessary wake-up is cheap.

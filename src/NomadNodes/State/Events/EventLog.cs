@@ -9,8 +9,13 @@ namespace NomadNodes.State;
 /// </summary>
 internal sealed class EventLog : IDisposable
 {
+    /// <summary>Nomad: a server that is far behind receives a snapshot, which ends its streams. The limit here is for the memory.</summary>
+    private const int MaxHeldBatches = 100_000;
+
     private readonly EventRing _ring;
     private readonly EventFollowers _followers;
+    private List<EventBatch>? _held;
+    private bool _resetsOnResume;
 
     /// <summary>Creates the log.</summary>
     /// <param name="bufferSize">The number of past batches that a new stream can replay. Nomad: one more is stored.</param>
@@ -29,6 +34,17 @@ internal sealed class EventLog : IDisposable
     {
         if (batches.Count == 0)
         {
+            return;
+        }
+
+        if (_held is not null)
+        {
+            _held.AddRange(batches);
+            if (_held.Count > MaxHeldBatches)
+            {
+                Reset();
+            }
+
             return;
         }
 
@@ -58,8 +74,29 @@ internal sealed class EventLog : IDisposable
     /// <summary>Removes all batches and ends all streams. Only the writer calls this method.</summary>
     public void Reset()
     {
+        _resetsOnResume = _held is not null;
+        if (_held is not null)
+        {
+            _held.Clear();
+            return;
+        }
+
         _ring.Clear();
         _followers.EndAll();
+    }
+
+    /// <summary>Holds back new batches and resets until <see cref="Resume"/>. Only the writer calls these methods.</summary>
+    public void Pause() => _held ??= [];
+
+    public void Resume()
+    {
+        (var held, _held) = (_held, null);
+        if (_resetsOnResume)
+        {
+            Reset();
+        }
+
+        Append(held ?? []);
     }
 
     /// <summary>Ends all streams and prevents new ones.</summary>

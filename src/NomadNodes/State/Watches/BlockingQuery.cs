@@ -1,3 +1,5 @@
+using NomadNodes.Errors;
+
 namespace NomadNodes.State;
 
 /// <summary>
@@ -124,7 +126,11 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
     private async ValueTask<TResult> WaitAsync<TResult>(
         IBlockingQuery<TResult> query, Waiter waiter, TResult response, ulong index, TimeSpan wait, CancellationToken aborted)
     {
-        var stop = aborted.UnsafeRegister(static w => ((Waiter)w!).Complete(WaitOutcome.Stopped), waiter);
+        var call = ServerCall.Current;
+        call?.BeginWait(waiter);
+        var stop = call?.OutlivesClient is true
+            ? aborted.UnsafeRegister(static w => ((Waiter)w!).Target = null, waiter)
+            : aborted.UnsafeRegister(static w => ((Waiter)w!).Complete(WaitOutcome.Stopped), waiter);
         var deadline = time.CreateTimer(
             static w => ((Waiter)w!).Complete(WaitOutcome.Deadline), waiter, wait, Timeout.InfiniteTimeSpan);
         lock (_waitersLock)
@@ -149,7 +155,7 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
 
                     if (await next is WaitOutcome.Deadline or WaitOutcome.Stopped)
                     {
-                        return response;
+                        return call?.Failure is { } failure ? throw new WaitFailedException(failure) : response;
                     }
 
                     watches.Rearm(waiter);
@@ -159,7 +165,7 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
                 response = Run(query);
             }
 
-            return response;
+            return call?.Failure is { } late ? throw new WaitFailedException(late) : response;
         }
         finally
         {

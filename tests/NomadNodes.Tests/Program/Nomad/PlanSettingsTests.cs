@@ -28,6 +28,8 @@ public sealed class PlanSettingsTests : IDisposable
         { "-dev", "vault { enabled = true } consul { address = \"127.0.0.1:8500\" }", s => s.Integrations, new IntegrationSettings() },
         { "-dev", "", s => s.Agent.Name, "host-1" },
         { "-dev", "", s => s.Http.Port, 4646 },
+        { "-dev", "", s => s.Http.MaxConnectionsPerClient, 0L },
+        { "-dev", "limits { http_max_conns_per_client = 5 }", s => s.Http.MaxConnectionsPerClient, 5L },
         { "-dev -bind ::1", "", s => s.Http.Address, "::1" },
         { "-dev -bind 10.0.0.1", "bind_addr = \"10.0.0.2\"", s => s.Http.Address, "10.0.0.1" },
         { "-dev -bind 10.0.0.1", "addresses { http = \"10.0.0.2\" }", s => s.Http.Address, "10.0.0.2" },

@@ -1,0 +1,27 @@
+using Microsoft.AspNetCore.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The body of a request in memory. The server notices that a client has left only after it has read the body.</summary>
+internal sealed class BufferedBody(HttpRequest request, byte[] bytes)
+{
+    /// <summary>Returns null if the body is too large or incomplete. The endpoint then gets the same exception and reports it.</summary>
+    public static async Task<BufferedBody?> ReadAsync(HttpRequest request)
+    {
+        try
+        {
+            using var copy = new MemoryStream();
+            await request.Body.CopyToAsync(copy);
+            var body = new BufferedBody(request, copy.ToArray());
+            body.Rewind();
+            return body;
+        }
+        catch (Exception error) when (error is IOException or OperationCanceledException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Lets the endpoint read the body from its start.</summary>
+    public void Rewind() => request.Body = new MemoryStream(bytes, writable: false);
+}

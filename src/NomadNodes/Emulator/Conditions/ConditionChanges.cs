@@ -1,0 +1,148 @@
+using NomadNodes.Errors;
+using NomadNodes.Simulation;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>
+/// Changes the condition of the server, and everything that depends on it: requests in flight, the state that stale reads see, and the
+/// simulation, which is the leader's work. Changes run on the writer's thread, between two commits.
+/// </summary>
+internal sealed class ConditionChanges(
+    CurrentCondition current, StateStore store, SimulatedClock clock, SimulationLoop simulation, HeldRequests held, OpenWatches watches)
+{
+    private readonly Lock _lock = new();
+    private DueEntry[] _phases = [];
+    private bool _isLeaderless;
+    private ulong _restoredAt;
+
+    /// <summary>Gets the condition in a few words, or null if there is none.</summary>
+    public string? Label => ReferenceEquals(current.Value, ServerCondition.Healthy) && Volatile.Read(ref _restoredAt) == 0
+        ? null
+        : string.Join(", ", Words()) is { Length: > 0 } words ? words : null;
+
+    public ConditionView View => ConditionView.Of(current.Value, current.Now);
+
+    /// <summary>Replaces the condition. A part that was already set continues, and so does an election on a follower.</summary>
+    public Task<ConditionView> SetAsync(ConditionRequest request) => store.WriteAsync(_ =>
+    {
+        lock (_lock)
+        {
+            var (before, now) = (current.Value, current.Now);
+            var wasServing = before.PhaseAt(now) is LeaderPhase.Serving;
+            var loss = request.Gradual && wasServing ? QuorumLoss.Gradual(now, request.Follower) : new QuorumLoss(now, now);
+            Apply((request.Follower && before.IsFollower ? before : ServerCondition.Healthy) with
+            {
+                Leader = request.Follower ? Math.Max(1, before.Leader) : 0,
+                LaggingSince = request.Lagging ? before.LaggingSince ?? now : null,
+                Loss = request.NoQuorum ? before.Loss ?? loss : null,
+            });
+            if (wasServing && request is { NoQuorum: true, Follower: true })
+            {
+                watches.FailForwarded(Label!);
+            }
+
+            return View;
+        }
+    });
+
+    /// <summary>Ends the leader. If that is this server, it closes its watches and continues as a follower.</summary>
+    public Task<Outcome<ConditionView>> ElectAsync() => store.WriteAsync<Outcome<ConditionView>>(_ =>
+    {
+        lock (_lock)
+        {
+            var (before, now) = (current.Value, current.Now);
+            if (before.PhaseAt(now) is not LeaderPhase.Serving)
+            {
+                return before.Loss is null ? ConditionErrors.ElectionInProgress : ConditionErrors.ElectionWithoutQuorum;
+            }
+
+            // The server that ended in an earlier election has returned, or there would be no quorum.
+            Apply(before with { Leader = before.Leader == 1 ? 2 : 1, Term = before.Term + 1, Election = new Election(now, before.Leader) });
+            if (before.IsFollower)
+            {
+                watches.FailForwarded(Label!);
+            }
+            else
+            {
+                watches.Close(static _ => true, Label!);
+            }
+
+            return View;
+        }
+    });
+
+    /// <summary>Records that the indexes have gone back. That is a condition until the next write.</summary>
+    /// <param name="index">The highest index before the restore.</param>
+    public void OnRestored(ulong index) => Volatile.Write(ref _restoredAt, index);
+
+    /// <summary>Clears the condition. Only the writer calls this method.</summary>
+    public void Reset()
+    {
+        lock (_lock)
+        {
+            Volatile.Write(ref _restoredAt, 0);
+            Apply(ServerCondition.Healthy);
+        }
+    }
+
+    /// <summary>Ends all waits for a leader, because the server is stopping.</summary>
+    public void EndWaits() => held.End();
+
+    private void Apply(ServerCondition next)
+    {
+        if (next.IsBehind)
+        {
+            store.Freeze();
+        }
+
+        current.Value = next == ServerCondition.Healthy ? ServerCondition.Healthy : next;
+        if (!next.IsBehind)
+        {
+            store.Thaw();
+        }
+
+        // Each phase is an event of the clock, so that an advance to the next event stops there.
+        TimeSpan[] ends = next.Loss is { } loss ? [loss.Noticed] : next.Election is { } election ? [election.Noticed, election.Over] : [];
+        var now = current.Now;
+        Array.ForEach(_phases, phase => phase.Dispose());
+        _phases = [.. ends.Where(end => end > now).Select(end => clock.ScheduleAt(end.Ticks, FollowPhase))];
+        FollowPhase();
+    }
+
+    private void FollowPhase()
+    {
+        lock (_lock)
+        {
+            var isLeaderless = current.Phase is not LeaderPhase.Serving;
+            if (isLeaderless == _isLeaderless)
+            {
+                return;
+            }
+
+            _isLeaderless = isLeaderless;
+            if (isLeaderless)
+            {
+                simulation.OnLeaderLost();
+                return;
+            }
+
+            simulation.OnLeaderElected();
+            held.Release();
+        }
+    }
+
+    private IEnumerable<string> Words()
+    {
+        var view = View;
+        (bool Applies, string Word)[] words =
+        [
+            (view.Follower, "follower"),
+            (view.Lagging, "lagging"),
+            (view.NoQuorum, "no quorum"),
+            (view.Election, "election"),
+            (Volatile.Read(ref _restoredAt) == store.Current.Index, "restored"),
+        ];
+        return words.Where(word => word.Applies).Select(word => word.Word);
+    }
+}

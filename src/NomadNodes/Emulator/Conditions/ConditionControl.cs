@@ -1,0 +1,62 @@
+using FluentValidation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Routing;
+using NomadNodes.Http;
+using NomadNodes.Model;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The endpoints that put the server in trouble.</summary>
+internal static class ConditionControl
+{
+    public static void MapCondition(this RouteGroupBuilder control)
+    {
+        control.MapGet("/condition", Show).Describe(() => ConditionDocs.Show);
+        control.MapPut("/condition", SetAsync).Describe(() => ConditionDocs.Set);
+        control.MapPost("/election", ElectAsync).Describe(() => ConditionDocs.Elect);
+    }
+
+    private static ControlResult<ConditionView> Show(ConditionChanges condition) => condition.View;
+
+    private static async Task<ControlResult<ConditionView>> SetAsync(ControlBody<ConditionRequest> body, ConditionChanges condition) =>
+        await condition.SetAsync(body.Value);
+
+    private static async Task<ControlResult<ConditionView>> ElectAsync(ControlBody<NoRequest> _, ConditionChanges condition) =>
+        (await condition.ElectAsync()).ToResult(view => view);
+}
+
+/// <summary>The body of PUT /_emulator/condition. Missing members are false.</summary>
+internal sealed class ConditionRequest : IControlRequest<ConditionRequest>
+{
+    private static readonly Validator Rules = new();
+
+    public bool Follower { get; set; }
+
+    public bool Lagging { get; set; }
+
+    public bool NoQuorum { get; set; }
+
+    /// <summary>Whether the server notices the loss of the quorum as late as a real one, and not at once.</summary>
+    public bool Gradual { get; set; }
+
+    public static ConditionRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) => ControlBody.ParseObject(body, errors, Rules);
+
+    private sealed class Validator : AbstractValidator<ConditionRequest>
+    {
+        public Validator() => RuleFor(request => request.Gradual)
+            .Must((request, gradual) => !gradual || request.NoQuorum)
+            .WithMessage("Gradual: says how the quorum is lost. Set NoQuorum, too.");
+    }
+}
+
+/// <param name="Election">Whether an election is in progress.</param>
+internal sealed record ConditionView(bool Follower, bool Lagging, bool NoQuorum, bool Gradual, bool Election)
+{
+    public static ConditionView Of(ServerCondition condition, TimeSpan now) => new(
+        condition.IsFollower,
+        condition.LaggingSince is not null,
+        condition.Loss is not null,
+        condition.Loss?.Noticed > condition.Loss?.Start,
+        condition.IsElectingAt(now));
+}

@@ -1,0 +1,45 @@
+using Microsoft.AspNetCore.Http;
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Which of three real servers responds to a request.</summary>
+internal enum Responder
+{
+    Leader,
+
+    /// <summary>The server that was asked, from its own copy of the state: a stale read.</summary>
+    OwnCopy,
+
+    /// <summary>The server that was asked, from its own copy of the state, until the client leaves.</summary>
+    EventStream,
+
+    /// <summary>The server that was asked, or the client of a node.</summary>
+    Agent,
+}
+
+/// <summary>
+/// Nomad's rules for the requests that need the leader. Errors that come before the check of the region, such as an unknown path or a
+/// malformed body, never need it.
+/// </summary>
+internal static class LeaderRoutes
+{
+    public const string EventStream = "/v1/event/stream";
+    public const string Health = "/v1/agent/health";
+
+    public static Responder ResponderOf(HttpRequest request, in GoQuery query) => request.Path.Value switch
+    {
+        EventStream => Responder.EventStream,
+        // Nomad: only the leader knows the health of the servers, so stale is ignored.
+        "/v1/operator/autopilot/health" => Responder.Leader,
+        "/v1/regions" or "/v1/metrics" or "/v1/jobs/parse" or "/v1/operator/license" => Responder.Agent,
+        not Health when request.Path.StartsWithSegments("/v1/agent") || request.Path.StartsWithSegments("/v1/client") => Responder.Agent,
+        _ => IsRead(request) && IsStale(query) ? Responder.OwnCopy : Responder.Leader,
+    };
+
+    /// <summary>Nomad: searches and the statuses of selected jobs are reads with a body.</summary>
+    public static bool IsRead(HttpRequest request) =>
+        HttpMethods.IsGet(request.Method) || request.Path.Value is "/v1/search" or "/v1/search/fuzzy" or "/v1/jobs/statuses";
+
+    private static bool IsStale(in GoQuery query) => ReadParameters.TryStale(query, out var stale) && stale;
+}

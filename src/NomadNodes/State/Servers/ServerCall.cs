@@ -1,0 +1,61 @@
+using NomadNodes.Errors;
+
+namespace NomadNodes.State;
+
+/// <summary>
+/// A request that the <see cref="ServerCondition"/> affects or can affect later. It flows with the execution context, so that endpoints,
+/// services and queries need not know of conditions. Other requests have none.
+/// </summary>
+internal abstract class ServerCall
+{
+    private static readonly AsyncLocal<ServerCall?> Ambient = new();
+
+    private Waiter? _waiter;
+    private volatile ApiError? _failure;
+    private volatile bool _isEnded;
+
+    public static ServerCall? Current
+    {
+        get => Ambient.Value;
+        protected set => Ambient.Value = value;
+    }
+
+    /// <summary>Gets whether the request reads the state of <see cref="StateStore.Freeze"/> while there is one.</summary>
+    public abstract bool ReadsFrozenState { get; }
+
+    /// <summary>Gets whether the server that responds knows a leader.</summary>
+    public abstract bool KnowsLeader { get; }
+
+    /// <summary>Gets whether a blocking query continues to wait after its client has left.</summary>
+    public abstract bool OutlivesClient { get; }
+
+    /// <summary>Gets the error that has ended the wait, or null.</summary>
+    public ApiError? Failure => _failure;
+
+    /// <summary>Passes the request to the leader if it needs one. Returns null if it can continue.</summary>
+    public abstract ApiError? Forward();
+
+    /// <summary>Returns an error as the client receives it.</summary>
+    public abstract ApiError Relay(ApiError error);
+
+    /// <summary>Gets what a read with a result of the index reports.</summary>
+    public abstract LeaderContact ContactFor(ulong index);
+
+    /// <summary>Ends the wait of a blocking query, also one that has yet to begin.</summary>
+    /// <param name="failure">The error to respond with, or null for the last result.</param>
+    public void EndWait(ApiError? failure)
+    {
+        _failure = failure;
+        _isEnded = true;
+        Interlocked.Exchange(ref _waiter, null)?.Complete(WaitOutcome.Stopped);
+    }
+
+    public void BeginWait(Waiter waiter)
+    {
+        Interlocked.Exchange(ref _waiter, waiter);
+        if (_isEnded)
+        {
+            waiter.Complete(WaitOutcome.Stopped);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using NomadNodes.State;
+using NomadNodes.Tests.Emulator;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Hosting;
+
+public sealed class ClientLimitTests : IAsyncLifetime
+{
+    private const string Read = "GET /v1/nodes HTTP/1.1\r\nHost: localhost\r\n\r\n";
+
+    private TroubledServer _server = null!;
+
+    public async Task InitializeAsync() => _server = await TroubledServer.StartAsync(
+        change: settings => settings with { Http = settings.Http with { MaxConnectionsPerClient = 2 } });
+
+    public async Task DisposeAsync() => await _server.DisposeAsync();
+
+    [Theory]
+    [InlineData("connection 101", Read)]
+    [InlineData("connection 101, nothing sent", "")]
+    public async Task ExcessConnection_GetsTheBytesOfARealServer(string observation, string request)
+    {
+        using var idle = new RawHttp(_server.Port);
+        using var blocked = await _server.WatchRawAsync();
+
+        Assert.Equal(Observations.Read("limit").GetProperty(observation).GetProperty("bytes").GetString(), await ExchangeAsync(request));
+        Assert.Equal(200, idle.Send("GET /v1/nodes").Status);
+        Assert.Equal(request.Length > 0 ? 1 : 0, (await _server.JournalAsync("?status=429&path=/v1/nodes")).Length);
+    }
+
+    [Fact]
+    public async Task ControlCallsAndEventStreams_DoNotCount_AndAreNotRejected()
+    {
+        using var stream = await _server.FollowAsync();
+        using var first = await _server.WatchRawAsync();
+        using var second = await _server.WatchRawAsync();
+
+        Assert.Equal(200, RawHttp.Exchange(_server.Port, "GET /_emulator/health").Status);
+        Assert.Equal(200, RawHttp.Exchange(_server.Port, "GET /v1/nodes", "X-Emulator-Unseen: true").Status);
+        Assert.Equal(429, RawHttp.Exchange(_server.Port, "GET /v1/nodes").Status);
+    }
+
+    [Fact]
+    public async Task BlockingQuery_ThatItsClientHasClosed_CountsUntilItEnds()
+    {
+        (await _server.WatchRawAsync()).Dispose();
+        (await _server.WatchRawAsync()).Dispose();
+        var blocking = _server.Control.App.Cluster.Get<BlockingQuery>();
+        await Timeouts.WaitUntilAsync(() => blocking.WaitForReadersAsync(_ => true, 0, default).Result.Count == 0);
+
+        Assert.Equal(429, RawHttp.Exchange(_server.Port, "GET /v1/nodes").Status);
+        await _server.AdvanceAsync(400);
+        await Timeouts.WaitUntilAsync(() => RawHttp.Exchange(_server.Port, "GET /v1/nodes").Status == 200);
+    }
+
+    private async Task<string> ExchangeAsync(string request)
+    {
+        using var client = new TcpClient();
+        await client.ConnectAsync(IPAddress.Loopback, _server.Port);
+        await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes(request));
+        using var reader = new StreamReader(client.GetStream());
+        return await reader.ReadToEndAsync().WaitAsync(Timeouts.Long);
+    }
+}
