@@ -79,8 +79,20 @@ public sealed record FaultRule
     /// <summary>Gets the value to return in the X-Nomad-LastContact header.</summary>
     public TimeSpan? LastContact { get; init; }
 
-    /// <summary>Gets whether to return status 500 with the text <c>No cluster leader</c>.</summary>
+    /// <summary>
+    /// Gets whether to return status 500 with the text <c>No cluster leader</c>. Stale reads, event streams and other requests that need no
+    /// leader are spared.
+    /// </summary>
     public bool? NoLeader { get; init; }
+
+    /// <summary>
+    /// Gets whether the rule applies only to writes, which take effect before <see cref="Status"/>, <see cref="NoLeader"/> or
+    /// <see cref="Drop"/> makes them fail.
+    /// </summary>
+    public bool? AfterWrite { get; init; }
+
+    /// <summary>Gets the rate at which the body of the response is sent, in real time.</summary>
+    public long? BytesPerSecond { get; init; }
 
     /// <summary>Gets the number of requests that the rule has matched. The server sets it.</summary>
     public long? Matched { get; init; }

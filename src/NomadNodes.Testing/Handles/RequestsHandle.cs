@@ -110,6 +110,15 @@ public sealed class RequestsHandle
     public async Task<int> CountAsync(RequestFilter? filter = null, CancellationToken cancellationToken = default) =>
         (await _link.CheckAsync(LinkPath.WithQuery(Path + "/count", Parameters(filter)), cancellationToken)).Read<Counted>().Count;
 
+    /// <summary>
+    /// Closes the connections of waiting blocking queries and event streams without a response, as a proxy or a restart does.
+    /// </summary>
+    /// <param name="filter">Selects the requests, or null for all.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <returns>The number of closed connections.</returns>
+    public async Task<int> InterruptAsync(RequestFilter? filter = null, CancellationToken cancellationToken = default) =>
+        (await _link.PostAsync<Closed>(LinkPath.WithQuery(Path + "/interrupt", Parameters(filter)), null, cancellationToken)).Interrupted;
+
     /// <summary>Removes all recorded requests.</summary>
     public Task ClearAsync(CancellationToken cancellationToken = default) =>
         _link.SendAsync(HttpMethod.Delete, Path, null, cancellationToken);
@@ -133,6 +142,8 @@ public sealed class RequestsHandle
     private static string NameOf(RequestFilter filter) => $"{filter.Method ?? "of any method"} {filter.Path ?? "of any path"}";
 
     private sealed record Counted(int Count);
+
+    private sealed record Closed(int Interrupted);
 
     private sealed record Journal(IReadOnlyList<RecordedRequest> Requests);
 }

@@ -39,6 +39,9 @@ public sealed record RecordedRequest
     /// <summary>Gets the name of the fault rule that was applied, or an empty string.</summary>
     public string Fault { get; init => field = value ?? ""; } = "";
 
+    /// <summary>Gets the condition of the server in a few words, such as <c>follower, election</c>, or an empty string.</summary>
+    public string Condition { get; init => field = value ?? ""; } = "";
+
     /// <summary>Gets the status code of the response. It is null while the request is waiting, and 0 if there was no response.</summary>
     public int? Status { get; init; }
 

@@ -27,6 +27,7 @@ internal static class ControlApi
         control.MapRequests();
         control.MapRequestChecks();
         control.MapWatchers();
+        control.MapInterrupt();
         control.MapClusters();
         control.MapFeed();
         control.MapDrains();

@@ -21,6 +21,7 @@ public sealed class ConditionHandleTests
 
         Assert.Equal(condition, await nomad.Condition.GetAsync());
         Assert.Equal("[]", await client.GetStringAsync("/v1/nodes?stale"));
+        Assert.Equal("follower, lagging", Assert.Single(await nomad.Requests.ListAsync()).Condition);
         await nomad.Condition.SetAsync(condition with { NoQuorum = true });
         Assert.Single(await nomad.Nodes.ListAsync());
         await nomad.Condition.ClearAsync();

@@ -19,6 +19,8 @@ const texts = /** @type {Record<string, (value: any) => string>} */ ({
   NoLeader: () => "no cluster leader",
   Drop: () => "closed connection",
   Truncate: value => `cut off after ${value} bytes`,
+  AfterWrite: () => "after the write",
+  BytesPerSecond: value => `${value} bytes per second`,
   Delay: value => `${value} later`,
   Count: value => value === 1 ? "once" : `${value} times`,
 });

@@ -5,7 +5,7 @@ import { request } from "./api.js";
 /** @typedef {{ID: string, Name: string, NodePool: string, Datacenter: string, NodeClass: string, State: string, Silent: boolean, Allocs: number, Load: number}} FeedNode */
 /** @typedef {{ID: string, Name: string, Moved: number, Remaining: number, Started: string, Deadline?: string, WaitsFor: string[]}} Drain */
 /** @typedef {{Namespace: string, ID: string, Type: string, Status: string, Stop: boolean, Desired?: number, Running: number, Starting: number, Queued: number, Failed: number}} Job */
-/** @typedef {{Sequence: number, Time: string, Method: string, Target: string, Status?: number, Duration?: number, Fault: string, Error: string}} Request */
+/** @typedef {{Sequence: number, Time: string, Method: string, Target: string, Status?: number, Duration?: number, Fault: string, Condition: string, Error: string}} Request */
 /** @typedef {{Mode: string, Scale: number, Now: string, Next?: string}} Clock */
 /** @typedef {{Name: string, Method?: string, Path?: string, Status?: number, Matched: number, Applied: number}} Fault */
 

@@ -47,7 +47,7 @@ customElements.define("nn-requests", class extends HTMLElement {
 
   #show() {
     const words = get("request").toLowerCase().split(/\s+/).filter(Boolean);
-    const fits = (/** @type {Request} */ entry) => words.every(word => `${entry.Method} ${entry.Target} ${entry.Status ?? "waiting"} ${entry.Fault} ${entry.Error}`.toLowerCase().includes(word));
+    const fits = (/** @type {Request} */ entry) => words.every(word => `${entry.Method} ${entry.Target} ${entry.Status ?? "waiting"} ${entry.Fault} ${entry.Condition} ${entry.Error}`.toLowerCase().includes(word));
     const rows = [...model.requests.values()].filter(fits).sort((a, b) => b.Sequence - a.Sequence);
     const unknown = Object.entries(model.unknown);
     render(/** @type {Element} */ (this.querySelector(".unknown")), html`${unknown.length > 0 && html`
@@ -72,7 +72,7 @@ function row(entry) {
   const waited = (Date.now() - Date.parse(entry.Time)) / 1000;
   return html`<tr data-key="${Sequence}" class="${hasFailed(entry) && "error"}">
     <td class="number hint">${Sequence}</td><td>${Method}</td>
-    <td class="wide"><button class="link" data-do="details" value="${Sequence}" title="Show headers and body">${Target}</button>${Fault && html` <span class="badge">${Fault}</span>`}${entry.Error && html`<div class="hint">${entry.Error.slice(0, 200)}</div>`}</td>
+    <td class="wide"><button class="link" data-do="details" value="${Sequence}" title="Show headers and body">${Target}</button>${Fault && html` <span class="badge">${Fault}</span>`}${entry.Condition && html` <span class="badge">${entry.Condition}</span>`}${entry.Error && html`<div class="hint">${entry.Error.slice(0, 200)}</div>`}</td>
     <td class="${hasFailed(entry) && "failed"}">${Status === 0 ? "none" : Status ?? ""}</td>
     <td class="number">${Duration === undefined ? html`<progress max="${longestWait}" value="${Math.round(waited)}" aria-label="Waits for its response"></progress> ${durationText(Math.round(waited))}` : durationText(Duration)}</td>
     <td class="actions"><button data-do="fault" value="${Sequence}" title="Add a fault rule for requests like this one">Fault…</button></td></tr>`;

@@ -6,13 +6,20 @@ namespace NomadNodes.Emulator;
 internal sealed class BufferedBody(HttpRequest request, byte[] bytes)
 {
     /// <summary>Returns null if the body is too large or incomplete. The endpoint then gets the same exception and reports it.</summary>
-    public static async Task<BufferedBody?> ReadAsync(HttpRequest request)
+    /// <param name="entry">Receives the body. It is null if the journal is disabled.</param>
+    public static async Task<BufferedBody?> ReadAsync(HttpRequest request, JournalEntry? entry)
     {
         try
         {
             using var copy = new MemoryStream();
             await request.Body.CopyToAsync(copy);
-            var body = new BufferedBody(request, copy.ToArray());
+            var bytes = copy.ToArray();
+            if (bytes.Length > 0)
+            {
+                entry?.Take(bytes);
+            }
+
+            var body = new BufferedBody(request, bytes);
             body.Rewind();
             return body;
         }

@@ -32,8 +32,8 @@ internal sealed class ClientCall : ServerCall
     public ClientCall(ClientCalls cluster, HttpContext context, in GoQuery query, AppliedFault? fault, TimeSpan arrival)
     {
         (_cluster, _context, _fault, _arrival) = (cluster, context, fault, arrival);
-        _responder = LeaderRoutes.ResponderOf(context.Request, query);
-        _isRead = LeaderRoutes.IsRead(context.Request);
+        _responder = LeaderRoutes.ResponderOf(context.Request.Method, context.Request.Path.Value, query);
+        _isRead = LeaderRoutes.IsRead(context.Request.Method, context.Request.Path.Value);
         _isDelayed = fault?.Delay > TimeSpan.Zero;
         _index = _isRead && query.Get("index") is { Length: > 0 } text && GoInt.TryParseUint(text, out var index, out _) ? index : 0;
         if (IsWatch)
@@ -59,7 +59,7 @@ internal sealed class ClientCall : ServerCall
 
     private bool IsWatch => _responder is Responder.EventStream || (_index > 0 && _responder is not Responder.Agent);
 
-    private bool IsLeaderHidden => _fault?.Rule.NoLeader is true;
+    private bool IsLeaderHidden => _fault?.Rule is { NoLeader: true, AfterWrite: false };
 
     private LeaderContact Contact =>
         _cluster.Condition.Value.ContactAt(_cluster.Condition.Now) is var contact && IsLeaderHidden
@@ -161,7 +161,7 @@ internal sealed class ClientCall : ServerCall
                 return;
             }
 
-            var body = HttpMethods.IsGet(_context.Request.Method) ? null : await BufferedBody.ReadAsync(_context.Request);
+            var body = HttpMethods.IsGet(_context.Request.Method) ? null : await BufferedBody.ReadAsync(_context.Request, Entry);
             var index = _cluster.Store.Current.Index;
             await next(_context);
             if (_withheld is not null)

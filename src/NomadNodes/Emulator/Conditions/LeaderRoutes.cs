@@ -27,19 +27,19 @@ internal static class LeaderRoutes
     public const string EventStream = "/v1/event/stream";
     public const string Health = "/v1/agent/health";
 
-    public static Responder ResponderOf(HttpRequest request, in GoQuery query) => request.Path.Value switch
+    public static Responder ResponderOf(string method, ReadOnlySpan<char> path, in GoQuery query) => path switch
     {
         EventStream => Responder.EventStream,
         // Nomad: only the leader knows the health of the servers, so stale is ignored.
         "/v1/operator/autopilot/health" => Responder.Leader,
         "/v1/regions" or "/v1/metrics" or "/v1/jobs/parse" or "/v1/operator/license" => Responder.Agent,
-        not Health when request.Path.StartsWithSegments("/v1/agent") || request.Path.StartsWithSegments("/v1/client") => Responder.Agent,
-        _ => IsRead(request) && IsStale(query) ? Responder.OwnCopy : Responder.Leader,
+        not Health when path.StartsWith("/v1/agent/") || path.StartsWith("/v1/client/") => Responder.Agent,
+        _ => IsRead(method, path) && IsStale(query) ? Responder.OwnCopy : Responder.Leader,
     };
 
     /// <summary>Nomad: searches and the statuses of selected jobs are reads with a body.</summary>
-    public static bool IsRead(HttpRequest request) =>
-        HttpMethods.IsGet(request.Method) || request.Path.Value is "/v1/search" or "/v1/search/fuzzy" or "/v1/jobs/statuses";
+    public static bool IsRead(string method, ReadOnlySpan<char> path) =>
+        HttpMethods.IsGet(method) || HttpMethods.IsHead(method) || path is "/v1/search" or "/v1/search/fuzzy" or "/v1/jobs/statuses";
 
     private static bool IsStale(in GoQuery query) => ReadParameters.TryStale(query, out var stale) && stale;
 }

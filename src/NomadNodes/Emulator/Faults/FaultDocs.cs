@@ -9,7 +9,8 @@ internal static class FaultDocs
         "Requests to match: Method (WRITE is PUT or POST), Path (* matches any text; the default is every path of Nomad's API), "
         + "Token (an accessor ID), Query and RequestHeaders (* is any value, null is absent), BodyPointer with EqualTo, "
         + "Probability, Skip, Count. "
-        + "Effects: Delay, Jitter, Status with Text, NoLeader, Drop, Truncate, Index or IndexOffset, KnownLeader, LastContact, Headers.";
+        + "Effects: Delay, Jitter, Status with Text, NoLeader, Drop, AfterWrite, Truncate, BytesPerSecond, "
+        + "Index or IndexOffset, KnownLeader, LastContact, Headers.";
 
     private static readonly BodyDoc Rules = new(
         "One rule, a list of rules, or an object with Faults. Name is generated if it is left out.",

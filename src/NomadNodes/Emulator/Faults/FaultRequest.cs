@@ -79,6 +79,12 @@ internal class FaultRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? NoLeader { get; set; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? AfterWrite { get; set; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? BytesPerSecond { get; set; }
+
     /// <summary>Creates the rule. The request must be valid.</summary>
     public FaultRule ToRule() => new()
     {
@@ -105,6 +111,8 @@ internal class FaultRequest
         KnownLeader = KnownLeader,
         LastContact = DurationText.Parse(LastContact),
         NoLeader = NoLeader ?? false,
+        AfterWrite = AfterWrite ?? false,
+        BytesPerSecond = BytesPerSecond,
     };
 }
 
@@ -215,6 +223,8 @@ internal sealed class FaultView : FaultRequest
         KnownLeader = rule.KnownLeader,
         LastContact = rule.LastContact is { } contact ? DurationText.Of(contact) : null,
         NoLeader = rule.NoLeader ? true : null,
+        AfterWrite = rule.AfterWrite ? true : null,
+        BytesPerSecond = rule.BytesPerSecond,
         Matched = matched,
         Applied = applied,
     };

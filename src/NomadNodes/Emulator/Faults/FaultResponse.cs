@@ -17,7 +17,7 @@ internal static class FaultResponse
     {
         if (fault.Delay > TimeSpan.Zero)
         {
-            await BufferBodyAsync(context.Request);
+            await BufferedBody.ReadAsync(context.Request, entry);
         }
 
         // The delay ends when the client leaves. A write is then still applied.
@@ -26,38 +26,31 @@ internal static class FaultResponse
             return;
         }
 
-        var rule = fault.Rule;
-        if (FaultText.Of(rule) is null && !rule.Drop)
+        var (rule, replacement) = (fault.Rule, FaultText.Of(fault.Rule));
+        if (replacement is null && !rule.Drop)
         {
-            await PassAsync(context, rule, next);
+            await PassAsync(context, fault, next);
+            return;
+        }
+
+        if (rule.AfterWrite)
+        {
+            var withheld = new WithheldResponse(context);
+            await next(context);
+            await withheld.DiscardAsync();
         }
         else if (!await UnreadBody.TakeAsync(context, entry))
         {
             return;
         }
-        else if (rule.Drop)
+
+        if (replacement is null)
         {
             Drop(context, entry);
         }
         else
         {
-            await PassAsync(context, rule, FaultText.Of(rule)!);
-        }
-    }
-
-    /// <summary>The server notices that a client has left only after it has read the body.</summary>
-    private static async Task BufferBodyAsync(HttpRequest request)
-    {
-        try
-        {
-            var body = new MemoryStream();
-            await request.Body.CopyToAsync(body);
-            body.Position = 0;
-            request.Body = body;
-        }
-        catch (IOException)
-        {
-            // The body is too large or incomplete. The endpoint gets the same exception and reports it.
+            await PassAsync(context, fault, replacement);
         }
     }
 
@@ -67,19 +60,14 @@ internal static class FaultResponse
         context.Abort();
     }
 
-    private static async Task PassAsync(HttpContext context, FaultRule rule, RequestDelegate response)
+    private static async Task PassAsync(HttpContext context, AppliedFault fault, RequestDelegate response)
     {
+        var rule = fault.Rule;
         var headers = FaultHeaders.Attach(rule, context.Response);
-        // The response to a HEAD request has no body to truncate.
-        if (rule.Truncate is { } length && !HttpMethods.IsHead(context.Request.Method))
-        {
-            await CutAsync(context, length, response);
-        }
-        else
-        {
-            await response(context);
-        }
-
+        // The response to a HEAD request has no body.
+        var hasBody = !HttpMethods.IsHead(context.Request.Method);
+        var send = hasBody && rule.Truncate is { } length ? _ => CutAsync(context, length, response) : response;
+        await (hasBody && rule.BytesPerSecond is { } rate ? SlowStream.SendAsync(context, rate, fault, send) : send(context));
         headers.Apply();
     }
 

@@ -74,8 +74,14 @@ internal sealed record FaultRule
     /// <summary>Gets the value of X-Nomad-LastContact for responses that have this header.</summary>
     public TimeSpan? LastContact { get; init; }
 
-    /// <summary>Gets whether to respond like a server without a leader. The request has no other effect.</summary>
+    /// <summary>Gets whether to respond like a server without a leader. A request that needs one has no other effect.</summary>
     public bool NoLeader { get; init; }
+
+    /// <summary>Gets whether the rule applies only to writes, which take effect before they fail.</summary>
+    public bool AfterWrite { get; init; }
+
+    /// <summary>Gets the rate at which the body is sent, in real time.</summary>
+    public long? BytesPerSecond { get; init; }
 
     public RequestSelector ToSelector() => new()
     {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using NomadNodes.Errors;
+using NomadNodes.Http;
 using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
@@ -30,7 +31,8 @@ internal sealed class FaultRules(Func<UuidKey, long, double> draw, TimeProvider 
     /// <summary>Finds the first rule that applies to a request, and counts it. Returns null if there is none.</summary>
     public AppliedFault? Match(ArrivedRequest request, JournalBody? body = null)
     {
-        foreach (var fault in _active)
+        var active = _active;
+        foreach (var fault in active)
         {
             if (fault.Match(request, body) is { } applied)
             {
@@ -38,7 +40,7 @@ internal sealed class FaultRules(Func<UuidKey, long, double> draw, TimeProvider 
             }
         }
 
-        return null;
+        return active.Select(fault => fault.MatchStaleRead(request, body)).FirstOrDefault(spared => spared is not null);
     }
 
     /// <summary>Gets all rules with their counters.</summary>
@@ -186,7 +188,7 @@ internal sealed class ActiveFault(FaultRule rule, UuidKey key, Func<UuidKey, lon
     /// <summary>Returns null if the rule does not apply to the request.</summary>
     public AppliedFault? Match(ArrivedRequest request, JournalBody? body = null)
     {
-        if (!_selector.MatchesHead(request) || !_selector.MatchesBody(body))
+        if (!CanAffect(request) || !_selector.MatchesHead(request) || !_selector.MatchesBody(body))
         {
             return null;
         }
@@ -206,8 +208,25 @@ internal sealed class ActiveFault(FaultRule rule, UuidKey key, Func<UuidKey, lon
         return new AppliedFault(rule, rule.Delay + (rule.Jitter * Draw((2 * number) + 1)), _removed.Task, time);
     }
 
+    /// <summary>Returns what is left of NoLeader for a stale read: the server knows no leader. It is neither delayed nor counted.</summary>
+    public AppliedFault? MatchStaleRead(ArrivedRequest request, JournalBody? body) =>
+        rule is { NoLeader: true, AfterWrite: false, Probability: >= 1 }
+        && ResponderOf(request) is Responder.OwnCopy
+        && Count() is var count && count.Matched >= rule.Skip && !(count.Applied >= rule.Count)
+        && _selector.MatchesHead(request)
+        && _selector.MatchesBody(body)
+            ? new AppliedFault(new FaultRule { Name = rule.Name, NoLeader = true }, TimeSpan.Zero, _removed.Task, time)
+            : null;
+
     /// <summary>Ends the delays of the rule.</summary>
     public void Remove() => _removed.TrySetResult();
+
+    private static Responder ResponderOf(ArrivedRequest request) =>
+        LeaderRoutes.ResponderOf(request.Method, request.Path, GoQuery.Parse(request.Target));
+
+    private bool CanAffect(ArrivedRequest request) =>
+        (!rule.AfterWrite || !LeaderRoutes.IsRead(request.Method, request.Path))
+        && (!rule.NoLeader || ResponderOf(request) is Responder.Leader);
 
     private double Draw(long number) => draw(key, number);
 }
@@ -221,11 +240,16 @@ internal sealed record AppliedFault(FaultRule Rule, TimeSpan Delay, Task Removed
     /// <summary>Waits for the delay. Returns false if the client has closed the connection.</summary>
     public async Task<bool> DelayAsync(CancellationToken gone)
     {
-        if (Delay > TimeSpan.Zero)
-        {
-            await Removed.WaitAsync(Delay, Time, gone).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-
+        await WaitAsync(Delay, gone);
         return !gone.IsCancellationRequested;
+    }
+
+    /// <summary>Waits for a time, or until the rule is removed or the client has closed the connection.</summary>
+    public async Task WaitAsync(TimeSpan duration, CancellationToken gone)
+    {
+        if (duration > TimeSpan.Zero)
+        {
+            await Removed.WaitAsync(duration, Time, gone).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
     }
 }

@@ -63,6 +63,9 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
         RuleFor(rule => rule.Truncate)
             .Must(length => length is null or >= 0)
             .WithMessage("Truncate: {PropertyValue} is negative. Use 0 or more.");
+        RuleFor(rule => rule.BytesPerSecond)
+            .Must(rate => rate is null or > 0)
+            .WithMessage("BytesPerSecond: {PropertyValue} is too small. Use 1 or more.");
         RuleFor(rule => rule.LastContact).Must(time => time is null || DurationText.Parse(time) is not null)
             .WithMessage("LastContact: '{PropertyValue}' is not a valid duration. Use 0s or more, such as 5s.");
     }
@@ -77,12 +80,18 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
         RuleFor(rule => rule.NoLeader)
             .Must((rule, none) => none is not true || rule.Status is null)
             .WithMessage("NoLeader: cannot be combined with Status. Leave one of them out.");
+        RuleFor(rule => rule.AfterWrite)
+            .Must((rule, after) => after is not true || rule.Status is not null || rule.NoLeader is true || rule.Drop is true)
+            .WithMessage("AfterWrite: needs the error to send. Set Status, NoLeader or Drop.");
+        RuleFor(rule => rule.AfterWrite)
+            .Must((rule, after) => after is not true || !"GET".Equals(rule.Method, StringComparison.OrdinalIgnoreCase))
+            .WithMessage("AfterWrite: applies only to writes, so Method cannot be GET.");
         RuleFor(rule => rule.Drop).Must((rule, drop) => drop is not true || !ChangesResponse(rule))
-            .WithMessage("Drop: sends no response, so it can be combined only with Delay and Jitter.");
+            .WithMessage("Drop: sends no response, so it can be combined only with Delay, Jitter and AfterWrite.");
         RuleFor(rule => rule).Must(rule => rule.Drop is true || rule.Delay is not null || rule.Jitter is not null || ChangesResponse(rule))
             .WithMessage(
                 "The rule has no effect. Set at least one of Delay, Jitter, Status, Headers, Drop, Truncate, Index, IndexOffset, "
-                    + "KnownLeader, LastContact, NoLeader.");
+                    + "KnownLeader, LastContact, NoLeader, BytesPerSecond.");
     }
 
     private static bool ChangesResponse(FaultRequest rule) =>
@@ -92,6 +101,7 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
             Text: null,
             Headers: null or { Count: 0 },
             Truncate: null,
+            BytesPerSecond: null,
             Index: null,
             IndexOffset: null,
             KnownLeader: null,

@@ -260,6 +260,7 @@ internal sealed class ClusterFeed(
             entry.Status,
             entry.Duration?.TotalSeconds,
             request.Fault ?? "",
+            entry.Condition ?? "",
             entry.Error ?? "");
     }
 

@@ -115,9 +115,18 @@ internal sealed record FeedJob(
 /// <param name="Status">Null until the response begins; 0 if there was none.</param>
 /// <param name="Duration">In seconds; null until the response ends.</param>
 /// <param name="Fault">The name of the fault rule that was applied; empty if none was.</param>
+/// <param name="Condition">The condition of the server in a few words; empty if there was none.</param>
 /// <param name="Error">The text of a response with status 400 or more; otherwise empty.</param>
 internal sealed record FeedRequest(
-    long Sequence, DateTimeOffset Time, string Method, string Target, int? Status, double? Duration, string Fault, string Error);
+    long Sequence,
+    DateTimeOffset Time,
+    string Method,
+    string Target,
+    int? Status,
+    double? Duration,
+    string Fault,
+    string Condition,
+    string Error);
 
 /// <summary>A named snapshot.</summary>
 internal sealed record FeedSnapshot(string Name, ulong Index);

@@ -6,7 +6,7 @@ namespace NomadNodes.Emulator;
 internal static class RequestDocs
 {
     private const string Found =
-        """{"Requests": [{"Sequence": 1, "Time": "2026-11-22T09:45:00+00:00", "Method": "PUT", "Path": "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Query": "namespace=default", "Headers": {"Host": "localhost:4646"}, "Body": "{\"MarkEligible\": true}", "BodyTruncated": false, "Token": "", "Fault": "", "Status": 200, "Error": "", "Index": 22, "Duration": "1.2ms"}], "Last": 1, "Dropped": 0}""";
+        """{"Requests": [{"Sequence": 1, "Time": "2026-11-22T09:45:00+00:00", "Method": "PUT", "Path": "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Query": "namespace=default", "Headers": {"Host": "localhost:4646"}, "Body": "{\"MarkEligible\": true}", "BodyTruncated": false, "Token": "", "Fault": "", "Condition": "", "Status": 200, "Error": "", "Index": 22, "Duration": "1.2ms"}], "Last": 1, "Dropped": 0}""";
 
     private static readonly ParameterDoc[] Filters =
     [
@@ -102,6 +102,13 @@ internal static class RequestDocs
             ControlDocs.Unmet("Expected 1 request(s) WRITE /v1/node/*/drain, but found 0. The journal contains 0 requests."),
             ControlDocs.Rejected,
         ],
+    };
+
+    public static readonly EndpointDoc Interrupt = new("Close blocking queries and event streams")
+    {
+        Description = "Closes the connections of those that wait and match all filters, without a response, as a proxy or a restart does.",
+        Parameters = Filters,
+        Responses = [ControlDocs.Response("The number of closed connections.", """{"Interrupted": 2}"""), Wrong, Off, ControlDocs.Rejected],
     };
 
     public static readonly EndpointDoc Clear = new("Delete the recorded requests")

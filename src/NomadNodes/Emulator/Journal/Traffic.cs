@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Authentication;
+using NomadNodes.Errors;
 using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
@@ -43,6 +44,7 @@ internal sealed partial class Traffic(
     public void RecordExcess(HttpContext context)
     {
         context.Response.StatusCode = StatusCodes.Status429TooManyRequests;
+        context.Features.Set(new ErrorText(RequestErrors.TooManyConnections.Text.TrimEnd()));
         var entry = journal.Begin(context, secrets.Hide(RawTarget.Of(context)), TokenOf(context.Request));
         entry?.Condition = "connection limit";
         entry?.End();

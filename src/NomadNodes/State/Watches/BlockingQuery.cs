@@ -60,7 +60,7 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
             string[] targets =
             [
                 .. Waiters()
-                    .Where(static waiter => waiter.IsResting)
+                    .Where(static waiter => waiter is { IsResting: true, IsAbandoned: false })
                     .Select(static waiter => waiter.Target)
                     .OfType<string>()
                     .Where(matches),
@@ -129,7 +129,7 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
         var call = ServerCall.Current;
         call?.BeginWait(waiter);
         var stop = call?.OutlivesClient is true
-            ? aborted.UnsafeRegister(static w => ((Waiter)w!).Target = null, waiter)
+            ? aborted.UnsafeRegister(static w => ((Waiter)w!).IsAbandoned = true, waiter)
             : aborted.UnsafeRegister(static w => ((Waiter)w!).Complete(WaitOutcome.Stopped), waiter);
         var deadline = time.CreateTimer(
             static w => ((Waiter)w!).Complete(WaitOutcome.Deadline), waiter, wait, Timeout.InfiniteTimeSpan);

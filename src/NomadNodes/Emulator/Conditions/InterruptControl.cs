@@ -1,0 +1,28 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The endpoint that closes the connections of blocking queries and event streams.</summary>
+internal static class InterruptControl
+{
+    public static void MapInterrupt(this RouteGroupBuilder control) =>
+        control.MapPost("/requests/interrupt", Interrupt).Describe(() => RequestDocs.Interrupt);
+
+    private static ControlResult<InterruptResponse> Interrupt(
+        HttpRequest request, ControlBody<NoRequest> _, RequestJournal journal, OpenWatches watches)
+    {
+        var errors = new List<string>();
+        var query = RequestsQuery.Read(request.Query, errors);
+        // Only filters need the journal.
+        var isFiltered = request.Query.Count > 0;
+        return isFiltered && RequestControl.ErrorFor(journal, errors) is { } error
+            ? error
+            : new InterruptResponse(watches.Close(entry => !isFiltered || (entry is not null && query.Matches(entry)), "interrupted"));
+    }
+}
+
+/// <param name="Interrupted">The number of connections that were closed.</param>
+internal sealed record InterruptResponse(int Interrupted);
