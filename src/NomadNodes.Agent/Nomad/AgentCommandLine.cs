@@ -89,7 +89,7 @@ internal sealed class AgentCommandLine
         return true;
     }
 
-    private static bool IsSetting(string name) => name.Contains(':') || name is "Seed" or "Edition";
+    private static bool IsSetting(string name) => name.Contains(':') || name is "Seed" or "Edition" or "NomadVersion";
 
     private void TakeSetting(string name, string? value)
     {

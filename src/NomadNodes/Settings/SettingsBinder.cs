@@ -64,7 +64,7 @@ public static class SettingsBinder
             },
             Seed = reader.Text("Seed", defaults.Seed),
             Edition = reader.Choice("Edition", defaults.Edition),
-            NomadVersion = reader.Text("NomadVersion", defaults.NomadVersion),
+            NomadVersion = reader.Text("NomadVersion", "") is { Length: > 0 } emulated ? emulated : defaults.NomadVersion,
         };
         reader.RejectUnknownKeys();
         return (settings, [.. reader.Errors, .. SettingsCheck.FaultsOf(settings)]);

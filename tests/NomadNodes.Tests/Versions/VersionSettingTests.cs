@@ -35,6 +35,7 @@ public sealed class VersionSettingTests
 
     [Theory]
     [InlineData(null, null, "2.0.6-dev", "2.0.6", false)]
+    [InlineData("", "", "2.0.6-dev", "2.0.6", false)]
     [InlineData("2.0.1", null, "2.0.1", "2.0.1", false)]
     [InlineData("1.9", null, "1.9.7", "1.9.7", true)]
     [InlineData("v1.7.2+ent", null, "1.7.2+ent", "1.7.2", true)]

@@ -71,9 +71,9 @@ public sealed class AgentCommandLineTests
     [Fact]
     public void OurOwnSettings_MayStandAmongTheFlags()
     {
-        var line = Parse("-dev --Http:Port 0 -Edition=enterprise --Seed demo -ready-file /tmp/r");
+        var line = Parse("-dev --Http:Port 0 -Edition=enterprise --Seed demo --NomadVersion 1.9 -ready-file /tmp/r");
 
-        Assert.Equal(["--Http:Port=0", "--Edition=enterprise", "--Seed=demo"], line.Settings);
+        Assert.Equal(["--Http:Port=0", "--Edition=enterprise", "--Seed=demo", "--NomadVersion=1.9"], line.Settings);
         Assert.Equal("/tmp/r", line.ReadyFilePath);
         Assert.True(line.IsDev);
     }
