@@ -62,8 +62,9 @@ internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking, 
             return AclErrors.PermissionDenied;
         }
 
+        Func<Evaluation, byte[]?>? writeOlder = Older is { } older ? older.ToJson : null;
         var response = await blocking.RunAsync(
-            new RowQuery<UuidKey, Evaluation>(store, Schemas.Evals, static state => state.Evals, key, Older is { } older ? older.ToJson : null),
+            new RowQuery<UuidKey, Evaluation>(store, Schemas.Evals, static state => state.Evals, key, writeOlder),
             options,
             aborted);
         return withRelated && key is { } present ? WithRelated(response, present) : response;

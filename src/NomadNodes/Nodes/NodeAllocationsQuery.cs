@@ -65,7 +65,8 @@ internal sealed class NodeAllocationsQuery(StateStore store, string idPrefix, Re
             // Nomad: allocations that the caller may not see are left out, but they count for the index.
             if (options.Shows(row.Record.Namespace, NamespaceCapability.ReadJob))
             {
-                (row.Record.IsTerminal ? finished : pieces).Add(version is ApiVersion.Default ? row.CachedFull : WireBytes.In(version, row.Record));
+                var json = version is ApiVersion.Default ? row.CachedFull : WireBytes.In(version, row.Record);
+                (row.Record.IsTerminal ? finished : pieces).Add(json);
             }
 
             index = Math.Max(index, row.Record.ModifyIndex);

@@ -95,7 +95,9 @@ internal static class NodeEndpoints
             return NodeErrors.EventNotAllowed;
         }
 
-        return Response.Written(await writes.SetEligibilityAsync(nodeId, body.Eligibility, request.Version), static response => response.Index);
+        return Response.Written(
+            await writes.SetEligibilityAsync(nodeId, body.Eligibility, request.Version),
+            static response => response.Index);
     }
 
     /// <summary>Nomad: a node can drain itself.</summary>

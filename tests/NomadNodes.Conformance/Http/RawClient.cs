@@ -7,7 +7,7 @@ namespace NomadNodes.Conformance.Http;
 internal sealed class RawClient(Uri server)
 {
     /// <exception cref="TimeoutException">No complete response arrived in that time.</exception>
-    /// <exception cref="IOException">The connection was closed within a response. A rejected connection causes a SocketException.</exception>
+    /// <exception cref="IOException">The response is incomplete. A rejected connection causes a SocketException.</exception>
     public async Task<ResponseData> SendAsync(RawRequest request, TimeSpan within, CancellationToken stop)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(stop);

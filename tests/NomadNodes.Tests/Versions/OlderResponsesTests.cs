@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Net;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
 
@@ -91,6 +92,22 @@ public sealed class OlderResponsesTests
         var response = RawHttp.Exchange(own.Server.Port, "GET /v1/nodes?stale=x", "Accept-Encoding: gzip");
 
         Assert.Equal("Expect `true` or `false` for `stale` query string parameter, got x[]", response.Gunzip());
+    }
+
+    [Fact]
+    public async Task EvaluationOfANode_HasNoPlanAnnotations_WhenItIsReadAlone()
+    {
+        await using var own = await DedicatedServer.StartAsync(settings =>
+            settings with { Seed = "demo", NomadVersion = "1.9", Clock = new ClockSettings { Mode = ClockMode.Manual } });
+        var node = (await own.Server.ControlAsync("GET", "/v1/allocations"))[0].GetProperty("NodeID").GetString();
+        var id = (await own.Server.ControlAsync("PUT", $"/v1/node/{node}/evaluate")).GetProperty("EvalIDs")[0].GetString();
+
+        foreach (var query in new[] { "", "?related=true" })
+        {
+            var evaluation = await own.Server.ControlAsync("GET", $"/v1/evaluation/{id}{query}");
+            Assert.Equal("complete", evaluation.GetProperty("Status").GetString());
+            Assert.False(evaluation.TryGetProperty("PlanAnnotations", out _));
+        }
     }
 
     [Fact]
