@@ -4,7 +4,7 @@ using NomadNodes.Model;
 namespace NomadNodes.Agent;
 
 /// <summary>The body of a request to replace the autopilot configuration. Missing members become empty.</summary>
-/// <remarks>Not generated: its durations are only texts, and error texts do not name an embedded struct.</remarks>
+/// <remarks>Not generated: its durations are only texts.</remarks>
 internal sealed class AutopilotConfigurationRequest
 {
     /// <summary>
@@ -15,6 +15,10 @@ internal sealed class AutopilotConfigurationRequest
         new GoObject<AutopilotConfigurationRequest>("struct { LastContactThreshold string; ServerStabilizationTime string; *api.Alias }")
             .String("LastContactThreshold", (r, v) => r.LastContactThreshold = v)
             .String("ServerStabilizationTime", (r, v) => r.ServerStabilizationTime = v)
+            .Embed("Alias", Embedded, r => r);
+
+    private static GoObject<AutopilotConfigurationRequest> Embedded =>
+        new GoObject<AutopilotConfigurationRequest>("api.Alias")
             .Bool("CleanupDeadServers", (r, v) => r.CleanupDeadServers = v)
             .Uint("MaxTrailingLogs", (r, v) => r.MaxTrailingLogs = v)
             .Uint("MinQuorum", (r, v) => r.MinQuorum = v, "uint")

@@ -24,7 +24,7 @@ internal static class OperatorEndpoints
         group.MapGet(
                 "/operator/autopilot/configuration",
                 (ReadRequest request, OperatorConfigurations configurations) =>
-                    Read(request, Permission.OperatorRead, () => WireBytes.Of(configurations.Autopilot)))
+                    Read(request, Permission.OperatorRead, () => WireBytes.Of(configurations.Autopilot)).NeverPretty())
             .Describe(() => OperatorDocs.Autopilot);
         group.MapPut("/operator/autopilot/configuration", SetAutopilotAsync).Describe(() => OperatorDocs.SetAutopilot);
         group.Map("/operator/autopilot/configuration", Response () => OperatorErrors.WrongMethod);

@@ -13,7 +13,7 @@ internal sealed class SchedulerConfigurationRequest
             .Bool("MemoryOversubscriptionEnabled", (r, v) => r.MemoryOversubscriptionEnabled = v)
             .Bool("RejectJobRegistration", (r, v) => r.RejectJobRegistration = v)
             .Bool("PauseEvalBroker", (r, v) => r.PauseEvalBroker = v)
-            .Int("NodeLimitForFeasibilityChecks", (r, v) => r.NodeLimitForFeasibilityChecks = v)
+            .Uint("NodeLimitForFeasibilityChecks", (r, v) => r.NodeLimitForFeasibilityChecks = v, "uint")
             .Ignored("CreateIndex", GoKinds.Uint64)
             .Ignored("ModifyIndex", GoKinds.Uint64);
 
@@ -27,7 +27,7 @@ internal sealed class SchedulerConfigurationRequest
 
     public bool PauseEvalBroker { get; set; }
 
-    public long NodeLimitForFeasibilityChecks { get; set; }
+    public ulong NodeLimitForFeasibilityChecks { get; set; }
 
     /// <summary>Nomad: the default algorithm is binpack.</summary>
     public OperatorSchedulerConfiguration ToConfiguration() => new()
@@ -37,6 +37,6 @@ internal sealed class SchedulerConfigurationRequest
         MemoryOversubscriptionEnabled = MemoryOversubscriptionEnabled,
         RejectJobRegistration = RejectJobRegistration,
         PauseEvalBroker = PauseEvalBroker,
-        NodeLimitForFeasibilityChecks = NodeLimitForFeasibilityChecks,
+        NodeLimitForFeasibilityChecks = long.CreateSaturating(NodeLimitForFeasibilityChecks),
     };
 }

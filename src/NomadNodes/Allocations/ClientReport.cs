@@ -69,9 +69,9 @@ internal sealed class ClientReport(WriteTransaction write, Node node, Func<Guid>
         }
     }
 
+    // Nomad: the job is evaluated even if the allocation should stop anyway.
     private bool IsTriedAgain(Allocation alloc) =>
-        !alloc.IsServerTerminal
-        && alloc.FollowupEvalID.Length == 0
+        alloc.FollowupEvalID.Length == 0
         && RescheduleRules.IsAllowed(alloc.Group?.ReschedulePolicy, alloc.RescheduleTracker, write.Now);
 
     // Nomad: the evaluation that would have replaced the allocation is cancelled. Other evaluations and the time limit of the node stay as

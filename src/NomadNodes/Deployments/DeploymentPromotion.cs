@@ -25,7 +25,8 @@ internal static class DeploymentPromotion
                 ? deployment.StatusDescription
                 : DeploymentStatus.RunningDescription,
             ModifyIndex = write.Index,
-            ModifyTime = write.Now.ToUnixNanoseconds(),
+            // Nomad: a promotion clears the time until the next change.
+            ModifyTime = 0,
         };
         write.Deployments.Put(stored, write.Index);
         write.Events.Deployment(EventType.DeploymentPromotion, stored);

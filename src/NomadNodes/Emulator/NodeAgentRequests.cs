@@ -112,14 +112,22 @@ internal sealed record EventsRequest(IReadOnlyList<NodeEvent> Events) : IControl
         // After an error, the list is shorter, and the positions in further errors would be wrong.
         if (errors.Count == 0)
         {
-            errors.AddRange(events.SelectMany((one, i) => Rules.Validate(one).Errors.Select(error => $"[{i}].{error.ErrorMessage}")));
+            errors.AddRange(
+                root.EnumerateArray().SelectMany((one, i) => Rules.Validate(one).Errors.Select(error => $"[{i}].{error.ErrorMessage}")));
         }
 
         return new EventsRequest(events);
     }
 
-    private sealed class EventValidator : AbstractValidator<NodeEvent>
+    // Nomad: a message can be an empty text. One that is left out is probably a mistake of the test.
+    private sealed class EventValidator : AbstractValidator<JsonElement>
     {
-        public EventValidator() => RuleFor(one => one.Message).NotEmpty().WithMessage("Message: is empty. Give it a value.");
+        public EventValidator() => RuleFor(one => one).Must(HasMessage).WithMessage("Message: is empty. Give it a value.");
+
+        private static bool HasMessage(JsonElement sent) =>
+            sent.ValueKind == JsonValueKind.Object
+            && sent.EnumerateObject().Any(member =>
+                member.Name.Equals(nameof(NodeEvent.Message), StringComparison.OrdinalIgnoreCase)
+                && member.Value.ValueKind == JsonValueKind.String);
     }
 }

@@ -73,7 +73,7 @@ internal static class JobEndpoints
             }
         }
 
-        var ns = body?.NamespaceOr(request.Namespace) ?? request.Namespace;
+        var ns = body?.Namespace ?? request.Namespace;
         if (!request.Authorize(Permission.Namespace(ns, NamespaceCapability.ReadJob), out var error))
         {
             return error;

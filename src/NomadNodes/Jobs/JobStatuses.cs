@@ -251,9 +251,8 @@ internal sealed class JobStatusesRequest
 
     public bool IncludeChildren { get; private set; }
 
-    /// <summary>Nomad: a namespace that all jobs have takes precedence over that of the query.</summary>
-    public string NamespaceOr(string query) =>
-        Jobs!.Select(job => job.Namespace).Where(ns => ns.Length > 0).Distinct().ToList() is [var only] ? only : query;
+    /// <summary>Gets the namespace of the jobs, or <c>*</c> if they have several. Nomad: the namespace of the query is ignored.</summary>
+    public string Namespace => Jobs!.Select(job => job.Key.Namespace).Distinct().ToList() is [var only] ? only : Permission.AllNamespaces;
 
     internal sealed class JobName
     {

@@ -28,8 +28,12 @@ internal sealed class NodeIdentityRequest
 internal sealed class IntroductionRequest
 {
     public static readonly GoObject<IntroductionRequest> Form =
-        new GoObject<IntroductionRequest>("structs.ACLCreateClientIntroductionTokenRequest")
+        new GoObject<IntroductionRequest>("struct { TTL interface {}; *structs.Alias }")
             .Member("TTL", GoKinds.Any, r => r.TTL, (r, v) => r.TTL = v)
+            .Embed("Alias", Embedded, r => r);
+
+    private static GoObject<IntroductionRequest> Embedded =>
+        new GoObject<IntroductionRequest>("structs.Alias")
             .String("NodeName", (r, v) => r.NodeName = v)
             .String("NodePool", (r, v) => r.NodePool = v);
 

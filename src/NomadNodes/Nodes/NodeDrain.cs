@@ -106,7 +106,7 @@ internal static class NodeDrainRules
             UpdatedAt = at,
             Status = request.Spec is null ? DrainStatus.Canceled : DrainStatus.Draining,
             AccessorID = request.AccessorId,
-            Meta = old is not null && request.Meta is null or { Count: 0 } ? old?.Meta ?? request.Meta : request.Meta,
+            Meta = old is not null && request.Meta is null or { Count: 0 } ? old.Meta : request.Meta,
         };
     }
 

@@ -71,9 +71,12 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
         var done = alloc.ClientStatus == AllocClientStatus.Complete
             && alloc.TaskStates is { } tasks
             && tasks.Values.All(task => task is { State: "dead", Failed: false });
-        return IsNeverReplaced(alloc) || (_isBatch && done && alloc.NextAllocation.Length == 0 && IsCurrent(alloc, job))
-            ? AllocAction.Fulfilled
-            : AllocAction.Past;
+        if (IsNeverReplaced(alloc) || (_isBatch && done && alloc.NextAllocation.Length == 0 && IsCurrent(alloc, job)))
+        {
+            return AllocAction.Fulfilled;
+        }
+
+        return _isBatch ? AllocAction.Superseded : AllocAction.Past;
     }
 
     /// <summary>Nomad: allocations of a batch job that the deadline of a drain has stopped are never replaced.</summary>
@@ -174,7 +177,7 @@ internal enum AllocAction
     /// <summary>The allocation is ignored.</summary>
     Past,
 
-    /// <summary>The allocation has been replaced, but is counted among the ignored ones.</summary>
+    /// <summary>The allocation no longer belongs to the group, but is counted among the ignored ones.</summary>
     Superseded,
 
     /// <summary>The batch allocation has completed successfully and is not replaced.</summary>

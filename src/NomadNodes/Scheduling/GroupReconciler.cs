@@ -84,7 +84,17 @@ internal sealed class GroupReconciler(
         {
             Stop(alloc, Descriptions.AllocReconnected);
         }
+
+        // Nomad: an allocation of an older version is not updated when its node comes back. It stops, even if nothing can replace it.
+        foreach (var alloc in allocs.Kept.FindAll(alloc => IsReturning(alloc) && !AllocClassifier.IsCurrent(alloc, _job)))
+        {
+            Stop(alloc);
+        }
     }
+
+    private bool IsReturning(Allocation alloc) =>
+        (alloc.IsBack || alloc.ClientStatus == AllocClientStatus.Unknown)
+        && run.FindNode(alloc.NodeID) is { Status: NodeStatus.Initializing or NodeStatus.Ready };
 
     private void StopSurplus()
     {

@@ -26,6 +26,8 @@ internal sealed class JobFeasibility
 
     internal ClassMemo Memo => _memo;
 
+    internal bool IsOnEveryNode => Job.Type is JobType.System or JobType.Sysbatch;
+
     internal GroupFeasibility Group(TaskGroup group)
     {
         if (!_groups.TryGetValue(group.Name, out var known))
@@ -41,13 +43,16 @@ internal sealed class JobFeasibility
     {
         if (_memo.IsEligible(node.ComputedClass) is { } known)
         {
-            return known ? null : ClassIneligible;
+            return known ? null : ReasonOfClass(_memo, node);
         }
 
         var unmet = _constraints.Unmet(node);
-        _memo.Remember(node.ComputedClass, unmet is null);
+        _memo.Remember(node.ComputedClass, unmet);
         return unmet;
     }
+
+    /// <summary>Gets the reason for a node whose class is known not to match. Nomad: only system jobs repeat the first reason.</summary>
+    internal string ReasonOfClass(ClassMemo memo, Node node) => IsOnEveryNode ? memo.Unmet[node.ComputedClass] : ClassIneligible;
 
     /// <summary>Gets whether any group can run on nodes of each class, or null if no result is known.</summary>
     internal IReadOnlyDictionary<string, bool>? Classes()
@@ -104,17 +109,17 @@ internal sealed class GroupFeasibility
         switch (Memo.IsEligible(node.ComputedClass))
         {
             case false:
-                return JobFeasibility.ClassIneligible;
+                return _job.ReasonOfClass(Memo, node);
             case true:
                 // The health of drivers, volumes and devices is not part of the computed class, so it is checked for each node.
                 return Drivers.Missing(_drivers, node) ?? _host.Missing(node);
         }
 
         var unmet = Drivers.Missing(_drivers, node) ?? _constraints.Unmet(node) ?? _host.Missing(node);
-        if (unmet != Drivers.MissingText || _job.Job.Type is not (JobType.System or JobType.Sysbatch))
+        if (unmet != Drivers.MissingText || !_job.IsOnEveryNode)
         {
             // Nomad: a node whose driver is not healthy does not keep a system job from other nodes of its class.
-            Memo.Remember(node.ComputedClass, unmet is null);
+            Memo.Remember(node.ComputedClass, unmet);
         }
 
         return unmet;
@@ -128,6 +133,7 @@ internal sealed class GroupFeasibility
 internal sealed class ClassMemo(bool escapes)
 {
     private readonly Dictionary<string, bool> _classes = [];
+    private readonly Dictionary<string, string> _unmet = [];
 
     /// <summary>
     /// Gets whether a constraint refers to a value that differs between nodes of a class, so that the results must not be reused. Nomad:
@@ -137,14 +143,23 @@ internal sealed class ClassMemo(bool escapes)
 
     internal IReadOnlyDictionary<string, bool> Classes => _classes;
 
+    /// <summary>Gets the reason for each class that does not match.</summary>
+    internal IReadOnlyDictionary<string, string> Unmet => _unmet;
+
     /// <summary>Gets the result for a class, or null if it is not known.</summary>
     internal bool? IsEligible(string computedClass) => !escapes && _classes.TryGetValue(computedClass, out var eligible) ? eligible : null;
 
-    internal void Remember(string computedClass, bool eligible)
+    internal void Remember(string computedClass, string? unmet)
     {
-        if ((!escapes || eligible) && computedClass.Length > 0)
+        if (computedClass.Length == 0 || (escapes && unmet is not null))
         {
-            _classes[computedClass] = eligible;
+            return;
+        }
+
+        _classes[computedClass] = unmet is null;
+        if (unmet is not null)
+        {
+            _unmet[computedClass] = unmet;
         }
     }
 }

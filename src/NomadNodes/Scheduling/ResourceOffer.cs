@@ -77,7 +77,7 @@ internal sealed record ResourceOffer(AllocatedResources Allocated, Dictionary<st
 
     private static List<NetworkResource>? All(IReadOnlyList<NetworkResource>? shared, IEnumerable<Resources> tasks)
     {
-        List<NetworkResource> all = [.. shared ?? [], .. tasks.SelectMany(task => task.Networks ?? [])];
+        List<NetworkResource> all = [.. tasks.SelectMany(task => task.Networks ?? []), .. shared ?? []];
         return all.Count > 0 ? all : null;
     }
 

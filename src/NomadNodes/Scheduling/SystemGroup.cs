@@ -177,6 +177,13 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
             return;
         }
 
+        // Nomad: an allocation that has not started waits for its node.
+        if (alloc.ClientStatus == AllocClientStatus.Pending)
+        {
+            Ignore();
+            return;
+        }
+
         if (alloc.ClientStatus != AllocClientStatus.Running)
         {
             run.Stop(alloc, Descriptions.AllocLost, UpdateReason.Lost);

@@ -48,7 +48,7 @@ internal static class SearchContexts
             IndexOf = state => state.Deployments.Index,
             Items = SearchTables.Deployments,
         },
-        new("plugins") { Need = _ => Permission.PluginList, IndexOf = state => state.PluginsIndex },
+        new("plugins") { Need = _ => Permission.PluginList },
         new("volumes") { Need = ns => Permission.OneInNamespace(ns, Volumes), IsNameless = true },
         new("scaling_policy")
         {

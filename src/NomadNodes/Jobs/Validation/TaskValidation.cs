@@ -14,7 +14,7 @@ internal static class TaskValidation
         var errors = new ValidationErrors();
         errors.AddIf(task.Name.Length == 0, "Missing task name");
         errors.AddIf(task.Name == "alloc", "Task cannot be named \"alloc\"");
-        errors.AddIf(task.Name.Contains('/', StringComparison.Ordinal), "Task name cannot include slashes");
+        errors.AddIf(task.Name.AsSpan().ContainsAny('/', '\\'), "Task name cannot include slashes");
         errors.AddIf(task.Driver.Length == 0, "Missing task driver");
         AddTimes(errors, task, group);
         errors.AddBareFrame(ResourceValidation.Validate(task.Resources!, oversubscribes));

@@ -17,6 +17,12 @@ internal sealed class BlockedEvaluations
     /// <summary>Gets the evaluations that a newer one has replaced, until they are cancelled.</summary>
     public HashSet<UuidKey> Superseded { get; } = [];
 
+    /// <summary>
+    /// Adds the results for classes from the last attempt to a stored evaluation. Nomad: they are stored only when it completes.
+    /// </summary>
+    public Evaluation WithLatestClasses(UuidKey id, Evaluation stored) =>
+        _blocked.GetValueOrDefault(id)?.ClassEligibility is { } latest ? stored with { ClassEligibility = latest } : stored;
+
     public void Put(UuidKey id, Evaluation eval)
     {
         var place = Place.Of(eval);

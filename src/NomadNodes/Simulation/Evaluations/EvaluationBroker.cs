@@ -232,7 +232,7 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
 
         SchedulingDecision Decide(Snapshot state, Evaluation current)
         {
-            var decision = Scheduler.Process(current, state, TakenAt(current), now, inputs, _candidates);
+            var decision = Scheduler.Process(_blocked.WithLatestClasses(id, current), state, TakenAt(current), now, inputs, _candidates);
             if (decision.Reblocked is { } reblocked)
             {
                 _blocked.Put(id, reblocked);
