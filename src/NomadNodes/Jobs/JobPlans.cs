@@ -45,6 +45,7 @@ internal sealed class JobPlans(
         {
             decision = Scheduler.Process(eval, state, null, write.Now, SchedulerInputs.Of(state, UuidKey.Of(eval.ID), random) with
             {
+                IsDryRun = true,
                 Cancellation = cancellation.Token,
             });
         }

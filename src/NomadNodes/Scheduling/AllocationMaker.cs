@@ -5,14 +5,20 @@ namespace NomadNodes.Scheduling;
 /// <summary>Creates the allocation for a selected node, with all resources that it uses.</summary>
 internal static class AllocationMaker
 {
-    internal static Allocation Make(
-        EvaluationRun run, PlacementRequest request, GroupResources resources, PlacementNode node, AllocMetric metrics)
+    /// <summary>Evicts the allocations that the selection names first, because the new one can take their ports and devices.</summary>
+    internal static Allocation Make(EvaluationRun run, PlacementRequest request, GroupResources resources, Selection selection)
     {
+        var (id, node, victims) = (run.Inputs.NewIdText(), selection.Node!, selection.Eviction?.Victims);
+        foreach (var victim in victims ?? [])
+        {
+            run.Evict(victim, node, id, request.Group.Name);
+        }
+
         var job = request.OldJob ?? run.Job!;
         var offer = ResourceOffer.Make(request.Group, resources, node, run.Inputs.Random, run.Context.Configuration.MemoryOversubscription);
         return new Allocation
         {
-            ID = run.Inputs.NewIdText(),
+            ID = id,
             Namespace = job.Namespace,
             EvalID = run.Eval.ID,
             Name = request.Name,
@@ -25,13 +31,14 @@ internal static class AllocationMaker
             SharedResources = offer.SharedResources,
             TaskResources = offer.TaskResources,
             AllocatedResources = offer.Allocated,
-            Metrics = metrics,
+            Metrics = selection.Metrics,
             DesiredStatus = AllocDesiredStatus.Run,
             ClientStatus = AllocClientStatus.Pending,
             PreviousAllocation = request.Previous?.ID ?? "",
             DeploymentID = request.OldJob is null ? run.Deployment?.ID ?? "" : "",
             DeploymentStatus = request.IsCanary ? new AllocDeploymentStatus { Canary = true } : null,
             RescheduleTracker = Tracker(request, run.NowNanoseconds),
+            PreemptedAllocations = victims?.Select(victim => victim.ID).ToList(),
             SigningKeyID = run.Inputs.SigningKeyId,
         };
     }

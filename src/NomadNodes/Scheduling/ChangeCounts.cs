@@ -27,6 +27,9 @@ internal sealed class ChangeCounts
 
     internal int RescheduleLater { get; set; }
 
+    /// <summary>Gets the allocations of other jobs that the group evicts, as they were before.</summary>
+    internal List<Allocation> Preempted { get; } = [];
+
     internal DesiredUpdates ToUpdates() => new()
     {
         Ignore = (ulong)Ignore,
@@ -36,6 +39,7 @@ internal sealed class ChangeCounts
         InPlaceUpdate = (ulong)InPlaceUpdate,
         DestructiveUpdate = (ulong)DestructiveUpdate,
         Canary = (ulong)Canary,
+        Preemptions = (ulong)Preempted.Count,
         Disconnect = (ulong)Disconnect,
         Reconnect = (ulong)Reconnect,
         RescheduleNow = (ulong)RescheduleNow,

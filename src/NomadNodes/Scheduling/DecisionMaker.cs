@@ -1,3 +1,4 @@
+using System.Text.Json;
 using NomadNodes.Model;
 
 namespace NomadNodes.Scheduling;
@@ -12,7 +13,7 @@ internal static class DecisionMaker
     internal static SchedulingDecision Make(EvaluationRun run)
     {
         var isRefused = run.Plan.RemoveRejected(run.FindNode) && run.Eval.Status != EvalStatus.Blocked;
-        var plan = run.Plan.Build(run.Eval.ID);
+        var plan = run.Plan.Build(run.Eval.ID) is { } built ? built with { EvalsOfEvicted = EvalsOfEvicted(run, built) } : null;
         if (isRefused)
         {
             return GiveUp(run, plan);
@@ -38,6 +39,16 @@ internal static class DecisionMaker
             Completed = Complete(run) with { BlockedEval = isSystem ? "" : blocked[0].ID, FailedTGAllocs = run.Failures },
         };
     }
+
+    private static List<Evaluation> EvalsOfEvicted(EvaluationRun run, Plan plan) =>
+    [
+        .. plan.Updated
+            .Where(update => update.Reason == UpdateReason.Evicted)
+            .Select(update => update.Allocation)
+            .DistinctBy(alloc => (alloc.Namespace, alloc.JobID))
+            .Select(alloc => run.State.FindJob(alloc.Namespace, alloc.JobID) ?? alloc.Job!)
+            .Select(job => NewEvaluation.Of(run.Inputs.NewIdText(), job, EvalTrigger.Preemption, index: 0, run.Now)),
+    ];
 
     private static SchedulingDecision Succeed(EvaluationRun run, Plan? plan) => new()
     {
@@ -101,10 +112,20 @@ internal static class DecisionMaker
         PlanAnnotations = new PlanAnnotations
         {
             DesiredTGUpdates = run.Changes.ToDictionary(entry => entry.Key, entry => entry.Value.ToUpdates()),
+            PreemptedAllocs = run.Changes.Values.SelectMany(changes => changes.Preempted).Select(StubOf).ToList() is [_, ..] stubs
+                ? new AnyValue(stubs)
+                : null,
         },
         QueuedAllocations = run.Job is null ? null : run.Queued,
         SnapshotIndex = run.State.Index,
     };
+
+    private static object? StubOf(Allocation alloc)
+    {
+        var reader = new Utf8JsonReader(WireBytes.Of(alloc, static (w, alloc) => AllocListStub.Write(w, alloc, AllocListFields.Default)));
+        reader.Read();
+        return AnyValueConverter.ReadValue(ref reader);
+    }
 
     /// <summary>Creates one blocked evaluation for the job. Nomad: a system job has one for each node without free resources.</summary>
     private static List<Evaluation> BlockedEvals(EvaluationRun run) =>

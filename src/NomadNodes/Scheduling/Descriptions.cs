@@ -19,6 +19,8 @@ internal static class Descriptions
     internal const string DeploymentNeedsPromotion = "Deployment is running but requires manual promotion";
     internal const string DeploymentPromotesItself = "Deployment is running pending automatic promotion";
 
+    internal static string AllocPreempted(string byAllocId) => $"Preempted by alloc ID {byAllocId}";
+
     internal static string EvalAttempts(int attempts) => $"maximum attempts reached ({attempts})";
 
     internal static string EvalSuccessful(string evalId) => $"evaluation \"{evalId}\" successful";

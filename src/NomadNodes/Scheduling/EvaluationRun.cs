@@ -124,6 +124,18 @@ internal sealed class EvaluationRun
         }
     }
 
+    /// <summary>Evicts an allocation of another job for a new one of a group.</summary>
+    internal void Evict(Allocation victim, PlacementNode node, string byAllocId, string group)
+    {
+        Plan.Evict(victim, byAllocId);
+        node.Free(victim);
+        // Nomad: the stored evaluations of system and sysbatch jobs do not show evictions.
+        if (Inputs.IsDryRun || Eval.Type is not (JobType.System or JobType.Sysbatch))
+        {
+            ChangesOf(group).Preempted.Add(victim);
+        }
+    }
+
     internal void UndoStop(Allocation alloc)
     {
         Plan.Undo(alloc);

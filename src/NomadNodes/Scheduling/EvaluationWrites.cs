@@ -127,6 +127,13 @@ internal sealed class DecisionWriter(WriteTransaction write)
         }
 
         effects.Store(EventType.PlanResult);
+        // Nomad: these evaluations do not count for the status yet. A job without other allocations is dead until they are processed.
+        foreach (var created in plan.EvalsOfEvicted)
+        {
+            var stored = created with { CreateIndex = index, ModifyIndex = index };
+            write.Evals.Put(stored, index);
+            write.Events.Evaluation(EventType.PlanResult, stored);
+        }
     }
 
     private void Complete(Evaluation eval, IReadOnlyList<Evaluation> canceled)

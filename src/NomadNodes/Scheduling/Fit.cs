@@ -6,6 +6,7 @@ internal static class Fit
     internal const string Cpu = "cpu";
     internal const string Memory = "memory";
     internal const string Disk = "disk";
+    internal const string Allocs = "max allocation exceeded";
 
     /// <summary>
     /// Gets the name of the missing resource in the form of the metrics, or null if the group fits. Nomad: the resources are checked in
@@ -15,7 +16,7 @@ internal static class Fit
         ExhaustedPorts(resources, node)
         ?? (resources.Devices.Count > 0 ? ExhaustedDevices(resources, node) : null)
         ?? (resources.Cores > 0 && resources.Cores > FreeCores(node) ? "cores" : null)
-        ?? (node.Usage.Allocs >= node.Capacity.MaxAllocs ? "max allocation exceeded" : null)
+        ?? (node.Usage.Allocs >= node.Capacity.MaxAllocs ? Allocs : null)
         ?? ExhaustedRoom(node.Usage.Used + resources.On(node.Capacity), node.Capacity.Room);
 
     private static int FreeCores(PlacementNode node) => node.Capacity.Cores.Count(core => !node.Usage.Cores.Contains(core));
@@ -75,7 +76,7 @@ internal static class Fit
 
     internal static bool IsTaken(int port, PlacementNode node) => node.Usage.Ports.Contains(port) || node.Capacity.HostPorts.Contains(port);
 
-    private static string? ExhaustedDevices(GroupResources resources, PlacementNode node)
+    internal static string? ExhaustedDevices(GroupResources resources, PlacementNode node)
     {
         var taken = new HashSet<string>(node.Usage.Devices);
         return resources.Devices.All(request => DeviceOffer.Take(request, node.Node, taken) is not null)

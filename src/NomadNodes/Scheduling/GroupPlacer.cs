@@ -15,19 +15,22 @@ internal sealed class GroupPlacer
     private readonly AffinityScore _affinity;
     private readonly SpreadScore _spread;
     private readonly DistinctRules _distinct;
+    private readonly Preemptor? _preemptor;
+    private readonly Dictionary<PlacementNode, Eviction?> _evictions = [];
 
     private readonly List<PlacementNode> _infeasible = [];
     private RankedNodes? _feasible;
     private MetricsBuilder? _filtered;
     private bool _isFilteredFinal;
 
-    /// <param name="context">The placement context of the evaluation.</param>
+    /// <param name="run">The evaluation.</param>
     /// <param name="group">The group of this version.</param>
     /// <param name="version">
     /// The version of the job to place, or null for the latest one. Nodes must match its constraints instead of the latest ones.
     /// </param>
-    internal GroupPlacer(PlacementContext context, TaskGroup group, Job? version = null)
+    internal GroupPlacer(EvaluationRun run, TaskGroup group, Job? version = null)
     {
+        var context = run.Context;
         (_context, _group, _version) = (context, group, version);
         var job = version ?? context.Job;
         var feasibility = version is null ? context.Feasibility : new JobFeasibility(version);
@@ -36,6 +39,7 @@ internal sealed class GroupPlacer
         _affinity = new AffinityScore(job, group, feasibility.Operands);
         _spread = new SpreadScore(job, group, context.Presence, context.FindNode);
         _distinct = new DistinctRules(job, group, context.Presence, context.FindNode);
+        _preemptor = context.Configuration.Preempts(job.Type) ? new Preemptor(run, Resources) : null;
     }
 
     internal GroupResources Resources { get; }
@@ -53,8 +57,14 @@ internal sealed class GroupPlacer
             best.Offer(node.Node, node.Score with { Penalty = penalized.Contains(node.Node) ? -1 : 0, Spread = node.Spread });
         }
 
+        // Nomad: allocations are evicted only if no node has room.
+        if (best.Best is null && _preemptor is not null)
+        {
+            OfferFullNodes(best, metrics, penalized);
+        }
+
         return best.Best is { } chosen
-            ? new Selection(chosen, metrics.Placed(_context.Pool, best.ToMeta()))
+            ? new Selection(chosen, metrics.Placed(_context.Pool, best.ToMeta()), _evictions.GetValueOrDefault(chosen))
             : new Selection(null, metrics.Failed(_context.Pool, _group));
     }
 
@@ -70,15 +80,16 @@ internal sealed class GroupPlacer
             return new Selection(null, metrics.Failed(_context.Pool, _group));
         }
 
-        if (Fit.Exhausted(Resources, node) is { } dimension)
+        Eviction? eviction = null;
+        if (Fit.Exhausted(Resources, node) is { } dimension && (eviction = _preemptor?.Find(node)) is null)
         {
             metrics.Exhaust(node.Node, dimension);
             return new Selection(null, metrics.Failed(_context.Pool, _group));
         }
 
         metrics.Evaluate();
-        var score = new NodeScore { Binpack = Binpack(node) };
-        return new Selection(node, metrics.Placed(_context.Pool, [score.ToBinpackMeta(node.Node.ID)]));
+        var score = new NodeScore { Binpack = Binpack(node, eviction) };
+        return new Selection(node, metrics.Placed(_context.Pool, [score.ToBinpackMeta(node.Node.ID)]), eviction);
     }
 
     /// <summary>Gets the reason why the node does not match, regardless of its allocations, or null if it does.</summary>
@@ -137,24 +148,54 @@ internal sealed class GroupPlacer
         return _filtered;
     }
 
+    private void OfferFullNodes(BestScores best, MetricsBuilder metrics, HashSet<PlacementNode> penalized)
+    {
+        foreach (var full in _feasible!.Full)
+        {
+            var node = full.Node;
+            if (!_evictions.TryGetValue(node, out var eviction))
+            {
+                _evictions.Add(node, eviction = _preemptor!.Find(node));
+            }
+
+            if (eviction is null)
+            {
+                continue;
+            }
+
+            metrics.Exhaust(node.Node, full.Exhausted!, by: -1);
+            metrics.Evaluate();
+            best.Offer(node, ScoreOf(node, eviction) with { Penalty = penalized.Contains(node) ? -1 : 0, Spread = _spread.Of(node.Node) });
+        }
+    }
+
     private void Score(RankedNode ranked)
     {
         var node = ranked.Node;
+        _evictions.Remove(node);
         ranked.Broken = node.IsInvolved ? _distinct.BrokenHost(node.Node) : null;
         ranked.Exhausted = ranked.Broken is null ? Fit.Exhausted(Resources, node) : null;
-        if (!ranked.HasRoom)
+        if (ranked.HasRoom)
         {
-            return;
+            ranked.Score = ScoreOf(node, eviction: null);
         }
-
-        var others = node.IsInvolved ? _context.Presence.OnNode(node.Node.ID, _group.Name) : 0;
-        ranked.Score.AntiAffinity = others > 0 && _group.Count > 0 ? -(others + 1.0) / _group.Count : 0;
-        ranked.Score.Binpack = Binpack(node);
-        ranked.Score.Affinity = _affinity.Of(node.Node);
     }
 
-    private double Binpack(PlacementNode node) =>
-        BinpackScore.Of(node.Usage.Used + Resources.On(node.Capacity), node.Capacity.Room, _context.Configuration.SpreadsLoad);
+    private NodeScore ScoreOf(PlacementNode node, Eviction? eviction)
+    {
+        var others = node.IsInvolved ? _context.Presence.OnNode(node.Node.ID, _group.Name) : 0;
+        return new NodeScore
+        {
+            AntiAffinity = others > 0 && _group.Count > 0 ? -(others + 1.0) / _group.Count : 0,
+            Binpack = Binpack(node, eviction),
+            Affinity = _affinity.Of(node.Node),
+            Preemption = eviction?.Score ?? 0,
+        };
+    }
+
+    private double Binpack(PlacementNode node, Eviction? eviction) => (eviction is null ? node.Usage.Used : eviction.Used) is { } used
+        ? BinpackScore.Of(used + Resources.On(node.Capacity), node.Capacity.Room, _context.Configuration.SpreadsLoad)
+        : 0;
 }
 
 /// <summary>The placers of an evaluation, one for each group and version.</summary>
@@ -169,7 +210,7 @@ internal sealed class GroupPlacers(EvaluationRun run)
         var key = (group.Name, version?.Version);
         if (!_placers.TryGetValue(key, out var placer))
         {
-            _placers.Add(key, placer = new GroupPlacer(run.Context, group, version));
+            _placers.Add(key, placer = new GroupPlacer(run, group, version));
         }
 
         return placer;
@@ -207,5 +248,7 @@ internal sealed class BestScores
     internal List<NodeScoreMeta> ToMeta() => _best.ConvertAll(entry => entry.Score.ToMeta(entry.Node.Node.ID));
 }
 
-/// <remarks><paramref name="Node"/>: the selected node, or null if no node matches.</remarks>
-internal readonly record struct Selection(PlacementNode? Node, AllocMetric Metrics);
+/// <remarks>
+/// <paramref name="Node"/>: the selected node, or null if no node matches. <paramref name="Eviction"/>: what must leave the node, or null.
+/// </remarks>
+internal readonly record struct Selection(PlacementNode? Node, AllocMetric Metrics, Eviction? Eviction = null);

@@ -7,19 +7,20 @@ namespace NomadNodes.Scheduling;
 internal struct NodeScore
 {
     /// <summary>The highest number of scores.</summary>
-    internal const int MaxScores = 5;
+    internal const int MaxScores = 6;
 
     internal double Binpack;
     internal double AntiAffinity;
     internal double Penalty;
     internal double Affinity;
     internal double Spread;
+    internal double Preemption;
 
     /// <summary>Gets how many scores are not missing.</summary>
-    internal readonly int Count => 1 + CountOf(AntiAffinity) + CountOf(Penalty) + CountOf(Affinity) + CountOf(Spread);
+    internal readonly int Count => 1 + CountOf(AntiAffinity) + CountOf(Penalty) + CountOf(Affinity) + CountOf(Spread) + CountOf(Preemption);
 
     /// <summary>Gets the mean of the scores that are not missing.</summary>
-    internal readonly double Norm => (Binpack + AntiAffinity + Penalty + Affinity + Spread) / Count;
+    internal readonly double Norm => (Binpack + AntiAffinity + Penalty + Affinity + Spread + Preemption) / Count;
 
     internal readonly NodeScoreMeta ToMeta(string nodeId)
     {
@@ -33,6 +34,11 @@ internal struct NodeScore
         if (Spread != 0)
         {
             scores["allocation-spread"] = Spread;
+        }
+
+        if (Preemption != 0)
+        {
+            scores["preemption"] = Preemption;
         }
 
         return new NodeScoreMeta { NodeID = nodeId, Scores = scores, NormScore = Norm };
@@ -63,9 +69,13 @@ internal static class BinpackScore
     /// Calculates the power like Go's math.Pow, whose last digit can differ from <see cref="Math.Pow"/>. The fraction is first reduced to
     /// at most one half.
     /// </summary>
-    /// <remarks><paramref name="exponent"/>: a number from 0 to 1.</remarks>
-    private static double PowerOfTen(double exponent) =>
-        exponent > 0.5 ? 10 * Math.Exp((exponent - 1) * Math.Log(10)) : Math.Exp(exponent * Math.Log(10));
+    /// <remarks><paramref name="exponent"/>: a number up to 1. It is negative for a node that has room only after evictions.</remarks>
+    private static double PowerOfTen(double exponent) => exponent switch
+    {
+        < 0 => 1 / PowerOfTen(-exponent),
+        > 0.5 => 10 * Math.Exp((exponent - 1) * Math.Log(10)),
+        _ => Math.Exp(exponent * Math.Log(10)),
+    };
 }
 
 /// <summary>The weights of the affinities that a node matches, relative to all weights. The result is between -1 and 1.</summary>

@@ -103,6 +103,18 @@ internal sealed class PlacementNode(KnownNode known, int position, Func<Node, No
         }
     }
 
+    /// <summary>Creates a copy without some allocations. Its changes do not affect the plan.</summary>
+    internal PlacementNode Without(IEnumerable<Allocation> allocs)
+    {
+        var copy = new PlacementNode(known, position, load, []) { _isChanged = true, _usage = Usage.Copy() };
+        foreach (var alloc in allocs)
+        {
+            copy.Free(alloc);
+        }
+
+        return copy;
+    }
+
     /// <summary>Adds an allocation that the plan places.</summary>
     internal void Place(Allocation alloc)
     {

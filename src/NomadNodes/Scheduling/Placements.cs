@@ -44,7 +44,7 @@ internal sealed class Placements(EvaluationRun run, GroupPlacers placers, Deploy
                 run.Stop(failed, "");
             }
 
-            var alloc = AllocationMaker.Make(run, request, placer.Resources, node, selection.Metrics);
+            var alloc = AllocationMaker.Make(run, request, placer.Resources, selection);
             run.Place(alloc, node, request.Previous);
             deployments.Count(alloc);
             return;

@@ -7,6 +7,7 @@ internal sealed class PlanBuilder
 {
     private readonly Dictionary<string, PlannedUpdate> _updates = [];
     private readonly List<Allocation> _placed = [];
+    private readonly HashSet<string> _evicted = [];
 
     internal IReadOnlyList<Allocation> Placed => _placed;
 
@@ -16,7 +17,8 @@ internal sealed class PlanBuilder
 
     /// <summary>Gets whether the plan ends the allocation, so that its resources are free for other allocations of the plan.</summary>
     internal bool Ends(string allocId) =>
-        _updates.GetValueOrDefault(allocId)?.Reason is UpdateReason.Stop or UpdateReason.Migrate or UpdateReason.Lost;
+        _updates.GetValueOrDefault(allocId)?.Reason is UpdateReason.Stop or UpdateReason.Migrate or UpdateReason.Lost
+        || _evicted.Contains(allocId);
 
     internal void Stop(Allocation alloc, string description, UpdateReason reason = UpdateReason.Stop) => Update(
         alloc with
@@ -28,6 +30,25 @@ internal sealed class PlanBuilder
             AllocStates = null,
         },
         reason);
+
+    /// <summary>Nomad: an allocation that should stop anyway gives up its resources, but does not change.</summary>
+    internal void Evict(Allocation alloc, string byAllocId)
+    {
+        _evicted.Add(alloc.ID);
+        if (alloc.IsServerTerminal)
+        {
+            return;
+        }
+
+        Update(
+            alloc with
+            {
+                DesiredStatus = AllocDesiredStatus.Evict,
+                DesiredDescription = Descriptions.AllocPreempted(byAllocId),
+                PreemptedByAllocation = byAllocId,
+            },
+            UpdateReason.Evicted);
+    }
 
     internal void Update(Allocation alloc, UpdateReason reason) => _updates[alloc.ID] = new PlannedUpdate(alloc, reason);
 

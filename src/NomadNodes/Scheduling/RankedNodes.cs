@@ -50,6 +50,10 @@ internal sealed class RankedNodes
     /// <summary>Gets the counts of all nodes for the metrics.</summary>
     internal MetricsBuilder Counts => _counts;
 
+    /// <summary>Gets the nodes that lack nothing but free resources.</summary>
+    internal IEnumerable<RankedNode> Full =>
+        _byPosition.OfType<RankedNode>().Where(node => node.Exhausted is not null && node.Peers.Broken is null);
+
     /// <summary>Applies the changes since the last call.</summary>
     /// <param name="broken">Gets the rule that the peers of a node break, or null.</param>
     /// <param name="standing">Gets a text that is the same for nodes whose spread scores are always equal until a count changes.</param>

@@ -107,6 +107,9 @@ internal static class SystemScheduler
 /// <param name="SigningKeyId">The ID of the key that signs the identities of new allocations.</param>
 internal sealed record SchedulerInputs(Func<Guid> NewId, Random Random, string SigningKeyId)
 {
+    /// <summary>Gets whether the decision is only shown, as the plan of a job.</summary>
+    internal bool IsDryRun { get; init; }
+
     /// <summary>Gets a token that ends the decision with an exception.</summary>
     internal CancellationToken Cancellation { get; init; }
 

@@ -42,6 +42,9 @@ internal sealed record Plan
 
     public IReadOnlyList<PlannedUpdate> Updated { get; init; } = [];
 
+    /// <summary>Gets one evaluation for each job with an evicted allocation.</summary>
+    public IReadOnlyList<Evaluation> EvalsOfEvicted { get; init; } = [];
+
     public Deployment? CreatedDeployment { get; init; }
 
     /// <summary>Gets the cancelled deployments and those with new allocations.</summary>
@@ -68,6 +71,9 @@ internal enum UpdateReason
     Migrate,
     Lost,
     InPlace,
+
+    /// <summary>The allocation belongs to another job and makes room for a new one.</summary>
+    Evicted,
 
     /// <summary>The allocation receives the ID of its follow-up evaluation.</summary>
     FollowUp,

@@ -339,7 +339,7 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
         }
 
         var request = new PlacementRequest(_name, group) { IsCanary = isCanary };
-        var alloc = AllocationMaker.Make(run, request with { Previous = previous }, placer.Resources, node, selection.Metrics);
+        var alloc = AllocationMaker.Make(run, request with { Previous = previous }, placer.Resources, selection);
         run.Place(alloc, node, previous);
         deployments.Count(alloc);
         Changes.Place++;

@@ -84,7 +84,7 @@ public sealed class ReschedulingTests
         var decision = _world.Run(job);
 
         Assert.Null(decision.Plan);
-        Assert.Equal("Ignore 1", decision.Completed!.Counts());
+        Assert.Equal("Ignore 2", decision.Completed!.Counts());
     }
 
     [Fact]

@@ -143,10 +143,11 @@ internal sealed class Auditor : ISimulationComponent
 
         List<Allocation> allocs = [.. snapshot.AllocsOnNode(id).Where(alloc => !alloc.IsClientTerminal)];
         CheckCapacity(node, allocs.Where(alloc => !alloc.IsServerTerminal));
-        // Nomad: an allocation uses its resources until its client reports the end, but the plan that stops it can already use them.
+        // Nomad: an allocation uses its resources until its client reports the end, but a plan that stops or evicts it can use them.
         if (allocs.Exists(alloc => alloc.CreateIndex > _before!.Index))
         {
-            CheckCapacity(node, allocs.Where(alloc => !alloc.IsServerTerminal || WasStopping(alloc)));
+            var evicted = allocs.Where(alloc => alloc.CreateIndex > _before!.Index).SelectMany(alloc => alloc.PreemptedAllocations ?? []);
+            CheckCapacity(node, allocs.Where(alloc => !alloc.IsServerTerminal || (WasStopping(alloc) && !evicted.Contains(alloc.ID))));
         }
     }
 

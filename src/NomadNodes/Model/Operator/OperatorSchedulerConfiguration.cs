@@ -33,7 +33,7 @@ internal sealed partial record OperatorSchedulerConfiguration
     };
 }
 
-/// <summary>Specifies the types of jobs that may preempt others. It is stored and returned, but the scheduler does not preempt.</summary>
+/// <summary>Specifies the types of jobs that may preempt others.</summary>
 [NomadRecord("structs.PreemptionConfig")]
 [RequestType("api.PreemptionConfig")]
 internal sealed partial record PreemptionConfig
