@@ -54,6 +54,12 @@ public sealed class NomadServerOptions
     /// <summary>Gets or sets the time until a client stops an allocation that should stop. The default is 300 ms.</summary>
     public TimeSpan? StopDelay { get; set; }
 
+    /// <summary>
+    /// Gets or sets whether clients obey min_healthy_time and shutdown_delay of jobs, so that drains and deployments take as long as on a
+    /// real cluster. Use it with a <see cref="ClockMode.Manual"/> clock. The default is false.
+    /// </summary>
+    public bool UseJobTimes { get; set; }
+
     /// <summary>Gets or sets the minimum duration of a drain on a node without allocations to move. The default is 500 ms.</summary>
     public TimeSpan? DrainDelay { get; set; }
 
@@ -183,6 +189,7 @@ public sealed class NomadServerOptions
             StartDelay = StartDelay ?? defaults.StartDelay,
             HealthyDelay = HealthyDelay ?? defaults.HealthyDelay,
             StopDelay = StopDelay ?? defaults.StopDelay,
+            UseJobTimes = UseJobTimes,
             DrainDelay = DrainDelay ?? defaults.DrainDelay,
         };
     }

@@ -11,6 +11,9 @@ public sealed class ResetOptions
     /// <summary>Gets or sets whether nodes and clients act automatically.</summary>
     public SimulationMode? Simulation { get; set; }
 
+    /// <summary>Gets or sets whether clients obey min_healthy_time and shutdown_delay of jobs.</summary>
+    public bool? UseJobTimes { get; set; }
+
     /// <summary>Gets or sets the edition, which decides whether node pools accept a SchedulerConfiguration.</summary>
     public Edition? Edition { get; set; }
 

@@ -58,9 +58,19 @@ internal static class ConfigRules
 
         foreach (var name in Intervals)
         {
-            if (tree.Text("server", name) is { } text && !GoDuration.TryParse(text, out _, out var error))
+            if (tree.Text("server", name) is not { } text)
+            {
+                continue;
+            }
+
+            if (!GoDuration.TryParse(text, out var nanoseconds, out var error))
             {
                 return error;
+            }
+
+            if (name == "job_gc_interval" && nanoseconds <= 0)
+            {
+                return "job_gc_interval should be greater than 0s";
             }
         }
 

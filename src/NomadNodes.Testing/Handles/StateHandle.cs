@@ -43,6 +43,11 @@ public sealed class StateHandle
             body["Simulation"] = LinkJson.NameOf(options.Simulation);
         }
 
+        if (options.UseJobTimes is not null)
+        {
+            body["UseJobTimes"] = options.UseJobTimes;
+        }
+
         if (options.Edition is not null)
         {
             body["Edition"] = LinkJson.NameOf(options.Edition);

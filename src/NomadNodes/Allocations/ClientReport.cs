@@ -57,6 +57,11 @@ internal sealed class ClientReport(WriteTransaction write, Node node, Func<Guid>
         write.Events.Allocation(EventType.AllocationUpdated, changed);
         _effects.Changed(alloc, changed);
         HealthCounts.Count(write, alloc, changed);
+        if (update.RemovesServices)
+        {
+            ServiceRegistrations.Remove(write, changed);
+        }
+
         if (alloc.ClientStatus == AllocClientStatus.Unknown && changed.ClientStatus != AllocClientStatus.Unknown)
         {
             Reconnect(changed);

@@ -1,3 +1,4 @@
+using System.Globalization;
 using NomadNodes.Model;
 
 namespace NomadNodes.Allocations;
@@ -5,71 +6,143 @@ namespace NomadNodes.Allocations;
 /// <summary>Creates the states of an allocation's tasks, with the events that a client reports.</summary>
 internal static class ClientTasks
 {
-    private const string Running = "running";
-    private const string Dead = "dead";
+    public const string Pending = "pending";
+    public const string Running = "running";
+    public const string Dead = "dead";
+
+    private const string StartedType = "Started";
+    private const string KillingType = "Killing";
+
+    // Nomad: this is the default of a client's max_kill_timeout.
+    private const long MaxKillTimeout = 30_000_000_000;
 
     private static readonly Dictionary<string, string> NoDetails = [];
 
-    public static IReadOnlyDictionary<string, TaskState> Started(Allocation alloc, Timestamp now) => ForEach(alloc, _ => new TaskState
-    {
-        State = Running,
-        StartedAt = now,
-        Events =
-        [
-            Event("Received", "Task received by client", now),
-            Setup("Building Task Directory", now),
-            Event("Started", "Task started by client", now),
-        ],
-    });
+    /// <summary>Gets the states of an allocation that has completed its start.</summary>
+    public static IReadOnlyDictionary<string, TaskState> Started(Allocation alloc, Timestamp now) =>
+        ForEach(alloc, task => Settled(task, now));
 
-    public static IReadOnlyDictionary<string, TaskState> Ended(Allocation alloc, Timestamp now, int exitCode) =>
-        ForEach(alloc, known => known with
+    /// <summary>Gets the states after the main tasks have exited, or were stopped if the allocation should stop.</summary>
+    public static IReadOnlyDictionary<string, TaskState> Ended(Allocation alloc, Timestamp now, int exitCode) => ForEach(alloc, task =>
+        (alloc.TaskStates?.GetValueOrDefault(task.Name) ?? Settled(task, now)) switch
         {
-            State = Dead,
-            Failed = exitCode != 0,
-            FinishedAt = now,
-            Events = [.. known.Events ?? [], Terminated(alloc, now, exitCode)],
+            { State: Dead } known => known,
+            { State: Pending } known => known.Start(now).Exit(0, now),
+            var known when task.IsSidecar || (alloc.IsServerTerminal && exitCode == 0) => known.BeginKill(task, now).EndKill(task, now),
+            var known => known.Exit(exitCode, now),
         });
 
-    /// <summary>
-    /// Gets the time at which the first task started, or the creation time of the allocation if no task has a start time.
-    /// </summary>
-    public static Timestamp StartOf(Allocation alloc)
+    /// <summary>Gets the state of a task in an allocation that has completed its start.</summary>
+    public static TaskState Settled(JobTask task, Timestamp now) =>
+        task.IsPoststop ? Received(now) : task.IsMain || task.IsSidecar ? Received(now).Start(now) : Received(now).Start(now).Exit(0, now);
+
+    public static TaskState Received(Timestamp now) =>
+        new() { State = Pending, Events = [Event("Received", "Task received by client", now)] };
+
+    /// <summary>Gets the text with which a client explains a status.</summary>
+    public static string DescriptionOf(string clientStatus) => clientStatus switch
     {
-        var start = Timestamp.FromUnixNanoseconds(alloc.CreateTime);
-        foreach (var state in alloc.TaskStates?.Values ?? [])
-        {
-            if (!state.StartedAt.IsZero)
-            {
-                return state.StartedAt;
-            }
-        }
+        AllocClientStatus.Running => "Tasks are running",
+        AllocClientStatus.Complete => "All tasks have completed",
+        AllocClientStatus.Failed => "Failed tasks",
+        _ => "",
+    };
 
-        return start;
-    }
-
-    private static TaskEvent Terminated(Allocation alloc, Timestamp now, int exitCode) => alloc.IsServerTerminal
-        ? Event("Killed", "Task successfully killed", now)
-        : Event("Terminated", $"Exit Code: {exitCode}", now) with
-        {
-            ExitCode = exitCode,
-            Details = new Dictionary<string, string> { ["exit_code"] = $"{exitCode}" },
-        };
-
-    private static TaskEvent Setup(string message, Timestamp now) =>
-        Event("Task Setup", message, now) with { Message = message, Details = new Dictionary<string, string> { ["message"] = message } };
-
-    private static TaskEvent Event(string type, string message, Timestamp now) =>
+    public static TaskEvent Event(string type, string message, Timestamp now) =>
         new() { Type = type, DisplayMessage = message, Details = NoDetails, Time = now.ToUnixNanoseconds() };
 
-    private static Dictionary<string, TaskState> ForEach(Allocation alloc, Func<TaskState, TaskState> change)
+    /// <summary>Creates an event whose text is also its message and its detail.</summary>
+    public static TaskEvent Notice(string type, string message, Timestamp now) =>
+        Event(type, message, now) with { Message = message, Details = new Dictionary<string, string> { ["message"] = message } };
+
+    extension(TaskState state)
+    {
+        /// <summary>Gets the time at which the client began to stop the task, or null if it has not.</summary>
+        public Timestamp? KillingSince =>
+            state.Events?.LastOrDefault(static one => one.Type is KillingType or StartedType) is { Type: KillingType } killing
+                ? Timestamp.FromUnixNanoseconds(killing.Time)
+                : null;
+
+        public TaskState Add(params TaskEvent[] events) => state with { Events = [.. state.Events ?? [], .. events] };
+
+        public TaskState Start(Timestamp now) =>
+            state.Add(Notice("Task Setup", "Building Task Directory", now), Event(StartedType, "Task started by client", now))
+                with { State = Running, StartedAt = now };
+
+        public TaskState Exit(int exitCode, Timestamp now) =>
+            state.Add(Terminated(exitCode, signal: 0, now)) with { State = Dead, Failed = exitCode != 0, FinishedAt = now };
+
+        /// <summary>Nomad: a task that has not started is dead at once.</summary>
+        public TaskState BeginKill(JobTask task, Timestamp now) =>
+            state.State == Pending ? state.Add(Killing(task, now)) with { State = Dead, FinishedAt = now } : state.Add(Killing(task, now));
+
+        /// <summary>Ends the task like a process that does not handle its kill signal.</summary>
+        public TaskState EndKill(JobTask task, Timestamp now) =>
+            state.Add(Terminated(128 + SignalOf(task), SignalOf(task), now), Event("Killed", "Task successfully killed", now))
+                with { State = Dead, FinishedAt = now };
+    }
+
+    private static int SignalOf(JobTask task) => task.KillSignal switch
+    {
+        "SIGHUP" => 1,
+        "SIGQUIT" => 3,
+        "SIGKILL" => 9,
+        "SIGUSR1" => 10,
+        "SIGUSR2" => 12,
+        "SIGTERM" => 15,
+        _ => 2,
+    };
+
+    private static TaskEvent Killing(JobTask task, Timestamp now)
+    {
+        var timeout = Math.Min(task.KillTimeout, MaxKillTimeout);
+        var text = GoDuration.Format(timeout);
+        return Event(KillingType, $"Sent interrupt. Waiting {text} before force killing", now) with
+        {
+            KillTimeout = timeout,
+            Details = new Dictionary<string, string> { ["kill_timeout"] = text },
+        };
+    }
+
+    private static TaskEvent Terminated(int exitCode, int signal, Timestamp now) =>
+        Event("Terminated", signal == 0 ? $"Exit Code: {exitCode}" : $"Exit Code: {exitCode}, Signal: {signal}", now) with
+        {
+            ExitCode = exitCode,
+            Signal = signal,
+            Details = new Dictionary<string, string>
+            {
+                ["exit_code"] = exitCode.ToString(CultureInfo.InvariantCulture),
+                ["oom_killed"] = "false",
+                ["signal"] = signal.ToString(CultureInfo.InvariantCulture),
+            },
+        };
+
+    private static Dictionary<string, TaskState> ForEach(Allocation alloc, Func<JobTask, TaskState> stateOf)
     {
         var states = new Dictionary<string, TaskState>(StringComparer.Ordinal);
         foreach (var task in alloc.Group?.Tasks ?? [])
         {
-            states[task.Name] = change(alloc.TaskStates?.GetValueOrDefault(task.Name) ?? new TaskState());
+            states[task.Name] = stateOf(task);
         }
 
         return states;
+    }
+}
+
+/// <summary>Derives the place of a task in the order of its group from its lifecycle block.</summary>
+internal static class TaskRoles
+{
+    extension(JobTask task)
+    {
+        public bool IsPrestart => task.Lifecycle?.Hook == "prestart";
+
+        public bool IsPoststart => task.Lifecycle?.Hook == "poststart";
+
+        public bool IsPoststop => task.Lifecycle?.Hook == "poststop";
+
+        public bool IsMain => !task.IsPrestart && !task.IsPoststart && !task.IsPoststop;
+
+        /// <summary>Gets whether the task runs until the main tasks have ended.</summary>
+        public bool IsSidecar => task.Lifecycle is { Sidecar: true } && (task.IsPrestart || task.IsPoststart);
     }
 }

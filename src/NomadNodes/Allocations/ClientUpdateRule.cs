@@ -5,10 +5,6 @@ namespace NomadNodes.Allocations;
 /// <summary>The effects of a client's report on an allocation.</summary>
 internal static class ClientUpdateRule
 {
-    private const string TaskPending = "pending";
-    private const string TaskRunning = "running";
-    private const string TaskDead = "dead";
-
     /// <summary>
     /// Nomad: the ModifyIndex changes, the AllocModifyIndex does not. An unknown allocation that is reported again no longer has a
     /// follow-up evaluation.
@@ -18,9 +14,9 @@ internal static class ClientUpdateRule
         var changed = alloc with
         {
             ClientStatus = update.ClientStatus,
-            ClientDescription = "",
+            ClientDescription = update.Description,
             TaskStates = update.TaskStates ?? StatesOf(alloc, update.ClientStatus),
-            DeploymentStatus = HealthOf(alloc.DeploymentStatus, update.Healthy, index),
+            DeploymentStatus = HealthOf(alloc.DeploymentStatus, update, index),
             NetworkStatus = update.NetworkStatus ?? alloc.NetworkStatus,
             ModifyIndex = index,
             ModifyTime = now.ToUnixNanoseconds(),
@@ -30,23 +26,23 @@ internal static class ClientUpdateRule
             : changed;
     }
 
-    private static AllocDeploymentStatus? HealthOf(AllocDeploymentStatus? known, bool? healthy, ulong index)
+    private static AllocDeploymentStatus? HealthOf(AllocDeploymentStatus? known, ClientUpdate update, ulong index)
     {
-        if (healthy is null || known?.Healthy == healthy)
+        if (update.Healthy is null || known?.Healthy == update.Healthy)
         {
             return known;
         }
 
-        return (known ?? new AllocDeploymentStatus()) with { Healthy = healthy, ModifyIndex = index };
+        return (known ?? new AllocDeploymentStatus()) with { Healthy = update.Healthy, Timestamp = update.Time, ModifyIndex = index };
     }
 
     private static IReadOnlyDictionary<string, TaskState>? StatesOf(Allocation alloc, string status)
     {
         var state = status switch
         {
-            AllocClientStatus.Pending => TaskPending,
-            AllocClientStatus.Running => TaskRunning,
-            AllocClientStatus.Complete or AllocClientStatus.Failed => TaskDead,
+            AllocClientStatus.Pending => ClientTasks.Pending,
+            AllocClientStatus.Running => ClientTasks.Running,
+            AllocClientStatus.Complete or AllocClientStatus.Failed => ClientTasks.Dead,
             _ => null,
         };
         if (state is null || alloc.Group?.Tasks is not { } tasks)
@@ -71,4 +67,12 @@ internal sealed record ClientUpdate(
 {
     /// <summary>Gets the network status, or null to keep the previous one.</summary>
     public AnyValue? NetworkStatus { get; init; }
+
+    public string Description { get; init; } = "";
+
+    /// <summary>Gets the time at which the client has decided on <see cref="Healthy"/>, if it reports one.</summary>
+    public Timestamp Time { get; init; }
+
+    /// <summary>Gets whether the client removes the services of an allocation that still runs.</summary>
+    public bool RemovesServices { get; init; }
 }

@@ -39,7 +39,7 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId)
         var node = write.Nodes.Find(UuidKey.Of(request.Given.NodeID))
             ?? throw new InvalidOperationException($"There is no node '{request.Given.NodeID}'.");
         var alloc = WithResources(Completed(request.Given, job, group, node), group, node);
-        alloc = alloc with { TaskStates = request.Given.TaskStates ?? StatesOf(alloc) };
+        alloc = request.Given.TaskStates is null ? Reported(alloc) : alloc;
         write.Allocs.Put(alloc, write.Index);
         write.Events.Allocation(EventType.PlanResult, alloc);
         _effects.Placed(alloc);
@@ -153,6 +153,16 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId)
 
         return new NominalResources(node, ports).AssignTo(alloc, group);
     }
+
+    /// <summary>Adds what the client would have reported.</summary>
+    private static Allocation Reported(Allocation alloc) => alloc with
+    {
+        TaskStates = StatesOf(alloc),
+        ClientDescription = alloc.ClientDescription.Length > 0 ? alloc.ClientDescription : ClientTasks.DescriptionOf(alloc.ClientStatus),
+        DeploymentStatus = alloc.DeploymentStatus is { Healthy: not null, Timestamp.IsZero: true } health
+            ? health with { Timestamp = Timestamp.FromUnixNanoseconds(alloc.CreateTime) }
+            : alloc.DeploymentStatus,
+    };
 
     private static IReadOnlyDictionary<string, TaskState>? StatesOf(Allocation alloc)
     {

@@ -96,8 +96,13 @@ internal sealed record ModeOverrides(string? Seed = null, SimulationMode? Simula
 {
     public EmulatedVersion? Version { get; init; }
 
-    public ClusterMode ApplyTo(ClusterMode mode) =>
-        new(Simulation ?? mode.Simulation, Edition ?? mode.Edition, Acl ?? mode.Acl) { Version = Version ?? mode.Version };
+    public bool? UseJobTimes { get; init; }
+
+    public ClusterMode ApplyTo(ClusterMode mode) => new(Simulation ?? mode.Simulation, Edition ?? mode.Edition, Acl ?? mode.Acl)
+    {
+        Version = Version ?? mode.Version,
+        UseJobTimes = UseJobTimes ?? mode.UseJobTimes,
+    };
 }
 
 /// <summary>The options of a new cluster. Null stands for the value in the server's settings.</summary>
@@ -117,7 +122,11 @@ internal sealed record NewClusterOptions(
         Edition = Mode.Edition ?? server.Edition,
         NomadVersion = Mode.Version?.Text ?? server.NomadVersion,
         Acl = server.Acl with { Enabled = Mode.Acl ?? server.Acl.Enabled },
-        Simulation = server.Simulation with { Mode = Mode.Simulation ?? server.Simulation.Mode },
+        Simulation = server.Simulation with
+        {
+            Mode = Mode.Simulation ?? server.Simulation.Mode,
+            UseJobTimes = Mode.UseJobTimes ?? server.Simulation.UseJobTimes,
+        },
         Clock = server.Clock with
         {
             Mode = Clock ?? server.Clock.Mode,

@@ -17,10 +17,13 @@ internal class ModeRequest
 
     public string? NomadVersion { get; set; }
 
+    public bool? UseJobTimes { get; set; }
+
     /// <summary>Creates the options. The request must be valid.</summary>
     public ModeOverrides ToOverrides() => new(Seed, Parse<SimulationMode>(Simulation), Parse<Edition>(Edition), Acl)
     {
         Version = NomadVersion is null ? null : EmulatedVersion.Parse(NomadVersion),
+        UseJobTimes = UseJobTimes,
     };
 
     private static T? Parse<T>(string? text)

@@ -12,7 +12,9 @@ internal static class ResetDocs
         Body = new BodyDoc(
             "Options that apply until the next reset.",
             new Example(
-                """{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false, "NomadVersion": "1.9"}""",
+                """
+                {"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false, "NomadVersion": "1.9", "UseJobTimes": false}
+                """,
                 typeof(ModeRequest)),
             Required: false),
         Responses = [ControlDocs.Index("Done."), ControlDocs.Invalid("Seed: 'x' is not one of demo, empty."), ControlDocs.Rejected],

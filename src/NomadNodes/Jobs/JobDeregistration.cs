@@ -8,7 +8,8 @@ namespace NomadNodes.Jobs;
 /// <summary>Stops or purges a job. Nomad: periodic and parameterized jobs are not evaluated.</summary>
 internal static class JobDeregistration
 {
-    public static JobDeregisterResponse Deregister(WriteTransaction write, Job job, bool purge, string evalId, long evalPriority = 0)
+    public static JobDeregisterResponse Deregister(
+        WriteTransaction write, Job job, bool purge, string evalId, long evalPriority = 0, bool noShutdownDelay = false)
     {
         var index = write.NextIndex();
         var eval = job.IsLaunchedLater ? null : JobEvaluations.OfDeregistered(write, evalId, job, evalPriority);
@@ -21,9 +22,23 @@ internal static class JobDeregistration
         {
             Remove(write, job, index);
         }
+        else if (noShutdownDelay)
+        {
+            SkipShutdownDelays(write, job, index);
+        }
 
         JobEvents.Record(write, EventType.JobDeregistered, purge ? job : Stop(write, job, index), eval, deleted: purge);
         return new JobDeregisterResponse(eval?.ID ?? "", index, index, index);
+    }
+
+    /// <summary>Nomad: allocations that have ended are marked, too.</summary>
+    private static void SkipShutdownDelays(WriteTransaction write, Job job, ulong index)
+    {
+        foreach (var alloc in write.AllocsOfJob(new JobKey(job.Namespace, job.ID)))
+        {
+            var transition = alloc.DesiredTransition with { NoShutdownDelay = true };
+            write.Allocs.Put(alloc with { DesiredTransition = transition, ModifyIndex = index, AllocModifyIndex = index }, index);
+        }
     }
 
     /// <summary>Nomad: stopping creates a new version, even if the job is already stopped.</summary>

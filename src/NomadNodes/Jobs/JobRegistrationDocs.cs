@@ -34,6 +34,7 @@ internal static class JobRegistrationDocs
             Id,
             Namespace,
             ParameterDoc.Switch("purge", "Remove the job and its data.", "true"),
+            ParameterDoc.Switch("no_shutdown_delay", "Stop the tasks without their shutdown delay.", "true"),
             ParameterDoc.Number("eval_priority", "The priority of the evaluation. The default is the priority of the job.", "50"),
         ],
         Responses =

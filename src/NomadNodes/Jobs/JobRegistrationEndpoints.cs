@@ -94,9 +94,15 @@ internal static class JobRegistrationEndpoints
             return JobErrors.BadParameter(reason);
         }
 
+        if (request.Query.ReadBool("no_shutdown_delay", out var noShutdownDelay) is { } unreadable)
+        {
+            // Nomad: the text has a stray letter after the name.
+            return JobErrors.BadParameter(unreadable.Replace("_delay\" (", "_delay\"q (", StringComparison.Ordinal));
+        }
+
         return request.Authorize(Permission.OneInNamespace(request.Namespace, purge ? Purging : Stopping), out var error)
             ? Response.Written<JobDeregisterResponse>(
-                await jobs.DeregisterAsync(request.Namespace, id, purge, evalPriority),
+                await jobs.DeregisterAsync(request.Namespace, id, purge, evalPriority, noShutdownDelay),
                 static written => written.Index)
             : error;
     }

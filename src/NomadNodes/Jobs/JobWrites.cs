@@ -53,9 +53,11 @@ internal sealed class JobWrites(StateStore store, Func<Guid> newId, ServerCapabi
     /// <param name="id">The ID of the job.</param>
     /// <param name="purge">Whether to remove the job and its allocations.</param>
     /// <param name="evalPriority">The priority of the evaluation. 0 means the priority of the job.</param>
-    public Task<JobDeregisterResponse> DeregisterAsync(string ns, string id, bool purge, long evalPriority = 0) => store.WriteAsync(write =>
+    /// <param name="noShutdownDelay">Whether the tasks are stopped without their shutdown delay.</param>
+    public Task<JobDeregisterResponse> DeregisterAsync(
+        string ns, string id, bool purge, long evalPriority = 0, bool noShutdownDelay = false) => store.WriteAsync(write =>
         write.Jobs.Find(new JobKey(ns, id)) is { } job
-            ? JobDeregistration.Deregister(write, job, purge, NewId(), evalPriority)
+            ? JobDeregistration.Deregister(write, job, purge, NewId(), evalPriority, noShutdownDelay)
             : JobDeregisterResponse.Nothing);
 
     private string NewId() => newId().ToString();

@@ -1,3 +1,5 @@
+using NomadNodes.Model;
+
 namespace NomadNodes.Nodes;
 
 /// <summary>The state of a node's agent. It is not part of the replicated state.</summary>
@@ -24,7 +26,13 @@ internal sealed record NodeAgentState
     public DateTimeOffset? LastHeartbeat { get; init; }
 
     public HostUsage Usage { get; init; } = new();
+
+    /// <summary>Gets the node that the agent registers at its next heartbeat because it was purged, or null.</summary>
+    public PurgedNode? Purged { get; init; }
 }
 
 /// <summary>The usage that a test has set for a machine, each from 0 to 1. A value that is null is simulated.</summary>
 internal sealed record HostUsage(double? Cpu = null, double? Memory = null, double? Disk = null);
+
+/// <summary>The last state of a purged node, and the time of the purge.</summary>
+internal sealed record PurgedNode(Node Node, DateTimeOffset At);

@@ -5,9 +5,9 @@ using NomadNodes.State;
 namespace NomadNodes.Nodes;
 
 /// <summary>
-/// The states of the agents of this cluster's nodes. They are kept until a reset, an import or the removal of the node, and are part of
-/// snapshots. A restart discards them. They change only inside writes, on the writer's thread, so that no change comes after the removal of
-/// the node. Reads are thread-safe.
+/// The states of the agents of this cluster's nodes. They are kept until a reset, an import or the removal of a node that will not join
+/// again, and are part of snapshots. A restart discards them. They change only inside writes, on the writer's thread, so that no change
+/// comes after the removal of the node. Reads are thread-safe.
 /// </summary>
 internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommitObserver
 {
@@ -32,6 +32,17 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     public void SetUsage(UuidKey id, HostUsage usage) => Change(id, state => state with { Usage = usage });
 
     public void SetMetadata(UuidKey id, ClientMetadata metadata) => Change(id, state => state with { Metadata = metadata });
+
+    /// <summary>Sets the node with which the agent will join again, or null if it will not.</summary>
+    public void SetPurged(UuidKey id, Node? node) =>
+        Change(id, state => state with { Purged = node is null ? null : new PurgedNode(node, clock.GetUtcNow()) });
+
+    /// <summary>Discards the state of an agent whose node was removed earlier.</summary>
+    public void Remove(UuidKey id)
+    {
+        _states.TryRemove(id, out _);
+        Changed?.Invoke(id);
+    }
 
     /// <summary>Records a heartbeat.</summary>
     public void RecordHeartbeat(UuidKey id)
@@ -93,7 +104,7 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
             }
 
             var id = UuidKey.FromHex(hex);
-            if (snapshot.Nodes.Find(id) is null)
+            if (snapshot.Nodes.Find(id) is null && Of(id).Purged is null)
             {
                 _states.TryRemove(id, out _);
             }

@@ -54,6 +54,7 @@ internal sealed class NodeAgents(
                     states.SetMetadata(key, metadata);
                 }
 
+                states.SetPurged(key, null);
                 states.RecordContact(key);
                 registered.Add(node);
             }
@@ -81,6 +82,11 @@ internal sealed class NodeAgents(
             return NodeAgentErrors.NodeSilent;
         }
 
+        if (PurgedAgents.Rejoin(write, id, states, evaluations) is { } joined)
+        {
+            return joined;
+        }
+
         var outcome = Report(write, id, NodeStatus.Ready);
         if (outcome.Error is null)
         {
@@ -100,11 +106,16 @@ internal sealed class NodeAgents(
         store.WriteAsync(write => states.Of(id) == decidedOn ? Expire(write, id) : 0ul);
 
     /// <summary>
-    /// Handles the first heartbeat after missed ones. Returns 0 if the agent is silent, or if the node is not unavailable because of missed
-    /// heartbeats.
+    /// Handles the first heartbeat after missed ones or after a purge. Returns 0 if the agent is silent, or if the node is not unavailable
+    /// for one of these reasons.
     /// </summary>
     public Task<Outcome<ulong>> ReturnAsync(UuidKey id) => store.WriteAsync<Outcome<ulong>>(write =>
     {
+        if (PurgedAgents.Rejoin(write, id, states, evaluations) is { } joined)
+        {
+            return joined;
+        }
+
         if (states.Of(id).Silent
             || write.Nodes.Find(id) is not { } node
             || NodeStatusRules.HeartbeatsWithoutEffectSince(node, states.Of(id)) is null)
@@ -146,12 +157,18 @@ internal sealed class NodeAgents(
         return index;
     });
 
-    /// <summary>Removes a node whose agent has left permanently.</summary>
+    /// <summary>Removes a node whose agent has left permanently. Returns 0 for a purged node that would have joined again.</summary>
     public Task<Outcome<ulong>> RemoveAsync(UuidKey id) => store.WriteAsync<Outcome<ulong>>(write =>
     {
         if (write.Nodes.Find(id) is not { } node)
         {
-            return NodeAgentErrors.NodeNotFound;
+            if (states.Of(id).Purged is null)
+            {
+                return NodeAgentErrors.NodeNotFound;
+            }
+
+            states.Remove(id);
+            return 0ul;
         }
 
         var index = write.NextIndex();
@@ -163,7 +180,7 @@ internal sealed class NodeAgents(
     // This does not write anything. It runs as a write so that it cannot come after the removal of the node.
     private Task<Outcome<NodeAgentView>> ChangeAgentAsync(UuidKey id, Action change) => store.WriteAsync<Outcome<NodeAgentView>>(write =>
     {
-        if (write.Nodes.Find(id) is not { } node)
+        if ((write.Nodes.Find(id) ?? states.Of(id).Purged?.Node) is not { } node)
         {
             return NodeAgentErrors.NodeNotFound;
         }

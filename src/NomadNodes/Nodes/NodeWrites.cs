@@ -7,7 +7,13 @@ using NomadNodes.State;
 namespace NomadNodes.Nodes;
 
 /// <summary>The writes of operators: eligibility, drain, evaluation and purge.</summary>
-internal sealed class NodeWrites(StateStore store, NodeEvaluations evaluations, ServerFacts facts, ServerSet? servers = null)
+internal sealed class NodeWrites(
+    StateStore store,
+    NodeEvaluations evaluations,
+    ServerFacts facts,
+    NodeAgentStates agents,
+    SimulationSettings settings,
+    ServerSet? servers = null)
 {
     /// <summary>Nomad: if the node already has the value, nothing is written, and the index is 0.</summary>
     public Task<Outcome<NodeChangeResponse>> SetEligibilityAsync(string id, string eligibility, ApiVersion version = default) =>
@@ -93,6 +99,7 @@ internal sealed class NodeWrites(StateStore store, NodeEvaluations evaluations, 
             var index = write.NextIndex();
             // Nomad: no event.
             write.Nodes.Remove(UuidKey.Of(node.ID), index);
+            PurgedAgents.Remember(write, node, agents, settings);
             var created = evaluations.Create(write, node, index, version);
             return new NodeUpdateResponse
             {

@@ -7,8 +7,13 @@ internal sealed record ClusterMode(SimulationMode Simulation, Edition Edition, b
 {
     public EmulatedVersion Version { get; init; } = EmulatedVersion.Default;
 
-    public static ClusterMode From(ServerSettings settings) =>
-        new(settings.Simulation.Mode, settings.Edition, settings.Acl.Enabled) { Version = EmulatedVersion.Parse(settings.NomadVersion)! };
+    public bool UseJobTimes { get; init; }
+
+    public static ClusterMode From(ServerSettings settings) => new(settings.Simulation.Mode, settings.Edition, settings.Acl.Enabled)
+    {
+        Version = EmulatedVersion.Parse(settings.NomadVersion)!,
+        UseJobTimes = settings.Simulation.UseJobTimes,
+    };
 }
 
 /// <summary>The options of a cluster that are in effect: those of its settings, of its last reset, or of a restored snapshot.</summary>

@@ -181,6 +181,12 @@ public sealed record SimulationSettings
     /// <summary>Gets the time until a client stops an allocation that should stop.</summary>
     public TimeSpan StopDelay { get; init; } = TimeSpan.FromMilliseconds(300);
 
+    /// <summary>
+    /// Gets whether clients obey the times in jobs: min_healthy_time and healthy_deadline in place of <see cref="HealthyDelay"/>, and
+    /// shutdown_delay in addition to <see cref="StopDelay"/>. A reset can override this setting.
+    /// </summary>
+    public bool UseJobTimes { get; init; }
+
     /// <summary>Gets the time that the tasks of batch jobs run if their config does not contain <c>run_for</c>.</summary>
     public TimeSpan BatchDuration { get; init; } = TimeSpan.FromSeconds(10);
 
@@ -209,6 +215,30 @@ public sealed record SimulationSettings
     /// max_heartbeats_per_second.
     /// </summary>
     public double MaxHeartbeatsPerSecond { get; init; } = 50;
+
+    /// <summary>Gets whether a purged node registers again at its next heartbeat, unless its agent is silent.</summary>
+    public bool RejoinAfterPurge { get; init; }
+
+    /// <summary>Gets the time for which a node that is down is kept. Nomad: the setting is node_gc_threshold.</summary>
+    public TimeSpan NodeGcThreshold { get; init; } = TimeSpan.FromHours(24);
+
+    /// <summary>Gets the time for which a dead job is kept. Nomad: the setting is job_gc_threshold.</summary>
+    public TimeSpan JobGcThreshold { get; init; } = TimeSpan.FromHours(4);
+
+    /// <summary>Gets the time between two collections of dead jobs. Nomad: the setting is job_gc_interval.</summary>
+    public TimeSpan JobGcInterval { get; init; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>Gets the time for which ended evaluations and allocations are kept. Nomad: the setting is eval_gc_threshold.</summary>
+    public TimeSpan EvalGcThreshold { get; init; } = TimeSpan.FromHours(1);
+
+    /// <summary>Gets the <see cref="EvalGcThreshold"/> of batch jobs. Nomad: the setting is batch_eval_gc_threshold.</summary>
+    public TimeSpan BatchEvalGcThreshold { get; init; } = TimeSpan.FromHours(24);
+
+    /// <summary>Gets the time for which a deployment is kept after its end. Nomad: the setting is deployment_gc_threshold.</summary>
+    public TimeSpan DeploymentGcThreshold { get; init; } = TimeSpan.FromHours(1);
+
+    /// <summary>Gets the time for which an expired ACL token is kept. Nomad: the setting is acl_token_gc_threshold.</summary>
+    public TimeSpan AclTokenGcThreshold { get; init; } = TimeSpan.FromHours(1);
 }
 
 /// <summary>The settings of the cluster's clock.</summary>

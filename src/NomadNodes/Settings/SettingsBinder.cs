@@ -103,11 +103,20 @@ public static class SettingsBinder
         StartDelay = reader.Duration("Simulation:StartDelay", defaults.StartDelay),
         HealthyDelay = reader.Duration("Simulation:HealthyDelay", defaults.HealthyDelay),
         StopDelay = reader.Duration("Simulation:StopDelay", defaults.StopDelay),
+        UseJobTimes = reader.Switch("Simulation:UseJobTimes", defaults.UseJobTimes),
         BatchDuration = reader.Duration("Simulation:BatchDuration", defaults.BatchDuration),
         Jitter = reader.Fraction("Simulation:Jitter", defaults.Jitter),
         MinHeartbeatTtl = reader.Duration("Simulation:MinHeartbeatTtl", defaults.MinHeartbeatTtl),
         HeartbeatGrace = reader.Duration("Simulation:HeartbeatGrace", defaults.HeartbeatGrace),
         MaxHeartbeatsPerSecond = reader.Fraction("Simulation:MaxHeartbeatsPerSecond", defaults.MaxHeartbeatsPerSecond),
+        RejoinAfterPurge = reader.Switch("Simulation:RejoinAfterPurge", defaults.RejoinAfterPurge),
+        NodeGcThreshold = reader.Duration("Simulation:NodeGcThreshold", defaults.NodeGcThreshold),
+        JobGcThreshold = reader.Duration("Simulation:JobGcThreshold", defaults.JobGcThreshold),
+        JobGcInterval = reader.Duration("Simulation:JobGcInterval", defaults.JobGcInterval),
+        EvalGcThreshold = reader.Duration("Simulation:EvalGcThreshold", defaults.EvalGcThreshold),
+        BatchEvalGcThreshold = reader.Duration("Simulation:BatchEvalGcThreshold", defaults.BatchEvalGcThreshold),
+        DeploymentGcThreshold = reader.Duration("Simulation:DeploymentGcThreshold", defaults.DeploymentGcThreshold),
+        AclTokenGcThreshold = reader.Duration("Simulation:AclTokenGcThreshold", defaults.AclTokenGcThreshold),
     };
 
     private static ClockSettings BindClock(SettingsReader reader, ClockSettings defaults) => new()

@@ -83,6 +83,7 @@ public static class SettingsCheck
             simulation.HeartbeatGrace >= TimeSpan.Zero && simulation.HeartbeatGrace <= MaxHeartbeatTime,
             $"Simulation:HeartbeatGrace: is not between 0s and {MaxHeartbeatTime.TotalHours}h.");
         Expect(simulation.MaxHeartbeatsPerSecond >= MinHeartbeatRate, $"Simulation:MaxHeartbeatsPerSecond: is below {MinHeartbeatRate}.");
+        Expect(simulation.JobGcInterval > TimeSpan.Zero, "Simulation:JobGcInterval: is not above 0. Use a time such as 5m.");
         Expect(IsScale(settings.Clock.Scale), $"Clock:Scale: {settings.Clock.Scale} is not {ScaleRange}.");
         Expect(
             settings.Clock.Start >= EarliestTime && settings.Clock.Start < LatestTime,

@@ -7,7 +7,7 @@ namespace NomadNodes.Simulation;
 
 /// <summary>
 /// Simulates the heartbeats of all nodes. Regular heartbeats change nothing, so they are not simulated. Events occur only for silent nodes,
-/// and for nodes that have missed a heartbeat and whose agents send heartbeats again. In manual mode, no events occur.
+/// and for nodes that have missed a heartbeat or were purged and whose agents send heartbeats. In manual mode, no events occur.
 /// </summary>
 internal sealed class Heartbeats(NodeAgents agents, NodeAgentStates states, SimulationSettings settings) : ISimulationComponent
 {
@@ -84,7 +84,7 @@ internal sealed class Heartbeats(NodeAgents agents, NodeAgentStates states, Simu
     {
         var plan = context.Snapshot.Nodes.Find(id) is { } row
             ? HeartbeatPlan.For(row.Record, states.Of(id))
-            : null;
+            : HeartbeatPlan.ForPurged(states.Of(id));
         if (plan is null)
         {
             Forget(id);
@@ -136,6 +136,10 @@ internal sealed record HeartbeatPlan(NodeAgentState Agent, bool IsReturn, DateTi
         // Nomad: after a node was disconnected, its next heartbeat is due again.
         return new HeartbeatPlan(agent, false, missed > agent.Since ? missed.Value : agent.Since ?? default);
     }
+
+    /// <summary>Returns null unless the agent of a removed node will join again.</summary>
+    public static HeartbeatPlan? ForPurged(NodeAgentState agent) =>
+        agent is { Silent: false, Purged: { } purged } ? new HeartbeatPlan(agent, true, purged.At) : null;
 
     /// <param name="now">The current time.</param>
     /// <param name="ttl">The time until the agent sends its next heartbeat.</param>

@@ -77,6 +77,9 @@ internal readonly record struct StepResult(bool HasActed, DateTimeOffset? Next)
 internal readonly record struct SimulationContext(
     Snapshot Snapshot, DateTimeOffset Now, bool TimeStandsStill, SimulationMode Mode, SeededRandom SeededRandom)
 {
+    /// <summary>Gets whether clients obey the times in jobs.</summary>
+    public bool UseJobTimes { get; init; }
+
     /// <summary>Gets a token that cancels a long step, which is then repeated.</summary>
     public CancellationToken Cancellation { get; init; }
 }

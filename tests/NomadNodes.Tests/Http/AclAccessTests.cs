@@ -118,7 +118,7 @@ public sealed class AclAccessTests : IAsyncLifetime
         var lasting = (await _server.ControlAsync("PUT", "/v1/acl/token", """{"Type": "management"}""")).GetProperty("AccessorID").GetString();
         _server.Clock.Advance(TimeSpan.FromMinutes(11));
 
-        var index = await _server.App.Cluster.Get<GarbageWrites>().CollectAsync(NomadNodes.Simulation.GarbageThresholds.Default);
+        var index = await _server.App.Cluster.Get<GarbageWrites>().CollectAsync(GarbageThresholds.From(new()));
         Assert.Equal((0ul, 4), (index, (await _server.ControlAsync("GET", "/v1/acl/tokens")).GetArrayLength()));
         index = await _server.App.Cluster.Get<GarbageWrites>().CollectAsync(NomadNodes.Simulation.GarbageThresholds.Forced);
 

@@ -26,7 +26,8 @@ public sealed class NodeWritesTests : IDisposable
     {
         _store = StateStore.Open(new MemoryStorage(), new WatchRegistry(), _events, new FakeTimeProvider(), Guid.NewGuid, null, out _);
         _published = _events.Follow(0, () => Assert.Fail("The follower must not fall behind."));
-        _nodes = new NodeWrites(_store, new NodeEvaluations(Guid.NewGuid), new ServerFacts("10.0.0.9:4647", "dc7"));
+        _nodes = new NodeWrites(
+            _store, new NodeEvaluations(Guid.NewGuid), new ServerFacts("10.0.0.9:4647", "dc7"), new(TimeProvider.System), new());
     }
 
     /// <summary>The ID and eligibility, whether the node drains, and the error. Only the first error is reported.</summary>

@@ -11,9 +11,10 @@ namespace NomadNodes.Tests.Simulation;
 /// <summary>A cluster with all components of the simulation and a manual clock.</summary>
 internal sealed class LiveCluster : IAsyncDisposable
 {
-    private static readonly SimulationSettings Simulation = new() { Seed = 1 };
+    private readonly SimulationBench _bench;
 
-    private readonly SimulationBench _bench = SimulationBench.WithAll(new ServerSettings { Simulation = Simulation });
+    private LiveCluster(SimulationSettings simulation) =>
+        _bench = SimulationBench.WithAll(new ServerSettings { Simulation = simulation with { Seed = 1 } });
 
     public SimulationBench Bench => _bench;
 
@@ -27,9 +28,9 @@ internal sealed class LiveCluster : IAsyncDisposable
 
     public IReadOnlyList<Evaluation> Evals => [.. Tables.RecordsOf(State.Evals).OrderBy(eval => eval.CreateIndex)];
 
-    public static async Task<LiveCluster> StartAsync(int nodes = 0)
+    public static async Task<LiveCluster> StartAsync(int nodes = 0, SimulationSettings? simulation = null)
     {
-        var cluster = new LiveCluster();
+        var cluster = new LiveCluster(simulation ?? new());
         await cluster._bench.InitializeAsync();
         for (var i = 1; i <= nodes; i++)
         {
@@ -46,9 +47,13 @@ internal sealed class LiveCluster : IAsyncDisposable
     /// Registers a job <c>web</c> of one group <c>g</c> with further members of the group, the job and the task, and lets the scheduler
     /// look at it.
     /// </summary>
-    public async Task RegisterAsync(string group, string members = "", string task = "")
+    public Task RegisterAsync(string group, string members = "", string task = "") =>
+        RegisterJobAsync(SentJobs.OfGroup(group, members, task));
+
+    /// <summary>Registers a job from its JSON, and lets the scheduler look at it.</summary>
+    public async Task RegisterJobAsync(string json)
     {
-        var job = JobCanonical.Of(SentJobs.Read(SentJobs.OfGroup(group, members, task)), "global", "default");
+        var job = JobCanonical.Of(SentJobs.Read(json), "global", "default");
         Assert.Null((await _bench.Get<JobWrites>().RegisterAsync(new JobRegistrationRequest(job))).Error);
         await _bench.SettleAsync();
     }

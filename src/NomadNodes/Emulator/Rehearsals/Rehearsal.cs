@@ -22,7 +22,7 @@ internal sealed class Rehearsal(StateStore store, NamedSnapshots snapshots, Curr
     public async Task<RehearsalReport> RunAsync(
         NamedSnapshot saved, IReadOnlyList<Node> nodes, DrainSpec drain, TimeSpan longest, CancellationToken cancellation)
     {
-        await snapshots.RestoreAsync(saved with { Mode = mode.Value, ManualTime = _start });
+        await snapshots.RestoreAsync(saved with { Mode = mode.Value with { UseJobTimes = true }, ManualTime = _start });
         await driver.AdvanceAsync(TimeSpan.Zero, cancellation);
         var before = store.Current;
         foreach (var node in nodes)

@@ -1,18 +1,40 @@
 using NomadNodes.Allocations;
 using NomadNodes.Model;
 using NomadNodes.Settings;
+using NomadNodes.State;
 
 namespace NomadNodes.Simulation;
 
-/// <summary>Decides what a client does with an allocation from its start to its end.</summary>
-internal static class ClientRules
+/// <summary>Decides what a client does next with an allocation, from its start to its end.</summary>
+internal sealed class ClientRules
 {
+    // Nomad: the network status of an allocation that uses the network of its node.
+    private static readonly AnyValue HostNetwork =
+        new(new Dictionary<string, object?> { ["InterfaceName"] = "", ["Address"] = "", ["AddressIPv6"] = "", ["DNS"] = null });
+
+    private readonly Allocation _alloc;
+    private readonly SimulationContext _context;
+    private readonly SimulationSettings _settings;
+    private readonly Timestamp _now;
+    private readonly TaskRun _tasks;
+
+    private ClientRules(Allocation alloc, SimulationContext context, SimulationSettings settings)
+    {
+        (_alloc, _context, _settings, _now) = (alloc, context, settings, Timestamp.FromDateTimeOffset(context.Now));
+        _tasks = new TaskRun(alloc, _now, settings.BatchDuration, context.UseJobTimes);
+    }
+
+    private bool AwaitsHealth =>
+        _alloc is { ReportsHealth: true, IsServerTerminal: false }
+        && _alloc.DeploymentStatus?.Healthy is null
+        && !(_context.UseJobTimes && HealthTimes.Of(_alloc) is null);
+
     /// <summary>Returns null if the client does not change the allocation.</summary>
     /// <param name="alloc">The current allocation.</param>
     /// <param name="node">The node of the allocation.</param>
-    /// <param name="now">The current time.</param>
+    /// <param name="context">The state and the time.</param>
     /// <param name="settings">The settings with the delays.</param>
-    public static PlannedReport? Next(Allocation alloc, Node node, Timestamp now, SimulationSettings settings)
+    public static PlannedReport? Next(Allocation alloc, Node node, SimulationContext context, SimulationSettings settings)
     {
         if (alloc.IsOverForClient || node.Status is NodeStatus.Down or NodeStatus.Disconnected)
         {
@@ -25,66 +47,139 @@ internal static class ClientRules
             return null;
         }
 
-        if (alloc.IsServerTerminal)
+        var rules = new ClientRules(alloc, context, settings);
+        return alloc.IsServerTerminal ? rules.Stop() : alloc.ClientStatus switch
         {
-            return new PlannedReport(settings.StopDelay, Report(alloc, AllocClientStatus.Complete, ClientTasks.Ended(alloc, now, 0)));
-        }
-
-        return alloc.ClientStatus switch
-        {
-            AllocClientStatus.Pending => Start(alloc, now, settings),
-            AllocClientStatus.Unknown => new PlannedReport(TimeSpan.Zero, Report(alloc, AllocClientStatus.Running, alloc.TaskStates)),
-            AllocClientStatus.Running when AwaitsReport(node) =>
-                new PlannedReport(TimeSpan.Zero, Report(alloc, AllocClientStatus.Running, alloc.TaskStates)),
-            AllocClientStatus.Running when alloc.ReportsHealth && alloc.DeploymentStatus?.Healthy is null => new PlannedReport(
-                settings.HealthyDelay, Report(alloc, AllocClientStatus.Running, alloc.TaskStates, healthy: true)),
-            AllocClientStatus.Running => End(alloc, now, settings),
+            AllocClientStatus.Pending => rules.Start(),
+            AllocClientStatus.Unknown => new PlannedReport(TimeSpan.Zero, rules.Report(AllocClientStatus.Running)),
+            AllocClientStatus.Running when AwaitsReport(node) => new PlannedReport(TimeSpan.Zero, rules.Report(AllocClientStatus.Running)),
+            AllocClientStatus.Running => rules.Run(),
             _ => null,
         };
+    }
+
+    /// <summary>
+    /// Gets an allocation that must end before this one starts, or null. Nomad: a client waits for the one that it replaces, even on
+    /// another node, and for those that it evicts.
+    /// </summary>
+    public static UuidKey? Awaited(Allocation alloc, SimulationContext context)
+    {
+        if (!context.UseJobTimes || alloc is not { ClientStatus: AllocClientStatus.Pending, IsServerTerminal: false })
+        {
+            return null;
+        }
+
+        return (alloc.PreemptedAllocations ?? []).Append(alloc.PreviousAllocation).Select(UuidKey.OfOrNull).FirstOrDefault(id =>
+            id is { } key
+            && context.Snapshot.Allocs.Find(key)?.Record is
+            {
+                IsServerTerminal: true,
+                ClientStatus: AllocClientStatus.Pending or AllocClientStatus.Running,
+            });
     }
 
     // Nomad: a client that comes back first reports all allocations that are still running, and is ready only after that.
     private static bool AwaitsReport(Node node) =>
         node.Status == NodeStatus.Initializing && node.LastAllocUpdateIndex <= node.LastMissedHeartbeatIndex;
 
-    // Nomad: the network status of an allocation that uses the network of its node.
-    private static readonly AnyValue HostNetwork =
-        new(new Dictionary<string, object?> { ["InterfaceName"] = "", ["Address"] = "", ["AddressIPv6"] = "", ["DNS"] = null });
-
-    private static PlannedReport Start(Allocation alloc, Timestamp now, SimulationSettings settings) => new(
-        settings.StartDelay,
-        Report(
-            alloc,
-            AllocClientStatus.Running,
-            ClientTasks.Started(alloc, now),
-            alloc.ReportsHealth && settings.HealthyDelay == TimeSpan.Zero ? true : null));
-
-    private static PlannedReport? End(Allocation alloc, Timestamp now, SimulationSettings settings)
+    private PlannedReport Start()
     {
-        if (alloc.Job is not { } job || alloc.Group is not { } group)
-        {
-            return null;
-        }
-
-        var end = TaskEnd.Of(job, group, (long)(settings.BatchDuration.TotalMilliseconds * 1_000_000));
-        if (end.After is not { } after)
-        {
-            return null;
-        }
-
-        // In this order it cannot overflow.
-        var left = after - (now.ToUnixNanoseconds() - ClientTasks.StartOf(alloc).ToUnixNanoseconds());
-        return new PlannedReport(
-            TimeSpan.FromTicks(Math.Max(0, left / 100)),
-            Report(
-                alloc,
-                end.ExitCode == 0 ? AllocClientStatus.Complete : AllocClientStatus.Failed,
-                ClientTasks.Ended(alloc, now, end.ExitCode)));
+        _tasks.Begin();
+        var isHealthy = AwaitsHealth && !_context.UseJobTimes && _settings.HealthyDelay == TimeSpan.Zero && _tasks.HasStarted;
+        return Planned(_settings.StartDelay, isHealthy ? true : null);
     }
 
-    private static ClientUpdate Report(
-        Allocation alloc, string status, IReadOnlyDictionary<string, TaskState>? tasks, bool? healthy = null) =>
-        new(alloc.ID, status, healthy, tasks) { NetworkStatus = status == AllocClientStatus.Running ? HostNetwork : null };
+    private PlannedReport? Run()
+    {
+        if (AwaitsHealth && !_context.UseJobTimes && _tasks.HasStarted)
+        {
+            return new PlannedReport(_settings.HealthyDelay, Report(AllocClientStatus.Running, healthy: true));
+        }
+
+        var change = _tasks.NextChange();
+        if (AwaitsHealth && _context.UseJobTimes && JudgeHealth(change) is { } verdict)
+        {
+            return verdict;
+        }
+
+        return change is { } after ? Continue(after) : null;
+    }
+
+    /// <summary>
+    /// Returns the report of the health, or null if a task changes first. Nomad: all tasks must have run for min_healthy_time before the
+    /// healthy_deadline. Both begin again if the allocation joins a new deployment.
+    /// </summary>
+    private PlannedReport? JudgeHealth(TimeSpan? change)
+    {
+        var times = HealthTimes.Of(_alloc)!.Value;
+        var deployment = UuidKey.OfOrNull(_alloc.DeploymentID) is { } id ? _context.Snapshot.Deployments.Find(id)?.Record : null;
+        var watched = Later(_tasks.FirstStart, Timestamp.FromUnixNanoseconds(deployment?.CreateTime ?? 0));
+        var running = Later(_tasks.LastStart, watched);
+        var isHealthy = _tasks.HasStarted && running.AddNanoseconds(times.MinHealthyTime) <= watched.AddNanoseconds(times.Deadline);
+        var after = isHealthy
+            ? DueTime.Left(running, DueTime.Delay(times.MinHealthyTime), _now)
+            : DueTime.Left(watched, DueTime.Delay(times.Deadline), _now);
+        if (change <= after)
+        {
+            return null;
+        }
+
+        if (!isHealthy)
+        {
+            _tasks.AddEvents(state => ClientTasks.Notice("Alloc Unhealthy", times.Complaint(state), _now));
+        }
+
+        return new PlannedReport(after, Report(AllocClientStatus.Running, isHealthy));
+    }
+
+    /// <summary>Nomad: the services are removed first, so that no new connections arrive during the shutdown_delay.</summary>
+    private PlannedReport Stop()
+    {
+        if (_tasks.IsStopping)
+        {
+            return Continue(_tasks.NextChange() ?? _settings.StopDelay);
+        }
+
+        if (!_context.UseJobTimes || _alloc.ClientStatus == AllocClientStatus.Pending || _alloc.DesiredTransition.NoShutdownDelay == true)
+        {
+            return Continue(_settings.StopDelay);
+        }
+
+        var delay = DueTime.Delay(_alloc.Group?.ShutdownDelay ?? 0);
+        var hasReported = _alloc.ModifyIndex > _alloc.AllocModifyIndex;
+        var hasServices = !ServiceIndexes.ByAllocation.Group(_context.Snapshot.Services, UuidKey.Of(_alloc.ID)).IsEmpty;
+        return delay > TimeSpan.Zero && hasServices && !hasReported
+            ? new PlannedReport(TimeSpan.Zero, Report(AllocClientStatus.Running))
+            : Continue(_settings.StopDelay + delay);
+    }
+
+    private PlannedReport Continue(TimeSpan after)
+    {
+        _tasks.Continue();
+        return Planned(after);
+    }
+
+    // Nomad: an allocation that ends by itself before it is healthy is unhealthy.
+    private PlannedReport Planned(TimeSpan after, bool? healthy = null)
+    {
+        var status = _tasks.Status;
+        return new PlannedReport(after, Report(status, status != AllocClientStatus.Running && AwaitsHealth ? false : healthy));
+    }
+
+    // A lost allocation stays lost until its tasks have ended, because its resources may be in use again.
+    private ClientUpdate Report(string status, bool? healthy = null)
+    {
+        var shown = status == AllocClientStatus.Running && _alloc.ClientStatus == AllocClientStatus.Lost ? AllocClientStatus.Lost : status;
+        return new(_alloc.ID, shown, healthy, _tasks.States)
+        {
+            Description = ClientTasks.DescriptionOf(shown),
+            Time = _now,
+            NetworkStatus = shown == AllocClientStatus.Running ? HostNetwork : null,
+            RemovesServices = _alloc.IsServerTerminal,
+        };
+    }
+
+    private static Timestamp Later(Timestamp one, Timestamp other) => one > other ? one : other;
 }
 
 /// <summary>The next report of a simulated client about an allocation.</summary>
@@ -92,43 +187,29 @@ internal static class ClientRules
 /// <param name="Update">The report.</param>
 internal sealed record PlannedReport(TimeSpan After, ClientUpdate Update);
 
-/// <summary>Describes how the tasks of an allocation end without a request to stop.</summary>
-/// <param name="After">The running time in nanoseconds, or null if the tasks do not end.</param>
-/// <param name="ExitCode">The exit code. 0 means success.</param>
-internal readonly record struct TaskEnd(long? After, int ExitCode)
+/// <summary>The times of a job that decide the health of an allocation, in nanoseconds.</summary>
+internal readonly record struct HealthTimes(long MinHealthyTime, long Deadline)
 {
-    private const string RunFor = "run_for";
-    private const string ExitCodeName = "exit_code";
+    private static readonly HealthTimes Default = new(10_000_000_000, 300_000_000_000);
 
     /// <summary>
-    /// Reads the values <c>run_for</c> (a Go duration) and <c>exit_code</c> from the config of the group's tasks, like Nomad's mock driver.
-    /// The group ends with its last task, and fails if any task fails. Without these values, a task does not end, or ends after
-    /// <paramref name="batchDuration"/> in a batch job.
+    /// Returns null if only an operator sets the health. Nomad: the update block applies in a deployment, and otherwise the migrate block.
     /// </summary>
-    public static TaskEnd Of(Job job, TaskGroup group, long batchDuration)
+    public static HealthTimes? Of(Allocation alloc) => alloc.Group switch
     {
-        long? defaultAfter = job.Type is JobType.Batch or JobType.Sysbatch ? batchDuration : null;
-        long? longest = 0;
-        var exitCode = 0;
-        foreach (var task in group.Tasks ?? [])
-        {
-            var config = task.Config?.Value as IReadOnlyDictionary<string, object?>;
-            longest = Longer(longest, Duration(config) ?? defaultAfter);
-            if (config?.GetValueOrDefault(ExitCodeName) is double code and >= 0 and <= 255 && code != 0)
-            {
-                exitCode = (int)code;
-            }
-        }
-
-        return new TaskEnd(longest, exitCode);
-    }
-
-    private static long? Duration(IReadOnlyDictionary<string, object?>? config) => config?.GetValueOrDefault(RunFor) switch
-    {
-        string text when GoDuration.TryParse(text, out var nanoseconds, out _) && nanoseconds >= 0 => nanoseconds,
-        double nanoseconds and >= 0 and < long.MaxValue => (long)nanoseconds,
-        _ => null,
+        { Update: { } update } when alloc.DeploymentID.Length > 0 =>
+            update.HealthCheck == "manual" ? null : From(update.MinHealthyTime, update.HealthyDeadline),
+        { Migrate: { } migrate } => From(migrate.MinHealthyTime, migrate.HealthyDeadline),
+        _ => Default,
     };
 
-    private static long? Longer(long? one, long? other) => one is null || other is null ? null : Math.Max(one.Value, other.Value);
+    /// <summary>Gets the reason why a task is not healthy at the deadline.</summary>
+    public string Complaint(TaskState state)
+    {
+        var tooShort = state.State == ClientTasks.Running ? $" for min_healthy_time of {GoDuration.Format(MinHealthyTime)}" : "";
+        return $"Task not running{tooShort} by healthy_deadline of {GoDuration.Format(Deadline)}";
+    }
+
+    // An imported job can be without a deadline.
+    private static HealthTimes From(long minHealthyTime, long deadline) => new(minHealthyTime, deadline > 0 ? deadline : long.MaxValue);
 }

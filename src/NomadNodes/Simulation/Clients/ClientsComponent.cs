@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using NomadNodes.Allocations;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
@@ -21,6 +22,9 @@ internal sealed class ClientsComponent(ClientWrites writes, NodeAgentStates agen
     private readonly KeyedPriorityQueue<UuidKey, DateTimeOffset> _reports = new();
     private readonly HashSet<UuidKey> _silentReports = [];
 
+    // The allocations that cannot start yet, by the one whose end they wait for.
+    private readonly Dictionary<UuidKey, HashSet<UuidKey>> _waiting = [];
+
     public string Name => "clients";
 
     public void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes)
@@ -36,6 +40,7 @@ internal sealed class ClientsComponent(ClientWrites writes, NodeAgentStates agen
         _nodeStatuses.Clear();
         _reports.Clear();
         _silentReports.Clear();
+        _waiting.Clear();
         foreach (var (key, _) in snapshot.Allocs.Rows)
         {
             _changedAllocs.Add(key);
@@ -50,6 +55,7 @@ internal sealed class ClientsComponent(ClientWrites writes, NodeAgentStates agen
     public async ValueTask<StepResult> StepAsync(SimulationContext context)
     {
         CheckNodes(context);
+        CheckWaiting();
         foreach (var id in _changedAllocs)
         {
             Plan(context, id);
@@ -108,9 +114,30 @@ internal sealed class ClientsComponent(ClientWrites writes, NodeAgentStates agen
         _changedNodes.ClearAndShrink();
     }
 
+    private void CheckWaiting()
+    {
+        if (_waiting.Count == 0)
+        {
+            return;
+        }
+
+        foreach (var id in _changedAllocs.ToList())
+        {
+            if (_waiting.Remove(id, out var waiting))
+            {
+                _changedAllocs.UnionWith(waiting);
+            }
+        }
+    }
+
     private void Plan(SimulationContext context, UuidKey id)
     {
-        if (ReportOf(context, id) is { } report)
+        if (context.Snapshot.Allocs.Find(id)?.Record is { } alloc && ClientRules.Awaited(alloc, context) is { } awaited)
+        {
+            _reports.Remove(id);
+            (CollectionsMarshal.GetValueRefOrAddDefault(_waiting, awaited, out _) ??= []).Add(id);
+        }
+        else if (ReportOf(context, id) is { } report)
         {
             _reports.Set(id, DueTime.After(context.Now, Jittered(context, id, report)));
         }
@@ -128,7 +155,7 @@ internal sealed class ClientsComponent(ClientWrites writes, NodeAgentStates agen
 
     private PlannedReport? ReportOf(SimulationContext context, UuidKey id) =>
         context.Snapshot.Allocs.Find(id)?.Record is { } alloc && context.Snapshot.Nodes.Find(UuidKey.Of(alloc.NodeID))?.Record is { } node
-            ? ClientRules.Next(alloc, node, Timestamp.FromDateTimeOffset(context.Now), settings)
+            ? ClientRules.Next(alloc, node, context, settings)
             : null;
 
     // Creates one report for each node, like a real client. The reports of silent clients stay due until their heartbeats resume.

@@ -1,3 +1,5 @@
+using NomadNodes.Model;
+
 namespace NomadNodes.Simulation;
 
 /// <summary>
@@ -12,4 +14,14 @@ internal static class DueTime
     /// <summary>Adds a delay to a time. The result is at most <see cref="DateTimeOffset.MaxValue"/>.</summary>
     public static DateTimeOffset After(DateTimeOffset time, TimeSpan delay) =>
         delay < DateTimeOffset.MaxValue - time ? time + delay : DateTimeOffset.MaxValue;
+
+    /// <summary>Converts a duration of a job. A negative one is no delay.</summary>
+    public static TimeSpan Delay(long nanoseconds) => TimeSpan.FromTicks(Math.Max(0, nanoseconds / TimeSpan.NanosecondsPerTick));
+
+    /// <summary>Gets the rest of a delay. An imported state can have a start in the future, and the delay then begins now.</summary>
+    public static TimeSpan Left(Timestamp start, TimeSpan delay, Timestamp now)
+    {
+        var passed = now.ToDateTimeOffset() - start.ToDateTimeOffset();
+        return passed >= delay ? TimeSpan.Zero : passed > TimeSpan.Zero ? delay - passed : delay;
+    }
 }

@@ -16,7 +16,7 @@ internal static class DrainPlanner
         {
             if (!alloc.IsTerminal && !IsIgnored(node, alloc))
             {
-                marks.Add(new DrainMark(UuidKey.Of(alloc.ID), alloc.Job?.Type == JobType.Batch));
+                marks.Add(Final(alloc));
             }
         }
 
@@ -24,14 +24,14 @@ internal static class DrainPlanner
     }
 
     /// <summary>
-    /// Nomad: a drain is complete when only allocations of system jobs remain. An allocation that should stop counts until its client
-    /// reports that it has stopped.
+    /// Nomad: a drain is complete when only allocations of system jobs and CSI plugins remain. An allocation that should stop counts until
+    /// its client reports that it has stopped.
     /// </summary>
     public static bool IsDone(IEnumerable<Allocation> allocs)
     {
         foreach (var alloc in allocs)
         {
-            if (!alloc.IsClientTerminal && alloc.Job?.Type != JobType.System)
+            if (!alloc.IsClientTerminal && !StopsLast(alloc.Job))
             {
                 return false;
             }
@@ -40,15 +40,21 @@ internal static class DrainPlanner
         return true;
     }
 
-    /// <summary>Gets the allocations of system jobs, which are stopped last.</summary>
+    /// <summary>Nomad: one task with a CSI plugin makes the whole job a plugin, which other allocations may need until they stop.</summary>
+    public static bool StopsLast(Job? job) =>
+        job is not null
+        && (job.Type == JobType.System
+            || job.TaskGroups?.Any(static group => group.Tasks?.Any(static task => task.CSIPluginConfig is not null) == true) == true);
+
+    /// <summary>Gets the allocations that are stopped when all others have ended.</summary>
     public static IReadOnlyList<DrainMark> Last(Node node, IEnumerable<Allocation> allocs)
     {
         List<DrainMark> marks = [];
         foreach (var alloc in allocs)
         {
-            if (!alloc.IsTerminal && !alloc.IsMigrating && alloc.Job?.Type == JobType.System && !IsIgnored(node, alloc))
+            if (!alloc.IsTerminal && !alloc.IsMigrating && StopsLast(alloc.Job) && !IsIgnored(node, alloc))
             {
-                marks.Add(new DrainMark(UuidKey.Of(alloc.ID), false));
+                marks.Add(Final(alloc));
             }
         }
 
@@ -101,6 +107,8 @@ internal static class DrainPlanner
         var allowed = healthy - (group.Count - (group.Migrate?.MaxParallel ?? 1));
         marks.AddRange(candidates.Take((int)Math.Clamp(allowed, 0, candidates.Count)));
     }
+
+    private static DrainMark Final(Allocation alloc) => new(UuidKey.Of(alloc.ID), alloc.Job?.Type == JobType.Batch);
 
     private static bool IsIgnored(Node node, Allocation alloc) =>
         alloc.Job?.Type == JobType.System && node.DrainStrategy?.IgnoreSystemJobs == true;

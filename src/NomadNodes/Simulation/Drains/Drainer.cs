@@ -136,14 +136,15 @@ internal sealed class Drainer(DrainWrites writes, SimulationSettings settings) :
     }
 
     // Each node and job is checked once, even if many of its allocations have changed. Nomad: changes of system and sysbatch allocations
-    // are ignored.
+    // and of CSI plugins are ignored.
     private void CheckAllocs(SimulationContext context)
     {
         HashSet<UuidKey> nodes = [];
         HashSet<JobKey> jobs = [];
         foreach (var id in _changedAllocs)
         {
-            if (context.Snapshot.Allocs.Find(id)?.Record is not { Job.Type: JobType.Service or JobType.Batch } alloc)
+            if (context.Snapshot.Allocs.Find(id)?.Record is not { Job.Type: JobType.Service or JobType.Batch } alloc
+                || DrainPlanner.StopsLast(alloc.Job))
             {
                 continue;
             }
@@ -198,7 +199,7 @@ internal sealed class Drainer(DrainWrites writes, SimulationSettings settings) :
 
     private void CheckJob(SimulationContext context, JobKey key)
     {
-        if (context.Snapshot.Jobs.Find(key)?.Record is { Type: JobType.Service, Stop: false } job)
+        if (context.Snapshot.Jobs.Find(key)?.Record is { Type: JobType.Service, Stop: false } job && !DrainPlanner.StopsLast(job))
         {
             _moves.Add(
                 key,

@@ -15,10 +15,10 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
     {
         List<Evaluation> evals = [];
         List<Allocation> allocs = [];
-        foreach (var eval in Where(write.Evals.Rows(), eval => eval.IsTerminal && IsOlder(eval.ModifyTime, thresholds.Evals)))
+        foreach (var eval in Where(write.Evals.Rows(), eval => eval.IsTerminal && IsOlder(eval.ModifyTime, thresholds.Of(eval))))
         {
             List<Allocation> own = [.. write.AllocsOfEval(UuidKey.Of(eval.ID))];
-            var over = own.FindAll(IsGarbage);
+            var over = own.FindAll(alloc => IsGarbage(alloc, thresholds.Of(eval)));
             allocs.AddRange(over);
             if (over.Count == own.Count)
             {
@@ -131,10 +131,10 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
         }
     }
 
-    private bool IsGarbage(Allocation alloc)
+    private bool IsGarbage(Allocation alloc, TimeSpan threshold)
     {
         var job = write.Jobs.Find(new JobKey(alloc.Namespace, alloc.JobID));
-        return IsOlder(alloc.ModifyTime, thresholds.Evals)
+        return IsOlder(alloc.ModifyTime, threshold)
             && IsOver(alloc)
             && !MayBeReplaced(alloc, job)
             && !(job is not null && IsWorkOf(job, alloc));
@@ -200,11 +200,11 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
         && write.AllocsOnNode(UuidKey.Of(node.ID)).All(alloc => alloc.IsTerminal);
 
     private bool IsGarbage(ACLToken token) =>
-        !token.ExpirationTime.IsZero
-        && token.ExpirationTime <= write.Now.AddNanoseconds(-thresholds.Tokens.Ticks * TimeSpan.NanosecondsPerTick);
+        !token.ExpirationTime.IsZero && token.ExpirationTime <= Before(thresholds.Tokens);
 
-    private bool IsOlder(long unixNanoseconds, TimeSpan threshold) =>
-        unixNanoseconds <= write.Now.ToUnixNanoseconds() - threshold.Ticks * 100;
+    private bool IsOlder(long unixNanoseconds, TimeSpan threshold) => Timestamp.FromUnixNanoseconds(unixNanoseconds) <= Before(threshold);
+
+    private Timestamp Before(TimeSpan threshold) => write.Now.AddNanoseconds(-long.CreateSaturating(threshold.TotalNanoseconds));
 
     private void Remove(Job job)
     {

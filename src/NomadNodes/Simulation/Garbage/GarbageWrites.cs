@@ -12,18 +12,36 @@ internal sealed class GarbageWrites(StateStore store, NodeEvaluations evaluation
     /// evaluations and allocations, deployments, expired tokens, and nodes that are down. With this order, one run removes everything.
     /// Returns the last index, or 0 if nothing was removed.
     /// </summary>
-    public Task<ulong> CollectAsync(GarbageThresholds thresholds) => store.WriteAsync(write =>
+    public Task<ulong> CollectAsync(GarbageThresholds thresholds, GarbageKinds kinds = GarbageKinds.All) => store.WriteAsync(write =>
     {
         var before = write.Index;
         var run = new GarbageRun(write, thresholds, evaluations);
-        run.CollectJobs();
-        run.CollectEvaluations();
-        run.CollectDeployments();
-        run.CollectTokens();
-        run.CollectOneTimeTokens();
-        run.CollectNodes();
+        if (kinds.HasFlag(GarbageKinds.Jobs))
+        {
+            run.CollectJobs();
+        }
+
+        if (kinds.HasFlag(GarbageKinds.Others))
+        {
+            run.CollectEvaluations();
+            run.CollectDeployments();
+            run.CollectTokens();
+            run.CollectOneTimeTokens();
+            run.CollectNodes();
+        }
+
         return write.Index == before ? 0ul : write.Index;
     });
+}
+
+/// <summary>Specifies what a run collects. Nomad: jobs have a separate interval.</summary>
+[Flags]
+internal enum GarbageKinds
+{
+    None = 0,
+    Jobs = 1,
+    Others = 2,
+    All = Jobs | Others,
 }
 
 /// <summary>Runs requested garbage collections. Nomad: the request does not wait for the result.</summary>

@@ -29,6 +29,12 @@ public sealed class ConfigTreeTests
     public void Text_IsFound(string text, string path, string? value) => Assert.Equal(value, Tree(text).Text(path.Split('.')));
 
     [Theory]
+    [InlineData("job_gc_interval = \"0s\"", "job_gc_interval should be greater than 0s")]
+    [InlineData("node_gc_threshold = \"-1h\"", null)]
+    public void GarbageTime_MustBePositive_OnlyIfItIsTheInterval(string key, string? error) =>
+        Assert.Equal(error, ConfigRules.ServerError(Tree($"server {{ {key} }}")));
+
+    [Theory]
     [InlineData("acl { enabled = true }", true)]
     [InlineData("acl { enabled = \"true\" }", true)]
     [InlineData("acl { enabled = 1 }", true)]

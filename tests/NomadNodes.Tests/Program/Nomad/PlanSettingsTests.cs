@@ -53,6 +53,26 @@ public sealed class PlanSettingsTests : IDisposable
             s => $"{s.Simulation.HeartbeatGrace} {s.Simulation.MinHeartbeatTtl} {s.Simulation.MaxHeartbeatsPerSecond}",
             "00:01:00 00:00:02 1.5"
         },
+        {
+            "-dev",
+            """
+            server {
+              node_gc_threshold = "1m" job_gc_threshold = "2m" job_gc_interval = "3m" eval_gc_threshold = "4m"
+              batch_eval_gc_threshold = "5m" deployment_gc_threshold = "6m" acl_token_gc_threshold = "7m"
+            }
+            """,
+            s => s.Simulation,
+            new SimulationSettings
+            {
+                NodeGcThreshold = TimeSpan.FromMinutes(1),
+                JobGcThreshold = TimeSpan.FromMinutes(2),
+                JobGcInterval = TimeSpan.FromMinutes(3),
+                EvalGcThreshold = TimeSpan.FromMinutes(4),
+                BatchEvalGcThreshold = TimeSpan.FromMinutes(5),
+                DeploymentGcThreshold = TimeSpan.FromMinutes(6),
+                AclTokenGcThreshold = TimeSpan.FromMinutes(7),
+            }
+        },
         { "-server -data-dir /var/x", "", s => s.Telemetry, new TelemetrySettings() },
         {
             "-server -data-dir /var/x",

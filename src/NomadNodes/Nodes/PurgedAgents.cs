@@ -1,0 +1,47 @@
+using NomadNodes.Model;
+using NomadNodes.Scheduling;
+using NomadNodes.Settings;
+using NomadNodes.State;
+
+namespace NomadNodes.Nodes;
+
+/// <summary>Lets the agents of purged nodes join again, if the settings ask for it.</summary>
+internal static class PurgedAgents
+{
+    /// <summary>
+    /// Records that an agent has lost its node. The agent of a node that was reported as down has exited. The local client always joins
+    /// again, by itself.
+    /// </summary>
+    public static void Remember(WriteTransaction write, Node node, NodeAgentStates states, SimulationSettings settings)
+    {
+        var id = UuidKey.Of(node.ID);
+        var hasExited = node.Status == NodeStatus.Down && NodeStatusRules.MissedHeartbeatAt(node) is null;
+        if (settings.RejoinAfterPurge && !hasExited && id != LocalClients.IdOf(write.Identity.ServerId))
+        {
+            states.SetPurged(id, node);
+        }
+    }
+
+    /// <summary>
+    /// Registers the node of an agent whose heartbeat finds it purged. Returns the index, or null if there is no such agent. Nomad: it is a
+    /// new node without a drain and is ready at once, but has the eligibility that the agent last heard of.
+    /// </summary>
+    public static ulong? Rejoin(WriteTransaction write, UuidKey id, NodeAgentStates states, NodeEvaluations evaluations)
+    {
+        if (states.Of(id) is not { Silent: false, Purged: { } purged } || write.Nodes.Find(id) is not null)
+        {
+            return null;
+        }
+
+        var changed = NodeRegistration.Register(write, purged.Node with { Status = NodeStatus.Ready });
+        var index = write.Index;
+        if (changed is not null)
+        {
+            evaluations.Create(write, changed, index);
+        }
+
+        states.SetPurged(id, null);
+        states.RecordHeartbeat(id);
+        return index;
+    }
+}

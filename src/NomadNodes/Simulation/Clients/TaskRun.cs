@@ -1,0 +1,248 @@
+using NomadNodes.Allocations;
+using NomadNodes.Model;
+
+namespace NomadNodes.Simulation;
+
+/// <summary>
+/// Runs the tasks of an allocation in their order. Nomad: prestart tasks come first. The main tasks start when those have ended, except for
+/// sidecars, and poststart tasks follow at once. A stop kills the leader, then the other tasks, then the sidecars. Poststop tasks run last.
+/// </summary>
+/// <param name="alloc">The allocation. The states of its tasks show how far it is.</param>
+/// <param name="now">The current time.</param>
+/// <param name="batchDuration">The time that the main tasks of a batch job run if their config does not say it.</param>
+/// <param name="usesJobTimes">Whether tasks wait for their shutdown_delay.</param>
+internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDuration, bool usesJobTimes)
+{
+    private readonly IReadOnlyList<JobTask> _tasks = alloc.Group?.Tasks ?? [];
+    private Dictionary<string, TaskState>? _changed;
+
+    public IReadOnlyDictionary<string, TaskState>? States => _changed ?? alloc.TaskStates;
+
+    /// <summary>Gets whether no task waits for a prestart task, and none has failed.</summary>
+    public bool HasStarted => _tasks.All(task => task.IsPoststop || StateOf(task) is { State: not ClientTasks.Pending, Failed: false });
+
+    /// <summary>Gets whether the client has begun to stop the tasks.</summary>
+    public bool IsStopping => !_tasks.Any(IsWorking) || _tasks.Any(task => IsWorking(task) && StateOf(task).KillingSince is not null);
+
+    /// <summary>Gets the status of the allocation that the states of its tasks result in.</summary>
+    public string Status =>
+        _tasks.Any(task => !IsDead(task)) || (_tasks.Count == 0 && !alloc.IsServerTerminal) ? AllocClientStatus.Running
+        : _tasks.Any(task => StateOf(task).Failed) ? AllocClientStatus.Failed
+        : AllocClientStatus.Complete;
+
+    /// <summary>Gets the time at which the first task started.</summary>
+    public Timestamp FirstStart => Starts.Min();
+
+    /// <summary>Gets the time at which the last task started.</summary>
+    public Timestamp LastStart => Starts.Max();
+
+    private Timestamp Created => Timestamp.FromUnixNanoseconds(alloc.CreateTime);
+
+    private IEnumerable<Timestamp> Starts =>
+        _tasks.Where(task => StateOf(task).State != ClientTasks.Pending).Select(StartOf).DefaultIfEmpty(Created);
+
+    /// <summary>Gets the time until the next change of a task, or null if none will change.</summary>
+    public TimeSpan? NextChange()
+    {
+        TimeSpan? next = null;
+        foreach (var change in IsSteady() ? [] : Changes())
+        {
+            next = next <= change.After ? next : change.After;
+        }
+
+        return next;
+    }
+
+    /// <summary>Starts all tasks that can start at once. The first report never ends a main task, so that the allocation runs.</summary>
+    public void Begin() => Apply(TimeSpan.Zero, change => !change.Task.IsMain || StateOf(change.Task).State == ClientTasks.Pending);
+
+    /// <summary>Makes the next change, and those that follow it without a delay.</summary>
+    public void Continue() => Apply(NextChange(), static _ => true);
+
+    /// <summary>Adds an event to each task that has not ended.</summary>
+    public void AddEvents(Func<TaskState, TaskEvent> eventOf)
+    {
+        _changed ??= Copy();
+        foreach (var task in _tasks.Where(task => !IsDead(task)))
+        {
+            _changed[task.Name] = StateOf(task).Add(eventOf(StateOf(task)));
+        }
+    }
+
+    // Most allocations are services that just run. A start checks all of them, so this case is decided early.
+    private bool IsSteady()
+    {
+        foreach (var task in _tasks)
+        {
+            if (!task.IsMain || StateOf(task).State != ClientTasks.Running || DurationOf(task) is not null)
+            {
+                return false;
+            }
+        }
+
+        return !alloc.IsServerTerminal;
+    }
+
+    private void Apply(TimeSpan? due, Predicate<TaskChange> isAllowed)
+    {
+        _changed ??= Copy();
+        for (; Changes().FindAll(change => change.After == due && isAllowed(change)) is [_, ..] next; due = TimeSpan.Zero)
+        {
+            next.ForEach(change => _changed[change.Task.Name] = change.Apply(StateOf(change.Task)));
+        }
+    }
+
+    private List<TaskChange> Changes()
+    {
+        var failed = _tasks.FirstOrDefault(task => !task.IsPoststop && StateOf(task) is { State: ClientTasks.Dead, Failed: true });
+        if (failed is null && !alloc.IsServerTerminal && _tasks.Any(task => IsWorking(task) && !task.IsSidecar))
+        {
+            return Progress();
+        }
+
+        return _tasks.Any(IsWorking)
+            ? Kills(failed)
+            : [.. from task in _tasks where !IsDead(task) select StateOf(task).State == ClientTasks.Pending ? Start(task) : Exit(task)];
+    }
+
+    private List<TaskChange> Progress()
+    {
+        var mayStartMain = _tasks.All(task => !task.IsPrestart || task.IsSidecar || IsDead(task));
+        var hasMainStarted = _tasks.All(task => !task.IsMain || StateOf(task).State != ClientTasks.Pending);
+        var mainEnd = hasMainStarted ? MainEnd() : null;
+        List<TaskChange> changes = [];
+        foreach (var task in _tasks.Where(IsWorking))
+        {
+            if (StateOf(task).State == ClientTasks.Pending)
+            {
+                if (task.IsPrestart || (task.IsMain ? mayStartMain : hasMainStarted))
+                {
+                    changes.Add(Start(task));
+                }
+            }
+            else if (task.IsMain ? mainEnd is not null : !task.IsSidecar)
+            {
+                changes.Add(Exit(task, task.IsMain ? mainEnd : null));
+            }
+        }
+
+        return changes;
+    }
+
+    /// <summary>Gets the time until the main tasks end, or null if they do not. They end together, with the last one.</summary>
+    private TimeSpan? MainEnd()
+    {
+        var longest = TimeSpan.Zero;
+        foreach (var task in _tasks.Where(task => task.IsMain && !IsDead(task)))
+        {
+            if (DurationOf(task) is not { } duration)
+            {
+                return null;
+            }
+
+            longest = TimeSpan.FromTicks(Math.Max(longest.Ticks, DueTime.Left(StartOf(task), duration, now).Ticks));
+        }
+
+        return longest;
+    }
+
+    private TimeSpan? DurationOf(JobTask main) =>
+        TaskConfig.RunFor(main) ?? (alloc.Job?.Type is JobType.Batch or JobType.Sysbatch ? batchDuration : null);
+
+    private TaskChange Start(JobTask task) => new(task, TimeSpan.Zero, state => state.Start(now));
+
+    private TaskChange Exit(JobTask task, TimeSpan? after = null) => new(
+        task,
+        after ?? DueTime.Left(StartOf(task), TaskConfig.RunFor(task) ?? TimeSpan.Zero, now),
+        state => state.Exit(TaskConfig.ExitCode(task), now));
+
+    private List<TaskChange> Kills(JobTask? failed)
+    {
+        var turns = _tasks.Where(IsWorking).ToLookup(task => failed is not null ? 0 : task.IsSidecar ? 2 : task.Leader ? 0 : 1);
+        var hasLeader = _tasks.Any(task => task.Leader);
+        return
+        [
+            .. from task in turns.MinBy(turn => turn.Key)!
+               select StateOf(task).KillingSince is { } since && StateOf(task).State != ClientTasks.Pending
+                   ? new TaskChange(task, DueTime.Left(since, ShutdownDelayOf(task), now), state => state.EndKill(task, now))
+                   : new TaskChange(task, TimeSpan.Zero, state => BeginKill(task, state, ReasonFor(task, failed, hasLeader))),
+        ];
+    }
+
+    private TaskEvent? ReasonFor(JobTask task, JobTask? failed, bool hasLeader)
+    {
+        if (failed is not null)
+        {
+            return ClientTasks.Event("Sibling Task Failed", $"Task's sibling \"{failed.Name}\" failed", now) with
+            {
+                FailedSibling = failed.Name,
+                Details = new Dictionary<string, string> { ["failed_sibling"] = failed.Name },
+            };
+        }
+
+        return hasLeader && !task.Leader ? ClientTasks.Event("Leader Task Dead", "Leader Task in Group dead", now)
+            : task.IsSidecar ? ClientTasks.Event("Main Tasks Dead", "Main tasks in the group died", now)
+            : null;
+    }
+
+    private TaskState BeginKill(JobTask task, TaskState state, TaskEvent? reason)
+    {
+        var killing = (reason is null ? state : state.Add(reason)).BeginKill(task, now);
+        if (killing.State == ClientTasks.Dead || !usesJobTimes || task.ShutdownDelay <= 0)
+        {
+            return killing;
+        }
+
+        var verb = alloc.DesiredTransition.NoShutdownDelay == true ? "Skipping" : "Waiting for";
+        return killing.Add(ClientTasks.Event(
+            $"{verb} shutdown delay", $"{verb} shutdown_delay of {GoDuration.Format(task.ShutdownDelay)} before killing the task.", now));
+    }
+
+    private TimeSpan ShutdownDelayOf(JobTask task) =>
+        usesJobTimes && alloc.DesiredTransition.NoShutdownDelay != true ? DueTime.Delay(task.ShutdownDelay) : TimeSpan.Zero;
+
+    private bool IsDead(JobTask task) => StateOf(task).State == ClientTasks.Dead;
+
+    private bool IsWorking(JobTask task) => !task.IsPoststop && !IsDead(task);
+
+    // Seeds and the steps of a test can leave out the time.
+    private Timestamp StartOf(JobTask task) => StateOf(task).StartedAt is { IsZero: false } start ? start : Created;
+
+    private TaskState StateOf(JobTask task) =>
+        States?.GetValueOrDefault(task.Name)
+        ?? (alloc.ClientStatus == AllocClientStatus.Pending ? ClientTasks.Received(now) : ClientTasks.Settled(task, Created));
+
+    private Dictionary<string, TaskState> Copy()
+    {
+        var states = new Dictionary<string, TaskState>(StringComparer.Ordinal);
+        foreach (var task in _tasks)
+        {
+            states[task.Name] = StateOf(task);
+        }
+
+        return states;
+    }
+
+    private sealed record TaskChange(JobTask Task, TimeSpan After, Func<TaskState, TaskState> Apply);
+}
+
+/// <summary>Reads how a task ends from its config, like Nomad's mock driver.</summary>
+internal static class TaskConfig
+{
+    /// <summary>Gets the value of <c>run_for</c>, a Go duration, or null.</summary>
+    public static TimeSpan? RunFor(JobTask task) => task.Config?.Member("run_for") switch
+    {
+        string text when GoDuration.TryParse(text, out var nanoseconds, out _) && nanoseconds >= 0 => DueTime.Delay(nanoseconds),
+        double nanoseconds and >= 0 and < long.MaxValue => DueTime.Delay((long)nanoseconds),
+        long nanoseconds and >= 0 => DueTime.Delay(nanoseconds),
+        _ => null,
+    };
+
+    /// <summary>Gets the value of <c>exit_code</c>, or 0. A number that was read from storage is a <see cref="long"/>.</summary>
+    public static int ExitCode(JobTask task) => task.Config?.Member("exit_code") switch
+    {
+        double code and >= 0 and <= 255 => (int)code,
+        long code and >= 0 and <= 255 => (int)code,
+        _ => 0,
+    };
+}

@@ -1,0 +1,31 @@
+using System.Text.Json.Nodes;
+using NomadNodes.Settings;
+
+namespace NomadNodes.Testing.Tests;
+
+public sealed class JobTimesTests
+{
+    [Fact]
+    public async Task UseJobTimes_IsAnOption_OfTheServerAResetAndACluster()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.UseJobTimes) = (ClockMode.Manual, true));
+        Assert.False(await IsHealthyAfterFiveSecondsAsync(nomad));
+
+        await nomad.State.ResetAsync(o => o.UseJobTimes = false);
+        Assert.True(await IsHealthyAfterFiveSecondsAsync(nomad));
+
+        await nomad.State.ResetAsync();
+        Assert.False(await IsHealthyAfterFiveSecondsAsync(nomad));
+
+        await using var cluster = await nomad.Clusters.CreateAsync("fast", o => o.UseJobTimes = false);
+        Assert.True(await IsHealthyAfterFiveSecondsAsync(cluster));
+    }
+
+    private static async Task<bool> IsHealthyAfterFiveSecondsAsync(NomadServer nomad)
+    {
+        await nomad.Nodes.AddAsync();
+        await nomad.Jobs.RegisterAsync("web", j => j.WithInGroup("Update", new JsonObject { ["MaxParallel"] = 1 }));
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromSeconds(5));
+        return Assert.Single(await nomad.Jobs.AllocationsAsync("web")).DeploymentStatus?.Healthy == true;
+    }
+}
