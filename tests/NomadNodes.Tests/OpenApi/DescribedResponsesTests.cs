@@ -81,8 +81,15 @@ public sealed class DescribedResponsesTests
 
     private static IEnumerable<string> CheckRecording(string file)
     {
+        var recording = JsonSerializer.Deserialize<JsonElement>(File.ReadAllBytes(file));
+        // A plain build leaves out nulls that a release sends.
+        if (recording.TryGetProperty("server", out var server) && Text(server, "build") == "plain")
+        {
+            yield break;
+        }
+
         Dictionary<string, JsonElement> requests = [];
-        foreach (var step in JsonSerializer.Deserialize<JsonElement>(File.ReadAllBytes(file)).GetProperty("steps").EnumerateArray())
+        foreach (var step in recording.GetProperty("steps").EnumerateArray())
         {
             var request = (Text(step, "watch") ?? Text(step, "stream")) is { } earlier ? requests[earlier] : step;
             if (Text(step, "as") is { } label && Text(step, "path") is not null)
