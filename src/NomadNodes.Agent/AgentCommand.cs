@@ -77,7 +77,8 @@ internal static partial class AgentCommand
         var log = app.CreateLog("nomad");
         LogLeadership(log);
         ready.Write(app.Address);
-        var signal = await stop.Received;
+        // The server stops by itself only if a restart fails. Disposing it then throws the reason.
+        var signal = await stop.Received.WaitAsync(app.Stopping);
         ready.Dispose();
         Console.WriteLine($"==> Caught signal: {(signal is PosixSignal.SIGINT ? "interrupt" : "terminated")}");
         if (!(signal is PosixSignal.SIGINT ? plan.LeavesOnInterrupt : plan.LeavesOnTerminate))

@@ -12,19 +12,8 @@ internal static class ProgramHost
 {
     private static readonly string[] HostKeys = [HostDefaults.ApplicationKey, HostDefaults.EnvironmentKey, HostDefaults.ContentRootKey];
 
-    public static Task<ServerApp> StartAsync(ServerSettings settings)
-    {
-        var builder = NomadHost.CreateBuilder();
-        builder.AddNomad(new ServerOptions(settings));
-        builder.Logging.AddSerilogOutput(settings.Log);
-        builder.Services.AddSingleton(new DashboardSource(DashboardFile.Find));
-        builder.Services.AddGeneratedApiDocument();
-
-        var app = builder.Build();
-        app.UseNomad();
-        app.MapGeneratedApiDocument();
-        return ServerApp.StartAsync(app);
-    }
+    public static Task<ServerApp> StartAsync(ServerSettings settings) =>
+        ServerApp.HostAsync(new ServerOptions(settings), options => Task.FromResult(Build(options)));
 
     /// <summary>
     /// Removes the arguments that a test host, such as WebApplicationFactory, adds: its own keys, and an empty value for each section.
@@ -36,5 +25,19 @@ internal static class ProgramHost
             && (HostKeys.Contains(key) || (value.Length == 0 && Has($"--{key}:")));
 
         return Has($"--{HostDefaults.ApplicationKey}=") ? Array.FindAll(args, argument => !IsOfHost(argument)) : args;
+    }
+
+    private static WebApplication Build(ServerOptions options)
+    {
+        var builder = NomadHost.CreateBuilder();
+        builder.AddNomad(options);
+        builder.Logging.AddSerilogOutput(options.Settings.Log);
+        builder.Services.AddSingleton(new DashboardSource(DashboardFile.Find));
+        builder.Services.AddGeneratedApiDocument();
+
+        var app = builder.Build();
+        app.UseNomad();
+        app.MapGeneratedApiDocument();
+        return app;
     }
 }

@@ -28,6 +28,7 @@ public sealed class NomadServer : IAsyncDisposable
         Faults = new FaultsHandle(link);
         Condition = new ConditionHandle(link);
         Requests = new RequestsHandle(link);
+        History = new HistoryHandle(link);
         Snapshots = new SnapshotsHandle(link, after);
         State = new StateHandle(link, after);
         Clusters = new ClustersHandle(link);
@@ -80,6 +81,9 @@ public sealed class NomadServer : IAsyncDisposable
 
     /// <summary>Gets a handle that reads the request journal.</summary>
     public RequestsHandle Requests { get; }
+
+    /// <summary>Gets a handle that checks what has happened over time.</summary>
+    public HistoryHandle History { get; }
 
     /// <summary>Gets a handle that manages named snapshots of the state.</summary>
     public SnapshotsHandle Snapshots { get; }
@@ -151,6 +155,17 @@ public sealed class NomadServer : IAsyncDisposable
 
         return client;
     }
+
+    /// <summary>
+    /// Stops the server and starts it again on the same address, from its data directory. Connections are closed, and everything that is
+    /// not stored is lost: fault rules, the journal, the history, snapshots and other clusters. A manual clock keeps its time.
+    /// </summary>
+    /// <param name="downtime">The real time for which connections are refused, or null for as short as possible.</param>
+    /// <param name="cancellationToken">A token that cancels the wait, but not the restart.</param>
+    /// <exception cref="NomadControlException">The server has no <see cref="NomadServerOptions.DataDirectory"/>.</exception>
+    /// <exception cref="NomadTimeoutException">The server has not come back in time.</exception>
+    public Task RestartAsync(TimeSpan? downtime = null, CancellationToken cancellationToken = default) =>
+        Restarting.RunAsync(_link, downtime ?? TimeSpan.Zero, cancellationToken);
 
     /// <summary>Ends all waits. If <see cref="StartAsync"/> started the server, the server stops.</summary>
     public async ValueTask DisposeAsync()

@@ -83,6 +83,12 @@ public sealed class NomadServerOptions
     /// </summary>
     public Edition Edition { get; set; } = Edition.Enterprise;
 
+    /// <summary>
+    /// Gets or sets a new or empty directory in which the state is stored, so that the server can be restarted. The test deletes it
+    /// afterwards. By default, the state is in memory.
+    /// </summary>
+    public string? DataDirectory { get; set; }
+
     /// <summary>Gets or sets the name of the region. The default is <c>global</c>.</summary>
     public string? Region { get; set; }
 
@@ -115,7 +121,7 @@ public sealed class NomadServerOptions
 
     /// <summary>
     /// Gets or sets the minimum level of the lines that <see cref="Log"/> receives. The default is <see cref="LogDetail.Debug"/>, which
-    /// includes one line for each request.
+    /// includes one line for each request of the tested code.
     /// </summary>
     public LogDetail LogLevel { get; set; } = LogDetail.Debug;
 
@@ -160,7 +166,7 @@ public sealed class NomadServerOptions
         var settings = new ServerSettings
         {
             Http = new HttpSettings { Port = 0, MaxConnectionsPerClient = MaxConnectionsPerClient },
-            Data = new DataSettings { Directory = "" },
+            Data = new DataSettings { Directory = DataDirectory ?? "" },
             Acl = new AclSettings { Enabled = Acl },
             Clock = ClockSettings(),
             Simulation = SimulationSettings(),

@@ -99,7 +99,7 @@ public sealed class PackageReadmeTests
 
         // Assert: the drain is complete, and the service has sent one request
         await nomad.Nodes.WaitForAsync(nodes[0].ID, node => node.LastDrain?.Status == "complete");
-        await nomad.Requests.ShouldHaveAsync("PUT", "/v1/node/*/drain", count: 1);
+        await nomad.Requests.ShouldHaveAsync("WRITE", "/v1/node/*/drain", count: 1);
     }
 
     private sealed record Machine(string Name, ulong Cores, Dictionary<string, string> Meta);

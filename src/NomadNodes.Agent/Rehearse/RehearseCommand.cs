@@ -100,6 +100,8 @@ internal static class RehearseCommand
             .Select(job => Members.Select(name => PrintableText.Escape(job.GetProperty(name).ToString())).ToArray()));
         var widths = Enumerable.Range(0, Headings.Length).Select(column => rows.Max(row => row[column].Length)).ToArray();
         lines.AddRange(rows.Select(row => string.Join("  ", row.Select((cell, column) => cell.PadRight(widths[column]))).TrimEnd()));
+        lines.AddRange(report.GetProperty("Drains").EnumerateArray().Select(drain => PrintableText.Escape(
+            $"The drain of {drain.GetProperty("Name")} waits for {string.Join("; ", drain.GetProperty("WaitsFor").EnumerateArray())}.")));
         return string.Join(Environment.NewLine, lines);
     }
 

@@ -47,7 +47,8 @@ internal static class TimeoutHints
     private static string? OfMode(ServerStatus status, bool isAdvancing) => status switch
     {
         { Clock.Mode: "manual" } when !isAdvancing =>
-            $"The cluster has a manual clock, which is at {status.Clock.Now:O}. Advance it with Clock.AdvanceAsync.",
+            $"The cluster has a manual clock, which is at {status.Clock.Now:O}. Advance it with Clock.AdvanceAsync, "
+            + "or with Clock.RunAsync while a service runs.",
         { Clock.Mode: "provider" } when !isAdvancing =>
             $"The cluster's clock follows the TimeProvider of the test, which is at {status.Clock.Now:O}. "
             + "Advance it, for example with FakeTimeProvider.Advance.",

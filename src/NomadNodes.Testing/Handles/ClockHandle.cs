@@ -33,8 +33,58 @@ public sealed class ClockHandle
     public Task<NomadClock> SettleAsync(CancellationToken cancellationToken = default) => AdvanceAsync(TimeSpan.Zero, cancellationToken);
 
     /// <summary>
-    /// Advances the clock from one event to the next until a condition is met. If the condition depends on a service that watches the
-    /// cluster, call <see cref="RequestsHandle.WaitForWatchersAsync"/> in it first.
+    /// Lets time pass until the task of a service has ended. The clock advances to the next event only while the service waits: its
+    /// requests are answered or blocked, and its watchers have seen the last change. The clock must be manual, or follow a provider with a
+    /// method <c>Advance</c>, such as FakeTimeProvider.
+    /// </summary>
+    /// <param name="service">The running work of the service.</param>
+    /// <param name="atMost">The longest advance, or null for one day.</param>
+    /// <param name="pause">
+    /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
+    /// </param>
+    /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
+    /// <exception cref="NomadAssertionException">The task has failed. Its exception is the inner exception.</exception>
+    /// <exception cref="NomadTimeoutException">The task has not ended after the longest advance, or the service does not wait.</exception>
+    public async Task RunAsync(Task service, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(service);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var steps = new ServiceRun(_link, "the service", Longest(atMost), pause)
+            .RunAsync(() => Task.FromResult(service.IsCompleted), ending.Token);
+        await Task.WhenAny(service, steps);
+        await ending.CancelAsync();
+        await steps.ConfigureAwait(service.IsCompleted ? ConfigureAwaitOptions.SuppressThrowing : ConfigureAwaitOptions.None);
+        if (service.Exception?.InnerException is { } failure)
+        {
+            var request = await DescribeLastErrorAsync(cancellationToken);
+            throw new NomadAssertionException($"The service has failed: {failure.Message}{request}", failure);
+        }
+
+        await service;
+    }
+
+    /// <summary>
+    /// Lets time pass in the same way as <see cref="RunAsync"/> until a condition is met, for a service that runs in the background. A
+    /// service that neither watches nor polls counts as waiting when it has sent no request for a second.
+    /// </summary>
+    /// <param name="condition">The condition, which is checked before each step.</param>
+    /// <param name="atMost">The longest advance, or null for one day.</param>
+    /// <param name="pause">
+    /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
+    /// </param>
+    /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
+    /// <exception cref="NomadTimeoutException">The condition is not met after the longest advance.</exception>
+    public Task RunUntilAsync(
+        Func<Task<bool>> condition, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(condition);
+        return new ServiceRun(_link, "the condition", Longest(atMost), pause) { Silence = TimeSpan.FromSeconds(1) }
+            .RunAsync(condition, cancellationToken);
+    }
+
+    /// <summary>
+    /// Advances the clock from one event to the next until a condition is met, as fast as possible. If the condition depends on a running
+    /// service, use <see cref="RunUntilAsync"/>.
     /// </summary>
     /// <param name="condition">The condition, which is checked at the present time and after each event.</param>
     /// <param name="atMost">The longest advance, or null for one day.</param>
@@ -44,8 +94,7 @@ public sealed class ClockHandle
         Func<Task<bool>> condition, TimeSpan? atMost = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(condition);
-        var longest = atMost ?? TimeSpan.FromDays(1);
-        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(longest, TimeSpan.Zero, nameof(atMost));
+        var longest = Longest(atMost);
         var clock = await SettleAsync(cancellationToken);
         var end = clock.Now + longest;
         while (!await condition())
@@ -57,8 +106,7 @@ public sealed class ClockHandle
                     "the condition", $"{longest} of the cluster's time", "", $"The clock is at {clock.Now:O}.", hint);
             }
 
-            var body = new JsonObject { ["By"] = GoDurationText.Of(end - clock.Now), ["To"] = "next" };
-            clock = await _link.PostAsync<NomadClock>(Path + "/advance", body, cancellationToken);
+            clock = await AdvanceToNextAsync(clock, end, cancellationToken);
         }
 
         return clock;
@@ -90,4 +138,42 @@ public sealed class ClockHandle
 
         return _link.PutAsync<NomadClock>(Path, change, cancellationToken);
     }
+
+    private static TimeSpan Longest(TimeSpan? atMost)
+    {
+        var longest = atMost ?? TimeSpan.FromDays(1);
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(longest, TimeSpan.Zero, nameof(atMost));
+        return longest;
+    }
+
+    private async Task<NomadClock> AdvanceToNextAsync(NomadClock clock, DateTimeOffset end, CancellationToken cancellationToken)
+    {
+        if (clock.Mode != "provider" || SharedTime.AdvanceOf(_link.TimeProvider) is not { } advance)
+        {
+            var body = new JsonObject { ["By"] = GoDurationText.Of(end - clock.Now), ["To"] = "next" };
+            return await _link.PostAsync<NomadClock>(Path + "/advance", body, cancellationToken);
+        }
+
+        var due = await _link.GetAsync<Due>(Path, cancellationToken);
+        var target = due.Next < end ? due.Next.Value : end;
+        advance(target > due.Now ? target - due.Now : TimeSpan.Zero);
+        return await SettleAsync(cancellationToken);
+    }
+
+    private async Task<string> DescribeLastErrorAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await new RequestsHandle(_link).ListAsync(null, cancellationToken) is [.., { Status: 0 or >= 400 } last]
+                ? $"{Environment.NewLine}It gave up after the request {last}"
+                : "";
+        }
+        catch (NomadControlException)
+        {
+            // The journal is off. The failure of the service is reported without the request.
+            return "";
+        }
+    }
+
+    private sealed record Due(DateTimeOffset Now, DateTimeOffset? Next);
 }

@@ -36,9 +36,8 @@ public sealed class JobsHandle
     }
 
     /// <summary>
-    /// Registers a job and waits until all of its allocations are running and healthy. If the cluster has a manual clock, the clock
-    /// advances as far as necessary. If the clock follows a <see cref="TimeProvider"/>, call
-    /// <see cref="RegisterAsync(string, Action{JobBuilder}?, CancellationToken)"/> and advance the provider instead.
+    /// Registers a job and waits until all of its allocations are running and healthy. A manual clock advances as far as necessary,
+    /// and so does a shared <see cref="TimeProvider"/> with a method <c>Advance</c>, such as FakeTimeProvider.
     /// </summary>
     /// <param name="id">The ID of the job.</param>
     /// <param name="count">The number of allocations.</param>
@@ -55,7 +54,8 @@ public sealed class JobsHandle
             j.WithCount(count);
             build?.Invoke(j);
         }, cancellationToken);
-        if ((await _link.GetAsync<ServerStatus>("/_emulator", cancellationToken)).Clock.Mode == "manual")
+        var mode = (await _link.GetAsync<ServerStatus>("/_emulator", cancellationToken)).Clock.Mode;
+        if (mode == "manual" || (mode == "provider" && SharedTime.AdvanceOf(_link.TimeProvider) is not null))
         {
             await AdvanceUntilHealthyAsync(job, cancellationToken);
         }

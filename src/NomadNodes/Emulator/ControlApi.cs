@@ -20,6 +20,9 @@ internal static class ControlApi
         control.MapNodeAgents();
         control.MapFleet();
         control.MapClock();
+        control.MapStep();
+        control.MapHistory();
+        control.MapRestart();
         control.MapClients();
         control.MapPlacements();
         control.MapFaults();

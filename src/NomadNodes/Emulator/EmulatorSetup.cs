@@ -16,6 +16,9 @@ internal static class EmulatorSetup
         .AddScoped<OpenWatches>()
         .AddScoped<ClientCalls>()
         .AddScoped<Traffic>()
+        .AddScoped<RunHistory>()
+        .AddScoped<OpenRequests>()
+        .AddScoped<ServiceWait>()
         .AddScoped<StartPage>()
         .AddScoped<TrafficMiddleware>()
         .AddScoped<ControlGuard>();

@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -14,20 +13,17 @@ namespace NomadNodes;
 /// </summary>
 public sealed class ServerApp : IAsyncDisposable
 {
-    private readonly WebApplication _app;
-    private readonly ILoggerFactory _logs;
+    private readonly RunningHost _host;
     private readonly Lazy<Task> _stop;
 
-    private ServerApp(WebApplication app)
+    private ServerApp(RunningHost host, ServerSettings settings)
     {
-        _app = app;
-        _logs = app.Services.GetRequiredService<ILoggerFactory>();
-        _stop = new Lazy<Task>(StopAsync);
-        Settings = app.Services.GetRequiredService<ServerOptions>().Settings;
-        Address = app.Services.GetRequiredService<ServerAddress>().Value;
-        Cluster = app.Services.GetRequiredService<DefaultCluster>().Value;
+        _host = host;
+        _stop = new Lazy<Task>(() => host.DisposeAsync().AsTask());
+        Settings = settings;
+        Address = host.Services.GetRequiredService<ServerAddress>().Value;
         IsFromSeed = Cluster.Get<StateOpener>().IsFromSeed;
-        HasDashboard = app.Services.GetRequiredService<DashboardSource>().IsAvailable(Settings.Control);
+        HasDashboard = host.Services.GetRequiredService<DashboardSource>().IsAvailable(Settings.Control);
     }
 
     public ServerSettings Settings { get; }
@@ -47,12 +43,12 @@ public sealed class ServerApp : IAsyncDisposable
     /// <summary>Gets whether browsers find a dashboard.</summary>
     internal bool HasDashboard { get; }
 
-    /// <summary>Gets a token that is cancelled when the host begins to stop.</summary>
-    internal CancellationToken Stopping => _app.Lifetime.ApplicationStopping;
+    /// <summary>Gets a token that is cancelled when the server stops for good.</summary>
+    internal CancellationToken Stopping => _host.Stopping;
 
-    internal Cluster Cluster { get; }
+    internal Cluster Cluster => _host.Cluster;
 
-    internal ClusterDirectory Clusters => _app.Services.GetRequiredService<ClusterDirectory>();
+    internal ClusterDirectory Clusters => _host.Services.GetRequiredService<ClusterDirectory>();
 
     /// <summary>Starts a server, which is ready when the task completes.</summary>
     /// <param name="settings">The settings. They are validated before the start.</param>
@@ -78,7 +74,7 @@ public sealed class ServerApp : IAsyncDisposable
 
     /// <summary>Creates a logger that writes to the log of the server.</summary>
     /// <param name="category">The log category.</param>
-    public ILogger CreateLog(string category) => _logs.CreateLogger(category);
+    public ILogger CreateLog(string category) => _host.Services.GetRequiredService<ILoggerFactory>().CreateLogger(category);
 
     /// <summary>
     /// Stops the server: ends all waits, completes the current requests, saves all pending writes and closes the data directory. If it is
@@ -87,43 +83,15 @@ public sealed class ServerApp : IAsyncDisposable
     public ValueTask DisposeAsync() => new(_stop.Value);
 
     /// <summary>Starts a server that shares its process with others.</summary>
-    internal static async Task<ServerApp> StartAsync(ServerOptions options, Action<string>? log)
+    internal static Task<ServerApp> StartAsync(ServerOptions options, Action<string>? log) => HostAsync(options, host =>
     {
-        var builder = NomadHost.CreateBuilder().AddNomad(options);
-        builder.Logging.AddLines(options.Settings.Log, log ?? Console.WriteLine);
-        return await StartAsync(await SharedPipeline.BuildAsync(builder));
-    }
+        var builder = NomadHost.CreateBuilder().AddNomad(host);
+        builder.Logging.AddLines(host.Settings.Log, log ?? Console.WriteLine);
+        return SharedPipeline.BuildAsync(builder);
+    });
 
-    /// <summary>Starts an application that was built with <see cref="NomadHost.AddNomad"/>. If that fails, it is disposed.</summary>
-    internal static async Task<ServerApp> StartAsync(WebApplication app)
-    {
-        var http = app.Services.GetRequiredService<ListenerOptions>().Http;
-        try
-        {
-            await app.StartAsync();
-            return new ServerApp(app);
-        }
-        catch (Exception error)
-        {
-            await app.DisposeAsync();
-            if (error.GetBaseException() is not SocketException socket)
-            {
-                throw;
-            }
-
-            throw new IOException(
-                $"The server cannot listen on {http.Address}, port {http.Port}: {socket.Message}. "
-                + "Stop what uses them, or set Http:Address and Http:Port to others (port 0 takes a free one).",
-                error);
-        }
-    }
-
-    // The data directory must be closed even if the stop fails.
-    private async Task StopAsync()
-    {
-        await using (_app)
-        {
-            await _app.StopAsync();
-        }
-    }
+    /// <summary>Starts a server.</summary>
+    /// <param name="build">Builds its application with <see cref="NomadHost.AddNomad"/>, also for each restart.</param>
+    internal static async Task<ServerApp> HostAsync(ServerOptions options, Func<ServerOptions, Task<WebApplication>> build) =>
+        new(await RunningHost.StartAsync(options, build), options.Settings);
 }

@@ -1,3 +1,4 @@
+using NomadNodes.Emulator;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Hosting;
@@ -13,6 +14,11 @@ internal sealed record ServerOptions(ServerSettings Settings)
 
     /// <summary>Gets the provider that decides the time of clusters without clock options, or null if the settings do.</summary>
     public TimeProvider? Followed { get; init; }
+
+    /// <summary>Gets the time at which a manual clock continues after a restart, or null for the time of the settings.</summary>
+    public DateTimeOffset? ManualTime { get; init; }
+
+    public ServerRestarts Restarts { get; init; } = new();
 
     /// <summary>Gets whether the container validates its services and their scopes. Tests of the server use this.</summary>
     public bool ValidatesServices { get; init; }

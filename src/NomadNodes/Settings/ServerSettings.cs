@@ -23,6 +23,8 @@ public sealed record ServerSettings
 
     public JournalSettings Journal { get; init; } = new();
 
+    public HistorySettings History { get; init; } = new();
+
     public AclSettings Acl { get; init; } = new();
 
     public IntegrationSettings Integrations { get; init; } = new();
@@ -278,6 +280,13 @@ public sealed record JournalSettings
 {
     /// <summary>Gets the maximum number of stored requests. With 0, the journal is disabled.</summary>
     public int Capacity { get; init; } = 1000;
+}
+
+/// <summary>The settings of the history of a run (GET /_emulator/history).</summary>
+public sealed record HistorySettings
+{
+    /// <summary>Gets the maximum number of stored changes. The extremes of the history do not depend on it.</summary>
+    public int Capacity { get; init; } = 10_000;
 }
 
 /// <summary>The settings of ACLs.</summary>

@@ -11,6 +11,7 @@ public static class SettingsCheck
     private const int MaxEventBuffer = 1_000_000;
 
     private const int MaxJournal = 100_000;
+    private const int MaxHistory = 1_000_000;
 
     private const double MinClockScale = 0.001;
     private const double MaxClockScale = 1_000_000;
@@ -53,6 +54,9 @@ public static class SettingsCheck
         Expect(
             settings.Journal.Capacity is >= 0 and <= MaxJournal,
             $"Journal:Capacity: {settings.Journal.Capacity} is not between 0 (no journal) and {MaxJournal}.");
+        Expect(
+            settings.History.Capacity is >= 0 and <= MaxHistory,
+            $"History:Capacity: {settings.History.Capacity} is not between 0 and {MaxHistory}.");
         var seeds = settings.Seeds.Directory;
         Expect(seeds.Length == 0 || Directory.Exists(seeds), $"Seeds:Directory: the directory '{seeds}' does not exist.");
         if (!SeedFiles.IsBuiltIn(settings.Seed) && SeedFiles.PathOrNull(settings, settings.Seed) is null)

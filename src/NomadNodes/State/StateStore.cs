@@ -19,6 +19,7 @@ internal sealed class StateStore : IDisposable
     private volatile Snapshot _current;
     private volatile Snapshot? _frozen;
     private volatile ICommitObserver? _observer;
+    private IWriteObserver? _writeObserver;
     private volatile bool _lastSaveFailed;
     private ulong _highestReplaced;
 
@@ -42,6 +43,9 @@ internal sealed class StateStore : IDisposable
     public WatchRegistry Watches { get; }
 
     public EventLog Events { get; }
+
+    /// <summary>Gets the request to which the writes of the current asynchronous flow belong.</summary>
+    public AsyncLocal<WriteCause?> Cause { get; } = new();
 
     /// <summary>Gets the number of saved batches.</summary>
     public long Commits { get; private set; }
@@ -84,10 +88,12 @@ internal sealed class StateStore : IDisposable
     /// <summary>
     /// Adds an observer that is notified after each commit. It first receives the current state. This method can be called only once.
     /// </summary>
-    public Task ObserveAsync(ICommitObserver observer) => WriteAsync(_ =>
+    public Task ObserveAsync(ICommitObserver observer, IWriteObserver? writes = null) => WriteAsync(_ =>
     {
         // This runs on the writer's thread, so no commit can come in between.
         observer.OnReplaced(_current);
+        writes?.OnReplaced(_current, ReplacementKind.Reset);
+        _writeObserver = writes;
         return _observer = observer;
     });
 
@@ -95,7 +101,7 @@ internal sealed class StateStore : IDisposable
     /// <exception cref="StorageException">The batch could not be saved, and nothing has changed.</exception>
     public Task<TResult> WriteAsync<TResult>(Func<WriteTransaction, TResult> write)
     {
-        var pending = new PendingWrite<TResult>(write);
+        var pending = new PendingWrite<TResult>(write, Cause.Value);
         _queue.Add(pending);
         return pending.Completion;
     }
@@ -243,7 +249,7 @@ internal sealed class StateStore : IDisposable
     private SavedBatch Save(WriteTransaction transaction)
     {
         var changes = transaction.CollectChanges(forStorage: !_storage.KeepsNothing);
-        var saved = new SavedBatch(transaction.ToSnapshot(), changes, transaction.Events.ToBatches());
+        var saved = new SavedBatch(transaction.ToSnapshot(), changes, transaction.Events.ToBatches(), transaction.Writes);
         if (!_storage.KeepsNothing)
         {
             Save(new StorageBatch(transaction.Index, changes.Rows, changes.TableIndexes, WholeState.NoMeta));
@@ -269,6 +275,7 @@ internal sealed class StateStore : IDisposable
     /// <summary>Publishes a saved batch. The batch cannot be undone, so this method must not throw.</summary>
     private void Publish(SavedBatch saved)
     {
+        saved.Writes.ForEach(write => _writeObserver?.OnWritten(write));
         _current = saved.Snapshot;
         Commits++;
         Watches.Signal(CollectionsMarshal.AsSpan(saved.Changes.Watched));
@@ -297,6 +304,7 @@ internal sealed class StateStore : IDisposable
         }
 
         replacement.Published();
+        _writeObserver?.OnReplaced(_current, replacement.Kind);
         Events.Reset();
         if (replacement.Kind is ReplacementKind.Restore)
         {
@@ -340,7 +348,7 @@ internal sealed class PendingReplacement(Func<Snapshot, TimeProvider, Snapshot> 
 }
 
 /// <summary>A batch that is saved but not yet visible.</summary>
-internal sealed record SavedBatch(Snapshot Snapshot, ChangeSet Changes, IReadOnlyList<EventBatch> Batches);
+internal sealed record SavedBatch(Snapshot Snapshot, ChangeSet Changes, IReadOnlyList<EventBatch> Batches, List<WriteRecord> Writes);
 
 /// <summary>The effect of a replacement on blocking queries.</summary>
 internal enum ReplacementKind

@@ -12,7 +12,7 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
     private readonly TableSchema<TKey, T> _schema;
     private readonly SortedTreeEditor<TKey, Row<T>> _rows;
     private readonly Table<TKey, T> _before;
-    private readonly List<(TKey Key, Row<T>? Previous, bool IsFirst)> _undo = [];
+    private readonly List<(TKey Key, Row<T>? Previous, Row<T>? Next, ulong Index, bool IsFirst)> _undo = [];
     private readonly HashSet<TKey> _changed = [];
     private ISecondaryIndexEditor<TKey, T>[]? _secondaryIndexes;
     private ulong _index;
@@ -40,7 +40,7 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
 
     public void Put(T record, ulong index)
     {
-        PutQuietly(record);
+        Change(_schema.KeyOf(record), _schema.RowOf(record), index);
         _index = index;
     }
 
@@ -48,15 +48,11 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
     /// Stores a record without changing the index of the table. Nomad: a node pool that the registration of a node creates does not change
     /// the index of the node pools.
     /// </summary>
-    public void PutQuietly(T record)
-    {
-        var key = _schema.KeyOf(record);
-        Remember(key, Set(key, _schema.RowOf(record)));
-    }
+    public void PutQuietly(T record) => Change(_schema.KeyOf(record), _schema.RowOf(record), index: 0);
 
     public void Remove(TKey key, ulong index)
     {
-        Remember(key, Set(key, null));
+        Change(key, null, index);
         _index = index;
     }
 
@@ -93,6 +89,10 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
     /// <summary>Gets each changed row before the batch and now. A row that did not exist or was removed is null.</summary>
     public IEnumerable<(T? Before, T? After)> Changes() => _changed.Select(key => (_before.Find(key)?.Record, _rows.Find(key)?.Record));
 
+    /// <summary>Gets the changes of the current write in their order.</summary>
+    public IReadOnlyList<RowEdit<T>> Edits() =>
+        _undo.ConvertAll(edit => new RowEdit<T>(edit.Previous?.Record, edit.Next?.Record, edit.Index));
+
     public void Checkpoint()
     {
         _undo.Clear();
@@ -103,7 +103,7 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
     {
         for (var i = _undo.Count - 1; i >= 0; i--)
         {
-            var (key, previous, isFirst) = _undo[i];
+            var (key, previous, _, _, isFirst) = _undo[i];
             Set(key, previous);
             if (isFirst)
             {
@@ -161,7 +161,7 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
         return editors;
     }
 
-    private void Remember(TKey key, Row<T>? previous) => _undo.Add((key, previous, _changed.Add(key)));
+    private void Change(TKey key, Row<T>? row, ulong index) => _undo.Add((key, Set(key, row), row, index, _changed.Add(key)));
 }
 
 /// <summary>A table while the writer changes it, whatever its records are.</summary>

@@ -65,7 +65,7 @@ internal abstract class PendingWrite
     public abstract void Fail(Exception error);
 }
 
-internal sealed class PendingWrite<TResult>(Func<WriteTransaction, TResult> write) : PendingWrite
+internal sealed class PendingWrite<TResult>(Func<WriteTransaction, TResult> write, WriteCause? cause) : PendingWrite
 {
     // The writer must not run its callers' code.
     private readonly TaskCompletionSource<TResult> _answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -80,6 +80,7 @@ internal sealed class PendingWrite<TResult>(Func<WriteTransaction, TResult> writ
         try
         {
             _result = write(transaction);
+            transaction.End(cause);
         }
         catch (Exception error)
         {

@@ -78,6 +78,9 @@ internal sealed class WriteTransaction
     /// <summary>Gets the time of the write, which is the same for the whole write.</summary>
     public Timestamp Now { get; private set; }
 
+    /// <summary>Gets the writes of the batch that have ended.</summary>
+    public List<WriteRecord> Writes { get; } = [];
+
     public bool IsChanged => Index != _base.Index || _parts.Exists(static part => part.IsChanged);
 
     private TimeProvider Clock { get; }
@@ -115,6 +118,16 @@ internal sealed class WriteTransaction
         Events.Checkpoint();
     }
 
+    /// <summary>Ends a write that has succeeded.</summary>
+    public void End(WriteCause? cause) => Writes.Add(new WriteRecord(
+        Index,
+        Now.ToDateTimeOffset(),
+        cause,
+        EditsOf(Schemas.Nodes),
+        EditsOf(Schemas.NodePools),
+        EditsOf(Schemas.Jobs),
+        EditsOf(Schemas.Allocs)));
+
     /// <summary>Undoes everything since the beginning of the write. It is also for writes that are rejected late.</summary>
     public void Rollback()
     {
@@ -146,6 +159,10 @@ internal sealed class WriteTransaction
         AddSummaryPools(changes);
         return changes;
     }
+
+    private IReadOnlyList<RowEdit<T>> EditsOf<TKey, T>(TableSchema<TKey, T> schema)
+        where TKey : struct, IComparable<TKey>
+        where T : class => _tables[(int)schema.Table] is null ? [] : Of(schema).Edits();
 
     private ITableEditor Edit(ITableSchema schema)
     {

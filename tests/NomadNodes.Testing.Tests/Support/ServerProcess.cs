@@ -44,6 +44,7 @@ internal sealed class ServerProcess : IDisposable
     public void Dispose()
     {
         _process.Kill();
+        _process.WaitForExit();
         _process.Dispose();
     }
 }

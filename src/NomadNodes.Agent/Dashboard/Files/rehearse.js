@@ -7,7 +7,7 @@ import { durationText, nanoseconds, plural } from "./text.js";
 
 /** @typedef {{Namespace: string, JobID: string, TaskGroup: string, Before: number, Lowest: number, After: number, TimeBelow: string, Unplaced: string}} GroupReport */
 /** @typedef {{After: string, Namespace: string, JobID: string, TaskGroup: string, Running: number}} Step */
-/** @typedef {{Nodes: number, Finished: boolean, Duration: string, Jobs: GroupReport[], Timeline: Step[]}} Report */
+/** @typedef {{Nodes: number, Finished: boolean, Duration: string, Jobs: GroupReport[], Timeline: Step[], Drains: {Name: string, WaitsFor: string[]}[]}} Report */
 
 const mostRows = 40;
 
@@ -37,6 +37,7 @@ function view(report) {
     <p>${report.Finished ? html`Draining ${plural(report.Nodes, "node")} takes <b>${durationText(seconds(report.Duration))}</b>.` : html`The drain of ${plural(report.Nodes, "node")} has <b>not ended</b> after ${durationText(seconds(report.Duration))}.`}
       ${report.Jobs.length === 0 ? "No allocations run on them." : hurt.length === 0 ? "Every task group keeps all of its instances." : `${plural(hurt.length, "task group")} ran with fewer instances for a time.`}
       ${lost.length > 0 && html`<b class="failed">${plural(lost.length, "task group")} did not find a place for all.</b>`}</p>
+    ${report.Drains.slice(0, mostRows).map(drain => html`<p class="hint">The drain of ${drain.Name} waits for ${drain.WaitsFor.join("; ")}.</p>`)}
     ${report.Jobs.length > 0 && html`<table class="card"><thead><tr><th>Job</th><th>Group</th><th class="number">Before</th><th class="number">Lowest</th><th class="number">After</th><th class="number">Time below</th><th class="wide">Instances over time</th></tr></thead>
     <tbody>${report.Jobs.slice(0, mostRows).map(job => html`<tr class="${isLost(job) && "failed"}"><td>${job.Namespace !== "default" && html`<small>${job.Namespace}/</small>`}${job.JobID}</td><td>${job.TaskGroup}</td><td class="number" data-label="before">${job.Before}</td><td class="number" data-label="lowest">${job.Lowest}</td><td class="number" data-label="after">${job.After}</td>
       <td class="number" data-label="below for">${job.Lowest < job.Before && durationText(seconds(job.TimeBelow))}</td><td class="wide">${chart(report, job)}${job.Unplaced}</td></tr>`)}</tbody></table>`}

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -9,8 +10,11 @@ namespace NomadNodes.Emulator;
 /// Records requests to Nomad's API in the journal, and applies fault rules and the condition of the server to them. Requests to emulator
 /// paths and requests of the fixture are excluded, because they do not belong to the system under test.
 /// </summary>
-internal sealed class TrafficMiddleware(Traffic traffic, ClientCalls calls, SimulatedClock clock, ServerSettings settings) : IMiddleware
+internal sealed class TrafficMiddleware(
+    Traffic traffic, ClientCalls calls, OpenRequests open, StateStore store, SimulatedClock clock, ServerSettings settings) : IMiddleware
 {
+    private const int LongestCause = 512;
+
     /// <summary>Gets whether a request belongs to the system under test.</summary>
     public static bool IsOfClient(HttpContext context) => IsOfClient(context.Request, RawTarget.Path(RawTarget.Of(context)));
 
@@ -27,6 +31,7 @@ internal sealed class TrafficMiddleware(Traffic traffic, ClientCalls calls, Simu
 
         if (!isOfClient)
         {
+            SetCause(context, target, entry: null);
             return next(context);
         }
 
@@ -48,6 +53,8 @@ internal sealed class TrafficMiddleware(Traffic traffic, ClientCalls calls, Simu
             : RunAsync(context, target, token, traffic.Faults.Match(request), next);
     }
 
+    private static bool IsOfClient(HttpRequest request, ReadOnlySpan<char> path) => !EmulatorPaths.Contains(path) && !request.IsUnseen();
+
     private async Task ReadBodyAndRunAsync(HttpContext context, ArrivedRequest request, RequestDelegate next)
     {
         var body = new BodyCopy();
@@ -57,6 +64,8 @@ internal sealed class TrafficMiddleware(Traffic traffic, ClientCalls calls, Simu
 
     private Task RunAsync(HttpContext context, string target, string token, AppliedFault? fault, RequestDelegate next)
     {
+        // A repetition after an injected fault is a retry that needs no time to pass.
+        var begun = open.Begin() is { } moment && fault is null ? moment : null;
         var call = calls.Begin(context, target, fault);
         var entry = traffic.Journal.Begin(
             context, traffic.Journal.Capacity == 0 ? "" : traffic.Secrets.Hide(target), token, fault?.Rule.Name);
@@ -68,47 +77,55 @@ internal sealed class TrafficMiddleware(Traffic traffic, ClientCalls calls, Simu
             context.Features.Set<IBodyRecorder>(entry);
         }
 
+        SetCause(context, target, entry);
         var response = call?.RunAsync(next) ?? (fault is null ? next(context) : FaultResponse.SendAsync(context, fault, entry, next));
-        return entry is null ? response : EndWith(response, context, entry);
-    }
-
-    private static bool IsOfClient(HttpRequest request, ReadOnlySpan<char> path) => !EmulatorPaths.Contains(path) && !request.IsUnseen();
-
-    private static Task EndWith(Task response, HttpContext context, JournalEntry entry)
-    {
         if (!response.IsCompletedSuccessfully)
         {
-            return FollowAsync(response, context, entry);
+            return FollowAsync(response, context, entry, begun);
         }
 
-        End(context, entry, isLost: false);
+        End(context, entry, begun, isLost: false);
         return Task.CompletedTask;
     }
 
-    private static async Task FollowAsync(Task response, HttpContext context, JournalEntry entry)
+    /// <summary>Lets the history name the request as the cause of its writes.</summary>
+    private void SetCause(HttpContext context, string target, JournalEntry? entry)
     {
+        if (!HttpMethods.IsGet(context.Request.Method))
+        {
+            var path = RawTarget.Path(target);
+            var shown = traffic.Secrets.Hide(path[..Math.Min(path.Length, LongestCause)].ToString());
+            store.Cause.Value = new WriteCause(entry?.Sequence, context.Request.Method, shown);
+        }
+    }
+
+    private async Task FollowAsync(Task response, HttpContext context, JournalEntry? entry, Moment? begun)
+    {
+        open.Follow(context.Response);
         try
         {
             await response;
         }
         finally
         {
-            End(context, entry, context.RequestAborted.IsCancellationRequested);
+            open.Unfollow(context.Response);
+            End(context, entry, begun, context.RequestAborted.IsCancellationRequested);
         }
     }
 
-    private static void End(HttpContext context, JournalEntry entry, bool isLost)
+    private void End(HttpContext context, JournalEntry? entry, Moment? begun, bool isLost)
     {
         try
         {
-            if (!isLost)
+            if (entry is not null && !isLost)
             {
                 UnreadBody.Peek(context, entry);
             }
         }
         finally
         {
-            entry.End();
+            entry?.End();
+            open.End(context, begun);
         }
     }
 

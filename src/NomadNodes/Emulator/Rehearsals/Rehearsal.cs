@@ -7,10 +7,12 @@ using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Drains nodes in a temporary cluster with a manual clock, and records how many allocations of each job run.</summary>
-internal sealed class Rehearsal(StateStore store, NamedSnapshots snapshots, CurrentMode mode, NodeWrites writes, ClockDriver driver)
+/// <summary>Drains nodes in a temporary cluster with a manual clock, and reports from its history.</summary>
+internal sealed class Rehearsal(
+    StateStore store, NamedSnapshots snapshots, CurrentMode mode, NodeWrites writes, ClockDriver driver, RunHistory history)
 {
-    private readonly Dictionary<GroupKey, GroupRecord> _groups = [];
+    private readonly HashSet<GroupKey> _groups = [];
+    private readonly Dictionary<GroupKey, int> _running = [];
     private readonly List<RehearsalStep> _timeline = [];
     private readonly DateTimeOffset _start = driver.Clock.GetUtcNow();
 
@@ -31,19 +33,18 @@ internal sealed class Rehearsal(StateStore store, NamedSnapshots snapshots, Curr
             {
                 if (!alloc.IsTerminal)
                 {
-                    _groups.TryAdd(GroupKey.Of(alloc), new GroupRecord());
+                    _groups.Add(GroupKey.Of(alloc));
                 }
             }
         }
 
-        Observe();
+        history.TakeBaseline(AddToTimeline);
         foreach (var node in nodes)
         {
             await writes.DrainAsync(node.ID, new DrainChange(drain, MarkEligible: false, Meta: null, AccessorId: ""));
         }
 
         await driver.AdvanceAsync(TimeSpan.Zero, cancellation);
-        Observe();
         while (!IsOver(nodes) && driver.Clock.NextDue is { } next && next - _start <= longest)
         {
             if (!(await driver.AdvanceAsync(next - driver.Clock.GetUtcNow(), cancellation)).Succeeded(out _, out _))
@@ -51,8 +52,6 @@ internal sealed class Rehearsal(StateStore store, NamedSnapshots snapshots, Curr
                 // The clock cannot go that far, or the server is stopping.
                 break;
             }
-
-            Observe();
         }
 
         return Report(nodes);
@@ -63,106 +62,48 @@ internal sealed class Rehearsal(StateStore store, NamedSnapshots snapshots, Curr
     private bool IsDraining(Node node) => store.Current.Nodes.Find(UuidKey.Of(node.ID))?.Record.DrainStrategy is not null;
 
     /// <summary>The drains have ended, and what they moved runs again or has no place.</summary>
-    private bool IsOver(IReadOnlyList<Node> nodes) => !nodes.Any(IsDraining) && _groups.Values.All(group => group.Unsettled == 0);
+    private bool IsOver(IReadOnlyList<Node> nodes) => !nodes.Any(IsDraining) && _groups.All(IsSettled);
 
-    private void Observe()
+    /// <summary>No evaluation waits, and no allocation is starting or stopping.</summary>
+    private bool IsSettled(GroupKey key)
     {
-        var state = store.Current;
-        foreach (var (key, group) in _groups)
+        var (state, job) = (store.Current, new JobKey(key.Namespace, key.JobID));
+        return state.EvalsOfJob(job).All(eval => eval.Status != EvalStatus.Pending)
+            && !state.AllocsOfJob(job).Any(alloc =>
+                alloc.TaskGroup == key.TaskGroup
+                && !alloc.IsClientTerminal
+                && (alloc.IsServerTerminal || alloc.ClientStatus == AllocClientStatus.Pending));
+    }
+
+    private void AddToTimeline(GroupHistory group, DateTimeOffset time)
+    {
+        var key = group.Key;
+        if (_groups.Contains(key) && _running.GetValueOrDefault(key, -1) != group.Running)
         {
-            var job = new JobKey(key.Namespace, key.JobID);
-            var (running, unsettled) = (0, 0);
-            foreach (var eval in state.EvalsOfJob(job))
-            {
-                unsettled += eval.Status == EvalStatus.Pending ? 1 : 0;
-            }
-
-            foreach (var alloc in state.AllocsOfJob(job))
-            {
-                if (alloc.TaskGroup == key.TaskGroup && !alloc.IsClientTerminal)
-                {
-                    running += alloc.ClientStatus == AllocClientStatus.Running ? 1 : 0;
-                    unsettled += alloc.IsServerTerminal || alloc.ClientStatus == AllocClientStatus.Pending ? 1 : 0;
-                }
-            }
-
-            if (group.Observe(Elapsed, running, unsettled))
-            {
-                _timeline.Add(new RehearsalStep(DurationText.Of(Elapsed), key.Namespace, key.JobID, key.TaskGroup, running));
-            }
+            _running[key] = group.Running;
+            _timeline.Add(new RehearsalStep(DurationText.Of(time - _start), key.Namespace, key.JobID, key.TaskGroup, group.Running));
         }
     }
 
     private RehearsalReport Report(IReadOnlyList<Node> nodes)
     {
-        var state = store.Current;
-        var jobs = _groups
-            .OrderBy(group => group.Key.ToString(), StringComparer.Ordinal)
+        var waits = new DrainWaits(store.Current);
+        var jobs = history.Read().Groups
+            .Where(group => _groups.Contains(new GroupKey(group.Namespace, group.JobID, group.TaskGroup)))
             .Select(group => new RehearsalJob(
-                group.Key.Namespace,
-                group.Key.JobID,
-                group.Key.TaskGroup,
-                group.Value.Before,
-                group.Value.Lowest,
-                group.Value.Running,
-                DurationText.Of(group.Value.TimeBelow),
-                ReasonOf(state, group.Key)));
-        return new RehearsalReport(nodes.Count, !nodes.Any(IsDraining), DurationText.Of(Elapsed), [.. jobs], _timeline);
-    }
-
-    /// <summary>Explains why allocations of a group have no place; empty if all have one.</summary>
-    private static string ReasonOf(Snapshot state, GroupKey key)
-    {
-        foreach (var eval in state.EvalsOfJob(new JobKey(key.Namespace, key.JobID)))
-        {
-            if (eval.Status == EvalStatus.Blocked && eval.FailedTGAllocs?.GetValueOrDefault(key.TaskGroup) is { } metric)
-            {
-                return PlacementFailure.Describe(metric);
-            }
-        }
-
-        return "";
-    }
-
-    private readonly record struct GroupKey(string Namespace, string JobID, string TaskGroup)
-    {
-        public static GroupKey Of(Allocation alloc) => new(alloc.Namespace, alloc.JobID, alloc.TaskGroup);
-    }
-
-    /// <summary>The number of running allocations of one group over time.</summary>
-    private sealed class GroupRecord
-    {
-        private TimeSpan _observed;
-        private bool _isFirst = true;
-
-        public int Before { get; private set; }
-
-        public int Running { get; private set; }
-
-        public int Lowest { get; private set; }
-
-        /// <summary>The number of evaluations that wait, and of allocations that are starting or stopping.</summary>
-        public int Unsettled { get; private set; }
-
-        /// <summary>For how long fewer allocations were running than before the drain.</summary>
-        public TimeSpan TimeBelow { get; private set; }
-
-        /// <returns>Whether the number of running allocations has changed.</returns>
-        public bool Observe(TimeSpan elapsed, int running, int unsettled)
-        {
-            if (_isFirst)
-            {
-                (Before, Lowest) = (running, running);
-            }
-            else if (Running < Before)
-            {
-                TimeBelow += elapsed - _observed;
-            }
-
-            var hasChanged = _isFirst || running != Running;
-            (_isFirst, _observed, Running, Unsettled, Lowest) = (false, elapsed, running, unsettled, Math.Min(Lowest, running));
-            return hasChanged;
-        }
+                group.Namespace,
+                group.JobID,
+                group.TaskGroup,
+                Before: group.Count,
+                group.Lowest!.Value,
+                After: group.Running,
+                group.TimeBelow,
+                waits.FailureOf(new JobKey(group.Namespace, group.JobID), group.TaskGroup) is { } failure
+                    ? PlacementFailure.Describe(failure)
+                    : ""));
+        var rehearsed = nodes.Select(node => node.ID).ToHashSet();
+        List<DrainView> open = [.. DrainView.AllOf(store.Current).Where(drain => rehearsed.Contains(drain.ID))];
+        return new RehearsalReport(nodes.Count, open.Count == 0, DurationText.Of(Elapsed), [.. jobs], [.. _timeline], open);
     }
 }
 
@@ -172,8 +113,14 @@ internal sealed class Rehearsal(StateStore store, NamedSnapshots snapshots, Curr
 /// <param name="Duration">The time that it took on the cluster's clock.</param>
 /// <param name="Jobs">The task groups that had allocations on the nodes.</param>
 /// <param name="Timeline">Each change of a group's number of running allocations.</param>
+/// <param name="Drains">The drains that have not ended, and what they wait for.</param>
 internal sealed record RehearsalReport(
-    int Nodes, bool Finished, string Duration, IReadOnlyList<RehearsalJob> Jobs, IReadOnlyList<RehearsalStep> Timeline);
+    int Nodes,
+    bool Finished,
+    string Duration,
+    IReadOnlyList<RehearsalJob> Jobs,
+    IReadOnlyList<RehearsalStep> Timeline,
+    IReadOnlyList<DrainView> Drains);
 
 /// <summary>A task group during the rehearsal.</summary>
 /// <param name="Namespace">The job's namespace.</param>

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Hosting;
@@ -30,6 +31,7 @@ internal sealed class Cluster : IAsyncDisposable
         try
         {
             scope.ServiceProvider.GetRequiredService<ClusterOptionsAccessor>().Value = options;
+            scope.ServiceProvider.GetRequiredService<IResettableClock>().ReturnTo(options.ManualTime);
             var cluster = new Cluster(scope);
             await cluster.Lifecycle.StartSimulationAsync();
             return cluster;

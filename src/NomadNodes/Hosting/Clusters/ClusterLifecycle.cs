@@ -15,6 +15,7 @@ internal sealed class ClusterLifecycle(
     SimulationLoop simulation,
     ClockDriver clock,
     Traffic traffic,
+    RunHistory history,
     ClusterLifetime lifetime) : IDisposable
 {
     private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -28,7 +29,7 @@ internal sealed class ClusterLifecycle(
     public async Task StartSimulationAsync()
     {
         agents.Changed = simulation.OnAgentChanged;
-        await store.ObserveAsync(new CommitObservers(agents, simulation));
+        await store.ObserveAsync(new CommitObservers(agents, simulation), history);
         simulation.Start();
     }
 

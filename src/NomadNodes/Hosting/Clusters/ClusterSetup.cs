@@ -15,6 +15,7 @@ internal static class ClusterSetup
 {
     public static IServiceCollection AddClusters(this IServiceCollection services, ServerOptions server) => services
         .AddSingleton(server)
+        .AddSingleton(server.Restarts)
         .AddSingleton(new SeedCatalog(server.Settings))
         .AddSingleton(new DashboardSource(FindFile: null))
         .AddSingleton<ClusterSelection, SelectionByName>()

@@ -18,6 +18,7 @@ internal sealed class EventFollower(EventFollowers followers, EventRing ring, IE
     private volatile int _blockedWrites;
     private int _heartbeatIsDue = 1;
     private int _isCutOff;
+    private long _taken;
 
     /// <summary>
     /// Gets the last batch that was read or skipped. It is null before the start and after the end, so that a slow client does not keep old
@@ -94,6 +95,15 @@ internal sealed class EventFollower(EventFollowers followers, EventRing ring, IE
         }
     }
 
+    /// <summary>Gets the number of batches that the stream has read, and one more if it has another one to read.</summary>
+    public long Progress()
+    {
+        lock (_positionLock)
+        {
+            return _taken + (SkipToSelected() is null ? 0 : 1);
+        }
+    }
+
     /// <summary>Requests a heartbeat for the next read. Several requests count as one.</summary>
     public void Beat()
     {
@@ -140,6 +150,7 @@ internal sealed class EventFollower(EventFollowers followers, EventRing ring, IE
         {
             var next = SkipToSelected();
             _readUpTo = next ?? _readUpTo;
+            _taken += next is null ? 0 : 1;
             return next?.Batch;
         }
     }

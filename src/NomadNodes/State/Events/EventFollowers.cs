@@ -36,6 +36,15 @@ internal sealed class EventFollowers : IThreadPoolWorkItem, IDisposable
 
     public int Count => _count;
 
+    /// <summary>Gets a number that changes when a stream has an event to send.</summary>
+    public long Progress()
+    {
+        lock (_lock)
+        {
+            return _all.Sum(follower => follower.Progress());
+        }
+    }
+
     /// <summary>Adds a stream. If the server is stopping, the stream has already ended.</summary>
     public EventFollower Add(IEventSelector? selector, Action cutOff)
     {

@@ -29,6 +29,9 @@ internal sealed class EventLog : IDisposable
     /// <summary>Gets the number of open streams.</summary>
     public int Followers => _followers.Count;
 
+    /// <inheritdoc cref="EventFollowers.Progress"/>
+    public long Progress => _followers.Progress();
+
     /// <summary>Adds batches. The writer calls this method after the snapshot with the changes is visible.</summary>
     public void Append(IReadOnlyList<EventBatch> batches)
     {

@@ -75,6 +75,16 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
         }
     }
 
+    /// <summary>Counts the readers with a target that have seen every change and wait for the next one.</summary>
+    public int CountResting() => Waiters().Count(static waiter => waiter is { IsResting: true, Target: not null });
+
+    /// <summary>Returns a task that completes when the next reader begins to wait.</summary>
+    public Task NextRested()
+    {
+        var next = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        return (Interlocked.CompareExchange(ref _rested, next, null) ?? next).Task;
+    }
+
     /// <summary>
     /// Runs a query until its index is greater than <paramref name="index"/>. If the wait ends earlier, the last result is returned. If the
     /// index is 0, the query runs once without a watch. After a reset, the new result is returned, whatever its index is.
@@ -186,12 +196,6 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
         {
             return [.. _waiters];
         }
-    }
-
-    private Task NextRested()
-    {
-        var next = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        return (Interlocked.CompareExchange(ref _rested, next, null) ?? next).Task;
     }
 
     // If no caller waits for readers, this is only one comparison.

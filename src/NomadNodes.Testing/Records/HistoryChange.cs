@@ -1,0 +1,30 @@
+namespace NomadNodes.Testing.Records;
+
+/// <summary>A change of a node or a node pool.</summary>
+public sealed record HistoryChange
+{
+    /// <summary>Gets the index of the write.</summary>
+    public ulong Index { get; init; }
+
+    /// <summary>Gets the cluster's time of the write.</summary>
+    public DateTimeOffset Time { get; init; }
+
+    /// <summary>Gets <c>node</c>, <c>pool</c>, or <c>cluster</c> for a restore or an import.</summary>
+    public string Kind { get; init; } = "";
+
+    /// <summary>Gets the ID of the node or the name of the pool.</summary>
+    public string ID { get; init; } = "";
+
+    /// <summary>Gets the name of the node or the pool.</summary>
+    public string Name { get; init; } = "";
+
+    /// <summary>Gets what has happened, such as <c>drain-started</c>, <c>eligible</c> or <c>removed</c>.</summary>
+    public string Change { get; init; } = "";
+
+    /// <summary>Gets the request that caused the change, or null if the cluster acted by itself.</summary>
+    public HistoryRequest? Request { get; init; }
+
+    /// <summary>Returns the change and its cause in one line.</summary>
+    public override string ToString() =>
+        $"index {Index}, {Time:HH:mm:ss.fff}: {Kind} {Name}: {Change}{(Request is null ? "" : $", by {Request}")}";
+}

@@ -1,0 +1,78 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The highest number of nodes that drained at once: in the cluster, in each node pool and in each datacenter.</summary>
+internal sealed class DrainPeaks
+{
+    // A failed assertion shows them. Copying all drains at each new peak would take quadratic time.
+    private const int MaxShown = 20;
+
+    private readonly Scope _cluster = new(null, null);
+    private readonly Dictionary<string, Scope> _pools = [];
+    private readonly Dictionary<string, Scope> _datacenters = [];
+
+    /// <summary>Gets the peak of the cluster, then those of the pools and the datacenters. Places without a drain have none.</summary>
+    public IEnumerable<DrainPeak> All =>
+        Sorted(_pools).Prepend(_cluster).Concat(Sorted(_datacenters)).Select(scope => scope.Peak).OfType<DrainPeak>();
+
+    /// <summary>Gets the starts of some drains that have not ended.</summary>
+    public IReadOnlyList<HistoryChange> OpenDrains() => _cluster.Shown();
+
+    /// <param name="change">The change from which a new drain counts.</param>
+    public void Follow(Node? before, Node? after, HistoryChange change)
+    {
+        var start = _cluster.Open.GetValueOrDefault(change.ID) ?? change;
+        foreach (var scope in ScopesOf(before))
+        {
+            scope.Open.Remove(change.ID);
+        }
+
+        foreach (var scope in ScopesOf(after))
+        {
+            scope.Open[change.ID] = start;
+            if (scope.Open.Count > (scope.Peak?.Count ?? 0))
+            {
+                scope.Peak = new DrainPeak(scope.Pool, scope.Datacenter, scope.Open.Count, change.Index, change.Time, scope.Shown());
+            }
+        }
+    }
+
+    /// <summary>Forgets the open drains and keeps the peaks, because the state was replaced.</summary>
+    public void ForgetOpenDrains()
+    {
+        foreach (var scope in _pools.Values.Concat(_datacenters.Values).Append(_cluster))
+        {
+            scope.Open.Clear();
+        }
+    }
+
+    private static IEnumerable<Scope> Sorted(Dictionary<string, Scope> scopes) =>
+        scopes.OrderBy(scope => scope.Key, StringComparer.Ordinal).Select(scope => scope.Value);
+
+    private Scope[] ScopesOf(Node? node) => node?.DrainStrategy is null ? [] :
+    [
+        _cluster,
+        _pools[node.NodePool] = _pools.GetValueOrDefault(node.NodePool) ?? new Scope(node.NodePool, null),
+        _datacenters[node.Datacenter] = _datacenters.GetValueOrDefault(node.Datacenter) ?? new Scope(null, node.Datacenter),
+    ];
+
+    private sealed record Scope(string? Pool, string? Datacenter)
+    {
+        public Dictionary<string, HistoryChange> Open { get; } = [];
+
+        public DrainPeak? Peak { get; set; }
+
+        public IReadOnlyList<HistoryChange> Shown() => [.. Open.Values.Take(MaxShown).OrderBy(start => start.Index)];
+    }
+}
+
+/// <summary>The first time at which the most nodes drained at once.</summary>
+/// <param name="NodePool">The pool whose nodes are counted, or null.</param>
+/// <param name="Datacenter">The datacenter whose nodes are counted, or null.</param>
+/// <param name="Count">The number of draining nodes.</param>
+/// <param name="Index">The index of the write that reached this number.</param>
+/// <param name="Time">The time of that write.</param>
+/// <param name="Drains">The starts of up to 20 of these drains.</param>
+internal sealed record DrainPeak(
+    string? NodePool, string? Datacenter, int Count, ulong Index, DateTimeOffset Time, IReadOnlyList<HistoryChange> Drains);

@@ -1,0 +1,128 @@
+using NomadNodes.Model;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The histories of all task groups.</summary>
+internal sealed class GroupHistories(DrainPeaks drains)
+{
+    // Periodic and dispatched jobs come and go for as long as a server runs.
+    private const int MaxRemoved = 10_000;
+
+    private readonly Dictionary<GroupKey, GroupHistory> _groups = [];
+    private readonly Queue<GroupHistory> _removed = new();
+    private HashSet<GroupHistory> _changed = [];
+
+    public IEnumerable<GroupHistory> All => _groups.Values;
+
+    /// <summary>Gets the number of groups that were forgotten after their job was removed.</summary>
+    public long Dropped { get; private set; }
+
+    /// <summary>Gets or sets a callback that receives each group that a write may have changed.</summary>
+    public Action<GroupHistory, DateTimeOffset>? Observed { get; set; }
+
+    public void Follow(WriteRecord write)
+    {
+        foreach (var (before, after, _) in write.Jobs)
+        {
+            Follow(before, after);
+        }
+
+        foreach (var (before, after, _) in write.Allocs)
+        {
+            Follow(before, after);
+        }
+
+        Observe(write.Index, write.Time);
+    }
+
+    /// <summary>Counts a whole state in place of the earlier one.</summary>
+    public void Load(Snapshot state, DateTimeOffset now)
+    {
+        foreach (var group in All)
+        {
+            group.Forget(now);
+        }
+
+        foreach (var (_, job) in state.Jobs.Rows)
+        {
+            Follow(null, job.Record);
+        }
+
+        foreach (var (_, alloc) in state.Allocs.Rows)
+        {
+            Follow(null, alloc.Record);
+        }
+
+        Observe(state.Index, now);
+    }
+
+    private void Follow(Job? before, Job? after)
+    {
+        foreach (var group in before?.TaskGroups ?? [])
+        {
+            var history = Changing(new GroupKey(before!.Namespace, before.ID, group.Name));
+            history.Desired = history.Desired is null ? null : 0;
+            if (after is null)
+            {
+                _removed.Enqueue(history);
+            }
+        }
+
+        foreach (var group in after?.TaskGroups ?? [])
+        {
+            Changing(new GroupKey(after!.Namespace, after.ID, group.Name)).Desired =
+                after.Type != JobType.Service ? null : after.Stop ? 0 : (int)Math.Min(group.Count, int.MaxValue);
+        }
+    }
+
+    private void Follow(Allocation? before, Allocation? after)
+    {
+        // The garbage collection of an allocation must not bring back a group that was dropped.
+        if (before is { IsClientTerminal: false })
+        {
+            var history = Changing(GroupKey.Of(before));
+            history.Add(before, -1);
+            if (before.ClientStatus == AllocClientStatus.Running && after?.ClientStatus != AllocClientStatus.Running)
+            {
+                history.LastNode = before.NodeName;
+            }
+        }
+
+        if (after is { IsClientTerminal: false })
+        {
+            Changing(GroupKey.Of(after)).Add(after, 1);
+        }
+    }
+
+    private GroupHistory Changing(GroupKey key)
+    {
+        if (!_groups.TryGetValue(key, out var group))
+        {
+            _groups[key] = group = new GroupHistory(key);
+        }
+
+        _changed.Add(group);
+        return group;
+    }
+
+    private void Observe(ulong index, DateTimeOffset time)
+    {
+        foreach (var group in _changed)
+        {
+            group.Observe(index, time, drains);
+            Observed?.Invoke(group, time);
+        }
+
+        // Clearing a set takes time for the most elements that it ever had.
+        _changed = [];
+        while (_removed.Count > MaxRemoved)
+        {
+            // The job may have been registered again.
+            if (_removed.Dequeue() is { IsUnused: true } oldest && _groups.Remove(oldest.Key))
+            {
+                Dropped++;
+            }
+        }
+    }
+}

@@ -1,0 +1,93 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The number of running allocations of one task group over time.</summary>
+internal sealed class GroupHistory(GroupKey key)
+{
+    private int _live;
+    private bool _isWatched;
+    private TimeSpan _timeBelow;
+    private DateTimeOffset? _belowSince;
+    private LowestPoint? _lowestAt;
+    private int? _lowest;
+
+    public GroupKey Key => key;
+
+    public int Running { get; private set; }
+
+    /// <summary>Gets or sets the count of a service's group. Other groups need as many allocations as have not ended.</summary>
+    public int? Desired { get; set; }
+
+    /// <summary>Gets or sets the node on which an allocation has ended last.</summary>
+    public string LastNode { get; set; } = "";
+
+    /// <summary>Gets the number to compare with in place of the count.</summary>
+    public int? Baseline { get; private set; }
+
+    public bool IsUnused => Running == 0 && _live == 0 && Count == 0;
+
+    private int Count => Baseline ?? Desired ?? _live;
+
+    /// <param name="sign">1 to count the allocation, or -1 to take it back.</param>
+    public void Add(Allocation alloc, int sign)
+    {
+        Running += alloc.ClientStatus == AllocClientStatus.Running ? sign : 0;
+        _live += alloc.IsTerminal ? 0 : sign;
+    }
+
+    /// <summary>Records the numbers after a whole write.</summary>
+    public void Observe(ulong index, DateTimeOffset time, DrainPeaks drains)
+    {
+        _isWatched |= Count > 0 && Running >= Count;
+        if (!_isWatched)
+        {
+            return;
+        }
+
+        _timeBelow = TimeBelow(time);
+        _belowSince = Running < Count ? time : null;
+        if (_lowest is null || Running < _lowest)
+        {
+            _lowestAt = new LowestPoint(index, time, _lowest is null ? "" : LastNode, drains.OpenDrains());
+            _lowest = Running;
+        }
+    }
+
+    /// <summary>Compares with the present number from now on, even if the group is not complete.</summary>
+    public void TakeBaseline() => (Baseline, _lowest, _isWatched, _timeBelow, _belowSince) = (Running, Running, true, default, null);
+
+    /// <summary>Forgets the allocations and keeps the extremes. They count again when the group is complete.</summary>
+    public void Forget(DateTimeOffset now) =>
+        (_timeBelow, _belowSince, _isWatched, Running, _live, Desired) = (TimeBelow(now), null, false, 0, 0, null);
+
+    public GroupView ToView(DateTimeOffset now) =>
+        new(key.Namespace, key.JobID, key.TaskGroup, Count, Running, _lowest, _lowestAt, DurationText.Of(TimeBelow(now)));
+
+    // A restore can set a manual clock back.
+    private TimeSpan TimeBelow(DateTimeOffset now) => _timeBelow + (now > _belowSince ? now - _belowSince.Value : TimeSpan.Zero);
+}
+
+internal sealed record GroupKey(string Namespace, string JobID, string TaskGroup)
+{
+    public static GroupKey Of(Allocation alloc) => new(alloc.Namespace, alloc.JobID, alloc.TaskGroup);
+}
+
+/// <summary>A task group in the history.</summary>
+/// <param name="Namespace">The job's namespace.</param>
+/// <param name="JobID">The job's ID.</param>
+/// <param name="TaskGroup">The group's name.</param>
+/// <param name="Count">The number of allocations that should run.</param>
+/// <param name="Running">The number that run.</param>
+/// <param name="Lowest">The fewest that ran since the group first ran complete; null if it never did.</param>
+/// <param name="LowestAt">The first time at which so few ran.</param>
+/// <param name="TimeBelow">For how long fewer ran than should, since the group first ran complete.</param>
+internal sealed record GroupView(
+    string Namespace, string JobID, string TaskGroup, int Count, int Running, int? Lowest, LowestPoint? LowestAt, string TimeBelow);
+
+/// <summary>The first time at which the fewest allocations of a group ran.</summary>
+/// <param name="Index">The index of the write.</param>
+/// <param name="Time">The time of the write.</param>
+/// <param name="Node">The name of the node on which an allocation ended with it; empty if the number never fell.</param>
+/// <param name="Drains">The starts of up to 20 drains that were open.</param>
+internal sealed record LowestPoint(ulong Index, DateTimeOffset Time, string Node, IReadOnlyList<HistoryChange> Drains);

@@ -1,0 +1,59 @@
+using NomadNodes.Model;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>A change of a node or a node pool.</summary>
+/// <param name="Index">The index of the write.</param>
+/// <param name="Time">The time of the write on the cluster's clock.</param>
+/// <param name="Kind">node, pool, or cluster for a restore or an import.</param>
+/// <param name="ID">The ID of the node or the name of the pool.</param>
+/// <param name="Name">The name of the node or the pool.</param>
+/// <param name="Change">What has happened, such as drain-started.</param>
+/// <param name="Request">The request that caused the change; null if the cluster acted by itself.</param>
+internal sealed record HistoryChange(
+    ulong Index, DateTimeOffset Time, string Kind, string ID, string Name, string Change, WriteCause? Request)
+{
+    public const string DrainStarted = "drain-started";
+
+    public static HistoryChange Of(WriteRecord write, RowEdit<Node> edit, string change)
+    {
+        var node = (edit.After ?? edit.Before)!;
+        return new(edit.Index == 0 ? write.Index : edit.Index, write.Time, "node", node.ID, node.Name, change, write.Request);
+    }
+
+    public static HistoryChange Of(WriteRecord write, RowEdit<NodePool> edit)
+    {
+        var name = (edit.After ?? edit.Before)!.Name;
+        var change = edit.Before is null ? "created" : edit.After is null ? "deleted" : "updated";
+        return new(edit.Index == 0 ? write.Index : edit.Index, write.Time, "pool", name, name, change, write.Request);
+    }
+
+    /// <summary>Describes a drain that began before the history.</summary>
+    public static HistoryChange OfOpenDrain(Node node) =>
+        new(node.ModifyIndex, node.DrainStrategy!.StartedAt.ToDateTimeOffset(), "node", node.ID, node.Name, DrainStarted, Request: null);
+
+    /// <summary>Names what one write has done to a node. There is at least one name.</summary>
+    public static IEnumerable<string> NamesOf(RowEdit<Node> edit)
+    {
+        if (edit is not { Before: { } before, After: { } after })
+        {
+            return edit.After is null ? ["removed"] : edit.After.DrainStrategy is null ? ["registered"] : ["registered", DrainStarted];
+        }
+
+        string?[] names =
+        [
+            DrainChange(before, after),
+            before.SchedulingEligibility == after.SchedulingEligibility ? null : after.SchedulingEligibility,
+            before.Status == after.Status ? null : after.Status,
+        ];
+        return names.OfType<string>().DefaultIfEmpty("updated");
+    }
+
+    private static string? DrainChange(Node before, Node after) => (before.DrainStrategy, after.DrainStrategy) switch
+    {
+        (null, not null) => DrainStarted,
+        (not null, null) => after.LastDrain?.Status == DrainStatus.Canceled ? "drain-canceled" : "drain-completed",
+        var (one, other) => one == other ? null : "drain-updated",
+    };
+}

@@ -1,0 +1,140 @@
+using NomadNodes.Model;
+using NomadNodes.Settings;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>
+/// What has happened since the start or the last reset. It follows every write, so its extremes are exact, even if the list of changes has
+/// dropped the writes that reached them. This type is thread-safe.
+/// </summary>
+internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider clock, ServerSettings settings) : IWriteObserver
+{
+    private readonly Lock _lock = new();
+    private Run _run = new(0, default);
+
+    public HistoryView Read()
+    {
+        lock (_lock)
+        {
+            var now = clock.GetUtcNow();
+            return new HistoryView(
+                _run.Index,
+                _run.Since,
+                [.. _run.Drains.All],
+                [
+                    .. _run.Groups.All
+                        .Select(group => group.ToView(now))
+                        .OrderBy(group => $"{group.Namespace} {group.JobID} {group.TaskGroup}", StringComparer.Ordinal),
+                ],
+                _run.Groups.Dropped,
+                [.. _run.Changes],
+                _run.Dropped);
+        }
+    }
+
+    /// <summary>Begins again with the present state.</summary>
+    public Task ClearAsync() => store.WriteAsync(_ =>
+    {
+        // This runs on the writer's thread, so no commit can come in between.
+        OnReplaced(store.Current, ReplacementKind.Reset);
+        return 0;
+    });
+
+    /// <summary>Compares each group with its present number of running allocations from now on, as a rehearsal does.</summary>
+    /// <param name="observed">Receives each group at once, and then whenever a write may have changed it.</param>
+    public void TakeBaseline(Action<GroupHistory, DateTimeOffset> observed)
+    {
+        lock (_lock)
+        {
+            _run.Groups.Observed = observed;
+            foreach (var group in _run.Groups.All)
+            {
+                group.TakeBaseline();
+                observed(group, clock.GetUtcNow());
+            }
+        }
+    }
+
+    public void OnWritten(WriteRecord write)
+    {
+        lock (_lock)
+        {
+            // A registration creates the pool of its node.
+            foreach (var edit in write.Pools.Where(edit => (edit.After ?? edit.Before) is not null))
+            {
+                Add(HistoryChange.Of(write, edit));
+            }
+
+            foreach (var edit in Merged(write.Nodes))
+            {
+                HistoryChange? first = null;
+                foreach (var name in HistoryChange.NamesOf(edit))
+                {
+                    var change = Add(HistoryChange.Of(write, edit, name));
+                    first = name == HistoryChange.DrainStarted ? change : first ?? change;
+                }
+
+                _run.Drains.Follow(edit.Before, edit.After, first!);
+            }
+
+            _run.Groups.Follow(write);
+        }
+    }
+
+    public void OnReplaced(Snapshot snapshot, ReplacementKind kind)
+    {
+        lock (_lock)
+        {
+            var now = clock.GetUtcNow();
+            if (kind is ReplacementKind.Reset)
+            {
+                _run = new Run(snapshot.Index, now);
+            }
+            else
+            {
+                Add(new HistoryChange(snapshot.Index, now, "cluster", "", "", "restored", Request: null));
+                _run.Drains.ForgetOpenDrains();
+            }
+
+            foreach (var (_, row) in snapshot.Nodes.Rows)
+            {
+                if (row.Record is { DrainStrategy: not null } node)
+                {
+                    _run.Drains.Follow(null, node, HistoryChange.OfOpenDrain(node));
+                }
+            }
+
+            _run.Groups.Load(snapshot, now);
+        }
+    }
+
+    /// <summary>A write can change a node in several steps, which no client sees.</summary>
+    private static IEnumerable<RowEdit<Node>> Merged(IReadOnlyList<RowEdit<Node>> edits) => edits
+        .GroupBy(edit => (edit.After ?? edit.Before)?.ID)
+        .Select(steps => steps.Last() with { Before = steps.First().Before })
+        .Where(edit => (edit.After ?? edit.Before) is not null);
+
+    private HistoryChange Add(HistoryChange change)
+    {
+        _run.Changes.Enqueue(change);
+        if (_run.Changes.Count > settings.History.Capacity)
+        {
+            _run.Changes.Dequeue();
+            _run.Dropped++;
+        }
+
+        return change;
+    }
+
+    private sealed record Run(ulong Index, DateTimeOffset Since)
+    {
+        public DrainPeaks Drains { get; } = new();
+
+        public GroupHistories Groups => field ??= new GroupHistories(Drains);
+
+        public Queue<HistoryChange> Changes { get; } = new();
+
+        public long Dropped { get; set; }
+    }
+}

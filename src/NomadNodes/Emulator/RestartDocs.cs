@@ -1,0 +1,21 @@
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The API document of the endpoints that restart the server.</summary>
+internal static class RestartDocs
+{
+    private static readonly ResponseDoc Count =
+        ControlDocs.Response("The number of restarts.", new Example("""{"Restarts": 1}""", typeof(RestartCount)));
+
+    public static readonly EndpointDoc Show = ControlDocs.Call(
+        "Count the restarts", "A restart is complete when this call returns the number that POST has returned.", null, Count);
+
+    public static readonly EndpointDoc Restart = ControlDocs.Call(
+        "Restart the server on the same address",
+        "The server responds, stops, and starts again from its data directory. A cluster in memory returns 409.",
+        new BodyDoc(
+            "The real time for which the port is closed.", new Example("""{"Downtime": "0s"}""", typeof(RestartRequest)), Required: false),
+        Count,
+        "Downtime: 'long' is not a valid duration. Use 0s to 1h, such as 500ms.");
+}

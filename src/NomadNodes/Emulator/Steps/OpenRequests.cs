@@ -1,0 +1,98 @@
+using Microsoft.AspNetCore.Http;
+using NomadNodes.Http;
+using NomadNodes.Settings;
+using NomadNodes.Simulation;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Knows which requests of the service under test have not ended, and whether it polls. This type is thread-safe.</summary>
+internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
+{
+    // These limit the memory for a client that reads many different things while nothing changes.
+    private const int MaxTargets = 20_000;
+    private const int LongestTarget = 1024;
+
+    private readonly Lock _lock = new();
+    private readonly HashSet<HttpResponse> _unfinished = [];
+    private readonly HashSet<string> _targets = [];
+    private Moment? _targetsAt;
+    private Moment? _repeatedAt;
+    private long _begun;
+    private long _ended;
+
+    public long Begun => Volatile.Read(ref _begun);
+
+    public long Ended => Volatile.Read(ref _ended);
+
+    public Moment Now => new(store.Current.Index, clock.GetTimestamp());
+
+    /// <summary>Gets whether the service has sent the same request twice without an effect since the last change.</summary>
+    public bool IsPolling => Volatile.Read(ref _repeatedAt) == Now;
+
+    /// <summary>Counts the responses that have begun and go on, such as event streams.</summary>
+    public int CountStreams()
+    {
+        lock (_lock)
+        {
+            return _unfinished.Count(response => response.HasStarted);
+        }
+    }
+
+    /// <returns>The moment of the request, or null if the clock runs.</returns>
+    public Moment? Begin()
+    {
+        Interlocked.Increment(ref _begun);
+        return clock.Mode is ClockMode.Manual ? Now : null;
+    }
+
+    /// <summary>Follows a response that was not complete at once.</summary>
+    public void Follow(HttpResponse response)
+    {
+        lock (_lock)
+        {
+            _unfinished.Add(response);
+        }
+    }
+
+    public void Unfollow(HttpResponse response)
+    {
+        lock (_lock)
+        {
+            _unfinished.Remove(response);
+        }
+    }
+
+    /// <param name="begun">The result of <see cref="Begin"/>, or null if a repetition of the request does not mean that it waits.</param>
+    public void End(HttpContext context, Moment? begun)
+    {
+        var hadNoEffect = HttpMethods.IsGet(context.Request.Method) || context.Response.StatusCode >= StatusCodes.Status400BadRequest;
+        if (hadNoEffect && begun is not null && begun == Now)
+        {
+            var target = RawTarget.Of(context);
+            Remember($"{context.Request.Method} {target.AsSpan(0, Math.Min(target.Length, LongestTarget))}", begun);
+        }
+
+        Interlocked.Increment(ref _ended);
+    }
+
+    private void Remember(string request, Moment now)
+    {
+        lock (_lock)
+        {
+            if (_targetsAt != now || _targets.Count == MaxTargets)
+            {
+                _targets.Clear();
+                _targetsAt = now;
+            }
+
+            if (!_targets.Add(request))
+            {
+                _repeatedAt = now;
+            }
+        }
+    }
+}
+
+/// <summary>A state of the cluster at a time of its clock.</summary>
+internal sealed record Moment(ulong Index, long Timestamp);

@@ -1,0 +1,45 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Routing;
+using NomadNodes.Errors;
+using NomadNodes.Http;
+using NomadNodes.Settings;
+using NomadNodes.Simulation;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The endpoint that lets time pass only while the service under test waits.</summary>
+internal static class StepControl
+{
+    private static readonly ApiError ClockRuns =
+        new(409, "The cluster's clock runs by itself. Steps need a manual clock: set Clock:Mode to manual, or use PUT /_emulator/clock.");
+
+    public static void MapStep(this RouteGroupBuilder control) => control.MapPost("/clock/step", StepAsync).Describe(() => StepDocs.Step);
+
+    private static async Task<ControlResult<StepResponse>> StepAsync(
+        ControlBody<StepRequest> body, ServiceWait service, OpenRequests requests, ClockDriver driver, CancellationToken aborted)
+    {
+        var (step, clock) = (body.Value, driver.Clock);
+        if (clock.Mode is not ClockMode.Manual)
+        {
+            return ClockRuns;
+        }
+
+        if (!(await service.WaitAsync(step, aborted)).Succeeded(out var state, out var error)
+            || (state.Reason is null && !(await driver.AdvanceAsync(step.ParsedBy, aborted, toNext: true)).Succeeded(out _, out error)))
+        {
+            return error;
+        }
+
+        return new StepResponse(
+            state.Reason is null, state.Reason ?? "", requests.Now.Index, clock.GetUtcNow(), clock.NextDue, requests.Begun);
+    }
+}
+
+/// <summary>The result of a step.</summary>
+/// <param name="Waiting">Whether the service waited for the cluster, so that the clock has advanced.</param>
+/// <param name="Reason">Why it did not; otherwise empty.</param>
+/// <param name="Index">The cluster's index.</param>
+/// <param name="Now">The cluster's time.</param>
+/// <param name="Next">The time at which something is due next; null if nothing is.</param>
+/// <param name="Requests">The number of requests that the service has sent since the start.</param>
+internal sealed record StepResponse(bool Waiting, string Reason, ulong Index, DateTimeOffset Now, DateTimeOffset? Next, long Requests);

@@ -1,0 +1,50 @@
+using FluentValidation;
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The body of POST /_emulator/clock/step.</summary>
+internal sealed class StepRequest : IControlRequest<StepRequest>
+{
+    private static readonly TimeSpan LongestWait = TimeSpan.FromHours(1);
+
+    public static IValidator<StepRequest> Rules { get; } = new Validator();
+
+    /// <summary>The longest advance. With 0s, the call only waits for the service.</summary>
+    public string? By { get; set; }
+
+    /// <summary>How long to wait for the service, in real time.</summary>
+    public string? Timeout { get; set; }
+
+    /// <summary>The real time that the service gets where the server cannot see whether it is at work.</summary>
+    public string? Pause { get; set; }
+
+    /// <summary>The real time without requests after which a service counts as waiting, even if it does not watch or poll.</summary>
+    public string? Silence { get; set; }
+
+    public TimeSpan ParsedBy => DurationText.Parse(By) ?? TimeSpan.FromDays(1);
+
+    public TimeSpan ParsedTimeout => DurationText.Parse(Timeout) ?? TimeSpan.FromMilliseconds(100);
+
+    public TimeSpan ParsedPause => DurationText.Parse(Pause) ?? TimeSpan.FromMilliseconds(50);
+
+    public TimeSpan? ParsedSilence => DurationText.Parse(Silence);
+
+    public static StepRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) => ControlBody.ParseObject(body, errors, Rules);
+
+    private sealed class Validator : AbstractValidator<StepRequest>
+    {
+        private const string NoWait = "{PropertyName}: '{PropertyValue}' is not a valid duration. Use 0s to 1h, such as 500ms.";
+
+        public Validator()
+        {
+            RuleFor(request => request.By).Must(by => by is null || DurationText.Parse(by) is not null)
+                .WithMessage("By: '{PropertyValue}' is not a valid duration. Use 0s, 90s or 1h30m.");
+            RuleFor(request => request.Timeout).Must(IsWait).WithMessage(NoWait);
+            RuleFor(request => request.Pause).Must(IsWait).WithMessage(NoWait);
+            RuleFor(request => request.Silence).Must(IsWait).WithMessage(NoWait);
+        }
+
+        private static bool IsWait(string? text) => text is null || DurationText.Parse(text) <= LongestWait;
+    }
+}
