@@ -12,7 +12,7 @@ public sealed class ScriptSampleTests
     public Task Shell_Passes() => PassesAsync("shell", "ok: a node that is not there is an error", "./test.sh");
 
     [ToolsFact("sh", "python3")]
-    public Task Python_Passes() => PassesAsync("python", "Ran 3 tests", "python3", "-m", "unittest");
+    public Task Python_Passes() => PassesAsync("python", "Ran 5 tests", "python3", "-m", "unittest");
 
     [ToolsFact("sh", "node")]
     public Task JavaScript_Passes() => PassesAsync("javascript", "# pass 2", "node", "--test", "--test-reporter=tap");

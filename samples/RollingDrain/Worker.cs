@@ -1,0 +1,80 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+
+namespace RollingDrain;
+
+/// <summary>Retires the nodes of the class "old", one after another: it drains a node, waits for the end, and purges it.</summary>
+internal class Worker(HttpClient nomad)
+{
+    private const int MaxAttempts = 5;
+
+    public virtual async Task RunAsync()
+    {
+        foreach (var id in await ListAsync())
+        {
+            await RetireAsync(id);
+        }
+    }
+
+    protected async Task RetireAsync(string id)
+    {
+        var withinAnHour = new { DrainSpec = new { Deadline = 3_600_000_000_000 } };
+        using var drain = await SendAsync(HttpMethod.Post, $"/v1/node/{id}/drain", withinAnHour);
+        await WaitForDrainAsync(id);
+        using var purge = await SendAsync(HttpMethod.Post, $"/v1/node/{id}/purge");
+    }
+
+    protected virtual async Task WaitForDrainAsync(string id)
+    {
+        var index = 1UL;
+        while (true)
+        {
+            using var response = await SendAsync(HttpMethod.Get, $"/v1/node/{id}{BlockUntilAfter(index)}");
+            if ((await response.Content.ReadFromJsonAsync<JsonNode>())!["DrainStrategy"] is null)
+            {
+                return;
+            }
+
+            index = ulong.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture);
+        }
+    }
+
+    protected virtual string BlockUntilAfter(ulong index) => $"?index={index}&wait=60s";
+
+    protected virtual string? NextPageOf(HttpResponseMessage page) =>
+        page.Headers.TryGetValues("X-Nomad-NextToken", out var tokens) ? tokens.Single() : null;
+
+    protected virtual bool IsWorthRetrying(HttpStatusCode status) => status >= HttpStatusCode.InternalServerError;
+
+    protected async Task<List<string>> ListAsync()
+    {
+        var firstPage = $"/v1/nodes?per_page=3&filter={Uri.EscapeDataString("NodeClass == old")}";
+        List<string> ids = [];
+        for (var target = firstPage; target is not null;)
+        {
+            using var page = await SendAsync(HttpMethod.Get, target);
+            ids.AddRange((await page.Content.ReadFromJsonAsync<JsonArray>())!.Select(node => (string)node!["ID"]!));
+            target = NextPageOf(page) is { } token ? $"{firstPage}&next_token={token}" : null;
+        }
+
+        return ids;
+    }
+
+    private async Task<HttpResponseMessage> SendAsync(HttpMethod method, string target, object? body = null)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            using var request = new HttpRequestMessage(method, target) { Content = body is null ? null : JsonContent.Create(body) };
+            var response = await nomad.SendAsync(request);
+            if (attempt == MaxAttempts || !IsWorthRetrying(response.StatusCode))
+            {
+                return response.EnsureSuccessStatusCode();
+            }
+
+            response.Dispose();
+            await Task.Delay(TimeSpan.FromMilliseconds(10 << attempt));
+        }
+    }
+}
