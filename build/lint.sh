@@ -1,0 +1,22 @@
+#!/usr/bin/env bash
+# Lints the Python and shell files that are not in unlinted.txt, and checks the types of those Python files that are not tests.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+if ! command -v ruff mypy shellcheck | sed -n 3p | grep -q .; then
+    [ -x artifacts/lint/bin/shellcheck ] || micromamba create -q -y -p "$PWD/artifacts/lint" -c conda-forge --override-channels \
+        ruff=0.16 mypy=2.3 shellcheck=0.11 >/dev/null
+    PATH=$PWD/artifacts/lint/bin:$PATH
+fi
+
+files() {
+    find . \( -name .git -o -name artifacts -o -name bin -o -name obj -o -name node_modules \) -prune -o -name "$1" -printf '%P\n' |
+        grep -vxFf build/unlinted.txt
+}
+
+mapfile -t python < <(files '*.py')
+mapfile -t sources < <(files '*.py' | grep -v '/test_[^/]*$')
+mapfile -t shell < <(files '*.sh')
+ruff check --quiet --no-cache --line-length 140 "${python[@]}"
+mypy --strict --no-error-summary --cache-dir artifacts/mypy "${sources[@]}"
+shellcheck "${shell[@]}"
