@@ -133,7 +133,7 @@ withPage("a request leads to a fault rule", async (page, server) => {
   await page.getByRole("navigation").getByRole("link", { name: "Requests 4" }).waitFor();
   assert.ok(await page.getByText("No request matches").isVisible());
   await click(main(page), "Pause");
-  await main(page).getByRole("row", { name: "teapot" }).waitFor();
+  await main(page).getByRole("row", { name: "teapot" }).getByText("job not found").waitFor();
   await page.getByLabel("Find requests").fill("");
   await page.getByRole("button", { name: "Clear" }).click();
   await page.getByText("No requests yet").waitFor();
@@ -273,6 +273,7 @@ withPage("a drain shows what it moved before the page was opened", async (page, 
   await page.reload();
   await tab(page, "Drains");
   await main(page).getByText("1 of 2 moved").waitFor();
+  await main(page).getByText("web: no node for the replacement").waitFor();
 });
 
 withPage("nodes that came while a filter hid them appear without it", async (page, server) => {

@@ -12,6 +12,8 @@ internal sealed class ServiceRun(ServerLink link, string what, TimeSpan atMost, 
 {
     private const string Path = "/_emulator/clock/step";
 
+    private static readonly TimeSpan UsualPause = TimeSpan.FromMilliseconds(50);
+
     // The timers of a provider are not visible. Short steps hit near ones closely, and growing steps reach far ones soon.
     private static readonly TimeSpan FirstStride = TimeSpan.FromSeconds(1);
 
@@ -63,7 +65,7 @@ internal sealed class ServiceRun(ServerLink link, string what, TimeSpan atMost, 
     // A service that sleeps on the shared provider is silent, too.
     private Task<Step> StepAsync(TimeSpan by, bool isShared, CancellationToken cancellationToken) => link.PostAsync<Step>(
         Path,
-        LinkJson.NodeOf(new { By = by, Pause = pause, Silence = isShared ? TimeSpan.Zero : Silence }),
+        LinkJson.NodeOf(new { By = by, Pause = pause, Silence = isShared ? pause ?? UsualPause : Silence }),
         cancellationToken);
 
     private Step AdvanceProvider(Step step, DateTimeOffset end)

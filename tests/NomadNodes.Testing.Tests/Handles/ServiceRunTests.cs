@@ -88,6 +88,25 @@ public sealed class ServiceRunTests
     }
 
     [Fact]
+    public async Task Request_ThatWaitsForALeader_CountsAsBlocked()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        await nomad.Condition.StartElectionAsync();
+
+        await nomad.Clock.RunAsync(RetryAsync());
+
+        await nomad.Requests.ShouldHaveAsync(new RequestFilter { Status = 200 }, count: 1);
+
+        async Task RetryAsync()
+        {
+            while (!(await client.GetAsync("/v1/nodes")).IsSuccessStatusCode)
+            {
+            }
+        }
+    }
+
+    [Fact]
     public async Task RunUntilAsync_GoesOn_WhenTheServiceHasFallenSilent()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);

@@ -35,6 +35,11 @@ internal sealed class TrafficMiddleware(
             return next(context);
         }
 
+        if (!open.Step.IsCompleted)
+        {
+            return RunAfterStepAsync(context, next);
+        }
+
         // A test can advance the clock as soon as the journal shows the request, so the wait counts from before that.
         if (settings.Clock.Waits is ClockWaits.Virtual && clock is { Mode: ClockMode.Manual, IsFollowing: false })
         {
@@ -54,6 +59,12 @@ internal sealed class TrafficMiddleware(
     }
 
     private static bool IsOfClient(HttpRequest request, ReadOnlySpan<char> path) => !EmulatorPaths.Contains(path) && !request.IsUnseen();
+
+    private async Task RunAfterStepAsync(HttpContext context, RequestDelegate next)
+    {
+        await open.Step;
+        await InvokeAsync(context, next);
+    }
 
     private async Task ReadBodyAndRunAsync(HttpContext context, ArrivedRequest request, RequestDelegate next)
     {

@@ -18,6 +18,7 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
     private readonly HashSet<string> _targets = [];
     private Moment? _targetsAt;
     private Moment? _repeatedAt;
+    private volatile Task _step = Task.CompletedTask;
     private long _begun;
     private long _ended;
 
@@ -29,6 +30,27 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
 
     /// <summary>Gets whether the service has sent the same request twice without an effect since the last change.</summary>
     public bool IsPolling => Volatile.Read(ref _repeatedAt) == Now;
+
+    /// <summary>Gets a task that new requests must wait for.</summary>
+    public Task Step => _step;
+
+    /// <summary>
+    /// Holds new requests during a step. A watcher is answered at the first write of a step, and what the service does next would race
+    /// with the other writes of the same moment.
+    /// </summary>
+    public async Task<T> HoldDuringAsync<T>(Func<Task<T>> step)
+    {
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _step = done.Task;
+        try
+        {
+            return await step();
+        }
+        finally
+        {
+            done.SetResult();
+        }
+    }
 
     /// <summary>Counts the responses that have begun and go on, such as event streams.</summary>
     public int CountStreams()

@@ -8,7 +8,7 @@ namespace NomadNodes.Emulator;
 /// Finds the moment at which the service under test waits for the cluster: each of its requests is answered or blocked, and its watchers
 /// have seen the last change. What the service does between two requests is not visible, so unclear cases take a pause.
 /// </summary>
-internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking, StateStore store, ClockDriver driver)
+internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking, HeldRequests held, StateStore store, ClockDriver driver)
 {
     // Only a query that begins to wait is signalled. Everything else is rare, and is found by looking again.
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(5);
@@ -34,7 +34,8 @@ internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking,
                 return error;
             }
 
-            var look = new Look(requests.Now, begun + ended, blocking.CountResting(), requests.CountStreams(), store.Events.Progress);
+            var blocked = blocking.CountResting() + held.Count;
+            var look = new Look(requests.Now, begun + ended, blocked, requests.CountStreams(), store.Events.Progress);
             var isStable = requests.Begun == begun && requests.Ended == ended && !store.Watches.IsWaking;
             var reason = Judge(look, isStable ? (int)(begun - ended) - look.Waiting : 1, step);
             if (reason is null || _real.GetElapsedTime(start) >= step.ParsedTimeout)

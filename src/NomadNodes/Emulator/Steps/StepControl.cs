@@ -24,8 +24,13 @@ internal static class StepControl
             return ClockRuns;
         }
 
-        if (!(await service.WaitAsync(step, aborted)).Succeeded(out var state, out var error)
-            || (state.Reason is null && !(await driver.AdvanceAsync(step.ParsedBy, aborted, toNext: true)).Succeeded(out _, out error)))
+        if (!(await service.WaitAsync(step, aborted)).Succeeded(out var state, out var error))
+        {
+            return error;
+        }
+
+        Task<Outcome<DateTimeOffset>> AdvanceAsync() => driver.AdvanceAsync(step.ParsedBy, aborted, toNext: true);
+        if (state.Reason is null && !(await requests.HoldDuringAsync(AdvanceAsync)).Succeeded(out _, out error))
         {
             return error;
         }

@@ -39,6 +39,17 @@ public sealed class RehearseTests
             (job.GetProperty("After").GetInt32(), job.GetProperty("Unplaced").GetString()));
     }
 
+    [Fact]
+    public async Task Rehearsal_ThatDoesNotEnd_SaysWhatTheDrainWaitsFor()
+    {
+        await using var server = await StartAsync(nodes: 1);
+
+        var report = await server.ControlAsync("POST", "/_emulator/rehearse", """{"Filter": "NodePool == default", "Longest": "10m"}""");
+
+        var drain = Assert.Single(report.GetProperty("Drains").EnumerateArray());
+        Assert.StartsWith("web: no node for the replacement", drain.GetProperty("WaitsFor")[0].GetString());
+    }
+
     [Theory]
     [InlineData("{}", "Filter: is missing.")]
     [InlineData("""{"Filter": "Name == nobody"}""", "Filter: no node matches 'Name == nobody'.")]
