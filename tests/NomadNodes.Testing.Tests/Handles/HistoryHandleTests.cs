@@ -86,6 +86,7 @@ public sealed class HistoryHandleTests
         Assert.Contains("never run complete: 0 of 3", await FailureAsync(nomad.History.ShouldHaveRunAtLeastAsync("web", 0)));
         await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
         await nomad.History.ShouldHaveRunAtLeastAsync("web", 3);
+        Assert.Equal(["registered"], (await nomad.History.GetAsync()).Changes.Select(change => change.Change));
 
         await nomad.Nodes.DrainAsync(node.ID);
         await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));

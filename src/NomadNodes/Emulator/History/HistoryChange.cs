@@ -33,7 +33,7 @@ internal sealed record HistoryChange(
     public static HistoryChange OfOpenDrain(Node node) =>
         new(node.ModifyIndex, node.DrainStrategy!.StartedAt.ToDateTimeOffset(), "node", node.ID, node.Name, DrainStarted, Request: null);
 
-    /// <summary>Names what one write has done to a node. There is at least one name.</summary>
+    /// <summary>Names what one write has done to a node.</summary>
     public static IEnumerable<string> NamesOf(RowEdit<Node> edit)
     {
         if (edit is not { Before: { } before, After: { } after })
@@ -47,8 +47,12 @@ internal sealed record HistoryChange(
             before.SchedulingEligibility == after.SchedulingEligibility ? null : after.SchedulingEligibility,
             before.Status == after.Status ? null : after.Status,
         ];
-        return names.OfType<string>().DefaultIfEmpty("updated");
+        return names is [null, null, null] && !IsBookkeeping(before, after) ? ["updated"] : names.OfType<string>();
     }
+
+    // Each report of a client about its allocations does this to its node.
+    private static bool IsBookkeeping(Node before, Node after) =>
+        after == before with { ModifyIndex = after.ModifyIndex, LastAllocUpdateIndex = after.LastAllocUpdateIndex };
 
     private static string? DrainChange(Node before, Node after) => (before.DrainStrategy, after.DrainStrategy) switch
     {

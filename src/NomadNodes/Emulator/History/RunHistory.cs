@@ -68,14 +68,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
 
             foreach (var edit in Merged(write.Nodes))
             {
-                HistoryChange? first = null;
-                foreach (var name in HistoryChange.NamesOf(edit))
-                {
-                    var change = Add(HistoryChange.Of(write, edit, name));
-                    first = name == HistoryChange.DrainStarted ? change : first ?? change;
-                }
-
-                _run.Drains.Follow(edit.Before, edit.After, first!);
+                Follow(write, edit);
             }
 
             _run.Groups.Follow(write);
@@ -115,7 +108,17 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
         .Select(steps => steps.Last() with { Before = steps.First().Before })
         .Where(edit => (edit.After ?? edit.Before) is not null);
 
-    private HistoryChange Add(HistoryChange change)
+    private void Follow(WriteRecord write, RowEdit<Node> edit)
+    {
+        List<HistoryChange> changes = [.. HistoryChange.NamesOf(edit).Select(name => HistoryChange.Of(write, edit, name))];
+        changes.ForEach(Add);
+        if (changes.Count > 0)
+        {
+            _run.Drains.Follow(edit.Before, edit.After, changes.Find(change => change.Change == HistoryChange.DrainStarted) ?? changes[0]);
+        }
+    }
+
+    private void Add(HistoryChange change)
     {
         _run.Changes.Enqueue(change);
         if (_run.Changes.Count > settings.History.Capacity)
@@ -123,8 +126,6 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
             _run.Changes.Dequeue();
             _run.Dropped++;
         }
-
-        return change;
     }
 
     private sealed record Run(ulong Index, DateTimeOffset Since)

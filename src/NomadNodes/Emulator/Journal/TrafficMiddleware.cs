@@ -112,14 +112,18 @@ internal sealed class TrafficMiddleware(
 
     private async Task FollowAsync(Task response, HttpContext context, JournalEntry? entry, Moment? begun)
     {
-        open.Follow(context.Response);
+        var isStream = open.Follow(context);
         try
         {
             await response;
         }
         finally
         {
-            open.Unfollow(context.Response);
+            if (isStream)
+            {
+                open.Unfollow(context.Response);
+            }
+
             End(context, entry, begun, context.RequestAborted.IsCancellationRequested);
         }
     }

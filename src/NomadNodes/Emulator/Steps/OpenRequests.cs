@@ -13,8 +13,10 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
     private const int MaxTargets = 20_000;
     private const int LongestTarget = 1024;
 
+    private static readonly PathString[] StreamPaths = [LeaderRoutes.EventStream, "/v1/agent/monitor"];
+
     private readonly Lock _lock = new();
-    private readonly HashSet<HttpResponse> _unfinished = [];
+    private readonly HashSet<HttpResponse> _streams = [];
     private readonly HashSet<string> _targets = [];
     private Moment? _targetsAt;
     private Moment? _repeatedAt;
@@ -52,12 +54,12 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
         }
     }
 
-    /// <summary>Counts the responses that have begun and go on, such as event streams.</summary>
+    /// <summary>Counts the streams that have begun.</summary>
     public int CountStreams()
     {
         lock (_lock)
         {
-            return _unfinished.Count(response => response.HasStarted);
+            return _streams.Count(response => response.HasStarted);
         }
     }
 
@@ -68,12 +70,17 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
         return clock.Mode is ClockMode.Manual ? Now : null;
     }
 
-    /// <summary>Follows a response that was not complete at once.</summary>
-    public void Follow(HttpResponse response)
+    /// <summary>Follows a response that was not complete at once, if it can be a stream. Returns whether it can.</summary>
+    public bool Follow(HttpContext context)
     {
+        if (!Array.Exists(StreamPaths, path => context.Request.Path.StartsWithSegments(path, StringComparison.Ordinal)))
+        {
+            return false;
+        }
+
         lock (_lock)
         {
-            _unfinished.Add(response);
+            return _streams.Add(context.Response);
         }
     }
 
@@ -81,7 +88,7 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
     {
         lock (_lock)
         {
-            _unfinished.Remove(response);
+            _streams.Remove(response);
         }
     }
 
