@@ -58,13 +58,14 @@ public static class NomadNodesResourceBuilderExtensions
     /// <summary>Sets the state with which the cluster starts, and to which a reset returns.</summary>
     /// <param name="builder">The server.</param>
     /// <param name="seed">
-    /// The path of a seed file (<c>.json</c>), relative to the folder of the AppHost, or the name of a seed, such as <c>demo</c>.
+    /// The path of a seed file (<c>.json</c> or <c>.hcl</c>), relative to the folder of the AppHost, or the name of a seed, such as
+    /// <c>demo</c>.
     /// </param>
     public static IResourceBuilder<NomadNodesResource> WithSeed(this IResourceBuilder<NomadNodesResource> builder, string seed)
     {
         ArgumentNullException.ThrowIfNull(builder);
         ArgumentException.ThrowIfNullOrWhiteSpace(seed);
-        var isFile = seed.EndsWith(".json", StringComparison.OrdinalIgnoreCase);
+        var isFile = Path.GetExtension(seed).ToUpperInvariant() is ".JSON" or ".HCL";
         var found = isFile ? Path.GetFullPath(seed, builder.ApplicationBuilder.AppHostDirectory) : seed;
         builder.Resource.Configure += options => options.Seed = found;
         return builder;

@@ -21,7 +21,7 @@ internal sealed class SeedSchemaMaker
             + "without it, it is a seed.",
         ["Identity"] = "Only with an Index: what the cluster calls itself.",
         ["TableIndexes"] = "Only with an Index: the last index that moved each table.",
-        ["NodePools"] = "Node pools, without the built-in ones.",
+        ["NodePools"] = "Node pools. The built-in ones can be left out.",
         ["Nodes"] = "Nodes, as their agents register them. ID, SecretID, Name and Datacenter are made up where they are left out; "
             + "Status is initializing.",
         ["Fill"] = "Only in a seed: true gives Nodes the drivers, resources and attributes of a plausible machine where they are left out, "
@@ -105,6 +105,10 @@ internal sealed class SeedSchemaMaker
         return described;
     }
 
+    private JsonObject Stored(JsonPropertyInfo member) => SavedValues.IsDuration(member)
+        ? Described(new() { ["type"] = new JsonArray("integer", "string", "null") }, "Nanoseconds, or a duration such as 1h30m.")
+        : Stored(member.PropertyType);
+
     /// <summary>A type as the document's own reader sees it.</summary>
     private JsonObject Stored(Type type)
     {
@@ -129,7 +133,7 @@ internal sealed class SeedSchemaMaker
         {
             JsonTypeInfoKind.Object => Reference(
                 bare.Name,
-                () => PropertiesOf(bare).Select(member => (member.Name, WithChoices(bare, member.Name, Stored(member.PropertyType))))),
+                () => PropertiesOf(bare).Select(member => (member.Name, WithChoices(bare, member.Name, Stored(member))))),
             JsonTypeInfoKind.Enumerable => ListOf(Stored(info.ElementType!)),
             _ => [],
         };

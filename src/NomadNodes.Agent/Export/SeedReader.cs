@@ -66,7 +66,8 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
         var seed = new JsonObject
         {
             ["NodePools"] = ListOf(await ReadNodePoolsAsync(nodes), OfEveryRecord),
-            ["Nodes"] = ListOf(nodes, OfNodes),
+            // The nodes of a seed register in the order of the list, so they keep their order of age.
+            ["Nodes"] = ListOf(nodes.OrderBy(CreateIndexOf), OfNodes),
         };
         if (options.NodesOnly)
         {
@@ -119,6 +120,9 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
 
     private static string Text(JsonObject record, string member) =>
         record[member] is JsonValue value && value.TryGetValue<string>(out var text) ? text : "";
+
+    private static ulong CreateIndexOf(JsonObject record) =>
+        record["CreateIndex"] is JsonValue value && value.TryGetValue<ulong>(out var index) ? index : 0;
 
     private static JsonArray ListOf(IEnumerable<JsonObject> records, string[] without)
     {

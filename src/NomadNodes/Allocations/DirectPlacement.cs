@@ -40,6 +40,7 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId)
             ?? throw new InvalidOperationException($"There is no node '{request.Given.NodeID}'.");
         var alloc = WithResources(Completed(request.Given, job, group, node), group, node);
         alloc = request.Given.TaskStates is null ? Reported(alloc) : alloc;
+        alloc = job.Type is JobType.Batch or JobType.Sysbatch && !alloc.IsClientTerminal ? StartedNow(alloc) : alloc;
         write.Allocs.Put(alloc, write.Index);
         write.Events.Allocation(EventType.PlanResult, alloc);
         _effects.Placed(alloc);
@@ -162,6 +163,15 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId)
         DeploymentStatus = alloc.DeploymentStatus is { Healthy: not null, Timestamp.IsZero: true } health
             ? health with { Timestamp = Timestamp.FromUnixNanoseconds(alloc.CreateTime) }
             : alloc.DeploymentStatus,
+    };
+
+    /// <summary>Tasks that end by themselves count their time from their start. With a saved start, they would end at once.</summary>
+    private Allocation StartedNow(Allocation alloc) => alloc with
+    {
+        TaskStates = (alloc.TaskStates is { Count: 0 } ? StatesOf(alloc) : alloc.TaskStates)?.ToDictionary(
+            task => task.Key,
+            task => task.Value.State == ClientTasks.Running ? task.Value with { StartedAt = write.Now } : task.Value,
+            StringComparer.Ordinal),
     };
 
     private static IReadOnlyDictionary<string, TaskState>? StatesOf(Allocation alloc)

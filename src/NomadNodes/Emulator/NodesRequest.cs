@@ -58,6 +58,12 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
 
     private static NodesRequest? Read(JsonElement root, DocumentErrors errors)
     {
+        if (SavedOutput.IsOfNodePools(root))
+        {
+            errors.Add("The body contains node pools, not nodes. Send it to PUT /_emulator/state.");
+            return null;
+        }
+
         switch (root.ValueKind)
         {
             case JsonValueKind.Array:
@@ -88,7 +94,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
             return new NodesRequest(DocumentNode.ReadList(nodes, errors), fill == JsonValueKind.True);
         }
 
-        errors.Add("Nodes: is not a list.");
+        errors.Add("Nodes: is not a list. Use a list, such as [{\"Name\": \"web\"}].");
         return new NodesRequest([], false);
     }
 }

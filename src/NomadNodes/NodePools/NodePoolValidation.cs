@@ -51,7 +51,12 @@ internal static class NodePoolValidation
     {
         NodePoolViolation.InvalidName => $"Name: '{pool.Name}' is not a valid node pool name. Use 1 to 128 letters, digits, - and _.",
         NodePoolViolation.LongDescription => $"Description: is longer than {NodePoolValidator.MaxDescriptionBytes} bytes.",
-        NodePoolViolation.BuiltIn when !isStored => $"Name: '{pool.Name}' is built in and cannot be changed.",
+        NodePoolViolation.BuiltIn when !isStored && !IsUnchanged(pool) => $"Name: '{pool.Name}' is built in and cannot be changed.",
         _ => null,
     };
+
+    // Every saved list of node pools contains the built-in ones.
+    private static bool IsUnchanged(NodePool pool) =>
+        pool is { Meta: null or { Count: 0 }, SchedulerConfiguration: null, NodeIdentityTTL: 0 or NodePool.DefaultIdentityTTL }
+        && (pool.Description.Length == 0 || NodePool.BuiltIn.Any(one => one.Name == pool.Name && one.Description == pool.Description));
 }

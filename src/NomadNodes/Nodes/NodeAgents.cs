@@ -18,19 +18,19 @@ internal sealed class NodeAgents(
     CurrentMode mode)
 {
     /// <summary>
-    /// Registers either all nodes or none in one write. Each node has a separate index, in the given order. Required values that are
-    /// missing are generated. If <paramref name="fill"/> is true, so are the other properties of a plausible machine.
+    /// Registers either all nodes or none in one write. Each node has a separate index (<see cref="RequestedNode.OldestFirst"/>). Required
+    /// values that are missing are generated. If <paramref name="fill"/> is true, so are the other properties of a plausible machine.
     /// </summary>
     public Task<Outcome<RegisteredNodes>> RegisterAsync(IReadOnlyList<Node> nodes, bool fill = false) =>
         store.WriteAsync<Outcome<RegisteredNodes>>(write =>
         {
             var settings = mode.Settings;
-            var registered = new List<Node>(nodes.Count);
-            foreach (var requested in nodes)
+            var registered = new Node[nodes.Count];
+            foreach (var at in RequestedNode.OldestFirst(nodes))
             {
                 // The nodes are processed one after another, because the list can contain a node twice. The second entry updates the first
                 // one.
-                var node = RequestedNode.Complete(write, requested, newId, fill, settings.Integrations, settings.Agent.Release);
+                var node = RequestedNode.Complete(write, nodes[at], newId, fill, settings.Integrations, settings.Agent.Release);
                 var key = UuidKey.Of(node.ID);
                 ClientMetadata? metadata = null;
                 if (key == LocalClients.IdOf(write.Identity.ServerId))
@@ -56,7 +56,7 @@ internal sealed class NodeAgents(
 
                 states.SetPurged(key, null);
                 states.RecordContact(key);
-                registered.Add(node);
+                registered[at] = node;
             }
 
             return new RegisteredNodes(write.Index, registered);

@@ -37,4 +37,16 @@ internal static class RequestedNode
         };
         return fill ? NodeFiller.Fill(node, integrations, release) : node;
     }
+
+    /// <summary>
+    /// Gets the positions of nodes in the order in which they must register to keep their order of age. Autoscalers select nodes by it.
+    /// Nodes without a CreateIndex are the newest ones, and keep their order.
+    /// </summary>
+    public static int[] OldestFirst(IReadOnlyList<Node> nodes)
+    {
+        int[] positions = [.. Enumerable.Range(0, nodes.Count)];
+        return nodes.Any(node => node.CreateIndex > 0)
+            ? [.. positions.OrderBy(at => nodes[at].CreateIndex == 0).ThenBy(at => nodes[at].CreateIndex)]
+            : positions;
+    }
 }

@@ -7,6 +7,7 @@ internal static class SeedFiles
     public const string Empty = "empty";
 
     private const string Extension = ".json";
+    private const string PoolExtension = ".hcl";
 
     /// <summary>Gets the names that a reset can use. Built-in seeds come first.</summary>
     public static IReadOnlyList<string> NamesFor(ServerSettings settings) =>
@@ -38,11 +39,12 @@ internal static class SeedFiles
         return files;
     }
 
-    // The letter case of the extension is ignored. If two files differ only in their extension, the one in lower case comes first.
+    // The letter case of the extension is ignored. If two files differ only in their extension, .json in lower case comes first.
     private static IEnumerable<(string Name, string Path)> AllIn(string folder) => folder.Length == 0 || !Directory.Exists(folder)
         ? []
         : Directory.EnumerateFiles(folder)
-            .Where(path => Path.GetExtension(path).Equals(Extension, StringComparison.OrdinalIgnoreCase))
-            .OrderBy(path => !path.EndsWith(Extension, StringComparison.Ordinal)).ThenBy(path => path, StringComparer.Ordinal)
+            .Where(path => Path.GetExtension(path).ToLowerInvariant() is Extension or PoolExtension)
+            .OrderBy(path => path.EndsWith(PoolExtension, StringComparison.OrdinalIgnoreCase))
+            .ThenBy(path => !path.EndsWith(Extension, StringComparison.Ordinal)).ThenBy(path => path, StringComparer.Ordinal)
             .Select(path => (Path.GetFileNameWithoutExtension(path), path));
 }

@@ -82,14 +82,22 @@ public sealed class ControlServer : IAsyncLifetime
         return JsonSerializer.Deserialize<JsonElement>(text);
     }
 
-    /// <summary>Gets the errors in the response to a rejected call.</summary>
+    /// <summary>
+    /// Gets the errors in the response to a rejected call. The example after a wrong type is left out; <see cref="SavedOutputTests"/>
+    /// checks it.
+    /// </summary>
     internal async Task<string[]> ErrorsAsync(HttpStatusCode expected, string method, string path, string? body = null)
     {
         var (status, text) = await SendAsync(method, path, body);
         Assert.True(status == expected, $"{method} {path}: {status} {text}");
         var response = JsonSerializer.Deserialize<JsonElement>(text);
         Assert.Equal(["Errors"], response.EnumerateObject().Select(member => member.Name));
-        return [.. response.GetProperty("Errors").EnumerateArray().Select(error => error.GetString()!)];
+        const string WrongType = "has the wrong type or is out of range.";
+        return
+        [
+            .. response.GetProperty("Errors").EnumerateArray()
+                .Select(error => error.GetString()!.Split(WrongType) is [var place, _] ? place + WrongType : error.GetString()!),
+        ];
     }
 
     internal Task<JsonElement> RegisterAsync(string id = NodeId, string more = "") =>

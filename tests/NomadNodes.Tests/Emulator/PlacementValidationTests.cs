@@ -63,11 +63,11 @@ public sealed class PlacementValidationTests : ControlTest
             + $$""" "Tasks": [{"Name": "t", "Driver": "d"}]}]}, "JobID": "old"}""",
             ["JobID: 'old' is not the ID of the Job.", "Job: job \"new\" is in nonexistent node pool \"nope\""]
         },
-        { $$"""{{{Node}}, "Job": 5}""", ["Job: is not an object."] },
+        { $$"""{{{Node}}, "Job": 5}""", ["Job: is not an object. Use a job, such as {\"ID\": \"web\", \"TaskGroups\": […]}."] },
         { $$"""{{{Node}}, "Job": {"Type": "batch"} }""", ["Job.ID: is missing."] },
         {
             $$"""{{{Node}}, "Job": {"ID": "new", "Priority": "high"} }""",
-            ["Job: json: cannot unmarshal string into Go struct field Job.Priority of type int."]
+            ["Job.Priority: has the wrong type or is out of range."]
         },
     };
 

@@ -6,6 +6,7 @@ namespace NomadNodes.Tests.Emulator;
 public sealed class RegisterValidationTests(ControlServer server) : IClassFixture<ControlServer>
 {
     private const string Wrong = "has the wrong type or is out of range.";
+    private const string NoList = "Nodes: is not a list. Use a list, such as [{\"Name\": \"web\"}].";
     private const string Id = ControlServer.NodeId;
 
     public static TheoryData<string, string[]> Bodies() => new()
@@ -116,12 +117,12 @@ public sealed class RegisterValidationTests(ControlServer server) : IClassFixtur
         { """{"Events": [null]}""", ["Events[0]: is null. Give it a value or leave it out."] },
         { """[{}, {"Drivers": {"docker": null}}]""", ["Nodes[1].Drivers.docker: is null. Give it a value or leave it out."] },
 
-        { """{"Nodes": {}}""", ["Nodes: is not a list."] },
+        { """{"Nodes": {}}""", [NoList] },
         { """{"Nodes": [], "Fill": 1}""", ["Fill: is not true or false."] },
         { """{"Nodes": [], "Fil": true}""", ["Fil: is not a known member. Did you mean Fill?"] },
         {
             """{"Nodes": null, "Fill": "yes", "Count": 3}""",
-            ["Count: is not a known member. The members are Nodes, Fill.", "Fill: is not true or false.", "Nodes: is not a list."]
+            ["Count: is not a known member. The members are Nodes, Fill.", "Fill: is not true or false.", NoList]
         },
     };
 

@@ -8,6 +8,8 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
 {
     private const string Missing = "is missing. A document with an Index must be a complete exported state.";
     private const string Wrong = "has the wrong type or is out of range.";
+    private const string NoSeed =
+        "The body is neither a seed nor a list of nodes or of node pools. Use an object, such as {\"Nodes\": […]}.";
     private const string NoUuid = "is missing or not a valid UUID.";
 
     private const string Whole = """
@@ -189,8 +191,8 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
 
     public static TheoryData<string, string[]> Seeds() => new()
     {
-        { "[]", [$"The body: {Wrong}"] },
-        { "null", ["The body: is null. Give it a value or leave it out."] },
+        { "[1]", [NoSeed] },
+        { "null", [NoSeed] },
         {
             "{\"Nodes\": [",
             [
@@ -239,7 +241,7 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
             ]
         },
         {
-            """{"NodePools": [{"Name": "all"}, {"Name": "a b"}, {}]}""",
+            """{"NodePools": [{"Name": "all", "Description": "Mine"}, {"Name": "a b"}, {}]}""",
             [
                 "NodePools[0].Name: 'all' is built in and cannot be changed.",
                 "NodePools[1].Name: 'a b' is not a valid node pool name. Use 1 to 128 letters, digits, - and _.",

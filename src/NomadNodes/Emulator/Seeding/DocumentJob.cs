@@ -1,4 +1,4 @@
-using System.Text;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using NomadNodes.Jobs;
@@ -17,12 +17,15 @@ internal static partial class DocumentJob
         var sent = new JobRequest();
         if (element.ValueKind != JsonValueKind.Object)
         {
-            errors.Add($"{place}: is not an object.");
+            errors.Add($"{place}: is not an object. Use a job, such as {{\"ID\": \"web\", \"TaskGroups\": […]}}.");
         }
-        else if (GoJson.Decode(Encoding.UTF8.GetBytes(element.GetRawText()), JobRequest.Form, sent) is { } error
-            && !IsInLenientBlock().IsMatch(error))
+        else if (Decode(element, ref sent) is { } error && !IsInLenientBlock().IsMatch(error))
         {
-            errors.Add($"{place}: {error}.");
+            // Go's text has neither the whole position nor an example. It remains for members that only requests have.
+            if (CheckedJson.Deserialize(element, ModelJson.Default.Job, place, errors) is not null)
+            {
+                errors.Add($"{place}: {error}.");
+            }
         }
         else if (string.IsNullOrEmpty(sent.ID))
         {
@@ -35,6 +38,17 @@ internal static partial class DocumentJob
         }
 
         return null;
+    }
+
+    private static string? Decode(JsonElement element, ref JobRequest sent)
+    {
+        if (GoJson.Decode(JsonMarshal.GetRawUtf8Value(element).ToArray(), JobRequest.Form, sent) is null)
+        {
+            return null;
+        }
+
+        sent = new JobRequest();
+        return GoJson.Decode(SavedValues.Convert(element, ModelJson.Default.Job).ToArray(), JobRequest.Form, sent);
     }
 
     /// <summary>Removes the blocks that the type of the job does not support. A registration would reject them.</summary>

@@ -54,15 +54,8 @@ internal sealed class DocumentNode
             return node;
         }
 
-        try
-        {
-            return JsonSerializer.Deserialize(ObjectOf(members), DocumentNodeJson.Default.DocumentNode)!.Complete(node);
-        }
-        catch (JsonException error)
-        {
-            errors.Add($"{CheckedJson.Join(place, error.Path)}: has the wrong type or is out of range.");
-            return node;
-        }
+        using var own = JsonDocument.Parse(ObjectOf(members));
+        return CheckedJson.Deserialize(own.RootElement, DocumentNodeJson.Default.DocumentNode, place, errors)?.Complete(node) ?? node;
     }
 
     /// <summary>Adds the values of these members to a list of nodes.</summary>
@@ -98,7 +91,7 @@ internal sealed class DocumentNode
     }
 
     // The serializer would otherwise have to pass over the whole node.
-    private static ReadOnlySpan<byte> ObjectOf(List<JsonProperty> members)
+    private static ReadOnlyMemory<byte> ObjectOf(List<JsonProperty> members)
     {
         var buffer = new ArrayBufferWriter<byte>();
         using (var writer = new Utf8JsonWriter(buffer))
@@ -113,7 +106,7 @@ internal sealed class DocumentNode
             writer.WriteEndObject();
         }
 
-        return buffer.WrittenSpan;
+        return buffer.WrittenMemory;
     }
 
     private Node Complete(Node node) => node with

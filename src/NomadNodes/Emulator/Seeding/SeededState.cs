@@ -37,16 +37,17 @@ internal static class SeededState
 
         var write = new WriteTransaction(FreshState.Create(previous.Identity, scheduler), clock);
         write.Begin();
-        foreach (var pool in seed.NodePools ?? [])
+        foreach (var pool in (seed.NodePools ?? []).Where(pool => !pool.IsBuiltIn))
         {
             Put(write, pool);
         }
 
-        foreach (var node in seed.Nodes ?? [])
+        var nodes = seed.Nodes ?? [];
+        foreach (var at in RequestedNode.OldestFirst(nodes))
         {
             NodeRegistration.RegisterDescribed(
                 write,
-                RequestedNode.Complete(write, node, newId, seed.Fill is true, settings.Integrations, settings.Agent.Release));
+                RequestedNode.Complete(write, nodes[at], newId, seed.Fill is true, settings.Integrations, settings.Agent.Release));
         }
 
         foreach (var node in FleetOf(seed.Fleet, newId, settings))

@@ -6,7 +6,7 @@ namespace NomadNodes.Emulator;
 /// <summary>
 /// Reads and validates a document. A document with an Index is an exported state, which contains everything and is restored unchanged
 /// (<see cref="ExportedState"/>). Any other document is a seed, which contains what clients would send. <see cref="SeededState"/> creates a
-/// state from it.
+/// state from it. Saved nodes and node pools (<see cref="SavedOutput"/>, <see cref="PoolFile"/>) are seeds, too.
 /// </summary>
 internal static class StateDocumentReader
 {
@@ -34,7 +34,12 @@ internal static class StateDocumentReader
     /// <returns>The document, or null if there are errors.</returns>
     public static StateDocument? Read(ReadOnlyMemory<byte> json, DocumentErrors errors, string source = DocumentSource.Body)
     {
-        if (CheckedJson.Parse(json, errors, (root, found) => Read(root, found, source), source) is not { } document)
+        if (DocumentText.TryDecode(json, out var text, out _) && OtherFormat.IsNodePool(text.Span))
+        {
+            return PoolFile.ToSeed(text.Span, source, errors) is { } seed ? Read(seed, errors, source) : null;
+        }
+
+        if (CheckedJson.Parse(json, errors, (root, found) => ReadAnyForm(root, found, source), source) is not { } document)
         {
             return null;
         }
@@ -43,13 +48,21 @@ internal static class StateDocumentReader
         return errors.Count == 0 ? document : null;
     }
 
-    private static StateDocument? Read(JsonElement root, DocumentErrors errors, string source)
+    private static StateDocument? ReadAnyForm(JsonElement root, DocumentErrors errors, string source)
     {
-        if (root.ValueKind == JsonValueKind.Object)
+        using var seed = SavedOutput.ToSeed(root);
+        if (seed is not null || root.ValueKind == JsonValueKind.Object)
         {
-            CheckedJson.RejectOthers(root, Members, errors, Schema, SeedJobs.Job);
+            return Read(seed?.RootElement ?? root, errors, source);
         }
 
+        errors.Add($"{source} is neither a seed nor a list of nodes or of node pools. Use an object, such as {{\"Nodes\": […]}}.");
+        return null;
+    }
+
+    private static StateDocument? Read(JsonElement root, DocumentErrors errors, string source)
+    {
+        CheckedJson.RejectOthers(root, Members, errors, Schema, SeedJobs.Job);
         if (CheckedJson.Read(root, ModelJson.Default.StateDocument, "", errors, source) is not { } document)
         {
             return null;

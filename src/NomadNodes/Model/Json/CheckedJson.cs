@@ -9,6 +9,8 @@ internal static class CheckedJson
     // If there are more, the document probably has another type, and the user needs only some of them.
     private const int MaxUnknownMembers = 20;
 
+    private const int MaxQuotedCharacters = 10;
+
     /// <summary>Parses a document and passes its root to <paramref name="read"/>, which adds its validation errors to the list.</summary>
     /// <param name="json">The bytes of the document, as it was saved (<see cref="DocumentText"/>).</param>
     /// <param name="errors">Gets the validation errors.</param>
@@ -33,7 +35,7 @@ internal static class CheckedJson
         }
         catch (JsonException wrong)
         {
-            errors.Add($"{source} is not valid JSON: {Describe(wrong)}{AdviceOnLines(text.Span)}");
+            errors.Add($"{source} {OtherFormat.Describe(text.Span) ?? $"is not valid JSON: {Describe(wrong)}{AdviceOnLines(text.Span)}"}");
             return null;
         }
     }
@@ -58,18 +60,31 @@ internal static class CheckedJson
             MemberCheck.Find(element, type, place, errors);
         }
 
-        if (errors.Count > before)
-        {
-            return null;
-        }
+        return errors.Count > before ? null : Deserialize(element, type, place, errors, source);
+    }
 
+    /// <summary>Reads a value like <see cref="Read"/>, but reports only the first value with a wrong type.</summary>
+    public static T? Deserialize<T>(
+        JsonElement element, JsonTypeInfo<T> type, string place, List<string> errors, string source = DocumentSource.Body)
+        where T : class
+    {
         try
         {
             return element.Deserialize(type);
         }
+        catch (JsonException)
+        {
+            // Most documents need no conversion, which takes longer than reading them.
+        }
+
+        try
+        {
+            return JsonSerializer.Deserialize(SavedValues.Convert(element, type), type);
+        }
         catch (JsonException error)
         {
-            errors.Add($"{Named(Join(place, error.Path), source)}: has the wrong type or is out of range.");
+            var advice = WantedType.Advice(type, error.Path);
+            errors.Add($"{Named(Join(place, error.Path), source)}: has the wrong type or is out of range.{advice}");
             return null;
         }
     }
@@ -183,8 +198,14 @@ internal static class CheckedJson
 
     private static string Describe(JsonException error)
     {
-        var end = error.Message.IndexOf(" LineNumber:", StringComparison.Ordinal);
+        var end = error.Message.LastIndexOf(" LineNumber:", StringComparison.Ordinal);
         var text = (end < 0 ? error.Message : error.Message[..end]).Replace(" Change the reader options.", "", StringComparison.Ordinal);
+        if (text.LastIndexOf("' is an invalid JSON literal", StringComparison.Ordinal) is > 0 and var literalEnd)
+        {
+            // The parser quotes the whole rest of the document, which can contain secrets.
+            text = $"'{string.Concat(text[1..literalEnd].TakeWhile(char.IsLetterOrDigit).Take(MaxQuotedCharacters))}{text[literalEnd..]}";
+        }
+
         return error.LineNumber is { } line ? $"{text} (line {line + 1}, byte {error.BytePositionInLine + 1})" : text;
     }
 }

@@ -76,6 +76,10 @@ internal static class MemberCheck
         }
     }
 
+    /// <summary>Gets whether documents of a record can have a member.</summary>
+    public static bool HasMember(this JsonTypeInfo type, string name) =>
+        MembersOf(type).Known.ContainsKey(name) || type.IsReadElsewhere(name);
+
     private static void FindInMembers(JsonElement element, TypeMembers members, string place, DocumentErrors errors)
     {
         Span<bool> seen = stackalloc bool[members.Known.Count];

@@ -62,7 +62,7 @@ public sealed class SeedSchemaTests : ControlTest
     }
 
     [Theory]
-    [InlineData("[]", "$ is no \"object\"")]
+    [InlineData("[1]", "$ is no \"object\"")]
     [InlineData("""{"Node": []}""", "$.Node is not known")]
     [InlineData("""{"Nodes": {}}""", "$.Nodes is no [\"array\",\"null\"]")]
     [InlineData(

@@ -1,0 +1,104 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using NomadNodes.Hcl;
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>
+/// Converts the specification of node pools in HCL to a seed.
+/// See https://developer.hashicorp.com/nomad/docs/other-specifications/node-pool.
+/// </summary>
+internal static class PoolFile
+{
+    private const string PoolBlock = "node_pool";
+
+    // The names in HCL, and the members of the seed.
+    private static readonly Dictionary<string, string> PoolMembers = new(StringComparer.Ordinal)
+    {
+        ["description"] = nameof(NodePool.Description),
+        ["meta"] = nameof(NodePool.Meta),
+        ["node_identity_ttl"] = nameof(NodePool.NodeIdentityTTL),
+        ["scheduler_config"] = nameof(NodePool.SchedulerConfiguration),
+    };
+
+    private static readonly Dictionary<string, string> SchedulerMembers = new(StringComparer.Ordinal)
+    {
+        ["scheduler_algorithm"] = nameof(NodePoolSchedulerConfiguration.SchedulerAlgorithm),
+        ["memory_oversubscription_enabled"] = nameof(NodePoolSchedulerConfiguration.MemoryOversubscriptionEnabled),
+    };
+
+    /// <param name="text">The file in UTF-8.</param>
+    /// <param name="source">The name of the file in error messages.</param>
+    /// <param name="errors">Receives the validation errors.</param>
+    /// <returns>The seed as JSON, or null if there are errors.</returns>
+    public static byte[]? ToSeed(ReadOnlySpan<byte> text, string source, List<string> errors)
+    {
+        if (!HclParser.TryParse(Encoding.UTF8.GetString(text), out var root, out var error))
+        {
+            var advice = text.Contains((byte)'\n') ? "" : " Send files with curl's --data-binary: -d removes the line ends.";
+            errors.Add($"{source} is not valid HCL: {error.ReplaceLineEndings(" ").TrimEnd('.')}.{advice}");
+            return null;
+        }
+
+        var pools = new JsonArray();
+        foreach (var item in root.Items)
+        {
+            if (item is { Keys: [{ Value: PoolBlock }, var name], Value: HclObject body })
+            {
+                var pool = ReadBlock(body, PoolMembers, errors);
+                pool[nameof(NodePool.Name)] = name.Value;
+                pools.Add(pool);
+            }
+            else
+            {
+                errors.Add($"{PlaceOf(item)}: is not a node pool with a name. Use {PoolBlock} \"gpu\" {{ … }}.");
+            }
+        }
+
+        return errors.Count > 0 ? null : JsonSerializer.SerializeToUtf8Bytes(new JsonObject { [nameof(StateDocument.NodePools)] = pools });
+    }
+
+    /// <param name="members">The valid names, or null for a map.</param>
+    private static JsonObject ReadBlock(HclObject block, Dictionary<string, string>? members, List<string> errors)
+    {
+        var read = new JsonObject();
+        foreach (var item in block.Items)
+        {
+            var name = item.Keys[0].Value;
+            if ((members is null ? name : members.GetValueOrDefault(name)) is not { } member)
+            {
+                errors.Add($"{PlaceOf(item)}: is not known. The names are {string.Join(", ", members!.Keys)}.");
+            }
+            else if (!read.TryAdd(member, ReadValue(item, members is null ? "" : member, errors)))
+            {
+                errors.Add($"{PlaceOf(item)}: is a duplicate.");
+            }
+        }
+
+        return read;
+    }
+
+    private static JsonNode? ReadValue(HclItem item, string member, List<string> errors)
+    {
+        var isBlock = member is nameof(NodePool.Meta) or nameof(NodePool.SchedulerConfiguration);
+        switch (item)
+        {
+            case { Keys.Count: 1, Value: HclObject block } when isBlock:
+                return ReadBlock(block, member == nameof(NodePool.Meta) ? null : SchedulerMembers, errors);
+            case { Value: HclLiteral { Token: var token } } when !isBlock:
+                // HCL converts between texts, numbers and booleans.
+                var text = token.Kind is HclTokenKind.String or HclTokenKind.Heredoc ? token.Value : token.Text;
+                return member == nameof(NodePoolSchedulerConfiguration.MemoryOversubscriptionEnabled) && text is "true" or "false"
+                    ? JsonValue.Create(text == "true")
+                    : JsonValue.Create(text);
+            default:
+                var wanted = isBlock ? $"a block, such as {item.Keys[0].Value} {{ … }}" : "a text in quotes, such as \"web\"";
+                errors.Add($"{PlaceOf(item)}: has the wrong type. Use {wanted}.");
+                return null;
+        }
+    }
+
+    private static string PlaceOf(HclItem item) => $"{item.Keys[0].Value} (line {item.Position.Line})";
+}

@@ -1,0 +1,81 @@
+using System.Buffers;
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Recognizes the nodes and node pools that the HTTP API and the <c>nomad</c> command print, as a list or as one object.</summary>
+internal static class SavedOutput
+{
+    public const string Nodes = nameof(StateDocument.Nodes);
+    public const string NodePools = nameof(StateDocument.NodePools);
+
+    // Every version prints one of these for a node, and none for another object. So a node can also have members that are not known.
+    private static readonly string[] OnlyOfNodes = [nameof(Node.SchedulingEligibility), nameof(Node.NodeClass), nameof(Node.Drain)];
+
+    /// <summary>Gets the list of a seed in which a value belongs, or null if it is neither nodes nor node pools.</summary>
+    public static string? ListOf(JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.Object => ListOfRecord(value),
+        JsonValueKind.Array when value.GetArrayLength() == 0 => Nodes,
+        JsonValueKind.Array => value.EnumerateArray().Select(ListOfRecord).OfType<string>().Distinct().ToList() is [var only] ? only : null,
+        _ => null,
+    };
+
+    /// <summary>Gets whether a value is the output for node pools, and not only a node with a misplaced description.</summary>
+    public static bool IsOfNodePools(JsonElement value) =>
+        (value.ValueKind == JsonValueKind.Array ? value.EnumerateArray().FirstOrDefault() : value) is var first
+        && ListOfRecord(first) == NodePools
+        && CheckedJson.FindMember(first, nameof(NodePool.SchedulerConfiguration)) is not null;
+
+    /// <summary>Creates a seed for saved output, or for a seed that has one saved object in place of a list.</summary>
+    /// <returns>The seed, or null if the document is something else.</returns>
+    public static JsonDocument? ToSeed(JsonElement root)
+    {
+        List<(string Name, JsonElement Value)> members = ListOf(root) is { } list ? [(list, root)]
+            : root.ValueKind == JsonValueKind.Object ? [.. root.EnumerateObject().Select(one => (CheckedJson.NameOf(one), one.Value))]
+            : [];
+        if (root.ValueKind == JsonValueKind.Array ? members.Count == 0 : !members.Exists(IsAlone))
+        {
+            return null;
+        }
+
+        var buffer = new ArrayBufferWriter<byte>();
+        using (var writer = new Utf8JsonWriter(buffer))
+        {
+            writer.WriteStartObject();
+            foreach (var member in members)
+            {
+                var json = JsonMarshal.GetRawUtf8Value(member.Value);
+                writer.WritePropertyName(member.Name);
+                writer.WriteRawValue(IsAlone(member) ? [(byte)'[', .. json, (byte)']'] : json, skipInputValidation: true);
+            }
+
+            writer.WriteEndObject();
+        }
+
+        return JsonDocument.Parse(buffer.WrittenMemory);
+    }
+
+    private static bool IsAlone((string Name, JsonElement Value) member) =>
+        member.Name.Equals(ListOfRecord(member.Value), StringComparison.OrdinalIgnoreCase);
+
+    private static string? ListOfRecord(JsonElement record)
+    {
+        if (record.ValueKind != JsonValueKind.Object)
+        {
+            return null;
+        }
+
+        var names = record.EnumerateObject().Select(CheckedJson.NameOf).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        if (names.Overlaps([Nodes, NodePools]) || !names.Overlaps([nameof(Node.Name), nameof(Node.ID)]))
+        {
+            return null;
+        }
+
+        var canBeNode = names.Overlaps(OnlyOfNodes) || names.All(ModelJson.Default.Node.HasMember);
+        var canBePool = names.All(ModelJson.Default.NodePool.HasMember);
+        return canBeNode == canBePool ? null : canBeNode ? Nodes : NodePools;
+    }
+}

@@ -1,0 +1,242 @@
+using System.Net;
+using System.Text.Json;
+using NomadNodes.Cli.Export;
+using NomadNodes.Settings;
+using NomadNodes.Tests.Program.Export;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Emulator;
+
+/// <summary>What people have saved from a real cluster. The folder <c>saved</c> has the output of real agents and their commands.</summary>
+public sealed class SavedOutputTests : ControlTest
+{
+    private const string ByAge = """
+        [{"Name": "unknown"}, {"Name": "new", "CreateIndex": 800}, {"Name": "old", "CreateIndex": 6, "Status": "ready"},
+         {"Name": "middle", "CreateIndex": 70}]
+        """;
+
+    public static TheoryData<string> Versions => ["1.6.3", "1.7.7", "1.9.7", "1.11.3"];
+
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public async Task Nodes_AreASeed_APartOfOne_AndARegistration(string version)
+    {
+        foreach (var name in (string[])["api-nodes", "api-node", "cli-nodes", "cli-node"])
+        {
+            var saved = Saved(version, name);
+            foreach (var (path, body) in new[] { ("state", saved), ("state", $$"""{"Nodes": {{saved}}}"""), ("nodes", saved) })
+            {
+                await Server.ControlAsync("PUT", "/_emulator/state", "{}");
+
+                var response = await Server.ControlAsync("PUT", "/_emulator/" + path, body);
+
+                Assert.False(response.TryGetProperty("Warnings", out var warnings), $"{name}: {warnings}");
+                var node = Assert.Single((await Server.ControlAsync("GET", "/v1/nodes?resources=true")).EnumerateArray());
+                Assert.Equal(("dev-1", "gpu", version), (Text(node, "Name"), Text(node, "NodePool"), Text(node, "Version")));
+                Assert.Equal(("ready", "ineligible"), (Text(node, "Status"), Text(node, "SchedulingEligibility")));
+                if (name.EndsWith("-node", StringComparison.Ordinal))
+                {
+                    Assert.Equal(4000, node.GetProperty("NodeResources").GetProperty("Cpu").GetProperty("CpuShares").GetInt32());
+                }
+            }
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public async Task NodePools_AreASeed_AndAPartOfOne(string version)
+    {
+        foreach (var saved in (string[])[Saved(version, "api-pools"), Saved(version, "cli-pools")])
+        {
+            foreach (var body in (string[])[saved, $$"""{"NodePools": {{saved}}}"""])
+            {
+                var response = await Server.ControlAsync("PUT", "/_emulator/state", body);
+
+                var pools = await Server.ControlAsync("GET", "/v1/node/pools");
+                Assert.False(response.TryGetProperty("Warnings", out _));
+                Assert.Equal(["all", "default", "example", "gpu"], pools.EnumerateArray().Select(pool => Text(pool, "Name")));
+                Assert.Equal(1, pools[1].GetProperty("ModifyIndex").GetInt32());
+                Assert.Equal("sre", Text(pools[2].GetProperty("Meta"), "owner"));
+            }
+
+            Assert.Equal(["The body contains node pools, not nodes. Send it to PUT /_emulator/state."], await ErrorsAsync("nodes", saved));
+        }
+    }
+
+    [Fact]
+    public async Task OwnResponses_AreSeeds()
+    {
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        var names = await NamesByAgeAsync();
+        var list = (await Server.SendAsync("GET", "/v1/nodes?resources=true&os=true")).Text;
+
+        await Server.ControlAsync("PUT", "/_emulator/state", list);
+
+        Assert.Equal(names, await NamesByAgeAsync());
+    }
+
+    [Fact]
+    public async Task PoolFile_InJson_IsASeed()
+    {
+        await Server.ControlAsync("PUT", "/_emulator/state", Saved("1.11.3", "pool.nomad").Replace("24h", "90m", StringComparison.Ordinal));
+
+        var pool = await Server.ControlAsync("GET", "/v1/node/pool/example");
+        Assert.Equal(5_400_000_000_000, pool.GetProperty("NodeIdentityTTL").GetInt64());
+        Assert.Equal("spread", Text(pool.GetProperty("SchedulerConfiguration"), "SchedulerAlgorithm"));
+    }
+
+    [Fact]
+    public async Task PoolFile_InHcl_IsASeed_AlsoInTheFolderOfSeeds()
+    {
+        using var folder = new Storage.StorageDirectory();
+        Directory.CreateDirectory(folder.Path);
+        await File.WriteAllTextAsync(Path.Combine(folder.Path, "pools.hcl"), """
+            # Accelerators.
+            node_pool "gpu" {
+              description       = "Fast"
+              node_identity_ttl = "2h"
+
+              meta {
+                owner = "sre"
+                racks = 3
+              }
+
+              scheduler_config {
+                scheduler_algorithm             = "spread"
+                memory_oversubscription_enabled = true
+              }
+            }
+
+            node_pool "edge" {}
+            """.ReplaceLineEndings("\r\n"));
+
+        await using var server = await ControlServer.StartAsync(settings =>
+            settings with { Seed = "pools", Seeds = settings.Seeds with { Directory = folder.Path } });
+
+        await server.ControlAsync("GET", "/v1/node/pool/edge");
+        Assert.StartsWith(
+            """{"Name":"gpu","Description":"Fast","Meta":{"owner":"sre","racks":"3"},"SchedulerConfiguration":"""
+                + """{"MemoryOversubscriptionEnabled":true,"SchedulerAlgorithm":"spread"},"NodeIdentityTTL":7200000000000,""",
+            (await server.SendAsync("GET", "/v1/node/pool/gpu")).Text,
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("node_pool \"a\" {\n colour = 1\n}", "colour (line 2): is not known. The names are description, meta, ")]
+    [InlineData("node_pool \"a\" {\n meta = 1\n}", "meta (line 2): has the wrong type. Use a block, such as meta { … }.")]
+    [InlineData("node_pool \"a\" {\n meta {}\n meta {}\n}", "meta (line 3): is a duplicate.")]
+    [InlineData("node_pool {\n}", "node_pool (line 1): is not a node pool with a name.")]
+    [InlineData("node_pool \"a\" { # All on one line. }", "The body is not valid HCL: ")]
+    [InlineData("node_pool \"a b\" {\n}", "NodePools[0].Name: 'a b' is not a valid node pool name.")]
+    [InlineData("""[{"Name": "default", "Description": "Mine"}]""", "NodePools[0].Name: 'default' is built in and cannot be changed.")]
+    [InlineData("""[{"Name": "gpu"}]""", "The body is neither a seed nor a list of nodes or of node pools.")]
+    [InlineData("""[{"ID": "web", "Name": "web", "Type": "service"}]""", "The body is neither a seed nor a list")]
+    [InlineData("""[{"Name": "a", "Status": "ready"}, {"Name": "b", "Description": ""}]""", "The body is neither a seed nor a list")]
+    [InlineData("# Ours.\nNodes:\n  - Name: hush\n", "The body is YAML, not JSON.")]
+    [InlineData("---\n- Name: hush\n", "The body is YAML, not JSON.")]
+    [InlineData("variable \"hush\" {}\njob \"web\" {\n}\n", "The body is a job in HCL, not JSON. Convert it with: nomad job run")]
+    [InlineData("name = \"hush\"\n", "The body is HCL, not JSON.")]
+    [InlineData("ID        Node Pool  DC\nhush      default    dc1\n", "The body is a table, not JSON. Run the nomad command with -json.")]
+    [InlineData("HTTP/1.1 200 OK\r\n\r\n[]", "The body begins with the headers of a response.")]
+    [InlineData("<html>hush</html>", "The body is XML or HTML, not JSON.")]
+    [InlineData("{\"Fill\": nope,\n\"Nodes\": \"hush\"}", "The body is not valid JSON: 'nope' is an invalid JSON literal.")]
+    public async Task OtherDocuments_GetOneLine_WithoutTheirContent(string body, string start)
+    {
+        var error = Assert.Single(await ErrorsAsync("state", body));
+
+        Assert.StartsWith(start, error, StringComparison.Ordinal);
+        Assert.DoesNotMatch("hush|\n", error);
+    }
+
+    [Theory]
+    [InlineData("""{"NodeMaxAllocs": "4"}""", "NodeMaxAllocs", "a whole number, such as 64")]
+    [InlineData("""{"NodeResources": {"Cpu": {"TotalCpuCores": -1}}}""", "TotalCpuCores", "a whole number from 0 to 65535, such as 64")]
+    [InlineData("""{"Drain": "yes"}""", "Drain", "a boolean without quotes, such as true")]
+    [InlineData("""{"Meta": {"rack": 7}}""", "Meta", "an object whose values are texts in quotes, such as {\"rack\": \"7\"}")]
+    [InlineData("""{"Events": {}}""", "Events", "a list, such as [{\"Message\": …}]")]
+    [InlineData("""{"Events": [{"Timestamp": 1}]}""", "Timestamp", "a time in the form of RFC 3339, such as \"2026-01-31T12:00:00Z\"")]
+    [InlineData("""{"Drivers": {"a.b": {"HealthDescription": 1}}}""", "HealthDescription", "a text in quotes, such as \"web\"")]
+    [InlineData("""{"DrainStrategy": {"Deadline": "1d"}}""", "Deadline", "a duration, such as \"1h30m\", or a whole number of nanoseconds")]
+    public async Task WrongType_GetsTheRightOne_WithAnExample(string node, string member, string wanted)
+    {
+        var response = JsonSerializer.Deserialize<JsonElement>((await Server.SendAsync("PUT", "/_emulator/nodes", node)).Text);
+
+        Assert.EndsWith(
+            $"{member}: has the wrong type or is out of range. Use {wanted}.",
+            Assert.Single(response.GetProperty("Errors").EnumerateArray()).GetString(),
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task DurationsOfAJob_CanBeTexts()
+    {
+        await Server.ControlAsync("PUT", "/_emulator/state", """
+            {"Jobs": [{"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "KillTimeout": "7s"}]}]}]}
+            """);
+
+        var task = (await Server.ControlAsync("GET", "/v1/job/web")).GetProperty("TaskGroups")[0].GetProperty("Tasks")[0];
+        Assert.Equal(7_000_000_000, task.GetProperty("KillTimeout").GetInt64());
+    }
+
+    [Fact]
+    public async Task Nodes_KeepTheirOrderOfAge_InARegistration()
+    {
+        var response = await Server.ControlAsync("PUT", "/_emulator/nodes", ByAge);
+
+        Assert.Equal(["old", "middle", "new", "unknown"], await NamesByAgeAsync());
+        Assert.Equal("unknown", Text(await Server.ReadNodeAsync(Text(response.GetProperty("Nodes")[0], "ID")), "Name"));
+    }
+
+    [Fact]
+    public async Task Nodes_KeepTheirOrderOfAge_InASeed_AndThroughAnExport()
+    {
+        await Server.ControlAsync("PUT", "/_emulator/state", ByAge);
+        var seeded = await NamesByAgeAsync();
+        using var output = new StringWriter();
+        await ExportCommand.RunAsync(["--from", Server.App.Address.ToString()], _ => null, new InstantTimers(), output, TextWriter.Null);
+
+        await Server.ControlAsync("PUT", "/_emulator/state", output.ToString());
+
+        Assert.Equal(["old", "middle", "new", "unknown"], seeded);
+        Assert.Equal(seeded, await NamesByAgeAsync());
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData(""", "TaskStates": {"t": {"State": "running", "StartedAt": "2021-04-05T21:40:49Z"}}""")]
+    public async Task RunningBatchAllocation_RunsFromTheImportOn(string states)
+    {
+        await using var server = await ControlServer.StartAsync(settings => settings with
+        {
+            Clock = new ClockSettings { Mode = ClockMode.Manual },
+            Simulation = settings.Simulation with { BatchDuration = TimeSpan.FromHours(1) },
+        });
+        await server.ControlAsync("PUT", "/_emulator/state", $$"""
+            {"Nodes": [{"ID": "{{ControlServer.NodeId}}", "Status": "ready"}], "Fill": true,
+             "Jobs": [{"ID": "report", "Type": "batch", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}],
+             "Allocs": [{"JobID": "report", "NodeID": "{{ControlServer.NodeId}}", "ClientStatus": "running",
+              "CreateTime": 1617658848000000000{{states}}}]}
+            """);
+
+        foreach (var (by, status) in new[] { ("59m", "running"), ("2m", "complete") })
+        {
+            await server.ControlAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
+            Assert.Equal(status, Text((await server.ControlAsync("GET", "/v1/allocations"))[0], "ClientStatus"));
+        }
+    }
+
+    private static string Saved(string version, string name) =>
+        File.ReadAllText(Repository.PathOf("tests", "NomadNodes.Tests", "Emulator", "Seeding", "saved", version, name + ".json"));
+
+    private static string Text(JsonElement record, string member) => record.GetProperty(member).GetString()!;
+
+    private Task<string[]> ErrorsAsync(string call, string body) =>
+        Server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/" + call, body);
+
+    private async Task<string[]> NamesByAgeAsync() =>
+    [
+        .. (await Server.ControlAsync("GET", "/v1/nodes")).EnumerateArray()
+            .OrderBy(node => node.GetProperty("CreateIndex").GetInt64())
+            .Select(node => Text(node, "Name")),
+    ];
+}
