@@ -124,6 +124,7 @@ internal sealed class AgentCommandLine
                 break;
             case var _ when AgentFlags.IsDev(name) && GoBool.TryParse(text, out var isDev, out _) && isDev:
                 IsDev = true;
+                Flags.Set("true", "enable_debug");
                 TakeCompanion(name);
                 break;
         }

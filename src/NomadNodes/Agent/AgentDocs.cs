@@ -70,7 +70,7 @@ internal static class AgentDocs
                 ResponseDoc.Json,
                 """{"AgentID": "f7476465-4d6e-c0de-26d0-e383c49be941", "HostData": {"OS": "Linux"}}"""),
             CommonDocs.Error("The node does not exist", ClientErrors.UnknownNode(400, NodeId)),
-            CommonDocs.Error("The server does not exist", MonitorErrors.UnknownServer("x")),
+            CommonDocs.Error("The server does not exist", ServerErrors.UnknownServer("x")),
             BadToken,
         ],
     };

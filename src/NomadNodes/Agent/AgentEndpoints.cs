@@ -81,10 +81,14 @@ internal static class AgentEndpoints
         }
 
         var (node, server) = (request.Query.Get("node_id"), request.Query.Get("server_id"));
-        if (!request.AuthorizeInAnyRegion(Permission.AgentRead, ServerErrors.BadToken, out var error)
-            || (error = targets.Validate(node, server)) is not null)
+        if (!request.AuthorizeInAnyRegion(Permission.AgentRead, ServerErrors.BadToken, out var error))
         {
             return error;
+        }
+
+        if (targets.Validate(node, server) is { } unknown)
+        {
+            return node.Length > 0 ? unknown : ServerErrors.UnknownServer(server);
         }
 
         return Response.Json(AgentHost.Describe(node.Length > 0 ? node : self.Id));

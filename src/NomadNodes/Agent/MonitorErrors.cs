@@ -15,5 +15,8 @@ internal static class MonitorErrors
     /// <param name="reason">The reason why the value is not a valid boolean.</param>
     public static ApiError BadPlain(string reason) => new(400, "Unknown option for plain: " + reason);
 
-    public static ApiError UnknownServer(string id) => new(400, "unknown nomad server " + id);
+    /// <param name="reason">The reason why the value is not a valid boolean.</param>
+    public static ApiError BadLocation(string reason) => new(400, "Unknown option for log_include_location: " + reason);
+
+    public static ApiError UnknownServer(string id) => new(400, ServerErrors.UnknownServer(id).Text);
 }

@@ -31,6 +31,11 @@ internal sealed record MonitorRequest(LogLevel Level, bool IsJson, bool IsPlain,
             return MonitorErrors.BadPlain(reason);
         }
 
+        if (!TryBool(query.Get("log_include_location"), out _, out reason))
+        {
+            return MonitorErrors.BadLocation(reason);
+        }
+
         var (node, server) = (query.Get("node_id"), query.Get("server_id"));
         return node.Length > 0 && server.Length > 0 ? MonitorErrors.TwoTargets : new MonitorRequest(least, isJson, isPlain, node, server);
     }

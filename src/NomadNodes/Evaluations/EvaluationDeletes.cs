@@ -1,4 +1,5 @@
 using NomadNodes.Errors;
+using NomadNodes.Filtering;
 using NomadNodes.Model;
 using NomadNodes.State;
 
@@ -22,7 +23,7 @@ internal sealed class EvaluationDeletes(StateStore store)
 
             if (key is not { } known || write.Evals.Find(known) is not { } eval)
             {
-                return EvaluationErrors.NotFound;
+                return EvaluationErrors.NotFoundOnDelete;
             }
 
             if (!IsOver(write, eval))
@@ -41,9 +42,9 @@ internal sealed class EvaluationDeletes(StateStore store)
     /// <param name="ns">The namespace, or <c>*</c> for all namespaces.</param>
     public Task<Outcome<EvaluationsDeleted>> DeleteAsync(string filterText, string ns) => DeleteAsync(write =>
     {
-        if (!RowFilter<Evaluation>.Create(filterText, () => EvaluationFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<Evaluation>.Create(filterText, () => EvaluationFilterType.Instance).Succeeded(out var filter, out _))
         {
-            return error;
+            return EvaluationErrors.FilterUnreadable(Filter.TryParse(RawText.Bytes(filterText), out _, out var reason) ? "" : reason);
         }
 
         var found = new List<Evaluation>();
@@ -54,14 +55,10 @@ internal sealed class EvaluationDeletes(StateStore store)
                 continue;
             }
 
-            if (filter.Matches(eval, out error) && IsOver(write, eval))
+            // Nomad: an evaluation for which the filter fails does not match.
+            if (filter.Matches(eval, out _) && IsOver(write, eval))
             {
                 found.Add(eval);
-            }
-
-            if (error is not null)
-            {
-                return error;
             }
         }
 
@@ -81,7 +78,7 @@ internal sealed class EvaluationDeletes(StateStore store)
                 return error;
             }
 
-            var index = write.NextIndex();
+            var index = evals.Count == 0 ? 0 : write.NextIndex();
             foreach (var eval in evals)
             {
                 write.Evals.Remove(UuidKey.Of(eval.ID), index);

@@ -45,7 +45,7 @@ internal static class EvaluationDocs
             CommonDocs.Error("Neither EvalIDs nor Filter is set", EvaluationErrors.NoChoice),
             CommonDocs.Error("Both EvalIDs and Filter are set", EvaluationErrors.TwoChoices),
             CommonDocs.Error("The broker is not paused", EvaluationErrors.BrokerRuns),
-            CommonDocs.Error("The evaluation does not exist", EvaluationErrors.NotFound),
+            CommonDocs.Error("The evaluation does not exist", EvaluationErrors.NotFoundOnDelete),
             CommonDocs.Error("The evaluation has not ended", EvaluationErrors.NotOver("5456bd7a-9fc0-c0dd-6131-cbee77f57577")),
             .. CommonDocs.BodyErrors,
         ],

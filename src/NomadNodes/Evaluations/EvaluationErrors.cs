@@ -7,6 +7,8 @@ internal static class EvaluationErrors
 {
     public static readonly ApiError NotFound = new(404, "eval not found");
 
+    public static readonly ApiError NotFoundOnDelete = new(500, NotFound.Text);
+
     public static readonly ApiError FilterAmongOthers = new(400, "Filter expression cannot be used with other filter parameters");
 
     public static readonly ApiError NoChoice = new(400, "evals must be deleted by either ID or filter");

@@ -128,7 +128,7 @@ internal static class JobRegistrationEndpoints
 
         // Nomad: the job is validated for its own namespace. The query and the region are ignored.
         var registration = JobRegistrationRequest.Of(body, region.Own, JobTarget.NamespaceOf(body, query: ""), jobs.DefaultPriority);
-        return Response.Json(WireBytes.Of(await jobs.ValidateAsync(registration), WriteResult));
+        return ExposedChecks.Check(registration.Job) ?? Response.Json(WireBytes.Of(await jobs.ValidateAsync(registration), WriteResult));
     }
 
     private static async Task<Response> PlanAsync(string id, WriteRequest request, JobWrites jobs, JobPlans plans, RegionRule region)

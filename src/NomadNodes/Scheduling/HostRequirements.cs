@@ -45,16 +45,6 @@ internal sealed class HostRequirements
 
     private string? FindMissing(Node node)
     {
-        if (_volumes.Exists(volume => !HasVolume(node, volume)))
-        {
-            return MissingVolumes;
-        }
-
-        if (_missingCsiVolumes is not null)
-        {
-            return _missingCsiVolumes;
-        }
-
         if (_devices.Exists(device =>
             device.Count > device.Matching(node).Sum(found => found.Instances?.Count(instance => instance.Healthy) ?? 0)))
         {
@@ -66,9 +56,12 @@ internal sealed class HostRequirements
             return MissingNetwork;
         }
 
-        return _ports.Find(port => !HasHostNetwork(node, port.HostNetwork)) is { } port
-            ? $"missing host network \"{port.HostNetwork}\" for port \"{port.Label}\""
-            : null;
+        if (_ports.Find(port => !HasHostNetwork(node, port.HostNetwork)) is { } port)
+        {
+            return $"missing host network \"{port.HostNetwork}\" for port \"{port.Label}\"";
+        }
+
+        return _volumes.Exists(volume => !HasVolume(node, volume)) ? MissingVolumes : _missingCsiVolumes;
     }
 
     private static bool HasVolume(Node node, GroupVolume requested) =>

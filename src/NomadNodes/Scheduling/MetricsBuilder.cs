@@ -65,7 +65,8 @@ internal sealed class MetricsBuilder
     {
         NodesEvaluated = filtered.Sum(metric => metric.NodesEvaluated),
         NodesFiltered = filtered.Sum(metric => metric.NodesFiltered),
-        ClassFiltered = Sum(filtered.Select(metric => metric.ClassFiltered)),
+        // Nomad: the map exists as soon as two nodes are combined, even if they have no class.
+        ClassFiltered = Sum(filtered.Select(metric => metric.ClassFiltered)) ?? (filtered.Count > 1 ? [] : null),
         ConstraintFiltered = Sum(filtered.Select(metric => metric.ConstraintFiltered)),
         AllocationTime = filtered.Sum(metric => metric.AllocationTime),
     };

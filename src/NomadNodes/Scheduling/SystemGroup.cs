@@ -293,9 +293,14 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
         {
             _awaitingCanaries.Add((node, alloc));
         }
-        else if (deployments.IsHalted || (_rollingLeft ??= RollingLimit()) <= 0)
+        else if (deployments.IsHalted)
         {
             Ignore();
+        }
+        else if ((_rollingLeft ??= RollingLimit()) <= 0)
+        {
+            // Nomad: allocations that must wait for their turn are counted, too.
+            Changes.DestructiveUpdate++;
         }
         else
         {

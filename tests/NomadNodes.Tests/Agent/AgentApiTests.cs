@@ -69,7 +69,7 @@ public sealed class AgentApiTests
     [Theory]
     [InlineData("GET", "/v1/agent/host", "", "Permission denied")]
     [InlineData("GET", "/v1/agent/host?node_id=" + AclServer.Unknown, "agent { policy = \"read\" }", "Unknown node " + AclServer.Unknown)]
-    [InlineData("GET", "/v1/agent/host?server_id=x", "agent { policy = \"read\" }", "unknown nomad server x")]
+    [InlineData("GET", "/v1/agent/host?server_id=x", "agent { policy = \"read\" }", "unknown Nomad server x")]
     [InlineData("GET", "/v1/agent/schedulers", "node { policy = \"read\" }", "Permission denied")]
     [InlineData("GET", "/v1/agent/schedulers/config", "node { policy = \"read\" }", "Permission denied")]
     [InlineData("GET", "/v1/agent/servers", "node { policy = \"read\" }", "Permission denied")]

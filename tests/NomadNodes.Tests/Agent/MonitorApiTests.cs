@@ -85,7 +85,7 @@ public sealed class MonitorApiTests : IAsyncLifetime
     [InlineData("?node_id=a&server_id=b", 400, "Cannot target node and server simultaneously")]
     [InlineData("?index=x", 400, "Invalid index")]
     [InlineData("?region=mars", 500, "No path to region")]
-    [InlineData("?server_id=b", 400, "unknown nomad server b")]
+    [InlineData("?server_id=b", 400, "unknown Nomad server b")]
     [InlineData("?node_id=" + AclServer.Unknown, 400, "Unknown node " + AclServer.Unknown)]
     [InlineData("?node_id=short", 500, "node lookup failed: index error: UUID must be 36 characters")]
     public async Task Request_IsRejected_IfItIsWrong(string query, int status, string text) =>

@@ -1,3 +1,4 @@
+using System.Text;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Tests.Model;
@@ -21,7 +22,8 @@ public sealed class JobAdmissionTests
             "\"Vault\":{\"ChangeMode\":\"signal\",\"ChangeSignal\":\"SIGUSR1\"}",
             "${attr.vault.version} is_set |${attr.os.signals} set_contains SIGUSR1"
         },
-        { "", "\"Services\":[{\"Name\":\"db\"}]", "${attr.consul.version} semver >= 1.8.0" },
+        { "\"Services\":[{\"Name\":\"db\"}]", "", "${attr.consul.version} semver >= 1.8.0" },
+        { "", "\"Services\":[{\"Name\":\"db\"}]", "" },
         { "", "\"Services\":[{\"Name\":\"db\",\"Provider\":\"nomad\"}]", "${attr.nomad.service_discovery} = true" },
         {
             "",
@@ -45,6 +47,62 @@ public sealed class JobAdmissionTests
         Assert.Equal(
             constraints,
             string.Join('|', (admitted.TaskGroups![0].Constraints ?? []).Select(one => $"{one.LTarget} {one.Operand} {one.RTarget}")));
+    }
+
+    [Fact]
+    public void Admit_BindsTheServicesOfATask_ToIt()
+    {
+        var admitted = Admitted("", """ "Services": [{"Name": "db", "Checks": [{"Type": "tcp", "TaskName": "other"}]}]""");
+
+        var task = JobAdmission.Admit(admitted).TaskGroups![0].Tasks![0];
+        Assert.Equal(("t", "t"), (task.Services![0].TaskName, task.Services[0].Checks![0].TaskName));
+        Assert.Equal("${attr.consul.version}", Assert.Single(task.Constraints!).LTarget);
+    }
+
+    [Theory]
+    [InlineData("{}", 5_000_000_000)]
+    [InlineData("""{"ShutdownDelay": 0}""", 0)]
+    [InlineData("""{"ShutdownDelay": 7}""", 7)]
+    public void Admit_GivesAProxyItsConstraintsAndItsDelay(string sidecarTask, long delay)
+    {
+        var services = $$$""" "Services": [{"Name": "api", "Connect": {"SidecarTask": {{{sidecarTask}}}, "SidecarService": {} }}]""";
+
+        var proxy = Admitted($"{Bridge},{services}").TaskGroups![0].Tasks![1];
+
+        Assert.Equal(delay, proxy.ShutdownDelay);
+        Assert.Equal(["${attr.consul.version}", "${attr.consul.grpc}"], proxy.Constraints!.Select(one => one.LTarget));
+    }
+
+    [Theory]
+    [InlineData("7000", 7000)]
+    [InlineData("static", 99)]
+    public void Admit_GivesExposedChecksTheirPathsAndPorts_Once(string port, long localPort)
+    {
+        var admitted = Admitted($$$"""
+            "Networks": [{"Mode": "bridge", "ReservedPorts": [{"Label": "static", "Value": 99, "To": 77}]}],
+            "Services": [{"Name": "api", "PortLabel": "{{{port}}}", "Connect": {"SidecarService": {}}, "Checks": [
+             {"Type": "http", "Path": "/a", "Expose": true}, {"Type": "grpc", "Path": "/b", "Expose": true, "PortLabel": "static"},
+             {"Type": "http", "Path": "relative", "Expose": true}, {"Type": "http", "Path": "/hidden"}]}]
+            """);
+
+        var group = admitted.TaskGroups![0];
+        var label = group.Networks![0].DynamicPorts![1].Label;
+        Assert.Matches("^svc_api_ck_[0-9a-f]{6}$", label);
+        Assert.Equal([label, "static", "", ""], group.Services![0].Checks!.Select(check => check.PortLabel));
+        Assert.Equal(
+            $$"""{"Paths":[{"Path":"/a","Protocol":"","LocalPathPort":{{localPort}},"ListenerPort":"{{label}}"},"""
+                + $$"""{"Path":"/b","Protocol":"","LocalPathPort":{{localPort}},"ListenerPort":"static"}]}""",
+            Encoding.UTF8.GetString(WireBytes.Of(group.Services[0].Connect!.Map("SidecarService")!.Map("Proxy")!.Map("Expose")!)));
+        Assert.Equal(WireBytes.Of(admitted), WireBytes.Of(JobAdmission.Admit(admitted)));
+    }
+
+    [Fact]
+    public void ConsulBlocks_GetTheirDefaults()
+    {
+        var group = Admitted("\"Consul\":{}", """ "Consul": {"Namespace": "n"}""").TaskGroups![0];
+
+        Assert.Equal(["default", "default"], new[] { group.Consul, group.Tasks![0].Consul }.Select(consul => consul!.Member("Cluster")));
+        Assert.Equal("n", group.Tasks[0].Consul!.Member("Namespace"));
     }
 
     [Fact]
@@ -78,7 +136,8 @@ public sealed class JobAdmissionTests
     {
         var job = JobAdmission.Admit(
             SentJobs.Canonical(
-                """{"ID":"web","TaskGroups":[{"Name":"g","Services":[{"Name":"in","Connect":{"Gateway":{"Mesh":{}}}}]}]}"""));
+                """{"ID":"web","TaskGroups":[{"Name":"g","Networks":[{}],"""
+                    + """ "Services":[{"Name":"in","Connect":{"Gateway":{"Mesh":{}}}}]}]}"""));
 
         Assert.Equal("connect-mesh:in", Assert.Single(job.TaskGroups![0].Tasks!).Kind);
         Assert.Empty(JobValidation.Validate(job));

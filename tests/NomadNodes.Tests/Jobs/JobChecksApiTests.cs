@@ -105,7 +105,7 @@ public sealed class JobChecksApiTests
             (HttpStatusCode.InternalServerError, $"eval {id} is not safe to delete"),
             await own.Server.SendAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{id}}"]}"""));
         Assert.Equal(
-            (HttpStatusCode.NotFound, "eval not found"),
+            (HttpStatusCode.InternalServerError, "eval not found"),
             await own.Server.SendAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{Unknown}}"]}"""));
         await own.Server.ControlAsync("DELETE", "/v1/job/web");
         await own.Server.ControlAsync("PUT", "/v1/operator/scheduler/configuration", "{}");
@@ -121,7 +121,7 @@ public sealed class JobChecksApiTests
         Assert.Equal(before - 1, byFilter.GetProperty("Count").GetInt32());
         Assert.Equal("[]", (await own.Server.SendAsync("GET", "/v1/evaluations")).Text);
         Assert.Equal(
-            HttpStatusCode.BadRequest,
+            HttpStatusCode.InternalServerError,
             (await own.Server.SendAsync("DELETE", "/v1/evaluations", """{"Filter": "JobID = 1"}""")).Status);
     }
 

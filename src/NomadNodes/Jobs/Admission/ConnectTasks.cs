@@ -13,19 +13,23 @@ internal static class ConnectTasks
     private const long EnvoyMemoryMB = 128;
     private const long EnvoyLogFiles = 2;
     private const long EnvoyLogFileSizeMB = 2;
+    private const long EnvoyShutdownDelay = 5 * GoDuration.Second;
 
     // Nomad: the port inside is the same as outside.
     private const long SamePort = -1;
 
     private static readonly string[] Gateways = ["Ingress", "Terminating", "Mesh"];
 
+    private static readonly Constraint[] EnvoyConstraints =
+        [ImpliedConstraints.Consul, new() { LTarget = "${attr.consul.grpc}", RTarget = "0", Operand = ">" }];
+
     public static bool HasSidecar(Service service) => service.Connect?.Map("SidecarService") is not null;
 
     /// <summary>Gets whether the group has its own network, which proxies need.</summary>
     public static bool HasOwnNetwork(TaskGroup group) =>
-        NetworkMode(group) is var mode && (mode == "bridge" || mode.StartsWith("cni/", StringComparison.Ordinal));
+        group.Networks is [{ Mode: var mode }, ..] && (mode == "bridge" || mode.StartsWith("cni/", StringComparison.Ordinal));
 
-    public static string NetworkMode(TaskGroup group) => group.Networks is [var first, ..] ? first.Mode : "";
+    public static bool IsGateway(Service service) => GatewayRole(service) is not null;
 
     public static TaskGroup AddTo(TaskGroup group, Job job)
     {
@@ -70,6 +74,11 @@ internal static class ConnectTasks
         sent.Kind = kind;
         AddEnvoyDefaults(sent, isSidecar: role == Proxy);
         var envoy = TaskCanonical.Of(sent, group.RestartPolicy!, new BlockOwner(job.ID, job.Name, job.Namespace, group.Name));
+        envoy = envoy with
+        {
+            Constraints = EnvoyConstraints,
+            ShutdownDelay = service.Connect.Map("SidecarTask")?.Member("ShutdownDelay") is null ? EnvoyShutdownDelay : envoy.ShutdownDelay,
+        };
         return group with { Tasks = [.. group.Tasks ?? [], envoy] };
     }
 
@@ -95,7 +104,8 @@ internal static class ConnectTasks
         task.LogConfig.MaxFileSizeMB ??= EnvoyLogFileSizeMB;
     }
 
-    private static TaskGroup WithPort(TaskGroup group, string label)
+    /// <summary>Adds a dynamic port to the first network of the group, unless it exists.</summary>
+    public static TaskGroup WithPort(TaskGroup group, string label)
     {
         var network = group.Networks![0];
         if (network.DynamicPorts?.Any(port => port.Label == label) == true)

@@ -5,6 +5,8 @@ namespace NomadNodes.Jobs;
 /// <summary>Adds the constraints that the blocks of a group imply. For example, a Consul service requires a node with Consul.</summary>
 internal static class ImpliedConstraints
 {
+    public static readonly Constraint Consul = AtLeast("consul.version", "1.8.0");
+
     private static readonly Constraint Vault = new() { LTarget = "${attr.vault.version}", Operand = "is_set" };
     private static readonly Constraint ServiceDiscovery = new()
     {
@@ -13,7 +15,6 @@ internal static class ImpliedConstraints
         Operand = "=",
     };
     private static readonly Constraint ServiceChecks = AtLeast("nomad.version", "1.4.0");
-    private static readonly Constraint Consul = AtLeast("consul.version", "1.8.0");
     private static readonly Constraint Identities = AtLeast("nomad.version", "1.7.0-a");
 
     // The CNI plugins of a bridge network.
@@ -32,6 +33,13 @@ internal static class ImpliedConstraints
         var added = Of(group).Except(own).ToList();
         return added.Count == 0 ? group.Constraints : [.. own, .. added];
     }
+
+    /// <summary>Nomad: a task's services of Consul constrain the task. Its other services constrain the group.</summary>
+    public static IReadOnlyList<Constraint>? AddTo(JobTask task) =>
+        UsesConsul(task.Services) && task.Constraints?.Contains(Consul) != true ? [.. task.Constraints ?? [], Consul] : task.Constraints;
+
+    private static bool UsesConsul(IReadOnlyList<Service>? services) =>
+        services?.Any(service => service.Provider == Service.Consul) == true;
 
     private static IEnumerable<Constraint> Of(TaskGroup group)
     {
@@ -58,7 +66,7 @@ internal static class ImpliedConstraints
             yield return ServiceChecks;
         }
 
-        if (services.Exists(service => service.Provider == Service.Consul))
+        if (UsesConsul(group.Services))
         {
             yield return Consul;
         }

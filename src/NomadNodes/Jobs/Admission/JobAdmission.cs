@@ -15,9 +15,23 @@ internal static class JobAdmission
 
     private static TaskGroup Admit(TaskGroup group, Job job)
     {
-        var admitted = ConnectTasks.AddTo(WithoutUnused(group), job);
-        return admitted with { Constraints = ImpliedConstraints.AddTo(admitted) };
+        var admitted = ExposedChecks.AddTo(ConnectTasks.AddTo(WithoutUnused(group), job));
+        return admitted with { Constraints = ImpliedConstraints.AddTo(admitted), Tasks = admitted.Tasks?.Select(Admit).ToList() };
     }
+
+    /// <summary>Nomad: the checks of a task belong to it even if they name another task. For a service, that is an error.</summary>
+    private static JobTask Admit(JobTask task) => task.Services is null ? task : task with
+    {
+        Constraints = ImpliedConstraints.AddTo(task),
+        Services =
+        [
+            .. task.Services.Select(service => service with
+            {
+                TaskName = service.TaskName.Length > 0 ? service.TaskName : task.Name,
+                Checks = service.Checks?.Select(check => check with { TaskName = task.Name }).ToList(),
+            }),
+        ],
+    };
 
     private static TaskGroup WithoutUnused(TaskGroup group) => group with
     {

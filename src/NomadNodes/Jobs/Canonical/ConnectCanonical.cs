@@ -22,11 +22,13 @@ internal static class ConnectCanonical
         ("MeshGateway", new BlockDefaults(("Mode", "")) { IsImplied = true }),
         ("Config", null));
 
+    private static readonly BlockDefaults ExposedPath = new(("Path", ""), ("Protocol", ""), ("LocalPathPort", 0L), ("ListenerPort", ""));
+
     private static readonly BlockDefaults Proxy = new(
         ("LocalServiceAddress", ""),
         ("LocalServicePort", 0L),
         ("Upstreams", Upstream),
-        ("Expose", new BlockDefaults(("Paths", Block))),
+        ("Expose", new BlockDefaults(("Paths", ExposedPath))),
         ("TransparentProxy", Block),
         ("Config", null));
 
@@ -52,4 +54,13 @@ internal static class ConnectCanonical
         new(("Native", false), ("SidecarService", SidecarService), ("SidecarTask", SidecarTask), ("Gateway", Gateway));
 
     public static AnyValue? Of(Dictionary<string, object?>? sent) => Connect.Of(sent);
+}
+
+/// <summary>Converts the consul block of a group or a task to its canonical form.</summary>
+internal static class ConsulCanonical
+{
+    private static readonly BlockDefaults Consul = new(("Namespace", ""), ("Cluster", "default"), ("Partition", ""));
+
+    /// <summary>Nomad: unlike most blocks, an empty one gets its defaults.</summary>
+    public static AnyValue? Of(Dictionary<string, object?>? sent) => Consul.Of(sent is { Count: 0 } ? new() { ["Cluster"] = "" } : sent);
 }

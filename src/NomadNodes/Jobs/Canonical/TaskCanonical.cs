@@ -23,7 +23,7 @@ internal static class TaskCanonical
         // An empty block means that the task uses Vault.
         Vault = sent.Vault is { Count: 0 } ? new AnyValue(new Dictionary<string, object?>()) : OpaqueValues.OfTyped(sent.Vault),
         Secrets = OpaqueValues.OfTyped(sent.Secrets),
-        Consul = OpaqueValues.OfTyped(sent.Consul),
+        Consul = ConsulCanonical.Of(sent.Consul),
         Templates = RequestList.Convert(sent.Templates, TemplateCanonical.Of),
         Constraints = PlacementCanonical.Constraints(sent.Constraints),
         Affinities = PlacementCanonical.Affinities(sent.Affinities),

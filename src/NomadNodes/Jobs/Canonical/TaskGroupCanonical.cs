@@ -33,7 +33,7 @@ internal static class TaskGroupCanonical
             Affinities = PlacementCanonical.Affinities(sent.Affinities),
             Spreads = PlacementCanonical.Spreads(sent.Spreads),
             Networks = NetworkCanonical.Of(sent.Networks),
-            Consul = OpaqueValues.OfTyped(sent.Consul),
+            Consul = ConsulCanonical.Of(sent.Consul),
             Services = ServiceCanonical.Of(sent.Services, owner),
             Volumes = VolumeCanonical.Of(sent.Volumes),
             ShutdownDelay = sent.ShutdownDelay,

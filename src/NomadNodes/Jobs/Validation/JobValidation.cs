@@ -15,7 +15,7 @@ internal static class JobValidation
     {
         capabilities ??= ServerCapabilities.Default;
         var errors = new ValidationErrors();
-        AddConnect(errors, job);
+        ConnectValidation.Add(errors, job);
         AddOwn(errors, job);
         PlacementValidation.AddConstraints(errors, job.Constraints);
         PlacementValidation.AddAffinities(errors, job.Affinities, job.Type);
@@ -25,17 +25,6 @@ internal static class JobValidation
         LaunchValidation.AddParameterized(errors, job);
         AddServerRules(errors, job, capabilities);
         return errors;
-    }
-
-    private static void AddConnect(ValidationErrors errors, Job job)
-    {
-        foreach (var group in (job.TaskGroups ?? []).Where(group =>
-            group.Services?.Any(ConnectTasks.HasSidecar) == true && !ConnectTasks.HasOwnNetwork(group)))
-        {
-            errors.Add(
-                $"connect sidecar: invalid network mode for Consul Connect: group {GoText.Quote(group.Name)} uses network mode "
-                    + $"{GoText.Quote(ConnectTasks.NetworkMode(group))}; must be \"bridge\" or \"cni/*\"");
-        }
     }
 
     private static void AddOwn(ValidationErrors errors, Job job)

@@ -27,6 +27,16 @@ internal static partial class ServiceValidation
             errors.Add($"Check {check.Name} invalid: refers to non-existent task {check.TaskName}");
         }
 
+        foreach (var task in tasks)
+        {
+            foreach (var service in (task.Services ?? []).Where(service => service.TaskName.Length > 0 && service.TaskName != task.Name))
+            {
+                errors.Add(
+                    $"Service {service.Name} is invalid: may only specify task the service belongs to, "
+                        + $"got {GoText.Quote(service.TaskName)}");
+            }
+        }
+
         List<(string Owner, Service Service)> all =
         [
             .. services.Select(service => ("group", service)),
@@ -114,6 +124,7 @@ internal static partial class ServiceValidation
         { Interval: < LeastTime } => $"interval ({GoDuration.Format(check.Interval)}) cannot be lower than {GoDuration.Format(LeastTime)}",
         { Timeout: 0 } => $"missing required value timeout. Timeout cannot be less than {GoDuration.Format(LeastTime)}",
         { Timeout: < LeastTime } => $"timeout ({GoDuration.Format(check.Timeout)}) cannot be lower than {GoDuration.Format(LeastTime)}",
+        { Expose: true } when isOfNomad => "expose may only be set for Consul service checks",
         _ => null,
     };
 

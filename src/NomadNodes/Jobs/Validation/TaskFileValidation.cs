@@ -38,6 +38,12 @@ internal static class TaskFileValidation
             inner.AddIf(
                 template.ChangeMode is not ("noop" or "signal" or "script" or "restart"),
                 "Invalid change mode. Must be one of the following: noop, signal, script, restart");
+            inner.AddIf(
+                template is { ChangeMode: "script", ChangeScript: null },
+                "must specify change script configuration value when change mode is script");
+            inner.AddIf(
+                template is { ChangeMode: "script", ChangeScript.Command: "" },
+                "must specify script path value when change mode is script");
             errors.AddFrame($"Template {number} validation failed", inner);
             errors.AddIf(first > 0, $"Template {number} has same destination as {first}");
         }
