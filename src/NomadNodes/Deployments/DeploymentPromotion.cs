@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 
 namespace NomadNodes.Deployments;
@@ -49,5 +50,6 @@ internal static class DeploymentPromotion
         };
         write.Allocs.Put(promoted, write.Index);
         write.Events.Allocation(EventType.DeploymentPromotion, promoted);
+        ServiceRegistrations.Update(write, alloc, promoted);
     }
 }

@@ -55,7 +55,8 @@ internal sealed class EventAccess(Callers callers, EventStreamRequest request, I
     private bool Allows(Permissions permissions, string topic) => topic switch
     {
         EventTopic.Node => permissions.Allow(Permission.NodeRead),
-        EventTopic.Deployment or EventTopic.Evaluation or EventTopic.Allocation or EventTopic.Job or "Service" or "CSIPlugin" =>
+        EventTopic.Deployment or EventTopic.Evaluation or EventTopic.Allocation or EventTopic.Job or EventTopic.Service
+            or EventTopic.CSIPlugin =>
             AllowsNamespace(permissions, NamespaceCapability.ReadJob),
         "HostVolume" => AllowsNamespace(permissions, NamespaceCapability.HostVolumeRead),
         "CSIVolume" => AllowsNamespace(permissions, NamespaceCapability.CsiReadVolume),

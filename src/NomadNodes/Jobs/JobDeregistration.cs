@@ -122,7 +122,7 @@ internal static class JobRemoval
 
         foreach (var service in ServiceIndexes.ByJob.Group(write.Services, job))
         {
-            write.Services.Remove(new TextKey(service.ID), write.Index);
+            ServiceRegistrations.Remove(write, service);
         }
     }
 }

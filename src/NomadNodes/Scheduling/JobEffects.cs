@@ -36,6 +36,10 @@ internal sealed class JobEffects(WriteTransaction write)
         {
             ServiceRegistrations.Remove(write, after);
         }
+        else if (!ReferenceEquals(before.Job, after.Job))
+        {
+            ServiceRegistrations.Update(write, before, after);
+        }
 
         Count(KeyOf(after), after.TaskGroup, counts => SummaryRules.Changed(counts, before.ClientStatus, after.ClientStatus));
     }

@@ -32,6 +32,35 @@ internal static class ServiceRegistrations
         }
     }
 
+    /// <summary>Follows an update in place or a promotion of a running allocation, at the last index of the write.</summary>
+    public static void Update(WriteTransaction write, Allocation before, Allocation after)
+    {
+        if (after is not { ClientStatus: AllocClientStatus.Running, IsServerTerminal: false }
+            || !(HasServices(before) || HasServices(after))
+            || write.Nodes.Find(UuidKey.Of(after.NodeID)) is not { } node)
+        {
+            return;
+        }
+
+        var wanted = Of(after, node).ToList();
+        foreach (var known in ServiceIndexes.ByAllocation.Group(write.Services, UuidKey.Of(after.ID)))
+        {
+            if (!wanted.Exists(service => service.ID == known.ID))
+            {
+                Remove(write, known);
+            }
+        }
+
+        Put(write, wanted);
+    }
+
+    /// <summary>Removes an instance at the last index of the write.</summary>
+    public static void Remove(WriteTransaction write, ServiceRegistration service)
+    {
+        write.Services.Remove(new TextKey(service.ID), write.Index);
+        write.Events.Service(EventType.ServiceDeregistration, service);
+    }
+
     /// <summary>Removes the services of an allocation that has ended, at the last index of the write.</summary>
     public static void Remove(WriteTransaction write, Allocation alloc)
     {
@@ -42,7 +71,7 @@ internal static class ServiceRegistrations
 
         foreach (var service in ServiceIndexes.ByAllocation.Group(write.Services, UuidKey.Of(alloc.ID)))
         {
-            write.Services.Remove(new TextKey(service.ID), write.Index);
+            Remove(write, service);
         }
     }
 
@@ -50,7 +79,16 @@ internal static class ServiceRegistrations
     {
         foreach (var service in services)
         {
-            write.Services.Put(service with { CreateIndex = write.Index, ModifyIndex = write.Index }, write.Index);
+            var known = write.Services.Find(new TextKey(service.ID));
+            if (known is not null && (known.Address, known.Port) == (service.Address, service.Port)
+                && (known.Tags ?? []).SequenceEqual(service.Tags ?? []))
+            {
+                continue;
+            }
+
+            var stored = service with { CreateIndex = known?.CreateIndex ?? write.Index, ModifyIndex = write.Index };
+            write.Services.Put(stored, write.Index);
+            write.Events.Service(EventType.ServiceRegistration, stored);
         }
     }
 
@@ -59,26 +97,28 @@ internal static class ServiceRegistrations
 
     private static IEnumerable<ServiceRegistration> Of(Allocation alloc, Node node) => alloc.Group is not { } group ? [] :
     [
-        .. Of(alloc, node, group.Services, $"group-{alloc.TaskGroup}"),
-        .. (group.Tasks ?? []).SelectMany(task => Of(alloc, node, task.Services, task.Name)),
+        .. Of(alloc, node, group.Services, task: null),
+        .. (group.Tasks ?? []).SelectMany(task => Of(alloc, node, task.Services, task)),
     ];
 
-    private static IEnumerable<ServiceRegistration> Of(Allocation alloc, Node node, IReadOnlyList<Service>? services, string workload)
+    private static IEnumerable<ServiceRegistration> Of(Allocation alloc, Node node, IReadOnlyList<Service>? services, JobTask? task)
     {
+        var environment = new TaskEnvironment(alloc, node, task);
         foreach (var service in (services ?? []).Where(service => service.Provider == Service.Nomad))
         {
-            var (address, port) = AddressOf(alloc, node, service.PortLabel);
+            var (name, label) = (environment.Replace(service.Name), environment.Replace(service.PortLabel));
+            var (address, port) = AddressOf(alloc, node, label);
             yield return new ServiceRegistration
             {
-                ID = $"_nomad-task-{alloc.ID}-{workload}-{service.Name}-{service.PortLabel}",
-                ServiceName = service.Name,
+                ID = $"_nomad-task-{alloc.ID}-{task?.Name ?? "group-" + alloc.TaskGroup}-{name}-{label}",
+                ServiceName = name,
                 Namespace = alloc.Namespace,
                 NodeID = alloc.NodeID,
                 Datacenter = node.Datacenter,
                 JobID = alloc.JobID,
                 AllocID = alloc.ID,
-                Tags = TagsOf(alloc, service),
-                Address = service.Address.Length > 0 ? service.Address : address,
+                Tags = [.. TagsOf(alloc, service).Select(environment.Replace)],
+                Address = service.Address.Length > 0 ? environment.Replace(service.Address) : address,
                 Port = port,
             };
         }

@@ -5,5 +5,6 @@ namespace NomadNodes.ServiceDiscovery;
 internal static class ServiceDiscoverySetup
 {
     public static IServiceCollection AddServiceDiscovery(this IServiceCollection services) => services
-        .AddScoped<ServiceReads>();
+        .AddScoped<ServiceReads>()
+        .AddScoped<ServiceWrites>();
 }

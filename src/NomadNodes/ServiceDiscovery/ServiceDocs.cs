@@ -1,3 +1,4 @@
+using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
@@ -24,8 +25,24 @@ internal static class ServiceDocs
         ],
     };
 
-    public static readonly EndpointDoc Find = Of(
-        "List the instances of a service", ParameterDoc.Path("id", "The name of the service.", "web"));
+    public static readonly EndpointDoc Find = WithChoice(Of(
+        "List the instances of a service",
+        ParameterDoc.Path("id", "The name of the service.", "web"),
+        CommonDocs.Error("choose is not valid", ServiceErrors.BadChoice),
+        CommonDocs.Error("The name contains a slash", RequestErrors.InvalidMethod)));
+
+    public static readonly EndpointDoc Delete = new("Delete an instance of a service")
+    {
+        Parameters =
+            [ParameterDoc.Path("id", "The name of the service, a slash, and the ID of the instance.", "web/a"), CommonDocs.Namespace],
+        Responses =
+        [
+            ResponseDoc.WrittenEmpty("The instance was deleted."),
+            CommonDocs.Error("The path has no slash after the name", RequestErrors.InvalidMethod),
+            CommonDocs.Error("The ID is empty", ServiceErrors.MissingId),
+            CommonDocs.Error("The instance does not exist", ServiceErrors.NotFoundOnDelete),
+        ],
+    };
 
     public static readonly EndpointDoc OfJob = Of(
         "List the services of a job",
@@ -35,6 +52,15 @@ internal static class ServiceDocs
     public static readonly EndpointDoc OfAllocation = Of(
         "List the services of an allocation",
         ParameterDoc.Path("id", "The allocation's ID.", JobExamples.AllocationId));
+
+    private static EndpointDoc WithChoice(EndpointDoc doc) => doc with
+    {
+        Parameters =
+        [
+            .. doc.Parameters,
+            ParameterDoc.Text("choose", "A number and a key. The same key selects the same instances, up to this number.", "2|cart"),
+        ],
+    };
 
     private static EndpointDoc Of(string summary, ParameterDoc id, params ResponseDoc[] errors) => new(summary)
     {

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Authentication;
+using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
@@ -14,11 +15,14 @@ namespace NomadNodes.ServiceDiscovery;
 /// </summary>
 internal static class ServiceEndpoints
 {
+    private const NamespaceCapability Deleting = NamespaceCapability.SubmitJob | NamespaceCapability.DeleteServiceRegistration;
+
     public static void MapServices(this RouteGroupBuilder v1)
     {
         var group = v1.MapGroup("").WithTags("Services");
         group.MapGet("/services", ListAsync).Describe(() => ServiceDocs.List);
         group.MapGet("/service/{id}", FindAsync).Describe(() => ServiceDocs.Find);
+        group.MapDelete("/service/{id}", DeleteAsync).Describe(() => ServiceDocs.Delete);
         group.MapGet("/job/{id}/services", ListOfJobAsync).Describe(() => ServiceDocs.OfJob);
         group.MapGet("/allocation/{id}/services", ListOfAllocationAsync).Describe(() => ServiceDocs.OfAllocation);
     }
@@ -46,13 +50,38 @@ internal static class ServiceEndpoints
 
     private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, ServiceReads services)
     {
-        if ((id.Length == 0 ? ServiceErrors.MissingName : request.ParameterError) is { } invalid)
+        var error = id.Split('/') switch
         {
-            return invalid;
+            [""] => ServiceErrors.MissingName,
+            [_] => request.ParameterError,
+            [_, _] => RequestErrors.InvalidMethod,
+            _ => ServiceErrors.InvalidPath,
+        };
+        ServiceChoice? choice = null;
+        if (error is not null
+            || !request.Authorize(NamespaceCapability.ReadJob, out error)
+            || (request.Query.Get("choose") is { Length: > 0 } text && !ServiceChoice.Parse(text).Succeeded(out choice, out error)))
+        {
+            return error;
         }
 
-        return request.Authorize(NamespaceCapability.ReadJob, out var error)
-            ? await services.ListAsync(new JobKey(request.Namespace, id), PageOf(request), request.Options, request.Aborted)
+        var page = PageOf(request) with { Choice = choice };
+        return await services.ListAsync(new JobKey(request.Namespace, id), page, request.Options, request.Aborted);
+    }
+
+    /// <param name="id">The name of the service and the ID of the instance. Nomad: the name is ignored.</param>
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, ServiceWrites services)
+    {
+        var parts = id.Split('/');
+        var error = parts switch
+        {
+            [_] => RequestErrors.InvalidMethod,
+            [_, ""] => ServiceErrors.MissingId,
+            [_, _] => null,
+            _ => ServiceErrors.InvalidPath,
+        };
+        return error is null && request.Authorize(Permission.OneInNamespace(request.Namespace, Deleting), out error)
+            ? Response.Written(await services.DeleteAsync(request.Namespace, parts[1]))
             : error;
     }
 

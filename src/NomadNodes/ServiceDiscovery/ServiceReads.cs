@@ -49,12 +49,12 @@ internal sealed class ServiceReads(StateStore store, BlockingQuery blocking)
         CancellationToken aborted) =>
         RowFilter<ServiceRegistration>.Create(page.Filter, () => ServiceRegistrationFilterType.Instance)
             .Succeeded(out var filter, out var error)
-            ? blocking.RunAsync(new ServiceInstancesQuery(store, watch, select, filter, page.Options), options.Index, options.Wait, aborted)
+            ? blocking.RunAsync(new ServiceInstancesQuery(store, watch, select, filter, page), options.Index, options.Wait, aborted)
             : new(error);
 }
 
 /// <summary>The filter and the page of a list of service instances.</summary>
-internal readonly record struct InstancePage(string Filter, ListOptions Options);
+internal readonly record struct InstancePage(string Filter, ListOptions Options, ServiceChoice? Choice = null);
 
 /// <summary>Lists the names of services by namespace. Nomad: the index is the table's, at least 1, as in the following lists.</summary>
 internal sealed class ServiceNamesQuery(StateStore store, Func<string, bool> isWanted) : IBlockingQuery<ListResult>
@@ -103,7 +103,7 @@ internal sealed class ServiceInstancesQuery(
     WatchKey watch,
     Func<Snapshot, IEnumerable<ServiceRegistration>> select,
     RowFilter<ServiceRegistration> filter,
-    ListOptions page)
+    InstancePage page)
     : IBlockingQuery<Outcome<ListResult>>
 {
     public void Watch(ref WatchSet keys) => keys.Add(watch);
@@ -111,9 +111,9 @@ internal sealed class ServiceInstancesQuery(
     public Outcome<ListResult> Run()
     {
         var state = store.Current;
-        List<ReadOnlyMemory<byte>> pieces = [];
+        List<ServiceRegistration> found = [];
         string? next = null;
-        foreach (var service in select(state).Where(service => string.CompareOrdinal(service.ID, page.NextToken) >= 0))
+        foreach (var service in select(state).Where(service => string.CompareOrdinal(service.ID, page.Options.NextToken) >= 0))
         {
             var isMatch = filter.Matches(service, out var error);
             if (error is not null)
@@ -121,7 +121,7 @@ internal sealed class ServiceInstancesQuery(
                 return error;
             }
 
-            if (isMatch && page.PerPage != 0 && pieces.Count >= page.PerPage)
+            if (isMatch && page.Options.PerPage != 0 && found.Count >= page.Options.PerPage)
             {
                 next = service.ID;
                 break;
@@ -129,10 +129,13 @@ internal sealed class ServiceInstancesQuery(
 
             if (isMatch)
             {
-                pieces.Add(state.Services.Find(new TextKey(service.ID))!.Element);
+                found.Add(service);
             }
         }
 
+        // Nomad: the choice is among the instances of the page.
+        List<ReadOnlyMemory<byte>> pieces =
+            [.. (page.Choice?.From(found) ?? found).Select(service => state.Services.Find(new TextKey(service.ID))!.Element)];
         return new ListResult(Math.Max(1, state.Services.Index), new ListPage(pieces, next));
     }
 

@@ -14,6 +14,8 @@ public sealed class AclGateTests(AclServer server) : IClassFixture<AclServer>
         "POST /v1/agent/join", "PUT /v1/agent/join", "POST /v1/agent/force-leave", "PUT /v1/agent/force-leave",
         // Rejected for every caller, because the path does not begin with an action.
         "POST /v1/jobs/parse", "PUT /v1/jobs/parse", "GET /v1/client/fs/{id}",
+        // Rejected for every caller, because the path names no instance.
+        "DELETE /v1/service/{id}",
         // Login pages need the first, and who exchanges a one-time token has no other yet.
         "GET /v1/acl/auth-methods", "PUT /v1/acl/token/onetime/exchange", "POST /v1/acl/token/onetime/exchange",
         // Without a type, these lists are empty for every caller.

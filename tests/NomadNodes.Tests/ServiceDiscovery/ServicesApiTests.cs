@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
@@ -80,6 +81,104 @@ public sealed class ServicesApiTests : IAsyncLifetime
         await Server.ControlAsync("PUT", "/_emulator/state", document);
 
         Assert.Equal(before, (await Server.SendAsync("GET", "/v1/job/web/services")).Text);
+    }
+
+    [Fact]
+    public async Task Events_FollowTheStart_AnUpdateInPlace_AndTheStop()
+    {
+        using var stream = await RawStream.OpenAsync(Server.Port, $"?topic=Service:shop&index={Server.Index}");
+
+        await RunShopAsync(""" "Tags": ["a"]""");
+        var started = await NextEventAsync(stream);
+        await RunShopAsync(""" "Tags": ["b"]""");
+        var updated = await NextEventAsync(stream);
+        await Server.ControlAsync("DELETE", "/v1/job/store?purge=true");
+        var stopped = await NextEventAsync(stream);
+
+        Assert.Equal(("ServiceRegistration", "a"), Summary(started));
+        Assert.Equal(("ServiceRegistration", "b"), Summary(updated));
+        Assert.Equal(("ServiceDeregistration", "b"), Summary(stopped));
+        Assert.Equal("""["store","shop"]""", started.GetProperty("FilterKeys").GetRawText());
+        Assert.Equal(started.GetProperty("Key").GetString(), stopped.GetProperty("Key").GetString());
+
+        static (string?, string?) Summary(JsonElement one) =>
+            (one.GetProperty("Type").GetString(), one.GetProperty("Payload").GetProperty("Service").GetProperty("Tags")[0].GetString());
+    }
+
+    [Theory]
+    [InlineData("${node.datacenter}-${NOMAD_JOB_NAME}.${NOMAD_GROUP_NAME}[${NOMAD_ALLOC_INDEX}]", "dc1-store.g[0]")]
+    [InlineData("${NOMAD_TASK_NAME} ${attr.kernel.name} ${NOMAD_PORT_http} ${NOMAD_MEMORY_LIMIT}", "t linux 8080 300")]
+    [InlineData("${NOMAD_META_a_b} ${NOMAD_META_A_B} ${OWN}", "dc1 dc1 default")]
+    [InlineData("${meta.nope} ${NOMAD_META_a-b} $NOMAD_DC ${ NOMAD_DC }", "${meta.nope} ${NOMAD_META_a-b} $NOMAD_DC ${ NOMAD_DC }")]
+    public async Task Variables_AreReplaced_IfTheyHaveAValue(string tag, string replaced)
+    {
+        await RunShopAsync($$""" "Tags": ["{{tag}}"]""", name: "shop-${NOMAD_DC}");
+
+        Assert.Equal(replaced, (await Server.ControlAsync("GET", "/v1/service/shop-dc1"))[0].GetProperty("Tags")[0].GetString());
+    }
+
+    [Fact]
+    public async Task Canary_GetsTheUsualTags_WhenItIsPromoted()
+    {
+        const string Tags = """ "Tags": ["live"], "CanaryTags": ["canary"]""";
+        await RunShopAsync(Tags);
+        await RunShopAsync(Tags, group: """ "Update": {"Canary": 1}, "Meta": {"release": "2"},""");
+        var waiting = await IdsAsync("?filter=canary in Tags");
+        var id = (await Server.ControlAsync("GET", "/v1/job/store/deployment")).GetProperty("ID").GetString();
+
+        await Server.ControlAsync("PUT", $"/v1/deployment/promote/{id}", $$"""{"DeploymentID": "{{id}}", "All": true}""");
+        await AdvanceAsync();
+
+        Assert.Equal([Assert.Single(waiting)], await IdsAsync("?filter=live in Tags"));
+    }
+
+    [Fact]
+    public async Task Choice_StaysTheSame_WhenAnotherInstanceIsDeleted()
+    {
+        await RunShopAsync(""" "Tags": []""", group: """ "Count": 4, "Update": {"MaxParallel": 4},""");
+        var (all, ranked, chosen) = (await IdsAsync(""), await IdsAsync("?choose=9|key"), await IdsAsync("?choose=2|key"));
+
+        var deleted = await Server.SendAsync("DELETE", $"/v1/service/shop/{ranked[3]}");
+        var elsewhere = await Server.SendAsync("DELETE", $"/v1/service/shop/{ranked[2]}?namespace=other");
+
+        Assert.Equal(all, ranked.Order(StringComparer.Ordinal));
+        Assert.Equal(ranked[..2], chosen);
+        Assert.Equal((HttpStatusCode.OK, ""), deleted);
+        Assert.Equal((HttpStatusCode.InternalServerError, "service registration not found"), elsewhere);
+        Assert.Equal(ranked[..3], await IdsAsync("?choose=9|key"));
+    }
+
+    [Fact]
+    public async Task Delete_NeedsAPermission()
+    {
+        await Server.ControlAsync("POST", "/_emulator/reset", """{"Acl": true}""");
+
+        Assert.Equal(HttpStatusCode.Forbidden, (await Server.SendAsync("DELETE", "/v1/service/shop/a")).Status);
+    }
+
+    private static async Task<JsonElement> NextEventAsync(RawStream stream)
+    {
+        while (true)
+        {
+            if (JsonSerializer.Deserialize<JsonElement>((await stream.NextLineAsync())!).TryGetProperty("Events", out var events))
+            {
+                return Assert.Single(events.EnumerateArray());
+            }
+        }
+    }
+
+    private async Task<string[]> IdsAsync(string query) =>
+        [.. (await Server.ControlAsync("GET", "/v1/service/shop" + query)).EnumerateArray().Select(one => $"{one.GetProperty("ID")}")];
+
+    private async Task RunShopAsync(string service, string name = "shop", string group = "")
+    {
+        await Server.ControlAsync("PUT", "/v1/jobs", $$$$"""
+            {"Job": {"ID": "store", "Meta": {"a-b": "${NOMAD_DC}"}, "TaskGroups": [{"Name": "g", {{{{group}}}}
+              "Networks": [{"DynamicPorts": [{"Label": "http", "To": 8080}]}],
+              "Tasks": [{"Name": "t", "Driver": "docker", "Env": {"OWN": "${NOMAD_NAMESPACE}"},
+               "Services": [{"Name": "{{{{name}}}}", "Provider": "nomad", "PortLabel": "http", {{{{service}}}} }]}]}]}}
+            """);
+        await AdvanceAsync();
     }
 
     private Task<JsonElement> AdvanceAsync() => Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "30s"}""");

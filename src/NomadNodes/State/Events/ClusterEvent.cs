@@ -95,6 +95,10 @@ internal static class EventType
     public const string DeploymentPromotion = "DeploymentPromotion";
 
     public const string DeploymentAllocHealth = "DeploymentAllocHealth";
+
+    public const string ServiceRegistration = "ServiceRegistration";
+
+    public const string ServiceDeregistration = "ServiceDeregistration";
 }
 
 /// <summary>The topics of events. They are case-sensitive.</summary>
@@ -113,6 +117,8 @@ internal static class EventTopic
     public const string Allocation = "Allocation";
     public const string Deployment = "Deployment";
     public const string CSIPlugin = "CSIPlugin";
+
+    public const string Service = "Service";
 }
 
 /// <summary>

@@ -72,6 +72,17 @@ internal sealed class EventRecorder(WriteTransaction write)
             [deployment.JobID]);
 
     /// <param name="type">A value of <see cref="EventType"/>.</param>
+    /// <param name="service">The instance after the change, or before its removal.</param>
+    public void Service(string type, ServiceRegistration service) =>
+        Tell(
+            EventTopic.Service,
+            type,
+            service.ID,
+            new NamedPayload(EventTopic.Service, service),
+            service.Namespace,
+            [service.JobID, service.ServiceName]);
+
+    /// <param name="type">A value of <see cref="EventType"/>.</param>
     /// <param name="token">The token. The event does not contain its secret.</param>
     public void ACLToken(string type, ACLToken token) =>
         Tell(EventTopic.ACLToken, type, token.AccessorID, new NamedPayload(EventTopic.ACLToken, token with { SecretID = "" }));
