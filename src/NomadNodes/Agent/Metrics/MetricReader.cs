@@ -31,6 +31,7 @@ internal sealed class MetricReader(
     [
         .. ProcessMetrics.Gauges(),
         .. ServerMetrics.Of(state, blocking.Waiting),
+        .. BlockedResourceMetrics.Of(state),
         .. JobMetrics.Of(state),
         .. settings.Telemetry.PublishNodeMetrics ? NodeMetrics.Of(state, load) : [],
         .. settings.Telemetry.PublishAllocationMetrics ? AllocationMetrics.Of(state, load) : [],
