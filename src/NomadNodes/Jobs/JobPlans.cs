@@ -21,6 +21,7 @@ internal sealed class JobPlans(
     {
         var write = new WriteTransaction(store.Current, clock);
         write.Begin();
+        registration = registration.WithDefaultPool(write);
         if (JobRegistrationRules.Check(write, registration.Job, capabilities) is { } error)
         {
             return error;

@@ -1,5 +1,6 @@
 using System.Text;
 using NomadNodes.Model;
+using NomadNodes.State;
 
 namespace NomadNodes.Jobs;
 
@@ -32,6 +33,9 @@ internal sealed record JobRegistrationRequest(Job Job, ulong? EnforcedIndex = nu
     /// <summary>Gets whether the caller may register the job. Nomad: validation errors take precedence over a missing permission.</summary>
     public bool IsAuthorized { get; init; } = true;
 
+    /// <summary>Gets whether the client left the node pool to the namespace.</summary>
+    private bool LacksNodePool { get; init; }
+
     /// <summary>Creates the request from a body.</summary>
     /// <param name="body">The body, which must contain a job.</param>
     /// <param name="region">The region of the job.</param>
@@ -49,7 +53,14 @@ internal sealed record JobRegistrationRequest(Job Job, ulong? EnforcedIndex = nu
         PreserveResources = body.PreserveResources,
         Submission = body.Submission?.ToRecord(),
         Version = body.Job!.Version,
+        LacksNodePool = string.IsNullOrEmpty(body.Job.NodePool),
     };
+
+    /// <summary>Gives a job without a node pool the default of its namespace.</summary>
+    public JobRegistrationRequest WithDefaultPool(WriteTransaction write) =>
+        LacksNodePool && write.Namespaces.Find(new TextKey(Job.Namespace))?.NodePoolConfiguration is { } pools
+            ? this with { Job = Job with { NodePool = pools.Default } }
+            : this;
 
     /// <summary>Discards a source text that is too large. Nomad: the variables count, including the names of flags.</summary>
     public JobRegistrationRequest LimitSubmission(ulong maxBytes)

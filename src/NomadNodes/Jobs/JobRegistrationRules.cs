@@ -16,6 +16,7 @@ internal static class JobRegistrationRules
     public static ValidationErrors Validate(WriteTransaction write, Job job, ServerCapabilities? capabilities = null)
     {
         var errors = PlaceErrors(write, job);
+        errors.AddRange(PoolErrors(write, job));
         errors.AddRange(JobValidation.Validate(job, capabilities, JobWarnings.Oversubscribes(write, job)));
         return errors;
     }
@@ -54,6 +55,18 @@ internal static class JobRegistrationRules
 
         return JobErrors.KindChanged("periodic", known.Periodic is not null, job.Periodic is not null)
             ?? JobErrors.KindChanged("parameterized", known.ParameterizedJob is not null, job.ParameterizedJob is not null);
+    }
+
+    /// <summary>Returns an error if the namespace of the job does not allow its node pool.</summary>
+    public static ValidationErrors PoolErrors(WriteTransaction write, Job job)
+    {
+        var errors = new ValidationErrors();
+        if (write.Namespaces.Find(new TextKey(job.Namespace))?.NodePoolConfiguration?.Allows(job.NodePool) == false)
+        {
+            errors.Add($"namespace {GoText.Quote(job.Namespace)} does not allow jobs to use node pool {GoText.Quote(job.NodePool)}");
+        }
+
+        return errors;
     }
 
     private static ValidationErrors PlaceErrors(WriteTransaction write, Job job)

@@ -30,6 +30,11 @@ internal sealed class JobReverts(StateStore store, Func<Guid> newId)
                 return JobErrors.NoVersion(key.Namespace, key.ID, request.JobVersion);
             }
 
+            if (JobRegistrationRules.PoolErrors(write, older) is { Count: > 0 } errors)
+            {
+                return JobErrors.Invalid(errors);
+            }
+
             if (RegistrationGate.Check(write, isOfManagement) is { } closed)
             {
                 return closed;

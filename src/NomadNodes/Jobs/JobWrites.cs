@@ -15,9 +15,10 @@ internal sealed class JobWrites(StateStore store, Func<Guid> newId, ServerCapabi
 
     private JobLimits Limits => (capabilities ?? ServerCapabilities.Default).Limits;
 
-    public Task<Outcome<JobRegisterResponse>> RegisterAsync(JobRegistrationRequest registration) =>
+    public Task<Outcome<JobRegisterResponse>> RegisterAsync(JobRegistrationRequest sent) =>
         store.WriteAsync<Outcome<JobRegisterResponse>>(write =>
         {
+            var registration = sent.WithDefaultPool(write);
             if (JobRegistrationRules.Check(write, registration.Job, capabilities) is { } error)
             {
                 return error;
@@ -46,7 +47,10 @@ internal sealed class JobWrites(StateStore store, Func<Guid> newId, ServerCapabi
     /// </summary>
     public Task<(IReadOnlyList<string> Errors, string Warnings)> ValidateAsync(JobRegistrationRequest registration) =>
         store.WriteAsync<(IReadOnlyList<string>, string)>(write =>
-            (JobRegistrationRules.Validate(write, registration.Job, capabilities), JobWarnings.Of(write, registration.Job)));
+        {
+            var job = registration.WithDefaultPool(write).Job;
+            return (JobRegistrationRules.Validate(write, job, capabilities), JobWarnings.Of(write, job));
+        });
 
     /// <summary>Stops or purges a job. Nomad: if the job does not exist, the request succeeds and nothing is written.</summary>
     /// <param name="ns">The namespace of the job.</param>

@@ -7,7 +7,9 @@ namespace NomadNodes.Namespaces;
 /// <summary>The errors of the endpoints of namespaces. Nomad: most of them have no status code, which becomes 500.</summary>
 internal static class NamespaceErrors
 {
-    public const string PoolsUnlicensed = "invalid node pool configuration: Node Pools Governance is unlicensed.";
+    public const string PoolsUnlicensed = "Node Pools Governance is unlicensed.";
+
+    public const string AllowedAndDenied = "allowed and denied node pools cannot be used together";
     public const string VaultUnlicensed = "invalid vault configuration: Multi-Cluster Vault is unlicensed.";
     public const string ConsulUnlicensed = "invalid consul configuration: Multi-Cluster Consul is unlicensed.";
 
@@ -25,6 +27,11 @@ internal static class NamespaceErrors
         new(500, $"Invalid namespace {GoText.Quote(name)}: {MultiError.Text(errors)}");
 
     public static string InvalidName(string name) => $"invalid name {GoText.Quote(name)}. Must match regex {NamespaceName.Pattern}";
+
+    public static string InvalidPools(string reason) => "invalid node pool configuration: " + reason;
+
+    public static string InvalidDefaultPool(string name) =>
+        $"invalid default node pool {GoText.Quote(name)}, must match regex {NodePoolName.Pattern}";
 
     public static string LongDescription(int limit) => $"description longer than {limit}";
 

@@ -6,12 +6,12 @@ using NomadNodes.State;
 namespace NomadNodes.Namespaces;
 
 /// <summary>Creates, replaces and deletes namespaces.</summary>
-internal sealed class NamespaceWrites(StateStore store, ServerSettings settings)
+internal sealed class NamespaceWrites(StateStore store, CurrentMode mode, ServerSettings settings)
 {
     /// <summary>Creates or replaces a namespace. Nomad: quotas do not exist in this edition. Rejecting one increases the index.</summary>
     public Task<Outcome<ulong>> UpsertAsync(NamespaceRequest request) => store.WriteAsync<Outcome<ulong>>(write =>
     {
-        if (NamespaceRules.Check(request) is { } error)
+        if (NamespaceRules.Check(request, mode.IsEnterprise) is { } error)
         {
             return error;
         }

@@ -16,8 +16,11 @@ public sealed class NamespaceWritesTests : IDisposable
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
     private readonly NamespaceWrites _namespaces;
 
-    public NamespaceWritesTests() =>
-        _namespaces = new NamespaceWrites(_store, new ServerSettings { Agent = new AgentSettings { Region = "eu-1" } });
+    public NamespaceWritesTests()
+    {
+        var settings = new ServerSettings { Edition = Edition.Community, Agent = new AgentSettings { Region = "eu-1" } };
+        _namespaces = new NamespaceWrites(_store, new CurrentMode(settings), settings);
+    }
 
     /// <summary>A request and its errors in the expected order.</summary>
     public static TheoryData<string, int, string, string[]> Errors => new()

@@ -1,5 +1,6 @@
 using NomadNodes.Acl;
 using NomadNodes.Model;
+using NomadNodes.Namespaces;
 using NomadNodes.Variables;
 
 namespace NomadNodes.Emulator;
@@ -44,9 +45,11 @@ internal static class DocumentRules
         ];
     }
 
-    /// <summary>Returns the error of a namespace's name, or null.</summary>
-    public static string? NameError(Namespace ns) =>
-        NamespaceName.IsValid(ns.Name) ? null : $"Name: '{ns.Name}' is not a valid namespace name. Use 1 to 128 letters, digits and -.";
+    /// <summary>Returns the error of a namespace, or null.</summary>
+    public static string? NamespaceError(Namespace ns) =>
+        !NamespaceName.IsValid(ns.Name) ? $"Name: '{ns.Name}' is not a valid namespace name. Use 1 to 128 letters, digits and -."
+        : NamespaceRules.ErrorOf(ns.NodePoolConfiguration) is { } error ? $"NodePoolConfiguration: {error}."
+        : null;
 
     /// <summary>Returns the error of a job's namespace or ID, or null.</summary>
     public static string? JobError(string ns, string id)

@@ -91,7 +91,7 @@ internal static class ExportedTableValidation
                 document.Namespaces,
                 Schemas.Namespaces.IndexesOf,
                 indexes.Namespaces,
-                DocumentRules.NameError,
+                DocumentRules.NamespaceError,
                 ns => ns.Name),
             .. document.Namespaces?.Any(ns => ns.Name == Namespace.Default) == false
                 ? [$"Namespaces: '{Namespace.Default}' is missing. Every exported state contains it."]

@@ -7,7 +7,8 @@ namespace NomadNodes.Emulator;
 /// Reads the jobs of a seed. Each is a job or the body of a registration (<c>{"Job": {…}}</c>), and can contain a list of allocations.
 /// Missing members have the defaults of a registration.
 /// </summary>
-internal static class SeedJobs
+/// <param name="namespaces">The namespaces of the seed, which can have a default node pool.</param>
+internal sealed class SeedJobs(IReadOnlyList<Namespace> namespaces)
 {
     public const string Job = "Job";
 
@@ -17,7 +18,7 @@ internal static class SeedJobs
     /// <param name="root">The seed.</param>
     /// <param name="allocs">The allocations of the seed. Jobs that only they contain are also read.</param>
     /// <param name="errors">Receives the validation errors.</param>
-    public static (IReadOnlyList<Job> Jobs, IReadOnlyList<Allocation> Allocs) Read(
+    public (IReadOnlyList<Job> Jobs, IReadOnlyList<Allocation> Allocs) Read(
         JsonElement root, IReadOnlyList<Allocation> allocs, DocumentErrors errors)
     {
         List<Job> jobs = [];
@@ -44,7 +45,7 @@ internal static class SeedJobs
         return (jobs, all);
     }
 
-    private static void ReadOne(JsonElement element, string place, List<Job> jobs, List<Allocation> allocs, DocumentErrors errors)
+    private void ReadOne(JsonElement element, string place, List<Job> jobs, List<Allocation> allocs, DocumentErrors errors)
     {
         var isWrapped = IsPresent(element, Job, out var inner);
         var job = isWrapped ? ReadJob(inner, $"{place}.{Job}", errors) : ReadJob(element, place, errors);
@@ -62,7 +63,7 @@ internal static class SeedJobs
     }
 
     // Allocations as /v1/node/:id/allocations shows them: each has its job.
-    private static void AddJobsOfAllocations(JsonElement root, List<Job> jobs, DocumentErrors errors)
+    private void AddJobsOfAllocations(JsonElement root, List<Job> jobs, DocumentErrors errors)
     {
         var known = jobs.Select(job => (job.Namespace, job.ID)).ToHashSet();
         var at = 0;
@@ -76,13 +77,20 @@ internal static class SeedJobs
         }
     }
 
-    private static Job? ReadJob(JsonElement element, string place, DocumentErrors errors)
+    private Job? ReadJob(JsonElement element, string place, DocumentErrors errors)
     {
-        var region = IsPresent(element, nameof(Model.Job.Region), out var own) && own.ValueKind == JsonValueKind.String
-            ? own.GetString()!
-            : "";
-        return DocumentJob.Read(element, region.Length > 0 ? region : Region, place, errors);
+        var job = DocumentJob.Read(element, TextOf(element, nameof(Model.Job.Region)) ?? Region, place, errors);
+        return job is not null
+            && TextOf(element, nameof(job.NodePool)) is null
+            && namespaces.LastOrDefault(ns => ns.Name == job.Namespace)?.NodePoolConfiguration is { } pools
+            ? job with { NodePool = pools.Default }
+            : job;
     }
+
+    private static string? TextOf(JsonElement element, string name) =>
+        IsPresent(element, name, out var value) && value.ValueKind == JsonValueKind.String && !value.ValueEquals(""u8)
+            ? value.GetString()
+            : null;
 
     private static void AddIfRead(Job? job, List<Job> jobs)
     {

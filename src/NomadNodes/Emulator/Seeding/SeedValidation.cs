@@ -51,7 +51,7 @@ internal static class SeedValidation
         List<string> errors =
         [
             .. (seed.Namespaces ?? [])
-                .Select(DocumentRules.NameError)
+                .Select(DocumentRules.NamespaceError)
                 .Select((error, i) => error is null ? null : $"Namespaces[{i}].{error}")
                 .OfType<string>(),
             .. (seed.Jobs ?? []).SelectMany((job, i) => Validate(job, jobs, pools, namespaces).Select(error => $"Jobs[{i}]{error}")),

@@ -78,7 +78,7 @@ internal static class StateDocumentReader
             return document;
         }
 
-        var jobs = SeedJobs.Read(root, document.Allocs ?? [], errors);
+        var jobs = new SeedJobs(document.Namespaces ?? []).Read(root, document.Allocs ?? [], errors);
         return document with
         {
             Nodes = document.Nodes is null
