@@ -30,6 +30,7 @@ internal sealed class AclAuthMethodWrites(StateStore store)
             ModifyIndex = index,
         };
         write.Acl.AuthMethods.Put(method, index);
+        write.Events.ACLAuthMethod(EventType.ACLAuthMethodUpserted, method);
         return method;
     });
 
@@ -37,12 +38,13 @@ internal sealed class AclAuthMethodWrites(StateStore store)
     public Task<Outcome<ulong>> DeleteAsync(string name) => store.WriteAsync<Outcome<ulong>>(write =>
     {
         var index = write.NextIndex();
-        if (write.Acl.AuthMethods.Find(new TextKey(name)) is null)
+        if (write.Acl.AuthMethods.Find(new TextKey(name)) is not { } method)
         {
             return AclLoginErrors.MethodNotFoundByDelete;
         }
 
         write.Acl.AuthMethods.Remove(new TextKey(name), index);
+        write.Events.ACLAuthMethod(EventType.ACLAuthMethodDeleted, method);
         return index;
     });
 

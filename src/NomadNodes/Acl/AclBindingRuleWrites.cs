@@ -31,6 +31,7 @@ internal sealed class AclBindingRuleWrites(StateStore store, Func<Guid> newId)
         };
         rule = rule with { Hash = ACLHash.Of(rule) };
         write.Acl.BindingRules.Put(rule, index);
+        write.Events.ACLBindingRule(EventType.ACLBindingRuleUpserted, rule);
         return rule;
     });
 
@@ -38,12 +39,13 @@ internal sealed class AclBindingRuleWrites(StateStore store, Func<Guid> newId)
     public Task<Outcome<ulong>> DeleteAsync(string id) => store.WriteAsync<Outcome<ulong>>(write =>
     {
         var index = write.NextIndex();
-        if (write.Acl.BindingRules.Find(new TextKey(id)) is null)
+        if (write.Acl.BindingRules.Find(new TextKey(id)) is not { } rule)
         {
             return AclLoginErrors.RuleNotFoundByDelete;
         }
 
         write.Acl.BindingRules.Remove(new TextKey(id), index);
+        write.Events.ACLBindingRule(EventType.ACLBindingRuleDeleted, rule);
         return index;
     });
 

@@ -13,6 +13,10 @@ internal static class EmptyDocs
 
     public static readonly EndpointDoc Volume = One("Read a CSI volume", EmptyErrors.VolumeNotFound);
 
+    public static readonly EndpointDoc HostVolume = One("Read a dynamic host volume", EmptyErrors.VolumeNotFound);
+
+    public static readonly EndpointDoc Claims = List("List the claims of host volumes");
+
     public static readonly EndpointDoc Plugin = One("Read a CSI plugin", EmptyErrors.PluginNotFound);
 
     public static readonly EndpointDoc Snapshots = new("List the snapshots of CSI volumes")
@@ -22,9 +26,15 @@ internal static class EmptyDocs
         Responses = [CommonDocs.Error("Always", EmptyErrors.NoSuchPlugin)],
     };
 
+    public static readonly EndpointDoc External = new("List the volumes of a CSI plugin")
+    {
+        Description = Snapshots.Description,
+        Responses = Snapshots.Responses,
+    };
+
     private static EndpointDoc List(string summary) => new(summary)
     {
-        Description = "The request always fails, because there are no such objects.",
+        Description = "The list is always empty, because there are no such objects.",
         Parameters = [CommonDocs.Namespaces],
         Responses = [ResponseDoc.Read("None.", "[]")],
     };

@@ -36,7 +36,18 @@ internal static class EmptyListEndpoints
                     Find(request, EmptyListPermissions.Plugin, store.Current.PluginsIndex, EmptyErrors.PluginNotFound))
             .Describe(() => EmptyDocs.Plugin);
         group.MapGet("/volumes/snapshot", Response (PlainRequest _) => EmptyErrors.NoSuchPlugin).Describe(() => EmptyDocs.Snapshots);
+        group.MapGet("/volumes/external", ListExternal).Describe(() => EmptyDocs.External);
+        group.MapGet("/volumes/claims", (ReadRequest request) => List(request, EmptyListPermissions.HostVolume, AtLeastOne))
+            .Describe(() => EmptyDocs.Claims);
+        group.MapGet("/volume/host/{id}", FindHostVolume).Describe(() => EmptyDocs.HostVolume);
     }
+
+    private static Response ListExternal(ReadRequest request) =>
+        Authorize(request, EmptyListPermissions.CsiVolumes) ?? EmptyErrors.NoSuchPlugin;
+
+    private static Response FindHostVolume(string id, ReadRequest request) => id.Length == 0
+        ? ClientErrors.ResourceNotFound
+        : Find(request, EmptyListPermissions.HostVolume, AtLeastOne, EmptyErrors.VolumeNotFound);
 
     private static (ulong Index, Func<Permissions, string, bool> Allows)? VolumesOf(string type) => type switch
     {

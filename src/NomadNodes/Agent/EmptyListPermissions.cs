@@ -19,6 +19,8 @@ internal static class EmptyListPermissions
     /// <summary>Nomad: this list requires no permission. It contains the objects that the caller may read.</summary>
     public static bool HostVolumes(Permissions _, string __) => true;
 
+    public static bool HostVolume(Permissions permissions, string ns) => HasAny(permissions, ns, NamespaceCapability.HostVolumeRead);
+
     public static bool Plugins(Permissions permissions, string _) => permissions.Allow(Permission.PluginList);
 
     public static bool Plugin(Permissions permissions, string _) => permissions.Allow(Permission.PluginRead);

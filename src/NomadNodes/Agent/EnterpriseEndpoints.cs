@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Errors;
 using NomadNodes.Http;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Agent;
 
@@ -21,10 +22,23 @@ internal static class EnterpriseEndpoints
     {
         var group = v1.MapGroup("").WithTags("Enterprise");
         group.MapGet("/operator/license", (PlainRequest _) => Response.NoContent()).Describe(() => EnterpriseDocs.License);
-        group.MapPut("/operator/license", Response (WriteRequest _) => EnterpriseOnly).Describe(() => EnterpriseDocs.EnterpriseOnly);
+        group.MapPut("/operator/license", Refuse).Describe(() => EnterpriseDocs.EnterpriseOnly);
+        group.Map("/operator/utilization", Response (PlainRequest request, CurrentMode mode, RequestCounters counters) =>
+            HttpMethods.IsPost(request.Context.Request.Method) ? Refuse(request, mode, counters) : RequestErrors.InvalidMethod);
         foreach (var path in Paths)
         {
-            group.Map(path, Response () => EnterpriseOnly);
+            group.Map(path, Refuse);
         }
+    }
+
+    private static Response Refuse(PlainRequest request, CurrentMode mode, RequestCounters counters)
+    {
+        // A real server of this edition would have the endpoint.
+        if (mode.IsEnterprise)
+        {
+            counters.CountUnknown(request.Context);
+        }
+
+        return EnterpriseOnly;
     }
 }

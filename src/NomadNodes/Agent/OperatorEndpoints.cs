@@ -38,7 +38,6 @@ internal static class OperatorEndpoints
         group.Map("/operator/raft/configuration", () => Response.WithoutText(StatusCodes.Status405MethodNotAllowed));
         group.MapDelete("/operator/raft/peer", RemovePeer).Describe(() => OperatorDocs.RemovePeer);
         group.Map("/operator/raft/peer", Response () => OperatorErrors.WrongMethod);
-        group.Map("/operator/raft/transfer-leadership", Response () => RequestErrors.InvalidMethod);
         group.Map("/operator/raft/{id}", Response () => OperatorErrors.WrongMethod);
     }
 

@@ -39,6 +39,7 @@ internal static class AllocationDocs
         [
             ParameterDoc.Path("id", "The allocation's ID, in full.", JobExamples.AllocationId),
             ParameterDoc.Switch("no_shutdown_delay", "Stop the tasks without their shutdown delay.", "true"),
+            ParameterDoc.Switch("reschedule", "Set Reschedule in the DesiredTransition of the allocation.", "true"),
         ],
         Responses =
         [

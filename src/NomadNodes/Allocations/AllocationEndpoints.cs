@@ -53,9 +53,14 @@ internal static class AllocationEndpoints
             return ListErrors.BadBool(reason);
         }
 
+        if (request.Query.ReadBool("reschedule", out var reschedule) is { } other)
+        {
+            return ListErrors.BadBool(other);
+        }
+
         var ns = stops.NamespaceOf(id) ?? request.Namespace;
         return request.Authorize(Permission.Namespace(ns, NamespaceCapability.AllocLifecycle), out var error)
-            ? Response.Written(await stops.StopAsync(id, noShutdownDelay), static response => response.Index)
+            ? Response.Written(await stops.StopAsync(id, noShutdownDelay, reschedule), static response => response.Index)
             : error;
     }
 }

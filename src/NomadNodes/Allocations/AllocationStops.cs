@@ -13,7 +13,8 @@ internal sealed class AllocationStops(StateStore store, Func<Guid> newId)
 
     /// <param name="id">The full ID.</param>
     /// <param name="noShutdownDelay">Whether the tasks are stopped without their shutdown delay.</param>
-    public Task<Outcome<AllocationStopResponse>> StopAsync(string id, bool noShutdownDelay) =>
+    /// <param name="reschedule">Whether the transition is marked as a rescheduling. Nomad: the allocation is replaced in any case.</param>
+    public Task<Outcome<AllocationStopResponse>> StopAsync(string id, bool noShutdownDelay, bool reschedule = false) =>
         store.WriteAsync<Outcome<AllocationStopResponse>>(write =>
         {
             if (!UuidKey.TryParse(id, out var key, out var reason))
@@ -29,7 +30,8 @@ internal sealed class AllocationStops(StateStore store, Func<Guid> newId)
             var index = write.NextIndex();
             var stopped = alloc with
             {
-                DesiredTransition = alloc.DesiredTransition with { Migrate = true, Reschedule = false, NoShutdownDelay = noShutdownDelay },
+                DesiredTransition =
+                    alloc.DesiredTransition with { Migrate = true, Reschedule = reschedule, NoShutdownDelay = noShutdownDelay },
                 ModifyIndex = index,
                 AllocModifyIndex = index,
                 ModifyTime = write.Now.ToUnixNanoseconds(),

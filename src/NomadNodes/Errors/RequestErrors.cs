@@ -5,6 +5,9 @@ public static class RequestErrors
 {
     public static ApiError InvalidMethod { get; } = new(405, "Invalid method");
 
+    /// <summary>The error for a feature of Nomad that this server lacks.</summary>
+    internal static ApiError NotImplemented(string feature) => new(501, "NomadNodes does not implement " + feature);
+
     public static ApiError EmptyBody { get; } = new(400, "Request body is empty");
 
     public static ApiError InvalidWaitTime { get; } = new(400, "Invalid wait time");

@@ -10,6 +10,9 @@ namespace NomadNodes.Events;
 /// <summary>The endpoint of the event stream. See https://developer.hashicorp.com/nomad/api-docs/events.</summary>
 internal static class EventStreamEndpoints
 {
+    // Of Nomad's topics whose objects exist here, only this one has no events.
+    private const string VariableTopic = "Variable";
+
     public static void MapEventStream(this RouteGroupBuilder v1)
     {
         var group = v1.MapGroup("").WithTags("Events");
@@ -23,11 +26,16 @@ internal static class EventStreamEndpoints
             : TopicSelection.Parse(query.All("topic"));
 
     /// <summary>Nomad: the stream begins for every caller. A caller without the permission receives no events.</summary>
-    private static Response Stream(UncheckedReadRequest request, EventStreams events)
+    private static Response Stream(UncheckedReadRequest request, EventStreams events, RequestCounters counters)
     {
         if (!ReadTopics(request.Query).Succeeded(out var topics, out var error) || (error = request.ParameterError) is not null)
         {
             return error;
+        }
+
+        if (topics.Topics.Contains(VariableTopic))
+        {
+            return counters.Refuse(request.Context, "events of variables", "?topic=" + VariableTopic);
         }
 
         var stream = new EventStreamRequest(request.ValidateRegion(out _), request.Options.Index, topics, request.Namespace, request.Token);

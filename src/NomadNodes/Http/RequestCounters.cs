@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Errors;
 
 namespace NomadNodes.Http;
 
@@ -18,7 +19,8 @@ internal sealed class RequestCounters(UrlSecrets secrets)
     public long Requests => Volatile.Read(ref _requests);
 
     /// <summary>
-    /// Gets the method and path of requests under /v1 that were not found, with the number of requests. Only the first paths are counted.
+    /// Gets the method and path of requests under /v1 that were not found or not implemented, with the number of requests. Only the first
+    /// paths are counted.
     /// </summary>
     public IEnumerable<KeyValuePair<string, long>> Unknown =>
         _unknown.OrderByDescending(entry => entry.Value).ThenBy(entry => entry.Key, StringComparer.Ordinal);
@@ -28,7 +30,17 @@ internal sealed class RequestCounters(UrlSecrets secrets)
     /// <summary>Takes back the count of a request that is about to pass the pipeline again.</summary>
     public void Uncount() => Interlocked.Decrement(ref _requests);
 
-    public void CountUnknown(HttpContext context)
+    /// <summary>Counts a request for something that Nomad has and this server lacks, and returns its error.</summary>
+    /// <param name="context">The request.</param>
+    /// <param name="feature">What is missing, such as <c>CSI volumes</c>.</param>
+    /// <param name="query">The parameter that needs the feature, with a question mark, if the path alone does not.</param>
+    public ApiError Refuse(HttpContext context, string feature, string query = "")
+    {
+        CountUnknown(context, query);
+        return RequestErrors.NotImplemented(feature);
+    }
+
+    public void CountUnknown(HttpContext context, string query = "")
     {
         var path = RawTarget.Path(RawTarget.Of(context)).ToString();
         if (!path.StartsWith("/v1/", StringComparison.Ordinal) || path.Length > LongestPath)
@@ -36,7 +48,7 @@ internal sealed class RequestCounters(UrlSecrets secrets)
             return;
         }
 
-        var key = $"{context.Request.Method} {secrets.Hide(path)}";
+        var key = $"{context.Request.Method} {secrets.Hide(path)}{query}";
         if (_unknown.ContainsKey(key) || _unknown.Count < MostPaths)
         {
             _unknown.AddOrUpdate(key, 1, static (_, count) => count + 1);

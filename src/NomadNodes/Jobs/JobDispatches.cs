@@ -143,6 +143,9 @@ internal sealed class JobDispatchRequest
         .String("IdPrefixTemplate", (r, v) => r.IdPrefixTemplate = v)
         .Int("Priority", (r, v) => r.Priority = v);
 
+    /// <summary>Creates the request for a body that is the payload itself.</summary>
+    public static JobDispatchRequest OfPayload(byte[] payload) => new() { Payload = payload.Length > 0 ? payload : null };
+
     /// <summary>Gets the ID in the body, which can be empty because the path contains it.</summary>
     public string JobID { get; private set; } = "";
 

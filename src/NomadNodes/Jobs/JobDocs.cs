@@ -37,6 +37,18 @@ internal static class JobDocs
         Responses = [ResponseDoc.Read("The summary.", JobExamples.Summary), Missing],
     };
 
+    public static readonly EndpointDoc Actions = new("List a job's actions")
+    {
+        Description = "The actions of all tasks. They cannot be run.",
+        Parameters = [Id, CommonDocs.Namespace],
+        Responses =
+        [
+            ResponseDoc.Read(
+                "The actions.", """[{"Name": "hi", "Command": "/bin/echo", "Args": ["hi"], "TaskName": "t", "TaskGroupName": "g"}]"""),
+            CommonDocs.Error("The job does not exist", JobErrors.Unknown("web")),
+        ],
+    };
+
     public static readonly EndpointDoc Allocations = new("List a job's allocations")
     {
         Description = "The stubs of the allocations, ordered by ID. For a job that does not exist, the list is empty. "

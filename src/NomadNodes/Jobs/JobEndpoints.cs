@@ -38,7 +38,14 @@ internal static class JobEndpoints
                 "/job/{id}/deployment",
                 (string id, ReadRequest request, JobReads jobs) => FindAsync(id, request, jobs.LatestDeploymentAsync))
             .Describe(() => JobDocs.Deployment);
+        group.MapGet("/job/{id}/actions", ListActions).Describe(() => JobDocs.Actions);
     }
+
+    /// <summary>Nomad: this read does not block, and its index is 0.</summary>
+    private static Response ListActions(string id, ReadRequest request, JobReads jobs) =>
+        request.Authorize(NamespaceCapability.ReadJob, out var error)
+            ? Response.WrittenWithMeta(jobs.ActionsOf(request.Namespace, id), static _ => 0)
+            : error;
 
     private static async Task<Response> ListAsync(ReadRequest request, JobReads jobs)
     {

@@ -76,6 +76,8 @@ internal static class JobErrors
     /// <param name="errors">The validation errors of the job.</param>
     public static ApiError Invalid(IReadOnlyList<string> errors) => new(500, MultiError.Text(errors));
 
+    public static ApiError Unknown(string id) => new(500, $"Unknown job {GoText.Quote(id)}");
+
     public static ApiError IndexMissing(ulong wanted) => new(500, $"Enforcing job modify index {wanted}: job does not exist");
 
     public static ApiError IndexConflict(ulong wanted, ulong actual) =>

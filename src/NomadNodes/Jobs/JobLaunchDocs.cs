@@ -32,6 +32,13 @@ internal static class JobLaunchDocs
         ],
     };
 
+    public static readonly EndpointDoc DispatchPayload = new("Dispatch a parameterized job with a raw payload")
+    {
+        Description = "Runs a copy of the job. The body of the request is the payload, in any format.",
+        Parameters = Dispatch.Parameters,
+        Responses = [.. Dispatch.Responses.Except(CommonDocs.BodyErrors)],
+    };
+
     public static readonly EndpointDoc Force = new("Launch a periodic job now")
     {
         Parameters = [Id, Namespace],

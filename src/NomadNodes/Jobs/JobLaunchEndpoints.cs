@@ -15,6 +15,7 @@ internal static class JobLaunchEndpoints
     {
         var group = v1.MapGroup("").WithTags("Jobs");
         group.MapMethods("/job/{id}/dispatch", PutOrPost, DispatchAsync).Describe(() => JobLaunchDocs.Dispatch);
+        group.MapMethods("/job/{id}/dispatch/payload", PutOrPost, DispatchPayloadAsync).Describe(() => JobLaunchDocs.DispatchPayload);
         group.MapMethods("/job/{id}/periodic/force", PutOrPost, ForceAsync).Describe(() => JobLaunchDocs.Force);
     }
 
@@ -25,12 +26,14 @@ internal static class JobLaunchEndpoints
             return error;
         }
 
-        if (body.JobID.Length > 0 && body.JobID != id)
-        {
-            return JobErrors.OtherId;
-        }
+        return body.JobID.Length > 0 && body.JobID != id ? JobErrors.OtherId : await LaunchAsync(id, body, request, dispatches);
+    }
 
-        return request.Authorize(Permission.Namespace(request.Namespace, NamespaceCapability.DispatchJob), out error)
+    private static async Task<Response> DispatchPayloadAsync(string id, WriteRequest request, JobDispatches dispatches) =>
+        await LaunchAsync(id, JobDispatchRequest.OfPayload(await RequestBody.ReadBytesAsync(request.Context)), request, dispatches);
+
+    private static async Task<Response> LaunchAsync(string id, JobDispatchRequest body, WriteRequest request, JobDispatches dispatches) =>
+        request.Authorize(Permission.Namespace(request.Namespace, NamespaceCapability.DispatchJob), out var error)
             ? Response.Written(
                 await dispatches.DispatchAsync(
                     new JobKey(request.Namespace, id),
@@ -38,7 +41,6 @@ internal static class JobLaunchEndpoints
                     request.IdempotencyToken,
                     request.Allows(Permission.Management)), static response => response.Index)
             : error;
-    }
 
     private static async Task<Response> ForceAsync(string id, WriteRequest request, PeriodicLaunches launches) =>
         request.Authorize(

@@ -26,6 +26,9 @@ internal sealed class JobReads(StateStore store, BlockingQuery blocking)
             options,
             aborted);
 
+    public Outcome<TaskActionList> ActionsOf(string ns, string id) =>
+        store.Current.Jobs.Find(new JobKey(ns, id)) is { } row ? new TaskActionList(row.Record) : JobErrors.Unknown(id);
+
     public ValueTask<Outcome<RowResult>> VersionsAsync(
         string ns, string id, VersionDiffs diffs, ReadOptions options, CancellationToken aborted) =>
         blocking.RunAsync(new JobVersionsQuery(store, new JobKey(ns, id), diffs), options.Index, options.Wait, aborted);

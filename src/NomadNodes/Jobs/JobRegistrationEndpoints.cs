@@ -22,12 +22,14 @@ internal static class JobRegistrationEndpoints
         group.MapMethods(
                 "/jobs",
                 PutOrPost,
-                (WriteRequest request, JobWrites jobs, RegionRule region) => RegisterAsync(request, "", jobs, region))
+                (WriteRequest request, JobWrites jobs, RegionRule region, RequestCounters counters) =>
+                    RegisterAsync(request, "", jobs, region, counters))
             .Describe(() => JobRegistrationDocs.Register);
         group.MapMethods(
                 "/job/{id}",
                 PutOrPost,
-                (string id, WriteRequest request, JobWrites jobs, RegionRule region) => RegisterAsync(request, id, jobs, region))
+                (string id, WriteRequest request, JobWrites jobs, RegionRule region, RequestCounters counters) =>
+                    RegisterAsync(request, id, jobs, region, counters))
             .Describe(() => JobRegistrationDocs.RegisterNamed);
         group.MapDelete("/job/{id}", DeregisterAsync).Describe(() => JobRegistrationDocs.Deregister);
         group.MapMethods("/job/{id}/plan", PutOrPost, PlanAsync).Describe(() => JobRegistrationDocs.Plan);
@@ -37,7 +39,8 @@ internal static class JobRegistrationEndpoints
 
     /// <summary>Registers a job.</summary>
     /// <param name="id">The ID in the path, which must match the ID in the body. It is empty if only the body contains the ID.</param>
-    private static async Task<Response> RegisterAsync(WriteRequest request, string id, JobWrites jobs, RegionRule region)
+    private static async Task<Response> RegisterAsync(
+        WriteRequest request, string id, JobWrites jobs, RegionRule region, RequestCounters counters)
     {
         if (!(await request.ReadBodyAsync(JobRegisterRequest.Form)).Succeeded(out var body, out var error))
         {
@@ -78,6 +81,11 @@ internal static class JobRegistrationEndpoints
 
         var ns = JobTarget.NamespaceOf(body, request.Query.Get("namespace"));
         var registration = JobRegistrationRequest.Of(body, region.Own, ns, jobs.DefaultPriority);
+        if (jobs.IsForOtherRegions(registration.Job))
+        {
+            return counters.Refuse(request.Context, "jobs in several regions");
+        }
+
         return Response.Written(await jobs.RegisterAsync(registration with
         {
             Job = registration.Job with { NomadTokenID = caller.TokenId },

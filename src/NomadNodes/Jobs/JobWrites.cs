@@ -1,5 +1,6 @@
 using NomadNodes.Authentication;
 using NomadNodes.Errors;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.State;
 
@@ -14,6 +15,11 @@ internal sealed class JobWrites(StateStore store, Func<Guid> newId, ServerCapabi
     public long DefaultPriority => Limits.DefaultPriority;
 
     private JobLimits Limits => (capabilities ?? ServerCapabilities.Default).Limits;
+
+    /// <summary>Gets whether a real server of this edition would also run the job in another region.</summary>
+    public bool IsForOtherRegions(Job job) =>
+        job.Multiregion?.List("Regions")?.Any(region => !Equals(new AnyValue(region).Member("Name"), job.Region)) == true
+        && (capabilities ?? ServerCapabilities.Default).IsEnterprise();
 
     public Task<Outcome<JobRegisterResponse>> RegisterAsync(JobRegistrationRequest sent) =>
         store.WriteAsync<Outcome<JobRegisterResponse>>(write =>

@@ -7,13 +7,17 @@ internal sealed class AllocationStats(NodeLoad load)
 {
     private const long MiB = 1L << 20;
 
-    public byte[] Of(Allocation alloc) => WireBytes.Of(alloc, Write);
+    /// <param name="alloc">The allocation.</param>
+    /// <param name="task">The name of a task, or an empty string for all.</param>
+    public byte[] Of(Allocation alloc, string task = "") => WireBytes.Of(alloc, (w, one) => Write(w, one, task));
 
-    private void Write(GoWriter w, Allocation alloc)
+    private void Write(GoWriter w, Allocation alloc, string only)
     {
         var share = load.Of(alloc);
         var now = Timestamp.FromDateTimeOffset(load.Now).ToUnixNanoseconds();
-        var tasks = alloc.AllocatedResources?.Tasks ?? new Dictionary<string, AllocatedTaskResources>();
+        var tasks = (alloc.AllocatedResources?.Tasks ?? new Dictionary<string, AllocatedTaskResources>())
+            .Where(task => only.Length == 0 || task.Key == only)
+            .ToDictionary();
         w.BeginObject();
         WriteUsage(
             w,

@@ -1,3 +1,4 @@
+using NomadNodes.Errors;
 using NomadNodes.Http;
 
 namespace NomadNodes.Nodes;
@@ -56,7 +57,7 @@ internal static class NodeClientDocs
     public static readonly EndpointDoc AllocationStats = new("Read the resource usage of an allocation")
     {
         Description = "Simulated: about half of the resources that the tasks request.",
-        Parameters = [ParameterDoc.Path("id", "The allocation's ID, in full.", Id)],
+        Parameters = [ParameterDoc.Path("id", "The allocation's ID, in full.", Id), ParameterDoc.Text("task", "Only this task.", "web")],
         Responses =
         [
             new ResponseDoc(
@@ -66,6 +67,19 @@ internal static class NodeClientDocs
                 """{"ResourceUsage": {"MemoryStats": {"RSS": 33554432}, "CpuStats": {"TotalTicks": 50.5}}, "Tasks": {}, "Timestamp": 1795311890585302414}"""),
             CommonDocs.Error("The allocation does not exist", ClientErrors.UnknownAllocation(Id)),
             CommonDocs.Error("The server cannot connect to the client", ClientErrors.NoPath),
+        ],
+    };
+
+    public static readonly EndpointDoc Checks = new("Read the results of an allocation's checks")
+    {
+        Description = "Simulated clients do not run checks.",
+        Parameters = [ParameterDoc.Path("id", "The allocation's ID, in full.", Id)],
+        Responses =
+        [
+            new ResponseDoc(
+                200, "Null: there are no checks with the provider nomad.", ResponseDoc.Json, new Example("{}") { CanBeNull = true }),
+            CommonDocs.Error("The allocation does not exist", ClientErrors.UnknownAllocation(Id)),
+            CommonDocs.Error("The allocation has such checks", RequestErrors.NotImplemented("the results of health checks")),
         ],
     };
 

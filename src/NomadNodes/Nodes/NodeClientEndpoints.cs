@@ -25,6 +25,8 @@ internal static class NodeClientEndpoints
         group.MapGet("/client/allocation/{id}/stats", ReadAllocationStats)
             .WithMetadata(CrossOrigin.Reads)
             .Describe(() => NodeClientDocs.AllocationStats);
+        group.MapGet("/client/allocation/{id}/checks", ReadChecks).WithMetadata(CrossOrigin.Reads).Describe(() => NodeClientDocs.Checks);
+        group.MapGet("/allocation/{id}/checks", ReadChecks).Describe(() => NodeClientDocs.Checks);
         group.Map("/client/allocation/{id}", Response () => ClientErrors.ResourceNotFound);
         group.MapMethods("/acl/identity/client-introduction-token", PutOrPost, IntroduceAsync).Describe(() => NodeClientDocs.Introduce);
     }
@@ -77,17 +79,31 @@ internal static class NodeClientEndpoints
             : error;
     }
 
-    private static Response ReadAllocationStats(string id, ReadRequest request, NodeClientFinder finder, AllocationStats allocationStats)
+    private static Response ReadAllocationStats(string id, ReadRequest request, NodeClientFinder finder, AllocationStats allocationStats) =>
+        FindAllocation(id, request, finder).Succeeded(out var alloc, out var error)
+            ? Response.Json(allocationStats.Of(alloc, request.Query.Get("task")))
+            : error;
+
+    /// <summary>Simulated clients do not run checks, so only an allocation without any has a true result.</summary>
+    private static Response ReadChecks(string id, ReadRequest request, NodeClientFinder finder, RequestCounters counters)
     {
-        if (!request.Authenticate(out _, out var error)
-            || !finder.FindAllocation(id).Succeeded(out var alloc, out error)
-            || !request.Require(Permission.Namespace(alloc.Namespace, NamespaceCapability.ReadJob), out error))
+        if (!FindAllocation(id, request, finder).Succeeded(out var alloc, out var error))
         {
             return error;
         }
 
-        return Response.Json(allocationStats.Of(alloc));
+        var services = (alloc.Group?.Tasks ?? []).SelectMany(task => task.Services ?? []).Concat(alloc.Group?.Services ?? []);
+        return services.Any(service => service is { Provider: Service.Nomad, Checks.Count: > 0 })
+            ? counters.Refuse(request.Context, "the results of health checks")
+            : Response.Json("null"u8.ToArray());
     }
+
+    private static Outcome<Allocation> FindAllocation(string id, ReadRequest request, NodeClientFinder finder) =>
+        request.Authenticate(out _, out var error)
+        && finder.FindAllocation(id).Succeeded(out var alloc, out error)
+        && request.Require(Permission.Namespace(alloc.Namespace, NamespaceCapability.ReadJob), out error)
+            ? alloc
+            : error;
 
     private static async Task<Response> IntroduceAsync(WriteRequest request, NodeTokens tokens)
     {

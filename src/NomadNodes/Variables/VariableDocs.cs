@@ -1,3 +1,4 @@
+using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
@@ -40,6 +41,7 @@ internal static class VariableDocs
             CommonDocs.Error("cas is not a number", VariableErrors.BadCheckIndex("strconv.ParseUint: parsing \"x\": invalid syntax")),
             CommonDocs.Error("The path is not valid", VariableErrors.InvalidPath("a b")),
             CommonDocs.Error("The path is reserved", VariableErrors.ReservedPath),
+            CommonDocs.Error("The query has lock-acquire, lock-renew or lock-release", RequestErrors.NotImplemented("locks")),
             .. CommonDocs.BodyErrors,
         ],
     };

@@ -12,6 +12,8 @@ namespace NomadNodes.Variables;
 /// <summary>The endpoints of variables. See https://developer.hashicorp.com/nomad/api-docs/variables.</summary>
 internal static class VariableEndpoints
 {
+    private static readonly string[] LockOperations = ["lock-acquire", "lock-renew", "lock-release"];
+
     public static void MapVariables(this RouteGroupBuilder v1)
     {
         v1.MapGet("/vars", ListAsync).WithTags("Variables").WithMetadata(CrossOrigin.Reads).Describe(() => VariableDocs.List);
@@ -40,8 +42,13 @@ internal static class VariableEndpoints
             : error;
     }
 
-    private static async Task<Response> PutAsync(string id, WriteRequest request, VariableWrites writes)
+    private static async Task<Response> PutAsync(string id, WriteRequest request, VariableWrites writes, RequestCounters counters)
     {
+        if (Array.Find(LockOperations, name => request.Query.Has(name)) is { } operation)
+        {
+            return counters.Refuse(request.Context, "locks", "?" + operation);
+        }
+
         if (!(await ReadVariableAsync(id, request)).Succeeded(out var variable, out var error)
             || !TryReadCheckIndex(request, out var checkIndex, out error))
         {

@@ -135,9 +135,7 @@ public sealed class NodeClientsApiTests
     }
 
     [Theory]
-    [InlineData("GET", "/v1/job/a/b/actions")]
     [InlineData("PUT", "/v1/allocation/" + Node + "/pause")]
-    [InlineData("PUT", "/v1/client/allocation/" + Node + "/restart")]
     [InlineData("POST", "/v1/deployment/cancel/" + Node)]
     public async Task Unserved_IsCounted_BelowWhatIsServed(string method, string path)
     {

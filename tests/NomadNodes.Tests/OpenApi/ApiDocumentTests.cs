@@ -54,7 +54,8 @@ public sealed class ApiDocumentTests
             Assert.All(
                 operation.Responses.Values.SelectMany(response => response.Content?.Values ?? []),
                 content => Assert.True(
-                    content.Example is not null || content.Schema is { Type: JsonSchemaType.Object, Properties: null or { Count: 0 } }));
+                    content.Example is not null
+                    || (content.Schema is { Type: { } type, Properties: null or { Count: 0 } } && type.HasFlag(JsonSchemaType.Object))));
         });
     }
 

@@ -27,6 +27,14 @@ internal static class RequestBody
         return GoJson.Decode(body.WrittenSpan, form, target) is { } error ? RequestErrors.UnreadableBody(error) : target;
     }
 
+    /// <summary>Reads a body that is not JSON.</summary>
+    internal static async Task<byte[]> ReadBytesAsync(HttpContext context)
+    {
+        var body = await ReadAllAsync(context);
+        context.Features.Get<IBodyRecorder>()?.Take(body.WrittenMemory);
+        return body.WrittenSpan.ToArray();
+    }
+
     private static async Task<ArrayBufferWriter<byte>> ReadAllAsync(HttpContext context)
     {
         var body = new ArrayBufferWriter<byte>(UsualSize);

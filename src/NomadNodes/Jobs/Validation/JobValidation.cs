@@ -68,6 +68,7 @@ internal static class JobValidation
             "Vault \"default\" not enabled but used in the job");
         if (!capabilities.IsEnterprise())
         {
+            errors.AddIf(job.Multiregion?.List("Regions") is { Count: > 0 }, "Multiregion jobs are unlicensed.");
             errors.AddIf(tasks.Exists(task => task.Schedule is not null), "task schedules requires Nomad Enterprise");
             errors.AddIf(tasks.Exists(task => task.Resources?.NUMA is not null), "numa scheduling requires Nomad Enterprise");
         }

@@ -75,6 +75,14 @@ internal static class EventType
     public const string ACLRoleUpserted = "ACLRoleUpserted";
     public const string ACLRoleDeleted = "ACLRoleDeleted";
 
+    public const string ACLAuthMethodUpserted = "ACLAuthMethodUpserted";
+
+    public const string ACLAuthMethodDeleted = "ACLAuthMethodDeleted";
+
+    public const string ACLBindingRuleUpserted = "ACLBindingRuleUpserted";
+
+    public const string ACLBindingRuleDeleted = "ACLBindingRuleDeleted";
+
     public const string JobRegistered = "JobRegistered";
 
     public const string JobDeregistered = "JobDeregistered";
@@ -112,6 +120,10 @@ internal static class EventTopic
     public const string ACLToken = "ACLToken";
     public const string ACLPolicy = "ACLPolicy";
     public const string ACLRole = "ACLRole";
+
+    public const string ACLAuthMethod = "ACLAuthMethod";
+
+    public const string ACLBindingRule = "ACLBindingRule";
     public const string Job = "Job";
     public const string Evaluation = "Evaluation";
     public const string Allocation = "Allocation";

@@ -97,6 +97,23 @@ internal sealed class EventRecorder(WriteTransaction write)
     public void ACLRole(string type, ACLRole role) =>
         Tell(EventTopic.ACLRole, type, role.ID, new NamedPayload(EventTopic.ACLRole, role), filterKeys: [role.Name]);
 
+    /// <param name="type">A value of <see cref="EventType"/>.</param>
+    /// <param name="method">The auth method after the change, or before its deletion. The event does not contain its secrets.</param>
+    public void ACLAuthMethod(string type, ACLAuthMethod method)
+    {
+        var config = method.Config is not { } own ? null : own with
+        {
+            OIDCClientSecret = own.OIDCClientSecret.Length > 0 ? "redacted" : "",
+            OIDCClientAssertion = null,
+        };
+        Tell(EventTopic.ACLAuthMethod, type, method.Name, new NamedPayload("AuthMethod", method with { Config = config }));
+    }
+
+    /// <param name="type">A value of <see cref="EventType"/>.</param>
+    /// <param name="rule">The binding rule after the change, or before its deletion.</param>
+    public void ACLBindingRule(string type, ACLBindingRule rule) =>
+        Tell(EventTopic.ACLBindingRule, type, rule.ID, new NamedPayload(EventTopic.ACLBindingRule, rule), filterKeys: [rule.AuthMethod]);
+
     /// <summary>Adds an event.</summary>
     /// <param name="one">The event, which must have the last index of the write.</param>
     public void Add(ClusterEvent one)
