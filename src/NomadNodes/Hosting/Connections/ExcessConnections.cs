@@ -19,7 +19,10 @@ internal sealed partial class ExcessConnections(ClusterSelection clusters, ILogg
 {
     private const int LongestHead = 16 * 1024;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(300);
+    // On a busy machine, many short waits take longer than one long wait, and so does the arrival of the request.
+    private const int Waits = 15;
+
+    private static readonly TimeSpan OneWait = TimeSpan.FromMilliseconds(20);
 
     private static readonly byte[] Rejection = Encoding.ASCII.GetBytes(
         "HTTP/1.1 429 Too Many Requests\r\nContent-Type: text/plain\r\n"
@@ -58,10 +61,17 @@ internal sealed partial class ExcessConnections(ClusterSelection clusters, ILogg
     /// <summary>Returns the first request as far as it has arrived, without consuming it. It is null if none arrives.</summary>
     private static async Task<HttpContext?> PeekAsync(ConnectionContext connection)
     {
-        using var patience = new CancellationTokenSource(Patience);
+        using var patience = new CancellationTokenSource();
         try
         {
-            var received = (await connection.Transport.Input.ReadAsync(patience.Token)).Buffer;
+            var read = connection.Transport.Input.ReadAsync(patience.Token).AsTask();
+            for (var wait = 0; wait < Waits && !read.IsCompleted; wait++)
+            {
+                await Task.WhenAny(read, Task.Delay(OneWait));
+            }
+
+            await patience.CancelAsync();
+            var received = (await read).Buffer;
             var head = Encoding.Latin1.GetString(received.Slice(0, Math.Min(received.Length, LongestHead)).ToArray());
             connection.Transport.Input.AdvanceTo(received.Start);
             return Parse(head.Split("\r\n"));
