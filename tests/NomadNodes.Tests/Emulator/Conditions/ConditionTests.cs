@@ -160,6 +160,17 @@ public sealed class ConditionTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task StepOfTheClock_TakesAHeldRequestForOneThatWaits()
+    {
+        await _server.SetAsync("""{"NoQuorum": true}""");
+        var read = await _server.BeginAsync("GET", "/v1/nodes");
+
+        var step = await _server.Control.ControlAsync("POST", "/_emulator/clock/step", """{"Timeout": "30s", "Pause": "0s"}""");
+
+        Assert.Equal((true, "No cluster leader"), (step.GetProperty("Waiting").GetBoolean(), (await read).Text));
+    }
+
+    [Fact]
     public async Task Recovery_LetsHeldRequestsAndWatchesGoOn()
     {
         using var stream = await _server.FollowAsync();
