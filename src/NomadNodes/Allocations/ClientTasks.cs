@@ -66,8 +66,8 @@ internal static class ClientTasks
         public TaskState Add(params TaskEvent[] events) => state with { Events = [.. state.Events ?? [], .. events] };
 
         public TaskState Start(Timestamp now) =>
-            state.Add(Notice("Task Setup", "Building Task Directory", now), Event(StartedType, "Task started by client", now))
-                with { State = Running, StartedAt = now };
+            (state with { State = Running, StartedAt = now })
+                .Add(Notice("Task Setup", "Building Task Directory", now), Event(StartedType, "Task started by client", now));
 
         public TaskState Exit(int exitCode, Timestamp now) =>
             state.Add(Terminated(exitCode, signal: 0, now)) with { State = Dead, Failed = exitCode != 0, FinishedAt = now };
@@ -78,8 +78,8 @@ internal static class ClientTasks
 
         /// <summary>Ends the task like a process that does not handle its kill signal.</summary>
         public TaskState EndKill(JobTask task, Timestamp now) =>
-            state.Add(Terminated(128 + SignalOf(task), SignalOf(task), now), Event("Killed", "Task successfully killed", now))
-                with { State = Dead, FinishedAt = now };
+            (state with { State = Dead, FinishedAt = now })
+                .Add(Terminated(128 + SignalOf(task), SignalOf(task), now), Event("Killed", "Task successfully killed", now));
     }
 
     private static int SignalOf(JobTask task) => task.KillSignal switch
