@@ -158,7 +158,7 @@ public sealed class NomadServer : IAsyncDisposable
 
     /// <summary>
     /// Stops the server and starts it again on the same address, from its data directory. Connections are closed, and everything that is
-    /// not stored is lost: fault rules, the journal, the history, snapshots and other clusters. A manual clock keeps its time.
+    /// not stored is lost: fault rules, snapshots and other clusters. The journal, the history and a manual clock go on.
     /// </summary>
     /// <param name="downtime">The real time for which connections are refused, or null for as short as possible.</param>
     /// <param name="cancellationToken">A token that cancels the wait, but not the restart.</param>

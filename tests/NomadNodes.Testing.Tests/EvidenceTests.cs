@@ -46,7 +46,41 @@ public sealed class EvidenceTests
         var error = await Assert.ThrowsAsync<NomadAssertionException>(
             () => nomad.Requests.ShouldHaveAsync(new RequestFilter { BodyPointer = "/Name" }, count: 0));
 
-        Assert.Contains("only the first 65536 bytes of body 1", error.Message);
+        Assert.Contains("not stored the part of request 1", error.Message);
+    }
+
+    [Fact]
+    public async Task Assertions_OnWhatTheJournalHasRedacted_Throw()
+    {
+        await using var nomad = await NomadServer.StartAsync();
+        using var client = nomad.CreateClient();
+        await client.PutAsJsonAsync("/v1/node/pools", new { Name = "gpu", Meta = new { password = "v1" } });
+        await nomad.Nodes.AddAsync();
+        await client.GetAsync("/v1/nodes?filter=SecretID matches \"hunter3(\"");
+        RequestFilter[] filters =
+        [
+            new() { BodyPointer = "/Meta/password", EqualTo = "v1" },
+            new() { Query = new Dictionary<string, string?> { ["filter"] = "SecretID matches \"hunter3(\"" } },
+        ];
+
+        foreach (var filter in filters)
+        {
+            var error = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Requests.ShouldHaveAsync(filter, count: 0));
+            Assert.Contains("has redacted or not stored", error.Message);
+        }
+
+        Assert.Equal("redacted", (await nomad.Requests.ListAsync())[1].Error);
+        await nomad.Requests.ShouldHaveAsync(new RequestFilter { BodyPointer = "/Name", EqualTo = "gpu" }, count: 1);
+    }
+
+    [Fact]
+    public async Task MisspelledMethod_IsRejected()
+    {
+        await using var nomad = await NomadServer.StartAsync();
+
+        var error = await Assert.ThrowsAsync<NomadControlException>(() => nomad.Requests.ShouldHaveAsync("WRTIE", "*", count: 0));
+
+        Assert.EndsWith("Did you mean WRITE?", Assert.Single(error.Errors));
     }
 
     [Fact]

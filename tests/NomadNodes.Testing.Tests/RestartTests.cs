@@ -27,11 +27,11 @@ public sealed class RestartTests : IDisposable
         await nomad.RestartAsync();
 
         await blocked.WaitAsync(Timeouts.TooLong);
-        Assert.Empty(await nomad.Requests.ListAsync());
+        await nomad.Requests.ShouldHaveAsync("GET", "/v1/nodes", count: 1);
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync($"/v1/node/{node.ID}")).StatusCode);
         Assert.Equal(clock, await nomad.Clock.GetAsync());
         await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
-        await nomad.History.ShouldHaveInOrderAsync(node.ID, ["drain-completed"]);
+        await nomad.History.ShouldHaveInOrderAsync(node.ID, ["drain-started", "drain-completed"]);
     }
 
     [Fact]
@@ -40,11 +40,13 @@ public sealed class RestartTests : IDisposable
         using var process = await ServerProcess.StartAsync("--Data:Directory", _data.FullName);
         await using var nomad = NomadServer.Connect(process.Address);
         var node = await nomad.Nodes.AddAsync();
+        var clock = await nomad.Clock.SetAsync(ClockMode.Manual);
 
         await nomad.RestartAsync();
 
         Assert.Equal(node.Name, (await nomad.Nodes.GetAsync(node.ID)).Name);
-        Assert.Empty((await nomad.History.GetAsync()).Changes);
+        Assert.Equal(clock, await nomad.Clock.GetAsync());
+        Assert.Equal(["registered", "restarted"], (await nomad.History.GetAsync()).Changes.Select(change => change.Change));
     }
 
     [Fact]

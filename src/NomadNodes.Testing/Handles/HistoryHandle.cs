@@ -99,7 +99,7 @@ public sealed class HistoryHandle
             ? new NomadAssertionException($"{expected}it has never run complete: {broken.Running} of {broken.Count} run.")
             : Failure(
                 $"{expected}{broken.Lowest} ran at index {lowest.Index}, {lowest.Time:HH:mm:ss.fff}"
-                    + $"{(lowest.Node.Length == 0 ? "" : $", when one ended on {lowest.Node}")}. These drains were open:",
+                    + $"{(lowest.Node.Length == 0 ? "" : $", when one stopped on {lowest.Node}")}. These drains were open:",
                 lowest.Drains);
     }
 

@@ -9,7 +9,7 @@ public sealed record HistoryChange
     /// <summary>Gets the cluster's time of the write.</summary>
     public DateTimeOffset Time { get; init; }
 
-    /// <summary>Gets <c>node</c>, <c>pool</c>, or <c>cluster</c> for a restore or an import.</summary>
+    /// <summary>Gets <c>node</c>, <c>pool</c>, or <c>cluster</c> for a restore, an import or a restart.</summary>
     public string Kind { get; init; } = "";
 
     /// <summary>Gets the ID of the node or the name of the pool.</summary>

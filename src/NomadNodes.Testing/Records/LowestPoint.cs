@@ -9,7 +9,7 @@ public sealed record LowestPoint
     /// <summary>Gets the cluster's time of the write.</summary>
     public DateTimeOffset Time { get; init; }
 
-    /// <summary>Gets the name of the node on which an allocation ended. It is empty if the number never fell.</summary>
+    /// <summary>Gets the name of the node on which an allocation stopped. It is empty if the number never fell.</summary>
     public string Node { get; init; } = "";
 
     /// <summary>Gets the starts of up to 20 drains that were open.</summary>

@@ -1,7 +1,6 @@
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
-using NomadNodes.Simulation;
 
 namespace NomadNodes.Hosting;
 
@@ -123,12 +122,12 @@ internal sealed class RunningHost : IAsyncDisposable
         try
         {
             var http = _options.Settings.Http with { Port = Services.GetRequiredService<ServerAddress>().Value.Port };
-            var time = Cluster.Get<IResettableClock>().ManualTime;
+            var handover = Handover.From(Cluster);
             await StopAsync();
             await Task.Delay(downtime, _options.Time, Stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (!Stopping.IsCancellationRequested)
             {
-                await StartAsync(_options with { Settings = _options.Settings with { Http = http }, ManualTime = time });
+                await StartAsync(_options with { Settings = _options.Settings with { Http = http }, Handover = handover });
                 _options.Restarts.Count++;
             }
         }

@@ -15,8 +15,8 @@ internal sealed record ServerOptions(ServerSettings Settings)
     /// <summary>Gets the provider that decides the time of clusters without clock options, or null if the settings do.</summary>
     public TimeProvider? Followed { get; init; }
 
-    /// <summary>Gets the time at which a manual clock continues after a restart, or null for the time of the settings.</summary>
-    public DateTimeOffset? ManualTime { get; init; }
+    /// <summary>Gets what the default cluster takes over in a restart, or null at the first start.</summary>
+    public Handover? Handover { get; init; }
 
     public ServerRestarts Restarts { get; init; } = new();
 

@@ -23,7 +23,9 @@ internal sealed record ErrorText(string Text)
 
         // Nomad: the body of such a conflict is the current variable, whose items are secret.
         var isVariable = context.Response.StatusCode == StatusCodes.Status409Conflict && body[0].Span is [(byte)'{', ..];
-        var start = isVariable ? "check-and-set conflict"u8 : body[0].Span;
+        // The error about a filter repeats a part of it.
+        var hasSecretFilter = SecretNames.Mentioned(GoQuery.Parse(RawTarget.Of(context)).Get("filter"));
+        var start = isVariable ? "check-and-set conflict"u8 : hasSecretFilter ? "redacted"u8 : body[0].Span;
         context.Features.Set(new ErrorText(Encoding.UTF8.GetString(start[..Math.Min(start.Length, MaxBytes)]).TrimEnd()));
     }
 }

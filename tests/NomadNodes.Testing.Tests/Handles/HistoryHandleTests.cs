@@ -96,9 +96,38 @@ public sealed class HistoryHandleTests
         var web = Assert.Single((await nomad.History.GetAsync()).Groups);
         Assert.Equal((3, 2, recovered.Now - web.LowestAt!.Time), (web.Count, web.Lowest, web.TimeBelow));
         Assert.Matches(
-            @"fewer than 3 .* but 2 ran at .* when one ended on old. These drains were open:\s+index .* node old: drain-started",
+            @"fewer than 3 .* but 2 ran at .* when one stopped on old. These drains were open:\s+index .* node old: drain-started",
             await FailureAsync(nomad.History.ShouldHaveRunAtLeastAsync("web", 3)));
         Assert.Contains("no job 'wbe'", await FailureAsync(nomad.History.ShouldHaveRunAtLeastAsync("wbe", 1)));
+    }
+
+    [Fact]
+    public async Task Lowest_DoesNotCountAllocationsThatWereToldToStop()
+    {
+        await using var nomad = await StartAsync();
+        var node = await nomad.Nodes.AddAsync();
+        await nomad.Jobs.RunAsync("web", 3);
+        await nomad.Nodes.AddAsync();
+
+        await nomad.Nodes.DrainAsync(node.ID, deadline: TimeSpan.FromSeconds(-1));
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
+
+        var web = Assert.Single((await nomad.History.GetAsync()).Groups);
+        Assert.Equal((0, 3), (web.Lowest, web.Running));
+    }
+
+    [Fact]
+    public async Task Group_ThatIsIncompleteAtAClear_StillCounts()
+    {
+        await using var nomad = await StartAsync();
+        var node = await nomad.Nodes.AddAsync();
+        await nomad.Jobs.RunAsync("web", 3);
+        await nomad.Nodes.DrainAsync(node.ID);
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
+
+        await nomad.History.ClearAsync();
+
+        Assert.Equal(2, Assert.Single((await nomad.History.GetAsync()).Groups).Lowest);
     }
 
     [Fact]

@@ -15,10 +15,13 @@ public sealed class ServiceRunTests
     [Fact]
     public async Task RollingDrainOf50Nodes_HasTheSameHistory_InEveryRun()
     {
-        var runs = await Task.WhenAll(RunAsync(), RunAsync());
+        var first = await RunAsync();
 
-        Assert.Equal(50, runs[0].Count(change => change.Change == "drain-completed"));
-        Assert.Equal(runs[0], runs[1]);
+        Assert.Equal(50, first.Count(change => change.Change == "drain-completed"));
+        for (var run = 1; run < int.Parse(Environment.GetEnvironmentVariable("ROLLING_DRAINS") ?? "2", null); run++)
+        {
+            Assert.Equal(first, await RunAsync());
+        }
 
         static async Task<IReadOnlyList<HistoryChange>> RunAsync()
         {
@@ -64,6 +67,35 @@ public sealed class ServiceRunTests
         Assert.Equal("A request of the service is neither answered nor blocked.", (string)busy["Reason"]!);
         Assert.Equal((false, true), ((bool)busy["Waiting"]!, (bool)waiting["Waiting"]!));
         Assert.True((DateTimeOffset)waiting["Now"]! > (DateTimeOffset)busy["Now"]!);
+    }
+
+    [Fact]
+    public async Task Step_CountsAPoll_UnderARuleThatLetsItSucceed()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        await nomad.Faults.AddAsync(new FaultRule { KnownLeader = false });
+
+        await client.GetAsync("/v1/nodes");
+        var once = await StepAsync(client, "0s");
+        await client.GetAsync("/v1/nodes");
+        var twice = await StepAsync(client, "1m");
+
+        Assert.Equal((false, true), ((bool)once["Waiting"]!, (bool)twice["Waiting"]!));
+    }
+
+    [Fact]
+    public async Task Step_AfterOneThatChangedNothing_Pauses_EvenIfTheServiceSendsRequests()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        _ = client.GetAsync("/v1/nodes?index=1000");
+        await StepAsync(client, "1m");
+        await client.GetAsync("/v1/jobs");
+
+        using var response = await client.PostAsJsonAsync("/_emulator/clock/step", new { Pause = "1h" });
+
+        Assert.False((bool)(await response.Content.ReadFromJsonAsync<JsonNode>())!["Waiting"]!);
     }
 
     [Fact]

@@ -83,6 +83,8 @@ internal sealed record FaultRule
     /// <summary>Gets the rate at which the body is sent, in real time.</summary>
     public long? BytesPerSecond { get; init; }
 
+    public bool MakesRequestFail => Status is not null || Drop || Truncate is not null || NoLeader;
+
     public RequestSelector ToSelector() => new()
     {
         Method = Method,

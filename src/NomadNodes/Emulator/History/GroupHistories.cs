@@ -37,7 +37,8 @@ internal sealed class GroupHistories(DrainPeaks drains)
     }
 
     /// <summary>Counts a whole state in place of the earlier one.</summary>
-    public void Load(Snapshot state, DateTimeOffset now)
+    /// <param name="watched">The groups that have run complete before, so that they count even if they are not complete now.</param>
+    public void Load(Snapshot state, DateTimeOffset now, IEnumerable<GroupKey> watched)
     {
         foreach (var group in All)
         {
@@ -54,8 +55,15 @@ internal sealed class GroupHistories(DrainPeaks drains)
             Follow(null, alloc.Record);
         }
 
+        foreach (var key in watched)
+        {
+            _groups.GetValueOrDefault(key)?.IsWatched = true;
+        }
+
         Observe(state.Index, now);
     }
+
+    private static bool IsServing(Allocation? alloc) => alloc is { ClientStatus: AllocClientStatus.Running, IsServerTerminal: false };
 
     private void Follow(Job? before, Job? after)
     {
@@ -83,7 +91,7 @@ internal sealed class GroupHistories(DrainPeaks drains)
         {
             var history = Changing(GroupKey.Of(before));
             history.Add(before, -1);
-            if (before.ClientStatus == AllocClientStatus.Running && after?.ClientStatus != AllocClientStatus.Running)
+            if (IsServing(before) && !IsServing(after))
             {
                 history.LastNode = before.NodeName;
             }

@@ -6,7 +6,8 @@ namespace NomadNodes.Emulator;
 internal sealed class GroupHistory(GroupKey key)
 {
     private int _live;
-    private bool _isWatched;
+    private int _running;
+    private int _stopping;
     private TimeSpan _timeBelow;
     private DateTimeOffset? _belowSince;
     private LowestPoint? _lowestAt;
@@ -14,12 +15,19 @@ internal sealed class GroupHistory(GroupKey key)
 
     public GroupKey Key => key;
 
-    public int Running { get; private set; }
+    /// <summary>
+    /// Gets the number of running allocations. One that was told to stop does not count, because it takes no more work. Rehearsals count it
+    /// until it has stopped.
+    /// </summary>
+    public int Running => _running + (Baseline is null ? 0 : _stopping);
+
+    /// <summary>Gets or sets whether the group has run complete, from when on its numbers count.</summary>
+    public bool IsWatched { get; set; }
 
     /// <summary>Gets or sets the count of a service's group. Other groups need as many allocations as have not ended.</summary>
     public int? Desired { get; set; }
 
-    /// <summary>Gets or sets the node on which an allocation has ended last.</summary>
+    /// <summary>Gets or sets the node on which an allocation was stopped or has ended last.</summary>
     public string LastNode { get; set; } = "";
 
     /// <summary>Gets the number to compare with in place of the count.</summary>
@@ -32,15 +40,17 @@ internal sealed class GroupHistory(GroupKey key)
     /// <param name="sign">1 to count the allocation, or -1 to take it back.</param>
     public void Add(Allocation alloc, int sign)
     {
-        Running += alloc.ClientStatus == AllocClientStatus.Running ? sign : 0;
+        var running = alloc.ClientStatus == AllocClientStatus.Running ? sign : 0;
+        _running += alloc.IsServerTerminal ? 0 : running;
+        _stopping += alloc.IsServerTerminal ? running : 0;
         _live += alloc.IsTerminal ? 0 : sign;
     }
 
     /// <summary>Records the numbers after a whole write.</summary>
     public void Observe(ulong index, DateTimeOffset time, DrainPeaks drains)
     {
-        _isWatched |= Count > 0 && Running >= Count;
-        if (!_isWatched)
+        IsWatched |= Count > 0 && Running >= Count;
+        if (!IsWatched)
         {
             return;
         }
@@ -55,11 +65,15 @@ internal sealed class GroupHistory(GroupKey key)
     }
 
     /// <summary>Compares with the present number from now on, even if the group is not complete.</summary>
-    public void TakeBaseline() => (Baseline, _lowest, _isWatched, _timeBelow, _belowSince) = (Running, Running, true, default, null);
+    public void TakeBaseline()
+    {
+        Baseline = _lowest = _running + _stopping;
+        (IsWatched, _timeBelow, _belowSince) = (true, default, null);
+    }
 
     /// <summary>Forgets the allocations and keeps the extremes. They count again when the group is complete.</summary>
     public void Forget(DateTimeOffset now) =>
-        (_timeBelow, _belowSince, _isWatched, Running, _live, Desired) = (TimeBelow(now), null, false, 0, 0, null);
+        (_timeBelow, _belowSince, IsWatched, _running, _stopping, _live, Desired) = (TimeBelow(now), null, false, 0, 0, 0, null);
 
     public GroupView ToView(DateTimeOffset now) =>
         new(key.Namespace, key.JobID, key.TaskGroup, Count, Running, _lowest, _lowestAt, DurationText.Of(TimeBelow(now)));
@@ -88,6 +102,6 @@ internal sealed record GroupView(
 /// <summary>The first time at which the fewest allocations of a group ran.</summary>
 /// <param name="Index">The index of the write.</param>
 /// <param name="Time">The time of the write.</param>
-/// <param name="Node">The name of the node on which an allocation ended with it; empty if the number never fell.</param>
+/// <param name="Node">The name of the node on which an allocation stopped with it; empty if the number never fell.</param>
 /// <param name="Drains">The starts of up to 20 drains that were open.</param>
 internal sealed record LowestPoint(ulong Index, DateTimeOffset Time, string Node, IReadOnlyList<HistoryChange> Drains);

@@ -6,7 +6,7 @@ namespace NomadNodes.Emulator;
 /// <summary>A change of a node or a node pool.</summary>
 /// <param name="Index">The index of the write.</param>
 /// <param name="Time">The time of the write on the cluster's clock.</param>
-/// <param name="Kind">node, pool, or cluster for a restore or an import.</param>
+/// <param name="Kind">node, pool, or cluster for a restore, an import or a restart.</param>
 /// <param name="ID">The ID of the node or the name of the pool.</param>
 /// <param name="Name">The name of the node or the pool.</param>
 /// <param name="Change">What has happened, such as drain-started.</param>

@@ -12,6 +12,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
 {
     private readonly Lock _lock = new();
     private Run _run = new(0, default);
+    private bool _isContinued;
 
     public HistoryView Read()
     {
@@ -37,9 +38,18 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
     public Task ClearAsync() => store.WriteAsync(_ =>
     {
         // This runs on the writer's thread, so no commit can come in between.
-        OnReplaced(store.Current, ReplacementKind.Reset);
+        lock (_lock)
+        {
+            var watched = _run.Groups.All.Where(group => group.IsWatched).Select(group => group.Key);
+            _run = new Run(store.Current.Index, clock.GetUtcNow());
+            Load(store.Current, watched);
+        }
+
         return 0;
     });
+
+    /// <summary>Takes over the history of the server before its restart. It must be called before the state is observed.</summary>
+    public void Continue(RunHistory earlier) => (_run, _isContinued) = (earlier._run, true);
 
     /// <summary>Compares each group with its present number of running allocations from now on, as a rehearsal does.</summary>
     /// <param name="observed">Receives each group at once, and then whenever a write may have changed it.</param>
@@ -79,26 +89,24 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
     {
         lock (_lock)
         {
-            var now = clock.GetUtcNow();
+            if (_isContinued)
+            {
+                _isContinued = false;
+                Add(OfCluster(snapshot, "restarted"));
+                return;
+            }
+
             if (kind is ReplacementKind.Reset)
             {
-                _run = new Run(snapshot.Index, now);
+                _run = new Run(snapshot.Index, clock.GetUtcNow());
             }
             else
             {
-                Add(new HistoryChange(snapshot.Index, now, "cluster", "", "", "restored", Request: null));
+                Add(OfCluster(snapshot, "restored"));
                 _run.Drains.ForgetOpenDrains();
             }
 
-            foreach (var (_, row) in snapshot.Nodes.Rows)
-            {
-                if (row.Record is { DrainStrategy: not null } node)
-                {
-                    _run.Drains.Follow(null, node, HistoryChange.OfOpenDrain(node));
-                }
-            }
-
-            _run.Groups.Load(snapshot, now);
+            Load(snapshot, watched: []);
         }
     }
 
@@ -107,6 +115,22 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
         .GroupBy(edit => (edit.After ?? edit.Before)?.ID)
         .Select(steps => steps.Last() with { Before = steps.First().Before })
         .Where(edit => (edit.After ?? edit.Before) is not null);
+
+    private HistoryChange OfCluster(Snapshot state, string change) =>
+        new(state.Index, clock.GetUtcNow(), "cluster", ID: "", Name: "", change, Request: null);
+
+    private void Load(Snapshot state, IEnumerable<GroupKey> watched)
+    {
+        foreach (var (_, row) in state.Nodes.Rows)
+        {
+            if (row.Record is { DrainStrategy: not null } node)
+            {
+                _run.Drains.Follow(null, node, HistoryChange.OfOpenDrain(node));
+            }
+        }
+
+        _run.Groups.Load(state, clock.GetUtcNow(), watched);
+    }
 
     private void Follow(WriteRecord write, RowEdit<Node> edit)
     {

@@ -155,6 +155,8 @@ internal sealed class JournalBody
 /// </summary>
 internal static class RequestHeaders
 {
+    public const string TooLong = "(too long)";
+
     private const int MaxHeaders = 100;
 
     // The maximum number of characters in all names and values.
@@ -162,7 +164,6 @@ internal static class RequestHeaders
     private const int LongestName = 256;
 
     private static readonly StringValues Redacted = SecretNames.Redacted;
-    private static readonly StringValues TooLong = "(too long)";
 
     /// <summary>Copies headers.</summary>
     /// <param name="headers">The headers, which are valid only until the request ends.</param>

@@ -12,10 +12,10 @@ internal sealed record JournalQuery : RequestSelector
     /// <summary>Gets whether the request is still waiting for its response.</summary>
     public bool? IsPending { get; init; }
 
-    public bool Matches(JournalEntry entry) => MatchesWithoutBody(entry) && MatchesBody(entry.Body);
+    public bool Matches(JournalEntry entry) => MatchesResponse(entry) && MatchesHead(entry.Request) && MatchesBody(entry.Body);
 
-    /// <summary>Checks whether the result depends on a part of a body that the journal does not have.</summary>
-    public bool IsUndecided(JournalEntry entry) => Pointer is not null && entry.Body is { IsCut: true } && MatchesWithoutBody(entry);
+    /// <summary>Checks whether the result depends on a part of a request that the journal has redacted or not stored.</summary>
+    public bool IsUndecided(JournalEntry entry) => MatchesResponse(entry) && LacksEvidence(entry.Request, entry.Body);
 
     public override IEnumerable<string> Mismatches(JournalEntry entry)
     {
@@ -39,8 +39,7 @@ internal sealed record JournalQuery : RequestSelector
         return base.Details().Concat(own.OfType<string>());
     }
 
-    private bool MatchesWithoutBody(JournalEntry entry) =>
-        entry.Sequence > After && HasState(entry) && HasStatus(entry) && MatchesHead(entry.Request);
+    private bool MatchesResponse(JournalEntry entry) => entry.Sequence > After && HasState(entry) && HasStatus(entry);
 
     private bool HasState(JournalEntry entry) => IsPending is null || IsPending == entry.Status is null;
 

@@ -48,10 +48,16 @@ internal sealed class JsonPointer
 
     private static JsonElement? Below(JsonElement at, string step) => at.ValueKind switch
     {
-        JsonValueKind.Object => at.TryGetProperty(step, out var member) ? member : null,
+        JsonValueKind.Object => at.TryGetProperty(step, out var member) ? member : InOtherCase(at, step),
         JsonValueKind.Array => IndexOf(step) is { } index && index < at.GetArrayLength() ? at[index] : null,
         _ => null,
     };
+
+    // Nomad: the names of members are not case-sensitive. .NET's clients send drainSpec for DrainSpec.
+    private static JsonElement? InOtherCase(JsonElement at, string name) => at.EnumerateObject()
+        .Where(member => member.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
+        .Select(member => (JsonElement?)member.Value)
+        .LastOrDefault();
 
     private static int? IndexOf(string step) =>
         int.TryParse(step, NumberStyles.None, CultureInfo.InvariantCulture, out var index) && (step == "0" || step[0] != '0')

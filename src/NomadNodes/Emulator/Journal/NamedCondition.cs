@@ -1,3 +1,5 @@
+using NomadNodes.Http;
+
 namespace NomadNodes.Emulator;
 
 /// <summary>A condition on a parameter or a header of a request.</summary>
@@ -27,6 +29,12 @@ internal sealed record NamedCondition(string Name, string? Value)
         Present => values.Count > 0,
         _ => values.Contains(Value),
     };
+
+    /// <summary>Returns null if the result depends on a value that the journal has replaced.</summary>
+    public bool? Judge(List<string> values) =>
+        HoldsFor(values) ? true
+        : Value is not null && values.Exists(value => value is SecretNames.Redacted or RequestHeaders.TooLong) ? null
+        : false;
 
     /// <param name="kind">"parameter" or "header".</param>
     public string Describe(string kind) => Value switch

@@ -63,8 +63,8 @@ internal static class RequestCheckControl
             return ControlError.Unmet([$"{unknown} {MissedRequests.Dropped(journal, page)} Raise it, or clear the journal earlier."]);
         }
 
-        return query.Pointer is not null && journal.Read(new JournalQuery()).Entries.FirstOrDefault(query.IsUndecided) is { } cut
-            ? ControlError.Unmet([$"{unknown} The journal has only the first {JournalBody.Limit} bytes of body {cut.Sequence}."])
+        return journal.Read(new JournalQuery()).Entries.FirstOrDefault(query.IsUndecided) is { } partial
+            ? ControlError.Unmet([$"{unknown} The journal has redacted or not stored the part of request {partial.Sequence} that decides."])
             : null;
     }
 }

@@ -12,7 +12,7 @@ namespace NomadNodes.Emulator;
 internal sealed class RequestJournal(int capacity, TimeProvider time)
 {
     // Longer request targets are truncated. They are not useful, and can have a length of a megabyte.
-    private const int LongestTarget = 8 * 1024;
+    public const int LongestTarget = 8 * 1024;
 
     private readonly Lock _lock = new();
     private readonly JournalEntry?[] _ring = new JournalEntry?[capacity];
@@ -86,6 +86,16 @@ internal sealed class RequestJournal(int capacity, TimeProvider time)
 
             await change.WaitAsync(left, time, gone).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             gone.ThrowIfCancellationRequested();
+        }
+    }
+
+    /// <summary>Takes over the entries of the server before its restart. Both journals have the same capacity.</summary>
+    public void Continue(RequestJournal earlier)
+    {
+        lock (_lock)
+        {
+            earlier._ring.CopyTo(_ring, 0);
+            (_first, _last, _dropped) = (earlier._first, earlier._last, earlier._dropped);
         }
     }
 

@@ -55,6 +55,24 @@ internal record RequestSelector
 
     public bool HasPath(ArrivedRequest request) => Path is null || Path.Matches(request.Path);
 
+    /// <summary>Checks whether a recorded request meets all conditions that can be decided, and there are others.</summary>
+    protected bool LacksEvidence(ArrivedRequest request, JournalBody? body)
+    {
+        if (!HasMethod(request) || !HasToken(request) || !HasPath(request))
+        {
+            return false;
+        }
+
+        var isCut = request.Target.Length >= RequestJournal.LongestTarget;
+        bool?[] results =
+        [
+            .. Query.Select(condition => isCut ? null : condition.Judge(ParameterOf(request, condition.Name))),
+            .. Headers.Select(condition => condition.Judge(HeaderOf(request, condition.Name))),
+            Pointer is not null && IsHidden(request, body) ? null : MatchesBody(body),
+        ];
+        return results.Contains(null) && !results.Contains(false);
+    }
+
     protected virtual IEnumerable<string> Details()
     {
         string?[] details =
@@ -86,6 +104,11 @@ internal record RequestSelector
     private bool HasQuery(ArrivedRequest request) => Query.All(condition => condition.HoldsFor(ParameterOf(request, condition.Name)));
 
     private bool HasHeaders(ArrivedRequest request) => Headers.All(condition => condition.HoldsFor(HeaderOf(request, condition.Name)));
+
+    // The server does not wait for a body that the endpoint ignores.
+    private bool IsHidden(ArrivedRequest request, JournalBody? body) => body is null
+        ? HeaderOf(request, "Transfer-Encoding").Count > 0 || HeaderOf(request, "Content-Length") is [not "0", ..]
+        : body.IsCut || (Value is not (null or SecretNames.Redacted) && ValueIn(body) is SecretNames.Redacted);
 
     private string? ValueIn(JournalBody? body)
     {

@@ -15,6 +15,7 @@ internal sealed class RequestsQuery
     // For these parameters, an empty text is valid: it stands for the whole body or for an empty value.
     private static readonly string[] Emptiable = ["pointer", "equals"];
     private static readonly string[] Waits = [.. Filters, "count", "timeout"];
+    private static readonly string[] Methods = ["GET", "HEAD", "PUT", "POST", "PATCH", "DELETE", "OPTIONS", RequestSelector.Write];
     private static readonly string[] Watchers = ["path", "count", "timeout"];
     private const int MaxWatchers = 1_000_000;
     private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(30);
@@ -53,6 +54,13 @@ internal sealed class RequestsQuery
     {
         var reader = new RequestsQuery(query, errors);
         reader.RejectOthers([.. Filters, "count"]);
+        if (reader.Text("method") is { } method
+            && !Methods.Contains(method, StringComparer.OrdinalIgnoreCase)
+            && Suggestion.Sentence(method, Methods) is { Length: > 0 } suggestion)
+        {
+            errors.Add($"method: '{method}' is not a known method.{suggestion}");
+        }
+
         return (reader.ReadFilters(), reader.Number("count", 0, int.MaxValue));
     }
 

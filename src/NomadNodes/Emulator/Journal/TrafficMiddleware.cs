@@ -75,8 +75,8 @@ internal sealed class TrafficMiddleware(
 
     private Task RunAsync(HttpContext context, string target, string token, AppliedFault? fault, RequestDelegate next)
     {
-        // A repetition after an injected fault is a retry that needs no time to pass.
-        var begun = open.Begin() is { } moment && fault is null ? moment : null;
+        // A repetition after an injected failure is a retry that needs no time to pass.
+        var begun = open.Begin() is { } moment && fault?.Rule.MakesRequestFail is not true ? moment : null;
         var call = calls.Begin(context, target, fault);
         var entry = traffic.Journal.Begin(
             context, traffic.Journal.Capacity == 0 ? "" : traffic.Secrets.Hide(target), token, fault?.Rule.Name);

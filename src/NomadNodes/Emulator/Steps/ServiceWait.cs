@@ -68,7 +68,7 @@ internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking,
                 return "The service has no blocking query or event stream, and does not poll.";
             }
 
-            if (IsUnclear(look, isSilent) && _real.GetElapsedTime(_pauseStart ??= _real.GetTimestamp()) < step.ParsedPause)
+            if (IsUnclear(look, isSilent) && PausedFor(_lastActivity.Value.Timestamp) < step.ParsedPause)
             {
                 return "The service may be at work between two requests.";
             }
@@ -83,13 +83,20 @@ internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking,
         }
     }
 
+    // A request shows that the service is at work, unless it polls.
+    private TimeSpan PausedFor(long lastActivity)
+    {
+        var start = _pauseStart ??= _real.GetTimestamp();
+        return _real.GetElapsedTime(requests.IsPolling ? start : Math.Max(start, lastActivity));
+    }
+
     private bool IsUnclear(Look look, bool isSilent) => _lastWait is not { } last
         // A watcher that was answered has not come back, or further ones may be on their way.
         || look.Waiting != last.Waiting
         // Nothing shows when the service has processed an event.
         || (look.Streams > 0 && look.Events != last.Events)
         // Without the pause, a day of garbage collections would pass in milliseconds while the service is at work.
-        || (look.Moment != last.Moment && (isSilent || (look.Moment.Index == last.Moment.Index && look.Requests == last.Requests)));
+        || (look.Moment != last.Moment && (isSilent || look.Moment.Index == last.Moment.Index));
 
     /// <param name="Requests">A number that grows when a request begins or ends.</param>
     /// <param name="Events">A number that grows when a stream has an event to send.</param>

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Hosting;
@@ -31,7 +30,7 @@ internal sealed class Cluster : IAsyncDisposable
         try
         {
             scope.ServiceProvider.GetRequiredService<ClusterOptionsAccessor>().Value = options;
-            scope.ServiceProvider.GetRequiredService<IResettableClock>().ReturnTo(options.ManualTime);
+            options.Handover?.ApplyTo(scope.ServiceProvider);
             var cluster = new Cluster(scope);
             await cluster.Lifecycle.StartSimulationAsync();
             return cluster;

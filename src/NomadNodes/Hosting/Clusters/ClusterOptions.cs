@@ -6,9 +6,8 @@ namespace NomadNodes.Hosting;
 /// <param name="Name">The name, or an empty string for a cluster that requests cannot name.</param>
 /// <param name="Settings">The validated settings.</param>
 /// <param name="Followed">The provider of the cluster's time, or null to use the clock of the settings.</param>
-/// <param name="ManualTime">The time at which a manual clock continues, or null for the time of the settings.</param>
-internal sealed record ClusterOptions(
-    string Name, ServerSettings Settings, TimeProvider? Followed = null, DateTimeOffset? ManualTime = null);
+/// <param name="Handover">What the cluster takes over in a restart, or null.</param>
+internal sealed record ClusterOptions(string Name, ServerSettings Settings, TimeProvider? Followed = null, Handover? Handover = null);
 
 /// <summary>Passes the options of a cluster into its scope.</summary>
 internal sealed class ClusterOptionsAccessor

@@ -11,6 +11,7 @@ public sealed class JsonPointerTests
 
     [Theory]
     [InlineData("/Node/ID", "n1")]
+    [InlineData("/node/id", "n1")]
     [InlineData("/Node/Up", "true")]
     [InlineData("/Node/Weight", "1.50")]
     [InlineData("/List/0/a", "1")]
@@ -24,8 +25,6 @@ public sealed class JsonPointerTests
     public void Pointer_FindsAValue(string place, string value) => Assert.Equal(value, JsonPointer.TextOf(Find(place)!.Value));
 
     [Theory]
-    [InlineData("/node")]
-    [InlineData("/Node/id")]
     [InlineData("/Node/ID/x")]
     [InlineData("/List/3")]
     [InlineData("/List/00")]

@@ -1,4 +1,4 @@
-using NomadNodes.Emulator;
+using NomadNodes.Http;
 
 namespace NomadNodes.Tests.Emulator;
 
