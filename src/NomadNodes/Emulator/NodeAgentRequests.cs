@@ -119,15 +119,14 @@ internal sealed record EventsRequest(IReadOnlyList<NodeEvent> Events) : IControl
         return new EventsRequest(events);
     }
 
-    // Nomad: a message can be an empty text. One that is left out is probably a mistake of the test.
+    // Nomad: a message can be an empty text. If it is left out, or the event has no details either, that is probably a mistake of the test.
     private sealed class EventValidator : AbstractValidator<JsonElement>
     {
         public EventValidator() => RuleFor(one => one).Must(HasMessage).WithMessage("Message: is empty. Give it a value.");
 
         private static bool HasMessage(JsonElement sent) =>
             sent.ValueKind == JsonValueKind.Object
-            && sent.EnumerateObject().Any(member =>
-                member.Name.Equals(nameof(NodeEvent.Message), StringComparison.OrdinalIgnoreCase)
-                && member.Value.ValueKind == JsonValueKind.String);
+            && CheckedJson.FindMember(sent, nameof(NodeEvent.Message)) is { ValueKind: JsonValueKind.String } message
+            && (!message.ValueEquals(""u8) || CheckedJson.FindMember(sent, nameof(NodeEvent.Details)) is not null);
     }
 }
