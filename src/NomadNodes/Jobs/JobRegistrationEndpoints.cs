@@ -11,6 +11,8 @@ namespace NomadNodes.Jobs;
 /// <summary>The endpoints that register, validate, plan and stop jobs. See https://developer.hashicorp.com/nomad/api-docs/jobs.</summary>
 internal static class JobRegistrationEndpoints
 {
+    private const string SeveralRegions = "jobs in several regions";
+
     private const NamespaceCapability Purging = NamespaceCapability.SubmitJob | NamespaceCapability.PurgeJob;
 
     // Nomad: a caller who can purge a job can also stop it.
@@ -83,7 +85,7 @@ internal static class JobRegistrationEndpoints
         var registration = JobRegistrationRequest.Of(body, region.Own, ns, jobs.DefaultPriority);
         if (jobs.IsForOtherRegions(registration.Job))
         {
-            return counters.Refuse(request.Context, "jobs in several regions");
+            return counters.Refuse(request.Context, SeveralRegions);
         }
 
         return Response.Written(await jobs.RegisterAsync(registration with
@@ -139,7 +141,8 @@ internal static class JobRegistrationEndpoints
         return ExposedChecks.Check(registration.Job) ?? Response.Json(WireBytes.Of(await jobs.ValidateAsync(registration), WriteResult));
     }
 
-    private static async Task<Response> PlanAsync(string id, WriteRequest request, JobWrites jobs, JobPlans plans, RegionRule region)
+    private static async Task<Response> PlanAsync(
+        string id, WriteRequest request, JobWrites jobs, JobPlans plans, RegionRule region, RequestCounters counters)
     {
         if (!(await request.ReadBodyAsync(JobPlanRequest.Form)).Succeeded(out var body, out var error))
         {
@@ -172,7 +175,9 @@ internal static class JobRegistrationEndpoints
         {
             IsAuthorized = request.Allows(Permission.OneInNamespace(ns, NamespaceCapability.SubmitJob | NamespaceCapability.PlanJob)),
         };
-        return Response.Written(plans.Plan(registration, body.Diff, request.Aborted), static response => response.JobModifyIndex);
+        return jobs.IsForOtherRegions(registration.Job)
+            ? counters.Refuse(request.Context, SeveralRegions)
+            : Response.Written(plans.Plan(registration, body.Diff, request.Aborted), static response => response.JobModifyIndex);
     }
 
     private static Response Parse(WriteRequest request, RequestCounters counters)

@@ -81,6 +81,8 @@ internal sealed class ConditionChanges(
     {
         lock (_lock)
         {
+            // A write of the previous test must not land in the new state.
+            held.Fail();
             Volatile.Write(ref _restoredAt, 0);
             Apply(ServerCondition.Healthy);
         }

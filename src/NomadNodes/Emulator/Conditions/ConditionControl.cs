@@ -40,6 +40,9 @@ internal sealed class ConditionRequest : IControlRequest<ConditionRequest>
     /// <summary>Whether the server notices the loss of the quorum as late as a real one, and not at once.</summary>
     public bool Gradual { get; set; }
 
+    /// <summary>Has no effect. It lets a client send back what GET has returned.</summary>
+    public bool Election { get; set; }
+
     public static ConditionRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) => ControlBody.ParseObject(body, errors, Rules);
 
     private sealed class Validator : AbstractValidator<ConditionRequest>

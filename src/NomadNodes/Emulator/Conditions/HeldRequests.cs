@@ -52,14 +52,23 @@ internal sealed class HeldRequests(SimulatedClock clock, CurrentCondition condit
     /// <summary>Lets all requests continue, because a leader responds.</summary>
     public void Release() => Complete(hasLeader: true);
 
+    /// <summary>Ends all waits without a leader, so that no held write takes effect.</summary>
+    public void Fail() => Complete(hasLeader: false);
+
     /// <summary>Ends all waits and prevents new ones, because the server is stopping.</summary>
-    public void End() => Complete(hasLeader: false);
+    public void End()
+    {
+        lock (_lock)
+        {
+            _isEnded = true;
+            Fail();
+        }
+    }
 
     private void Complete(bool hasLeader)
     {
         lock (_lock)
         {
-            _isEnded |= !hasLeader;
             foreach (var outcome in _held)
             {
                 outcome.TrySetResult(hasLeader);

@@ -41,5 +41,11 @@ internal static class LeaderRoutes
     public static bool IsRead(string method, ReadOnlySpan<char> path) =>
         HttpMethods.IsGet(method) || HttpMethods.IsHead(method) || path is "/v1/search" or "/v1/search/fuzzy" or "/v1/jobs/statuses";
 
+    /// <summary>Gets whether a request can change the state. Plans and validations have the method of writes, but cannot.</summary>
+    public static bool IsWrite(string method, ReadOnlySpan<char> path) =>
+        !IsRead(method, path)
+        && path is not ("/v1/validate/job" or "/v1/jobs/parse")
+        && !(path.StartsWith("/v1/job/") && path["/v1/job/".Length..].EndsWith("/plan"));
+
     private static bool IsStale(in GoQuery query) => ReadParameters.TryStale(query, out var stale) && stale;
 }

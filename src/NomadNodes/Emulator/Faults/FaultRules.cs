@@ -225,7 +225,7 @@ internal sealed class ActiveFault(FaultRule rule, UuidKey key, Func<UuidKey, lon
         LeaderRoutes.ResponderOf(request.Method, request.Path, GoQuery.Parse(request.Target));
 
     private bool CanAffect(ArrivedRequest request) =>
-        (!rule.AfterWrite || !LeaderRoutes.IsRead(request.Method, request.Path))
+        (!rule.AfterWrite || LeaderRoutes.IsWrite(request.Method, request.Path))
         && (!rule.NoLeader || ResponderOf(request) is Responder.Leader);
 
     private double Draw(long number) => draw(key, number);

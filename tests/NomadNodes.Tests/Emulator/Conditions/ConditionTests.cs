@@ -29,7 +29,8 @@ public sealed class ConditionTests : IAsyncLifetime
 
         Assert.Equal("""{"Follower":true,"Lagging":true,"NoQuorum":true,"Gradual":false,"Election":false}""", shown.Text);
         Assert.Equal(shown.Text, set.GetRawText());
-        Assert.Equal((Clear, healthy.Text), ((await _server.GetAsync("/_emulator/condition")).Text, (await held).Text));
+        Assert.Equal(Clear, (await _server.GetAsync("/_emulator/condition")).Text);
+        Assert.Equal(method == "PUT" ? healthy.Text : "No cluster leader", (await held).Text);
         Assert.Equal((await _server.GetAsync("/v1/nodes")).Text, (await _server.GetAsync("/v1/nodes?stale")).Text);
     }
 

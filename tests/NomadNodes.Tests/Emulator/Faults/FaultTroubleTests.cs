@@ -33,6 +33,18 @@ public sealed class FaultTroubleTests : IAsyncLifetime
         Assert.Equal((Pool, text), (entry.GetProperty("Body").GetString(), entry.GetProperty("Error").GetString()));
     }
 
+    [Theory]
+    [InlineData("/v1/validate/job")]
+    [InlineData("/v1/job/web/plan")]
+    public async Task AfterWrite_IsNotUsedUp_ByARequestThatCannotWrite(string path)
+    {
+        await PutAsync("""{"AfterWrite": true, "Status": 503, "Count": 1}""");
+
+        await _server.SendAsync("PUT", path, """{"Job": {"ID": "web"}}""");
+
+        Assert.Equal(503, (await _server.SendAsync("PUT", "/v1/node/pool/a", Pool)).Status);
+    }
+
     [Fact]
     public async Task AfterWrite_DropsTheConnection_AfterTheWriteHasTakenEffect()
     {
