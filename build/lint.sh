@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints the Python and shell files that are not in unlinted.txt, and checks the types of those Python files that are not tests.
+# Lints the Python, shell and JavaScript files that are not in unlinted.txt, and checks the types of those that are not tests.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -20,3 +20,15 @@ mapfile -t shell < <(files '*.sh')
 ruff check --quiet --no-cache --line-length 140 "${python[@]}"
 mypy --strict --no-error-summary --cache-dir artifacts/mypy "${sources[@]}"
 shellcheck "${shell[@]}"
+
+mapfile -t javascript < <(files '*.js')
+mapfile -t modules < <(files '*.js' | grep -v '^tests/\|\.test\.js$')
+npm ci --prefix build/javascript --no-audit --no-fund --loglevel=error >/dev/null
+PATH=$PWD/build/javascript/node_modules/.bin:$PATH
+eslint --config build/javascript/eslint.config.js --max-warnings 0 "${javascript[@]}"
+# tsc also reports on the files that these import. Indented lines continue a report.
+report=$(tsc --allowJs --checkJs --noEmit --strict --skipLibCheck --target esnext --module preserve --pretty false "${modules[@]}") ||
+    [ -n "$report" ]
+if grep -v '^ \|^$' <<<"$report" | grep -vFf build/unlinted.txt; then
+    exit 1
+fi
