@@ -30,6 +30,7 @@ internal sealed class ClusterFeed(
     private readonly Dictionary<string, string> _sent = [];
     private readonly HashSet<long> _pendingRequests = [];
     private readonly SortedSet<UuidKey> _draining = [];
+    private readonly PoolFeed _pools = new();
     private HashSet<UuidKey> _silent = [];
     private SortedTree<UuidKey, Row<Node>> _nodes = SortedTree<UuidKey, Row<Node>>.Empty;
     private SortedTree<UuidKey, Row<Allocation>> _allocs = SortedTree<UuidKey, Row<Allocation>>.Empty;
@@ -56,6 +57,7 @@ internal sealed class ClusterFeed(
             Clock = ReadClock(),
             Nodes = OrNull(nodes.Take(RowsInLine)),
             RemovedNodes = OrNull(removedNodes),
+            Pools = _pools.Read(state) is { } pools ? IfChanged("pools", pools) : null,
             Drains = IfChanged("drains", DrainsOf(state).ToList()),
             Jobs = OrNull(jobs.Take(RowsInLine)),
             RemovedJobs = OrNull(removedJobs),
@@ -93,6 +95,7 @@ internal sealed class ClusterFeed(
             if (change.After is null)
             {
                 removed.Add(change.Before!.Record.ID);
+                _pools.Remove(change.Key);
             }
             else
             {
@@ -136,6 +139,7 @@ internal sealed class ClusterFeed(
         }
 
         var room = NodeCapacity.RoomOf(node);
+        _pools.Set(key, node, room, used);
         var load = Math.Max(Share(used.Cpu, room.Cpu), Share(used.Memory, room.Memory));
         return new FeedNode(
             node.ID, node.Name, node.NodePool, node.Datacenter, node.NodeClass, StateOf(node), _silent.Contains(key), count, load);
@@ -157,6 +161,7 @@ internal sealed class ClusterFeed(
     private IEnumerable<FeedDrain> DrainsOf(Snapshot state)
     {
         var waits = new DrainWaits(state);
+        var running = new Dictionary<JobKey, HashSet<string>>();
         foreach (var key in _draining)
         {
             if (state.Nodes.Find(key)?.Record is not { DrainStrategy: { } drain } node)
@@ -164,14 +169,19 @@ internal sealed class ClusterFeed(
                 continue;
             }
 
-            var (moved, remaining) = (0, 0);
+            var (moved, replaced, remaining) = (0, 0, 0);
             foreach (var alloc in state.AllocsOnNode(key))
             {
                 var stays = drain.IgnoreSystemJobs && alloc.Job?.Type == JobType.System;
                 remaining += alloc.IsClientTerminal || stays ? 0 : 1;
-                moved += alloc.IsClientTerminal && alloc.IsMigrating && alloc.ModifyTime >= drain.StartedAt.ToUnixNanoseconds() ? 1 : 0;
+                if (alloc.IsClientTerminal && alloc.IsMigrating && alloc.ModifyTime >= drain.StartedAt.ToUnixNanoseconds())
+                {
+                    moved++;
+                    replaced += IsReplaced(state, alloc, running) ? 1 : 0;
+                }
             }
 
+            var reasons = waits.Of(node);
             yield return new FeedDrain(
                 node.ID,
                 node.Name,
@@ -179,8 +189,28 @@ internal sealed class ClusterFeed(
                 remaining,
                 drain.StartedAt.ToDateTimeOffset(),
                 drain.ForceDeadline.IsZero ? null : drain.ForceDeadline.ToDateTimeOffset(),
-                [.. waits.Of(node).Select(wait => wait.Text)]);
+                [.. reasons.Select(wait => wait.Text)],
+                replaced,
+                reasons.Any(wait => wait.IsStuck));
         }
+    }
+
+    // A replacement that had to wait for a node does not name the allocation before it, but it has the same name.
+    private static bool IsReplaced(Snapshot state, Allocation alloc, Dictionary<JobKey, HashSet<string>> running)
+    {
+        if (alloc.Job?.Type is JobType.System or JobType.Sysbatch)
+        {
+            return false;
+        }
+
+        var job = new JobKey(alloc.Namespace, alloc.JobID);
+        if (!running.TryGetValue(job, out var names))
+        {
+            running[job] = names =
+                [.. state.AllocsOfJob(job).Where(other => other.ClientStatus == AllocClientStatus.Running).Select(other => other.Name)];
+        }
+
+        return names.Contains(alloc.Name);
     }
 
     private (List<FeedJob> Changed, List<FeedJobName> Removed) ReadJobs(Snapshot state)
@@ -206,8 +236,14 @@ internal sealed class ClusterFeed(
 
     private static FeedJob Describe(Snapshot state, Job job)
     {
-        var groups = state.JobSummaries.Find(new JobKey(job.Namespace, job.ID))?.Record.Summary?.Values.ToList() ?? [];
+        var summary = state.JobSummaries.Find(new JobKey(job.Namespace, job.ID))?.Record.Summary;
+        var groups = summary?.Values.ToList() ?? [];
         var runsOnEveryNode = job.Type is JobType.System or JobType.Sysbatch;
+        var missing = job.Stop || job.IsLaunchedLater ? 0
+            : runsOnEveryNode ? groups.Sum(group => group.Queued + group.Starting)
+            : job.TaskGroups?.Sum(group => summary?.GetValueOrDefault(group.Name) is { } has
+                ? Math.Max(0, group.Count - has.Running - (job.Type == JobType.Batch ? has.Complete : 0))
+                : group.Count) ?? 0;
         return new FeedJob(
             job.Namespace,
             job.ID,
@@ -218,7 +254,9 @@ internal sealed class ClusterFeed(
             groups.Sum(group => group.Running),
             groups.Sum(group => group.Starting),
             groups.Sum(group => group.Queued),
-            groups.Sum(group => group.Failed + group.Lost));
+            groups.Sum(group => group.Failed + group.Lost),
+            job.NodePool,
+            missing);
     }
 
     private (List<FeedRequest> Changed, long? First) ReadRequests()

@@ -16,6 +16,9 @@ internal sealed record FeedLine
     /// <summary>The IDs of nodes that no longer exist.</summary>
     public IReadOnlyList<string>? RemovedNodes { get; init; }
 
+    /// <summary>All node pools.</summary>
+    public IReadOnlyList<FeedPool>? Pools { get; init; }
+
     /// <summary>All nodes that are draining.</summary>
     public IReadOnlyList<FeedDrain>? Drains { get; init; }
 
@@ -70,6 +73,26 @@ internal sealed record FeedClock(string Mode, double Scale, DateTimeOffset Now, 
 internal sealed record FeedNode(
     string ID, string Name, string NodePool, string Datacenter, string NodeClass, string State, bool Silent, int Allocs, double Load);
 
+/// <summary>A node pool.</summary>
+/// <param name="Name">The pool's name.</param>
+/// <param name="Description">The description.</param>
+/// <param name="Meta">The metadata.</param>
+/// <param name="SchedulerAlgorithm">binpack or spread; empty if the pool does not set it.</param>
+/// <param name="MemoryOversubscriptionEnabled">Null if the pool does not set it.</param>
+/// <param name="Capacity">What allocations can reserve on its nodes with the status ready.</param>
+/// <param name="Used">What allocations have reserved on these nodes.</param>
+internal sealed record FeedPool(
+    string Name,
+    string Description,
+    IReadOnlyDictionary<string, string>? Meta,
+    string SchedulerAlgorithm,
+    bool? MemoryOversubscriptionEnabled,
+    FeedResources Capacity,
+    FeedResources Used);
+
+/// <summary>An amount of resources, with the CPU in MHz.</summary>
+internal sealed record FeedResources(long Cpu, long MemoryMB, long DiskMB);
+
 /// <summary>A drain.</summary>
 /// <param name="ID">The node's ID.</param>
 /// <param name="Name">The node's name.</param>
@@ -78,8 +101,18 @@ internal sealed record FeedNode(
 /// <param name="Started">The time at which the drain started.</param>
 /// <param name="Deadline">The time at which the remaining allocations are stopped; null without a deadline.</param>
 /// <param name="WaitsFor">What the drain waits for.</param>
+/// <param name="Replaced">The number of moved allocations whose replacement runs.</param>
+/// <param name="Stuck">Whether only the deadline or a change of the cluster ends the drain.</param>
 internal sealed record FeedDrain(
-    string ID, string Name, int Moved, int Remaining, DateTimeOffset Started, DateTimeOffset? Deadline, IReadOnlyList<string> WaitsFor);
+    string ID,
+    string Name,
+    int Moved,
+    int Remaining,
+    DateTimeOffset Started,
+    DateTimeOffset? Deadline,
+    IReadOnlyList<string> WaitsFor,
+    int Replaced,
+    bool Stuck);
 
 /// <summary>The name of a job.</summary>
 internal sealed record FeedJobName(string Namespace, string ID);
@@ -95,6 +128,8 @@ internal sealed record FeedJobName(string Namespace, string ID);
 /// <param name="Starting">Allocations that have been placed and do not run yet.</param>
 /// <param name="Queued">Allocations that have not been placed.</param>
 /// <param name="Failed">Allocations that failed or were lost.</param>
+/// <param name="NodePool">The node pool.</param>
+/// <param name="Missing">The number of allocations that should run and do not.</param>
 internal sealed record FeedJob(
     string Namespace,
     string ID,
@@ -105,7 +140,9 @@ internal sealed record FeedJob(
     long Running,
     long Starting,
     long Queued,
-    long Failed);
+    long Failed,
+    string NodePool,
+    long Missing);
 
 /// <summary>A request of the journal, without headers and body: GET /_emulator/requests has them.</summary>
 /// <param name="Sequence">The number of the request.</param>
