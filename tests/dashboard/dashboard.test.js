@@ -4,49 +4,7 @@ import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { open, start } from "./server.js";
-
-const web = { ID: "web", Datacenters: ["*"], TaskGroups: [{ Name: "g", Count: 2, Tasks: [{ Name: "t", Driver: "docker", Config: { image: "nginx" }, Resources: { CPU: 100, MemoryMB: 128 } }] }] };
-
-/** Runs a test with its own server and page. */
-const withPage = (name, run) => test(name, async () => {
-  const server = await start();
-  try {
-    const { page, close } = await open();
-    try {
-      await page.goto(server.address);
-      await page.getByLabel("Nodes by state").getByText("ready").waitFor();
-      await run(page, server);
-    } finally {
-      await close();
-    }
-  } finally {
-    await server.stop();
-  }
-});
-
-/** Fills a dialog's fields and submits it. */
-async function submitDialog(page, fields, button) {
-  const dialog = page.getByRole("dialog");
-  for (const [name, value] of Object.entries(fields)) await dialog.locator(`[name="${name}"]`).fill(value);
-  await dialog.getByRole("button", { name: button, exact: true }).click();
-  await dialog.waitFor({ state: "detached" });
-}
-
-/** Leaves three nodes and the job web, and returns the node of one of its allocations. */
-async function runWeb(server) {
-  await server.send("POST", "/_emulator/reset", { Seed: "empty" });
-  await server.send("POST", "/_emulator/nodes/scale", { Count: 3 });
-  await server.send("PUT", "/v1/jobs", { Job: web });
-  await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
-  const [{ NodeID, NodeName }] = await server.send("GET", "/v1/job/web/allocations");
-  return { NodeID, NodeName };
-}
-
-const click = (within, name) => within.getByRole("button", { name, exact: true }).click();
-
-const main = page => page.getByRole("main");
-
-const tab = (page, name) => page.getByRole("navigation").getByRole("link", { name }).click();
+import { click, main, runWeb, submitDialog, tab, web, withPage } from "./steps.js";
 
 withPage("the server's address leads to the dashboard, which updates by itself", async (page, server) => {
   assert.equal(new URL(page.url()).pathname, "/_emulator/ui/");
@@ -123,19 +81,21 @@ withPage("a request leads to a fault rule", async (page, server) => {
   await page.getByRole("button", { name: "Add fault" }).click();
   await page.getByRole("cell", { name: "fault-1" }).waitFor();
   assert.equal((await fetch(`${server.address}/v1/node/pools`)).status, 503);
-  await page.getByRole("button", { name: "Remove", exact: true }).click();
+  await page.getByRole("button", { name: "Remove…", exact: true }).click();
+  await submitDialog(page, {}, "Remove");
   await main(page).getByText("No fault rules").waitFor();
   await tab(page, "Requests");
   await page.getByLabel("Find requests").fill("teapot");
   await page.getByText("No request matches").waitFor();
-  await click(main(page), "Pause");
+  await click(main(page), "Freeze list");
   await fetch(`${server.address}/v1/job/teapot`);
   await page.getByRole("navigation").getByRole("link", { name: "Requests 4" }).waitFor();
   assert.ok(await page.getByText("No request matches").isVisible());
-  await click(main(page), "Pause");
+  await click(main(page), "Freeze list");
   await main(page).getByRole("row", { name: "teapot" }).getByText("job not found").waitFor();
   await page.getByLabel("Find requests").fill("");
   await page.getByRole("button", { name: "Clear" }).click();
+  await submitDialog(page, {}, "Clear");
   await page.getByText("No requests yet").waitFor();
 });
 
@@ -155,7 +115,7 @@ withPage("jobs are registered, scaled, failed, placed and stopped", async (page,
   await page.getByRole("alert").getByText("cannot unmarshal number").waitFor();
   assert.equal(await text.inputValue(), '{"ID": 7}');
   await submitDialog(page, { Job: JSON.stringify({ ...web, ID: "own" }) }, "Register");
-  const row = main(page).getByRole("row", { name: /^(default )?own/ });
+  const row = main(page).getByRole("row", { name: /^own default default/ });
   await page.getByRole("button", { name: "+1m" }).click();
   await row.getByText("2 of 2").waitFor();
   await row.getByRole("button", { name: "Scale…" }).click();
@@ -163,11 +123,13 @@ withPage("jobs are registered, scaled, failed, placed and stopped", async (page,
   await page.getByRole("button", { name: "+1m" }).click();
   await row.getByText("3 of 3").waitFor();
   await row.getByRole("button", { name: "own" }).click();
-  await page.getByRole("button", { name: "Fail", exact: true }).first().click();
+  await page.getByRole("button", { name: "Fail…", exact: true }).first().click();
+  await submitDialog(page, {}, "Fail");
   await page.getByRole("cell", { name: "failed", exact: true }).first().waitFor();
   await page.getByRole("button", { name: "Place an allocation…" }).click();
   await submitDialog(page, {}, "Place");
   await row.getByRole("button", { name: "Stop" }).click();
+  await submitDialog(page, {}, "Stop");
   await row.getByText("stopped").waitFor();
   assert.equal((await row.first().getByRole("cell").last().innerText()).trim(), "Scale…");
   assert.equal((await server.send("GET", "/v1/job/own")).Stop, true);
@@ -178,15 +140,19 @@ withPage("a state is saved, restored, reset, downloaded and uploaded", async (pa
   await page.getByRole("button", { name: "Save a snapshot…" }).click();
   await submitDialog(page, { Name: "before" }, "Save");
   await page.getByRole("button", { name: "Reset to empty" }).click();
+  await submitDialog(page, {}, "Reset");
   await page.getByLabel("Nodes by state").getByText("no nodes").waitFor();
   await main(page).getByRole("button", { name: "Restore" }).click();
+  await submitDialog(page, {}, "Restore");
   await page.getByLabel("Nodes by state").getByText("ready").waitFor();
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Download the state" }).click()]);
   const text = await readFile(await download.path(), "utf8");
   assert.ok(text === await (await fetch(`${server.address}/_emulator/state`)).text(), "The file differs from the state.");
   await page.getByRole("button", { name: "Reset to empty" }).click();
+  await submitDialog(page, {}, "Reset");
   await page.getByLabel("Nodes by state").getByText("no nodes").waitFor();
   await page.locator("input[type=file]").setInputFiles({ name: "state.json", mimeType: "application/json", buffer: Buffer.from(text) });
+  await submitDialog(page, {}, "Upload");
   await page.getByLabel("Nodes by state").getByText("ready").waitFor();
   assert.equal((await server.send("GET", "/v1/nodes")).length, JSON.parse(text).Nodes.length);
 
@@ -200,11 +166,15 @@ withPage("a state is saved, restored, reset, downloaded and uploaded", async (pa
 
 withPage("the header saves the state, returns to it, and lets the clock run", async (page, server) => {
   await page.getByRole("button", { name: "Save", exact: true }).click();
-  const states = page.getByLabel("Return to a snapshot or a seed");
-  await states.getByRole("option", { name: "snapshot-1" }).waitFor({ state: "attached" });
-  await states.selectOption("seed empty");
+  await page.locator("nn-state").getByText("snapshot-1").waitFor({ state: "attached" });
+  const returnTo = async state => {
+    await click(page, "Return to…");
+    await page.getByRole("dialog").getByRole("combobox").selectOption(state);
+    await submitDialog(page, {}, "Replace the cluster");
+  };
+  await returnTo("seed empty");
   await page.getByLabel("Nodes by state").getByText("no nodes").waitFor();
-  await states.selectOption("snapshot snapshot-1");
+  await returnTo("snapshot snapshot-1");
   await page.getByLabel("Nodes by state").getByText("ready").waitFor();
   const clock = page.getByRole("group", { name: "Clock of the cluster" });
   await clock.getByRole("button", { name: "Run" }).click();
@@ -261,7 +231,7 @@ withPage("the header advances the clock, also while it runs", async (page, serve
   await page.waitForFunction(least => Date.parse(`${document.querySelector(".clock time").textContent}Z`) > least, Date.parse(before.Now) + 59 * 60_000);
 });
 
-withPage("a drain shows what it moved before the page was opened", async (page, server) => {
+withPage("a drain says why it is stuck, and has moved only what runs again", async (page, server) => {
   await server.send("POST", "/_emulator/reset", { Seed: "empty" });
   await server.send("POST", "/_emulator/nodes/scale", { Count: 1 });
   await server.send("PUT", "/v1/jobs", { Job: web });
@@ -272,8 +242,15 @@ withPage("a drain shows what it moved before the page was opened", async (page, 
   await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
   await page.reload();
   await tab(page, "Drains");
-  await main(page).getByText("1 of 2 moved").waitFor();
+  await main(page).getByText("0 of 2 moved").waitFor();
+  await main(page).getByText("1 stopped, not replaced").waitFor();
+  await main(page).getByText("stuck", { exact: true }).waitFor();
   await main(page).getByText("web: no node for the replacement").waitFor();
+
+  await server.send("POST", "/_emulator/nodes/scale", { Count: 2 });
+  await server.send("POST", "/_emulator/clock/advance", { By: "1s" });
+  await main(page).getByText("1 of 2 moved").waitFor();
+  assert.equal(await main(page).getByText(/stuck|not replaced/).count(), 0);
 });
 
 withPage("nodes that came while a filter hid them appear without it", async (page, server) => {
@@ -286,7 +263,7 @@ withPage("nodes that came while a filter hid them appear without it", async (pag
 
 withPage("drains are stopped and forced, in the drawer and in the list", async (page, server) => {
   const drawer = page.getByRole("complementary");
-  for (const [within, stop, force] of [[drawer, "Stop drain", "Force drain"], [main(page), "Stop", "Force"]]) {
+  for (const [within, stop, force] of [[drawer, "Stop drain", "Force drain…"], [main(page), "Stop", "Force…"]]) {
     const { NodeID } = await runWeb(server);
     await page.goto(`${server.address}/_emulator/ui/#drains?node=${NodeID}`);
     for (const [button, sent, status] of [[stop, '"DrainSpec":null', "canceled"], [force, '"Deadline":-1', "complete"]]) {
@@ -294,6 +271,7 @@ withPage("drains are stopped and forced, in the drawer and in the list", async (
       await submitDialog(page, { Deadline: "10m" }, "Drain");
       await main(page).getByText("10m left").waitFor();
       await click(within, button);
+      if (button === force) await submitDialog(page, {}, "Force");
       await page.getByRole("status").getByText(sent).waitFor();
       await server.send("POST", "/_emulator/clock/advance", { By: "2s" });
       await page.getByText("No node is draining").waitFor();
@@ -305,7 +283,7 @@ withPage("drains are stopped and forced, in the drawer and in the list", async (
 withPage("the fleet grows, is silenced, goes down, and shrinks", async (page) => {
   const counts = page.getByLabel("Nodes by state");
   await click(page, "Add nodes…");
-  await submitDialog(page, { Count: "12", NodeClass: "old" }, "Set size");
+  await submitDialog(page, { Count: "12", NodeClass: "old" }, "Add");
   await page.getByRole("group", { name: "Class" }).getByRole("button", { name: "old 12" }).click();
   await page.getByText('NodeClass == "old"').waitFor();
   await page.getByLabel("Group by").selectOption("NodeClass");
@@ -316,9 +294,10 @@ withPage("the fleet grows, is silenced, goes down, and shrinks", async (page) =>
   await page.getByRole("button", { name: "Resume heartbeats" }).waitFor();
   await click(page, "Set down");
   await counts.getByText(/1\d down/).waitFor();
-  await click(page, "Add nodes…");
-  await submitDialog(page, { Count: "5" }, "Set size");
-  await page.getByText("5 nodes selected").waitFor();
+  await click(page, "Remove…");
+  await page.getByRole("dialog").getByText("Removes 12 nodes with 0 allocations").waitFor();
+  await submitDialog(page, {}, "Remove");
+  await page.getByText("0 nodes match").waitFor();
 });
 
 withPage("all tabs fit on a phone", async (page, server) => {

@@ -12,5 +12,5 @@ export CHROMIUM
 if [ "${2:-}" = --screenshots ]; then
     exec node screenshots.js
 fi
-node --test --test-reporter=spec dashboard.test.js
+node --test --test-reporter=spec ./*.test.js
 exec node times.js

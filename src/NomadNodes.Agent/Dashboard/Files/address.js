@@ -1,6 +1,9 @@
 // @ts-check
 // What the page shows is in its address, so that it can be shared and the browser's "back" works: #fleet?node=…&by=Datacenter
 
+// Links such as #jobs are relative to the base, and must not leave the cluster that the query names.
+/** @type {HTMLBaseElement} */ (document.querySelector("base")).href += location.search;
+
 /** @type {Set<() => void>} */
 const listeners = new Set();
 

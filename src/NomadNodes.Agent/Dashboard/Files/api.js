@@ -5,16 +5,16 @@ export const cluster = new URLSearchParams(location.search).get("cluster");
 
 const tokenHeaders = ["X-Emulator-Token", "X-Nomad-Token"];
 
-/** @typedef {{method?: string, body?: unknown, signal?: AbortSignal}} Options */
+/** @typedef {{method?: string, body?: unknown, signal?: AbortSignal, cluster?: string | null}} Options */
 
 /**
  * Sends a request. It does not appear in the request journal, and no fault applies to it.
  * @param {string} path @param {Options} [options]
  */
-export async function request(path, { method = "GET", body, signal } = {}) {
+export async function request(path, { method = "GET", body, signal, cluster: target = cluster } = {}) {
   /** @type {Record<string, string>} */
   const headers = { "X-Emulator-Unseen": "dashboard" };
-  if (cluster) headers["X-Emulator-Cluster"] = cluster;
+  if (target) headers["X-Emulator-Cluster"] = target;
   for (const name of tokenHeaders) {
     const token = sessionStorage.getItem(name);
     if (token) headers[name] = token;

@@ -31,11 +31,12 @@ export function ask(title, fields, submit, run) {
     }
 
     event.preventDefault();
-    const showError = (/** @type {Event} */ action) => /** @type {Element} */ (dialog.querySelector("[role=alert]")).textContent = /** @type {CustomEvent} */ (action).detail.error;
+    const alert = /** @type {Element} */ (dialog.querySelector("[role=alert]"));
+    const showError = (/** @type {Event} */ action) => alert.textContent = /** @type {CustomEvent} */ (action).detail.error;
     document.addEventListener("action", showError);
     bar.hidden = false;
     button.disabled = true;
-    result = await run(valuesOf());
+    result = await run(valuesOf()).catch(error => { alert.textContent = error.message; });
     document.removeEventListener("action", showError);
     bar.hidden = true;
     button.disabled = false;
@@ -43,6 +44,12 @@ export function ask(title, fields, submit, run) {
   });
   return new Promise(done => dialog.addEventListener("close", () => done(result), { once: true }));
 }
+
+/**
+ * Asks before something is removed or replaced. The focus is on "Cancel", so that a second Enter does no harm.
+ * @param {string} title @param {string} text What is lost, and how much. @param {string} submit @param {() => Promise<any>} [run] As for ask.
+ */
+export const confirm = async (title, text, submit, run) => Boolean(await ask(title, html`<p class="loss">${text}</p>`, submit, run));
 
 /** Shows content until the user closes it. @param {string} title @param {unknown} content */
 export function show(title, content) {

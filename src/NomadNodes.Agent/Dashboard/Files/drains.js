@@ -4,6 +4,7 @@ import { act, actOnAll, announce, curl, json } from "./api.js";
 import { set } from "./address.js";
 import { clusterTime, model, on } from "./feed.js";
 import { html, render } from "./html.js";
+import { forceDrain } from "./node-forms.js";
 import { durationText, nanoseconds, plural } from "./text.js";
 
 /** @typedef {import("./feed.js").Drain} Drain */
@@ -18,10 +19,11 @@ export const drainForm = () => html`
 /** The body of a drain request. @param {Record<string, string>} form */
 export const drainOf = form => ({ DrainSpec: { Deadline: nanoseconds(form.Deadline) ?? 0, IgnoreSystemJobs: form.IgnoreSystemJobs === "true" } });
 
-/** How many allocations have left a draining node. @param {Drain} drain */
+/** An allocation has moved when its replacement runs; until then it is only stopped. @param {Drain} drain */
 export function progressOf(drain) {
   const all = drain.Moved + drain.Remaining;
-  return { all, moved: drain.Moved, bar: html`<progress max="${Math.max(1, all)}" value="${all === 0 ? 1 : drain.Moved}" aria-label="Moved allocations"></progress>` };
+  const bar = html`<progress class="${drain.Stuck && "short"}" max="${Math.max(1, all)}" value="${all === 0 ? 1 : drain.Replaced}" aria-label="Moved allocations"></progress>`;
+  return { all, moved: drain.Replaced, stopped: drain.Moved - drain.Replaced, bar };
 }
 
 customElements.define("nn-drains", class extends HTMLElement {
@@ -36,7 +38,7 @@ customElements.define("nn-drains", class extends HTMLElement {
       switch (button?.dataset.do) {
         case "node": set({ node: id }); break;
         case "stop": await act("PUT", `/v1/node/${id}/drain`, { DrainSpec: null, MarkEligible: true }); break;
-        case "force": await act("PUT", `/v1/node/${id}/drain`, { DrainSpec: { Deadline: -1 } }); break;
+        case "force": await forceDrain(id); break;
         case "stop-all": await actOnAll(model.drains, ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, { DrainSpec: null, MarkEligible: true }]); break;
         case "advance": await this.#advance(); break;
       }
@@ -80,10 +82,10 @@ customElements.define("nn-drains", class extends HTMLElement {
 
 /** @param {Drain} drain */
 function row(drain) {
-  const { all, moved, bar } = progressOf(drain);
+  const { all, moved, stopped, bar } = progressOf(drain);
   const left = drain.Deadline ? (Date.parse(drain.Deadline) - clusterTime().getTime()) / 1000 : null;
-  return html`<tr data-key="${drain.ID}"><td><button class="link" data-do="node" value="${drain.ID}">${drain.Name}</button></td>
-    <td class="wide">${bar}${drain.WaitsFor.map(reason => html`<div class="hint">${reason}</div>`)}</td><td>${all === 0 ? "nothing to move" : `${moved} of ${all} moved`}</td>
+  return html`<tr data-key="${drain.ID}" class="${drain.Stuck && "error"}"><td><button class="link" data-do="node" value="${drain.ID}">${drain.Name}</button>${drain.Stuck && html`<span class="badge error">stuck</span>`}</td>
+    <td class="wide">${bar}${drain.WaitsFor.map(reason => html`<div class="hint">${reason}</div>`)}</td><td>${all === 0 ? "nothing to move" : `${moved} of ${all} moved`}${stopped > 0 && html`<div class="failed">${stopped} stopped, not replaced</div>`}</td>
     <td>${left === null ? "no deadline" : left <= 0 ? "deadline reached" : `${durationText(left)} left`}</td>
-    <td class="actions"><button data-do="stop" value="${drain.ID}">Stop</button> <button data-do="force" value="${drain.ID}" title="Stop the remaining allocations at once">Force</button></td></tr>`;
+    <td class="actions"><button data-do="stop" value="${drain.ID}">Stop</button> <button data-do="force" value="${drain.ID}" title="Stop the remaining allocations at once">Force…</button></td></tr>`;
 }

@@ -2,8 +2,10 @@
 // <nn-faults>: the rules that make requests slow or fail.
 import { act } from "./api.js";
 import { get, onAddress, panel, set } from "./address.js";
+import { confirm } from "./dialog.js";
 import { model, on } from "./feed.js";
 import { html, render } from "./html.js";
+import { plural } from "./text.js";
 
 const effects = /** @type {Record<string, (form: Record<string, string>) => object>} */ ({
   status: form => ({ Status: Number(form.Status || 503) }),
@@ -62,8 +64,8 @@ customElements.define("nn-faults", class extends HTMLElement {
     });
     this.addEventListener("click", async ({ target }) => {
       const button = target instanceof Element ? target.closest("button") : null;
-      if (button?.dataset.do === "remove") await act("DELETE", `/_emulator/faults/${encodeURIComponent(button.value)}`);
-      if (button?.dataset.do === "clear") await act("DELETE", "/_emulator/faults");
+      if (button?.dataset.do === "remove") await confirm(`Remove ${button.value}`, "Removes 1 fault rule.", "Remove", () => act("DELETE", `/_emulator/faults/${encodeURIComponent(button.value)}`));
+      if (button?.dataset.do === "clear") await confirm("Remove all fault rules", `Removes ${plural(model.faults.length, "fault rule")}.`, "Remove", () => act("DELETE", "/_emulator/faults"));
     });
     on(["faults"], () => this.#show());
   }
@@ -71,10 +73,10 @@ customElements.define("nn-faults", class extends HTMLElement {
   #show() {
     render(/** @type {Element} */ (this.querySelector(".rules")), model.faults.length === 0
       ? html`<div class="empty"><b>No fault rules</b><p>Every request gets its usual response.</p></div>`
-      : html`<table class="card"><thead><tr><th>Rule</th><th>Requests</th><th class="wide">Effect</th><th class="number">Matched</th><th class="number">Applied</th><th class="actions"><button data-do="clear">Remove all</button></th></tr></thead><tbody>${model.faults.map(rule => {
+      : html`<table class="card"><thead><tr><th>Rule</th><th>Requests</th><th class="wide">Effect</th><th class="number">Matched</th><th class="number">Applied</th><th class="actions"><button data-do="clear">Remove all…</button></th></tr></thead><tbody>${model.faults.map(rule => {
           const { Name, Method, Path, Matched, Applied, ...effect } = rule;
           return html`<tr data-key="${Name}"><td>${Name}</td><td><code>${Method ?? "any"} ${Path ?? "/v1/*"}</code></td><td class="wide">${Object.entries(effect).map(textOf).join(", ")}</td>
-            <td class="number" data-label="matched">${Matched}</td><td class="number" data-label="applied">${Applied}</td><td class="actions"><button data-do="remove" value="${Name}">Remove</button></td></tr>`;
+            <td class="number" data-label="matched">${Matched}</td><td class="number" data-label="applied">${Applied}</td><td class="actions"><button data-do="remove" value="${Name}">Remove…</button></td></tr>`;
         })}</tbody></table>`);
   }
 });

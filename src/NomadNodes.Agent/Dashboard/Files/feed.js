@@ -3,8 +3,10 @@
 import { request } from "./api.js";
 
 /** @typedef {{ID: string, Name: string, NodePool: string, Datacenter: string, NodeClass: string, State: string, Silent: boolean, Allocs: number, Load: number}} FeedNode */
-/** @typedef {{ID: string, Name: string, Moved: number, Remaining: number, Started: string, Deadline?: string, WaitsFor: string[]}} Drain */
-/** @typedef {{Namespace: string, ID: string, Type: string, Status: string, Stop: boolean, Desired?: number, Running: number, Starting: number, Queued: number, Failed: number}} Job */
+/** @typedef {{ID: string, Name: string, Moved: number, Remaining: number, Started: string, Deadline?: string, WaitsFor: string[], Replaced: number, Stuck: boolean}} Drain */
+/** @typedef {{Cpu: number, MemoryMB: number, DiskMB: number}} Resources */
+/** @typedef {{Name: string, Description: string, Meta?: Record<string, string>, SchedulerAlgorithm: string, MemoryOversubscriptionEnabled?: boolean, Capacity: Resources, Used: Resources}} Pool */
+/** @typedef {{Namespace: string, ID: string, Type: string, Status: string, Stop: boolean, Desired?: number, Running: number, Starting: number, Queued: number, Failed: number, NodePool: string, Missing: number}} Job */
 /** @typedef {{Sequence: number, Time: string, Method: string, Target: string, Status?: number, Duration?: number, Fault: string, Condition: string, Error: string}} Request */
 /** @typedef {{Mode: string, Scale: number, Now: string, Next?: string}} Clock */
 /** @typedef {{Name: string, Method?: string, Path?: string, Status?: number, Matched: number, Applied: number}} Fault */
@@ -16,6 +18,7 @@ export const model = {
   /** @type {Clock | null} */ clock: null,
   /** When the clock was read, in the page's own time. */ clockReadAt: 0,
   /** @type {Map<string, FeedNode>} */ nodes: new Map(),
+  /** @type {Pool[]} */ pools: [],
   /** @type {Drain[]} */ drains: [],
   /** @type {Map<string, Job>} */ jobs: new Map(),
   /** @type {Map<number, Request>} */ requests: new Map(),
@@ -26,7 +29,7 @@ export const model = {
   /** @type {string[]} */ clusters: [],
 };
 
-/** @typedef {"connection" | "clock" | "nodes" | "drains" | "jobs" | "requests" | "faults" | "state"} Section */
+/** @typedef {"connection" | "index" | "clock" | "pools" | "nodes" | "drains" | "jobs" | "requests" | "faults" | "state"} Section */
 
 /** @type {Map<Section, Set<(changed: Set<string>) => void>>} */
 const listeners = new Map();
@@ -72,12 +75,13 @@ export function clusterTime() {
 
 /** @param {any} line */
 function apply(line) {
-  model.index = line.Index ?? model.index;
+  if (line.Index !== undefined && line.Index !== model.index) { model.index = line.Index; changed("index"); }
+  if (line.Pools) { model.pools = line.Pools; changed("pools"); }
   if (line.Cluster) { model.cluster = line.Cluster; changed("state"); }
   if (line.Clock) { model.clock = line.Clock; model.clockReadAt = performance.now(); changed("clock"); }
   for (const id of line.RemovedNodes ?? []) { model.nodes.delete(id); changed("nodes", id); }
   for (const node of line.Nodes ?? []) { model.nodes.set(node.ID, node); changed("nodes", node.ID); }
-  if (line.Drains) { model.drains = line.Drains.sort((/** @type {Drain} */ a, /** @type {Drain} */ b) => b.Remaining - a.Remaining); changed("drains"); }
+  if (line.Drains) { model.drains = line.Drains.sort((/** @type {Drain} */ a, /** @type {Drain} */ b) => Number(b.Stuck) - Number(a.Stuck) || b.Remaining - a.Remaining); changed("drains"); }
   for (const job of line.RemovedJobs ?? []) { model.jobs.delete(jobKey(job)); changed("jobs", jobKey(job)); }
   for (const job of line.Jobs ?? []) { model.jobs.set(jobKey(job), job); changed("jobs", jobKey(job)); }
   if (line.FirstRequest) {

@@ -1,6 +1,6 @@
 // @ts-check
 // <nn-fleet>: a square for each node, in groups; filters; actions on the selected nodes.
-import { act, actOnAll } from "./api.js";
+import { actOnAll } from "./api.js";
 import { get, onAddress, set } from "./address.js";
 import { ask } from "./dialog.js";
 import { drainForm, drainOf } from "./drains.js";
@@ -8,6 +8,8 @@ import { model, on } from "./feed.js";
 import { cellFor, Grid } from "./grid.js";
 import { states } from "./header.js";
 import { html, render } from "./html.js";
+import { addNodes, confirmDown, confirmRemoval } from "./node-forms.js";
+import { findPools } from "./pools.js";
 import { rehearse } from "./rehearse.js";
 import { plural } from "./text.js";
 
@@ -37,7 +39,7 @@ function expression() {
     if (value) parts.push(facet === "State" ? expressions[value] ?? `Status == ${JSON.stringify(value)}` : `${facet} == ${JSON.stringify(value)}`);
   }
   const text = get("find");
-  if (text) parts.push(`(Name contains ${JSON.stringify(text)} or ID contains ${JSON.stringify(text)})`);
+  if (text) parts.push(`(Name contains ${JSON.stringify(text)} or ID contains ${JSON.stringify(text)} or NodePool contains ${JSON.stringify(text)})`);
   return parts.join(" and ");
 }
 
@@ -45,18 +47,19 @@ function expression() {
 function readFilter() {
   const wanted = facetNames.map(facet => /** @type {const} */ ([facet, get(facet)])).filter(([, value]) => value);
   const text = get("find");
-  return node => wanted.every(([facet, value]) => node[facet] === value) && (!text || node.Name.includes(text) || node.ID.includes(text));
+  return node => wanted.every(([facet, value]) => node[facet] === value) && (!text || node.Name.includes(text) || node.ID.includes(text) || node.NodePool.includes(text));
 }
 
-/** The actions on selected nodes. Each is offered while it changes one of them. @type {Record<string, {text: string, fits: (node: FeedNode) => boolean, of: (node: FeedNode) => [string, string, unknown?]}>} */
+/** The actions on selected nodes. Each is offered while it changes one of them. @type {Record<string, {text: string, fits: (node: FeedNode) => boolean, asks?: (nodes: FeedNode[]) => Promise<boolean>, of: (node: FeedNode) => [string, string, unknown?]}>} */
 const actions = {
   stop: { text: "Stop drain", fits: node => node.State === "draining", of: ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, { DrainSpec: null, MarkEligible: true }] },
   ineligible: { text: "Make ineligible", fits: node => node.State === "ready", of: ({ ID }) => ["PUT", `/v1/node/${ID}/eligibility`, { Eligibility: "ineligible" }] },
   eligible: { text: "Make eligible", fits: node => node.State === "ineligible", of: ({ ID }) => ["PUT", `/v1/node/${ID}/eligibility`, { Eligibility: "eligible" }] },
-  down: { text: "Set down", fits: node => node.State !== "down", of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/status`, { Status: "down" }] },
+  down: { text: "Set down", fits: node => node.State !== "down", asks: confirmDown, of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/status`, { Status: "down" }] },
   ready: { text: "Set ready", fits: node => ["down", "initializing", "disconnected"].includes(node.State), of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/status`, { Status: "ready" }] },
   silent: { text: "Stop heartbeats", fits: node => !node.Silent, of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/silence`, { Silent: true }] },
   heard: { text: "Resume heartbeats", fits: node => node.Silent, of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/silence`, { Silent: false }] },
+  remove: { text: "Remove…", fits: () => true, asks: nodes => confirmRemoval(nodes, "Remove"), of: ({ ID }) => ["DELETE", `/_emulator/node/${ID}`] },
 };
 
 customElements.define("nn-fleet", class extends HTMLElement {
@@ -75,12 +78,14 @@ customElements.define("nn-fleet", class extends HTMLElement {
   connectedCallback() {
     this.innerHTML = `
       <div class="toolbar">
+        <button data-do="options" aria-expanded="false">Filters</button>
         <label>Group by <select name="by"><option value="NodePool">pool</option><option value="Datacenter">datacenter</option><option value="NodeClass">class</option></select></label>
         <label>Colour <select name="colour"><option value="">state</option><option value="load">load</option></select></label>
-        <label>Show <select name="as"><option value="">squares</option><option value="list">list</option></select></label>
+        <label>Show <select name="as"><option value="">map</option><option value="list">list</option></select></label>
         <span class="end"><button data-do="add">Add nodes…</button> <button data-do="rehearse">Rehearse drain…</button></span>
       </div>
       <div class="facets"></div>
+      <p class="found-pools"></p>
       <p class="expression"></p>
       <div class="groups"></div>
       <div class="list"></div>
@@ -104,6 +109,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
       this.#layOut();
     });
     on(["nodes", "connection"], changed => this.#update(changed));
+    on(["pools"], () => this.#showPools());
   }
 
   /** @param {string} selector */
@@ -202,11 +208,18 @@ customElements.define("nn-fleet", class extends HTMLElement {
       return html`<span role="group" aria-label="${facets[facet]}"><b>${facets[facet]}</b>${values.filter(([value]) => value).map(([value, count]) => html`
         <button data-facet="${facet}" data-value="${value}" data-key="${facet} ${value}" aria-pressed="${get(facet) === value}">${facet === "State" && html`<i class="dot ${value}"></i>`}${value} <small>${count.toLocaleString("en")}</small></button>`)}</span>`;
     })}`);
+    this.#showPools();
     const filter = expression();
     render(this.#part(".expression"), filter === ""
       ? html`${model.nodes.size === 0 && model.isConnected && html`<span class="empty"><b>This cluster has no nodes</b><button class="primary" data-do="add">Add nodes…</button></span>`}`
       : html`<span>${plural(this.#shown.length, "node matches", "nodes match")}</span> <a href="/v1/nodes?pretty&amp;filter=${encodeURIComponent(filter)}"><code>${filter}</code></a>
         <button data-do="select" data-key="select">Select ${this.#shown.length === 1 ? "it" : "them"}</button> <button data-do="clear" data-key="clear">Show all</button>`);
+  }
+
+  #showPools() {
+    const pools = get("find") ? findPools(get("find")).slice(0, mostValues) : [];
+    render(this.#part(".found-pools"), html`${pools.length > 0 && html`<span>Node pools</span>${pools.map(({ Name }) => html`
+      <a href="#pools?find=${encodeURIComponent(Name)}">${Name}</a>`)}`}`);
   }
 
   get #selectedNodes() {
@@ -262,8 +275,14 @@ customElements.define("nn-fleet", class extends HTMLElement {
     if (facet) set({ [facet]: get(facet) === value ? "" : value ?? "" });
     else if (node) set({ node });
     else if (group !== undefined) this.#selectGroup(group);
-    else if (action) await actOnAll(this.#selectedNodes.filter(actions[action].fits), actions[action].of);
+    else if (action) await this.#act(actions[action]);
     else await this.#do(button.dataset.do ?? "");
+  }
+
+  /** @param {typeof actions[string]} action */
+  async #act({ fits, asks, of }) {
+    const nodes = this.#selectedNodes.filter(fits);
+    if (!asks || await asks(nodes)) await actOnAll(nodes, of);
   }
 
   /** @param {string} what */
@@ -280,14 +299,8 @@ customElements.define("nn-fleet", class extends HTMLElement {
         if (form) await actOnAll(selected, id => ["PUT", `/v1/node/${id}/drain`, drainOf(form)]);
         break;
       }
-      case "add": {
-        const fleet = [...model.nodes.values()].filter(node => /^fleet-\d+$/.test(node.Name)).length;
-        const form = await ask("Size of the fleet", html`
-          <p>Brings the nodes fleet-00001, fleet-00002, … to this number. All other nodes stay.</p>
-          <label>Nodes <input name="Count" type="number" min="0" max="100000" value="${fleet + 50}" required autofocus></label>
-          <label>Pool <input name="NodePool" value="default" required></label><label>Class <input name="NodeClass"></label>`, "Set size");
-        if (form) await act("POST", "/_emulator/nodes/scale", { Count: Number(form.Count), Template: { NodePool: form.NodePool, NodeClass: form.NodeClass } });
-      }
+      case "add": await addNodes(get("NodePool") || "default"); break;
+      case "options": this.#part("[data-do=options]").ariaExpanded = String(this.classList.toggle("has-options")); break;
     }
   }
 });

@@ -6,7 +6,7 @@
 /** @typedef {{column: number, row: number}} Place */
 
 const mostTiles = 60;
-const tile = { width: 184, height: 62, gap: 8 };
+const tile = { width: 176, height: 62, gap: 8 };
 const largest = 24;
 // Browsers paint nothing on a canvas that is larger.
 const mostPixels = 16_000_000;
@@ -251,8 +251,10 @@ function drawTile(context, colours, node, { x, y, w, h }, colour, strength) {
   context.globalAlpha = strength;
   context.fillRect(x, y, 5, h);
   context.globalAlpha = 1;
-  context.fillStyle = colours.line;
+  context.fillStyle = colours.muted;
+  context.globalAlpha = 0.35;
   context.fillRect(x + 15, y + h - 9, w - 26, 3);
+  context.globalAlpha = 1;
   context.fillStyle = colours.load;
   context.fillRect(x + 15, y + h - 9, (w - 26) * node.Load, 3);
   context.fillStyle = colours.text;
@@ -279,7 +281,7 @@ const textOf = node => node ? `${node.Name}: ${node.State}${node.Silent ? ", no 
 /** The colours of the present theme. @param {Element} element */
 function coloursOf(element) {
   const style = getComputedStyle(element);
-  return Object.fromEntries(["ready", "ineligible", "draining", "initializing", "disconnected", "down", "load", "text", "muted", "card", "line"].map(name => [name, style.getPropertyValue(`--${name}`)]));
+  return Object.fromEntries(["ready", "ineligible", "draining", "initializing", "disconnected", "down", "load", "text", "muted", "card"].map(name => [name, style.getPropertyValue(`--${name}`)]));
 }
 
 customElements.define("nn-grid", Grid);

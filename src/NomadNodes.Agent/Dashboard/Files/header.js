@@ -69,7 +69,7 @@ customElements.define("nn-header", class extends HTMLElement {
     if (!isStill) this.#running = clock.Mode;
     const next = clock.Next ? (Date.parse(clock.Next) - Date.parse(clock.Now)) / 1000 : null;
     render(this.#part(".clock"), html`
-      <span><time></time> ${isStill ? html`<em>stands still</em>` : clock.Mode === "scaled" && html`<em>× ${clock.Scale}</em>`}</span>
+      <span><time></time><small>UTC</small> ${isStill ? html`<em>stands still</em>` : clock.Mode === "scaled" && html`<em>× ${clock.Scale}</em>`}</span>
       <span class="joined"><button value="${isStill ? "run" : "pause"}" title="${isStill ? "Let the clock run" : "Stop the clock"}">${isStill ? "Run" : "Pause"}</button><button
         value="1m" title="Advance the clock by one minute">+1m</button><button value="1h" title="Advance the clock by one hour">+1h</button>${next !== null && html`<button
         value="next" title="Advance the clock to the next event">Next${next > 0 && `: ${durationText(next)}`}</button>`}</span>`);
@@ -84,11 +84,30 @@ customElements.define("nn-header", class extends HTMLElement {
 
 const panels = /** @type {Record<string, {text: string, count?: () => number}>} */ ({
   fleet: { text: "Fleet" },
+  pools: { text: "Pools", count: () => model.pools.length },
   drains: { text: "Drains", count: () => model.drains.length },
+  jobs: { text: "Jobs", count: () => model.jobs.size },
+  history: { text: "History" },
   requests: { text: "Requests", count: () => model.requests.size },
   faults: { text: "Faults", count: () => model.faults.length },
-  jobs: { text: "Jobs", count: () => model.jobs.size },
   state: { text: "State" },
+});
+
+/** Goes to the first node, or to the button that adds one. */
+function focusNodes() {
+  const focus = () => /** @type {HTMLElement | null} */ (
+    document.querySelector("nn-fleet .groups:not([hidden]) canvas, nn-fleet .list:not([hidden]) button") ?? document.querySelector("nn-fleet [data-do=add]"))?.focus();
+  if (panel() === "fleet") {
+    focus();
+  } else {
+    addEventListener("hashchange", focus, { once: true });
+    set({}, "fleet");
+  }
+}
+
+document.querySelector(".skip")?.addEventListener("click", event => {
+  event.preventDefault();
+  focusNodes();
 });
 
 /** @param {HTMLInputElement} search */
@@ -96,17 +115,18 @@ function connectSearch(search) {
   onAddress(() => {
     if (document.activeElement !== search) search.value = get("find");
   });
-  search.addEventListener("input", () => set({ find: search.value }, "fleet", true));
+  search.addEventListener("input", () => set({ find: search.value }, panel() === "pools" ? "pools" : "fleet", true));
   search.addEventListener("keydown", event => {
     if (event.key === "ArrowDown") {
       event.preventDefault();
-      set({}, "fleet");
-      /** @type {HTMLElement | null} */ (document.querySelector("nn-grid canvas, nn-fleet .list button"))?.focus();
+      focusNodes();
     }
 
     const text = search.value;
-    const found = event.key === "Enter" && text ? [...model.nodes.values()].find(node => node.Name.includes(text) || node.ID.includes(text)) : null;
-    if (found) set({ node: found.ID });
+    if (event.key !== "Enter" || !text || panel() === "pools") return;
+    const found = [...model.nodes.values()].find(node => node.Name.includes(text) || node.ID.includes(text));
+    if (found && !model.pools.some(pool => pool.Name === text)) set({ node: found.ID });
+    else set({}, "pools");
   });
   addEventListener("keydown", event => {
     if (event.key !== "/" || document.querySelector("dialog[open]") || event.target instanceof HTMLInputElement) return;
@@ -117,16 +137,18 @@ function connectSearch(search) {
 
 customElements.define("nn-tabs", class extends HTMLElement {
   connectedCallback() {
-    this.innerHTML = `<nav aria-label="Panels"></nav><input type="search" placeholder="Find a node  ( / )" aria-label="Find nodes by name or ID"><nn-restore></nn-restore>`;
+    this.innerHTML = `<nav aria-label="Panels"></nav><output class="short-jobs"></output><input type="search" placeholder="Find a node or pool  ( / )" aria-label="Find nodes and node pools"><nn-restore></nn-restore>`;
     connectSearch(/** @type {HTMLInputElement} */ (this.querySelector("input")));
     onAddress(() => {
       this.#show();
       for (const element of document.querySelectorAll("[data-panel]")) /** @type {HTMLElement} */ (element).hidden = element.getAttribute("data-panel") !== panel();
     });
-    on(["drains", "requests", "faults", "jobs"], () => this.#show());
+    on(["pools", "drains", "requests", "faults", "jobs"], () => this.#show());
   }
 
   #show() {
+    const short = [...model.jobs.values()].filter(job => job.Missing > 0).length;
+    render(/** @type {Element} */ (this.querySelector(".short-jobs")), html`${short > 0 && html`<a href="#jobs" class="badge error">${plural(short, "job")} below count</a>`}`);
     render(/** @type {Element} */ (this.querySelector("nav")), html`${Object.entries(panels).map(([name, { text, count }]) => html`
       <a href="${addressOf(name)}" data-key="${name}" ${name === panel() && html`aria-current="page"`}>${text}${Boolean(count?.()) && html` <small>${count?.().toLocaleString("en")}</small>`}</a>`)}`);
   }

@@ -64,6 +64,8 @@ function removeAt(node) {
 /** @param {Node} node @param {Node} next */
 function update(node, next) {
   if (node instanceof Element && next instanceof Element) {
+    // What the user has opened stays open.
+    if (node instanceof HTMLDetailsElement) next.toggleAttribute("open", node.open);
     for (const { name } of [...node.attributes]) if (!next.hasAttribute(name)) node.removeAttribute(name);
     for (const { name, value } of next.attributes) if (node.getAttribute(name) !== value) node.setAttribute(name, value);
     // What the user has ticked or chosen no longer follows the attribute.

@@ -2,7 +2,7 @@
 // <nn-jobs>: the jobs with their allocations.
 import { act, json } from "./api.js";
 import { get, onAddress, set } from "./address.js";
-import { ask } from "./dialog.js";
+import { ask, confirm } from "./dialog.js";
 import { jobKey, model, on } from "./feed.js";
 import { html, render } from "./html.js";
 import { plural } from "./text.js";
@@ -16,10 +16,35 @@ const example = {
 
 const mostRows = 200;
 
-/** How many instances run, as a bar and in numbers. @param {Job} job */
-export const runningOf = job => job.Desired === undefined
-  ? html`<progress max="1" value="${job.Running > 0 ? 1 : 0}" class="good" aria-label="Running"></progress><span>${job.Running}</span>`
-  : html`<progress max="${Math.max(1, job.Desired)}" value="${Math.min(job.Running, job.Desired)}" class="good" aria-label="Running"></progress><span>${job.Running} of ${job.Desired}</span>`;
+/** How many instances run, as a bar and in numbers; red if some are missing. @param {Job} job */
+export function runningOf(job) {
+  const wanted = job.Desired ?? job.Running + job.Missing;
+  const isShort = job.Missing > 0;
+  return html`<progress max="${Math.max(1, wanted)}" value="${Math.min(job.Running, wanted)}" class="${isShort ? "short" : "good"}" aria-label="Running"></progress><span
+    class="${isShort && "failed"}">${job.Running}${(job.Desired !== undefined || isShort) && ` of ${wanted}`}</span>`;
+}
+
+/** Jobs of different namespaces can have the same ID. @param {{Namespace: string, ID: string}} job */
+export const jobName = job => job.Namespace === "default" ? job.ID : `${job.Namespace}/${job.ID}`;
+
+/** Registers a job; asks if it replaces one. @param {string} text */
+async function register(text) {
+  const body = /^\s*\{\s*"Job"\s*:/.test(text) ? text : `{"Job": ${text}}`;
+  const known = knownJob(body);
+  if (known && !await confirm(`Replace ${jobName(known)}`, `This job exists and has ${plural(known.Running, "running allocation")}. The new version replaces it.`, "Replace")) return null;
+  return act("PUT", "/v1/jobs", body);
+}
+
+/** @param {string} body */
+function knownJob(body) {
+  try {
+    const { Job } = JSON.parse(body);
+    return model.jobs.get(jobKey({ Namespace: Job.Namespace || "default", ID: Job.ID }));
+  } catch {
+    // The server says what is wrong with it.
+    return undefined;
+  }
+}
 
 /** @param {Job} job */
 const pathOf = job => `/v1/job/${encodeURIComponent(job.ID)}`;
@@ -40,12 +65,14 @@ customElements.define("nn-jobs", class extends HTMLElement {
   #allocations = [];
 
   connectedCallback() {
-    this.innerHTML = `<div class="toolbar"><input type="search" placeholder="Find: name, type, status" aria-label="Find jobs"><button class="primary" data-do="register">Register a job…</button></div><div class="rows"></div>`;
+    this.innerHTML = `<div class="toolbar"><input type="search" placeholder="Find: name, pool, type, status" aria-label="Find jobs"><button class="primary" data-do="register">Register a job…</button></div><div class="rows"></div>`;
     const search = /** @type {HTMLInputElement} */ (this.querySelector("input"));
-    search.value = get("jobs");
     search.addEventListener("input", () => set({ jobs: search.value }, undefined, true));
     on(["jobs", "nodes"], () => this.#load());
-    onAddress(() => this.#load());
+    onAddress(() => {
+      if (document.activeElement !== search) search.value = get("jobs");
+      this.#load();
+    });
     this.addEventListener("click", async ({ target }) => {
       const button = target instanceof Element ? target.closest("button") : null;
       if (button?.dataset.do) await this.#do(button.dataset.do, button.value);
@@ -62,29 +89,29 @@ customElements.define("nn-jobs", class extends HTMLElement {
   #show() {
     if (this.hidden) return;
     const words = get("jobs").toLowerCase().split(/\s+/).filter(Boolean);
-    const fits = (/** @type {Job} */ job) => words.every(word => `${job.Namespace} ${job.ID} ${job.Type} ${statusOf(job)}`.toLowerCase().includes(word));
+    const fits = (/** @type {Job} */ job) => words.every(word => `${job.Namespace} ${job.ID} ${job.NodePool} ${job.Type} ${statusOf(job)}`.toLowerCase().includes(word));
     const jobs = [...model.jobs.values()].filter(fits).sort((a, b) => jobKey(a) < jobKey(b) ? -1 : 1);
-    const hasNamespaces = jobs.some(job => job.Namespace !== "default");
     render(/** @type {Element} */ (this.querySelector(".rows")), jobs.length === 0
       ? html`<div class="empty">${words.length > 0 ? html`<b>No job matches</b>` : html`<b>No jobs</b><p>Register one to see where its allocations go.</p>`}</div>`
-      : html`<table class="card"><thead><tr>${hasNamespaces && html`<th>Namespace</th>`}<th class="wide">Job</th><th>Type</th><th>Status</th><th>Running</th><th class="number">Waiting</th><th class="number">Failed</th><th></th></tr></thead>
-        <tbody>${jobs.slice(0, mostRows).map(job => this.#row(job, hasNamespaces))}</tbody></table>
+      : html`<table class="card"><thead><tr><th class="wide">Job</th><th>Namespace</th><th>Pool</th><th>Type</th><th>Status</th><th>Running</th><th class="number">Waiting</th><th class="number">Failed</th><th></th></tr></thead>
+        <tbody>${jobs.slice(0, mostRows).map(job => this.#row(job))}</tbody></table>
         ${jobs.length > mostRows && html`<p class="hint">${plural(jobs.length - mostRows, "more job")} not shown.</p>`}`);
   }
 
-  /** @param {Job} job @param {boolean} hasNamespaces */
-  #row(job, hasNamespaces) {
+  /** @param {Job} job */
+  #row(job) {
     const key = jobKey(job);
     const isOpen = get("job") === key;
-    return html`<tr data-key="${key}">${hasNamespaces && html`<td>${job.Namespace}</td>`}
-      <td class="wide"><button class="link" data-do="open" value="${key}" aria-expanded="${isOpen}">${job.ID}</button></td><td>${job.Type}</td><td>${statusOf(job)}</td>
+    return html`<tr data-key="${key}" class="${job.Missing > 0 && "error"}">
+      <td class="wide"><button class="link" data-do="open" value="${key}" aria-expanded="${isOpen}">${job.ID}</button></td>
+      <td data-label="namespace">${job.Namespace}</td><td data-label="pool"><a href="#pools?find=${encodeURIComponent(job.NodePool)}">${job.NodePool}</a></td><td>${job.Type}</td><td>${statusOf(job)}</td>
       <td><span class="measure">${runningOf(job)}</span></td>
       <td class="number" data-label="waiting">${job.Starting + job.Queued || ""}</td><td class="number ${job.Failed > 0 && "failed"}" data-label="failed">${job.Failed || ""}</td>
-      <td class="actions"><button data-do="scale" value="${key}">Scale…</button> ${!job.Stop && html`<button data-do="stop" value="${key}">Stop</button>`}</td></tr>
-      ${isOpen && html`<tr class="inner" data-key="open ${key}"><td colspan="8"><table>${this.#allocations.length === 0 && html`<tr><td class="hint">No allocations.</td></tr>`}${this.#allocations.map(alloc => html`
+      <td class="actions"><button data-do="scale" value="${key}">Scale…</button> ${!job.Stop && html`<button data-do="stop" value="${key}">Stop…</button>`}</td></tr>
+      ${isOpen && html`<tr class="inner" data-key="open ${key}"><td colspan="9"><table>${this.#allocations.length === 0 && html`<tr><td class="hint">No allocations.</td></tr>`}${this.#allocations.map(alloc => html`
         <tr data-key="${alloc.ID}"><td><a href="/v1/allocation/${alloc.ID}?pretty">${alloc.Name}</a></td><td class="${alloc.ClientStatus}">${alloc.ClientStatus}</td>
         <td class="wide"><button class="link" data-do="node" value="${alloc.NodeID}">${alloc.NodeName}</button></td>
-        <td class="actions">${["running", "pending"].includes(alloc.ClientStatus) && html`<button data-do="fail" value="${alloc.NodeID}" title="All allocations of this job on the node fail">Fail</button>`}</td></tr>`)}</table>
+        <td class="actions">${["running", "pending"].includes(alloc.ClientStatus) && html`<button data-do="fail" value="${alloc.NodeID}" title="All allocations of this job on the node fail">Fail…</button>`}</td></tr>`)}</table>
         <button data-do="place" value="${key}">Place an allocation…</button></td></tr>`}`;
   }
 
@@ -95,18 +122,23 @@ customElements.define("nn-jobs", class extends HTMLElement {
       case "node": set({ node: value }); return;
       case "open": set({ job: get("job") === value ? "" : value }); return;
       case "register": {
-        await ask("Register a job", html`<label>Job in JSON, as Nomad's API takes it <textarea name="Job" rows="16" spellcheck="false" autofocus>${JSON.stringify(example, null, 2)}</textarea></label>`, "Register", form => act("PUT", "/v1/jobs", /^\s*\{\s*"Job"\s*:/.test(form.Job) ? form.Job : `{"Job": ${form.Job}}`));
+        await ask("Register a job", html`<label>Job in JSON, as Nomad's API takes it <textarea name="Job" rows="16" spellcheck="false" autofocus>${JSON.stringify(example, null, 2)}</textarea></label>`, "Register", form => register(form.Job));
         return;
       }
     }
 
     if (!job) return;
     switch (what) {
-      case "stop": await act("DELETE", `${pathOf(job)}?${inNamespace(job)}`); break;
-      case "fail": await act("PUT", `/_emulator/node/${value}/client`, { Step: "set", Job: job.ID, ClientStatus: "failed" }); break;
+      case "stop": await confirm(`Stop ${jobName(job)}`, `Stops ${plural(job.Running + job.Starting, "allocation")}.`, "Stop", () => act("DELETE", `${pathOf(job)}?${inNamespace(job)}`)); break;
+      case "fail": {
+        const count = this.#allocations.filter(alloc => alloc.NodeID === value && ["running", "pending"].includes(alloc.ClientStatus)).length;
+        const fail = () => act("PUT", `/_emulator/node/${value}/client`, { Step: "set", Job: job.ID, ClientStatus: "failed" });
+        await confirm(`Fail ${jobName(job)} on this node`, `Ends ${plural(count, "allocation")} with the status failed.`, "Fail", fail);
+        break;
+      }
       case "scale": {
         const full = await json(`${pathOf(job)}?${inNamespace(job)}`);
-        const form = await ask(`Scale ${job.ID}`, html`${full.TaskGroups.map((/** @type {any} */ group) => html`<label>${group.Name} <input type="number" min="0" name="${group.Name}" value="${group.Count}" required></label>`)}`, "Scale");
+        const form = await ask(`Scale ${job.ID}`, html`${full.TaskGroups.map((/** @type {any} */ group) => html`<label>${group.Name}, at present ${group.Count} <input type="number" min="0" name="${group.Name}" value="${group.Count}" required></label>`)}`, "Scale");
         if (!form) break;
         for (const group of full.TaskGroups) group.Count = Number(form[group.Name]);
         await act("PUT", `/v1/jobs?${inNamespace(job)}`, { Job: full });

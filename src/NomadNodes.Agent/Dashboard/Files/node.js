@@ -6,7 +6,11 @@ import { ask } from "./dialog.js";
 import { drainForm, drainOf } from "./drains.js";
 import { model, on } from "./feed.js";
 import { html, render } from "./html.js";
-import { dateText, durationText } from "./text.js";
+import { confirmDown, confirmRemoval, forceDrain } from "./node-forms.js";
+import { dateText, durationText, sizeText } from "./text.js";
+
+/** The node as a list, which is empty if it has gone. @param {string} id */
+const listOf = id => [model.nodes.get(id) ?? []].flat();
 
 /** @param {string} id @returns {Record<string, () => Promise<unknown>>} */
 const actionsOf = id => ({
@@ -14,13 +18,13 @@ const actionsOf = id => ({
     const form = await ask("Drain this node", drainForm(), "Drain");
     return form && act("PUT", `/v1/node/${id}/drain`, drainOf(form));
   },
-  force: () => act("PUT", `/v1/node/${id}/drain`, { DrainSpec: { Deadline: -1 } }),
+  force: () => forceDrain(id),
   stop: () => act("PUT", `/v1/node/${id}/drain`, { DrainSpec: null, MarkEligible: true }),
   eligible: () => act("PUT", `/v1/node/${id}/eligibility`, { Eligibility: "eligible" }),
   ineligible: () => act("PUT", `/v1/node/${id}/eligibility`, { Eligibility: "ineligible" }),
-  down: () => act("PUT", `/_emulator/node/${id}/status`, { Status: "down" }),
+  down: async () => await confirmDown(listOf(id)) && act("PUT", `/_emulator/node/${id}/status`, { Status: "down" }),
   ready: () => act("PUT", `/_emulator/node/${id}/status`, { Status: "ready" }),
-  expire: () => act("PUT", `/_emulator/node/${id}/expire`),
+  expire: async () => await confirmDown(listOf(id)) && act("PUT", `/_emulator/node/${id}/expire`),
   silent: () => act("PUT", `/_emulator/node/${id}/silence`, { Silent: true }),
   heard: () => act("PUT", `/_emulator/node/${id}/silence`, { Silent: false }),
   unreachable: () => act("PUT", `/_emulator/node/${id}/reachable`, { Reachable: false }),
@@ -30,8 +34,7 @@ const actionsOf = id => ({
     return form && act("PUT", `/_emulator/node/${id}/events`, [form]);
   },
   purge: async () => {
-    const isSure = await ask("Purge this node", html`<p>The node and its record are removed. A snapshot or a reset brings it back.</p>`, "Purge");
-    if (isSure && await act("PUT", `/v1/node/${id}/purge`)) set({ node: "" });
+    if (await confirmRemoval(listOf(id), "Purge") && await act("PUT", `/v1/node/${id}/purge`)) set({ node: "" });
   },
 });
 
@@ -62,6 +65,7 @@ customElements.define("nn-node", class extends HTMLElement {
       this.#load().then(() => /** @type {HTMLElement | null} */ (this.querySelector("[data-do=close]"))?.focus());
     });
     on(["nodes"], changed => this.#id && (changed.size === 0 || changed.has(this.#id)) && this.#load());
+    on(["drains"], () => model.drains.some(({ ID }) => ID === this.#id) && this.#load());
   }
 
   #close() {
@@ -81,11 +85,47 @@ customElements.define("nn-node", class extends HTMLElement {
   }
 });
 
-/** @param {string} name @param {string} text @param {string} [title] */
-const button = (name, text, title = "") => html`<button data-do="${name}" data-key="${name}" title="${title}">${text}</button>`;
+/** @param {string} name @param {string} text @param {string} effect */
+const action = (name, text, effect) => html`<li data-key="${name}"><button data-do="${name}" aria-describedby="effect-${name}">${text}</button><small id="effect-${name}">${effect}</small></li>`;
 
-/** @param {number} megabytes */
-const sizeText = megabytes => megabytes >= 10_000 ? `${(megabytes / 1024).toFixed(0)} GB` : `${megabytes} MB`;
+/** @param {string} name @param {unknown[]} actions */
+const group = (name, actions) => html`<h3>${name}</h3><ul class="node-actions" aria-label="${name}">${actions}</ul>`;
+
+/** @param {any} node @param {any} agent */
+function actionsView(node, agent) {
+  const isEligible = node.SchedulingEligibility === "eligible";
+  return [
+    group("Scheduling", [
+      node.DrainStrategy
+        ? [action("stop", "Stop drain", "Leaves the remaining allocations here, and makes the node eligible."), action("force", "Force drain…", "Stops the remaining allocations at once.")]
+        : action("drain", "Drain…", "Moves the allocations to other nodes."),
+      isEligible ? action("ineligible", "Make ineligible", "No new allocations; those that run stay.") : !node.DrainStrategy && action("eligible", "Make eligible", "Takes new allocations again."),
+    ]),
+    group("Failures", [
+      node.Status === "ready"
+        ? [action("down", "Set down", "Down at once, until you set it ready."), action("expire", "Miss a heartbeat", "Down at once, and back with its next heartbeat.")]
+        : action("ready", "Set ready", "The client reports that it is ready."),
+      agent.Silent ? action("heard", "Resume heartbeats", "A node that missed them comes back.") : action("silent", "Stop heartbeats", "Down when its heartbeat is overdue, as after a crash."),
+      agent.Reachable
+        ? action("unreachable", "Make unreachable", "Keeps its status, but requests for logs, files and statistics fail.")
+        : action("reachable", "Make reachable", "Requests for logs, files and statistics work again."),
+    ]),
+    group("Record", [action("event", "Add event…", "Adds an entry to the node's events."), action("purge", "Purge…", "Removes the node from the cluster.")]),
+  ];
+}
+
+/** @param {string} name @param {Record<string, string> | null} values */
+function pairs(name, values) {
+  const entries = Object.entries(values ?? {});
+  return html`<details data-key="${name}"><summary>${name} <small>${entries.length}</small></summary>
+    ${entries.map(([key, value]) => html`<div><code>${key} = ${value}</code></div>`)}</details>`;
+}
+
+/** @param {Record<string, {Detected: boolean, Healthy: boolean}> | null} drivers */
+function driversView(drivers) {
+  const detected = Object.entries(drivers ?? {}).filter(([, driver]) => driver?.Detected);
+  return detected.length === 0 ? "none" : detected.map(([name, { Healthy }], i) => html`${i > 0 && ", "}${Healthy ? name : html`<span class="failed">${name} (unhealthy)</span>`}`);
+}
 
 /** @param {any} node @param {any[] | null} allocations @param {any} agent */
 function view(node, allocations, agent) {
@@ -93,27 +133,27 @@ function view(node, allocations, agent) {
   const isEligible = node.SchedulingEligibility === "eligible";
   const live = (allocations ?? []).filter(alloc => !["complete", "failed", "lost"].includes(alloc.ClientStatus));
   const load = model.nodes.get(node.ID)?.Load ?? 0;
+  const drain = model.drains.find(({ ID }) => ID === node.ID);
+  const last = node.LastDrain;
   return html`
     <header><h2>${node.Name}</h2><button data-do="close" data-key="close" aria-label="Close" title="Close (Esc)">×</button></header>
     <p><i class="dot ${node.DrainStrategy ? "draining" : node.Status === "ready" && !isEligible ? "ineligible" : node.Status}"></i>${node.Status}, ${node.SchedulingEligibility}${node.DrainStrategy && ", draining"}</p>
-    <div class="groups">
-      <div role="group" aria-label="Scheduling">${node.DrainStrategy ? [button("stop", "Stop drain"), button("force", "Force drain", "Stop the remaining allocations at once")] : button("drain", "Drain…")}
-        ${isEligible ? button("ineligible", "Make ineligible") : !node.DrainStrategy && button("eligible", "Make eligible")}</div>
-      <div role="group" aria-label="Client">${node.Status === "ready" ? [button("down", "Set down"), button("expire", "Miss a heartbeat")] : button("ready", "Set ready")}
-        ${agent.Silent ? button("heard", "Resume heartbeats") : button("silent", "Stop heartbeats", "The node goes down when its heartbeat is due")}
-        ${agent.Reachable ? button("unreachable", "Make unreachable", "The server cannot ask the client for logs, files and statistics") : button("reachable", "Make reachable")}</div>
-      <div role="group" aria-label="Record">${button("event", "Add event…")} ${button("purge", "Purge…")}</div>
-    </div>
     <dl>
+      ${drain && html`<dt>${drain.Stuck ? "Stuck" : "Waits for"}</dt><dd class="${drain.Stuck && "failed"}">${drain.WaitsFor.map(reason => html`<div>${reason}</div>`)}</dd>`}
+      ${node.DrainStrategy?.Deadline > 0 && html`<dt>Deadline</dt><dd>${durationText(node.DrainStrategy.Deadline / 1e9)} after the start of the drain</dd>`}
+      <dt>Address</dt><dd>${node.HTTPAddr || "none"}</dd><dt>Version</dt><dd>${node.Attributes?.["nomad.version"] ?? "unknown"}</dd>
+      <dt>Pool</dt><dd><a href="#pools?find=${encodeURIComponent(node.NodePool)}">${node.NodePool}</a></dd><dt>Datacenter</dt><dd>${node.Datacenter}</dd>${node.NodeClass && html`<dt>Class</dt><dd>${node.NodeClass}</dd>`}
       <dt>Load</dt><dd class="measure"><progress class="load" value="${load}" aria-label="Load"></progress><span>${Math.round(load * 100)} %</span></dd>
       ${Cpu && html`<dt>Resources</dt><dd>${Cpu.CpuShares.toLocaleString("en")} MHz, ${sizeText(Memory.MemoryMB)} memory, ${sizeText(Disk.DiskMB)} disk</dd>`}
-      <dt>Pool</dt><dd>${node.NodePool}</dd><dt>Datacenter</dt><dd>${node.Datacenter}</dd>${node.NodeClass && html`<dt>Class</dt><dd>${node.NodeClass}</dd>`}
+      <dt>Drivers</dt><dd>${driversView(node.Drivers)}</dd>
       <dt>Heartbeats</dt><dd>${agent.Silent ? html`<span class="failed">stopped</span>` : "sent"}${agent.LastHeartbeat && `, last at ${agent.LastHeartbeat.slice(11, 19)}`}${!agent.Reachable && "; the server cannot reach the client"}</dd>
-      ${node.DrainStrategy?.Deadline > 0 && html`<dt>Deadline</dt><dd>${durationText(node.DrainStrategy.Deadline / 1e9)} after the start of the drain</dd>`}
+      <dt>Last drain</dt><dd>${last ? `${last.Status}, ${dateText(new Date(last.UpdatedAt))}` : "never"}${Object.entries(last?.Meta ?? {}).map(([key, value]) => html`<div><code>${key} = ${value}</code></div>`)}</dd>
       <dt>ID</dt><dd><a href="/v1/node/${node.ID}?pretty" title="Show the node's JSON"><code>${node.ID}</code></a></dd>
     </dl>
+    ${pairs("Metadata", node.Meta)}${pairs("Attributes", node.Attributes)}
     <h3>Allocations <small>${live.length}</small></h3>
     ${live.length === 0 ? html`<p class="hint">None.</p>` : html`<table>${live.map(alloc => html`<tr data-key="${alloc.ID}"><td class="wide"><a href="/v1/allocation/${alloc.ID}?pretty">${alloc.Name}</a></td><td class="${alloc.ClientStatus}">${alloc.ClientStatus}${alloc.DesiredStatus !== "run" && `, to ${alloc.DesiredStatus}`}</td></tr>`)}</table>`}
+    <section data-key="actions">${actionsView(node, agent)}</section>
     <h3>Events</h3>
     <ol class="events">${[...node.Events ?? []].reverse().map(event => html`<li><time>${dateText(new Date(event.Timestamp))}</time><span>${event.Message} <small>${event.Subsystem}</small></span></li>`)}</ol>`;
 }

@@ -1,6 +1,8 @@
 // @ts-check
 import "./header.js";
 import "./fleet.js";
+import "./pools.js";
+import "./history.js";
 import "./glance.js";
 import "./node.js";
 import "./drains.js";

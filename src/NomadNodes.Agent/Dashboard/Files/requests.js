@@ -2,7 +2,7 @@
 // <nn-requests>: what clients have sent, newest first. Requests that wait for their response grow a bar.
 import { act, json } from "./api.js";
 import { get, set } from "./address.js";
-import { show } from "./dialog.js";
+import { confirm, show } from "./dialog.js";
 import { model, on } from "./feed.js";
 import { html, render } from "./html.js";
 import { durationText, plural } from "./text.js";
@@ -19,7 +19,7 @@ customElements.define("nn-requests", class extends HTMLElement {
   connectedCallback() {
     this.innerHTML = `
       <div class="toolbar"><input type="search" placeholder="Find: PUT, /drain, 404, waiting" aria-label="Find requests">
-        <button data-do="pause" aria-pressed="false" title="Keep the list as it is">Pause</button><button data-do="clear">Clear</button></div>
+        <button data-do="pause" aria-pressed="false" title="Keep the list as it is">Freeze list</button><button data-do="clear">Clear…</button></div>
       <div class="unknown"></div><div class="rows"></div>`;
     const search = /** @type {HTMLInputElement} */ (this.querySelector("input"));
     search.value = get("request");
@@ -38,7 +38,7 @@ customElements.define("nn-requests", class extends HTMLElement {
           button.setAttribute("aria-pressed", String(this.#isPaused));
           this.#show();
           break;
-        case "clear": await act("DELETE", "/_emulator/requests"); break;
+        case "clear": await confirm("Clear the journal", `Removes ${plural(model.requests.size, "request")}. Tests that check the journal no longer find them.`, "Clear", () => act("DELETE", "/_emulator/requests")); break;
         case "details": await showDetails(Number(button.value)); break;
         case "fault": if (entry) set({ method: entry.Method, path: entry.Target.split("?")[0] }, "faults"); break;
       }

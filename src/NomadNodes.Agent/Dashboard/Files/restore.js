@@ -1,8 +1,10 @@
 // @ts-check
 // <nn-restore>: saves the cluster's state with one press, and returns to a saved one or to a seed.
 import { act, json } from "./api.js";
+import { ask, confirm } from "./dialog.js";
 import { model, on } from "./feed.js";
-import { html, render } from "./html.js";
+import { html } from "./html.js";
+import { plural } from "./text.js";
 
 /** @type {string[]} The names of the seeds. */
 export let seeds = [];
@@ -26,30 +28,38 @@ export function newSnapshotName() {
   return `snapshot-${number}`;
 }
 
+/** What a reset, a restore or an upload replaces. */
+export const lossText = () =>
+  `Replaces everything in the cluster: ${plural(model.nodes.size, "node")}, ${plural(model.pools.length, "node pool")} and ${plural(model.jobs.size, "job")}. To keep them, save a snapshot first.`;
+
+const resetText = "A reset to a seed also removes the fault rules, the requests and the history.";
+
 /** @param {string} name */
-export const restore = name => act("POST", `/_emulator/snapshots/${name}/restore`);
+const sendRestore = name => act("POST", `/_emulator/snapshots/${name}/restore`);
 
 /** @param {string} seed */
-export const reset = seed => act("POST", "/_emulator/reset", { Seed: seed });
+const sendReset = seed => act("POST", "/_emulator/reset", { Seed: seed });
+
+/** @param {string} name */
+export const restore = name => confirm(`Restore ${name}`, lossText(), "Restore", () => sendRestore(name));
+
+/** @param {string} seed */
+export const reset = seed => confirm(`Reset to ${seed}`, `${lossText()} ${resetText}`, "Reset", () => sendReset(seed));
+
+const chooseState = () => ask("Return to a snapshot or a seed", html`
+  <label>State <select name="State" required autofocus><option value="">Choose…</option>
+    ${model.snapshots.length > 0 && html`<optgroup label="Snapshots">${model.snapshots.map(({ Name }) => html`<option value="snapshot ${Name}">${Name}</option>`)}</optgroup>`}
+    <optgroup label="Seeds">${seeds.map(name => html`<option value="seed ${name}">${name}</option>`)}</optgroup></select></label>
+  <p class="loss">${lossText()} ${resetText}</p>`, "Replace the cluster", ({ State }) => {
+  const name = State.slice(State.indexOf(" ") + 1);
+  return State.startsWith("seed ") ? sendReset(name) : sendRestore(name);
+});
 
 customElements.define("nn-restore", class extends HTMLElement {
   connectedCallback() {
-    onSeeds(() => this.#show());
+    this.innerHTML = `<button value="save" title="Save the cluster's state as a snapshot">Save</button><button value="return">Return to…</button>`;
     this.addEventListener("click", async ({ target }) => {
-      if (target instanceof HTMLButtonElement) await act("PUT", `/_emulator/snapshots/${newSnapshotName()}`);
+      if (target instanceof HTMLButtonElement) await (target.value === "save" ? act("PUT", `/_emulator/snapshots/${newSnapshotName()}`) : chooseState());
     });
-    this.addEventListener("change", async ({ target }) => {
-      const select = /** @type {HTMLSelectElement} */ (target);
-      const [kind, name] = select.value.split(" ");
-      select.selectedIndex = 0;
-      await (kind === "seed" ? reset(name) : restore(name));
-    });
-  }
-
-  #show() {
-    render(this, html`<button title="Save the cluster's state as a snapshot">Save</button>
-      <select aria-label="Return to a snapshot or a seed"><option value="">Return to…</option>
-        ${model.snapshots.length > 0 && html`<optgroup label="Snapshots">${model.snapshots.map(({ Name }) => html`<option value="snapshot ${Name}">${Name}</option>`)}</optgroup>`}
-        <optgroup label="Seeds">${seeds.map(name => html`<option value="seed ${name}">${name}</option>`)}</optgroup></select>`);
   }
 });

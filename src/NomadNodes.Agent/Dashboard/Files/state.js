@@ -1,10 +1,11 @@
 // @ts-check
 // <nn-state>: seeds, named snapshots, clusters, and the whole state as a file.
 import { act, announce, cluster, curl, request } from "./api.js";
-import { ask } from "./dialog.js";
+import { ask, confirm } from "./dialog.js";
 import { model } from "./feed.js";
 import { html, render } from "./html.js";
-import { newSnapshotName, onSeeds, reset, restore, seeds } from "./restore.js";
+import { lossText, newSnapshotName, onSeeds, reset, restore, seeds } from "./restore.js";
+import { plural } from "./text.js";
 
 customElements.define("nn-state", class extends HTMLElement {
   connectedCallback() {
@@ -16,7 +17,7 @@ customElements.define("nn-state", class extends HTMLElement {
     this.addEventListener("change", async ({ target }) => {
       const file = target instanceof HTMLInputElement && target.files?.[0];
       if (!file) return;
-      await act("PUT", "/_emulator/state", await file.text());
+      await confirm(`Upload ${file.name}`, lossText(), "Upload", async () => act("PUT", "/_emulator/state", await file.text()));
       target.value = "";
     });
   }
@@ -26,15 +27,15 @@ customElements.define("nn-state", class extends HTMLElement {
     render(this, html`
       <section class="card"><h2>Snapshots</h2><p class="hint">The whole cluster at one moment, to return to. Snapshots last until the server stops.</p>
         ${model.snapshots.length > 0 && html`<table>${model.snapshots.map(({ Name, Index }) => html`
-          <tr data-key="${Name}"><td class="wide"><b>${Name}</b> <small>index ${Index}</small></td><td class="actions"><button data-do="restore" value="${Name}">Restore</button> <button data-do="forget" value="${Name}">Delete</button></td></tr>`)}</table>`}
+          <tr data-key="${Name}"><td class="wide"><b>${Name}</b> <small>index ${Index}</small></td><td class="actions"><button data-do="restore" value="${Name}">Restore…</button> <button data-do="forget" value="${Name}">Delete…</button></td></tr>`)}</table>`}
         <footer><button class="primary" data-do="save">Save a snapshot…</button></footer></section>
       <section class="card"><h2>Seeds</h2><p class="hint">What a cluster starts with. A reset replaces everything in it.</p>
-        <table>${seeds.map(name => html`<tr data-key="${name}"><td class="wide"><b>${name}</b></td><td class="actions"><button data-do="reset" value="${name}" aria-label="Reset to ${name}">Reset</button></td></tr>`)}</table></section>
+        <table>${seeds.map(name => html`<tr data-key="${name}"><td class="wide"><b>${name}</b></td><td class="actions"><button data-do="reset" value="${name}" aria-label="Reset to ${name}">Reset…</button></td></tr>`)}</table></section>
       <section class="card"><h2>File</h2><p class="hint">The state as JSON. Each file can be a seed, too.</p>
         <footer><button data-do="download">Download the state</button> <label class="button">Upload a state or seed<input type="file" accept=".json,application/json"></label></footer></section>
       <section class="card"><h2>Clusters</h2><p class="hint">One server can run many, each with a state, a clock and faults of its own.</p>
         <table><tr data-key=" default"><td class="wide">${cluster ? html`<a href="?#state">default cluster</a>` : html`<b>default cluster</b>`}</td><td></td></tr>${model.clusters.map(name => html`
-          <tr data-key="${name}"><td class="wide">${name === cluster ? html`<b>${name}</b>` : html`<a href="?cluster=${encodeURIComponent(name)}#state">${name}</a>`}</td><td class="actions"><button data-do="delete" value="${name}">Delete</button></td></tr>`)}</table>
+          <tr data-key="${name}"><td class="wide">${name === cluster ? html`<b>${name}</b>` : html`<a href="?cluster=${encodeURIComponent(name)}#state">${name}</a>`}</td><td class="actions"><button data-do="delete" value="${name}">Delete…</button></td></tr>`)}</table>
         <footer><button data-do="create">Create a cluster…</button></footer></section>
       <section class="card"><h2>This server</h2>
         ${info && html`<dl><dt>Version</dt><dd>${info.Version}</dd><dt>Edition</dt><dd>${info.Edition}</dd><dt>ACLs</dt><dd>${info.Acl ? "on" : "off"}</dd><dt>Simulation</dt><dd>${info.Simulation}</dd></dl>`}
@@ -46,13 +47,18 @@ customElements.define("nn-state", class extends HTMLElement {
     switch (what) {
       case "reset": await reset(name); break;
       case "restore": await restore(name); break;
-      case "forget": await act("DELETE", `/_emulator/snapshots/${name}`); break;
-      case "delete":
-        if (await act("DELETE", `/_emulator/clusters/${name}`) && name === cluster) location.search = "";
+      case "forget": await confirm(`Delete ${name}`, "Removes this snapshot. The cluster stays as it is.", "Delete", () => act("DELETE", `/_emulator/snapshots/${name}`)); break;
+      case "delete": {
+        const nodes = await request("/v1/nodes", { cluster: name }).then(response => response.json()).catch(() => null);
+        const text = `Removes this cluster with ${nodes ? plural(nodes.length, "node") : "its nodes"} and all of its jobs and snapshots.`;
+        if (await confirm(`Delete ${name}`, text, "Delete", () => act("DELETE", `/_emulator/clusters/${name}`)) && name === cluster) location.search = "";
         break;
+      }
       case "save": {
         const form = await ask("Save a snapshot", html`<label>Name <input name="Name" pattern="[A-Za-z0-9._\\-]{1,128}" value="${newSnapshotName()}" required autofocus></label>`, "Save");
-        if (form) await act("PUT", `/_emulator/snapshots/${form.Name}`);
+        if (!form) break;
+        const isNew = model.snapshots.every(({ Name }) => Name !== form.Name);
+        if (isNew || await confirm(`Replace ${form.Name}`, "A snapshot has this name. Its state is lost.", "Replace")) await act("PUT", `/_emulator/snapshots/${form.Name}`);
         break;
       }
       case "create": {

@@ -4,6 +4,9 @@
 /** @param {number} count @param {string} one @param {string} [many] */
 export const plural = (count, one, many = `${one}s`) => `${count.toLocaleString("en")} ${count === 1 ? one : many}`;
 
+/** @param {number} megabytes */
+export const sizeText = megabytes => megabytes >= 10_000 ? `${Math.round(megabytes / 1024).toLocaleString("en")} GB` : `${megabytes} MB`;
+
 /** @param {Date} time In UTC, as Nomad shows it. */
 export const dateText = time => time.toISOString().slice(0, 19).replace("T", " ");
 

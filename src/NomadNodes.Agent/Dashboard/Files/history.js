@@ -1,0 +1,154 @@
+// @ts-check
+// <nn-history>: the run as a timeline: when which node drained, which task groups fell short, and each change with its cause.
+import { onAddress } from "./address.js";
+import { json } from "./api.js";
+import { clusterTime, model, on } from "./feed.js";
+import { html, render } from "./html.js";
+import { jobName } from "./jobs.js";
+import { dateText, durationText, nanoseconds, plural } from "./text.js";
+
+/** @typedef {{Method: string, Path: string}} Cause */
+/** @typedef {{Time: string, Kind: string, ID: string, Name: string, Change: string, Request: Cause | null}} Change */
+/** @typedef {{Namespace: string, JobID: string, TaskGroup: string, Count: number, Lowest: number | null, TimeBelow: string}} Group */
+/** @typedef {{Since: string, MostDraining: number, Groups: Group[], Changes: Change[], Dropped: number}} Run */
+/** @typedef {{name: string, start: number, end: number, outcome: string}} Span A drain, with times in milliseconds. */
+
+const mostRows = 30;
+const entriesAtOnce = 100;
+const mostNames = 5;
+// A history can have megabytes.
+const pauseBetweenReads = 500;
+
+/** The colour of each change is that of the state to which it leads. @type {Record<string, string>} */
+const colours = {
+  "drain-started": "draining", "drain-updated": "draining", "drain-completed": "ready", eligible: "ready", ready: "ready",
+  down: "down", removed: "down", deleted: "down", disconnected: "disconnected", registered: "initializing", created: "initializing",
+};
+
+customElements.define("nn-history", class extends HTMLElement {
+  /** @type {Run | null} */
+  #run = null;
+  #entries = entriesAtOnce;
+  #isReading = false;
+  #isOutdated = false;
+
+  connectedCallback() {
+    on(["index", "clock", "connection"], () => this.#read());
+    onAddress(() => this.#read());
+    setInterval(() => model.clock?.Mode !== "manual" && model.drains.length > 0 && this.#show(), 1000);
+    this.addEventListener("click", ({ target }) => {
+      if (!(target instanceof HTMLButtonElement)) return;
+      this.#entries += entriesAtOnce;
+      this.#show();
+    });
+  }
+
+  async #read() {
+    this.#isOutdated = true;
+    if (this.#isReading) return;
+    this.#isReading = true;
+    while (this.#isOutdated && !this.hidden && model.isConnected) {
+      this.#isOutdated = false;
+      try {
+        this.#run = await json("/_emulator/history");
+        this.#show();
+      } catch (error) {
+        render(this, html`<div class="empty"><b>No history</b><p>${error instanceof Error && error.message}</p></div>`);
+      }
+      await new Promise(done => setTimeout(done, pauseBetweenReads));
+    }
+    this.#isReading = false;
+  }
+
+  #show() {
+    const run = this.#run;
+    if (!run || this.hidden) return;
+    const entries = entriesOf(run.Changes).reverse();
+    const peak = run.MostDraining === 0 ? "No node drained." : `At most ${plural(run.MostDraining, "node")} drained at once.`;
+    render(this, html`
+      <div class="toolbar"><h2>Since ${dateText(new Date(run.Since))} UTC</h2>
+        <span class="hint">${peak}</span></div>
+      ${drainChart(spansOf(run.Changes))}${shortGroups(run.Groups)}
+      <section class="card" data-key="changes"><h2>Changes of nodes and pools</h2>
+        ${entries.length === 0 && html`<p class="hint">None yet.</p>`}
+        <ol class="timeline">${entries.slice(0, this.#entries).map(entry)}</ol>
+        ${entries.length > this.#entries && html`<button data-key="more">Show older changes</button>`}
+        ${run.Dropped > 0 && html`<p class="hint">The server has dropped ${plural(run.Dropped, "older change")}.</p>`}</section>`);
+  }
+});
+
+/** Joins the changes that one request made to many nodes. @param {Change[]} changes @returns {Change[][]} */
+function entriesOf(changes) {
+  /** @param {Change} change */
+  const keyOf = change => `${change.Time} ${change.Kind} ${change.Change} ${change.Request?.Method} ${change.Request?.Path}`;
+  /** @type {Change[][]} */
+  const entries = [];
+  for (const change of changes) {
+    const last = entries.at(-1);
+    if (last && keyOf(last[0]) === keyOf(change)) last.push(change);
+    else entries.push([change]);
+  }
+  return entries;
+}
+
+/** @param {Change[]} changes @returns {unknown} */
+function entry(changes) {
+  const [{ Time, Kind, Change, Request }] = changes;
+  const more = changes.length - mostNames;
+  const names = changes.slice(0, mostNames).map(({ ID, Name }, i) => html`${i > 0 && ", "}${
+    Kind === "node" && model.nodes.has(ID) ? html`<a href="#history?node=${ID}">${Name}</a>` : Name}`);
+  return html`<li><time>${dateText(new Date(Time))}</time><i class="dot ${colours[Change] ?? "ineligible"}"></i>
+    <span>${Kind !== "node" && `${Kind} `}${names}${more > 0 && ` and ${more.toLocaleString("en")} more`}
+      <b>${Change.replace("-", " ")}</b> <small>${Request ? `${Request.Method} ${Request.Path}` : "by the cluster"}</small></span></li>`;
+}
+
+/** @param {Change[]} changes @returns {Span[]} */
+function spansOf(changes) {
+  /** @type {Span[]} */
+  const spans = [];
+  /** @type {Map<string, Span>} */
+  const open = new Map();
+  for (const { ID, Name, Kind, Change, Time } of changes) {
+    const time = Date.parse(Time);
+    if (Change === "drain-started") {
+      const span = { name: Name, start: time, end: Math.max(time, clusterTime().getTime()), outcome: "draining" };
+      spans.push(span);
+      open.set(ID, span);
+    } else if (Kind === "cluster" || ["drain-completed", "drain-canceled", "removed"].includes(Change)) {
+      for (const id of Kind === "cluster" ? [...open.keys()] : [ID]) {
+        const span = open.get(id);
+        if (span) Object.assign(span, { end: Math.max(span.start, time), outcome: Change.replace("drain-", "") });
+        open.delete(id);
+      }
+    }
+  }
+  return spans;
+}
+
+/** A bar for each drain on one axis of time, which shows the drains that overlapped. @param {Span[]} all @returns {unknown} */
+function drainChart(all) {
+  const spans = all.slice(-mostRows);
+  if (spans.length === 0) return "";
+  const [start, end] = [Math.min(...spans.map(span => span.start)), Math.max(...spans.map(span => span.end))];
+  /** The last percent is for the least width of a bar. @param {number} time */
+  const percent = time => 99 * time / Math.max(1, end - start);
+  return html`<section class="card" data-key="drains">
+    <h2>Drains ${all.length > mostRows && html`<small>the last ${mostRows} of ${all.length}</small>`}</h2>
+    <ul class="spans">${spans.map(span => html`<li><span>${span.name}</span>
+      <svg height="12" aria-hidden="true"><rect class="${span.outcome}" x="${percent(span.start - start)}%"
+        width="${percent(span.end - span.start) + 1}%" height="12" rx="3"/></svg>
+      <small>${span.outcome}, ${durationText((span.end - span.start) / 1000)}</small></li>`)}
+      <li aria-hidden="true"><span></span><small class="axis"><time>${dateText(new Date(start)).slice(11)}</time><time>${
+        dateText(new Date(end)).slice(11)}</time></small></li></ul></section>`;
+}
+
+/** @param {Group[]} all @returns {unknown} */
+function shortGroups(all) {
+  const groups = all.filter(group => group.Lowest !== null && group.Lowest < group.Count);
+  return groups.length > 0 && html`<section class="card" data-key="groups"><h2>Task groups that fell below their count</h2>
+    <table>${groups.slice(0, mostRows).map(group => html`<tr>
+      <td class="wide">${jobName({ Namespace: group.Namespace, ID: group.JobID })} <small>${group.TaskGroup}</small></td>
+      <td class="failed">down to ${group.Lowest} of ${group.Count}</td>
+      <td>${durationText((nanoseconds(group.TimeBelow) ?? 0) / 1e9)} below</td></tr>`)}</table>
+    ${groups.length > mostRows && html`<p class="hint">${plural(groups.length - mostRows, "more group")} not shown.</p>`}</section>`;
+}

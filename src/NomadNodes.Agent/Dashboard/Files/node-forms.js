@@ -1,0 +1,61 @@
+// @ts-check
+// The dialogs that add nodes, and the questions before nodes or their allocations are lost.
+import { act } from "./api.js";
+import { ask, confirm } from "./dialog.js";
+import { model } from "./feed.js";
+import { html } from "./html.js";
+import { plural } from "./text.js";
+
+/** @typedef {import("./feed.js").FeedNode} FeedNode */
+
+/** @param {string} pool The pool that the form proposes. @returns {Promise<void>} */
+export async function addNodes(pool) {
+  const pools = model.pools.filter(({ Name }) => Name !== "all").map(({ Name }) => html`<option value="${Name}"></option>`);
+  await ask("Add nodes", html`
+    <p>Registers new nodes that are ready. The nodes of the cluster stay as they are.</p>
+    <label>Number <input name="Count" type="number" min="1" max="10000" value="1" required autofocus></label>
+    <label>Name; several nodes get a number after it <input name="Name" placeholder="node-1, node-2, …"></label>
+    <label>Pool <input name="NodePool" value="${pool}" list="pool-names" required></label><datalist id="pool-names">${pools}</datalist>
+    <label>Datacenter <input name="Datacenter" value="dc1" required></label>
+    <label>Class <input name="NodeClass"></label>`, "Add", ({ Count, Name, ...others }) =>
+    act("PUT", "/_emulator/nodes", {
+      Nodes: namesFor(Name.trim(), Number(Count)).map(name => ({ Name: name, ...others, Status: "ready" })),
+      Fill: true,
+    }));
+}
+
+/** @param {string} name @param {number} count @returns {string[]} */
+function namesFor(name, count) {
+  if (name && count === 1) return [name];
+  const taken = new Set([...model.nodes.values()].map(node => node.Name));
+  const names = [];
+  for (let number = 1; names.length < count; number++) {
+    const next = `${name || "node"}-${number}`;
+    if (!taken.has(next)) names.push(next);
+  }
+  return names;
+}
+
+/** @param {FeedNode[]} nodes @returns {string} */
+const nameOf = nodes => nodes.length === 1 ? nodes[0].Name : plural(nodes.length, "node");
+
+/** @param {FeedNode[]} nodes @returns {string} */
+const allocationsOn = nodes => plural(nodes.reduce((sum, node) => sum + node.Allocs, 0), "allocation");
+
+/** @param {FeedNode[]} nodes @param {string} verb @returns {Promise<boolean>} */
+export const confirmRemoval = (nodes, verb) => confirm(
+  `${verb} ${nameOf(nodes)}`,
+  `Removes ${plural(nodes.length, "node")} with ${allocationsOn(nodes)} from the cluster.`,
+  verb);
+
+/** Asks only if allocations are lost: a node itself can be set ready again. @param {FeedNode[]} nodes @returns {Promise<boolean>} */
+export const confirmDown = async nodes => nodes.every(node => node.Allocs === 0)
+  || confirm(`Take down ${nameOf(nodes)}`, `The cluster loses ${allocationsOn(nodes)} on ${plural(nodes.length, "node")}.`, "Take down");
+
+/** @param {string} id A draining node. @returns {Promise<void>} */
+export async function forceDrain(id) {
+  const drain = model.drains.find(({ ID }) => ID === id);
+  const text = `Stops ${plural(drain?.Remaining ?? 0, "allocation")} at once, without waiting for replacements.`;
+  const force = () => act("PUT", `/v1/node/${id}/drain`, { DrainSpec: { Deadline: -1 } });
+  await confirm(`Force the drain of ${drain?.Name ?? "this node"}`, text, "Force", force);
+}

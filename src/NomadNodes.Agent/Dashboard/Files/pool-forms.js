@@ -1,0 +1,94 @@
+// @ts-check
+// The dialogs that create, edit and delete a node pool. The server validates; its errors appear in the dialog.
+import { act, announce, curl, json } from "./api.js";
+import { ask, confirm } from "./dialog.js";
+import { model } from "./feed.js";
+import { html } from "./html.js";
+import { plural } from "./text.js";
+
+/** @typedef {{SchedulerAlgorithm?: string, MemoryOversubscriptionEnabled?: boolean | null}} Scheduler */
+/**
+ * A pool as Nomad's API has it.
+ * @typedef {object} ApiPool
+ * @property {string} [Description]
+ * @property {Record<string, string> | null} [Meta]
+ * @property {Scheduler | null} [SchedulerConfiguration]
+ * @property {string | number} [NodeIdentityTTL]
+ */
+
+/** @param {string} name @returns {string} */
+const pathOf = name => `/v1/node/pool/${encodeURIComponent(name)}`;
+
+/** @returns {Promise<void>} */
+export async function createPool() {
+  const fields = html`<label>Name <input name="Name" required autofocus></label>${fieldsOf({})}`;
+  await ask("Create a node pool", fields, "Create", async form => {
+    // Nomad has one request for both, and would replace the pool.
+    if (model.pools.some(pool => pool.Name === form.Name)) throw new Error(`The pool ${form.Name} exists. Edit it, or use another name.`);
+    return act("PUT", "/v1/node/pools", bodyOf(form.Name, form, {}));
+  });
+}
+
+/** @param {string} name @returns {Promise<void>} */
+export async function editPool(name) {
+  /** @type {ApiPool | undefined} */
+  const pool = await json(pathOf(name)).catch(error => announce([curl("GET", pathOf(name))], error));
+  if (pool) await ask(`Edit ${name}`, fieldsOf(pool), "Save", async form => act("PUT", pathOf(name), bodyOf(name, form, pool)));
+}
+
+/** @param {string} name @returns {Promise<void>} */
+export async function deletePool(name) {
+  const nodes = [...model.nodes.values()].filter(node => node.NodePool === name).length;
+  const jobs = [...model.jobs.values()].filter(job => job.NodePool === name && job.Status !== "dead").length;
+  const text = `Removes the pool with its description, metadata and scheduler settings. It has ${plural(nodes, "node")} and ${
+    plural(jobs, "active job")}.${nodes + jobs > 0 ? " Nomad deletes only a pool that has neither." : ""}`;
+  await confirm(`Delete ${name}`, text, "Delete", () => act("DELETE", pathOf(name)));
+}
+
+/** @param {ApiPool} pool @returns {unknown} */
+function fieldsOf({ Description, Meta, SchedulerConfiguration: scheduler }) {
+  const lines = Object.entries(Meta ?? {}).map(([key, value]) => `${written(key)} = ${written(value)}`);
+  return html`
+    <label>Description <textarea name="Description" rows="2" class="prose">\n${Description}</textarea></label>
+    <label>Metadata, one key = value on each line
+      <textarea name="Meta" rows="4" spellcheck="false" placeholder="team = engineering">${lines.join("\n")}</textarea></label>
+    <label>Scheduler algorithm ${choice("Algorithm", { binpack: "binpack", spread: "spread" }, scheduler?.SchedulerAlgorithm)}</label>
+    <label>Memory oversubscription
+      ${choice("Oversubscription", { true: "on", false: "off" }, String(scheduler?.MemoryOversubscriptionEnabled))}</label>`;
+}
+
+/** @param {string} name @param {Record<string, string>} options @param {string | undefined} chosen @returns {unknown} */
+const choice = (name, options, chosen) => html`<select name="${name}"><option value="">as the cluster</option>${
+  Object.entries(options).map(([value, text]) => html`
+    <option value="${value}" ${value === chosen && html`selected`}>${text}</option>`)}</select>`;
+
+/** Quotes a key or value that would not be read back as it is. @param {string} text @returns {string} */
+const written = text => /^$|^[\s"]|\s$|[=\p{Cc}\u2028\u2029]/u.test(text) ? JSON.stringify(text) : text;
+
+/** @param {string} line @returns {[string, string]} */
+function readPair(line) {
+  const parts = /^("(?:[^"\\]|\\.)*"|[^=]+?)\s*=\s*(.*)$/s.exec(line);
+  if (!parts) throw new Error(`Write the metadata “${line}” as key = value.`);
+  try {
+    const [key, value] = parts.slice(1).map(text => text.startsWith('"') ? JSON.parse(text) : text);
+    return [key, value];
+  } catch {
+    throw new Error(`Write the quoted text in “${line}” as a string of JSON.`);
+  }
+}
+
+/** A write replaces the whole pool. @param {string} name @param {Record<string, string>} form @param {ApiPool} before @returns {object} */
+function bodyOf(name, form, before) {
+  const meta = form.Meta.split("\n").map(line => line.trim()).filter(Boolean).map(readPair);
+  const scheduler = {
+    SchedulerAlgorithm: form.Algorithm || undefined,
+    MemoryOversubscriptionEnabled: form.Oversubscription ? form.Oversubscription === "true" : undefined,
+  };
+  return {
+    Name: name,
+    Description: form.Description || undefined,
+    Meta: meta.length > 0 ? Object.fromEntries(meta) : undefined,
+    SchedulerConfiguration: form.Algorithm || form.Oversubscription ? scheduler : undefined,
+    NodeIdentityTTL: before.NodeIdentityTTL || undefined,
+  };
+}

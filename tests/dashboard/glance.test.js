@@ -1,0 +1,81 @@
+import assert from "node:assert/strict";
+import { click, main, runWeb, tab, web, withPage } from "./steps.js";
+
+withPage("a job below its count is red, and one that is done or stopped is not", async (page, server) => {
+  await runWeb(server);
+  const nowhere = { ...web, Datacenters: ["nowhere"] };
+  await server.send("PUT", "/v1/jobs", { Job: { ...nowhere, ID: "stopped" } });
+  await server.send("DELETE", "/v1/job/stopped");
+  await server.send("PUT", "/v1/jobs", { Job: { ...web, ID: "done", Type: "batch" } });
+  await server.send("POST", "/_emulator/clock/advance", { By: "10s" });
+  for (const { NodeID } of await server.send("GET", "/v1/job/done/allocations")) {
+    await server.send("PUT", `/_emulator/node/${NodeID}/client`, { Step: "set", Job: "done", ClientStatus: "complete" });
+  }
+  await server.send("PUT", "/v1/jobs", { Job: { ...nowhere, ID: "short" } });
+  await page.getByRole("region", { name: "At a glance" }).getByText("short").waitFor();
+
+  await page.getByRole("link", { name: "1 job below count" }).click();
+  const count = name => main(page).getByRole("row", { name }).getByText(/\d of 2/);
+  const colourOf = name => count(name).evaluate(text => text.ownerDocument.defaultView.getComputedStyle(text).color);
+  assert.equal(await colourOf("short"), "rgb(180, 35, 24)");
+  for (const name of ["web", "done", "stopped"]) assert.equal(await colourOf(name), "rgb(27, 31, 35)");
+});
+
+withPage("the history shows drains, their cause, and the groups that fell short", async (page, server) => {
+  const { NodeID, NodeName } = await runWeb(server);
+  await tab(page, "History");
+  await main(page).getByText("No node drained.").waitFor();
+  await server.send("PUT", `/v1/node/${NodeID}/drain`, { DrainSpec: { Deadline: 3600e9 } });
+  await main(page).getByText(/^draining, /).waitFor();
+  await server.send("POST", "/_emulator/clock/advance", { By: "5m" });
+
+  await main(page).getByText(/^completed, /).waitFor();
+  await main(page).getByText("At most 1 node drained at once.").waitFor();
+  const running = (await server.send("GET", "/v1/job/web/allocations")).find(alloc => alloc.ClientStatus === "running");
+  await server.send("PUT", `/_emulator/node/${running.NodeID}/client`, { Step: "set", Job: "web", ClientStatus: "failed" });
+  await main(page).getByRole("row", { name: "web" }).getByText(/down to [01] of 2/).waitFor();
+  const changes = (await page.locator(".timeline li > span").allInnerTexts()).map(text => text.replace(/\s+/g, " "));
+  assert.equal(changes[0], `${NodeName} drain completed by the cluster`);
+  assert.ok(changes.includes(`${NodeName} drain started PUT /v1/node/${NodeID}/drain`), changes.join("\n"));
+});
+
+withPage("a node's panel has its facts before its actions", async (page, server) => {
+  const node = {
+    Name: "one", Status: "ready", HTTPAddr: "127.0.0.9:4646", Meta: { rack: "r7" }, Attributes: { "nomad.version": "1.9.3" },
+    Drivers: { docker: { Detected: true, Healthy: false } },
+  };
+  const { Nodes: [{ ID }] } = await server.send("PUT", "/_emulator/nodes", node);
+  await page.goto(`${server.address}/_emulator/ui/#fleet?node=${ID}`);
+  const drawer = page.getByRole("complementary");
+  await drawer.getByText("Metadata").click();
+  await server.send("PUT", `/v1/node/${ID}/drain`, { DrainSpec: { Deadline: 3600e9 } });
+  await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
+  await drawer.getByText(/^complete, /).waitFor();
+
+  const text = await drawer.innerText();
+  assert.match(text, /127\.0\.0\.9:4646.*1\.9\.3.*docker \(unhealthy\).*Last drain.*rack = r7.*Attributes.*Scheduling/s);
+  assert.match(text, /Failures\s+Set down\s+Down at once, until you set it ready/);
+});
+
+withPage("the first link skips to the nodes", async (page, server) => {
+  await page.goto("about:blank");
+  await page.goto(`${server.address}/_emulator/ui/#jobs`);
+  await main(page).getByRole("table").waitFor();
+  await page.keyboard.press("Tab");
+  assert.equal(await page.locator(":focus").innerText(), "Skip to the nodes");
+  await page.keyboard.press("Enter");
+  await page.locator("nn-grid canvas:focus").waitFor();
+});
+
+withPage("nodes fill the first screen of a phone", async page => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  assert.ok((await page.locator("nn-grid").first().boundingBox()).y < 250);
+  await click(page, "Filters");
+  await page.getByRole("group", { name: "Pool" }).getByRole("button", { name: "prod-eng" }).click();
+  for (const name of ["Fleet", "Pools", "History", "Jobs"]) {
+    await tab(page, name);
+    await page.locator("nav [aria-current]").getByText(name).waitFor();
+    assert.ok(await page.locator("html").evaluate(root => root.scrollWidth <= root.clientWidth), name);
+  }
+  assert.equal(await page.getByRole("searchbox").count(), 1);
+});

@@ -1,0 +1,48 @@
+// What the tests of the dashboard have in common.
+import { test } from "node:test";
+import { open, start } from "./server.js";
+
+const task = { Name: "t", Driver: "docker", Config: { image: "nginx" }, Resources: { CPU: 100, MemoryMB: 128 } };
+
+export const web = { ID: "web", Datacenters: ["*"], TaskGroups: [{ Name: "g", Count: 2, Tasks: [task] }] };
+
+/** Runs a test with its own server and page. */
+export const withPage = (name, run) => test(name, async () => {
+  const server = await start();
+  try {
+    const { page, close } = await open();
+    try {
+      await page.goto(server.address);
+      await page.getByLabel("Nodes by state").getByText("ready").waitFor();
+      await run(page, server);
+    } finally {
+      await close();
+    }
+  } finally {
+    await server.stop();
+  }
+});
+
+/** Fills a dialog's fields and submits it. */
+export async function submitDialog(page, fields, button) {
+  const dialog = page.getByRole("dialog");
+  for (const [name, value] of Object.entries(fields)) await dialog.locator(`[name="${name}"]`).fill(value);
+  await dialog.getByRole("button", { name: button, exact: true }).click();
+  await dialog.waitFor({ state: "detached" });
+}
+
+/** Leaves three nodes and the job web, and returns the node of one of its allocations. */
+export async function runWeb(server) {
+  await server.send("POST", "/_emulator/reset", { Seed: "empty" });
+  await server.send("POST", "/_emulator/nodes/scale", { Count: 3 });
+  await server.send("PUT", "/v1/jobs", { Job: web });
+  await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
+  const [{ NodeID, NodeName }] = await server.send("GET", "/v1/job/web/allocations");
+  return { NodeID, NodeName };
+}
+
+export const click = (within, name) => within.getByRole("button", { name, exact: true }).click();
+
+export const main = page => page.getByRole("main");
+
+export const tab = (page, name) => page.getByRole("navigation").getByRole("link", { name }).click();
