@@ -1,13 +1,11 @@
-using NomadNodes.Cli.Dashboard;
 using NomadNodes.Cli.Logging;
 using NomadNodes.Cli.OpenApi;
-using NomadNodes.Emulator;
 using NomadNodes.Hosting;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Cli;
 
-/// <summary>The application of the program: the server of the library, with Serilog, the dashboard and the API document.</summary>
+/// <summary>The application of the program: the server of the library, with Serilog and the API document.</summary>
 internal static class ProgramHost
 {
     private static readonly string[] HostKeys = [HostDefaults.ApplicationKey, HostDefaults.EnvironmentKey, HostDefaults.ContentRootKey];
@@ -32,7 +30,6 @@ internal static class ProgramHost
         var builder = NomadHost.CreateBuilder();
         builder.AddNomad(options);
         builder.Logging.AddSerilogOutput(options.Settings.Log);
-        builder.Services.AddSingleton(new DashboardSource(DashboardFile.Find));
         builder.Services.AddGeneratedApiDocument();
 
         var app = builder.Build();

@@ -7,9 +7,10 @@ using NomadNodes.Settings;
 namespace NomadNodes.Emulator;
 
 /// <summary>
-/// A page with links for users who open the server's address in a browser. Other clients receive the redirect of a real server.
+/// Sends users who open the server's address in a browser to the dashboard, or shows links if it is off. Other clients receive the
+/// redirect of a real server.
 /// </summary>
-internal sealed class StartPage(ServerSettings settings, CurrentMode mode, DashboardSource dashboard) : IMiddleware
+internal sealed class StartPage(ServerSettings settings, CurrentMode mode) : IMiddleware
 {
     private const string Html = "text/html";
 
@@ -20,9 +21,9 @@ internal sealed class StartPage(ServerSettings settings, CurrentMode mode, Dashb
 
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
-        if (!dashboard.IsAvailable(settings.Control))
+        if (settings.Control.Access is ControlAccess.Off)
         {
-            return WriteAsync(context.Response, Encoding.UTF8.GetBytes(Text(settings.Control.Access is not ControlAccess.Off)));
+            return WriteAsync(context.Response, Encoding.UTF8.GetBytes(Text()));
         }
 
         context.Response.Headers.Vary = "Accept";
@@ -47,7 +48,7 @@ internal sealed class StartPage(ServerSettings settings, CurrentMode mode, Dashb
         }
     }
 
-    private string Text(bool hasControl) => $"""
+    private string Text() => $"""
         <!DOCTYPE html>
         <html lang="en">
         <head><meta charset="utf-8"><title>NomadNodes</title></head>
@@ -56,16 +57,11 @@ internal sealed class StartPage(ServerSettings settings, CurrentMode mode, Dashb
         <p>This server responds like a Nomad v{mode.Value.Version.Label} cluster. It does not include Nomad's web interface.</p>
         <ul>
         <li><a href="/swagger/index.html">API description</a>: all requests, to read and to try out</li>
-        {(hasControl ? ControlLinks : "<li>The control API and the documentation are off (setting Control:Access).</li>")}
+        <li>The dashboard, the control API and the documentation are off (setting Control:Access).</li>
         <li><a href="/v1/nodes?pretty">Nodes</a>, <a href="/v1/node/pools?pretty">node pools</a> and <a href="/v1/jobs?pretty">jobs</a> as JSON</li>
         </ul>
         </body>
         </html>
 
-        """;
-
-    private const string ControlLinks = $"""
-        <li><a href="{ControlApi.Prefix}">Control API</a>: the state of this server</li>
-        <li><a href="{ControlApi.Prefix}{DocumentationControl.Path}">Documentation</a></li>
         """;
 }

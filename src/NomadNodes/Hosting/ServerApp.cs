@@ -1,7 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using NomadNodes.Emulator;
 using NomadNodes.Hosting;
 using NomadNodes.Settings;
 using NomadNodes.Storage;
@@ -23,7 +22,6 @@ public sealed class ServerApp : IAsyncDisposable
         Settings = settings;
         Address = host.Services.GetRequiredService<ServerAddress>().Value;
         IsFromSeed = Cluster.Get<StateOpener>().IsFromSeed;
-        HasDashboard = host.Services.GetRequiredService<DashboardSource>().IsAvailable(Settings.Control);
     }
 
     public ServerSettings Settings { get; }
@@ -39,9 +37,6 @@ public sealed class ServerApp : IAsyncDisposable
 
     /// <summary>Gets whether the state was created from the seed, and not loaded from the data directory.</summary>
     internal bool IsFromSeed { get; }
-
-    /// <summary>Gets whether browsers find a dashboard.</summary>
-    internal bool HasDashboard { get; }
 
     /// <summary>Gets a token that is cancelled when the server stops for good.</summary>
     internal CancellationToken Stopping => _host.Stopping;

@@ -15,9 +15,9 @@ public static class StartBanner
             $"  data     {DescribeData(app)}",
             $"  nodes    {app.Address}v1/nodes",
             $"  control  {DescribeControl(app)}",
-            app.HasDashboard
+            settings.Control.Access is not ControlAccess.Off
                 ? $"  browser  {app.Address}_emulator/ui/ shows the cluster"
-                : $"  browser  {app.Address} has links to the API description and the documentation",
+                : $"  browser  {app.Address} has a link to the API description",
             $"  edition  {settings.Edition.ToString().ToLowerInvariant()}, ACLs {(settings.Acl.Enabled ? "on" : "off")}",
         };
         if (EmulatedVersion.Parse(settings.NomadVersion) is { Api: not ApiVersion.Default } older)

@@ -17,15 +17,25 @@ public sealed partial class StartPageTests : IAsyncLifetime
     public Task DisposeAsync() => _app.DisposeAsync().AsTask();
 
     [Fact]
-    public async Task Browser_GetsAPage_WhoseLinksAllWork()
+    public void Browser_IsSentToTheDashboard()
     {
-        var page = RawHttp.Exchange(_app.Address.Port, "GET /", Browser);
+        var response = RawHttp.Exchange(_app.Address.Port, "GET /", Browser);
+
+        Assert.Equal((302, "/_emulator/ui/"), (response.Status, response.Header("Location")));
+    }
+
+    [Fact]
+    public async Task Browser_WithoutTheControlApi_GetsAPageWhoseLinksAllWork()
+    {
+        await using var app = await StartWithoutControlAsync();
+
+        var page = RawHttp.Exchange(app.Address.Port, "GET /", Browser);
 
         Assert.Equal(200, page.Status);
         Assert.Equal("text/html; charset=utf-8", page.Header("Content-Type"));
-        using var client = new HttpClient { BaseAddress = _app.Address };
+        using var client = new HttpClient { BaseAddress = app.Address };
         var links = Links().Matches(page.Text).Select(match => match.Groups[1].Value).ToList();
-        Assert.Superset(new HashSet<string> { "/swagger/index.html", "/_emulator", "/_emulator/docs" }, links.ToHashSet());
+        Assert.Contains("/swagger/index.html", links);
         foreach (var link in links)
         {
             using var response = await client.GetAsync(link);
@@ -64,22 +74,18 @@ public sealed partial class StartPageTests : IAsyncLifetime
     }
 
     [Fact]
-    public void Head_HasTheHeadersOfTheBrowsersPage_AndNoBody()
+    public async Task Head_HasTheHeadersOfTheBrowsersPage_AndNoBody()
     {
-        var head = RawHttp.Exchange(_app.Address.Port, "HEAD /", Browser);
+        await using var app = await StartWithoutControlAsync();
+
+        var head = RawHttp.Exchange(app.Address.Port, "HEAD /", Browser);
 
         Assert.Equal(200, head.Status);
-        Assert.Equal(RawHttp.Exchange(_app.Address.Port, "GET /", Browser).Header("Content-Length"), head.Header("Content-Length"));
+        Assert.Equal(RawHttp.Exchange(app.Address.Port, "GET /", Browser).Header("Content-Length"), head.Header("Content-Length"));
     }
 
-    [Fact]
-    public async Task Page_DoesNotLinkToWhatIsOff()
-    {
-        await using var app =
-            await TestServer.StartAsync(TestServer.Settings with { Control = new ControlSettings { Access = ControlAccess.Off } });
-
-        Assert.DoesNotContain("/_emulator", RawHttp.Exchange(app.Address.Port, "GET /", Browser).Text);
-    }
+    private static Task<ServerApp> StartWithoutControlAsync() =>
+        TestServer.StartAsync(TestServer.Settings with { Control = new ControlSettings { Access = ControlAccess.Off } });
 
     [GeneratedRegex("href=\"([^\"]+)\"")]
     private static partial Regex Links();

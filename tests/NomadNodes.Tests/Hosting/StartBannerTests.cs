@@ -27,7 +27,7 @@ public sealed class StartBannerTests
                 "  data     12 nodes from the demo fleet, in memory only",
                 $"  nodes    {address}/v1/nodes",
                 $"  control  {address}/_emulator (for this machine only)",
-                $"  browser  {address}/ has links to the API description and the documentation",
+                $"  browser  {address}/_emulator/ui/ shows the cluster",
                 "  edition  enterprise, ACLs off",
             ],
             StartBanner.Of(app).Split(Environment.NewLine));

@@ -17,7 +17,6 @@ internal static class ClusterSetup
         .AddSingleton(server)
         .AddSingleton(server.Restarts)
         .AddSingleton(new SeedCatalog(server.Settings))
-        .AddSingleton(new DashboardSource(FindFile: null))
         .AddSingleton<ClusterSelection, SelectionByName>()
         .AddSingleton<ClusterDirectory>()
         .AddSingleton<IClusterDirectory>(static root => root.Get<ClusterDirectory>())

@@ -1,22 +1,21 @@
 using System.Collections.Frozen;
-using System.Reflection;
+using Microsoft.AspNetCore.Http;
+using NomadNodes.Http;
 
-namespace NomadNodes.Cli.Dashboard;
+namespace NomadNodes.Emulator;
 
-/// <summary>Sends a file of the dashboard, which is a resource of this program.</summary>
+/// <summary>Sends a file of the dashboard, which is a resource of this assembly.</summary>
 internal sealed class DashboardFile(string name) : IResult
 {
-    private const string Prefix = "Dashboard.";
-
-    private static readonly Assembly Program = typeof(DashboardFile).Assembly;
+    private const string Prefix = "NomadNodes.Dashboard.";
 
     private static readonly FrozenSet<string> Names =
-        Program.GetManifestResourceNames()
+        EmbeddedFiles.Names
             .Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
             .Select(name => name[Prefix.Length..])
             .ToFrozenSet();
 
-    private static readonly string Version = $"\"{Program.ManifestModule.ModuleVersionId:N}\"";
+    private static readonly string Version = $"\"{typeof(DashboardFile).Assembly.ManifestModule.ModuleVersionId:N}\"";
 
     public static IResult? Find(string name) => Names.Contains(name) ? new DashboardFile(name) : null;
 
@@ -35,7 +34,7 @@ internal sealed class DashboardFile(string name) : IResult
         }
 
         response.ContentType = TypeOf(name);
-        await using var content = Program.GetManifestResourceStream(Prefix + name)!;
+        await using var content = EmbeddedFiles.Open(Prefix + name);
         response.ContentLength = content.Length;
         await content.CopyToAsync(response.Body, httpContext.RequestAborted);
     }
