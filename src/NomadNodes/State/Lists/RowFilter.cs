@@ -48,7 +48,8 @@ internal readonly struct RowFilter<T>
     /// Adds a condition, such as the permissions of the caller. Nomad: the filter is evaluated first, so its error is returned even for an
     /// element that the caller may not read.
     /// </summary>
-    public RowFilter<T> And(Func<T, bool> select) => new(_predicate, select, _older);
+    public RowFilter<T> And(Func<T, bool> select) =>
+        new(_predicate, _select is { } earlier ? record => earlier(record) && select(record) : select, _older);
 
     /// <summary>
     /// Evaluates the filter for several records, which takes less time than one after another. Returns the number of evaluated records. It
