@@ -16,7 +16,7 @@ public sealed class MaintenanceTests
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.DrainService_AppHost>();
         await using var app = await builder.BuildAsync();
         await app.StartAsync();
-        await app.ResourceNotifications.WaitForResourceHealthyAsync("drain-service");
+        await app.ResourceNotifications.WaitForResourceHealthyAsync("drain-service").WaitAsync(TimeSpan.FromMinutes(2));
         using var service = app.CreateHttpClient("drain-service");
         await using var nomad = NomadServer.Connect(app.GetEndpoint("nomad"));
         var node = (await nomad.Jobs.WaitForRunningAsync("web"))[0].NodeID;

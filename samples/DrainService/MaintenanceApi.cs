@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 
 namespace DrainService;
@@ -6,6 +7,7 @@ namespace DrainService;
 internal static class MaintenanceApi
 {
     private static readonly TimeSpan Deadline = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MaxWait = Deadline + TimeSpan.FromMinutes(10);
 
     public static void MapMaintenance(this IEndpointRouteBuilder app)
     {
@@ -27,14 +29,15 @@ internal static class MaintenanceApi
     }
 
     /// <param name="node">The ID of the node.</param>
-    /// <param name="wait">Whether to respond only when the node is empty.</param>
+    /// <param name="wait">Whether to respond only when the node is empty, or <see cref="MaxWait"/> has passed.</param>
     private static async Task<IResult> ShowAsync(string node, NomadClient nomad, bool wait = false, CancellationToken aborted = default)
     {
         var index = 0UL;
+        var waited = Stopwatch.StartNew();
         while (await nomad.FindNodeAsync(node, index, aborted) is var (found, newest))
         {
             var state = StateOf(found);
-            if (!wait || state != "draining")
+            if (!wait || state != "draining" || waited.Elapsed > MaxWait)
             {
                 return Results.Ok(new { Node = found.Name, State = state });
             }

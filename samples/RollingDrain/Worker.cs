@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Http.Json;
@@ -9,6 +10,9 @@ namespace RollingDrain;
 internal class Worker(HttpClient nomad)
 {
     private const int MaxAttempts = 5;
+
+    // Longer than the deadline of a drain.
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(70);
 
     public virtual async Task RunAsync()
     {
@@ -29,7 +33,8 @@ internal class Worker(HttpClient nomad)
     protected virtual async Task WaitForDrainAsync(string id)
     {
         var index = 1UL;
-        while (true)
+        var waited = Stopwatch.StartNew();
+        while (waited.Elapsed < MaxWait)
         {
             using var response = await SendAsync(HttpMethod.Get, $"/v1/node/{id}{BlockUntilAfter(index)}");
             if ((await response.Content.ReadFromJsonAsync<JsonNode>())!["DrainStrategy"] is null)
@@ -39,6 +44,8 @@ internal class Worker(HttpClient nomad)
 
             index = ulong.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture);
         }
+
+        throw new TimeoutException($"The node {id} still drains after {MaxWait}.");
     }
 
     protected virtual string BlockUntilAfter(ulong index) => $"?index={index}&wait=60s";

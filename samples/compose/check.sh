@@ -4,7 +4,7 @@ set -eu
 address=${NOMAD_ADDR:-http://127.0.0.1:4646}
 
 names() {
-    curl --fail --silent --show-error -G "$address/v1/nodes" --data-urlencode "filter=$1" |
+    curl --fail --silent --show-error --max-time 30 -G "$address/v1/nodes" --data-urlencode "filter=$1" |
         grep -o '"Name":"[^"]*"' | sed 's/.*:"//; s/"//' | sort | tr '\n' ' '
 }
 expect() { [ "$2" = "$3" ] || { echo "FAILED: $1: '$2', not '$3'" >&2; exit 1; }; echo "ok: $1"; }

@@ -15,12 +15,12 @@ export async function* watchNodes(address, { after, signal } = {}) {
 
 /** How many nodes there are of each status. */
 export async function countByStatus(address) {
-    const nodes = await (await fetch(`${address}/v1/nodes`)).json();
+    const nodes = await (await fetch(`${address}/v1/nodes`, { signal: AbortSignal.timeout(30_000) })).json();
     return nodes.reduce((counts, { Status }) => ({ ...counts, [Status]: (counts[Status] ?? 0) + 1 }), {});
 }
 
 async function currentIndex(address) {
-    const answer = await fetch(`${address}/v1/nodes?per_page=1`);
+    const answer = await fetch(`${address}/v1/nodes?per_page=1`, { signal: AbortSignal.timeout(30_000) });
     await answer.arrayBuffer();
     return Number(answer.headers.get('X-Nomad-Index'));
 }

@@ -6,7 +6,7 @@ import { countByStatus, watchNodes } from './watch.js';
 const address = process.env.NOMAD_ADDR ?? 'http://127.0.0.1:4646';
 
 async function control(method, path, body) {
-    const answer = await fetch(`${address}/_emulator${path}`, { method, body: JSON.stringify(body) });
+    const answer = await fetch(`${address}/_emulator${path}`, { method, body: JSON.stringify(body), signal: AbortSignal.timeout(30_000) });
     assert.ok(answer.ok, `${method} ${path}: ${answer.status}`);
     return answer.json();
 }

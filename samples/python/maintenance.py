@@ -2,6 +2,7 @@
 
 import json
 import os
+import time
 import urllib.parse
 import urllib.request
 
@@ -15,7 +16,7 @@ class Nomad:
         url = f"{self.address}{path}?{urllib.parse.urlencode(query)}"
         data = None if body is None else json.dumps(body).encode()
         request = urllib.request.Request(url, data, {"X-Nomad-Token": os.environ.get("NOMAD_TOKEN", "")}, method=method)
-        with urllib.request.urlopen(request) as answer:
+        with urllib.request.urlopen(request, timeout=90) as answer:
             return json.load(answer), int(answer.headers.get("X-Nomad-Index", 0))
 
     def node(self, name):
@@ -29,7 +30,10 @@ class Nomad:
         node_id = self.node(name)["ID"]
         self.ask("PUT", f"/v1/node/{node_id}/drain", {"DrainSpec": {"Deadline": deadline_seconds * 10**9}})
         node, index = self.ask("GET", f"/v1/node/{node_id}")
+        limit = time.monotonic() + deadline_seconds + 600
         while node["DrainStrategy"] is not None:
+            if time.monotonic() > limit:
+                raise TimeoutError(f"{name} still drains ten minutes after its deadline.")
             node, index = self.ask("GET", f"/v1/node/{node_id}", index=index, wait="60s")
         allocs, _ = self.ask("GET", f"/v1/node/{node_id}/allocations")
         return [alloc["Name"] for alloc in allocs or [] if alloc["ClientStatus"] == "running"]

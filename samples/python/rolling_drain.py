@@ -2,6 +2,7 @@
 
 import json
 import os
+import time
 import urllib.parse
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
@@ -27,7 +28,10 @@ def nodes_of(node_class: str) -> list[str]:
 def retire(node_id: str) -> None:
     call("POST", f"/v1/node/{node_id}/drain", {"DrainSpec": {"Deadline": HOUR}})
     node, index = call("GET", f"/v1/node/{node_id}")
+    limit = time.monotonic() + 70 * 60
     while node["DrainStrategy"] is not None:
+        if time.monotonic() > limit:
+            raise TimeoutError(f"{node_id} still drains ten minutes after its deadline.")
         node, index = call("GET", f"/v1/node/{node_id}", index=index, wait="60s")
     call("POST", f"/v1/node/{node_id}/purge")
 

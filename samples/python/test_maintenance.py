@@ -1,5 +1,6 @@
 """Tests maintenance.py against a NomadNodes server: NOMAD_ADDR=http://127.0.0.1:4646 python3 -m unittest"""
 
+import time
 import unittest
 
 from maintenance import Nomad
@@ -43,8 +44,10 @@ class MaintenanceTests(unittest.TestCase):
 
     def wait_until_running(self, count):
         allocs, index = self.nomad.ask("GET", "/v1/job/web/allocations")
+        limit = time.monotonic() + 60
         while sum(alloc["ClientStatus"] == "running" and alloc["DesiredStatus"] == "run" for alloc in allocs) < count:
-            allocs, index = self.nomad.ask("GET", "/v1/job/web/allocations", index=index, wait="60s")
+            self.assertLess(time.monotonic(), limit, f"Fewer than {count} allocations run.")
+            allocs, index = self.nomad.ask("GET", "/v1/job/web/allocations", index=index, wait="10s")
 
 
 if __name__ == "__main__":

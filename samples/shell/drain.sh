@@ -7,7 +7,7 @@ name=${1:?"usage: drain.sh NODE-NAME"}
 headers=$(mktemp)
 trap 'rm -f "$headers"' EXIT
 
-ask() { curl --fail --silent --show-error "$@"; }
+ask() { curl --fail --silent --show-error --max-time 90 "$@"; }
 
 id=$(ask -G "$address/v1/nodes" --data-urlencode "filter=Name == \"$name\"" | sed -n 's/.*"ID":"\([^"]*\)".*/\1/p')
 [ -n "$id" ] || { echo "There is no node called $name." >&2; exit 1; }
@@ -18,7 +18,9 @@ echo "$name: draining"
 # Each answer has an index. Asked with it, the server answers when there is something newer, so that nobody polls.
 index=0
 status=
+limit=$(($(date +%s) + 4200))
 while [ "$status" != complete ]; do
+    [ "$(date +%s)" -lt "$limit" ] || { echo "$name: the drain has not completed in 70 minutes." >&2; exit 1; }
     status=$(ask -D "$headers" "$address/v1/node/$id?index=$index&wait=60s" | sed -n 's/.*"LastDrain":{[^}]*"Status":"\([^"]*\)".*/\1/p')
     index=$(tr -d '\r' <"$headers" | sed -n 's/^X-Nomad-Index: //p')
 done

@@ -5,7 +5,7 @@ set -eu
 cd "$(dirname "$0")"
 address=${NOMAD_ADDR:-http://127.0.0.1:4646}
 
-ask() { curl --fail --silent --show-error "$@"; }
+ask() { curl --fail --silent --show-error --max-time 30 "$@"; }
 expect() { [ "$2" = "$3" ] || { echo "FAILED: $1: '$2', not '$3'" >&2; exit 1; }; echo "ok: $1"; }
 count() { ask -G "$address/v1/nodes" --data-urlencode "filter=$1" | grep -o '"ID"' | wc -l | tr -d ' '; }
 
