@@ -7,17 +7,14 @@ namespace NomadNodes.Tests.Documents.Commands;
 /// <param name="Output">The output, in which <c>…</c> matches any text, or null if the page does not show it.</param>
 internal sealed partial record CommandBlock(string Text, bool IsBackground, string? Output = null)
 {
-    /// <summary>Whether the page shows this output. White space is ignored. So are indexes, which depend on the simulation.</summary>
+    /// <summary>Whether the page shows this output. White space is ignored.</summary>
     internal bool Shows(string actual)
     {
         var parts = Output!.Split('…').Select(part => Regex.Escape(Simplify(part)));
         return Regex.IsMatch(Simplify(actual), $"^{string.Join(".*", parts)}$", RegexOptions.Singleline);
     }
 
-    private static string Simplify(string text) => Index().Replace(Space().Replace(text, ""), "$1");
-
-    [GeneratedRegex(@"(Index""?:)\d+")]
-    private static partial Regex Index();
+    private static string Simplify(string text) => Space().Replace(text, "");
 
     [GeneratedRegex(@"\s+")]
     private static partial Regex Space();

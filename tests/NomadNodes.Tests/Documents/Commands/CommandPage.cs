@@ -43,7 +43,7 @@ internal sealed partial record CommandPage(string Name, string ServerArguments, 
             }
         }
 
-        var start = blocks.FirstOrDefault(block => block.Text.StartsWith(StartsServer, StringComparison.Ordinal))?.Text ?? "";
+        var start = blocks.FirstOrDefault(block => block.Text.Contains(StartsServer, StringComparison.Ordinal))?.Text ?? "";
         return new CommandPage(name, start.Split(" -- ", 2).ElementAtOrDefault(1)?.Trim() ?? "", blocks);
     }
 

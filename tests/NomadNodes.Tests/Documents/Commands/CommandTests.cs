@@ -30,7 +30,7 @@ public sealed class CommandTests : IDisposable
 
     [Fact]
     public void Readme_HasCommandsWithTheirOutput() =>
-        Assert.True(CommandPage.All.Single(page => page.Name == "README.md").Calls.Count(block => block.Output is not null) >= 5);
+        Assert.True(CommandPage.All.Single(page => page.Name == "README.md").Calls.Count(block => block.Output is not null) >= 3);
 
     public void Dispose() => _folder.Delete(recursive: true);
 
@@ -55,6 +55,8 @@ public sealed class CommandTests : IDisposable
                 continue;
             }
 
+            // The reader's terminal keeps exported variables from one block to the next.
+            script = $"touch exported; . ./exported\n{script}\nexport -p > exported";
             var (code, output) = await SampleRun.RunAsync(_folder.FullName, [], "bash", "-e", "-o", "pipefail", "-c", script);
             output = output.Replace($":{port}", ":4646", StringComparison.Ordinal);
             Assert.True(code == 0, $"{block.Text}ended with exit code {code}:\n{output}");

@@ -22,13 +22,14 @@ public sealed partial class PasteTests
     [InlineData("# the nodes")]
     [InlineData("echo \"stop!\"")]
     [InlineData("curl -X PUT \"http://localhost:4646/_emulator/state\" -d @state.json")]
-    [InlineData("curl -N \"http://localhost:4646/v1/event/stream\"")]
+    [InlineData("curl -N --max-time 60 \"http://localhost:4646/v1/event/stream\"")]
+    [InlineData("curl \"http://localhost:4646/v1/nodes?index=21\"")]
     [InlineData("dotnet run --project src/NomadNodes.Agent\ncurl \"http://localhost:4646/v1/nodes\"")]
     public void Block_IsRejected(string text) => Assert.NotEmpty(ErrorsOf(new CommandBlock(text, IsBackground: false)));
 
     private static IEnumerable<string> ErrorsOf(CommandBlock block)
     {
-        var lines = block.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        var lines = Command().Matches(block.Text).Select(match => match.Value).ToArray();
         foreach (var line in lines)
         {
             if (Special().IsMatch(Quoted().Replace(line, "q")))
@@ -55,8 +56,17 @@ public sealed partial class PasteTests
             {
                 yield return $"{line}: does not end. Mark the block as 'bash background'.";
             }
+
+            if (Wait().IsMatch(line) && !line.Contains("--max-time", StringComparison.Ordinal))
+            {
+                yield return $"{line}: waits without a timeout. Add --max-time.";
+            }
         }
     }
+
+    // A line, which text in single quotes can continue.
+    [GeneratedRegex("(?:'[^']*'|[^\n])+")]
+    private static partial Regex Command();
 
     [GeneratedRegex("'[^']*'|\"[^\"]*\"")]
     private static partial Regex Quoted();
@@ -70,4 +80,7 @@ public sealed partial class PasteTests
 
     [GeneratedRegex(@"curl -s?N")]
     private static partial Regex Stream();
+
+    [GeneratedRegex(@"curl (-s?N|.*([?&]index=|/requests/(wait|watchers)))")]
+    private static partial Regex Wait();
 }

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Http.Json;
 using NomadNodes.Filtering;
 using NomadNodes.Filtering.Description;
@@ -5,14 +6,17 @@ using NomadNodes.Settings;
 
 namespace NomadNodes.Testing.Tests;
 
-/// <summary>Runs the examples of the packages' README files. Each must be in this file line by line.</summary>
-public sealed class PackageReadmeTests
+/// <summary>Runs the first C# example of README files and guides. Each must be in this file line by line.</summary>
+public sealed class ExampleTests
 {
     [Theory]
-    [InlineData("NomadNodes")]
-    [InlineData("NomadNodes.Filtering")]
-    [InlineData("NomadNodes.Testing")]
-    public void Readme_HasTheExampleOfThisFile(string project)
+    [InlineData("README.md")]
+    [InlineData("docs/acls.md")]
+    [InlineData("docs/node-pools.md")]
+    [InlineData("src/NomadNodes/README.md")]
+    [InlineData("src/NomadNodes.Filtering/README.md")]
+    [InlineData("src/NomadNodes.Testing/README.md")]
+    public void Page_HasTheExampleOfThisFile(string page)
     {
         var folder = new DirectoryInfo(AppContext.BaseDirectory);
         while (!File.Exists(Path.Combine(folder.FullName, "NomadNodes.sln")))
@@ -21,11 +25,11 @@ public sealed class PackageReadmeTests
         }
 
         var source = File.ReadAllLines(
-            Path.Combine(folder.FullName, "tests", "NomadNodes.Testing.Tests", $"{nameof(PackageReadmeTests)}.cs"))
+            Path.Combine(folder.FullName, "tests", "NomadNodes.Testing.Tests", $"{nameof(ExampleTests)}.cs"))
             .Select(line => line.Trim())
             .ToHashSet();
-        var readme = File.ReadAllLines(Path.Combine(folder.FullName, "src", project, "README.md"));
-        var example = readme.SkipWhile(line => line != "```csharp")
+        var example = File.ReadAllLines(Path.Combine(folder.FullName, page))
+            .SkipWhile(line => line != "```csharp")
             .Skip(1)
             .TakeWhile(line => line != "```")
             .Where(line => !line.StartsWith("using NomadNodes", StringComparison.Ordinal))
@@ -100,6 +104,45 @@ public sealed class PackageReadmeTests
         // Assert: the drain is complete, and the service has sent one request
         await nomad.Nodes.WaitForAsync(nodes[0].ID, node => node.LastDrain?.Status == "complete");
         await nomad.Requests.ShouldHaveAsync("WRITE", "/v1/node/*/drain", count: 1);
+    }
+
+    [Fact]
+    public async Task Drain_KeepsTheJobRunning()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        var nodes = await nomad.Nodes.AddAsync(3);
+        await nomad.Jobs.RunAsync("web", count: 3);
+
+        using var http = nomad.CreateClient(); // Or give nomad.Address to your service.
+        await http.PutAsJsonAsync($"/v1/node/{nodes[0].ID}/drain", new { DrainSpec = new { Deadline = 3_600_000_000_000 } });
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(10));
+
+        Assert.Equal("complete", (await nomad.Nodes.GetAsync(nodes[0].ID)).LastDrain?.Status);
+        await nomad.History.ShouldHaveRunAtLeastAsync("web", 2);
+    }
+
+    [Fact]
+    public async Task ExampleOfNodePools_Runs()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        await nomad.Pools.AddAsync("batch", p => p.WithDescription("Nightly work").WithScheduler("spread"));
+        await nomad.Nodes.AddAsync(2, (n, _) => n.InPool("batch"));
+        await nomad.Jobs.RunAsync("report", count: 2, j => j.InPool("batch"));
+
+        Assert.Equal(2, (await nomad.Pools.NodesAsync("batch")).Count);
+    }
+
+    [Fact]
+    public async Task ExampleOfAcls_Runs()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Acl = true);
+        var node = await nomad.Nodes.AddAsync();
+        var reader = await nomad.Tokens.CreateAsync(t => t.WithPolicy("reader", """node { policy = "read" }"""));
+
+        using var http = nomad.CreateClient(reader.SecretID);
+        using var response = await http.PutAsync($"/v1/node/{node.ID}/purge", null);
+
+        Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
     }
 
     private sealed record Machine(string Name, ulong Cores, Dictionary<string, string> Meta);
