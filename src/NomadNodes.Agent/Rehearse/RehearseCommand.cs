@@ -21,7 +21,7 @@ internal static class RehearseCommand
         """;
 
     private static readonly string[] Headings = ["JOB", "GROUP", "BEFORE", "LOWEST", "AFTER", "TIME BELOW", ""];
-    private static readonly string[] Members = ["JobID", "TaskGroup", "Before", "Lowest", "After", "TimeBelow", "Unplaced"];
+    private static readonly string[] Members = ["TaskGroup", "Before", "Lowest", "After", "TimeBelow", "Unplaced"];
 
     public static Task<int> RunAsync(string[] args) => RunAsync(args, Console.Out, Console.Error);
 
@@ -87,6 +87,11 @@ internal static class RehearseCommand
 
     private static bool IsShort(JsonElement job) => job.GetProperty("After").GetInt32() < job.GetProperty("Before").GetInt32();
 
+    /// <summary>Jobs of different namespaces can have the same ID.</summary>
+    private static string NameOf(JsonElement job) => job.GetProperty("Namespace").GetString() is { } name and not "default"
+        ? $"{name}/{job.GetProperty("JobID")}"
+        : job.GetProperty("JobID").ToString();
+
     private static string Describe(JsonElement report)
     {
         var nodes = report.GetProperty("Nodes").GetInt32();
@@ -97,7 +102,8 @@ internal static class RehearseCommand
         };
         var rows = new List<string[]> { Headings };
         rows.AddRange(report.GetProperty("Jobs").EnumerateArray()
-            .Select(job => Members.Select(name => PrintableText.Escape(job.GetProperty(name).ToString())).ToArray()));
+            .Select(job => Members.Select(name => job.GetProperty(name).ToString()).Prepend(NameOf(job)))
+            .Select(cells => cells.Select(cell => PrintableText.Escape(cell)).ToArray()));
         var widths = Enumerable.Range(0, Headings.Length).Select(column => rows.Max(row => row[column].Length)).ToArray();
         lines.AddRange(rows.Select(row => string.Join("  ", row.Select((cell, column) => cell.PadRight(widths[column]))).TrimEnd()));
         lines.AddRange(report.GetProperty("Drains").EnumerateArray().Select(drain => PrintableText.Escape(

@@ -17,6 +17,15 @@ public sealed class RehearseCommandTests : IDisposable
         Assert.StartsWith("1 node drained in ", output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Jobs_AreNamedWithTheirNamespace_UnlessItIsTheDefault()
+    {
+        var (_, output, _) = await RunAsync("--seed", "demo", "--drain", "NodePool == \"prod-eng\"", "--deadline", "1m");
+
+        Assert.Matches("(?m)^example +cache +1 ", output);
+        Assert.Matches("(?m)^prod/example +cache +2 ", output);
+    }
+
     [Theory]
     [InlineData]
     [InlineData("--json")]
