@@ -1,53 +1,86 @@
+using System.Net;
+using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Emulator;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents;
 
-/// <summary>docs/compatibility.md lists the endpoints of the server.</summary>
-public sealed class CompatibilityTests
+/// <summary>docs/compatibility.md lists Nomad's endpoints of the server, and docs/control-api.md those under /_emulator.</summary>
+public sealed partial class CompatibilityTests
 {
-    private const string EveryPath = "every one of these";
+    private static readonly string[] CommonParameters = ["index", "wait", "stale", "region", "namespace", "pretty"];
+
+    private static IEnumerable<RouteEndpoint> NomadEndpoints => SharedPipeline.Endpoints
+        .Where(endpoint => !IsControl(endpoint) && PathOf(endpoint) != "/openapi/v1.json");
 
     [Fact]
-    public void Table_HasExactlyTheEndpointsOfTheServer()
-    {
-        var written = CompatibilityTable.Rows.Where(row => row.IsEndpoint && row.IsThere).SelectMany(row => row.Endpoints);
+    public void Compatibility_HasOneRow_ForEachEndpointOfNomad() => Assert.Equal(
+        NomadEndpoints.SelectMany(Describe).Order(StringComparer.Ordinal),
+        CompatibilityRow.All.SelectMany(row => row.Endpoints).Order(StringComparer.Ordinal));
 
-        Assert.Equal(SharedPipeline.Endpoints.SelectMany(Describe).Order(StringComparer.Ordinal), written.Order(StringComparer.Ordinal));
+    [Fact]
+    public void Row_HasTheParametersOfTheApiDocument()
+    {
+        var described = NomadEndpoints.SelectMany(endpoint =>
+            from name in Describe(endpoint)
+            from parameter in EndpointDocSource.DocOf(endpoint)!.Parameters
+            where parameter.In == "query" && !CommonParameters.Contains(parameter.Name)
+            select $"{name}?{parameter.Name}");
+        var written = CompatibilityRow.All.SelectMany(row =>
+            from name in row.Endpoints
+            from parameter in row.Parameters
+            select $"{name}?{parameter}");
+
+        Assert.Equal(described.Order(StringComparer.Ordinal), written.Order(StringComparer.Ordinal));
     }
 
     [Fact]
-    public void Table_SaysEachThingOnce()
-    {
-        var listed = CompatibilityTable.Rows.SelectMany(row => row.Endpoints.Select(endpoint => $"{endpoint} {row.What}")).ToList();
+    public void Row_NamesTheDifference_UnlessItsStatusIsYes() =>
+        Assert.All(CompatibilityRow.All, row => Assert.Matches("^(yes|(yes|partly|no): .+)$", row.Status));
 
-        Assert.Equal(listed.Distinct(), listed);
+    [Fact]
+    public async Task Endpoint_Returns501_IfItsStatusIsNo()
+    {
+        var missing = CompatibilityRow.All.Where(row => row.Status.StartsWith("no", StringComparison.Ordinal)).ToList();
+        await using var server = await DedicatedServer.StartAsync();
+
+        Assert.NotEmpty(missing);
+        foreach (var row in missing)
+        {
+            var (status, text) = await server.Server.SendAsync(row.Methods[0], row.Path, "{}");
+            Assert.True(status == HttpStatusCode.NotImplemented, $"{row.Path}: {status} {text}");
+        }
     }
 
     [Fact]
-    public void Table_HasAnEndpoint_ForEveryPart()
+    public void ControlApi_ListsEachCallOfTheServer()
     {
-        var endpoints = CompatibilityTable.Rows.Where(row => row.IsEndpoint).SelectMany(row => row.Endpoints).ToHashSet();
-        var parts = CompatibilityTable.Rows
-            .Where(row => !row.IsEndpoint && row.Path != EveryPath)
-            .SelectMany(row => row.Endpoints)
-            .ToHashSet();
+        var calls = SharedPipeline.Endpoints
+            .Where(endpoint => IsControl(endpoint) && endpoint.Metadata.GetMetadata<DashboardEndpoint>() is null)
+            .SelectMany(Describe);
+        var written = ManualTable.RowsOf("control-api.md", "| Method | Path | Purpose |")
+            .SelectMany(cells => cells[0].Split(", ").Select(method => $"{method} {ControlPath().Match(cells[1]).Value}"));
 
-        Assert.NotEmpty(parts);
-        Assert.Subset(endpoints, parts);
+        // The page can give a placeholder another name than the route does.
+        Assert.Equal(
+            calls.Select(call => Placeholder().Replace(call, ":")).Order(StringComparer.Ordinal),
+            written.Select(call => Placeholder().Replace(call, ":")).Order(StringComparer.Ordinal));
     }
 
-    [Fact]
-    public void Table_SaysHow_IfSomethingIsPartlyThere() =>
-        Assert.All(CompatibilityTable.Rows, row => Assert.Matches(@"^(yes|no|(yes|no|partly) \(.+\))$", row.Status));
+    private static bool IsControl(RouteEndpoint endpoint) => PathOf(endpoint).StartsWith(ControlApi.Prefix, StringComparison.Ordinal);
 
-    private static IEnumerable<string> Describe(RouteEndpoint endpoint)
-    {
-        var path = GoRouting.TemplateOf(endpoint).Replace("{", ":", StringComparison.Ordinal).Replace("}", "", StringComparison.Ordinal);
-        return endpoint.Metadata.GetMetadata<DashboardEndpoint>() is null
-            ? EndpointDocSource.MethodsOf(endpoint).Select(method => $"{method} {path}")
-            : [];
-    }
+    private static string PathOf(RouteEndpoint endpoint) =>
+        GoRouting.TemplateOf(endpoint).Replace("{", ":", StringComparison.Ordinal).Replace("}", "", StringComparison.Ordinal);
+
+    private static IEnumerable<string> Describe(RouteEndpoint endpoint) =>
+        EndpointDocSource.MethodsOf(endpoint).Select(method => $"{method} {PathOf(endpoint)}");
+
+    [GeneratedRegex(@"/_emulator[^\]]*")]
+    private static partial Regex ControlPath();
+
+    [GeneratedRegex(@":\w+")]
+    private static partial Regex Placeholder();
 }

@@ -95,8 +95,8 @@ public sealed class ExportHabitsTests : ControlTest
     [Fact]
     public async Task TokenWithTheDocumentedPolicy_ExportsEverything()
     {
-        var manual = await File.ReadAllTextAsync(Repository.PathOf("docs", "control-api.md"));
-        var rules = manual.Split("### nomadnodes export")[1].Split("```hcl")[1].Split("```")[0];
+        var manual = await File.ReadAllTextAsync(Repository.PathOf("docs", "commands.md"));
+        var rules = manual.Split("## nomadnodes export")[1].Split("```hcl")[1].Split("```")[0];
         await Server.ControlAsync("POST", "/_emulator/reset", """{"Acl": true}""");
         await Server.ControlAsync("PUT", "/_emulator/state", $$$"""
             {
