@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Uses NomadNodes from outside the repository. From packages: the command, a program that references the packages alone, the examples of docs/testing.md, and the tests of
-# services that use other versions of the packages that the server's library references. From a clone: the server, and a test project. As one file: the server.
+# services that use other versions of the packages that the server's library references. From a clone: the server, and a test project.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 repository=$PWD
@@ -28,9 +28,11 @@ answers() {
 rm -rf "$packages"
 dotnet pack NomadNodes.sln --no-restore -c Release -o "$packages" -v quiet
 version=$(ls "$packages"/nomadnodes.[0-9]*.nupkg | sed 's/.*nomadnodes.\(.*\).nupkg/\1/')
-dotnet publish src/NomadNodes.Agent -c Release -p:PublishSingleFile=true -o "$scratch/single" -v quiet
-[ "$(ls "$scratch/single")" = nomadnodes ] || { echo "More than one file:"; ls "$scratch/single"; exit 1; }
 git clone -q --depth 1 "file://$repository" "$scratch/clone"
+# With IsPackable=false, dotnet pack only restores.
+dotnet pack "$scratch/clone" -p:IsPackable=false -v quiet
+restored=$(cd "$scratch/clone" && echo */*/obj | tr ' ' '\n' | cut -d / -f 1 | uniq)
+[ "$restored" = src ] || { echo "dotnet pack restores more than src:" $restored; exit 1; }
 
 cp -r build/package-check/* "$scratch"
 # Each service, and what its tests say of a server with a data directory: nothing when it starts, otherwise the package that its message tells them to add.
@@ -66,11 +68,12 @@ mkdir "$scratch/data"
 XDG_DATA_HOME=$scratch/data dotnet build "$scratch/app.cs" -v quiet -nologo
 
 # Everything is built. What follows needs no network.
-dotnet "$scratch/bin/Debug/net10.0/PackageCheck.dll" "$packages"
 dotnet test "$scratch/DrainTests/bin/Debug/net10.0/DrainTests.dll" "$scratch/CloneTests/bin/Debug/net10.0/CloneTests.dll" --nologo --parallel
 [ "$(XDG_DATA_HOME=$scratch/data dotnet run --no-build "$scratch/app.cs")" = "2 allocations are running" ]
 answers "$scratch/clone/src/NomadNodes.Agent/bin/Debug/net10.0/nomadnodes"
-answers env DOTNET_BUNDLE_EXTRACT_BASE_DIR="$scratch/unpacked" "$scratch/single/nomadnodes"
+# The command for the systems that have no package.
+python3 -m zipfile -e "$packages/nomadnodes.any.$version.nupkg" "$scratch/any"
+answers dotnet "$scratch/any/tools/net10.0/any/nomadnodes.dll"
 
 # The command, installed and run without an installation. In a folder without projects, which both would look at.
 mkdir "$scratch/tools"
@@ -78,6 +81,8 @@ cd "$scratch/tools"
 export NUGET_PACKAGES=$scratch/packages
 dotnet tool install nomadnodes --tool-path . --source "$packages"
 answers "$scratch/tools/nomadnodes"
+[ "$(./nomadnodes --version | sed -n 2p)" = "NomadNodes v$version" ]
+dotnet "$scratch/bin/Debug/net10.0/PackageCheck.dll" "$packages" "$(dirname "$(find .store -name nomadnodes.dll)")"
 [[ $(dotnet dnx "nomadnodes@$version" --yes --source "$packages" version) == *"Nomad v"* ]]
 
 export Logging__LogLevel__Default=Warning

@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Net.Http.Json;
+using System.Reflection.PortableExecutable;
 using System.Text.Json;
 using NomadNodes.Testing;
 
@@ -20,7 +21,18 @@ foreach (var name in new[] { "NomadNodes.Filtering", "NomadNodes.Server", "Nomad
     if (!File.Exists(Path.ChangeExtension(file, ".snupkg"))) throw new InvalidOperationException($"{file} has no symbols beside it.");
 }
 
-// And what they do.
+// The installed command.
+foreach (var name in new[] { "nomadnodes.dll", "NomadNodes.Server.dll" })
+{
+    using var assembly = new PEReader(File.OpenRead(Path.Combine(args[1], name)));
+    var isCompiledAhead = assembly.PEHeaders.CorHeader!.ManagedNativeHeaderDirectory.Size > 0;
+    if (!isCompiledAhead) throw new InvalidOperationException($"The installed {name} is not compiled ahead.");
+}
+
+var runtime = File.ReadAllText(Path.Combine(args[1], "nomadnodes.runtimeconfig.json"));
+if (!runtime.Contains("\"rollForward\": \"Major\"")) throw new InvalidOperationException($"The command does not roll forward: {runtime}");
+
+// And what the libraries do.
 await using var nomad = await NomadServer.StartAsync(o => o.Acl = true);
 var node = await nomad.Nodes.AddAsync(n => n.Named("packed"));
 using var http = nomad.CreateClient();
