@@ -1,0 +1,59 @@
+#!/usr/bin/env bash
+# Makes the self-contained file for this Linux machine and runs it without .NET: it serves the demo, and keeps a write over a restart.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+export NO_PROXY=127.0.0.1 no_proxy=127.0.0.1
+scratch=$(mktemp -d)
+server=
+trap '[ -z "$server" ] || kill -KILL "$server" 2>/dev/null || true; rm -rf "$scratch"' EXIT
+
+fail() {
+    echo "single file: $1" >&2
+    cat "$scratch/log" >&2
+    exit 1
+}
+
+start() {
+    env -i PATH=/nonexistent HOME="$scratch" "$program" -ready-file ready --Http:Port 0 >log 2>&1 &
+    server=$!
+    local deadline=$((SECONDS + 60))
+    until [ -s ready ]; do
+        kill -0 "$server" 2>/dev/null || fail "the server ended"
+        [ "$SECONDS" -lt "$deadline" ] || fail "the server did not start in 60 seconds"
+        sleep 0.1
+    done
+    address=$(cat ready)
+}
+
+stop() {
+    kill "$server"
+    wait "$server" || fail "the server did not stop with exit code 0"
+    server=
+}
+
+# expect PATH TEXT
+expect() {
+    [[ $(curl -sSf --max-time 60 "$address$1") == *"$2"* ]] || fail "$1 lacks $2"
+}
+
+system=linux-x64
+[ "$(uname -m)" != aarch64 ] || system=linux-arm64
+build/single-files.sh "$scratch" "$system"
+program=$scratch/nomadnodes-$system
+cd "$scratch"
+
+start
+expect /v1/nodes '"Name":"nomad-4"'
+expect /_emulator/ui/ '<html'
+expect /swagger/index.html '<html'
+expect /openapi/v1.json '"/v1/node/pools"'
+curl -sSf --max-time 60 -X PUT "$address/v1/node/pool/kept" -d '{"Name": "kept", "Description": "before the restart"}' >/dev/null
+# A file that needs .NET would find it in its default folder, also without the path.
+! grep Microsoft.NETCore.App "/proc/$server/maps" || fail "the server uses the .NET of this machine"
+stop
+[ "$(head -c 15 data/nomadnodes.db)" = "SQLite format 3" ] || fail "there is no SQLite database"
+
+start
+expect /v1/node/pool/kept '"Description":"before the restart"'
+stop
+echo "single file: serves the demo and keeps its data, without .NET"
