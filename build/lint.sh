@@ -1,11 +1,17 @@
 #!/usr/bin/env bash
 # Lints the Python, shell and JavaScript files that are not in unlinted.txt, and checks the types of those that are not tests.
+# Lints the workflows.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-if ! command -v ruff mypy shellcheck | sed -n 3p | grep -q .; then
-    [ -x artifacts/lint/bin/shellcheck ] || micromamba create -q -y -p "$PWD/artifacts/lint" -c conda-forge --override-channels \
-        ruff=0.16 mypy=2.3 shellcheck=0.11 >/dev/null
+if ! command -v ruff mypy shellcheck actionlint | sed -n 4p | grep -q .; then
+    if [ ! -x artifacts/lint/bin/actionlint ]; then
+        installer=$(command -v micromamba || command -v conda) ||
+            { echo "lint: install micromamba or conda, or else ruff, mypy, shellcheck and actionlint" >&2; exit 1; }
+        rm -rf artifacts/lint
+        "$installer" create -q -y -p "$PWD/artifacts/lint" -c conda-forge --override-channels \
+            ruff=0.16 mypy=2.3 shellcheck=0.11 actionlint=1.7 >/dev/null
+    fi
     PATH=$PWD/artifacts/lint/bin:$PATH
 fi
 
@@ -20,6 +26,7 @@ mapfile -t shell < <(files '*.sh')
 ruff check --quiet --no-cache --line-length 140 "${python[@]}"
 mypy --strict --no-error-summary --cache-dir artifacts/mypy "${sources[@]}"
 shellcheck "${shell[@]}"
+actionlint .github/workflows/*.yml samples/github-actions/*.yml
 
 mapfile -t javascript < <(files '*.js')
 mapfile -t modules < <(files '*.js' | grep -v '^tests/\|\.test\.js$')

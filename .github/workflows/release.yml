@@ -1,0 +1,113 @@
+# docs/releasing.md describes the steps and the settings of the repository.
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions: {}
+
+jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
+    permissions:
+      contents: read
+
+  files:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+      - name: Compare the tag with the version
+        run: |
+          version=$(dotnet msbuild src/NomadNodes.Agent -getProperty:Version)
+          [ "$GITHUB_REF_NAME" = "v$version" ] || { echo "The tag must be v$version, as in Directory.Build.props."; exit 1; }
+      - name: Take the notes from the changelog
+        run: |
+          mkdir -p artifacts
+          awk -v version="${GITHUB_REF_NAME#v}" '/^## / { inside = $2 == version; next } inside' CHANGELOG.md >artifacts/notes.md
+          [ -s artifacts/notes.md ] || { echo "CHANGELOG.md needs the heading: ## ${GITHUB_REF_NAME#v}"; exit 1; }
+      - name: Make the files
+        run: build/release.sh
+      - uses: actions/upload-artifact@v6
+        with:
+          name: release
+          path: |
+            artifacts/release
+            artifacts/notes.md
+          if-no-files-found: error
+          retention-days: 7
+
+  image:
+    needs: [ci, files]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: read
+      packages: write
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Build the image
+        run: docker build --tag nomadnodes --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
+      - name: Wait until a container is healthy
+        run: |
+          docker run --detach --name check nomadnodes
+          timeout 60 sh -c 'until docker inspect --format "{{.State.Health.Status}}" check | grep -qx healthy; do sleep 1; done' ||
+            { docker logs check; exit 1; }
+      - name: Push the image
+        env:
+          TOKEN: ${{ github.token }}
+        run: |
+          image=ghcr.io/${GITHUB_REPOSITORY,,}
+          docker tag nomadnodes "$image:${GITHUB_REF_NAME#v}"
+          [[ $GITHUB_REF_NAME == *-* ]] || docker tag nomadnodes "$image:latest"
+          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
+          docker push --all-tags "$image"
+
+  release:
+    needs: image
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          name: release
+      - name: Create the release
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+          PRERELEASE: ${{ contains(github.ref_name, '-') }}
+        run: gh release create "$GITHUB_REF_NAME" release/* --verify-tag --notes-file notes.md --prerelease="$PRERELEASE"
+
+  nuget:
+    if: vars.NUGET_SOURCE != ''
+    needs: release
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          name: release
+      - uses: actions/setup-dotnet@v5
+        with:
+          dotnet-version: 10.0.x
+      # The package nomadnodes is last: it can be installed only when the packages of its systems are there.
+      - name: Push the packages
+        env:
+          NUGET_SOURCE: ${{ vars.NUGET_SOURCE }}
+          NUGET_API_KEY: ${{ secrets.NUGET_API_KEY }}
+        run: |
+          for package in release/NomadNodes.*.nupkg release/nomadnodes.[a-z]*.nupkg release/nomadnodes.[0-9]*.nupkg; do
+            dotnet nuget push "$package" --source "$NUGET_SOURCE" --api-key "$NUGET_API_KEY" --skip-duplicate
+          done

@@ -1,0 +1,18 @@
+#!/usr/bin/env bash
+# Makes the files of a release in artifacts/release: the self-contained files, the packages, and their checksums. It publishes nothing.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
+out=artifacts/release
+rm -rf "$out"
+
+build/single-files.sh "$out"
+
+# The command is compiled ahead for the same systems. A variable, because -p would split the list at its semicolons.
+systems=$(printf '%s\n' "$out"/nomadnodes-* | sed 's/.*nomadnodes-//; s/\.exe$//' | paste -sd ';' -)
+ToolSystems=$systems dotnet pack NomadNodes.sln -o "$out" -v quiet
+dotnet pack src/NomadNodes.Aspire.Hosting -o "$out" -v quiet
+
+cd "$out"
+sums=$(sha256sum -- *)
+echo "$sums" | tee SHA256SUMS
