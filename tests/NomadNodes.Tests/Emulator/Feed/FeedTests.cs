@@ -53,6 +53,133 @@ public sealed class FeedTests : ControlTest
                 request.GetProperty("Status").GetInt32(), request.GetProperty("Fault").GetString()));
     }
 
+    [Fact]
+    public async Task Pools_HaveTheirSettings_AlsoWithoutNodes()
+    {
+        using var feed = await FeedReader.OpenAsync(Server.Client);
+        await feed.ReadAsync(line => line.TryGetProperty("Pools", out _));
+        await Server.SendAsync("PUT", "/v1/node/pools", """
+            {"Name": "spare", "Description": "For later", "Meta": {"team": "ops"},
+             "SchedulerConfiguration": {"SchedulerAlgorithm": "spread", "MemoryOversubscriptionEnabled": false}}
+            """);
+        var created = await feed.ReadAsync(line => line.TryGetProperty("Pools", out _));
+        await Server.SendAsync("DELETE", "/v1/node/pool/spare");
+        var deleted = await feed.ReadAsync(line => line.TryGetProperty("Pools", out _));
+
+        var pool = Row(created, "Pools", "Name", "spare");
+        Assert.Equal("For later", pool.GetProperty("Description").GetString());
+        Assert.Equal("ops", pool.GetProperty("Meta").GetProperty("team").GetString());
+        Assert.Equal("spread", pool.GetProperty("SchedulerAlgorithm").GetString());
+        Assert.False(pool.GetProperty("MemoryOversubscriptionEnabled").GetBoolean());
+        Assert.Equal(["all", "default"], deleted.GetProperty("Pools").EnumerateArray().Select(one => one.GetProperty("Name").GetString()));
+    }
+
+    [Fact]
+    public async Task Pools_SumTheCapacityAndUseOfReadyNodes()
+    {
+        await AddNodeAsync(ControlServer.NodeId);
+        await RunJobAsync("web", "service", count: 2);
+        await AddNodeAsync(ControlServer.OtherId, pool: "gpu");
+        using var feed = await FeedReader.OpenAsync(Server.Client);
+        var first = await feed.ReadAsync(line => line.TryGetProperty("Pools", out _));
+
+        await Server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/status", """{"Status": "down"}""");
+        var down = await feed.ReadAsync(line => line.TryGetProperty("Pools", out _));
+        await Server.ControlAsync("DELETE", $"/_emulator/node/{ControlServer.OtherId}");
+        var removed = await feed.ReadAsync(line => line.TryGetProperty("Pools", out _));
+
+        Assert.Equal([(256, 1024), (0, 1024), (256, 2048)], [MemoryOf(first, "default"), MemoryOf(first, "gpu"), MemoryOf(first, "all")]);
+        Assert.Equal([(0, 0), (0, 1024)], [MemoryOf(down, "default"), MemoryOf(down, "all")]);
+        Assert.Equal([(0, 0), (0, 0)], [MemoryOf(removed, "gpu"), MemoryOf(removed, "all")]);
+    }
+
+    [Fact]
+    public async Task Drain_CountsAReplacement_OnlyWhenItRuns()
+    {
+        await AddNodeAsync(ControlServer.NodeId);
+        await RunJobAsync("web", "service", count: 2);
+        await Server.ControlAsync("PUT", $"/v1/node/{ControlServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
+        await AdvanceAsync("1m");
+        Assert.Equal((1, 0, 1, true), await ReadDrainAsync());
+
+        await AddNodeAsync(ControlServer.OtherId);
+        await AdvanceAsync("100ms");
+        Assert.Equal((1, 0, 1, false), await ReadDrainAsync());
+
+        await AdvanceAsync("400ms");
+        Assert.Equal((1, 1, 1, false), await ReadDrainAsync());
+    }
+
+    [Theory]
+    [InlineData("service", 2, "", 0)]
+    [InlineData("service", 10, "", 2)]
+    [InlineData("service", 10, """, "Stop": true""", 0)]
+    [InlineData("batch", 10, "", 2)]
+    [InlineData("batch", 2, """, "Periodic": {"Spec": "@yearly"}""", 0)]
+    [InlineData("system", 1, "", 0)]
+    public async Task Job_HasItsPool_AndTheAllocationsThatShouldRunAndDoNot(string type, int count, string more, int missing)
+    {
+        await AddNodeAsync(ControlServer.NodeId, pool: "gpu");
+        await RunJobAsync("web", type, count, """, "NodePool": "gpu" """ + more);
+
+        var job = Row(await ReadEverythingAsync(), "Jobs", "ID", "web");
+
+        Assert.Equal(("gpu", missing), (job.GetProperty("NodePool").GetString(), job.GetProperty("Missing").GetInt32()));
+    }
+
+    [Fact]
+    public async Task BatchJob_DoesNotMissWhatHasCompleted()
+    {
+        await AddNodeAsync(ControlServer.NodeId);
+        await RunJobAsync("report", "batch", count: 2);
+        await Server.ControlAsync(
+            "PUT", $"/_emulator/node/{ControlServer.NodeId}/client", """{"Step": "set", "Job": "report", "ClientStatus": "complete"}""");
+
+        var job = Row(await ReadEverythingAsync(), "Jobs", "ID", "report");
+
+        Assert.Equal((0, 0), (job.GetProperty("Running").GetInt32(), job.GetProperty("Missing").GetInt32()));
+    }
+
+    private static JsonElement Row(JsonElement line, string table, string member, string value) =>
+        line.GetProperty(table).EnumerateArray().Single(row => row.GetProperty(member).GetString() == value);
+
+    private static (int Used, int Capacity) MemoryOf(JsonElement line, string name)
+    {
+        int Memory(string amount) => Row(line, "Pools", "Name", name).GetProperty(amount).GetProperty("MemoryMB").GetInt32();
+        return (Memory("Used"), Memory("Capacity"));
+    }
+
+    /// <summary>Adds a node that has room for eight allocations of <see cref="RunJobAsync"/>.</summary>
+    private Task<JsonElement> AddNodeAsync(string id, string pool = "default") => Server.RegisterAsync(id, $$$"""
+        , "Status": "ready", "Datacenter": "dc1", "NodePool": "{{{pool}}}", "Attributes": {"driver.docker": "1"},
+        "NodeResources": {"Cpu": {"CpuShares": 4000}, "Memory": {"MemoryMB": 1024}, "Disk": {"DiskMB": 10000}}
+        """);
+
+    private async Task RunJobAsync(string id, string type, int count, string more = "")
+    {
+        await Server.ControlAsync("PUT", "/_emulator/clock", """{"Mode": "manual"}""");
+        await Server.ControlAsync("PUT", "/v1/jobs", $$$"""
+            {"Job": {"ID": "{{{id}}}", "Type": "{{{type}}}", "Datacenters": ["*"]{{{more}}}, "TaskGroups": [{"Name": "g",
+             "Count": {{{count}}}, "Tasks": [{"Name": "t", "Driver": "docker", "Resources": {"CPU": 100, "MemoryMB": 128}}]}]}}
+            """);
+        await AdvanceAsync("5s");
+    }
+
+    private Task<JsonElement> AdvanceAsync(string by) => Server.ControlAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
+
+    private async Task<JsonElement> ReadEverythingAsync()
+    {
+        using var feed = await FeedReader.OpenAsync(Server.Client);
+        return await feed.ReadAsync(_ => true);
+    }
+
+    private async Task<(int Moved, int Replaced, int Remaining, bool Stuck)> ReadDrainAsync()
+    {
+        var drain = Row(await ReadEverythingAsync(), "Drains", "ID", ControlServer.NodeId);
+        int Count(string name) => drain.GetProperty(name).GetInt32();
+        return (Count("Moved"), Count("Replaced"), Count("Remaining"), drain.GetProperty("Stuck").GetBoolean());
+    }
+
     /// <summary>Reads the lines of a feed until one of them meets a condition.</summary>
     private sealed class FeedReader(HttpResponseMessage response, StreamReader lines) : IDisposable
     {
