@@ -13,6 +13,10 @@ withPage("the server's address leads to the dashboard, which updates by itself",
   await server.send("POST", "/_emulator/nodes/scale", { Count: 40, Template: { NodePool: "gpu" } });
 
   await page.getByRole("button", { name: /^gpu 4\d/ }).waitFor();
+  for (const name of ["Manual", "Swagger"]) {
+    const path = await page.getByRole("banner").getByRole("link", { name }).getAttribute("href");
+    assert.equal((await fetch(server.address + path)).status, 200);
+  }
 });
 
 withPage("nodes are filtered, selected and drained, until nothing is left on them", async (page, server) => {
@@ -28,7 +32,7 @@ withPage("nodes are filtered, selected and drained, until nothing is left on the
   await tab(page, "Drains");
   await main(page).getByRole("row", { name: NodeName }).getByText("30m left").waitFor();
   await page.getByRole("button", { name: "Advance until done" }).click();
-  await page.getByText("No node is draining").waitFor();
+  await main(page).getByText("No node is draining").waitFor();
   await page.getByRole("status").getByText("clock/advance").waitFor();
   const allocations = await server.send("GET", "/v1/job/web/allocations");
   assert.ok(allocations.filter(alloc => alloc.DesiredStatus === "run").every(alloc => alloc.NodeName !== NodeName));
@@ -274,7 +278,7 @@ withPage("drains are stopped and forced, in the drawer and in the list", async (
       if (button === force) await submitDialog(page, {}, "Force");
       await page.getByRole("status").getByText(sent).waitFor();
       await server.send("POST", "/_emulator/clock/advance", { By: "2s" });
-      await page.getByText("No node is draining").waitFor();
+      await main(page).getByText("No node is draining").waitFor();
       assert.equal((await server.send("GET", `/v1/node/${NodeID}`)).LastDrain.Status, status);
     }
   }
@@ -331,6 +335,29 @@ withPage("pages of another origin cannot use the control API", async (page, serv
   assert.ok((await server.send("GET", "/v1/nodes")).length > 0);
   const rejected = await fetch(`${server.address}/_emulator/reset`, { method: "POST", headers: { Origin: "http://nomad.example" } });
   assert.equal(rejected.status, 403);
+});
+
+test("the fixture's link signs in, and links to the API use its token and its cluster", async () => {
+  const server = await start({ args: ["--Control:Token", "a b&c"] });
+  const { page, close } = await open();
+  try {
+    const send = async (method, path, headers, body) => (await fetch(server.address + path, { method, headers, body })).json();
+    const inCluster = { "X-Emulator-Cluster": "one", "X-Emulator-Unseen": "test" };
+    await send("POST", "/_emulator/clusters/one", { "X-Emulator-Token": "a b&c" }, '{"Seed": "demo", "Acl": true}');
+    const { SecretID } = await send("POST", "/v1/acl/bootstrap", inCluster);
+    await page.goto(`${server.address}/_emulator/ui/?cluster=one#fleet?X-Nomad-Token=${SecretID}&X-Emulator-Token=a%20b%26c`);
+    await page.getByLabel("Nodes by state").getByText("ready").waitFor();
+    assert.equal(page.url(), `${server.address}/_emulator/ui/?cluster=one#fleet`);
+
+    await tab(page, "State");
+    await page.getByRole("link", { name: "Nodes as JSON" }).click();
+    await page.getByRole("dialog").getByText('"Name": "nomad-4"').waitFor();
+    await page.getByRole("dialog").getByText('-H "X-Nomad-Token: $NOMAD_TOKEN"').waitFor();
+    assert.deepEqual((await send("GET", "/_emulator/requests", { ...inCluster, "X-Emulator-Token": "a b&c" })).Requests, []);
+  } finally {
+    await close();
+    await server.stop();
+  }
 });
 
 test("the page continues after a restart of the server", async () => {

@@ -57,6 +57,24 @@ withPage("a node's panel has its facts before its actions", async (page, server)
   assert.match(text, /Failures\s+Set down\s+Down at once, until you set it ready/);
 });
 
+withPage("a request's query is decoded, and a rule's conditions stand apart from its effect", async (page, server) => {
+  await server.send("POST", "/_emulator/faults", { Path: "/v1/jobs", Query: { stale: null }, Probability: 0.5, Status: 429 });
+  for (const query of ["filter=Name+%3D%3D%20%22a%26b%22&per_page=5", "prefix=%zz&q=%0A"]) {
+    await fetch(`${server.address}/v1/nodes?${query}`);
+  }
+  await tab(page, "Requests");
+  await main(page).getByRole("button", { name: "/v1/nodes?prefix=%zz&q=%0A" }).waitFor();
+  await page.getByLabel("Find requests").fill('"a&b"');
+  await click(main(page), '/v1/nodes?filter=Name == "a&b"&per_page=5');
+  await page.getByRole("dialog").getByText('Name == "a&b"', { exact: true }).waitFor();
+  await page.getByRole("dialog").getByText("Sent as filter=Name+%3D%3D").waitFor();
+  await page.keyboard.press("Escape");
+
+  await tab(page, "Faults");
+  await page.getByRole("cell", { name: "/v1/jobs no query stale, 50 % of them" }).waitFor();
+  await page.getByRole("cell", { name: "status 429", exact: true }).waitFor();
+});
+
 withPage("the first link skips to the nodes", async (page, server) => {
   await page.goto("about:blank");
   await page.goto(`${server.address}/_emulator/ui/#jobs`);
@@ -78,4 +96,7 @@ withPage("nodes fill the first screen of a phone", async page => {
     assert.ok(await page.locator("html").evaluate(root => root.scrollWidth <= root.clientWidth), name);
   }
   assert.equal(await page.getByRole("searchbox").count(), 1);
+  await click(main(page), "webapp");
+  await page.getByRole("link", { name: "webapp.webapp[0]" }).waitFor();
+  assert.ok(await page.locator("html").evaluate(root => root.scrollWidth <= root.clientWidth), "an open job");
 });

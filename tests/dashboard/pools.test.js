@@ -7,6 +7,8 @@ withPage("a pool shows its nodes, its use and its jobs, and the search finds an 
   await runWeb(server);
   await server.send("PUT", "/v1/node/pools", { Name: "spare", Description: "<b>For later</b>", Meta: { team: "ops" } });
   await tab(page, "Pools");
+  await pool(page, "spare").waitFor();
+  assert.deepEqual(await main(page).getByRole("heading", { level: 3 }).allInnerTexts(), ["spare", "default", "all"]);
   await pool(page, "default").getByText(/^200 MHz of \d/).waitFor();
   await pool(page, "default").getByRole("listitem").filter({ hasText: "web" }).getByText("2 of 2").waitFor();
   await pool(page, "all").getByText(/^256 MB of \d/).waitFor();
@@ -22,6 +24,7 @@ withPage("a pool shows its nodes, its use and its jobs, and the search finds an 
 
 withPage("a pool is created, edited and deleted, with the server's errors", async (page, server) => {
   const dialog = page.getByRole("dialog");
+  await main(page).getByRole("heading", { name: "Production workloads" }).waitFor();
   await tab(page, "Pools");
   await click(page, "Create a pool…");
   for (const [name, error] of [["no spaces", "invalid name"], ["prod-eng", "The pool prod-eng exists"]]) {
@@ -68,7 +71,7 @@ withPage("a node that is down or removed adds nothing to the capacity of its poo
   const node = { NodePool: "small", Status: "ready", NodeResources: { Memory: { MemoryMB: 512 } } };
   const { Nodes } = await server.send("PUT", "/_emulator/nodes", [node, node, node]);
   await tab(page, "Pools");
-  await pool(page, "small").getByText("0 MB of 1536 MB").waitFor();
+  await pool(page, "small").getByText("0 MB of 1.5 GB").waitFor();
   await server.send("PUT", `/_emulator/node/${Nodes[0].ID}/status`, { Status: "down" });
   await server.send("DELETE", `/_emulator/node/${Nodes[1].ID}`);
   await pool(page, "small").getByText("0 MB of 512 MB").waitFor();

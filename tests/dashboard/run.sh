@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Uses the dashboard of PROGRAM, the published server, in headless Chromium as a person would, and checks how fast it paints. With --screenshots it makes those of docs/dashboard.md anew instead.
+# Uses the dashboard of PROGRAM, the published server, in headless Chromium as a person would, and checks how fast it paints. With --screenshots it makes those of docs/images anew instead.
 set -euo pipefail
 [ "$#" -ge 1 ] || { echo "Usage: tests/dashboard/run.sh PROGRAM [--screenshots]" >&2; exit 1; }
 program=$(realpath "$1")

@@ -20,7 +20,8 @@ withPage("keys on the way through the page replace nothing", async (page, server
 
 withPage("adding nodes only adds", async (page, server) => {
   await server.send("POST", "/_emulator/reset", { Seed: "empty" });
-  for (const [fields, total] of [[{ Count: "20" }, 20], [{ Count: "3", NodePool: "gpu" }, 23], [{ Name: "db" }, 24]]) {
+  const steps = [[{ Count: "20" }, 20], [{ Count: "3", NodePool: "gpu" }, 23], [{ Name: "db" }, 24], [{ Name: "db" }, 25]];
+  for (const [fields, total] of steps) {
     await page.getByRole("button", { name: "Add nodes…" }).first().click();
     await submitDialog(page, fields, "Add");
     await page.getByLabel("Nodes by state").getByText(`${total} ready`).waitFor();
@@ -74,10 +75,30 @@ withPage("whatever removes or replaces says how much, and can be canceled", asyn
   assert.equal(await page.locator("nn-messages").innerText(), "");
 });
 
+withPage("failing a job names its namesakes, and stopping all drains asks", async (page, server) => {
+  const { NodeID, NodeName } = await runWeb(server);
+  await server.send("PUT", "/v1/namespace/shop", { Name: "shop" });
+  await server.send("PUT", "/v1/jobs", { Job: { ...web, Namespace: "shop", Datacenters: ["nowhere"] } });
+  await server.send("PUT", "/_emulator/allocations", { JobID: "web", Namespace: "shop", NodeID });
+  await server.send("PUT", `/v1/node/${NodeID}/drain`, { DrainSpec: { Deadline: 3600e9 } });
+  await page.goto(`${server.address}/_emulator/ui/#jobs?job=default+web`);
+  await click(page.locator(".inner tr", { hasText: NodeName }).first(), "Fail…");
+  await page.getByRole("dialog").getByText(/Ends [23] allocations of shop\/web and web/).waitFor();
+  await submitDialog(page, {}, "Cancel");
+
+  await tab(page, "Drains");
+  await click(page, "Stop all…");
+  await page.getByRole("dialog").getByText("Stops 1 drain").waitFor();
+  await submitDialog(page, {}, "Stop");
+  await main(page).getByText("No node is draining").waitFor();
+});
+
 withPage("the tabs stay in the chosen cluster", async (page, server) => {
   await server.send("POST", "/_emulator/clusters/other", { Seed: "empty" });
   await page.goto(`${server.address}/_emulator/ui/?cluster=other`);
   await tab(page, "Pools");
   await main(page).getByRole("heading", { name: "2 node pools" }).waitFor();
   assert.equal(new URL(page.url()).search, "?cluster=other");
+  await tab(page, "Requests");
+  await main(page).getByText(`http://other.localhost:${server.port}`).waitFor();
 });

@@ -9,10 +9,10 @@ import { chromium } from "playwright-core";
 const patience = 60_000;
 
 /** Starts the program; port 0 takes a free one. */
-export async function start({ port = 0, clock = "manual" } = {}) {
+export async function start({ port = 0, clock = "manual", args = [] } = {}) {
   const folder = await mkdtemp(join(tmpdir(), "dashboard-"));
   const ready = join(folder, "ready");
-  const child = spawn(process.env.PROGRAM, ["-ready-file", ready, "--Http:Port", String(port), "--Data:Directory", "", "--Clock:Mode", clock, "--Log:Level", "off"], { stdio: ["ignore", "ignore", "inherit"], cwd: folder });
+  const child = spawn(process.env.PROGRAM, ["-ready-file", ready, "--Http:Port", String(port), "--Data:Directory", "", "--Clock:Mode", clock, "--Log:Level", "off", ...args], { stdio: ["ignore", "ignore", "inherit"], cwd: folder });
   const ended = new Promise(done => child.once("exit", done));
   const end = Date.now() + patience;
   let address = "";

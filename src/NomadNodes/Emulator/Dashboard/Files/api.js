@@ -1,9 +1,22 @@
 // @ts-check
 // Requests to the server, for the cluster that the page's address names (?cluster=suite-1).
+import { get, onAddress, set } from "./address.js";
 
 export const cluster = new URLSearchParams(location.search).get("cluster");
 
+/** Where a client that cannot set a header reaches the cluster. */
+export const clientAddress = cluster ? `${location.protocol}//${cluster}.localhost${location.port && `:${location.port}`}` : location.origin;
+
 const tokenHeaders = ["X-Emulator-Token", "X-Nomad-Token"];
+
+// The fixture's link has the tokens. They leave the address, so that it can be shared.
+onAddress(() => {
+  for (const name of tokenHeaders) {
+    if (!get(name)) continue;
+    sessionStorage.setItem(name, get(name));
+    set({ [name]: "" }, undefined, true);
+  }
+});
 
 /** @typedef {{method?: string, body?: unknown, signal?: AbortSignal, cluster?: string | null}} Options */
 
@@ -90,6 +103,8 @@ export function curl(method, path, body) {
   if (method !== "GET") parts.push("-X", method);
   parts.push(quote(location.origin + path));
   if (cluster) parts.push("-H", quote(`X-Emulator-Cluster: ${cluster}`));
+  const [header, variable] = path.startsWith("/v1/") ? [tokenHeaders[1], "NOMAD_TOKEN"] : [tokenHeaders[0], "NOMADNODES_Control__Token"];
+  if (sessionStorage.getItem(header)) parts.push("-H", `"${header}: $${variable}"`);
   if (body !== undefined) parts.push("-d", quote(typeof body === "string" ? body : JSON.stringify(body)));
   return parts.join(" ");
 }

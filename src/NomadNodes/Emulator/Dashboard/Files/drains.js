@@ -2,6 +2,7 @@
 // <nn-drains>: every draining node, what is left on it, and the time until its deadline.
 import { act, actOnAll, announce, curl, json } from "./api.js";
 import { set } from "./address.js";
+import { confirm } from "./dialog.js";
 import { clusterTime, model, on } from "./feed.js";
 import { html, render } from "./html.js";
 import { forceDrain } from "./node-forms.js";
@@ -39,7 +40,7 @@ customElements.define("nn-drains", class extends HTMLElement {
         case "node": set({ node: id }); break;
         case "stop": await act("PUT", `/v1/node/${id}/drain`, { DrainSpec: null, MarkEligible: true }); break;
         case "force": await forceDrain(id); break;
-        case "stop-all": await actOnAll(model.drains, ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, { DrainSpec: null, MarkEligible: true }]); break;
+        case "stop-all": await stopAll(model.drains); break;
         case "advance": await this.#advance(); break;
       }
     });
@@ -51,7 +52,7 @@ customElements.define("nn-drains", class extends HTMLElement {
       : html`
         <div class="toolbar"><h2>${plural(model.drains.length, "node")} draining</h2>
           <button class="primary" data-do="advance" title="Advance the clock from event to event" ${this.#isAdvancing && html`disabled`}>${this.#isAdvancing ? "Advancing…" : "Advance until done"}</button>
-          <button data-do="stop-all">Stop all</button></div>
+          <button data-do="stop-all">Stop all…</button></div>
         <table class="card drains"><thead><tr><th>Node</th><th class="wide">Moved allocations</th><th></th><th>Time left</th><th></th></tr></thead>
           <tbody>${model.drains.slice(0, mostRows).map(row)}</tbody></table>
         ${model.drains.length > mostRows && html`<p class="hint">${plural(model.drains.length - mostRows, "more node")} not shown.</p>`}`);
@@ -79,6 +80,12 @@ customElements.define("nn-drains", class extends HTMLElement {
     this.#show();
   }
 });
+
+/** @param {Drain[]} drains */
+async function stopAll(drains) {
+  if (!await confirm("Stop all drains", `Stops ${plural(drains.length, "drain")}, and makes the nodes eligible.`, "Stop")) return;
+  await actOnAll(drains, ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, { DrainSpec: null, MarkEligible: true }]);
+}
 
 /** @param {Drain} drain */
 function row(drain) {

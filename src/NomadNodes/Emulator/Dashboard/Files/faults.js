@@ -24,14 +24,36 @@ const texts = /** @type {Record<string, (value: any) => string>} */ ({
   AfterWrite: () => "after the write",
   BytesPerSecond: value => `${value} bytes per second`,
   Delay: value => `${value} later`,
+  Jitter: value => `up to ${value} more`,
+  Text: value => `text “${value}”`,
+  Headers: value => pairsText("header", value),
+  Index: value => `index ${value}`,
+  IndexOffset: value => `index ${value > 0 ? "+" : ""}${value}`,
+  KnownLeader: value => `leader ${value ? "known" : "not known"}`,
+  LastContact: value => `last contact ${value} ago`,
+});
+
+/** The members that select requests, beside the method and the path. */
+const conditions = /** @type {Record<string, (value: any) => string>} */ ({
+  Token: value => `token ${value}`,
+  Query: value => pairsText("query", value),
+  RequestHeaders: value => pairsText("header", value),
+  BodyPointer: value => `body has ${value}`,
+  EqualTo: value => `equal to ${value}`,
+  Skip: value => `after the first ${value}`,
+  Probability: value => `${Number((value * 100).toPrecision(3))} % of them`,
   Count: value => value === 1 ? "once" : `${value} times`,
 });
+
+/** @param {string} kind @param {Record<string, string | null>} pairs */
+const pairsText = (kind, pairs) =>
+  Object.entries(pairs).map(([name, value]) => value === null ? `no ${kind} ${name}` : `${kind} ${name} = ${value}`).join(", ");
 
 customElements.define("nn-faults", class extends HTMLElement {
   connectedCallback() {
     this.innerHTML = `
       <form class="card" aria-label="Add a fault rule">
-        <label>Method <select name="Method"><option value="">any</option><option>GET</option><option>WRITE</option><option>PUT</option><option>POST</option><option>DELETE</option></select></label>
+        <label>Method <select name="Method"><option value="">any</option><option>GET</option><option value="WRITE">PUT or POST</option><option>PUT</option><option>POST</option><option>DELETE</option></select></label>
         <label class="wide">Path <input name="Path" placeholder="all, or /v1/node/*" list="paths"></label><datalist id="paths"></datalist>
         <label>Response <select name="Effect"><option value="status">an error status</option><option value="leader">No cluster leader</option><option value="drop">closed connection</option>
           <option value="truncate">cut off after 100 bytes</option><option value="none">as usual</option></select></label>
@@ -73,13 +95,15 @@ customElements.define("nn-faults", class extends HTMLElement {
   #show() {
     render(/** @type {Element} */ (this.querySelector(".rules")), model.faults.length === 0
       ? html`<div class="empty"><b>No fault rules</b><p>Every request gets its usual response.</p></div>`
-      : html`<table class="card"><thead><tr><th>Rule</th><th>Requests</th><th class="wide">Effect</th><th class="number">Matched</th><th class="number">Applied</th><th class="actions"><button data-do="clear">Remove all…</button></th></tr></thead><tbody>${model.faults.map(rule => {
-          const { Name, Method, Path, Matched, Applied, ...effect } = rule;
-          return html`<tr data-key="${Name}"><td>${Name}</td><td><code>${Method ?? "any"} ${Path ?? "/v1/*"}</code></td><td class="wide">${Object.entries(effect).map(textOf).join(", ")}</td>
+      : html`<table class="card"><thead><tr><th>Rule</th><th class="wide">Requests</th><th class="wide">Effect</th><th class="number">Matched</th><th class="number">Applied</th><th class="actions"><button data-do="clear">Remove all…</button></th></tr></thead><tbody>${model.faults.map(rule => {
+          const { Name, Method, Path, Matched, Applied, ...members } = rule;
+          const { selects = [], does = [] } = Object.groupBy(Object.entries(members), ([name]) => name in conditions ? "selects" : "does");
+          return html`<tr data-key="${Name}"><td>${Name}</td>
+            <td class="wide"><code>${Method === "WRITE" ? "PUT or POST" : Method} ${Path ?? "/v1/*"}</code><div class="hint">${selects.map(textOf).join(", ")}</div></td><td class="wide">${does.map(textOf).join(", ")}</td>
             <td class="number" data-label="matched">${Matched}</td><td class="number" data-label="applied">${Applied}</td><td class="actions"><button data-do="remove" value="${Name}">Remove…</button></td></tr>`;
         })}</tbody></table>`);
   }
 });
 
 /** @param {[string, unknown]} member */
-const textOf = ([name, value]) => texts[name]?.(value) ?? `${name}: ${typeof value === "object" ? JSON.stringify(value) : value}`;
+const textOf = ([name, value]) => (texts[name] ?? conditions[name])?.(value) ?? `${name}: ${typeof value === "object" ? JSON.stringify(value) : value}`;

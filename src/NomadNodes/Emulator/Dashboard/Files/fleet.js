@@ -110,6 +110,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
     });
     on(["nodes", "connection"], changed => this.#update(changed));
     on(["pools"], () => this.#showPools());
+    on(["pools"], () => this.#describeGroups());
   }
 
   /** @param {string} selector */
@@ -186,6 +187,12 @@ customElements.define("nn-fleet", class extends HTMLElement {
       if (parent.children[i] !== grid) parent.insertBefore(grid, parent.children[i] ?? null);
       grid.show(name, groups.get(name) ?? [], cell, this.#selected, get("colour") === "load");
     }
+    this.#describeGroups();
+  }
+
+  #describeGroups() {
+    const descriptions = new Map(this.#by === "NodePool" ? model.pools.map(pool => [pool.Name, pool.Description]) : []);
+    for (const [name, grid] of this.#grids) grid.describe(descriptions.get(name) ?? "");
   }
 
   #showList() {
@@ -287,7 +294,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
 
   /** @param {string} what */
   async #do(what) {
-    const selected = [...this.#selected];
+    const selected = this.#selectedNodes.map(node => node.ID);
     switch (what) {
       case "more": this.#rows += rowsAtOnce; this.#showList(); break;
       case "select": this.#select(this.#shown); break;

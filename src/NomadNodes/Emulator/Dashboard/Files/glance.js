@@ -1,12 +1,13 @@
 // @ts-check
 // <nn-glance>: beside the fleet, what happens at the moment: drains, jobs that lack instances, and the latest requests.
 import { addressOf, onAddress, set } from "./address.js";
+import { clientAddress } from "./api.js";
 import { progressOf } from "./drains.js";
 import { jobKey, model, on } from "./feed.js";
 import { html, render } from "./html.js";
 import { jobName, runningOf } from "./jobs.js";
 import { hasFailed, showDetails } from "./requests.js";
-import { durationText } from "./text.js";
+import { durationText, targetText } from "./text.js";
 
 const mostDrains = 6;
 const mostJobs = 6;
@@ -34,13 +35,13 @@ customElements.define("nn-glance", class extends HTMLElement {
     const jobs = [...model.jobs.values()].sort((a, b) => b.Missing - a.Missing || (jobKey(a) < jobKey(b) ? -1 : 1));
     const requests = [...model.requests.values()].slice(-mostRequests).reverse();
     render(this, html`
-      ${part("drains", "Drains", model.drains.length, "No node drains.", model.drains.slice(0, mostDrains).map(drain => html`
+      ${part("drains", "Drains", model.drains.length, "No node is draining.", model.drains.slice(0, mostDrains).map(drain => html`
         <li data-key="${drain.ID}"><button class="link" data-do="node" value="${drain.ID}">${drain.Name}</button>${progressOf(drain).bar}${drain.Stuck
           ? html`<span class="failed">stuck</span><small class="reason">${drain.WaitsFor.join("; ")}</small>` : html`<span>${drain.Remaining} left</span>`}</li>`))}
       ${part("jobs", "Jobs", jobs.length, "No jobs.", jobs.slice(0, mostJobs).map(job => html`
         <li data-key="${jobKey(job)}"><button class="link" data-do="job" value="${jobKey(job)}">${jobName(job)}</button>${runningOf(job)}</li>`))}
-      ${part("requests", "Requests", model.requests.size, html`None yet. Point a client at <code>${location.origin}</code>`, requests.map(entry => html`
-        <li data-key="${entry.Sequence}" class="request"><small>${entry.Method}</small><button class="link" data-do="request" value="${entry.Sequence}" title="${entry.Target}">${entry.Target}</button>
+      ${part("requests", "Requests", model.requests.size, html`None yet. Point a client at <code>${clientAddress}</code>`, requests.map(entry => html`
+        <li data-key="${entry.Sequence}" class="request"><small>${entry.Method}</small><button class="link" data-do="request" value="${entry.Sequence}" title="${targetText(entry.Target)}">${targetText(entry.Target)}</button>
           <span class="${hasFailed(entry) && "failed"}">${entry.Status || ""}</span><small>${entry.Duration === undefined ? "waits" : durationText(entry.Duration)}</small></li>`))}`);
   }
 });

@@ -26,6 +26,7 @@ export function cellFor(count, width, height) {
 export class Grid extends HTMLElement {
   #canvas = document.createElement("canvas");
   #heading = document.createElement("h2");
+  #description = Object.assign(document.createElement("small"), { className: "description" });
   #area = Object.assign(document.createElement("div"), { className: "area", hidden: true });
   /** Lies on the square that the mouse or the keyboard points at. */
   #mark = Object.assign(document.createElement("div"), { className: "mark", hidden: true });
@@ -68,7 +69,7 @@ export class Grid extends HTMLElement {
     const select = Object.assign(document.createElement("button"), { className: "link", textContent: "Select all" });
     select.dataset.group = name;
     select.setAttribute("aria-label", `Select all nodes of ${name || "no class"}`);
-    this.#heading.replaceChildren(name || "no class", Object.assign(document.createElement("small"), { textContent: nodes.length.toLocaleString("en") }), select);
+    this.#heading.replaceChildren(name || "no class", Object.assign(document.createElement("small"), { textContent: nodes.length.toLocaleString("en") }), this.#description, select);
     this.#canvas.setAttribute("aria-label", `${name}: ${nodes.length} nodes. Use the arrow keys.`);
     [this.#nodes, this.#cell, this.#selected, this.#showsLoad] = [nodes, cell, selected, showsLoad];
     this.#places = new Map(nodes.map((node, i) => [node.ID, i]));
@@ -81,6 +82,11 @@ export class Grid extends HTMLElement {
     context.scale(scale, scale);
     const colours = coloursOf(this);
     for (let i = 0; i < nodes.length; i++) this.#draw(context, colours, i, selected.has(nodes[i].ID));
+  }
+
+  /** @param {string} text Stands beside the name of the group. */
+  describe(text) {
+    this.#description.textContent = text;
   }
 
   /** @param {string} id */

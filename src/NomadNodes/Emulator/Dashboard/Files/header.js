@@ -14,9 +14,11 @@ customElements.define("nn-header", class extends HTMLElement {
   #running = "real";
 
   connectedCallback() {
-    this.innerHTML = `<header><h1><a href="#fleet"><img src="icon.svg" alt="" width="18" height="18"> NomadNodes</a></h1><span class="cluster"></span>
-      <output class="counts" aria-label="Nodes by state"></output><output class="condition" aria-label="Condition of the server"></output><output class="faults"></output>
-      <div class="clock" role="group" aria-label="Clock of the cluster"></div></header>`;
+    this.innerHTML = `<header><h1><a href="#fleet"><img src="icon.svg" alt="" width="18" height="18"> NomadNodes</a></h1>
+      <div class="summary"><span class="cluster"></span><output class="counts" aria-label="Nodes by state"></output>
+        <output class="condition" aria-label="Condition of the server"></output><output class="faults"></output></div>
+      <div class="clock" role="group" aria-label="Clock of the cluster"></div>
+      <span class="help"><a href="/_emulator/docs" target="_blank">Manual</a><a href="/swagger/index.html" target="_blank">Swagger</a></span></header>`;
     on(["nodes", "connection"], () => this.#showCounts());
     on(["state"], () => this.#showCluster());
     on(["state"], () => this.#showCondition());
@@ -137,6 +139,8 @@ function connectSearch(search) {
 
 customElements.define("nn-tabs", class extends HTMLElement {
   connectedCallback() {
+    this.setAttribute("role", "region");
+    this.setAttribute("aria-label", "Panels and search");
     this.innerHTML = `<nav aria-label="Panels"></nav><output class="short-jobs"></output><input type="search" placeholder="Find a node or pool  ( / )" aria-label="Find nodes and node pools"><nn-restore></nn-restore>`;
     connectSearch(/** @type {HTMLInputElement} */ (this.querySelector("input")));
     onAddress(() => {

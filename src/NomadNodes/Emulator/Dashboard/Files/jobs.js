@@ -131,14 +131,17 @@ customElements.define("nn-jobs", class extends HTMLElement {
     switch (what) {
       case "stop": await confirm(`Stop ${jobName(job)}`, `Stops ${plural(job.Running + job.Starting, "allocation")}.`, "Stop", () => act("DELETE", `${pathOf(job)}?${inNamespace(job)}`)); break;
       case "fail": {
-        const count = this.#allocations.filter(alloc => alloc.NodeID === value && ["running", "pending"].includes(alloc.ClientStatus)).length;
+        // The request names no namespace, so it also ends the jobs with this ID in the others.
+        const ended = /** @type {any[]} */ (await json(`/v1/node/${value}/allocations`))
+          .filter(alloc => alloc.JobID === job.ID && ["running", "pending"].includes(alloc.ClientStatus));
+        const jobs = [...new Set(ended.map(({ Namespace }) => jobName({ Namespace, ID: job.ID })))].sort().join(" and ");
         const fail = () => act("PUT", `/_emulator/node/${value}/client`, { Step: "set", Job: job.ID, ClientStatus: "failed" });
-        await confirm(`Fail ${jobName(job)} on this node`, `Ends ${plural(count, "allocation")} with the status failed.`, "Fail", fail);
+        await confirm(`Fail ${jobName(job)} on this node`, `Ends ${plural(ended.length, "allocation")} of ${jobs} with the status failed.`, "Fail", fail);
         break;
       }
       case "scale": {
         const full = await json(`${pathOf(job)}?${inNamespace(job)}`);
-        const form = await ask(`Scale ${job.ID}`, html`${full.TaskGroups.map((/** @type {any} */ group) => html`<label>${group.Name}, at present ${group.Count} <input type="number" min="0" name="${group.Name}" value="${group.Count}" required></label>`)}`, "Scale");
+        const form = await ask(`Scale ${jobName(job)}`, html`${full.TaskGroups.map((/** @type {any} */ group) => html`<label>${group.Name}, at present ${group.Count} <input type="number" min="0" name="${group.Name}" value="${group.Count}" required></label>`)}`, "Scale");
         if (!form) break;
         for (const group of full.TaskGroups) group.Count = Number(form[group.Name]);
         await act("PUT", `/v1/jobs?${inNamespace(job)}`, { Job: full });
@@ -146,7 +149,7 @@ customElements.define("nn-jobs", class extends HTMLElement {
       }
       case "place": {
         const nodes = [...model.nodes.values()].filter(node => node.State === "ready").slice(0, 500);
-        const form = await ask(`Place an allocation of ${job.ID}`, html`<p>Without the scheduler, even if the node has no room.</p>
+        const form = await ask(`Place an allocation of ${jobName(job)}`, html`<p>Without the scheduler, even if the node has no room.</p>
           <label>Node <select name="NodeID">${nodes.map(node => html`<option value="${node.ID}">${node.Name}</option>`)}</select></label>`, "Place");
         if (form) await act("PUT", "/_emulator/allocations", { JobID: job.ID, Namespace: job.Namespace, NodeID: form.NodeID });
       }

@@ -7,7 +7,7 @@ import { drainForm, drainOf } from "./drains.js";
 import { model, on } from "./feed.js";
 import { html, render } from "./html.js";
 import { confirmDown, confirmRemoval, forceDrain } from "./node-forms.js";
-import { dateText, durationText, sizeText } from "./text.js";
+import { dateText, durationText, sizeText, speedText } from "./text.js";
 
 /** The node as a list, which is empty if it has gone. @param {string} id */
 const listOf = id => [model.nodes.get(id) ?? []].flat();
@@ -80,7 +80,7 @@ customElements.define("nn-node", class extends HTMLElement {
       const [node, allocations, agent] = await Promise.all([json(`/v1/node/${id}`), json(`/v1/node/${id}/allocations`), json(`/_emulator/node/${id}`)]);
       if (id === this.#id) render(this, view(node, allocations, agent));
     } catch (error) {
-      if (id === this.#id) render(this, html`<header><h2>No such node</h2><button data-do="close" data-key="close" aria-label="Close">×</button></header><p>${error instanceof Error && error.message}</p>`);
+      if (id === this.#id) render(this, html`<header><h2>${model.nodes.get(id)?.Name ?? "No such node"}</h2><button data-do="close" data-key="close" aria-label="Close">×</button></header><p>${error instanceof Error && error.message}</p>`);
     }
   }
 });
@@ -131,7 +131,8 @@ function driversView(drivers) {
 function view(node, allocations, agent) {
   const { Cpu, Memory, Disk } = node.NodeResources ?? {};
   const isEligible = node.SchedulingEligibility === "eligible";
-  const live = (allocations ?? []).filter(alloc => !["complete", "failed", "lost"].includes(alloc.ClientStatus));
+  const live = (allocations ?? []).filter(alloc => !["complete", "failed", "lost"].includes(alloc.ClientStatus))
+    .sort((a, b) => a.Name.localeCompare(b.Name, "en", { numeric: true }));
   const load = model.nodes.get(node.ID)?.Load ?? 0;
   const drain = model.drains.find(({ ID }) => ID === node.ID);
   const last = node.LastDrain;
@@ -144,7 +145,7 @@ function view(node, allocations, agent) {
       <dt>Address</dt><dd>${node.HTTPAddr || "none"}</dd><dt>Version</dt><dd>${node.Attributes?.["nomad.version"] ?? "unknown"}</dd>
       <dt>Pool</dt><dd><a href="#pools?find=${encodeURIComponent(node.NodePool)}">${node.NodePool}</a></dd><dt>Datacenter</dt><dd>${node.Datacenter}</dd>${node.NodeClass && html`<dt>Class</dt><dd>${node.NodeClass}</dd>`}
       <dt>Load</dt><dd class="measure"><progress class="load" value="${load}" aria-label="Load"></progress><span>${Math.round(load * 100)} %</span></dd>
-      ${Cpu && html`<dt>Resources</dt><dd>${Cpu.CpuShares.toLocaleString("en")} MHz, ${sizeText(Memory.MemoryMB)} memory, ${sizeText(Disk.DiskMB)} disk</dd>`}
+      ${Cpu && html`<dt>Resources</dt><dd>${speedText(Cpu.CpuShares)}, ${sizeText(Memory.MemoryMB)} memory, ${sizeText(Disk.DiskMB)} disk</dd>`}
       <dt>Drivers</dt><dd>${driversView(node.Drivers)}</dd>
       <dt>Heartbeats</dt><dd>${agent.Silent ? html`<span class="failed">stopped</span>` : "sent"}${agent.LastHeartbeat && `, last at ${agent.LastHeartbeat.slice(11, 19)}`}${!agent.Reachable && "; the server cannot reach the client"}</dd>
       <dt>Last drain</dt><dd>${last ? `${last.Status}, ${dateText(new Date(last.UpdatedAt))}` : "never"}${Object.entries(last?.Meta ?? {}).map(([key, value]) => html`<div><code>${key} = ${value}</code></div>`)}</dd>

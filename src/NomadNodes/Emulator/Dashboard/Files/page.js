@@ -11,6 +11,7 @@ import "./faults.js";
 import "./jobs.js";
 import "./state.js";
 import "./messages.js";
+import "./json-links.js";
 import { follow } from "./feed.js";
 
 follow();

@@ -6,14 +6,15 @@ import { states } from "./header.js";
 import { html, render } from "./html.js";
 import { jobName, runningOf } from "./jobs.js";
 import { createPool, deletePool, editPool } from "./pool-forms.js";
-import { plural, sizeText } from "./text.js";
+import { plural, sizeText, speedText } from "./text.js";
 
 /** @typedef {import("./feed.js").Pool} Pool */
 /** @typedef {import("./feed.js").Job} Job */
 
 const mostPools = 100;
 const mostJobs = 8;
-const builtIn = ["all", "default"];
+// In this order, after the other pools.
+const builtIn = ["default", "all"];
 
 /** The pools with a text in their name, description or metadata. @param {string} text @returns {Pool[]} */
 export const findPools = text => model.pools.filter(pool =>
@@ -38,7 +39,7 @@ customElements.define("nn-pools", class extends HTMLElement {
 
   #show() {
     if (this.hidden) return;
-    const pools = findPools(get("find"));
+    const pools = findPools(get("find")).sort((a, b) => builtIn.indexOf(a.Name) - builtIn.indexOf(b.Name));
     const counts = countNodes();
     const jobs = Map.groupBy(model.jobs.values(), job => job.NodePool);
     render(this, html`
@@ -92,9 +93,6 @@ const jobList = (pool, jobs) => html`
   <ul>${jobs.toSorted((a, b) => b.Missing - a.Missing || a.ID.localeCompare(b.ID)).slice(0, mostJobs).map(job => html`
     <li data-key="${jobKey(job)}"><a href="${linkTo("jobs", { job: jobKey(job) })}">${jobName(job)}</a>${runningOf(job)}</li>`)}</ul>
   ${jobs.length > mostJobs && html`<a href="${linkTo("jobs", { jobs: pool })}">${plural(jobs.length - mostJobs, "more job")}</a>`}`;
-
-/** @param {number} megahertz @returns {string} */
-const speedText = megahertz => megahertz >= 10_000 ? `${Math.round(megahertz / 1000).toLocaleString("en")} GHz` : `${megahertz} MHz`;
 
 /** @param {string} name @param {number} used @param {number} capacity @param {(amount: number) => string} textOf @returns {unknown} */
 const use = (name, used, capacity, textOf) => capacity > 0 && html`

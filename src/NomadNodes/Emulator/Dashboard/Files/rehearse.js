@@ -14,7 +14,7 @@ const mostRows = 40;
 /** @param {{Nodes?: string[], Filter?: string}} selection */
 export async function rehearse(selection) {
   const report = await ask("Rehearse a drain", html`
-    <p>Drains the nodes of a copy of this cluster, whose clock does not wait. The cluster itself does not change.</p>
+    <p>Drains the nodes in a copy of this cluster, and reports at once what happens to the jobs. The cluster itself does not change.</p>
     ${selection.Nodes ? html`<p><b>${plural(selection.Nodes.length, "selected node")}</b></p>` : html`<label>Nodes that match <input name="Filter" value="${selection.Filter}" placeholder='NodeClass == "old"' required autofocus></label>`}
     <label>Deadline <input name="Deadline" value="1h" required></label>
     <label class="check"><input type="checkbox" name="IgnoreSystemJobs" value="true"> Leave system jobs running</label>`, "Rehearse", form =>

@@ -1,11 +1,11 @@
 // @ts-check
 // <nn-requests>: what clients have sent, newest first. Requests that wait for their response grow a bar.
-import { act, json } from "./api.js";
+import { act, clientAddress, json } from "./api.js";
 import { get, set } from "./address.js";
 import { confirm, show } from "./dialog.js";
 import { model, on } from "./feed.js";
 import { html, render } from "./html.js";
-import { durationText, plural } from "./text.js";
+import { decoded, durationText, plural, targetText } from "./text.js";
 
 /** @typedef {import("./feed.js").Request} Request */
 
@@ -47,14 +47,14 @@ customElements.define("nn-requests", class extends HTMLElement {
 
   #show() {
     const words = get("request").toLowerCase().split(/\s+/).filter(Boolean);
-    const fits = (/** @type {Request} */ entry) => words.every(word => `${entry.Method} ${entry.Target} ${entry.Status ?? "waiting"} ${entry.Fault} ${entry.Condition} ${entry.Error}`.toLowerCase().includes(word));
+    const fits = (/** @type {Request} */ entry) => words.every(word => `${entry.Method} ${entry.Target} ${targetText(entry.Target)} ${entry.Status ?? "waiting"} ${entry.Fault} ${entry.Condition} ${entry.Error}`.toLowerCase().includes(word));
     const rows = [...model.requests.values()].filter(fits).sort((a, b) => b.Sequence - a.Sequence);
     const unknown = Object.entries(model.unknown);
     render(/** @type {Element} */ (this.querySelector(".unknown")), html`${unknown.length > 0 && html`
       <section class="card warning"><h2>Clients requested paths that this server does not have</h2>
         <ul>${unknown.map(([path, count]) => html`<li><code>${path}</code> <small>${plural(count, "time")}</small></li>`)}</ul></section>`}`);
     render(/** @type {Element} */ (this.querySelector(".rows")), rows.length === 0
-      ? html`<div class="empty">${words.length > 0 ? html`<b>No request matches</b>` : html`<b>No requests yet</b><p>Point a client at <code>${location.origin}</code></p>`}</div>`
+      ? html`<div class="empty">${words.length > 0 ? html`<b>No request matches</b>` : html`<b>No requests yet</b><p>Point a client at <code>${clientAddress}</code></p>`}</div>`
       : html`<table class="card"><thead><tr><th class="number">#</th><th>Method</th><th class="wide">Path</th><th>Status</th><th class="number">Time</th><th></th></tr></thead><tbody>${rows.slice(0, mostRows).map(row)}</tbody></table>
         ${rows.length > mostRows && html`<p class="hint">${plural(rows.length - mostRows, "older request")} not shown.</p>`}`);
   }
@@ -72,8 +72,8 @@ function row(entry) {
   const waited = (Date.now() - Date.parse(entry.Time)) / 1000;
   return html`<tr data-key="${Sequence}" class="${hasFailed(entry) && "error"}">
     <td class="number hint">${Sequence}</td><td>${Method}</td>
-    <td class="wide"><button class="link" data-do="details" value="${Sequence}" title="Show headers and body">${Target}</button>${Fault && html` <span class="badge">${Fault}</span>`}${entry.Condition && html` <span class="badge">${entry.Condition}</span>`}${entry.Error && html`<div class="hint">${entry.Error.slice(0, 200)}</div>`}</td>
-    <td class="${hasFailed(entry) && "failed"}">${Status === 0 ? "none" : Status ?? ""}</td>
+    <td class="wide"><button class="link" data-do="details" value="${Sequence}" title="Show headers and body">${targetText(Target)}</button>${Fault && html` <span class="badge">${Fault}</span>`}${entry.Condition && html` <span class="badge">${entry.Condition}</span>`}${entry.Error && html`<div class="hint">${entry.Error.slice(0, 200)}</div>`}</td>
+    <td class="${hasFailed(entry) && "failed"}">${Status === 0 ? "none" : Status ?? html`<span class="hint">waiting</span>`}</td>
     <td class="number">${Duration === undefined ? html`<progress max="${longestWait}" value="${Math.round(waited)}" aria-label="Waits for its response"></progress> ${durationText(Math.round(waited))}` : durationText(Duration)}</td>
     <td class="actions"><button data-do="fault" value="${Sequence}" title="Add a fault rule for requests like this one">Fault…</button></td></tr>`;
 }
@@ -84,11 +84,18 @@ export async function showDetails(sequence) {
   const entry = Requests.find((/** @type {Request} */ other) => other.Sequence === sequence);
   if (!entry) return;
   show(`${entry.Method} ${entry.Path}`, html`
-    ${entry.Query && html`<p><code>?${entry.Query}</code></p>`}
     <p>Status <b class="${hasFailed(entry) && "failed"}">${entry.Status ?? "none yet"}</b>${entry.Index !== null && html`, index ${entry.Index}`}${entry.Duration && html`, after ${entry.Duration}`}${entry.Fault && html`, by the rule <b>${entry.Fault}</b>`}</p>
     ${entry.Error && html`<pre class="failed">${entry.Error}</pre>`}
-    <dl>${Object.entries(entry.Headers).map(([name, value]) => html`<dt>${name}</dt><dd><code>${value}</code></dd>`)}</dl>
+    ${entry.Query && html`<h3>Query</h3><dl>${entry.Query.split("&").map(parameter)}</dl>
+      ${decoded(entry.Query) !== entry.Query && html`<p class="hint">Sent as <code>${entry.Query}</code></p>`}`}
+    <h3>Headers</h3><dl>${Object.entries(entry.Headers).map(([name, value]) => html`<dt>${name}</dt><dd><code>${value}</code></dd>`)}</dl>
     ${entry.Body && html`<h3>Body</h3><pre>${pretty(entry.Body)}</pre>`}`);
+}
+
+/** @param {string} pair */
+function parameter(pair) {
+  const [name, ...value] = pair.split("=");
+  return html`<dt>${decoded(name)}</dt><dd><code>${decoded(value.join("="))}</code></dd>`;
 }
 
 /** @param {string} text */

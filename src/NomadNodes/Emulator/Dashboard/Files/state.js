@@ -39,7 +39,7 @@ customElements.define("nn-state", class extends HTMLElement {
         <footer><button data-do="create">Create a cluster…</button></footer></section>
       <section class="card"><h2>This server</h2>
         ${info && html`<dl><dt>Version</dt><dd>${info.Version}</dd><dt>Edition</dt><dd>${info.Edition}</dd><dt>ACLs</dt><dd>${info.Acl ? "on" : "off"}</dd><dt>Simulation</dt><dd>${info.Simulation}</dd></dl>`}
-        <footer><a href="/_emulator/docs">Documentation</a> <a href="/swagger/index.html">API description</a> <a href="/v1/nodes?pretty">Nodes as JSON</a></footer></section>`);
+        <footer><a href="/v1/nodes?pretty">Nodes as JSON</a></footer></section>`);
   }
 
   /** @param {string} what @param {string} name */

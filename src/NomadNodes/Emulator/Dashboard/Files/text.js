@@ -5,7 +5,26 @@
 export const plural = (count, one, many = `${one}s`) => `${count.toLocaleString("en")} ${count === 1 ? one : many}`;
 
 /** @param {number} megabytes */
-export const sizeText = megabytes => megabytes >= 10_000 ? `${Math.round(megabytes / 1024).toLocaleString("en")} GB` : `${megabytes} MB`;
+export const sizeText = megabytes => megabytes >= 1024 ? `${rounded(megabytes / 1024)} GB` : `${megabytes} MB`;
+
+/** @param {number} megahertz */
+export const speedText = megahertz => megahertz >= 1000 ? `${rounded(megahertz / 1000)} GHz` : `${megahertz} MHz`;
+
+/** @param {number} amount */
+const rounded = amount => amount.toLocaleString("en", { maximumFractionDigits: amount < 10 ? 1 : 0 });
+
+/** A part of a query, decoded; as it was sent if its escapes are not valid or hide a character that cannot be seen. @param {string} part */
+export function decoded(part) {
+  try {
+    const text = decodeURIComponent(part.replaceAll("+", " "));
+    return /\p{C}/u.test(text) ? part : text;
+  } catch {
+    return part;
+  }
+}
+
+/** A path with its query decoded. @param {string} target */
+export const targetText = target => target.replace(/\?.*/s, query => query.split("&").map(decoded).join("&"));
 
 /** @param {Date} time In UTC, as Nomad shows it. */
 export const dateText = time => time.toISOString().slice(0, 19).replace("T", " ");
