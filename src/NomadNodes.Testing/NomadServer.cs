@@ -40,6 +40,12 @@ public sealed class NomadServer : IAsyncDisposable
     public Uri Address => _link.Target.PublicAddress;
 
     /// <summary>
+    /// Gets the address at which a browser shows this cluster. For a server that <see cref="StartAsync"/> started, it contains the tokens
+    /// that the page needs. A breakpoint also stops such a server, so let the test wait with <see cref="Task.Delay(TimeSpan)"/> instead.
+    /// </summary>
+    public Uri DashboardAddress => _link.Target.DashboardWith(Token);
+
+    /// <summary>
     /// Gets the secret of the management token, or the token that was passed to <see cref="Connect"/>. It is null if ACLs are disabled.
     /// </summary>
     public string? Token => _link.Token;

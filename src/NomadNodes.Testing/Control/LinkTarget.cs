@@ -11,10 +11,29 @@ internal sealed record LinkTarget(Uri Address, string? Cluster = null, string? C
 
     public const string TokenHeader = "X-Nomad-Token";
 
+    public const string ControlTokenHeader = "X-Emulator-Token";
+
     private const string ClusterHeader = "X-Emulator-Cluster";
 
     /// <summary>Gets the address of the cluster for clients that cannot set a header.</summary>
     public Uri PublicAddress => Cluster is null ? Address : new UriBuilder(Address) { Host = $"{Cluster}.localhost" }.Uri;
+
+    /// <summary>Gets the page of the dashboard. It is at the server's port, where the user can choose any cluster.</summary>
+    public Uri Dashboard { get; init; } = new(Address, "/_emulator/ui/");
+
+    /// <summary>
+    /// Gets the address of the dashboard with the tokens of a server in this process. They are in the fragment, which a browser does not
+    /// send. The tokens of another server outlive the test, so they are left out.
+    /// </summary>
+    public Uri DashboardWith(string? token)
+    {
+        (string Name, string? Value)[] headers = [(TokenHeader, token), (ControlTokenHeader, ControlToken)];
+        var tokens = headers
+            .Where(header => IsInProcess && header.Value is not null)
+            .Select(header => $"{header.Name}={Uri.EscapeDataString(header.Value!)}")
+            .ToList();
+        return tokens.Count == 0 ? Dashboard : new Uri(Dashboard, $"#fleet?{string.Join('&', tokens)}");
+    }
 
     /// <summary>Creates an HTTP client with separate connections. It ignores the proxy settings of the environment.</summary>
     public HttpClient CreateClient()

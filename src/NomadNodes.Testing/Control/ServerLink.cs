@@ -27,7 +27,7 @@ internal sealed class ServerLink : IDisposable
         _http.DefaultRequestHeaders.Add(UnseenHeader, "true");
         if (target.ControlToken is { } control)
         {
-            _http.DefaultRequestHeaders.Add("X-Emulator-Token", control);
+            _http.DefaultRequestHeaders.Add(LinkTarget.ControlTokenHeader, control);
         }
     }
 

@@ -32,9 +32,10 @@ public sealed class ClustersHandle
         configure?.Invoke(options);
         options.Port ??= _link.Target.IsInProcess ? 0 : null;
         var created = await _link.PostAsync<ClusterInfo>(PathOf(name), ToJson(options), cancellationToken);
+        var dashboard = new Uri(_link.Target.Dashboard, $"?cluster={Uri.EscapeDataString(name)}");
         var target = options.Port is null
-            ? _link.Target with { Cluster = name }
-            : _link.Target with { Address = new Uri(created.Address), Cluster = null };
+            ? _link.Target with { Cluster = name, Dashboard = dashboard }
+            : _link.Target with { Address = new Uri(created.Address), Cluster = null, Dashboard = dashboard };
         var link = new ServerLink(target) { Patience = _link.Patience, TimeProvider = options.Clock is null ? _link.TimeProvider : null };
         try
         {
