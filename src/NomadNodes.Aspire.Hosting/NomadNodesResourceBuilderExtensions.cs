@@ -11,8 +11,8 @@ public static class NomadNodesResourceBuilderExtensions
     private const string RandomPorts = "DcpPublisher:RandomizePorts";
 
     /// <summary>
-    /// Adds a server that behaves like a Nomad cluster and runs in the process of the AppHost. It has a health check, and commands that
-    /// reset it and advance its clock. It is not part of a deployment.
+    /// Adds a server that behaves like a Nomad cluster and runs in the process of the AppHost. It has a health check, a link to its
+    /// dashboard, and commands that reset it and advance its clock. It is not part of a deployment.
     /// </summary>
     /// <param name="builder">The application.</param>
     /// <param name="name">The name of the resource.</param>

@@ -28,11 +28,15 @@ internal sealed partial class ServerInAppHost : IAsyncDisposable
             resource.SetStarted(_server);
             // The health check and the links of the dashboard wait for this event.
             await start.Eventing.PublishAsync(new ResourceEndpointsAllocatedEvent(resource, start.Services), cancellationToken);
+            var dashboard = new UrlSnapshot(Name: null, _server.DashboardAddress.AbsoluteUri, IsInternal: false)
+            {
+                DisplayProperties = new UrlDisplayPropertiesSnapshot("Dashboard"),
+            };
             await start.Notifications.PublishUpdateAsync(resource, state => state with
             {
                 State = KnownResourceStates.Running,
                 StartTimeStamp = DateTime.UtcNow,
-                Urls = [.. state.Urls.Select(url => url with { IsInactive = false })],
+                Urls = [.. state.Urls.Select(url => url with { IsInactive = false }), dashboard],
             });
         }
         catch (Exception error) when (!cancellationToken.IsCancellationRequested)

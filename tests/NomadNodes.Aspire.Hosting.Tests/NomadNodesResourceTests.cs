@@ -43,7 +43,12 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
         var server = await _nomad.Resource.GetServerAsync(_patience);
         Assert.Equal(_app.GetEndpoint("cluster"), server.Address);
         Assert.Equal("1.9", (await server.State.StatusAsync(_patience)).NomadVersion);
-        Assert.Equal(server.Address, new Uri(Assert.Single(healthy.Snapshot.Urls).Url));
+        Assert.Collection(
+            healthy.Snapshot.Urls,
+            endpoint => Assert.Equal(server.Address, new Uri(endpoint.Url)),
+            link => Assert.Equal(
+                ("Dashboard", $"{server.Address}_emulator/ui/#fleet?X-Nomad-Token={Token}", false),
+                (link.DisplayProperties.DisplayName, link.Url, link.IsInactive)));
 
         var context = _app.Services.GetRequiredService<DistributedApplicationExecutionContext>();
         var client = await ExecutionConfigurationBuilder
