@@ -1,4 +1,5 @@
 using NomadNodes.Cli.Logging;
+using NomadNodes.Cli.Manual;
 using NomadNodes.Cli.OpenApi;
 using NomadNodes.Hosting;
 using NomadNodes.Settings;
@@ -33,7 +34,9 @@ internal static class ProgramHost
         builder.Services.AddGeneratedApiDocument();
 
         var app = builder.Build();
+        app.UseManualRedirect();
         app.UseNomad();
+        app.MapManual();
         app.MapGeneratedApiDocument();
         return app;
     }

@@ -27,7 +27,8 @@ internal static class DocumentationControl
             $"<li><a href=\"{ControlApi.Prefix}{Path}/{name}\">{WebUtility.HtmlEncode(TitleOf(name))}</a></li>");
         return TypedResults.Text(
             "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>NomadNodes "
-                + $"documentation</title></head>\n<body><h1>Documentation</h1>\n<ul>\n{string.Join('\n', links)}\n</ul></body></html>\n",
+                + $"documentation</title><link rel=\"icon\" href=\"{DashboardControl.Address}icon.svg\"></head>\n"
+                + $"<body><h1>Documentation</h1>\n<ul>\n{string.Join('\n', links)}\n</ul></body></html>\n",
             "text/html; charset=utf-8");
     }
 
@@ -35,7 +36,7 @@ internal static class DocumentationControl
         ? TypedResults.Stream(EmbeddedFiles.Open(Prefix + name), "text/plain; charset=utf-8")
         : new ControlError([Suggestion.NotFound("page", name, names)], StatusCodes.Status404NotFound);
 
-    private static List<string> Names() =>
+    public static List<string> Names() =>
     [
         .. EmbeddedFiles.Names
             .Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
@@ -43,10 +44,12 @@ internal static class DocumentationControl
             .Order(StringComparer.OrdinalIgnoreCase),
     ];
 
-    // The first line is the heading.
-    private static string TitleOf(string name)
+    public static string Read(string name)
     {
         using var reader = new StreamReader(EmbeddedFiles.Open(Prefix + name));
-        return reader.ReadLine()?.TrimStart('#', ' ') ?? name;
+        return reader.ReadToEnd();
     }
+
+    // The first line is the heading.
+    private static string TitleOf(string name) => Read(name).Split('\n', 2)[0].TrimStart('#', ' ').TrimEnd();
 }

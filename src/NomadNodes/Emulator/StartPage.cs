@@ -17,7 +17,7 @@ internal sealed class StartPage(ServerSettings settings, CurrentMode mode) : IMi
     public static bool IsBrowserAtRoot(HttpContext context) =>
         context.Request is { Path.Value: "/" } request
         && (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
-        && AcceptsHtml(request.Headers.Accept.ToString());
+        && AcceptsHtml(request);
 
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
@@ -32,7 +32,7 @@ internal sealed class StartPage(ServerSettings settings, CurrentMode mode) : IMi
     }
 
     // Clients that accept every type, such as curl, do not request a page.
-    private static bool AcceptsHtml(string accept) => accept.Split(',').Any(part =>
+    public static bool AcceptsHtml(HttpRequest request) => request.Headers.Accept.ToString().Split(',').Any(part =>
         MediaTypeWithQualityHeaderValue.TryParse(part, out var type)
         && Html.Equals(type.MediaType, StringComparison.OrdinalIgnoreCase)
         && type.Quality is not 0);

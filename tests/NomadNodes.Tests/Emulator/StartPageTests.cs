@@ -87,6 +87,6 @@ public sealed partial class StartPageTests : IAsyncLifetime
     private static Task<ServerApp> StartWithoutControlAsync() =>
         TestServer.StartAsync(TestServer.Settings with { Control = new ControlSettings { Access = ControlAccess.Off } });
 
-    [GeneratedRegex("href=\"([^\"]+)\"")]
+    [GeneratedRegex("<a href=\"([^\"]+)\"")]
     private static partial Regex Links();
 }

@@ -1,0 +1,29 @@
+using Microsoft.AspNetCore.StaticFiles;
+using NomadNodes.Emulator;
+
+namespace NomadNodes.Cli.Manual;
+
+/// <summary>The embedded files of the manual. Each has its path in the repository, so that relative links work as they do there.</summary>
+internal static class ManualFiles
+{
+    public const string Readme = "README.md";
+
+    private const string Prefix = "Manual.";
+
+    public static IEnumerable<(string Path, string Markdown)> Pages() =>
+        DocumentationControl.Names().Select(name => (PathOf(name), DocumentationControl.Read(name)));
+
+    /// <summary>Gets the path of a page from its name under /_emulator/docs.</summary>
+    public static string PathOf(string name) => name is "" or Readme ? name : "docs/" + name;
+
+    public static bool Contains(string path) =>
+        DocumentationControl.Names().Any(name => PathOf(name) == path)
+        || typeof(ManualFiles).Assembly.GetManifestResourceInfo(Prefix + path) is not null;
+
+    /// <summary>Returns the response for a picture or the style sheet, or null if there is no such file.</summary>
+    public static IResult? FindAsset(string path) =>
+        new FileExtensionContentTypeProvider().TryGetContentType(path, out var type)
+        && typeof(ManualFiles).Assembly.GetManifestResourceStream(Prefix + path) is { } content
+            ? TypedResults.Stream(content, type)
+            : null;
+}

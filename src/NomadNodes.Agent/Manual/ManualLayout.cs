@@ -1,0 +1,57 @@
+using NomadNodes.Emulator;
+using NomadNodes.Model;
+using static System.Net.WebUtility;
+
+namespace NomadNodes.Cli.Manual;
+
+/// <summary>Creates the HTML documents of the manual: a header, the list of pages, and the content.</summary>
+internal static class ManualLayout
+{
+    public static string Of(ManualPage page) => Document(page.Title, page.Html, page);
+
+    public static string Start() => Document("Contents", $"""
+        <h1>Manual</h1>
+        <p>For NomadNodes {ProductVersion.Text}. Begin with the <a href="{ManualSetup.Address}{ManualFiles.Readme}">overview</a>.</p>
+        {ManualContents.Html}
+        <ul>{string.Concat(ManualContents.Others.Select(page => Item(page, null)))}</ul>
+        """);
+
+    public static string NotFound(string path) => Document("Not found", $"""
+        <h1>Not found</h1>
+        <p>The manual has no page <code>{HtmlEncode(path)}</code>. See the <a href="{ManualSetup.Address}">contents</a>.</p>
+        """);
+
+    private static string Document(string title, string content, ManualPage? current = null) => $"""
+        <!DOCTYPE html>
+        <html lang="en">
+        <head>
+        <meta charset="utf-8">
+        <meta name="viewport" content="width=device-width, initial-scale=1">
+        <title>{HtmlEncode(title)} · NomadNodes manual</title>
+        <link rel="icon" href="{DashboardControl.Address}icon.svg">
+        <link rel="stylesheet" href="{ManualSetup.Address}manual.css">
+        </head>
+        <body>
+        <header>
+        <strong><img src="{DashboardControl.Address}icon.svg" alt="" width="20" height="20">NomadNodes</strong>
+        <a href="{ManualSetup.Address}">Contents</a>
+        <a href="{DashboardControl.Address}">Dashboard</a> <a href="/swagger/index.html">API</a>
+        </header>
+        <main>
+        {content}
+        </main>
+        <nav aria-label="Pages"><ul>{string.Concat(ManualContents.Pages.Select(page => Item(page, current)))}</ul></nav>
+        </body>
+        </html>
+
+        """;
+
+    private static string Item(ManualPage page, ManualPage? current)
+    {
+        var title = page.Path == ManualFiles.Readme ? "Overview" : HtmlEncode(page.Title);
+        var sections = page.Sections.Select(section => $"""<li><a href="#{section.Anchor}">{HtmlEncode(section.Title)}</a></li>""");
+        return page == current
+            ? $"""<li><a href="{page.Address}" aria-current="page">{title}</a><ul>{string.Concat(sections)}</ul></li>"""
+            : $"""<li><a href="{page.Address}">{title}</a></li>""";
+    }
+}

@@ -1,0 +1,43 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using NomadNodes.Emulator;
+
+namespace NomadNodes.Cli.Manual;
+
+/// <summary>Serves the documentation as HTML under /_emulator/manual. The library serves only its Markdown.</summary>
+internal static class ManualSetup
+{
+    public const string Address = ControlApi.Prefix + "/manual/";
+
+    private const string MarkdownAddress = ControlApi.Prefix + DocumentationControl.Path;
+
+    /// <summary>
+    /// Sends browsers from the Markdown to the manual. It comes before the guard of the control API, because a link cannot send a token.
+    /// </summary>
+    public static void UseManualRedirect(this IApplicationBuilder app) => app.Use(next => context =>
+    {
+        if (context.Request.Path.StartsWithSegments(MarkdownAddress, out var rest) && HttpMethods.IsGet(context.Request.Method))
+        {
+            context.Response.Headers.Vary = "Accept";
+            if (StartPage.AcceptsHtml(context.Request))
+            {
+                context.Response.Redirect(Address + ManualFiles.PathOf(rest.ToUriComponent().TrimStart('/')));
+                return Task.CompletedTask;
+            }
+        }
+
+        return next(context);
+    });
+
+    // A RequestDelegate needs no compiling at the start, and Markdig is loaded by the first request.
+    public static void MapManual(this IEndpointRouteBuilder app) => app
+        .MapGet(Address + "{**path}", context => Find(context.GetRouteValue("path") as string ?? "").ExecuteAsync(context))
+        .WithMetadata(new ControlEndpoint(), new DashboardEndpoint());
+
+    private static IResult Find(string path) =>
+        path.Length == 0 ? Html(ManualLayout.Start())
+        : ManualPage.All.FirstOrDefault(page => page.Path == path) is { } page ? Html(ManualLayout.Of(page))
+        : ManualFiles.FindAsset(path) ?? Html(ManualLayout.NotFound(path), StatusCodes.Status404NotFound);
+
+    private static ContentHttpResult Html(string page, int status = StatusCodes.Status200OK) =>
+        TypedResults.Text(page, "text/html; charset=utf-8", statusCode: status);
+}

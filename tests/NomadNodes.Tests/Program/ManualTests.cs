@@ -1,0 +1,123 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Program;
+
+/// <summary>The documentation as the program shows it to a browser.</summary>
+public sealed partial class ManualTests(ProgramHostTests.Factory program) : IClassFixture<ProgramHostTests.Factory>
+{
+    private const string Start = "/_emulator/manual/";
+
+    private readonly HttpClient _client = program.CreateDefaultClient();
+
+    [Fact]
+    public async Task StartPage_ListsEveryPage()
+    {
+        var content = (await _client.GetStringAsync(Start)).Split("<main>")[1].Split("</main>")[0];
+
+        Assert.Superset(Pages().ToHashSet(), Links().Matches(content).Select(link => link.Groups[1].Value).ToHashSet());
+    }
+
+    [Fact]
+    public async Task EveryLinkAnchorAndPicture_Exists()
+    {
+        Dictionary<string, string?> fetched = [];
+        async Task<string?> GetAsync(string path)
+        {
+            if (!fetched.TryGetValue(path, out var text))
+            {
+                using var response = await BrowseAsync(_client, path);
+                text = fetched[path] = response.StatusCode is HttpStatusCode.OK or HttpStatusCode.Found or HttpStatusCode.MovedPermanently
+                    ? await response.Content.ReadAsStringAsync()
+                    : null;
+            }
+
+            return text;
+        }
+
+        List<string> dead = [];
+        foreach (var page in Pages().Append(Start))
+        {
+            var html = (await GetAsync(page))!;
+            var links = Links().Matches(html).Select(link => WebUtility.HtmlDecode(link.Groups[1].Value));
+            foreach (var link in links.Where(link => link is ['/' or '#', ..] || !link.Contains("://", StringComparison.Ordinal)))
+            {
+                var parts = link.Split('#');
+                var target = parts[0] is "" ? html : await GetAsync(parts[0]);
+                var needsAnchor = parts is [var path, _] && (path is "" || path.StartsWith(Start, StringComparison.Ordinal));
+                if (target is null || (needsAnchor && !target.Contains($"id=\"{parts[1]}\"", StringComparison.Ordinal)))
+                {
+                    dead.Add($"{page}: {link}");
+                }
+            }
+
+            var files = Files().Matches(html).Select(file => file.Groups[1].Value);
+            dead.AddRange(files.Where(file => !Path.Exists(Repository.PathOf(file))).Select(file => $"{page}: {file}"));
+        }
+
+        Assert.True(dead.Count == 0, string.Join('\n', dead));
+    }
+
+    [Fact]
+    public async Task EveryTable_IsConverted()
+    {
+        foreach (var page in Pages())
+        {
+            Assert.DoesNotContain("|---", await _client.GetStringAsync(page), StringComparison.Ordinal);
+        }
+    }
+
+    [Theory]
+    [InlineData("/_emulator/docs", Start)]
+    [InlineData("/_emulator/docs/README.md", Start + "README.md")]
+    [InlineData("/_emulator/docs/settings.md", Start + "docs/settings.md")]
+    public async Task Browser_IsSentToTheManual_AndOtherClientsAreNot(string path, string page)
+    {
+        using var browser = await BrowseAsync(_client, path);
+        using var other = await _client.GetAsync(path);
+
+        Assert.Equal((HttpStatusCode.Found, page), (browser.StatusCode, browser.Headers.Location?.OriginalString));
+        Assert.Equal((HttpStatusCode.OK, "Accept"), (other.StatusCode, other.Headers.Vary.Single()));
+        await using var library = await TestServer.StartAsync();
+        using var client = new HttpClient { BaseAddress = library.Address };
+        Assert.Equal(await client.GetStringAsync(path), await other.Content.ReadAsStringAsync());
+    }
+
+    [Fact]
+    public async Task UnknownPage_IsNotFound_AndItsNameStaysText()
+    {
+        using var response = await BrowseAsync(_client, Start + "%3Cb%3E.md");
+
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.Contains("&lt;b&gt;.md", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Control:Token", "secret", HttpStatusCode.OK)]
+    [InlineData("Control:Access", "off", HttpStatusCode.NotFound)]
+    public async Task Manual_FollowsControlAccess_ButNeedsNoToken(string setting, string value, HttpStatusCode status)
+    {
+        await using var guarded = program.WithWebHostBuilder(builder => builder.UseSetting(setting, value));
+
+        using var response = await BrowseAsync(guarded.CreateClient(), "/_emulator/docs/settings.md");
+
+        Assert.Equal(status, response.StatusCode);
+    }
+
+    private static IEnumerable<string> Pages() =>
+        Directory.GetFiles(Repository.PathOf("docs"), "*.md").Select(file => $"{Start}docs/{Path.GetFileName(file)}")
+            .Append(Start + "README.md");
+
+    private static async Task<HttpResponseMessage> BrowseAsync(HttpClient client, string path)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, path) { Headers = { { "Accept", "text/html,*/*;q=0.8" } } };
+        return await client.SendAsync(request);
+    }
+
+    [GeneratedRegex("<(?:a|img|link) [^>]*?(?:href|src)=\"([^\"]*)\"")]
+    private static partial Regex Links();
+
+    [GeneratedRegex("<code class=\"file\"[^>]*>([^<]*)")]
+    private static partial Regex Files();
+}
