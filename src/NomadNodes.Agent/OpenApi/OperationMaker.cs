@@ -53,13 +53,18 @@ internal sealed class OperationMaker
         Name = parameter.Name,
         In = Enum.Parse<ParameterLocation>(parameter.In, ignoreCase: true),
         Required = parameter.In == "path",
-        Description = parameter.Description,
+        Description = parameter.IsPrefilled || parameter.Type == "boolean"
+            ? parameter.Description
+            : $"{parameter.Description} Example: `{parameter.Example}`",
         Schema = new OpenApiSchema
         {
             Type = Enum.Parse<JsonSchemaType>(parameter.Type, ignoreCase: true),
             Format = parameter.Type == "integer" ? "int64" : null,
         },
-        Example = parameter.Type == "string" ? JsonValue.Create(parameter.Example) : JsonNode.Parse(parameter.Example),
+        // Tools send every example. Those of index and filter would make a request block, or its result empty.
+        Example = !parameter.IsPrefilled ? null
+            : parameter.Type == "string" ? JsonValue.Create(parameter.Example)
+            : JsonNode.Parse(parameter.Example),
     };
 
     private OpenApiRequestBody Body(BodyDoc body, string id) => new()

@@ -45,7 +45,12 @@ internal static class AclBindingRuleDocs
     {
         Description = "The ID in the body must match the path. The request requires a management token.",
         Parameters = [Id],
-        Body = Body,
+        Body = Body with
+        {
+            Example = new Example(
+                $$"""{"ID": "{{RuleId}}", "AuthMethod": "ci", "BindType": "policy", "BindName": "readonly"}""",
+                typeof(ACLBindingRuleRequest)),
+        },
         Responses =
         [
             .. WriteResponses,

@@ -42,7 +42,11 @@ internal static class AclRoleDocs
     {
         Description = "The ID in the body must match the path. The request requires a management token.",
         Parameters = [Id],
-        Body = Body,
+        Body = Body with
+        {
+            Example = new Example(
+                $$"""{"ID": "{{Id.Example}}", "Name": "operators", "Policies": [{"Name": "readonly"}]}""", typeof(ACLRoleRequest)),
+        },
         Responses = [.. WriteResponses, CommonDocs.Error("The body contains another ID", AclErrors.RoleMismatch)],
     };
 

@@ -65,7 +65,12 @@ internal static class AclTokenDocs
         Description = "The AccessorID in the body must match the path. The secret, the times and Global cannot change. "
             + "The request requires a management token.",
         Parameters = [Accessor],
-        Body = Body,
+        Body = Body with
+        {
+            Example = new Example(
+                $$"""{"AccessorID": "{{Accessor.Example}}", "Name": "deploy", "Type": "client", "Policies": ["readonly"]}""",
+                typeof(ACLTokenRequest)),
+        },
         Responses = [.. WriteResponses, CommonDocs.Error("The body contains another AccessorID", AclErrors.AccessorMismatch)],
     };
 
@@ -140,9 +145,7 @@ internal static class AclTokenDocs
     private static BodyDoc Body => new(
         "Type is client or management. A client token has Policies or Roles, which are specified by ID or Name. "
             + "ExpirationTTL is a Go duration or a number of nanoseconds, from 1m to 24h.",
-        new Example(
-            """{"Name": "ci", "Type": "client", "Policies": ["readonly"], "Roles": [{"Name": "ops"}], "ExpirationTTL": "1h"}""",
-            typeof(ACLTokenRequest)));
+        new Example("""{"Name": "ci", "Type": "client", "Policies": ["readonly"]}""", typeof(ACLTokenRequest)));
 
     private static IReadOnlyList<ResponseDoc> WriteResponses =>
     [

@@ -116,7 +116,8 @@ internal static class AgentDocs
     {
         AcceptsAnyRegion = true,
         Description = "The request has no effect. It requires agent:write and fails without a local client (Client:Enabled).",
-        Parameters = [ParameterDoc.Text("address", "An address as host:port. The parameter can be repeated.", "127.0.0.1:4647")],
+        Parameters =
+            [ParameterDoc.Text("address", "An address as host:port. The parameter can be repeated.", "127.0.0.1:4647").Prefilled()],
         Responses =
         [
             new ResponseDoc(200, "The request was accepted.", "", ""),
@@ -155,7 +156,7 @@ internal static class AgentDocs
         Description = "The member gets the status leaving. An unknown name is accepted. The request requires agent:write.",
         Parameters =
         [
-            ParameterDoc.Text("node", "The name of the server.", "server-2.global"),
+            ParameterDoc.Text("node", "The name of the server.", "server-2.global").Prefilled(),
             ParameterDoc.Switch("prune", "Remove the member from the list.", "true"),
         ],
         Responses =

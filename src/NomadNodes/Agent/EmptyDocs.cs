@@ -43,7 +43,7 @@ internal static class EmptyDocs
     {
         Parameters =
         [
-            ParameterDoc.Text("type", $"The type: {types}. Without it, the list is empty and has no index.", "csi"),
+            ParameterDoc.Text("type", $"The type: {types}. Without it, the list is empty and has no index.", "csi").Prefilled(),
             CommonDocs.Namespaces,
         ],
         Responses = [ResponseDoc.Read("None.", "[]"), CommonDocs.Error("The type is unknown", ClientErrors.ResourceNotFound)],

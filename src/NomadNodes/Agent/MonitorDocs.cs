@@ -15,9 +15,9 @@ internal static class MonitorDocs
             ParameterDoc.Text(
                 "log_level",
                 "The minimum level of the lines: trace, debug, info, warn or error. The default is info.",
-                "debug"),
+                "debug").Prefilled(),
             ParameterDoc.Switch("log_json", "Whether each line is a JSON object.", "true"),
-            ParameterDoc.Switch("plain", "Whether the lines are sent as plain text and not in frames.", "true"),
+            ParameterDoc.Switch("plain", "Whether the lines are sent as plain text and not in frames.", "true").Prefilled(),
             .. AgentDocs.Target,
         ],
         Responses =

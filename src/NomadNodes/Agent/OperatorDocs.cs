@@ -72,7 +72,7 @@ internal static class OperatorDocs
     public static readonly EndpointDoc RemovePeer = new("Remove a server")
     {
         Description = "The request always fails, because there is no other server.",
-        Parameters = [ParameterDoc.Text("id", "The ID of the server.", "7e6ba7f6-95f9-84bc-49f8-07efba33d6ab")],
+        Parameters = [ParameterDoc.Text("id", "The ID of the server.", "7e6ba7f6-95f9-84bc-49f8-07efba33d6ab").Prefilled()],
         Responses =
         [
             CommonDocs.Error("The ID is missing", OperatorErrors.PeerWithoutId),

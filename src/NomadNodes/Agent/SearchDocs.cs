@@ -29,7 +29,7 @@ internal static class SearchDocs
             + "Matches near the beginning of a short name come first. Objects without a name are found by the beginning of their ID.",
         Parameters = [CommonDocs.Namespaces],
         HasReadParameters = true,
-        Body = new("Context is a type of object or all. Text must have at least two bytes.", """{"Text": "web", "Context": "nodes"}"""),
+        Body = new("Context is a type of object or all. Text must have at least two bytes.", """{"Text": "gpu", "Context": "nodes"}"""),
         Responses =
         [
             ResponseDoc.Read(

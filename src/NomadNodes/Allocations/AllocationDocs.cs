@@ -16,7 +16,7 @@ internal static class AllocationDocs
             ParameterDoc.Text(
                 "prefix",
                 "The beginning of the allocation ID. The number of hexadecimal digits must be even. Hyphens are ignored.",
-                "5456bd7a"),
+                JobExamples.AllocationId[..8]),
             ParameterDoc.Switch("resources", "Include AllocatedResources.", "true"),
             ParameterDoc.Switch("task_states", "Include TaskStates. The default is true.", "false"),
             .. CommonDocs.Page, CommonDocs.Namespaces,
@@ -37,7 +37,8 @@ internal static class AllocationDocs
         Description = "Stops the allocation. The scheduler then replaces it.",
         Parameters =
         [
-            ParameterDoc.Path("id", "The allocation's ID, in full.", JobExamples.AllocationId),
+            // Another allocation of the demo cluster, so that the other examples still work afterwards.
+            ParameterDoc.Path("id", "The allocation's ID, in full.", "fefe81d0-08b2-4eca-fae6-6560cde46d31"),
             ParameterDoc.Switch("no_shutdown_delay", "Stop the tasks without their shutdown delay.", "true"),
             ParameterDoc.Switch("reschedule", "Set Reschedule in the DesiredTransition of the allocation.", "true"),
         ],

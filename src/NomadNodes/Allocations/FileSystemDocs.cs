@@ -1,4 +1,5 @@
 using NomadNodes.Http;
+using NomadNodes.Jobs;
 using NomadNodes.Nodes;
 
 namespace NomadNodes.Allocations;
@@ -12,9 +13,9 @@ internal static class FileSystemDocs
             + "readat and stream find no file, and logs are empty. Every method is accepted.",
         Parameters =
         [
-            ParameterDoc.Path("id", "The action, a slash, and the ID of the allocation.", "ls/554510e5-0b1f-8f3a-9d7c-2f6f1f3f9a01"),
+            ParameterDoc.Path("id", "The action, a slash, and the ID of the allocation.", "ls/" + JobExamples.AllocationId),
             ParameterDoc.Text("path", "The path in the allocation's folder. The default is the folder itself.", "/"),
-            ParameterDoc.Text("task", "The name of the task. It is required for logs.", "web"),
+            ParameterDoc.Text("task", "The name of the task. It is required for logs.", "webapp"),
             ParameterDoc.Text("type", "The type of the log: stdout or stderr. It is required for logs.", "stdout"),
         ],
         Responses =

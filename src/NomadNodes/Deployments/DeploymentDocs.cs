@@ -96,7 +96,7 @@ internal static class DeploymentDocs
             Responses =
             [
                 ResponseDoc.Written(
-                    "The health was set.",
+                    "Done.",
                     """{"EvalID": "5456bd7a-9fc0-c0dd-6131-cbee77f57577", "EvalCreateIndex": 14, "DeploymentModifyIndex": 14, "RevertedJobVersion": null, "Index": 14}"""),
                 CommonDocs.Error("The deployment does not exist", DeploymentErrors.Unknown),
                 CommonDocs.Error("The deployment is over", DeploymentErrors.EndedFor(action)),

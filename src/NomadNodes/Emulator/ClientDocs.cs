@@ -9,6 +9,6 @@ internal static class ClientDocs
         "Advance the allocations of a node by one step",
         "run: pending allocations become running and healthy. stop: allocations that should stop become complete. "
             + "set: all allocations of a job on the node that have not ended report the ClientStatus. Index is 0 if nothing changed.",
-        new BodyDoc("The step.", new Example("""{"Step": "set", "Job": "web", "ClientStatus": "failed"}""", typeof(ClientRequest))),
+        new BodyDoc("The step.", new Example("""{"Step": "set", "Job": "webapp", "ClientStatus": "failed"}""", typeof(ClientRequest))),
         ControlDocs.Index("Done."));
 }

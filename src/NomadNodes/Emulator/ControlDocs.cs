@@ -8,6 +8,8 @@ internal static class ControlDocs
     public static readonly ParameterDoc Secrets = ParameterDoc.Switch(
         "secrets", "Whether to include the secrets of nodes and tokens. The default is false.", "false");
 
+    public static readonly ParameterDoc NodeId = ParameterDoc.Path("id", "The node's ID, in full.", "f7476465-4d6e-c0de-26d0-e383c49be941");
+
     public static ResponseDoc Rejected => new(
         403,
         "The caller may not use the control API",
@@ -20,7 +22,7 @@ internal static class ControlDocs
     public static EndpointDoc Node(string summary, string description, BodyDoc? body, ResponseDoc done) => new(summary)
     {
         Description = description,
-        Parameters = [ParameterDoc.Path("id", "The node's ID, in full.", "f7476465-4d6e-c0de-26d0-e383c49be941")],
+        Parameters = [NodeId],
         Body = body,
         Responses =
         [

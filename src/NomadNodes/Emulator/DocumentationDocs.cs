@@ -13,7 +13,7 @@ internal static class DocumentationDocs
 
     public static readonly EndpointDoc Show = ControlDocs.Named(
         "Read a page of the documentation",
-        "Markdown, sent as plain text so that browsers show it.",
+        "Markdown as plain text. The program nomadnodes sends browsers to the same page in HTML.",
         "The page's name.",
         "control-api.md",
         new ResponseDoc(200, "The page.", ResponseDoc.PlainText, "# The control API"),

@@ -11,7 +11,7 @@ internal static class FleetDocs
             + "nodes with the highest numbers are removed first. Other nodes do not change.",
         new BodyDoc(
             "The size, a template for new nodes, and their node pools by weight.",
-            new Example("""{"Count": 5000, "Template": {"Datacenter": "dc2"}, "Pools": {"default": 3, "gpu": 1}}""", typeof(FleetPlan))),
-        ControlDocs.Response("Done.", new Example("""{"Index": 5007, "Count": 5000, "Added": 5000, "Removed": 0}""", typeof(FleetChange))),
+            new Example("""{"Count": 100, "Template": {"Datacenter": "dc2"}, "Pools": {"default": 3, "gpu": 1}}""", typeof(FleetPlan))),
+        ControlDocs.Response("Done.", new Example("""{"Index": 107, "Count": 100, "Added": 100, "Removed": 0}""", typeof(FleetChange))),
         "Count: -1 is not a whole number between 0 and 100000.");
 }

@@ -61,7 +61,11 @@ internal static class NodeControlDocs
         ControlDocs.Response("The usage.", new Example("""{"Cpu": 0.9, "Memory": 0.5, "Disk": 0.25}""", typeof(HostUsage))));
 
     public static readonly EndpointDoc Remove = ControlDocs.Node(
-        "Remove a node", "Its client does not register again.", null, ControlDocs.Index("Done."));
+        "Remove a node", "Its client does not register again.", null, ControlDocs.Index("Done.")) with
+    {
+        // Another node of the demo cluster, so that the other examples still work afterwards.
+        Parameters = [ControlDocs.NodeId with { Example = "787796f7-c28d-76f4-f9e4-ee3488a175a2" }],
+    };
 
     public static readonly EndpointDoc Register = new("Register nodes, as their clients would")
     {

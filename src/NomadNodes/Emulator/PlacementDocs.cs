@@ -13,10 +13,10 @@ internal static class PlacementDocs
         new BodyDoc(
             "The allocations.",
             new Example(
-                """{"JobID": "web", "NodeID": "f7476465-4d6e-c0de-26d0-e383c49be941", "ClientStatus": "running", "Healthy": true}""",
+                """{"JobID": "webapp", "NodeID": "f7476465-4d6e-c0de-26d0-e383c49be941", "ClientStatus": "running", "Healthy": true}""",
                 typeof(AllocationRequest))),
         ControlDocs.Response(
             "Created.",
-            """{"Index": 22, "Allocations": [{"ID": "fefe81d0-08b2-4eca-fae6-6560cde46d31", "Name": "web.g[0]"}]}"""),
+            """{"Index": 22, "Allocations": [{"ID": "fefe81d0-08b2-4eca-fae6-6560cde46d31", "Name": "webapp.webapp[9]"}]}"""),
         "JobID: the job 'web' does not exist in the namespace 'default'.");
 }

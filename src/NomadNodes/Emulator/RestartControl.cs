@@ -11,7 +11,7 @@ namespace NomadNodes.Emulator;
 /// <summary>The endpoints that stop the server and start it again on the same address.</summary>
 internal static class RestartControl
 {
-    private static readonly ApiError InMemory =
+    public static readonly ApiError InMemory =
         new(409, "This cluster is in memory, so a restart would lose its state. Start the server with a Data:Directory.");
 
     private static readonly ApiError Busy = new(409, "The server is starting or stopping. Try again when it responds.");

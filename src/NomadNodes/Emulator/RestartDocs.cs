@@ -11,11 +11,21 @@ internal static class RestartDocs
     public static readonly EndpointDoc Show = ControlDocs.Call(
         "Count the restarts", "A restart is complete when this call returns the number that POST has returned.", null, Count);
 
-    public static readonly EndpointDoc Restart = ControlDocs.Call(
-        "Restart the server on the same address",
-        "The server responds, stops, and starts again from its data directory. A cluster in memory returns 409.",
-        new BodyDoc(
+    public static readonly EndpointDoc Restart = new("Restart the server on the same address")
+    {
+        Description = "The server responds, stops, and starts again from its data directory.",
+        Body = new BodyDoc(
             "The real time for which the port is closed.", new Example("""{"Downtime": "0s"}""", typeof(RestartRequest)), Required: false),
-        Count,
-        "Downtime: 'long' is not a valid duration. Use 0s to 1h, such as 500ms.");
+        Responses =
+        [
+            Count,
+            ControlDocs.Invalid("Downtime: 'long' is not a valid duration. Use 0s to 1h, such as 500ms."),
+            new ResponseDoc(
+                409,
+                "The cluster is in memory, or the server is starting or stopping",
+                ResponseDoc.Json,
+                new Example($$"""{"Errors": ["{{RestartControl.InMemory.Text}}"]}""", typeof(ErrorsResponse))),
+            ControlDocs.Rejected,
+        ],
+    };
 }

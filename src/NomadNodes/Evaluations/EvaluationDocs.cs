@@ -38,7 +38,7 @@ internal static class EvaluationDocs
             [ParameterDoc.Text("namespace", "The namespace for the filter. The default is default, and * stands for all namespaces.", "*")],
         Body = new BodyDoc(
             "Either EvalIDs or Filter.",
-            new Example("""{"EvalIDs": ["5456bd7a-9fc0-c0dd-6131-cbee77f57577"], "Filter": ""}""", typeof(EvalDeleteRequest))),
+            new Example("""{"Filter": "JobID == \"webapp\""}""", typeof(EvalDeleteRequest))),
         Responses =
         [
             ResponseDoc.Written("The evaluations were deleted.", """{"Count": 1, "Index": 42}"""),

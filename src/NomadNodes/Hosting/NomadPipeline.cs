@@ -46,7 +46,7 @@ internal static class NomadPipeline
         app.UseMiddleware<ExceptionHandling>();
         app.UseGoRouting();
         app.UseWhen(ControlGuard.IsControl, static control => control.UseMiddleware<ControlGuard>());
-        app.UseApiPage();
+        app.UseSwaggerPage();
         app.UseMiddleware<SimulationMiddleware>();
         return app;
     }

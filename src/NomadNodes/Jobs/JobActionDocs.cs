@@ -10,7 +10,7 @@ internal static class JobActionDocs
         Parameters = [Id, Namespace],
         Body = new(
             "If ForceReschedule is true, failed allocations are replaced at once.",
-            new Example("""{"JobID": "web", "EvalOptions": {"ForceReschedule": true}}""", typeof(JobEvaluateRequest)),
+            new Example("""{"JobID": "webapp", "EvalOptions": {"ForceReschedule": true}}""", typeof(JobEvaluateRequest)),
             Required: false),
         Responses =
         [
@@ -28,7 +28,7 @@ internal static class JobActionDocs
         Parameters = [Id, Namespace],
         Body = new(
             "JobVersion is the version to mark.",
-            new Example("""{"JobID": "web", "JobVersion": 2, "Stable": true}""", typeof(JobStabilityRequest))),
+            new Example("""{"JobID": "webapp", "JobVersion": 0, "Stable": true}""", typeof(JobStabilityRequest))),
         Responses =
         [
             ResponseDoc.Written("The index of the write.", """{"Index": 42}"""),
@@ -39,7 +39,7 @@ internal static class JobActionDocs
         ],
     };
 
-    private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the job.", "web");
+    private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the job.", JobExamples.JobId);
 
     private static ParameterDoc Namespace => ParameterDoc.Text("namespace", "The namespace of the job.", "default");
 }

@@ -40,7 +40,7 @@ internal static class JobDocs
     public static readonly EndpointDoc Actions = new("List a job's actions")
     {
         Description = "The actions of all tasks. They cannot be run.",
-        Parameters = [Id, CommonDocs.Namespace],
+        Parameters = [Id with { Example = "web" }, CommonDocs.Namespace],
         Responses =
         [
             ResponseDoc.Read(
@@ -108,7 +108,7 @@ internal static class JobDocs
         Summary = "List certain jobs with their allocations and deployments",
         Body = new(
             "The jobs. Without a body, the list has all jobs.",
-            """{"jobs": [{"id": "web", "namespace": "default"}], "IncludeChildren": false}""",
+            """{"jobs": [{"id": "webapp", "namespace": "default"}], "IncludeChildren": false}""",
             Required: false),
         Responses =
         [

@@ -9,8 +9,10 @@ internal static class JobExamples
 {
     public const string NodeId = "f7476465-4d6e-c0de-26d0-e383c49be941";
 
-    public const string JobId = "web";
-    public const string AllocationId = "5456bd7a-9fc0-c0dd-6131-cbee77f57577";
+    // The demo cluster has this job and this allocation, so requests for them succeed there.
+    public const string JobId = "webapp";
+    public const string AllocationId = "bc1e3ac1-c27d-b4ec-f72c-2c2678629522";
+
     public const string EvaluationId = "5456bd7a-9fc0-c0dd-6131-cbee77f57578";
     public const string DeploymentId = "5456bd7a-9fc0-c0dd-6131-cbee77f57579";
 
@@ -59,7 +61,7 @@ internal static class JobExamples
         ID = AllocationId,
         Namespace = Namespace,
         EvalID = EvaluationId,
-        Name = "web.cache[0]",
+        Name = "webapp.cache[0]",
         NodeID = NodeId,
         NodeName = "nomad-4",
         JobID = JobId,

@@ -41,7 +41,7 @@ internal static class JobLaunchDocs
 
     public static readonly EndpointDoc Force = new("Launch a periodic job now")
     {
-        Parameters = [Id, Namespace],
+        Parameters = [Id with { Example = "beat" }, Namespace],
         Responses =
         [
             ResponseDoc.Written(

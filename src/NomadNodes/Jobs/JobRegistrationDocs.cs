@@ -7,6 +7,13 @@ internal static class JobRegistrationDocs
 {
     private const string Job = """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}""";
 
+    // A new version of a job of the demo cluster. Its deployment waits for a promotion, so there is time to try the requests for it.
+    private const string Canary = """
+        {"Job": {"ID": "example", "NodePool": "prod-eng", "Datacenters": ["*"], "TaskGroups": [{"Name": "cache", "Count": 1,
+        "Update": {"Canary": 1, "MinHealthyTime": 1000000000},
+        "Tasks": [{"Name": "redis", "Driver": "docker", "Config": {"image": "redis:8"}}]}]}}
+        """;
+
     public static readonly EndpointDoc Register = new("Register a job")
     {
         Description = "Stores a new job, or a new version of an existing job, and an evaluation of it in one write. "
@@ -21,7 +28,7 @@ internal static class JobRegistrationDocs
     {
         Description = "Like PUT /v1/jobs. The ID of the job must match the path.",
         Parameters = [Id, Namespace],
-        Body = Body,
+        Body = Body with { Example = new Example(Canary, typeof(JobRegisterRequest)) },
         Responses = [.. Responses, CommonDocs.Error("The body contains another job ID", JobErrors.PathMismatch)],
     };
 
@@ -75,9 +82,7 @@ internal static class JobRegistrationDocs
         Description = "The scheduler decides as if the job was registered, and nothing is stored. "
             + "With Diff, the response compares the job with the stored one.",
         Parameters = [Id, Namespace],
-        Body = new("The body of a registration.", new Example(
-            """{"Job": {"ID": "web", "Datacenters": ["dc1"], "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}, "Diff": false}""",
-            typeof(JobPlanRequest))),
+        Body = new("The body of a registration.", new Example(Canary, typeof(JobPlanRequest))),
         Responses =
         [
             ResponseDoc.Written("The decision.", """
@@ -93,7 +98,7 @@ internal static class JobRegistrationDocs
         ],
     };
 
-    private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the job. It can contain slashes.", "web");
+    private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the job. It can contain slashes.", "example");
 
     private static ParameterDoc Namespace =>
         ParameterDoc.Text("namespace", "The namespace of the job. It takes precedence over the body.", "default");
@@ -103,7 +108,12 @@ internal static class JobRegistrationDocs
             + "JobModifyIndex. With PreserveCounts, existing groups keep their counts. "
             + "Members that the server sets are ignored, so that a response can be sent back as a request.",
         new Example(
-            """{"Job": {"ID": "web", "Datacenters": ["dc1"], "TaskGroups": [{"Name": "g", "Count": 2, "Tasks": [{"Name": "t", "Driver": "mock_driver", "Config": {"run_for": "10h"}, "Resources": {"CPU": 100, "MemoryMB": 64}}]}]}}""",
+            """
+            {"Job": {"ID": "web", "Datacenters": ["*"], "TaskGroups": [{"Name": "g", "Count": 2, "Scaling": {"Min": 1, "Max": 5},
+            "Services": [{"Name": "web", "Provider": "nomad"}], "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "nginx"},
+            "Resources": {"CPU": 100, "MemoryMB": 64}, "Actions": [{"Name": "hi", "Command": "/bin/echo"}]}]}]},
+            "Submission": {"Source": "job \"web\" {}", "Format": "hcl2"}}
+            """,
             typeof(JobRegisterRequest)));
 
     private static IReadOnlyList<ResponseDoc> Responses =>

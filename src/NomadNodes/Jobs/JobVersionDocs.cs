@@ -35,7 +35,8 @@ internal static class JobVersionDocs
     {
         Description = "The text that the client sent with the job, such as its HCL. "
             + "A version that was registered without one has that of the version before.",
-        Parameters = [Id, ParameterDoc.Number("version", "The version. Required.", "0"), CommonDocs.Namespace],
+        Parameters =
+            [Id with { Example = "web" }, ParameterDoc.Number("version", "The version. Required.", "0").Prefilled(), CommonDocs.Namespace],
         Responses =
         [
             ResponseDoc.Read(
@@ -79,7 +80,7 @@ internal static class JobVersionDocs
         Parameters = [Id, Namespace],
         Body = new(
             "EnforcePriorVersion: only if the job has that version.",
-            new Example("""{"JobID": "web", "JobVersion": 0, "EnforcePriorVersion": 1}""", typeof(JobRevertRequest))),
+            new Example("""{"JobID": "webapp", "JobVersion": 0, "EnforcePriorVersion": 1}""", typeof(JobRevertRequest))),
         Responses =
         [
             ResponseDoc.Read("Done.", JobExamples.RegisterResponse),
@@ -93,9 +94,9 @@ internal static class JobVersionDocs
         ],
     };
 
-    private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the job. It can contain slashes.", "web");
+    private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the job. It can contain slashes.", JobExamples.JobId);
 
-    private static ParameterDoc Tag => ParameterDoc.Path("id", "The job's ID, /versions/ and the tag.", "web/versions/good");
+    private static ParameterDoc Tag => ParameterDoc.Path("id", "The job's ID, /versions/ and the tag.", "webapp/versions/good");
 
     private static ParameterDoc Namespace => ParameterDoc.Text("namespace", "The namespace of the job.", "default");
 

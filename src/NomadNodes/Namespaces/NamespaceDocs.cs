@@ -15,7 +15,7 @@ internal static class NamespaceDocs
 
     public static readonly EndpointDoc Find = new("Read a namespace")
     {
-        Parameters = [Name],
+        Parameters = [Name with { Example = "prod" }],
         Responses =
         [
             ResponseDoc.Read("The namespace.", Sample),

@@ -67,7 +67,7 @@ internal static class NodePoolDocs
     public static readonly EndpointDoc UpsertNamed = new("Create or replace a node pool by name")
     {
         Description = "Like PUT /v1/node/pools. The Name in the body must match the path.",
-        Parameters = [Name],
+        Parameters = [NewName],
         Body = Body,
         Responses = [.. UpsertResponses, CommonDocs.Error("The body contains another name", NodePoolErrors.PathMismatch)],
     };
@@ -75,7 +75,7 @@ internal static class NodePoolDocs
     public static readonly EndpointDoc Delete = new("Delete a node pool")
     {
         Description = "A pool that has nodes, or jobs that are not dead, cannot be deleted.",
-        Parameters = [Name],
+        Parameters = [NewName],
         Responses =
         [
             ResponseDoc.WrittenEmpty("Done."),
@@ -90,11 +90,13 @@ internal static class NodePoolDocs
 
     private static ParameterDoc Name => ParameterDoc.Path("id", "The name of the pool. It is case-sensitive.", "prod-eng");
 
+    private static ParameterDoc NewName => Name with { Example = "staging" };
+
     private static BodyDoc Body => new(
         "NodeIdentityTTL is a Go duration or a number of nanoseconds. The default is 24h. "
             + "The community edition rejects SchedulerConfiguration. The server sets Hash and the indexes.",
         new Example(
-            """{"Name": "prod-eng", "Description": "Production workloads", "Meta": {"env": "production"}, "SchedulerConfiguration": {"SchedulerAlgorithm": "spread"}, "NodeIdentityTTL": "24h"}""",
+            """{"Name": "staging", "Description": "Tests before a release", "Meta": {"env": "staging"}, "SchedulerConfiguration": {"SchedulerAlgorithm": "spread"}, "NodeIdentityTTL": "24h"}""",
             typeof(NodePoolRequest)));
 
     private static IReadOnlyList<ResponseDoc> UpsertResponses =>

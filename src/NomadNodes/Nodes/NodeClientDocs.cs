@@ -1,5 +1,6 @@
 using NomadNodes.Errors;
 using NomadNodes.Http;
+using NomadNodes.Jobs;
 
 namespace NomadNodes.Nodes;
 
@@ -57,7 +58,7 @@ internal static class NodeClientDocs
     public static readonly EndpointDoc AllocationStats = new("Read the resource usage of an allocation")
     {
         Description = "Simulated: about half of the resources that the tasks request.",
-        Parameters = [ParameterDoc.Path("id", "The allocation's ID, in full.", Id), ParameterDoc.Text("task", "Only this task.", "web")],
+        Parameters = [Allocation, ParameterDoc.Text("task", "Only this task.", "webapp")],
         Responses =
         [
             new ResponseDoc(
@@ -73,7 +74,7 @@ internal static class NodeClientDocs
     public static readonly EndpointDoc Checks = new("Read the results of an allocation's checks")
     {
         Description = "Simulated clients do not run checks.",
-        Parameters = [ParameterDoc.Path("id", "The allocation's ID, in full.", Id)],
+        Parameters = [Allocation],
         Responses =
         [
             new ResponseDoc(
@@ -97,6 +98,8 @@ internal static class NodeClientDocs
         ],
     };
 
+    private static ParameterDoc Allocation => ParameterDoc.Path("id", "The allocation's ID, in full.", JobExamples.AllocationId);
+
     private static EndpointDoc Of(string summary, string description, Example example, int unknown) => new(summary)
     {
         Description = description,
@@ -105,7 +108,7 @@ internal static class NodeClientDocs
             ParameterDoc.Text(
                 "node_id",
                 "The full ID of the node. The default is the agent's local client, if it has one (Client:Enabled).",
-                Id),
+                Id).Prefilled(),
         ],
         Responses =
         [

@@ -34,7 +34,13 @@ internal static class ServiceDocs
     public static readonly EndpointDoc Delete = new("Delete an instance of a service")
     {
         Parameters =
-            [ParameterDoc.Path("id", "The name of the service, a slash, and the ID of the instance.", "web/a"), CommonDocs.Namespace],
+        [
+            ParameterDoc.Path(
+                "id",
+                "The name of the service, a slash, and the ID of the instance.",
+                "web/_nomad-task-a4dc2d5e-8b07-cf24-4a3b-ab760c944089-group-g-web-http"),
+            CommonDocs.Namespace,
+        ],
         Responses =
         [
             ResponseDoc.WrittenEmpty("The instance was deleted."),

@@ -40,7 +40,7 @@ internal static class FaultDocs
     public static readonly EndpointDoc Check = new("Check that fault rules were applied")
     {
         Description = "Fails for each rule that has affected no request, with the nearest requests. It also fails if there is no rule.",
-        Parameters = [ParameterDoc.Text("name", "The name of one rule. The default is all rules.", "slow")],
+        Parameters = [ParameterDoc.Text("name", "The name of one rule. The default is all rules.", "busy")],
         Responses =
         [
             All,
@@ -51,7 +51,7 @@ internal static class FaultDocs
 
     public static readonly EndpointDoc Remove = new("Remove one fault rule")
     {
-        Parameters = [ParameterDoc.Path("id", "The rule's name.", "slow")],
+        Parameters = [ParameterDoc.Path("id", "The rule's name.", "busy")],
         Responses =
         [
             All,

@@ -51,7 +51,7 @@ internal static class RequestDocs
         Parameters =
         [
             ParameterDoc.Number("count", "The number of requests.", "1"),
-            ParameterDoc.Text("timeout", "How long to wait: 30s by default, at most 1h.", "5s"),
+            ParameterDoc.Text("timeout", "How long to wait: 30s by default, at most 1h.", "500ms").Prefilled(),
             .. Filters,
         ],
         Responses =

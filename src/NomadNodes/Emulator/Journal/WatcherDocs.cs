@@ -13,7 +13,7 @@ internal static class WatcherDocs
         [
             ParameterDoc.Text("path", "Blocking queries for these paths; * matches any text.", "/v1/nodes"),
             ParameterDoc.Number("count", "The number of clients.", "1"),
-            ParameterDoc.Text("timeout", "How long to wait: 30s by default, at most 1h.", "5s"),
+            ParameterDoc.Text("timeout", "How long to wait: 30s by default, at most 1h.", "500ms").Prefilled(),
         ],
         Responses =
         [

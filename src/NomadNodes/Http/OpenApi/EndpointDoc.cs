@@ -57,6 +57,9 @@ internal sealed record ParameterDoc(string Name, string In, string Type, string 
     /// <summary>Gets the name among the document's components, if many endpoints have the parameter.</summary>
     public string? SharedAs { get; init; }
 
+    /// <summary>Gets whether tools such as Swagger UI send the example. Other examples appear only in the description.</summary>
+    public bool IsPrefilled { get; private init; } = In == "path";
+
     public static ParameterDoc Path(string name, string description, string example) => new(name, "path", "string", description, example);
 
     public static ParameterDoc Text(string name, string description, string example) => new(name, "query", "string", description, example);
@@ -66,6 +69,8 @@ internal sealed record ParameterDoc(string Name, string In, string Type, string 
 
     public static ParameterDoc Switch(string name, string description, string example) =>
         new(name, "query", "boolean", description, example);
+
+    public ParameterDoc Prefilled() => this with { IsPrefilled = true };
 }
 
 /// <summary>A request body in JSON.</summary>

@@ -50,7 +50,7 @@ internal static class ScalingDocs
         Parameters = [Id, ParameterDoc.Text("namespace", "The job's namespace.", "default")],
         Body = new(
             "The group and its new count.",
-            new Example("""{"Target": {"Group": "g"}, "Count": 3, "Message": "more load"}""", typeof(JobScaleRequest))),
+            new Example("""{"Target": {"Group": "webapp"}, "Count": 10, "Message": "more load"}""", typeof(JobScaleRequest))),
         Responses =
         [
             ResponseDoc.Written(
@@ -65,5 +65,5 @@ internal static class ScalingDocs
         ],
     };
 
-    private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the job. It can contain slashes.", "web");
+    private static ParameterDoc Id => ParameterDoc.Path("id", "The ID of the job. It can contain slashes.", JobExamples.JobId);
 }

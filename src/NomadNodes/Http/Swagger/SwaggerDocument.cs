@@ -1,0 +1,60 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace NomadNodes.Http;
+
+/// <summary>
+/// The API document as Swagger UI shows it: each write once, in <see cref="SwaggerSections"/>, with <see cref="DemoNotes"/>. The document
+/// itself keeps its operations and tags, because generated clients take their names from them.
+/// </summary>
+internal static class SwaggerDocument
+{
+    private const string Introduction = $"""
+        This server responds like the HTTP API of a Nomad cluster. Open a request, and select **Try it out** and **Execute**.
+        The examples fit the demo cluster, and `POST /_emulator/reset` restores it.
+
+        [Dashboard](/_emulator/ui/) · [Manual](/_emulator/docs) · [OpenAPI document]({OpenApiSetup.Document}) for generating clients
+        """;
+
+    private static readonly Lazy<byte[]> Created = new(Create);
+
+    public static byte[] Json => Created.Value;
+
+    private static byte[] Create()
+    {
+        using var source = EmbeddedFiles.Open(OpenApiSetup.Resource);
+        var document = JsonNode.Parse(source)!;
+        document["info"]!["description"] = Introduction;
+        document["tags"] = new JsonArray(
+            [.. SwaggerSections.All.Select(section => new JsonObject { ["name"] = section.Name, ["description"] = section.Description })]);
+        foreach (var (path, item) in document["paths"]!.AsObject())
+        {
+            Arrange(path, item!.AsObject());
+        }
+
+        OpenApi30.Convert(document);
+        return JsonSerializer.SerializeToUtf8Bytes(document);
+    }
+
+    private static void Arrange(string path, JsonObject operations)
+    {
+        if (operations["put"] is { } put && JsonNode.DeepEquals(put["summary"], operations["post"]?["summary"]))
+        {
+            operations.Remove("post");
+            AddParagraph(put, "POST has the same effect as PUT.");
+        }
+
+        foreach (var (_, operation) in operations)
+        {
+            var section = SwaggerSections.Of(path, (string)operation!["tags"]![0]!);
+            operation["tags"] = new JsonArray(section);
+            if (DemoNotes.Of((string)operation["operationId"]!) is { } note)
+            {
+                AddParagraph(operation, $"**On the demo:** {note}");
+            }
+        }
+    }
+
+    private static void AddParagraph(JsonNode operation, string text) =>
+        operation["description"] = $"{(string?)operation["description"]}\n\n{text}".TrimStart();
+}

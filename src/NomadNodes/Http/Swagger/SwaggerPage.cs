@@ -1,0 +1,50 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Swashbuckle.AspNetCore.SwaggerUI;
+
+namespace NomadNodes.Http;
+
+/// <summary>Serves Swagger UI at /swagger, with its own view of the API document.</summary>
+internal static class SwaggerPage
+{
+    private const string Path = "/swagger";
+    private const string Document = Path + "/page.json";
+    private const string Script = Path + "/page.js";
+    private const string Style = Path + "/page.css";
+
+    public static void UseSwaggerPage(this IApplicationBuilder app) => app.Use(next =>
+    {
+        var page = new Lazy<RequestDelegate>(() => PageOver(app.New(), next));
+        return context => context.Request.Path.StartsWithSegments(Path) ? page.Value(context) : next(context);
+    });
+
+    // Creates the page at the first request, so that it does not slow down the start.
+    private static RequestDelegate PageOver(IApplicationBuilder branch, RequestDelegate next)
+    {
+        branch.Use(rest => context => FindFile(context.Request)?.ExecuteAsync(context) ?? rest(context));
+        branch.UseSwaggerUI(page =>
+        {
+            page.RoutePrefix = Path.TrimStart('/');
+            page.SwaggerEndpoint(Document, "NomadNodes");
+            page.DocumentTitle = "NomadNodes";
+            page.DocExpansion(DocExpansion.None);
+            page.DefaultModelsExpandDepth(-1);
+            page.EnableDeepLinking();
+            // Highlighting a large response, such as the exported state, takes seconds.
+            page.ConfigObject.AdditionalItems["syntaxHighlight"] = false;
+            page.InjectStylesheet(Style);
+            page.InjectJavascript(Script);
+            page.UseRequestInterceptor("function (request) { return limitStream(request); }");
+        });
+        branch.Run(next);
+        return branch.Build();
+    }
+
+    private static IResult? FindFile(HttpRequest request) => !HttpMethods.IsGet(request.Method) ? null : request.Path.Value switch
+    {
+        Document => TypedResults.Bytes(SwaggerDocument.Json, "application/json; charset=utf-8"),
+        Script => TypedResults.Stream(EmbeddedFiles.Open("NomadNodes.Swagger.page.js"), "text/javascript; charset=utf-8"),
+        Style => TypedResults.Stream(EmbeddedFiles.Open("NomadNodes.Swagger.page.css"), "text/css; charset=utf-8"),
+        _ => null,
+    };
+}

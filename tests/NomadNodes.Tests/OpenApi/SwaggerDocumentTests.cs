@@ -1,0 +1,74 @@
+using System.Text.Json;
+using Microsoft.OpenApi;
+using NomadNodes.Http;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.OpenApi;
+
+/// <summary>The view of the API document that the Swagger page shows.</summary>
+public sealed class SwaggerDocumentTests
+{
+    [Fact]
+    public void Sections_BeginWithNodesAndPools_AndHoldEveryOperation()
+    {
+        var sections = PageOperation.Document.GetProperty("tags").EnumerateArray().Select(tag => tag.GetProperty("name").GetString()!);
+
+        Assert.Equal(["Nodes", "Node pools", "Control"], sections.Take(3));
+        Assert.Equal(sections.ToHashSet(), PageOperation.All.Values.Select(operation => operation.Section).ToHashSet());
+    }
+
+    [Fact]
+    public void Write_AppearsOnce_AndNothingElseIsMissing()
+    {
+        var missing = CheckedInDocument.Root.GetProperty("paths").EnumerateObject()
+            .SelectMany(path => path.Value.EnumerateObject().Select(one => (Method: one.Name.ToUpperInvariant(), Path: path.Name)))
+            .Where(one => !PageOperation.All.ContainsKey($"{one.Method} {one.Path}"))
+            .ToList();
+
+        Assert.Contains(("POST", "/v1/node/{id}/drain"), missing);
+        Assert.All(missing, one => Assert.True(one.Method == "POST" && PageOperation.All.ContainsKey($"PUT {one.Path}")));
+        // PUT replaces the rules, and POST adds to them.
+        Assert.Equal(
+            ["/_emulator/faults"],
+            PageOperation.All.Values.Where(one => one.Method == "POST" && PageOperation.All.ContainsKey($"PUT {one.Template}"))
+                .Select(one => one.Template));
+    }
+
+    [Fact]
+    public void View_IsValidOpenApi30()
+    {
+        var read = OpenApiDocument.Parse(PageOperation.Document.GetRawText()).Diagnostic!;
+
+        Assert.Equal(OpenApiSpecVersion.OpenApi3_0, read.SpecificationVersion);
+        Assert.Empty(read.Errors);
+    }
+
+    [Theory]
+    [InlineData("DeviceAttribute", "String", """{"nullable":true,"type":"string"}""")]
+    [InlineData("Node", "DrainStrategy", """{"oneOf":[{"$ref":"#/components/schemas/DrainStrategy"}],"nullable":true}""")]
+    [InlineData(
+        "NodePoolRequest", "NodeIdentityTTL", """{"format":"int64","nullable":true,"oneOf":[{"type":"integer"},{"type":"string"}]}""")]
+    public void Schema_KeepsItsTypesAndNull(string name, string member, string schema) => Assert.Equal(
+        schema,
+        JsonSerializer.Serialize(
+            PageOperation.Document.GetProperty("components").GetProperty("schemas").GetProperty(name).GetProperty("properties")
+                .GetProperty(member)));
+
+    [Fact]
+    public void ListOfNodes_HasNoPrefilledParameter() => Assert.Equal("/v1/nodes", PageOperation.All["GET /v1/nodes"].Target);
+
+    [Fact]
+    public async Task Library_ServesTheFilesOfThePage()
+    {
+        await using var app = await TestServer.StartAsync();
+        using var client = new HttpClient { BaseAddress = app.Address };
+        var page = await client.GetStringAsync("/swagger/index.html");
+
+        Assert.Equal(SwaggerDocument.Json, await client.GetByteArrayAsync("/swagger/page.json"));
+        foreach (var file in (string[])["/swagger/page.js", "/swagger/page.css"])
+        {
+            Assert.Contains(file, page, StringComparison.Ordinal);
+            Assert.NotEmpty(await client.GetStringAsync(file));
+        }
+    }
+}
