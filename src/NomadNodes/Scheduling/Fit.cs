@@ -1,3 +1,5 @@
+using NomadNodes.Model;
+
 namespace NomadNodes.Scheduling;
 
 /// <summary>Checks whether a node has enough free resources for a group.</summary>
@@ -12,14 +14,16 @@ internal static class Fit
     /// Gets the name of the missing resource in the form of the metrics, or null if the group fits. Nomad: the resources are checked in
     /// this order.
     /// </summary>
-    internal static string? Exhausted(GroupResources resources, PlacementNode node) =>
-        ExhaustedPorts(resources, node)
-        ?? (resources.Devices.Count > 0 ? ExhaustedDevices(resources, node) : null)
-        ?? (resources.Cores > 0 && resources.Cores > FreeCores(node) ? "cores" : null)
-        ?? (node.Usage.Allocs >= node.Capacity.MaxAllocs ? Allocs : null)
-        ?? ExhaustedRoom(node.Usage.Used + resources.On(node.Capacity), node.Capacity.Room);
+    internal static string? Exhausted(GroupResources resources, NodeCapacity capacity, NodeUsage usage) =>
+        ExhaustedPorts(resources, capacity, usage)
+        ?? (resources.Devices.Count > 0 ? ExhaustedDevices(resources, capacity.Node, usage) : null)
+        ?? (resources.Cores > 0 && resources.Cores > FreeCores(capacity, usage) ? "cores" : null)
+        ?? (usage.Allocs >= capacity.MaxAllocs ? Allocs : null)
+        ?? ExhaustedRoom(usage.Used + resources.On(capacity), capacity.Room);
 
-    private static int FreeCores(PlacementNode node) => node.Capacity.Cores.Count(core => !node.Usage.Cores.Contains(core));
+    internal static string? Exhausted(GroupResources resources, PlacementNode node) => Exhausted(resources, node.Capacity, node.Usage);
+
+    private static int FreeCores(NodeCapacity capacity, NodeUsage usage) => capacity.Cores.Count(core => !usage.Cores.Contains(core));
 
     private static string? ExhaustedRoom(Amount needed, Amount room)
     {
@@ -36,7 +40,7 @@ internal static class Fit
         return needed.Disk > room.Disk ? Disk : null;
     }
 
-    private static string? ExhaustedPorts(GroupResources resources, PlacementNode node)
+    private static string? ExhaustedPorts(GroupResources resources, NodeCapacity capacity, NodeUsage usage)
     {
         if (resources.Ports.Count == 0)
         {
@@ -52,20 +56,20 @@ internal static class Fit
                 continue;
             }
 
-            if (!wanted.Add(value) || IsTaken(value, node))
+            if (!wanted.Add(value) || IsTaken(value, capacity, usage))
             {
                 return $"network: reserved port collision {port.Label}={value}";
             }
         }
 
-        return HasDynamicPorts(resources.DynamicPorts, wanted, node) ? null : "network: dynamic port selection failed";
+        return HasDynamicPorts(resources.DynamicPorts, wanted, capacity, usage) ? null : "network: dynamic port selection failed";
     }
 
-    private static bool HasDynamicPorts(int count, HashSet<int> wanted, PlacementNode node)
+    private static bool HasDynamicPorts(int count, HashSet<int> wanted, NodeCapacity capacity, NodeUsage usage)
     {
-        for (var port = node.Capacity.MinDynamicPort; count > 0 && port <= node.Capacity.MaxDynamicPort; port++)
+        for (var port = capacity.MinDynamicPort; count > 0 && port <= capacity.MaxDynamicPort; port++)
         {
-            if (!wanted.Contains(port) && !IsTaken(port, node))
+            if (!wanted.Contains(port) && !IsTaken(port, capacity, usage))
             {
                 count--;
             }
@@ -74,12 +78,13 @@ internal static class Fit
         return count == 0;
     }
 
-    internal static bool IsTaken(int port, PlacementNode node) => node.Usage.Ports.Contains(port) || node.Capacity.HostPorts.Contains(port);
+    internal static bool IsTaken(int port, NodeCapacity capacity, NodeUsage usage) =>
+        usage.Ports.Contains(port) || capacity.HostPorts.Contains(port);
 
-    internal static string? ExhaustedDevices(GroupResources resources, PlacementNode node)
+    internal static string? ExhaustedDevices(GroupResources resources, Node node, NodeUsage usage)
     {
-        var taken = new HashSet<string>(node.Usage.Devices);
-        return resources.Devices.All(request => DeviceOffer.Take(request, node.Node, taken) is not null)
+        var taken = new HashSet<string>(usage.Devices);
+        return resources.Devices.All(request => DeviceOffer.Take(request, node, taken) is not null)
             ? null
             : "devices: no devices match request";
     }

@@ -4,7 +4,8 @@ namespace NomadNodes.Scheduling;
 
 /// <summary>
 /// Selects the nodes for the allocations of a group, one after another. Conditions that cannot change between two selections are evaluated
-/// once, and the score of a node is calculated again only after its usage has changed (<see cref="RankedNodes"/>).
+/// once, and the score of a node is calculated again only after its usage has changed (<see cref="RankedNodes"/>,
+/// <see cref="UnrankedNodes"/>).
 /// </summary>
 internal sealed class GroupPlacer
 {
@@ -18,8 +19,9 @@ internal sealed class GroupPlacer
     private readonly Preemptor? _preemptor;
     private readonly Dictionary<PlacementNode, Eviction?> _evictions = [];
 
-    private readonly List<PlacementNode> _infeasible = [];
+    private readonly List<Node> _infeasible = [];
     private RankedNodes? _feasible;
+    private UnrankedNodes? _unranked;
     private MetricsBuilder? _filtered;
     private bool _isFilteredFinal;
 
@@ -48,10 +50,12 @@ internal sealed class GroupPlacer
     internal Selection Select(IReadOnlySet<string> avoided)
     {
         var metrics = Filtered().Copy();
+        var penalized = avoided.Select(_context.Candidate).OfType<PlacementNode>().ToHashSet();
+        _unranked!.MoveTo(_feasible!, BestScores.Kept, penalized);
         _feasible!.Update(_distinct.BrokenProperty, _spread.Standing, _spread.Of);
         metrics.Add(_feasible.Counts);
+        metrics.Evaluate(_unranked.Count);
         var best = new BestScores();
-        var penalized = avoided.Select(_context.Candidate).OfType<PlacementNode>().ToHashSet();
         foreach (var node in _feasible.Best(BestScores.Kept, penalized))
         {
             best.Offer(node.Node, node.Score with { Penalty = penalized.Contains(node.Node) ? -1 : 0, Spread = node.Spread });
@@ -116,24 +120,7 @@ internal sealed class GroupPlacer
         if (_filtered is null)
         {
             _filtered = new MetricsBuilder();
-            var feasible = new List<PlacementNode>(_context.Nodes.Length);
-            var isFeasibleKind = new bool[_context.Nodes.Length];
-            var dependsOnKindOnly = _feasibility.DependsOnKindOnly;
-            foreach (var node in _version is null ? _context.Nodes : Array.FindAll(_context.Nodes, node => _version.Reaches(node.Node)))
-            {
-                var kind = _context.KindOf(node);
-                if (isFeasibleKind[kind] || _feasibility.Infeasible(node.Node) is not { } reason)
-                {
-                    isFeasibleKind[kind] = dependsOnKindOnly;
-                    feasible.Add(node);
-                    continue;
-                }
-
-                _infeasible.Add(node);
-                _filtered.Filter(node.Node, reason);
-            }
-
-            _feasible = new RankedNodes(feasible, [.. _spread.Properties, .. _distinct.Properties], _context.Changes, Score);
+            Rank(_filtered);
         }
         else if (!_isFilteredFinal)
         {
@@ -141,11 +128,48 @@ internal sealed class GroupPlacer
             _filtered = new MetricsBuilder();
             foreach (var node in _infeasible)
             {
-                _filtered.Filter(node.Node, _feasibility.Infeasible(node.Node) ?? JobFeasibility.ClassIneligible);
+                _filtered.Filter(node, _feasibility.Infeasible(node) ?? JobFeasibility.ClassIneligible);
             }
         }
 
         return _filtered;
+    }
+
+    private void Rank(MetricsBuilder filtered)
+    {
+        _feasible = new RankedNodes(_context.Count, [.. _spread.Properties, .. _distinct.Properties], _context.Changes, Score);
+        var unranked = new List<(int Position, NodeRank Rank)>(_context.Count);
+        var isFeasibleKind = new bool[_context.Count];
+        var dependsOnKindOnly = _feasibility.DependsOnKindOnly;
+        for (var position = 0; position < _context.Count; position++)
+        {
+            var (known, kind) = (_context.KnownAt(position), _context.KindAt(position));
+            if (_version?.Reaches(known.Node) is false)
+            {
+                continue;
+            }
+
+            if (!isFeasibleKind[kind] && _feasibility.Infeasible(known.Node) is { } reason)
+            {
+                _infeasible.Add(known.Node);
+                filtered.Filter(known.Node, reason);
+                continue;
+            }
+
+            isFeasibleKind[kind] = dependsOnKindOnly;
+            if (!_feasible.HasProperties && _context.UntouchedUsageAt(position) is { } usage
+                && Fit.Exhausted(Resources, known.Capacity, usage) is null)
+            {
+                var score = new NodeScore { Binpack = Binpack(known.Capacity, usage.Used), Affinity = _affinity.Of(known.Node) };
+                unranked.Add((position, new NodeRank(score.Norm, position)));
+            }
+            else
+            {
+                _feasible.Add(_context.NodeAt(position));
+            }
+        }
+
+        _unranked = new UnrankedNodes(_context, unranked);
     }
 
     private void OfferFullNodes(BestScores best, MetricsBuilder metrics, HashSet<PlacementNode> penalized)
@@ -193,9 +217,11 @@ internal sealed class GroupPlacer
         };
     }
 
-    private double Binpack(PlacementNode node, Eviction? eviction) => (eviction is null ? node.Usage.Used : eviction.Used) is { } used
-        ? BinpackScore.Of(used + Resources.On(node.Capacity), node.Capacity.Room, _context.Configuration.SpreadsLoad)
-        : 0;
+    private double Binpack(PlacementNode node, Eviction? eviction) =>
+        (eviction is null ? node.Usage.Used : eviction.Used) is { } used ? Binpack(node.Capacity, used) : 0;
+
+    private double Binpack(NodeCapacity capacity, Amount used) =>
+        BinpackScore.Of(used + Resources.On(capacity), capacity.Room, _context.Configuration.SpreadsLoad);
 }
 
 /// <summary>The placers of an evaluation, one for each group and version.</summary>

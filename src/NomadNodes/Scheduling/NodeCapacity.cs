@@ -9,11 +9,9 @@ internal sealed class NodeCapacity
     private const int DefaultMinDynamicPort = 20_000;
     private const int DefaultMaxDynamicPort = 32_000;
 
-    private readonly Node _node;
-
     internal NodeCapacity(Node node)
     {
-        _node = node;
+        Node = node;
         var has = node.NodeResources;
         Room = RoomOf(node);
         MhzPerCore = has is { Cpu.TotalCpuCores: > 0 } ? has.Cpu.CpuShares / has.Cpu.TotalCpuCores : 0;
@@ -21,6 +19,8 @@ internal sealed class NodeCapacity
         MinDynamicPort = has is { MinDynamicPort: > 0 } ? (int)Math.Min(has.MinDynamicPort, ushort.MaxValue) : DefaultMinDynamicPort;
         MaxDynamicPort = has is { MaxDynamicPort: > 0 } ? (int)Math.Min(has.MaxDynamicPort, ushort.MaxValue) : DefaultMaxDynamicPort;
     }
+
+    internal Node Node { get; }
 
     internal Amount Room { get; }
 
@@ -33,7 +33,7 @@ internal sealed class NodeCapacity
 
     /// <summary>Gets the cores that tasks can reserve. Like the ports, they are collected on first use: few jobs need them.</summary>
     internal IReadOnlyList<ushort> Cores =>
-        field ??= [.. (_node.NodeResources?.Cpu.ReservableCpuCores ?? []).Except(_node.ReservedResources?.Cpu.ReservedCpuCores ?? [])];
+        field ??= [.. (Node.NodeResources?.Cpu.ReservableCpuCores ?? []).Except(Node.ReservedResources?.Cpu.ReservedCpuCores ?? [])];
 
     internal long MhzPerCore { get; }
 
@@ -45,7 +45,7 @@ internal sealed class NodeCapacity
     internal int MaxDynamicPort { get; }
 
     /// <summary>Gets the ports that are reserved for the host.</summary>
-    internal IReadOnlySet<int> HostPorts => field ??= Parse(_node.ReservedResources?.Networks.ReservedHostPorts ?? "");
+    internal IReadOnlySet<int> HostPorts => field ??= Parse(Node.ReservedResources?.Networks.ReservedHostPorts ?? "");
 
     /// <param name="text">Ports and port ranges, such as <c>22,80,1000-2000</c>. Other text is ignored.</param>
     private static HashSet<int> Parse(string text)

@@ -7,7 +7,9 @@ internal sealed class PlacementContext
 {
     private readonly CandidateNodes _candidates;
     private readonly int[] _indexByPosition;
-    private readonly PlacementNode[] _byIndex;
+    private readonly int[] _positionByIndex;
+    private readonly PlacementNode?[] _byPosition;
+    private readonly Func<Node, NodeUsage> _usage;
     private readonly List<PlacementNode> _changes = [];
 
     /// <remarks>
@@ -28,17 +30,17 @@ internal sealed class PlacementContext
         Presence = presence;
         FindNode = findNode;
         Feasibility = new JobFeasibility(job);
-        _candidates = candidates;
+        (_candidates, _usage) = (candidates, usage);
         var order = _indexByPosition = Enumerable.Range(0, candidates.Nodes.Length).ToArray();
         random.Shuffle(order);
-        (Nodes, _byIndex) = (new PlacementNode[order.Length], new PlacementNode[order.Length]);
+        (_byPosition, _positionByIndex) = (new PlacementNode?[order.Length], new int[order.Length]);
         for (var position = 0; position < order.Length; position++)
         {
-            Nodes[position] = _byIndex[order[position]] = new PlacementNode(candidates.Nodes[order[position]], position, usage, _changes);
+            _positionByIndex[order[position]] = position;
         }
 
         var poolName = job.Type is JobType.System or JobType.Sysbatch ? "" : job.NodePool;
-        Pool = new PlacementPool(poolName, Nodes.Length, candidates.PerDatacenter);
+        Pool = new PlacementPool(poolName, Count, candidates.PerDatacenter);
     }
 
     internal Job Job { get; }
@@ -51,7 +53,10 @@ internal sealed class PlacementContext
 
     internal JobFeasibility Feasibility { get; }
 
-    internal PlacementNode[] Nodes { get; }
+    /// <summary>Gets the number of candidates. Their positions are their shuffled order.</summary>
+    internal int Count => _byPosition.Length;
+
+    internal IEnumerable<PlacementNode> Nodes => Enumerable.Range(0, Count).Select(NodeAt);
 
     /// <summary>Gets the nodes whose usage the plan has changed, with one entry for each change.</summary>
     internal IReadOnlyList<PlacementNode> Changes => _changes;
@@ -59,10 +64,18 @@ internal sealed class PlacementContext
     internal PlacementPool Pool { get; }
 
     /// <summary>Returns null if the node is not a candidate.</summary>
-    internal PlacementNode? Candidate(string nodeId) => _candidates.IndexOf(nodeId) is { } index ? _byIndex[index] : null;
+    internal PlacementNode? Candidate(string nodeId) => _candidates.IndexOf(nodeId) is { } index ? NodeAt(_positionByIndex[index]) : null;
+
+    internal PlacementNode NodeAt(int position) => _byPosition[position] ??= new(KnownAt(position), position, _usage, _changes);
+
+    internal KnownNode KnownAt(int position) => _candidates.Nodes[_indexByPosition[position]];
+
+    /// <summary>Gets the stored usage of a node, or null if the job or the plan may concern the node.</summary>
+    internal NodeUsage? UntouchedUsageAt(int position) =>
+        _byPosition[position] is null && KnownAt(position) is var known ? known.Usage ??= _usage(known.Node) : null;
 
     /// <summary>Gets a number below the count of nodes that is the same for nodes of one <see cref="KnownNode.Kind"/>.</summary>
-    internal int KindOf(PlacementNode node) => _candidates.Kinds[_indexByPosition[node.Position]];
+    internal int KindAt(int position) => _candidates.Kinds[_indexByPosition[position]];
 }
 
 /// <summary>The counts of the candidate nodes in the metrics.</summary>

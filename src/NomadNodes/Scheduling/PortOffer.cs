@@ -76,14 +76,14 @@ internal sealed class PortOffer
         for (var i = 0; i < RandomTries; i++)
         {
             var port = random.Next(min, max + 1);
-            if (!Fit.IsTaken(port, _node) && taken.Add(port))
+            if (!Fit.IsTaken(port, _node.Capacity, _node.Usage) && taken.Add(port))
             {
                 return port;
             }
         }
 
         var free = min;
-        while (Fit.IsTaken(free, _node) || !taken.Add(free))
+        while (Fit.IsTaken(free, _node.Capacity, _node.Usage) || !taken.Add(free))
         {
             free++;
         }

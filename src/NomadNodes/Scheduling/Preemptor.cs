@@ -111,7 +111,7 @@ internal sealed class Preemptor(EvaluationRun run, GroupResources resources)
 
     private bool Fits(PlacementNode node) => Fit.Exhausted(resources, node) is null;
 
-    private bool HasDevices(PlacementNode node) => Fit.ExhaustedDevices(resources, node) is null;
+    private bool HasDevices(PlacementNode node) => Fit.ExhaustedDevices(resources, node.Node, node.Usage) is null;
 
     private static double Distance(Amount wanted, Allocation alloc)
     {

@@ -15,37 +15,30 @@ internal sealed class RankedNodes
     private readonly PeersByValue[] _properties;
     private readonly List<NodeOrder> _orders = [];
     private readonly Dictionary<string, NodeOrder> _byStanding = [];
+    private readonly Dictionary<string, NodePeers> _peers = [];
     private readonly HashSet<NodePeers> _affected = [];
     private readonly IReadOnlyList<PlacementNode> _changes;
     private readonly Action<RankedNode> _score;
     private readonly MetricsBuilder _counts = new();
     private int _seen;
 
-    /// <param name="nodes">The nodes in the order of their positions. If scores are equal, the first node has precedence.</param>
+    /// <param name="positions">The number of positions. If scores are equal, the node at the lower position has precedence.</param>
     /// <param name="properties">The properties whose values are counted on all nodes of the job, such as <c>${meta.rack}</c>.</param>
     /// <param name="changes">A list that receives a node after each change of its usage.</param>
     /// <param name="score">Calculates the values of a node that depend on its usage.</param>
     internal RankedNodes(
-        IReadOnlyList<PlacementNode> nodes,
+        int positions,
         IEnumerable<PropertyCounts> properties,
         IReadOnlyList<PlacementNode> changes,
         Action<RankedNode> score)
     {
         (_changes, _score, _seen) = (changes, score, changes.Count);
         _properties = [.. properties.Select(property => new PeersByValue(property))];
-        _byPosition = new RankedNode?[nodes.Count == 0 ? 0 : nodes[^1].Position + 1];
-        var all = new Dictionary<string, NodePeers>();
-        NodePeers? peers = null;
-        foreach (var node in nodes)
-        {
-            // Without properties, all nodes are peers.
-            peers = peers is not null && _properties.Length == 0 ? peers : PeersOf(node.Node, all);
-            var ranked = _byPosition[node.Position] = new RankedNode(node, peers);
-            peers.All.Add(ranked);
-            score(ranked);
-            ranked.Count(_counts);
-        }
+        _byPosition = new RankedNode?[positions];
     }
+
+    /// <summary>Gets whether allocations on one node can change the rank of others.</summary>
+    internal bool HasProperties => _properties.Length > 0;
 
     /// <summary>Gets the counts of all nodes for the metrics.</summary>
     internal MetricsBuilder Counts => _counts;
@@ -53,6 +46,16 @@ internal sealed class RankedNodes
     /// <summary>Gets the nodes that lack nothing but free resources.</summary>
     internal IEnumerable<RankedNode> Full =>
         _byPosition.OfType<RankedNode>().Where(node => node.Exhausted is not null && node.Peers.Broken is null);
+
+    internal void Add(PlacementNode node)
+    {
+        var peers = PeersOf(node.Node);
+        var ranked = _byPosition[node.Position] = new RankedNode(node, peers);
+        peers.All.Add(ranked);
+        _score(ranked);
+        ranked.Count(_counts);
+        peers.Order?.Add(ranked);
+    }
 
     /// <summary>Applies the changes since the last call.</summary>
     /// <param name="broken">Gets the rule that the peers of a node break, or null.</param>
@@ -97,15 +100,20 @@ internal sealed class RankedNodes
         _orders.SelectMany(order => order.Best(count, avoided))
             .Concat(avoided.Select(Find).OfType<RankedNode>().Where(node => node.HasRoom && node.Peers.Broken is null));
 
-    private RankedNode? Find(PlacementNode node) => node.Position < _byPosition.Length ? _byPosition[node.Position] : null;
+    private RankedNode? Find(PlacementNode node) => _byPosition[node.Position];
 
-    private NodePeers PeersOf(Node node, Dictionary<string, NodePeers> all)
+    private NodePeers PeersOf(Node node)
     {
+        if (!HasProperties && _peers.TryGetValue("", out var all))
+        {
+            return all;
+        }
+
         var values = Array.ConvertAll(_properties, property => property.On(node));
         var key = string.Concat(values.Select(value => value is null ? "-" : $"{value.Length}={value}"));
-        if (!all.TryGetValue(key, out var peers))
+        if (!_peers.TryGetValue(key, out var peers))
         {
-            all.Add(key, peers = new NodePeers(node));
+            _peers.Add(key, peers = new NodePeers(node));
             _affected.Add(peers);
             for (var i = 0; i < values.Length; i++)
             {
@@ -287,12 +295,12 @@ internal sealed class NodeOrder
 
         return heap.Count > 0;
     }
+}
 
-    /// <summary>The highest score comes first, and among equal scores the lowest position.</summary>
-    private readonly record struct NodeRank(double Score, int Position, int Removals) : IComparable<NodeRank>
-    {
-        public int CompareTo(NodeRank other) => Score != other.Score ? other.Score.CompareTo(Score) : Position.CompareTo(other.Position);
-    }
+/// <summary>The highest score comes first, and among equal scores the lowest position.</summary>
+internal readonly record struct NodeRank(double Score, int Position, int Removals = 0) : IComparable<NodeRank>
+{
+    public int CompareTo(NodeRank other) => Score != other.Score ? other.Score.CompareTo(Score) : Position.CompareTo(other.Position);
 }
 
 /// <summary>A node that is feasible for a group, with its score.</summary>

@@ -81,9 +81,14 @@ public sealed class RankedNodesTests
             node => -_presence.OnNode(node.ID));
     }
 
-    private RankedNodes Rank(string property) => new(_nodes, [_presence.Count(property, null, id => id)], _changes, node =>
+    private RankedNodes Rank(string property)
     {
-        _scored.Add(node.Node.Node.ID);
-        node.Score.Binpack = node.Position / 1_000.0;
-    });
+        var ranked = new RankedNodes(_nodes.Length, [_presence.Count(property, null, id => id)], _changes, node =>
+        {
+            _scored.Add(node.Node.Node.ID);
+            node.Score.Binpack = node.Position / 1_000.0;
+        });
+        Array.ForEach(_nodes, ranked.Add);
+        return ranked;
+    }
 }
