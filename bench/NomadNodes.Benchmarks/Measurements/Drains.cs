@@ -8,8 +8,8 @@ internal static class Drains
 
     internal static Measurement Growth(int nodes) => new(
         "drains",
-        WarmUps: 1,
-        Rounds: 3,
+        WarmUps: 2,
+        Rounds: 9,
         [
             Row.Milliseconds($"{nodes:N0} nodes, {nodes / NodesPerJob:N0} jobs and {nodes / 2:N0} drains under a manual clock, CPU time"),
             Row.Milliseconds("ten times the nodes, jobs and drains, CPU time"),
