@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Globalization;
 using System.Text;
 
@@ -7,14 +6,10 @@ namespace NomadNodes.Model;
 /// <summary>Escapes text from users for a log or a terminal, where it could otherwise forge a line or send a control sequence.</summary>
 internal static class PrintableText
 {
-    // The control characters, and Unicode's separators of lines and paragraphs.
-    private static readonly SearchValues<char> Unprintable =
-        SearchValues.Create([.. Enumerable.Range(0, 0xA0).Select(code => (char)code).Where(char.IsControl), '\u2028', '\u2029']);
-
     /// <summary>Escapes line ends and control characters. The escapes are those of JSON, so a line of JSON keeps its meaning.</summary>
     public static string Escape(string text)
     {
-        if (!text.AsSpan().ContainsAny(Unprintable))
+        if (!text.Any(IsUnprintable))
         {
             return text;
         }
@@ -27,7 +22,7 @@ internal static class PrintableText
                 '\n' => escaped.Append(@"\n"),
                 '\r' => escaped.Append(@"\r"),
                 '\t' => escaped.Append(@"\t"),
-                _ when Unprintable.Contains(character) => escaped.Append(CultureInfo.InvariantCulture, $@"\u{(int)character:x4}"),
+                _ when IsUnprintable(character) => escaped.Append(CultureInfo.InvariantCulture, $@"\u{(int)character:x4}"),
                 _ => escaped.Append(character),
             };
         }
@@ -53,4 +48,7 @@ internal static class PrintableText
 
         return string.Join(Environment.NewLine, lines);
     }
+
+    // The control characters, and Unicode's separators of lines and paragraphs.
+    private static bool IsUnprintable(char character) => char.IsControl(character) || character is '\u2028' or '\u2029';
 }

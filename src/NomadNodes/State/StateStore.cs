@@ -18,7 +18,7 @@ internal sealed class StateStore : IDisposable
     private readonly Thread _writer;
     private volatile Snapshot _current;
     private volatile Snapshot? _frozen;
-    private volatile ICommitObserver? _observer;
+    private ICommitObserver? _observer;
     private IWriteObserver? _writeObserver;
     private volatile bool _lastSaveFailed;
     private ulong _highestReplaced;
@@ -86,16 +86,14 @@ internal sealed class StateStore : IDisposable
     }
 
     /// <summary>
-    /// Adds an observer that is notified after each commit. It first receives the current state. This method can be called only once.
+    /// Sets the observers that are notified of each commit. They first receive the current state. Call this before the first write.
     /// </summary>
-    public Task ObserveAsync(ICommitObserver observer, IWriteObserver? writes = null) => WriteAsync(_ =>
+    public void Observe(ICommitObserver observer, IWriteObserver writes)
     {
-        // This runs on the writer's thread, so no commit can come in between.
         observer.OnReplaced(_current);
-        writes?.OnReplaced(_current, ReplacementKind.Reset);
-        _writeObserver = writes;
-        return _observer = observer;
-    });
+        writes.OnReplaced(_current, ReplacementKind.Reset);
+        (_observer, _writeObserver) = (observer, writes);
+    }
 
     /// <summary>Queues a write. The task completes when its batch is saved and visible to all readers.</summary>
     /// <exception cref="StorageException">The batch could not be saved, and nothing has changed.</exception>

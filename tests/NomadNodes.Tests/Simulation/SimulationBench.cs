@@ -64,7 +64,11 @@ internal sealed class SimulationBench : IAsyncLifetime
         where T : notnull => Services.GetRequiredService<T>();
 
     /// <summary>Starts the loop. Earlier writes are part of the initial state.</summary>
-    public Task InitializeAsync() => Get<ClusterLifecycle>().StartSimulationAsync();
+    public Task InitializeAsync()
+    {
+        Get<ClusterLifecycle>().StartSimulation();
+        return Task.CompletedTask;
+    }
 
     /// <summary>Advances the clock and completes all work that is due.</summary>
     public async Task AdvanceAsync(TimeSpan by)

@@ -32,7 +32,7 @@ internal sealed class Cluster : IAsyncDisposable
             scope.ServiceProvider.GetRequiredService<ClusterOptionsAccessor>().Value = options;
             options.Handover?.ApplyTo(scope.ServiceProvider);
             var cluster = new Cluster(scope);
-            await cluster.Lifecycle.StartSimulationAsync();
+            cluster.Lifecycle.StartSimulation();
             return cluster;
         }
         catch

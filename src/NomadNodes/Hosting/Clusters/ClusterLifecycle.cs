@@ -26,10 +26,10 @@ internal sealed class ClusterLifecycle(
     /// <summary>Gets what advances the cluster to the time of another provider before each request, or null if it follows none.</summary>
     public ClockFollower? Follower { get; } = options.Followed is { } followed ? new ClockFollower(followed, clock) : null;
 
-    public async Task StartSimulationAsync()
+    public void StartSimulation()
     {
         agents.Changed = simulation.OnAgentChanged;
-        await store.ObserveAsync(new CommitObservers(agents, simulation), history);
+        store.Observe(new CommitObservers(agents, simulation), history);
         simulation.Start();
     }
 
