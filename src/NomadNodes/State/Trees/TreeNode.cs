@@ -75,8 +75,8 @@ internal sealed class TreeInner<TKey, TRow> : TreeNode<TKey, TRow>
     /// <summary>Gets the only child that can contain the key.</summary>
     public int IndexOf(TKey key)
     {
-        var at = _separators.AsSpan(1, _count - 1).BinarySearch(key);
-        return at < 0 ? ~at : at + 1;
+        var at = Column.BinarySearch(_separators, 1, _count, key);
+        return at < 0 ? ~at - 1 : at;
     }
 
     public override TreeNode<TKey, TRow> Copy(object owner) => new TreeInner<TKey, TRow>(owner, this);
