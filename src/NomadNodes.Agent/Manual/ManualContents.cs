@@ -10,7 +10,7 @@ internal static class ManualContents
 
     private static readonly List<Block> Section = SectionsOf(Readme.Document).MaxBy(section => LinkedPages(section).Count())!;
 
-    public static string Html { get; } = ManualPage.HtmlOf(Section);
+    public static string Html { get; } = ManualPage.HtmlOf(Section.Where(block => LinkedPages([block]).Any()));
 
     /// <summary>Gets the pages that the section does not link to.</summary>
     public static IReadOnlyList<ManualPage> Others { get; } = [.. ManualPage.All.Except([Readme, .. LinkedPages(Section)])];

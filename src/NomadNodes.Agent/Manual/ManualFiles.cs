@@ -10,8 +10,11 @@ internal static class ManualFiles
 
     private const string Prefix = "Manual.";
 
-    public static IEnumerable<(string Path, string Markdown)> Pages() =>
-        DocumentationControl.Names().Select(name => (PathOf(name), DocumentationControl.Read(name)));
+    private static readonly string[] ProgramPages = ["CHANGELOG.md", "CONTRIBUTING.md"];
+
+    public static IEnumerable<(string Path, string Markdown)> Pages() => DocumentationControl.Names()
+        .Select(name => (PathOf(name), DocumentationControl.Read(name)))
+        .Concat(ProgramPages.Select(path => (path, Read(path))));
 
     /// <summary>Gets the path of a page from its name under /_emulator/docs.</summary>
     public static string PathOf(string name) => name is "" or Readme ? name : "docs/" + name;
@@ -26,4 +29,10 @@ internal static class ManualFiles
         && typeof(ManualFiles).Assembly.GetManifestResourceStream(Prefix + path) is { } content
             ? TypedResults.Stream(content, type)
             : null;
+
+    private static string Read(string path)
+    {
+        using var reader = new StreamReader(typeof(ManualFiles).Assembly.GetManifestResourceStream(Prefix + path)!);
+        return reader.ReadToEnd();
+    }
 }

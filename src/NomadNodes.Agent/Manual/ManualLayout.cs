@@ -13,7 +13,7 @@ internal static class ManualLayout
         <h1>Manual</h1>
         <p>For NomadNodes {ProductVersion.Text}. Begin with the <a href="{ManualSetup.Address}{ManualFiles.Readme}">overview</a>.</p>
         {ManualContents.Html}
-        <ul>{string.Concat(ManualContents.Others.Select(page => Item(page, null)))}</ul>
+        {(ManualContents.Others.Count == 0 ? "" : $"<p>Also: {string.Join(", ", ManualContents.Others.Select(Link))}.</p>")}
         """);
 
     public static string NotFound(string path) => Document("Not found", $"""
@@ -48,10 +48,13 @@ internal static class ManualLayout
 
     private static string Item(ManualPage page, ManualPage? current)
     {
-        var title = page.Path == ManualFiles.Readme ? "Overview" : HtmlEncode(page.Title);
         var sections = page.Sections.Select(section => $"""<li><a href="#{section.Anchor}">{HtmlEncode(section.Title)}</a></li>""");
         return page == current
-            ? $"""<li><a href="{page.Address}" aria-current="page">{title}</a><ul>{string.Concat(sections)}</ul></li>"""
-            : $"""<li><a href="{page.Address}">{title}</a></li>""";
+            ? $"""<li><a href="{page.Address}" aria-current="page">{TitleOf(page)}</a><ul>{string.Concat(sections)}</ul></li>"""
+            : $"<li>{Link(page)}</li>";
     }
+
+    private static string Link(ManualPage page) => $"""<a href="{page.Address}">{TitleOf(page)}</a>""";
+
+    private static string TitleOf(ManualPage page) => page.Path == ManualFiles.Readme ? "Overview" : HtmlEncode(page.Title);
 }

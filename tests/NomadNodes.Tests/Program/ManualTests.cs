@@ -107,7 +107,7 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
 
     private static IEnumerable<string> Pages() =>
         Directory.GetFiles(Repository.PathOf("docs"), "*.md").Select(file => $"{Start}docs/{Path.GetFileName(file)}")
-            .Append(Start + "README.md");
+            .Concat([Start + "README.md", Start + "CHANGELOG.md", Start + "CONTRIBUTING.md"]);
 
     private static async Task<HttpResponseMessage> BrowseAsync(HttpClient client, string path)
     {

@@ -29,6 +29,7 @@ internal static class SwaggerPage
             page.DocumentTitle = "NomadNodes";
             page.DocExpansion(DocExpansion.None);
             page.DefaultModelsExpandDepth(-1);
+            page.DefaultModelExpandDepth(2);
             page.EnableDeepLinking();
             // Highlighting a large response, such as the exported state, takes seconds.
             page.ConfigObject.AdditionalItems["syntaxHighlight"] = false;
