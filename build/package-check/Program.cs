@@ -32,7 +32,7 @@ foreach (var name in new[] { "nomadnodes.dll", "NomadNodes.Server.dll" })
 var runtime = File.ReadAllText(Path.Combine(args[1], "nomadnodes.runtimeconfig.json"));
 if (!runtime.Contains("\"rollForward\": \"Major\"")) throw new InvalidOperationException($"The command does not roll forward: {runtime}");
 
-// And what the libraries do.
+// The libraries in use.
 await using var nomad = await NomadServer.StartAsync(o => o.Acl = true);
 var node = await nomad.Nodes.AddAsync(n => n.Named("packed"));
 using var http = nomad.CreateClient();
