@@ -71,7 +71,7 @@ internal enum StateTable : byte
 internal sealed class Row<T>(T record, Func<T, byte[]> writeElement, Func<T, byte[]> writeFull) : ITreeRow, IStoredObject
     where T : class
 {
-    internal const int ReadsBeforeCaching = 16;
+    internal const int ReadsBeforeCaching = 3;
 
     // One for the list of the table, and one for that of a secondary index.
     internal const int ElementReadsBeforeCaching = 2;
