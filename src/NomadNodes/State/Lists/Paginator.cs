@@ -16,9 +16,6 @@ internal struct Paginator<TKey, T>(
     where TKey : struct, IComparable<TKey>
     where T : class
 {
-    // The number of rows that are filtered together, even if the page ends with the first one.
-    private const int BatchSize = 64;
-
     private readonly PageRuns<TKey, T> _runs = new(elements);
     private int _count;
     private bool _found;
@@ -63,25 +60,11 @@ internal struct Paginator<TKey, T>(
             }
         }
 
-        for (; at < end; at += BatchSize)
+        ApiError? error = null;
+        var matches = at == end ? [] : Match(leaf, at, end, out error);
+        for (var i = 0; i < matches.Length; i++)
         {
-            if (!AddBatch(leaf, at, Math.Min(at + BatchSize, end)))
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
-
-    /// <summary>Large tables are read mostly here: of rows that do not match, only their records.</summary>
-    private bool AddBatch(TreeLeaf<TKey, Row<T>> leaf, int start, int end)
-    {
-        Span<bool> matches = stackalloc bool[BatchSize];
-        var judged = filter.Match(leaf.ColumnOf(static row => row.Record)[start..end], matches, out var error);
-        for (var i = 0; i < judged; i++)
-        {
-            if (matches[i] && !Take(leaf, start + i))
+            if (matches[i] && !Take(leaf, at + i))
             {
                 return false;
             }
@@ -89,6 +72,25 @@ internal struct Paginator<TKey, T>(
 
         Error = error;
         return error is null;
+    }
+
+    /// <summary>Gets the results up to the first error. Of rows that do not match, only the records are read.</summary>
+    private readonly ReadOnlySpan<bool> Match(TreeLeaf<TKey, Row<T>> leaf, int start, int end, out ApiError? error)
+    {
+        error = null;
+        if (leaf.LastMatches is { } last && last.Filter == filter.Key)
+        {
+            return last.Rows.AsSpan(start..end);
+        }
+
+        var matches = new bool[end - start];
+        var judged = filter.Match(leaf.ColumnOf(static row => row.Record)[start..end], matches, out error);
+        if (judged == leaf.Count && filter.Key is { } key)
+        {
+            leaf.LastMatches = new(key, matches);
+        }
+
+        return matches.AsSpan(0, judged);
     }
 
     private bool Take(TreeLeaf<TKey, Row<T>> leaf, int at)

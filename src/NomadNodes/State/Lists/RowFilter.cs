@@ -15,6 +15,9 @@ internal readonly struct RowFilter<T>
     private RowFilter(FilterPredicate<T>? predicate, Func<T, bool>? select, OlderFilter<T>? older = null) =>
         (_predicate, _select, _older) = (predicate, select, older);
 
+    /// <summary>Gets a value that is equal for filters with the same results, or null if they also depend on the request.</summary>
+    public FilterKey? Key { get; private init; }
+
     public bool IsNone => _predicate is null && _select is null && _older is null;
 
     /// <summary>Parses and compiles a filter.</summary>
@@ -112,7 +115,7 @@ internal readonly struct RowFilter<T>
 
     private static Outcome<RowFilter<T>> Compile(string text, FilterType<T> type) =>
         Filter.TryParse(RawText.Bytes(text), out var expression, out var error)
-            ? new RowFilter<T>(expression.Compile(type), null)
+            ? new RowFilter<T>(expression.Compile(type), null) { Key = new(type, text) }
             : ListErrors.FilterUnreadable(error);
 
     private int MatchEach(ReadOnlySpan<T> records, Span<bool> matches, out ApiError? error)
@@ -130,3 +133,9 @@ internal readonly struct RowFilter<T>
         return records.Length;
     }
 }
+
+/// <summary>The text of a filter, and the description of the records for which it was compiled.</summary>
+internal sealed record FilterKey(object Type, string Text);
+
+/// <summary>The results of a filter for all rows of a leaf.</summary>
+internal sealed record LeafMatches(FilterKey Filter, bool[] Rows);

@@ -44,6 +44,11 @@ internal sealed class TreeLeaf<TKey, TRow> : TreeNode<TKey, TRow>
 
     public ReadOnlySpan<TRow> Rows => _rows.AsSpan(0, _count);
 
+    /// <summary>
+    /// Gets or sets the results of the latest filter. Clients repeat their filter, and after a write only the changed leaves are new.
+    /// </summary>
+    public LeafMatches? LastMatches { get; set; }
+
     public override bool IsOverfull => _count > TreeLimits.LeafRows || (_count > 1 && Weight > TreeLimits.LeafWeight);
 
     /// <summary>

@@ -59,6 +59,23 @@ public sealed class NodePageTests : IDisposable
     }
 
     [Fact]
+    public async Task RepeatedFilter_FollowsWrites_AndLeavesNoResultsToAnotherFilter()
+    {
+        var random = new Random(10);
+        var all = new ListOptions(0, "", false);
+        await StoreAsync(random, 500);
+        for (var round = 0; round < 20; round++)
+        {
+            var filter = JudgedFilter.Random(random);
+            Assert.Equal(NaivePage.Of(Rows(), all, filter), Page("", all, filter, NodeListFields.None));
+            await StoreAsync(random, 3);
+            var options = new ListOptions(5, Rows().ElementAt(round * 20).ID, false);
+            Assert.Equal(NaivePage.Of(Rows(), options, filter), Page("", options, filter, NodeListFields.None));
+            Assert.Equal(NaivePage.Of(Rows(), all, filter), Page("", all, filter, NodeListFields.None));
+        }
+    }
+
+    [Fact]
     public async Task Filter_IsAskedAboutNoRow_ThatTheTokenSkips_OrThatComesAfterThePage()
     {
         await StoreAsync(new Random(9), 100, upperCase: false);
