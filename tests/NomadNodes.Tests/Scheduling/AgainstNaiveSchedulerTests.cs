@@ -36,6 +36,33 @@ public sealed class AgainstNaiveSchedulerTests
         }
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Process_OfSeveralGroups_SeesWhatTheOtherGroupsHavePlaced(bool spreadsLoad)
+    {
+        var world = new World { Configuration = new SchedulerConfiguration(spreadsLoad, MemoryOversubscription: false) };
+        for (var i = 1; i <= 60; i++)
+        {
+            world.Put(Make.Node(i));
+        }
+
+        var job = Make.Job(count: 8);
+        job = world.Put(job with { TaskGroups = [.. "abc".Select(name => job.TaskGroups![0] with { Name = $"{name}" })] });
+        var naive = new NaiveScheduler([.. world.Nodes], world.Allocs, job, spreadsLoad);
+
+        var placed = world.Run(job).Plan!.Placed;
+
+        Assert.Equal(24, placed.Count);
+        foreach (var alloc in placed)
+        {
+            var scores = naive.Scores(job.TaskGroups!.Single(group => group.Name == alloc.TaskGroup));
+            Assert.Equal(scores.Values.Max(), scores[alloc.NodeID], Tolerance);
+            CheckMetrics(alloc.Metrics!, scores, alloc.NodeID);
+            naive.Take(alloc);
+        }
+    }
+
     private static void Check(Job job, NaiveScheduler naive, SchedulingDecision decision)
     {
         var group = job.TaskGroups![0];
