@@ -9,7 +9,8 @@ public sealed partial class DashboardTests
     [Fact]
     public async Task Dashboard_HasAllItsFilesAndLinks_AndLeavesNoTraceInTheJournal()
     {
-        await using var nomad = await NomadServer.StartAsync();
+        await using var nomad = await NomadServer.StartAsync(
+            o => o.Adjust = settings => settings with { Control = new ControlSettings { Token = "secret" } });
         using var browser = new HttpClient();
         List<Uri> found = [nomad.DashboardAddress];
 

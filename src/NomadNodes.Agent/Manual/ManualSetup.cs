@@ -11,7 +11,7 @@ internal static class ManualSetup
     private const string MarkdownAddress = ControlApi.Prefix + DocumentationControl.Path;
 
     /// <summary>
-    /// Sends browsers from the Markdown to the manual. It comes before the guard of the control API, because a link cannot send a token.
+    /// Sends browsers from the Markdown to the manual. It comes before the guard of the control API, which rejects links on other sites.
     /// </summary>
     public static void UseManualRedirect(this IApplicationBuilder app) => app.Use(next => context =>
     {

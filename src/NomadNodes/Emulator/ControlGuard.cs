@@ -93,7 +93,7 @@ internal sealed class ControlGuard(ServerSettings server) : IMiddleware
 
         if (_settings.Token.Length > 0)
         {
-            return HasToken(context)
+            return HasToken(context) || context.GetEndpoint()?.Metadata.GetMetadata<DocumentationEndpoint>() is not null
                 ? null
                 : (403, "The header X-Emulator-Token is missing or wrong. Send the value of the setting Control:Token.");
         }

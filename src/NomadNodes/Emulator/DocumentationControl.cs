@@ -17,8 +17,8 @@ internal static class DocumentationControl
 
     public static void MapDocumentation(this RouteGroupBuilder control)
     {
-        control.MapGet(Path, List).Describe(() => DocumentationDocs.List);
-        control.MapGet(Path + "/{name}", Show).Describe(() => DocumentationDocs.Show);
+        control.MapGet(Path, List).WithMetadata(new DocumentationEndpoint()).Describe(() => DocumentationDocs.List);
+        control.MapGet(Path + "/{name}", Show).WithMetadata(new DocumentationEndpoint()).Describe(() => DocumentationDocs.Show);
     }
 
     private static ContentHttpResult List()
@@ -53,3 +53,6 @@ internal static class DocumentationControl
     // The first line is the heading.
     private static string TitleOf(string name) => Read(name).Split('\n', 2)[0].TrimStart('#', ' ').TrimEnd();
 }
+
+/// <summary>Marks the documentation. It has no secret, and a link cannot send Control:Token, so it needs none.</summary>
+internal sealed class DocumentationEndpoint;

@@ -62,6 +62,21 @@ public sealed partial class StartPageTests : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData("/_emulator/docs", "same-origin", HttpStatusCode.OK)]
+    [InlineData("/_emulator/docs/settings.md", "same-origin", HttpStatusCode.OK)]
+    [InlineData("/_emulator/docs", "cross-site", HttpStatusCode.Forbidden)]
+    [InlineData("/_emulator/state", "same-origin", HttpStatusCode.Forbidden)]
+    public async Task Documentation_NeedsNoToken(string path, string site, HttpStatusCode status)
+    {
+        await using var app = await TestServer.StartAsync(TestServer.Settings with { Control = new() { Token = "secret" } });
+        using var client = new HttpClient { BaseAddress = app.Address, DefaultRequestHeaders = { { "Sec-Fetch-Site", site } } };
+
+        using var response = await client.GetAsync(path);
+
+        Assert.Equal(status, response.StatusCode);
+    }
+
+    [Theory]
     [InlineData("GET /")]
     [InlineData("GET /", "Accept: */*")]
     [InlineData("GET /", "Accept: application/json, text/html;q=0")]
