@@ -19,7 +19,7 @@ internal static class EmptyListEndpoints
 
     public static void MapEmptyLists(this RouteGroupBuilder v1)
     {
-        var group = v1.MapGroup("").WithTags("Volumes");
+        var group = v1.MapGroup("").WithTags("Empty");
         group.MapGet("/volumes", (ReadRequest request) => ListByType(request, VolumesOf)).Describe(() => EmptyDocs.Volumes);
         group.MapGet(
                 "/plugins",

@@ -42,7 +42,7 @@ internal static class SwaggerSections
 
     public static string Of(string path, string tag) => path.StartsWith(Control, StringComparison.Ordinal)
         ? All.FirstOrDefault(section => section.ControlPaths.Contains(path[Control.Length..].Split('/')[0]))?.Name ?? tag
-        : tag;
+        : tag == "Empty" ? "Volumes" : tag;
 }
 
 /// <param name="Name">The tag of the section's operations.</param>
