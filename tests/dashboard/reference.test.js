@@ -26,8 +26,14 @@ async function openSwagger() {
   await section("Nodes").waitFor();
 }
 
-/** Executes an operation as it is prefilled, and returns the status and the body that the page shows. */
-async function execute(sectionName, id) {
+/** Executes an operation as it is prefilled, and returns what the page shows. `answer` is the reply to its question. */
+async function execute(sectionName, id, answer = "accept") {
+  let question = "";
+  const reply = dialog => {
+    question = dialog.message();
+    return dialog[answer]();
+  };
+  page.on("dialog", reply);
   if (await section(sectionName).getAttribute("data-is-open") === "false") await section(sectionName).getByRole("button").click();
   const operation = page.locator(`.opblock[id$="-${id}"]`);
   await operation.locator(".opblock-summary-method").click();
@@ -36,9 +42,12 @@ async function execute(sectionName, id) {
   const response = operation.locator(".live-responses-table tbody");
   const status = await response.locator(".response-col_status").innerText();
   const body = (await response.locator(".highlight-code pre").allInnerTexts()).join("");
-  const url = await operation.locator(".request-url pre").innerText();
+  const [url] = await operation.locator(".request-url pre").allInnerTexts();
+  const [curl] = await operation.locator(".curl-command pre").allInnerTexts();
+  const text = await response.innerText();
+  page.off("dialog", reply);
   await operation.locator(".opblock-summary-method").click();
-  return { status, body, url };
+  return { status, body, url, curl, text, question };
 }
 
 test("Swagger is short, begins with nodes and pools, and shows a write once", async () => {
@@ -70,6 +79,70 @@ test("Try it out shows the beginning of a stream", async () => {
   assert.match((await execute("Events", "getEventStream")).body, /"Key":"streamed"/);
   assert.match((await execute("Agent", "getAgentMonitor")).body, /\/v1\/status\/leader/);
   assert.match((await execute("Control: journal", "getEmulatorFeed")).body, /nomad-4/);
+});
+
+test("Cancel sends the example as it is, and changes nothing", async () => {
+  await openSwagger();
+  const before = await server.send("GET", "/_emulator");
+  const { status, question } = await execute("ACL roles", "getAclRoles", "dismiss");
+  assert.match(question, /1\. Reset the cluster.*LOST/);
+  assert.equal(status, "400");
+  const after = await server.send("GET", "/_emulator");
+  assert.deepEqual([after.Index, after.Acl], [before.Index, false]);
+});
+
+test("a node pool is created for the example that deletes it", async () => {
+  await server.send("POST", "/_emulator/reset");
+  await openSwagger();
+  const { status, question } = await execute("Node pools", "deleteNodePoolById");
+  assert.match(question, /Create the node pool staging/);
+  assert.equal(status, "200");
+});
+
+test("the ID of a new deployment is copied into the request", async () => {
+  await openSwagger();
+  const { status, curl } = await execute("Deployments", "putDeploymentPromoteById");
+  const deployment = await server.send("GET", "/v1/job/example/deployment");
+  assert.deepEqual([status, deployment.TaskGroups.cache.Promoted], ["200", true]);
+  assert.equal(curl.split(deployment.ID).length - 1, 2);
+});
+
+test("a failed step is shown in place of the response", async () => {
+  await server.send("POST", "/_emulator/faults", { Method: "PUT", Path: "/v1/namespace", Count: 1, Status: 503, Text: "busy" });
+  await openSwagger();
+  assert.match((await execute("Namespaces", "deleteNamespaceById")).text, /not sent.*Create the namespace.*returned 503: busy/s);
+});
+
+test("ACLs are turned on once, and the page stays authorized", async () => {
+  await openSwagger();
+  const first = await execute("ACL policies", "getAclPolicyById");
+  assert.match(first.question, /Reset the cluster/);
+  assert.equal(first.status, "200");
+  assert.match(first.curl, /X-Nomad-Token: \w{8}-/);
+
+  const second = await execute("ACL tokens", "deleteAclTokenById");
+  assert.match(second.question, /1\. Create the token ci/);
+  assert.equal(second.status, "200");
+
+  await page.goto(`${server.address}/swagger`);
+  await openSwagger();
+  assert.equal((await execute("Nodes", "getNodes")).status, "200");
+  await server.send("POST", "/_emulator/reset", { Acl: false });
+});
+
+test("the dashboard of a cluster links to Swagger for that cluster", async () => {
+  await server.send("POST", "/_emulator/clusters/other", { Seed: "empty" });
+  await page.goto(`${server.address}/_emulator/ui/?cluster=other`);
+  await page.goto(await page.getByRole("link", { name: "Swagger" }).evaluate(link => link.href));
+  await page.getByText("Requests go to the cluster other.").waitFor();
+  await openSwagger();
+  const { body, curl } = await execute("Nodes", "getNodes");
+  assert.deepEqual(JSON.parse(body), []);
+  assert.match(curl, /X-Emulator-Cluster: other/);
+
+  const back = page.getByRole("link", { name: "Dashboard" });
+  await back.focus();
+  assert.match(await back.getAttribute("href"), /\?cluster=other$/);
 });
 
 test("the manual has tables, pictures, and links to pages and headings", async () => {

@@ -18,6 +18,14 @@ public sealed class SwaggerDocumentTests
     }
 
     [Fact]
+    public void Volumes_KeepTheirTagInTheDocument_BecauseGeneratedClientsUseIt()
+    {
+        var listed = CheckedInDocument.Root.GetProperty("paths").GetProperty("/v1/volumes").GetProperty("get");
+
+        Assert.Equal(("Empty", "Volumes"), (listed.GetProperty("tags")[0].GetString(), PageOperation.All["GET /v1/volumes"].Section));
+    }
+
+    [Fact]
     public void Write_AppearsOnce_AndNothingElseIsMissing()
     {
         var missing = CheckedInDocument.Root.GetProperty("paths").EnumerateObject()
@@ -55,7 +63,7 @@ public sealed class SwaggerDocumentTests
                 .GetProperty(member)));
 
     [Fact]
-    public void ListOfNodes_HasNoPrefilledParameter() => Assert.Equal("/v1/nodes", PageOperation.All["GET /v1/nodes"].Target);
+    public void ListOfNodes_HasNoPrefilledParameter() => Assert.Equal("/v1/nodes", PageOperation.All["GET /v1/nodes"].Example.Target);
 
     [Fact]
     public async Task Library_ServesTheFilesOfThePage()
@@ -65,10 +73,10 @@ public sealed class SwaggerDocumentTests
         var page = await client.GetStringAsync("/swagger/index.html");
 
         Assert.Equal(SwaggerDocument.Json, await client.GetByteArrayAsync("/swagger/page.json"));
-        foreach (var file in (string[])["/swagger/page.js", "/swagger/page.css"])
+        Assert.Contains("/swagger/page.css", page, StringComparison.Ordinal);
+        foreach (var file in Directory.GetFiles(Repository.PathOf("src", "NomadNodes", "Http", "Swagger", "Files")))
         {
-            Assert.Contains(file, page, StringComparison.Ordinal);
-            Assert.NotEmpty(await client.GetStringAsync(file));
+            Assert.Equal(await File.ReadAllTextAsync(file), await client.GetStringAsync($"/swagger/{Path.GetFileName(file)}"));
         }
     }
 }

@@ -1,11 +1,13 @@
 using System.Net.Http.Json;
-using System.Text.RegularExpressions;
+using System.Text;
+using System.Text.Json.Nodes;
+using NomadNodes.Http;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.OpenApi;
 
-/// <summary>Executes every operation of the Swagger page on a new demo cluster, as a user does who follows the page's notes.</summary>
-public sealed partial class TryItOutTests
+/// <summary>Executes every operation of the Swagger page on a new demo cluster, after the steps that the page takes.</summary>
+public sealed class TryItOutTests
 {
     // Their notes ask for something other than requests.
     private static readonly Dictionary<string, int> Refused = new()
@@ -26,8 +28,9 @@ public sealed partial class TryItOutTests
         var operation = PageOperation.All[name];
         await using var app = await TestServer.StartAsync(TestServer.Settings with { Seed = "demo", Simulation = new() });
         using var client = new HttpClient { BaseAddress = app.Address, Timeout = TimeSpan.FromSeconds(20) };
-        var paste = await FollowNoteAsync(client, operation);
-        using var request = operation.Request(paste);
+        var example = await TakeStepsAsync(client, operation);
+        // The document leaves out an example that is an empty object, and Swagger UI derives it from the schema.
+        using var request = MessageOf(example with { Body = example.Body ?? (operation.HasBody ? "{}" : null) });
 
         var isEndless = operation.Note.Contains("The stream does not end", StringComparison.Ordinal);
         using var response = await client.SendAsync(
@@ -37,7 +40,7 @@ public sealed partial class TryItOutTests
         Assert.True(operation.Statuses.Contains($"{status}"), $"Not described: {status} {body}");
         if (isEndless)
         {
-            Assert.Contains($"\"{operation.Template}\"", await client.GetStringAsync("/swagger/page.js"), StringComparison.Ordinal);
+            Assert.Contains($"\"{operation.Template}\"", await client.GetStringAsync("/swagger/streams.js"), StringComparison.Ordinal);
         }
 
         if (Refused.TryGetValue(name, out var refusal))
@@ -54,48 +57,57 @@ public sealed partial class TryItOutTests
         }
     }
 
-    /// <returns>A function that pastes the copied IDs in place of the examples.</returns>
-    private static async Task<Func<string, string>> FollowNoteAsync(HttpClient client, PageOperation operation)
+    /// <returns>The example with the copied IDs.</returns>
+    private static async Task<ExampleRequest> TakeStepsAsync(HttpClient client, PageOperation operation)
     {
-        var examples = new Queue<string>(Id().Matches($"{operation.Target} {operation.Body}").Select(id => id.Value).Distinct());
-        Dictionary<string, string> copied = [];
-        string Paste(string text) => Id().Replace(text, id => copied.GetValueOrDefault(id.Value, id.Value));
-
-        var last = "";
-        foreach (var step in Step().Matches(operation.Note).Select(match => match.Groups))
+        var example = operation.Example;
+        var paste = (string text) => text;
+        foreach (var step in operation.Steps)
         {
-            if (step["request"].Success)
+            JsonNode? found = null;
+            if (step.Make is { } make)
             {
-                var body = step["body"].Success ? step["body"].Value : null;
-                using var request = PageOperation.All[step["request"].Value].Request(Paste, body);
+                using var request = MessageOf(make);
                 using var response = await client.SendAsync(request);
-                last = await response.Content.ReadAsStringAsync();
-                // The time that a user takes for the next step.
+                Assert.True(response.IsSuccessStatusCode || make.Method == "GET", $"{step.Text}: {response.StatusCode}");
+                found = step.Find is null ? (await response.Content.ReadFromJsonAsync<JsonObject>())!["OneTimeToken"] : null;
                 (await client.PostAsJsonAsync("/_emulator/clock/advance", new { By = "5s" })).EnsureSuccessStatusCode();
             }
-            else if (step["member"].Success)
+
+            if (step.Token is { } token)
             {
-                copied.Add(examples.Dequeue(), ValueOf(step["member"].Value, last));
+                client.DefaultRequestHeaders.Add("X-Nomad-Token", token);
             }
-            else
+
+            if (step.Find is { } path)
             {
-                client.DefaultRequestHeaders.Add("X-Nomad-Token", ValueOf("SecretID", last));
+                found = await client.GetFromJsonAsync<JsonNode>(paste(path));
+                Assert.True(step.Shows is null || Shows(found, step.Shows), $"{step.Text}: {found}");
+                found = found is JsonArray items ? items.FirstOrDefault(item => Shows(item, step.Shows ?? new JsonObject())) : found;
+            }
+
+            if (step.Replaces is { } id)
+            {
+                var (before, copy) = (paste, (string)found![step.Copy!]!);
+                paste = text => before(text).Replace(id, copy, StringComparison.Ordinal);
+            }
+            else if (step.Into is { } member)
+            {
+                // On a new cluster, the example has the right value.
+                Assert.True(JsonNode.DeepEquals(JsonNode.Parse(example.Body!)![member], found![step.Copy!]));
             }
         }
 
-        return Paste;
+        return example with { Target = paste(example.Target), Body = example.Body is null ? null : paste(example.Body) };
     }
 
-    private static string ValueOf(string member, string response)
+    private static bool Shows(JsonNode? value, JsonNode? pattern) =>
+        value is JsonArray items ? items.Any(item => Shows(item, pattern))
+        : pattern is JsonObject members ? value is not null && members.All(member => Shows(value[member.Key], member.Value))
+        : JsonNode.DeepEquals(value, pattern);
+
+    private static HttpRequestMessage MessageOf(ExampleRequest request) => new(HttpMethod.Parse(request.Method), request.Target)
     {
-        var value = Regex.Match(response, $"\"{member}\":\"([^\"]+)\"");
-        Assert.True(value.Success, $"There is no {member} in {response}");
-        return value.Groups[1].Value;
-    }
-
-    [GeneratedRegex("[Ee]xecute `(?<request>[A-Z]+ /[^`]*)`( with `(?<body>[^`]+)`)?|copy `(?<member>\\w+)`|under Authorize")]
-    private static partial Regex Step();
-
-    [GeneratedRegex("(_nomad-task-)?[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}[a-z-]*")]
-    private static partial Regex Id();
+        Content = request.Body is null ? null : new StringContent(request.Body, Encoding.UTF8, ResponseDoc.Json),
+    };
 }

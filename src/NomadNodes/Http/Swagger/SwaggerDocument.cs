@@ -4,14 +4,14 @@ using System.Text.Json.Nodes;
 namespace NomadNodes.Http;
 
 /// <summary>
-/// The API document as Swagger UI shows it: each write once, in <see cref="SwaggerSections"/>, with <see cref="DemoNotes"/>. The document
+/// The API document as Swagger UI shows it: each write once, in <see cref="SwaggerSections"/>, with <see cref="DemoSteps"/>. The document
 /// itself keeps its operations and tags, because generated clients take their names from them.
 /// </summary>
 internal static class SwaggerDocument
 {
     private const string Introduction = $"""
         This server responds like the HTTP API of a Nomad cluster. Open a request, and select **Try it out** and **Execute**.
-        The examples fit the demo cluster, and `POST /_emulator/reset` restores it.
+        The examples fit the demo cluster, and `POST /_emulator/reset` restores it. If an example needs more, the page asks to create it.
 
         [Dashboard](/_emulator/ui/) · [Manual](/_emulator/docs) · [OpenAPI document]({OpenApiSetup.Document}) for generating clients
         """;
@@ -32,6 +32,7 @@ internal static class SwaggerDocument
             Arrange(path, item!.AsObject());
         }
 
+        document["x-demo-plans"] = JsonSerializer.SerializeToNode(Plans(document), JsonSerializerOptions.Web);
         OpenApi30.Convert(document);
         return JsonSerializer.SerializeToUtf8Bytes(document);
     }
@@ -52,8 +53,23 @@ internal static class SwaggerDocument
             {
                 AddParagraph(operation, $"**On the demo:** {note}");
             }
+
+            if (StepsOf(operation) is [_, ..] steps)
+            {
+                var list = string.Concat(steps.Select(step => $"\n1. {step.Text}."));
+                AddParagraph(operation, $"**On the demo:** Execute first takes the necessary steps. It asks before a change.{list}");
+            }
         }
     }
+
+    private static IEnumerable<DemoPlan> Plans(JsonNode document) =>
+        from path in document["paths"]!.AsObject()
+        from operation in path.Value!.AsObject()
+        let steps = StepsOf(operation.Value!)
+        where steps.Length > 0
+        select DemoPlan.Of(document, ExampleRequest.Of(document, operation.Key.ToUpperInvariant(), path.Key), steps);
+
+    private static DemoStep[] StepsOf(JsonNode operation) => DemoSteps.Of((string)operation["operationId"]!);
 
     private static void AddParagraph(JsonNode operation, string text) =>
         operation["description"] = $"{(string?)operation["description"]}\n\n{text}".TrimStart();

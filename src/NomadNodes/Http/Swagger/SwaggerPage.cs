@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
 using Swashbuckle.AspNetCore.SwaggerUI;
 
 namespace NomadNodes.Http;
@@ -34,8 +35,7 @@ internal static class SwaggerPage
             // Highlighting a large response, such as the exported state, takes seconds.
             page.ConfigObject.AdditionalItems["syntaxHighlight"] = false;
             page.InjectStylesheet(Style);
-            page.InjectJavascript(Script);
-            page.UseRequestInterceptor("function (request) { return limitStream(request); }");
+            page.UseRequestInterceptor($"function (request) {{ return import(`{Script}`).then(page => page.intercept(request)); }}");
         });
         branch.Run(next);
         return branch.Build();
@@ -44,8 +44,11 @@ internal static class SwaggerPage
     private static IResult? FindFile(HttpRequest request) => !HttpMethods.IsGet(request.Method) ? null : request.Path.Value switch
     {
         Document => TypedResults.Bytes(SwaggerDocument.Json, "application/json; charset=utf-8"),
-        Script => TypedResults.Stream(EmbeddedFiles.Open("NomadNodes.Swagger.page.js"), "text/javascript; charset=utf-8"),
-        Style => TypedResults.Stream(EmbeddedFiles.Open("NomadNodes.Swagger.page.css"), "text/css; charset=utf-8"),
+        Script or Path + "/session.js" or Path + "/steps.js" or Path + "/streams.js" => Embedded(request, "text/javascript"),
+        Style => Embedded(request, "text/css"),
         _ => null,
     };
+
+    private static FileStreamHttpResult Embedded(HttpRequest request, string type) =>
+        TypedResults.Stream(EmbeddedFiles.Open($"NomadNodes.Swagger.{request.Path.Value![(Path.Length + 1)..]}"), $"{type}; charset=utf-8");
 }

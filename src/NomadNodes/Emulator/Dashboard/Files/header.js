@@ -19,6 +19,7 @@ customElements.define("nn-header", class extends HTMLElement {
         <output class="condition" aria-label="Condition of the server"></output><output class="faults"></output></div>
       <div class="clock" role="group" aria-label="Clock of the cluster"></div>
       <span class="help"><a href="/_emulator/docs" target="_blank">Manual</a><a href="/swagger/index.html" target="_blank">Swagger</a></span></header>`;
+    if (cluster) this.#part("a[href^='/swagger']").setAttribute("href", `/swagger/index.html?cluster=${encodeURIComponent(cluster)}`);
     on(["nodes", "connection"], () => this.#showCounts());
     on(["state"], () => this.#showCluster());
     on(["state"], () => this.#showCondition());

@@ -1,38 +1,37 @@
-// Swagger UI shows a response only when it has ended. This script ends the streams that the server never ends.
-
-const endlessPaths = ["/v1/event/stream", "/v1/agent/monitor", "/_emulator/feed"];
-const streamMilliseconds = 1000;
+// The request interceptor of the Swagger page.
+import { authorize, clusterHeader, credentials, restoreToken, tokenHeader } from "./session.js";
+import { prepare } from "./steps.js";
+import { endlessPaths, fetchBeginning } from "./streams.js";
 
 /**
- * Fetches the beginning of a stream.
+ * After a bootstrap, almost every request needs its token.
  * @param {string} url
  * @param {RequestInit} options
- * @returns {Promise<Response>}
  */
-async function fetchBeginning(url, options) {
+async function fetchAndAuthorize(url, options) {
   const response = await fetch(url, options);
-  if (!response.ok || !response.body) return response;
-
-  // The log of an idle server is empty.
-  if (url.includes("/v1/agent/monitor")) await fetch("/v1/status/leader");
-  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-  setTimeout(() => reader.cancel(), streamMilliseconds);
-  let text = "";
-  for (let piece = await reader.read(); !piece.done; piece = await reader.read()) text += piece.value;
-
-  // Swagger UI reports an error for JSON that has several values.
-  const headers = new Headers(response.headers);
-  headers.set("Content-Type", "text/plain");
-  return new Response(text, { status: response.status, headers });
+  if (response.ok) authorize((await response.clone().json()).SecretID);
+  return response;
 }
 
-/**
- * The request interceptor of the page.
- * @param {{url: string, userFetch?: typeof fetchBeginning}} request
- */
-function limitStream(request) {
-  if (endlessPaths.includes(new URL(request.url, location.href).pathname)) request.userFetch = fetchBeginning;
+/** @typedef {{headers: Record<string, string>, loadSpec?: boolean, userFetch?: typeof fetchBeginning}} Options */
+
+/** @param {import("./steps.js").SwaggerRequest & Options} request */
+export async function intercept(request) {
+  if (request.loadSpec) return request;
+  restoreToken();
+  try {
+    await prepare(request);
+  } catch (error) {
+    // Swagger UI shows the error of a request, but not that of an interceptor.
+    return Object.assign(request, { userFetch: () => Promise.reject(error) });
+  }
+
+  const { pathname } = new URL(request.url, location.href);
+  const token = credentials()[tokenHeader];
+  if (token && pathname.startsWith("/v1/")) request.headers[tokenHeader] = token;
+  Object.assign(request.headers, clusterHeader);
+  if (endlessPaths.includes(pathname)) request.userFetch = fetchBeginning;
+  if (pathname === "/v1/acl/bootstrap") request.userFetch = fetchAndAuthorize;
   return request;
 }
-
-Object.assign(window, { limitStream });
