@@ -22,15 +22,22 @@ internal static class ProgramTexts
                nomadnodes export --from URL       save the nodes, node pools and jobs of a cluster as a seed, without secrets
                nomadnodes rehearse --seed FILE --drain FILTER
                                                   show what draining nodes would do to the jobs of a saved cluster
-               nomadnodes version                 print the version of Nomad that it responds like, and its own
+               nomadnodes version                 print the version of Nomad that the server responds like
+               nomadnodes --version               print the same, and the version of NomadNodes
                nomadnodes help                    print this text; nomadnodes COMMAND --help lists the options of a command
 
         """;
 
-    /// <summary>Test suites check the first line and the exit code before they start an agent. Nomad prints further lines, too.</summary>
-    public static int PrintVersion()
+    /// <summary>Test suites check this output and the exit code before they start an agent.</summary>
+    public static int PrintNomadVersion()
     {
         Console.Out.WriteLine($"Nomad v{NomadVersion.Text}");
+        return 0;
+    }
+
+    public static int PrintBothVersions()
+    {
+        PrintNomadVersion();
         Console.Out.WriteLine($"NomadNodes v{ProductVersion.Text}");
         return 0;
     }

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text;
-using NomadNodes.Model;
 using NomadNodes.Tests.Simulation;
 
 namespace NomadNodes.Tests.Processes;
@@ -8,9 +7,6 @@ namespace NomadNodes.Tests.Processes;
 /// <summary>The program as a separate process with a separate working directory.</summary>
 internal sealed class AgentProcess : IDisposable
 {
-    /// <summary>What the command <c>version</c> prints.</summary>
-    internal static readonly string Version = $"Nomad v2.0.6-dev\nNomadNodes v{ProductVersion.Text}\n";
-
     // Far more than it takes: only a process that hangs meets it.
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(60);
 

@@ -21,7 +21,7 @@ public sealed class NomadAgentTests : IDisposable
     public async Task TestSuite_StartsUsesAndStopsAnAgent()
     {
         var before = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
-        Assert.Equal((0, AgentProcess.Version, ""), await AgentProcess.RunAsync(_directory, "-version"));
+        Assert.Equal((0, "Nomad v2.0.6-dev\n", ""), await AgentProcess.RunAsync(_directory, "-version"));
         var (config, address) = SuiteConfig.Write(_directory);
         using var agent = await AgentProcess.StartUntilAsync(_directory, Started, "agent", "-config", config, "-dev");
         using var client = new HttpClient { BaseAddress = address };
@@ -124,7 +124,7 @@ public sealed class NomadAgentTests : IDisposable
         var errors = await process.StandardError.ReadToEndAsync();
         await process.WaitForExitAsync();
 
-        Assert.Equal(AgentProcess.Version, output);
+        Assert.Equal("Nomad v2.0.6-dev\n", output);
         Assert.Equal((1, "==> Must specify either server, client or dev mode for the agent.\n"), (process.ExitCode, errors));
     }
 
@@ -161,9 +161,9 @@ public sealed class NomadAgentTests : IDisposable
     }
 
     [Theory]
-    [InlineData("version", 0, "Nomad v2.0.6-dev\nNomadNodes v", "")]
+    [InlineData("version", 0, "Nomad v2.0.6-dev\n", "")]
     [InlineData("--version", 0, "Nomad v2.0.6-dev\nNomadNodes v", "")]
-    [InlineData("-v", 0, "Nomad v2.0.6-dev\nNomadNodes v", "")]
+    [InlineData("-v", 0, "Nomad v2.0.6-dev\n", "")]
     [InlineData("node status", 127, "NomadNodes ", "The command 'node' does not exist. ")]
     [InlineData("http://me:hunter@127.0.0.1:1", 127, "NomadNodes ", "The command '***@127.0.0.1:1' does not exist. ")]
     [InlineData("-help", 0, "NomadNodes ", "")]

@@ -22,7 +22,7 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
     public async Task TestSuite_StartsProbesUsesAndStopsIt()
     {
         var before = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
-        Assert.Equal((0, AgentProcess.Version, ""), await AgentProcess.RunAsync(_directory, "-version"));
+        Assert.Equal((0, "Nomad v2.0.6-dev\n", ""), await AgentProcess.RunAsync(_directory, "-version"));
         var (config, address) = SuiteConfig.Write(_directory);
         using var agent = AgentProcess.Launch(_directory, "agent", "-config", config, "-dev");
         using var client = new HttpClient { BaseAddress = address };
