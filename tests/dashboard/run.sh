@@ -12,6 +12,5 @@ export CHROMIUM
 if [ "${2:-}" = --screenshots ]; then
     exec node screenshots.js
 fi
-# By default, Node leaves one core free, so on two cores it runs one file at a time.
-node --test --test-concurrency=2 --test-reporter=spec ./*.test.js
+node --test --test-reporter=spec ./*.test.js
 exec node times.js
