@@ -8,11 +8,7 @@ namespace NomadNodes.Conformance.Replay;
 /// </summary>
 public sealed class Replays : IAsyncDisposable
 {
-    // The number is small, so that a step hardly waits for other replays. Some responses were recorded just after the step before them.
-    private const int AtOnce = 8;
-
-    // Other programs can make a step so late that it misses a moment. Only then a recording is played again.
-    private const int MostAttempts = 5;
+    private const int AtOnce = 16;
 
     private readonly CancellationTokenSource _stop = new();
     private readonly Dictionary<string, Lazy<Task<IReadOnlyList<string>>>> _runs;
@@ -61,15 +57,7 @@ public sealed class Replays : IAsyncDisposable
 
     private async Task<IReadOnlyList<string>> RunAsync(Recording recording, Func<Recording, Task<ServerUnderTest>> start)
     {
-        for (var attempt = 1; ; attempt++)
-        {
-            await using var server = await start(recording);
-            await using var lateness = new Lateness();
-            var problems = await Scenario.ReplayAsync(recording, server.Address, _stop.Token);
-            if (problems.Count == 0 || !lateness.IsLate || attempt == MostAttempts)
-            {
-                return problems;
-            }
-        }
+        await using var server = await start(recording);
+        return await Scenario.ReplayAsync(recording, server, _stop.Token);
     }
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net.Sockets;
 using System.Text.Json;
 using NomadNodes.Conformance.Comparison;
@@ -8,36 +7,37 @@ using NomadNodes.Conformance.Scenarios;
 namespace NomadNodes.Conformance.Replay;
 
 /// <summary>
-/// Holds one recorded conversation with a running server and compares the responses. Waits pass in real time, as they did when it was
-/// recorded. Pauses of a second or more pass on the cluster's clock: a slow machine would miss what is due at their end.
+/// Holds one recorded conversation with a running server and compares the responses. Waits take as long as when it was recorded,
+/// except for pauses of a second or more, which pass on the cluster's clock.
 /// </summary>
 internal sealed class Scenario
 {
     internal static readonly TimeSpan LongestRealPause = TimeSpan.FromSeconds(0.9);
 
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
 
     private readonly Recording _recording;
     private readonly RawClient _client;
     private readonly EmulatorDriver _driver;
+    private readonly ReplayTime _time;
     private readonly ResponseComparer _comparer;
     private readonly CancellationToken _stop;
     private readonly Placeholders _responses = new();
     private readonly Dictionary<string, Watch> _watches = [];
     private readonly Dictionary<string, EventLines> _streams = [];
 
-    private Scenario(Recording recording, Uri server, CancellationToken stop)
+    private Scenario(Recording recording, ServerUnderTest server, CancellationToken stop)
     {
         _recording = recording;
-        _client = new RawClient(server);
+        _client = new RawClient(server.Address);
+        _time = server.Time;
         _driver = new EmulatorDriver(_client, stop);
         _comparer = new ResponseComparer(recording.Inputs, recording.IsPlain);
         _stop = stop;
     }
 
     /// <summary>Gets all differences between the responses and the recording.</summary>
-    public static async Task<IReadOnlyList<string>> ReplayAsync(Recording recording, Uri server, CancellationToken stop)
+    public static async Task<IReadOnlyList<string>> ReplayAsync(Recording recording, ServerUnderTest server, CancellationToken stop)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(stop);
         var scenario = new Scenario(recording, server, end.Token);
@@ -96,16 +96,23 @@ internal sealed class Scenario
 
     private async Task HttpAsync(Step step)
     {
-        var response = await _client.SendAsync(RequestOf(step), MaxWait, _stop);
+        var sending = _client.SendAsync(RequestOf(step), MaxWait, _stop);
+        if (step.Path.Contains("index=", StringComparison.Ordinal))
+        {
+            // The wait of a blocking query must be able to end.
+            await _time.PassUntilAsync(sending, MaxWait, _stop);
+        }
+
+        var response = await sending;
         _responses.Keep(step.Label, response);
         Meet(step, response);
     }
 
-    private Task PauseAsync(TimeSpan pause) => pause > LongestRealPause ? _driver.AdvanceAsync(pause) : Task.Delay(pause, _stop);
+    private Task PauseAsync(TimeSpan pause) => pause > LongestRealPause ? _driver.AdvanceAsync(pause) : _time.PassAsync(pause, _stop);
 
     private async Task WaitAsync(Step step)
     {
-        var since = Stopwatch.GetTimestamp();
+        var since = _time.Now;
         while (true)
         {
             var response = await _client.SendAsync(RequestOf(step), MaxWait, _stop);
@@ -114,13 +121,13 @@ internal sealed class Scenario
                 return;
             }
 
-            if (Stopwatch.GetElapsedTime(since) > step.Seconds("within", 10))
+            if (_time.Now - since > step.Seconds("within", 10))
             {
                 throw new ScenarioStoppedException(
                     $"{step} {step.Json("pointer")} never became {step.Json("equals")}: {Problems.Clip(response.Body)}");
             }
 
-            await Task.Delay(Poll, _stop);
+            await _time.PassAsync(ReplayTime.Poll, _stop);
         }
     }
 
@@ -139,13 +146,13 @@ internal sealed class Scenario
 
     private Task WatchAsync(Step step)
     {
-        _watches[step.Label!] = new Watch(_client, RequestOf(step), _stop);
-        return Task.Delay(TimeSpan.FromMilliseconds(150), _stop);
+        _watches[step.Label!] = new Watch(_client, RequestOf(step), _time, _stop);
+        return _time.PassAsync(TimeSpan.FromMilliseconds(150), _stop);
     }
 
     private async Task BlockedAsync(Step step)
     {
-        await Task.Delay(step.Seconds("for", 0.3), _stop);
+        await _time.PassAsync(step.Seconds("for", 0.3), _stop);
         var watch = _watches[step.Subject];
         if (!watch.HasResponse)
         {
@@ -175,14 +182,14 @@ internal sealed class Scenario
     private async Task LinesAsync(Step step)
     {
         var stream = _streams[step.Subject];
-        var since = Stopwatch.GetTimestamp();
-        while (stream.Count < step.Count && Stopwatch.GetElapsedTime(since) < step.Seconds("within", 5))
+        var since = _time.Now;
+        while (stream.Count < step.Count && _time.Now - since < step.Seconds("within", 5))
         {
-            await Task.Delay(Poll, _stop);
+            await _time.PassAsync(ReplayTime.Poll, _stop);
         }
 
         // Lines beyond the expected ones are differences too.
-        await Task.Delay(TimeSpan.FromMilliseconds(100), _stop);
+        await _time.PassAsync(TimeSpan.FromMilliseconds(100), _stop);
         Meet(step, stream.Take());
     }
 }

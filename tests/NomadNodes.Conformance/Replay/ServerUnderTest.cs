@@ -1,4 +1,6 @@
+using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
+using NomadNodes.Simulation;
 
 namespace NomadNodes.Conformance.Replay;
 
@@ -15,26 +17,28 @@ internal sealed class ServerUnderTest(Uri address, IAsyncDisposable? owned = nul
 
     public Uri Address => address;
 
+    public ReplayTime Time { get; private init; } = ReplayTime.Real;
+
     public static Task<ServerUnderTest> StartAsync() =>
         External is null ? StartInProcessAsync() : Task.FromResult(new ServerUnderTest(External));
 
     public ValueTask DisposeAsync() => owned?.DisposeAsync() ?? ValueTask.CompletedTask;
 
-    private static async Task<ServerUnderTest> StartInProcessAsync()
+    public static async Task<ServerUnderTest> StartInProcessAsync()
     {
-        var app = await ServerApp.StartAsync(new ServerSettings
+        var settings = new ServerSettings
         {
             Http = new HttpSettings { Port = 0 },
             Data = new DataSettings { Directory = "" },
             Seed = "empty",
-            // Other conversations run at the same time, so that the read that follows a registration may come late. The shortest pause in
-            // which the scheduler is done takes 300 ms.
-            Simulation = new SimulationSettings { Mode = SimulationMode.Manual, SchedulingDelay = TimeSpan.FromMilliseconds(150) },
+            Simulation = new SimulationSettings { Mode = SimulationMode.Manual },
             Agent = new AgentSettings { Name = "server-1" },
             // The recorded server had neither.
             Integrations = new IntegrationSettings { Vault = false, Consul = false },
             Log = new LogSettings { Level = LogDetail.Off },
-        });
-        return new ServerUnderTest(app.Address, app);
+        };
+        var time = new FakeTimeProvider(DateTimeOffset.UtcNow);
+        var app = await ServerApp.StartAsync(settings, time);
+        return new ServerUnderTest(app.Address, app) { Time = new ReplayTime(time, app.Cluster.Get<SimulationLoop>().SettleAsync) };
     }
 }

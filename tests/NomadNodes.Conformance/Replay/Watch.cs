@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net.Sockets;
 using NomadNodes.Conformance.Http;
 using NomadNodes.Conformance.Scenarios;
@@ -11,10 +10,11 @@ internal sealed class Watch
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(120);
 
     private readonly Task<(ResponseData Response, TimeSpan Took)> _response;
+    private readonly ReplayTime _time;
 
-    public Watch(RawClient client, RawRequest request, CancellationToken stop)
+    public Watch(RawClient client, RawRequest request, ReplayTime time, CancellationToken stop)
     {
-        Path = request.Path;
+        (Path, _time) = (request.Path, time);
         _response = RunAsync(client, request, stop);
     }
 
@@ -26,22 +26,22 @@ internal sealed class Watch
     /// <exception cref="ScenarioStoppedException">There is no response within this time.</exception>
     public async Task<(ResponseData Response, TimeSpan Took)> RespondAsync(TimeSpan within, CancellationToken stop)
     {
-        await Task.WhenAny(_response, Task.Delay(within, stop));
+        await _time.PassUntilAsync(_response, within, stop);
         return _response.IsCompleted
             ? await _response
             : throw new ScenarioStoppedException($"{Path} got no response within {within.TotalSeconds} s");
     }
 
-    private static async Task<(ResponseData Response, TimeSpan Took)> RunAsync(RawClient client, RawRequest request, CancellationToken stop)
+    private async Task<(ResponseData Response, TimeSpan Took)> RunAsync(RawClient client, RawRequest request, CancellationToken stop)
     {
-        var since = Stopwatch.GetTimestamp();
+        var since = _time.Now;
         try
         {
-            return (await client.SendAsync(request, Longest, stop), Stopwatch.GetElapsedTime(since));
+            return (await client.SendAsync(request, Longest, stop), _time.Now - since);
         }
         catch (Exception error) when (error is IOException or SocketException or TimeoutException or InvalidDataException)
         {
-            return (new ResponseData(0, new Dictionary<string, string>(), error.Message), Stopwatch.GetElapsedTime(since));
+            return (new ResponseData(0, new Dictionary<string, string>(), error.Message), _time.Now - since);
         }
     }
 }

@@ -58,9 +58,9 @@ public sealed class ScenarioTests
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        var address = new Uri($"http://{listener.LocalEndpoint}");
+        await using var server = new ServerUnderTest(new Uri($"http://{listener.LocalEndpoint}"));
         listener.Stop();
-        var problems = await Scenario.ReplayAsync(Script.Of(Ask), address, CancellationToken.None);
+        var problems = await Scenario.ReplayAsync(Script.Of(Ask), server, CancellationToken.None);
         Assert.StartsWith("stopped: SocketException", Assert.Single(problems), StringComparison.Ordinal);
     }
 
@@ -69,7 +69,7 @@ public sealed class ScenarioTests
     {
         await using var server =
             TapeServer.Start(Script.Of("{'do':'http','method':'GET','path':'/','answer':{'status':400,'headers':{},'body':'no'}}"));
-        var problems = await Scenario.ReplayAsync(Script.Of("{'do':'register','node':{}}"), server.Address, CancellationToken.None);
+        var problems = await Scenario.ReplayAsync(Script.Of("{'do':'register','node':{}}"), server, CancellationToken.None);
         Assert.Contains("PUT /_emulator/nodes: 599", Assert.Single(problems), StringComparison.Ordinal);
     }
 

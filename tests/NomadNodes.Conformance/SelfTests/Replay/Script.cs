@@ -18,6 +18,6 @@ internal static class Script
     public static async Task<IReadOnlyList<string>> ReplayAsync(string scenario, string played)
     {
         await using var server = TapeServer.Start(Of(played));
-        return await Scenario.ReplayAsync(Of(scenario), server.Address, CancellationToken.None);
+        return await Scenario.ReplayAsync(Of(scenario), server, CancellationToken.None);
     }
 }
