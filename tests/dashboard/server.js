@@ -39,9 +39,11 @@ export async function start({ port = 0, clock = "manual", args = [] } = {}) {
   };
 }
 
-/** Opens a browser. Errors in the page's own code fail the test that closes it. */
-export async function open(options = {}) {
-  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ["--no-sandbox"] });
+export const launch = () => chromium.launch({ executablePath: process.env.CHROMIUM, args: ["--no-sandbox"] });
+
+/** Opens a page with separate storage, in a shared browser or a new one. Errors in the page's own code fail the test that closes it. */
+export async function open(options = {}, shared = undefined) {
+  const browser = shared ?? await launch();
   const page = await browser.newPage({ viewport: { width: 1400, height: 900 }, ...options });
   page.setDefaultTimeout(patience);
   const errors = [];
@@ -49,7 +51,7 @@ export async function open(options = {}) {
   return {
     page,
     async close() {
-      await browser.close();
+      await (shared ? page.context() : browser).close();
       if (errors.length > 0) throw errors[0];
     },
   };

@@ -1,6 +1,10 @@
 // What the tests of the dashboard have in common.
-import { test } from "node:test";
-import { open, start } from "./server.js";
+import { after, test } from "node:test";
+import { launch, open, start } from "./server.js";
+
+// Starting a browser takes longer than most tests.
+const browser = await launch();
+after(() => browser.close());
 
 const task = { Name: "t", Driver: "docker", Config: { image: "nginx" }, Resources: { CPU: 100, MemoryMB: 128 } };
 
@@ -10,7 +14,7 @@ export const web = { ID: "web", Datacenters: ["*"], TaskGroups: [{ Name: "g", Co
 export const withPage = (name, run) => test(name, async () => {
   const server = await start();
   try {
-    const { page, close } = await open();
+    const { page, close } = await open({}, browser);
     try {
       await page.goto(server.address);
       await page.getByLabel("Nodes by state").getByText("ready").waitFor();
