@@ -8,7 +8,8 @@ scratch=$(mktemp -d)
 trap 'until rm -rf "$scratch" 2>/dev/null; do sleep 0.1; done' EXIT
 
 dotnet build samples/Aspire.slnx -c Release -warnaserror -v quiet
-Configuration=Release dotnet format samples/Aspire.slnx --no-restore --verify-no-changes --diagnostics WHITESPACE IMPORTS \
+# .ci/run checks the whitespace of all files.
+Configuration=Release dotnet format style samples/Aspire.slnx --no-restore --verify-no-changes --diagnostics IMPORTS \
     --include samples/DrainService.AppHost* {src,tests}/NomadNodes.Aspire.Hosting*
 dotnet pack src/NomadNodes.Aspire.Hosting --no-build -c Release -o "$scratch/packages" -v quiet
 # Aspire keeps files in the user's home folder.
