@@ -10,7 +10,7 @@ internal sealed class AclPolicyWrites(StateStore store)
 {
     public async Task<Outcome<ulong>> UpsertAsync(ACLPolicy sent)
     {
-        // The validation does not depend on the state and can take long, so it does not run on the writer's thread.
+        // The validation does not depend on the state and can take long, so it does not run inside the write.
         var errors = AclPolicyRules.Validate(sent);
         if (errors.Count > 0)
         {

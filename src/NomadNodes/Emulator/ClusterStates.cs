@@ -22,7 +22,7 @@ internal sealed class ClusterStates(StateStore store, StepGate gate, NodeAgentSt
     /// <returns>The index of the new state.</returns>
     public async Task<ulong> ImportAsync(StateDocument document)
     {
-        // The snapshot is created here and not on the writer's thread, where it would delay other writes.
+        // The snapshot is created here and not inside the write, where it would delay other writes.
         var whole = document.Index is null
             ? null
             : ExportedState.ToSnapshot(ExportedStateSecrets.Complete(document, store.Current, random.NewId));

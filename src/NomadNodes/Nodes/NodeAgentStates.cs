@@ -6,14 +6,14 @@ namespace NomadNodes.Nodes;
 
 /// <summary>
 /// The states of the agents of this cluster's nodes. They are kept until a reset, an import or the removal of a node that will not join
-/// again, and are part of snapshots. A restart discards them. They change only inside writes, on the writer's thread, so that no change
+/// again, and are part of snapshots. A restart discards them. They change only inside writes, so that no change
 /// comes after the removal of the node. Reads are thread-safe.
 /// </summary>
 internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommitObserver
 {
     private readonly ConcurrentDictionary<UuidKey, NodeAgentState> _states = new();
 
-    /// <summary>Gets or sets a callback that runs on the writer's thread after each change.</summary>
+    /// <summary>Gets or sets a callback that the writer runs after each change.</summary>
     public Action<UuidKey>? Changed { get; set; }
 
     /// <summary>Gets the number of nodes whose agent state differs from the default.</summary>

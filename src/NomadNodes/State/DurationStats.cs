@@ -1,6 +1,6 @@
 namespace NomadNodes.State;
 
-/// <summary>Statistics of durations since the start. One thread adds values, and others read the statistics.</summary>
+/// <summary>Statistics of durations since the start. One caller at a time adds values, and others read the statistics.</summary>
 internal sealed class DurationStats
 {
     private readonly Lock _lock = new();

@@ -14,8 +14,7 @@ internal sealed class PendingReplacement(Func<Snapshot, TimeProvider, Snapshot> 
     public Snapshot Make(Snapshot current, TimeProvider clock) => _made = make(current, clock);
 
     /// <summary>
-    /// Runs a callback on the writer's thread after the new state is visible and before readers wake. It changes everything that must match
-    /// the new state.
+    /// Runs a callback after the new state is visible and before readers wake. It changes everything that must match the new state.
     /// </summary>
     public void Published() => published?.Invoke();
 
@@ -24,7 +23,7 @@ internal sealed class PendingReplacement(Func<Snapshot, TimeProvider, Snapshot> 
 
     public override void Complete() => _answer.SetResult(_made!);
 
-    public override void Fail(Exception error) => _answer.SetException(error);
+    public override void Fail(Exception error) => _answer.TrySetException(error);
 }
 
 /// <summary>The effect of a replacement on blocking queries.</summary>

@@ -5,17 +5,16 @@ using NomadNodes.Storage;
 namespace NomadNodes.State;
 
 /// <summary>
-/// Stores the state. Any number of readers use the current snapshot, and one thread writes. The writer takes all pending writes, runs them
+/// Stores the state. Any number of readers use the current snapshot, and there is one writer. It takes all pending writes, runs them
 /// one after another and saves them in one transaction. Then it publishes the new snapshot, wakes the watches, publishes the events and
 /// finally completes the callers' tasks. So nothing is visible or acknowledged before it is saved. If saving fails, no change was visible
 /// and no index was used.
 /// </summary>
-internal sealed class StateStore : IDisposable
+internal sealed class StateStore : IAsyncDisposable, IDisposable
 {
     private readonly IStateStorage _storage;
     private readonly TimeProvider _clock;
-    private readonly WriteQueue _queue = new();
-    private readonly Thread _writer;
+    private readonly WriteQueue _queue;
     private volatile Snapshot _current;
     private volatile Snapshot? _frozen;
     private ICommitObserver? _observer;
@@ -30,8 +29,7 @@ internal sealed class StateStore : IDisposable
         _current = snapshot;
         Watches = watches;
         Events = events;
-        _writer = new Thread(RunWriter) { Name = "state writer", IsBackground = true };
-        _writer.Start();
+        _queue = new WriteQueue(Run);
     }
 
     /// <summary>Gets the newest state, or the frozen one for the requests that <see cref="Freeze"/> concerns.</summary>
@@ -144,7 +142,7 @@ internal sealed class StateStore : IDisposable
 
     /// <summary>
     /// Keeps the present state for stale reads, and holds back new events, as on a server that new writes do not reach. It must be called
-    /// on the writer's thread.
+    /// inside a write.
     /// </summary>
     public void Freeze()
     {
@@ -152,7 +150,7 @@ internal sealed class StateStore : IDisposable
         Events.Pause();
     }
 
-    /// <summary>Lets stale reads and event streams catch up. It must be called on the writer's thread.</summary>
+    /// <summary>Lets stale reads and event streams catch up. It must be called inside a write.</summary>
     public void Thaw()
     {
         if (_frozen is not null)
@@ -163,14 +161,16 @@ internal sealed class StateStore : IDisposable
         }
     }
 
-    /// <summary>Ends all waits and streams, saves the pending writes, ends the writer's thread and closes the storage.</summary>
-    public void Dispose()
+    /// <summary>Ends all waits and streams, saves the pending writes and closes the storage.</summary>
+    public async ValueTask DisposeAsync()
     {
         EndWaits();
-        _queue.Close();
-        _writer.Join();
+        await _queue.CloseAsync().ConfigureAwait(false);
         _storage.Dispose();
     }
+
+    /// <summary>Blocks a thread while the writer needs another one, so a server uses <see cref="DisposeAsync"/>.</summary>
+    public void Dispose() => DisposeAsync().AsTask().GetAwaiter().GetResult();
 
     /// <summary>Ends all blocking queries and event streams and prevents new ones, because the server is stopping.</summary>
     public void EndWaits()
@@ -179,27 +179,20 @@ internal sealed class StateStore : IDisposable
         Events.Stop();
     }
 
-    private void RunWriter()
+    private void Run(List<PendingWrite> batch)
     {
-        var batch = new List<PendingWrite>();
-        while (_queue.TakeAll(batch))
+        var start = 0;
+        for (var i = 0; i < batch.Count; i++)
         {
-            var start = 0;
-            for (var i = 0; i < batch.Count; i++)
+            if (batch[i] is PendingReplacement replacement)
             {
-                if (batch[i] is not PendingReplacement replacement)
-                {
-                    continue;
-                }
-
                 Commit(batch.GetRange(start, i - start));
                 Replace(replacement);
                 start = i + 1;
             }
-
-            Commit(start == 0 ? batch : batch.GetRange(start, batch.Count - start));
-            batch.Clear();
         }
+
+        Commit(start == 0 ? batch : batch.GetRange(start, batch.Count - start));
     }
 
     private void Commit(List<PendingWrite> writes)

@@ -1,135 +1,56 @@
+using System.Threading.Channels;
+
 namespace NomadNodes.State;
 
-/// <summary>
-/// The pending writes. Any thread can add one. The writer's thread takes all of them at once, and sleeps if there are none.
-/// </summary>
+/// <summary>The pending writes. Any thread can add one. A single loop, the writer, takes all of them at once.</summary>
+/// <remarks>
+/// The writer runs on the thread pool. A thread of its own would have to be woken for each write, and would then wake one of the pool.
+/// </remarks>
 internal sealed class WriteQueue
 {
-    private readonly object _gate = new();
-    private readonly List<PendingWrite> _waiting = [];
-    private bool _closed;
+    private readonly Channel<PendingWrite> _writes = Channel.CreateUnbounded<PendingWrite>(new() { SingleReader = true });
+    private readonly Task _writer;
+
+    /// <param name="run">Runs a batch, and completes or fails each of its writes.</param>
+    public WriteQueue(Action<List<PendingWrite>> run) => _writer = RunAsync(run);
 
     /// <summary>Adds a write.</summary>
     /// <exception cref="ObjectDisposedException">The store is closed.</exception>
-    public void Add(PendingWrite write)
+    public void Add(PendingWrite write) => ObjectDisposedException.ThrowIf(!_writes.Writer.TryWrite(write), typeof(StateStore));
+
+    /// <summary>Rejects further writes. The task completes after the pending ones.</summary>
+    public Task CloseAsync()
     {
-        lock (_gate)
-        {
-            ObjectDisposedException.ThrowIf(_closed, typeof(StateStore));
-            _waiting.Add(write);
-            Monitor.Pulse(_gate);
-        }
+        _writes.Writer.TryComplete();
+        return _writer;
     }
 
-    /// <summary>Moves all pending writes to <paramref name="taken"/>. Returns false if the queue is closed and empty.</summary>
-    public bool TakeAll(List<PendingWrite> taken)
+    private async Task RunAsync(Action<List<PendingWrite>> run)
     {
-        lock (_gate)
-        {
-            while (_waiting.Count == 0)
-            {
-                if (_closed)
-                {
-                    return false;
-                }
-
-                Monitor.Wait(_gate);
-            }
-
-            taken.AddRange(_waiting);
-            _waiting.Clear();
-            return true;
-        }
-    }
-
-    public void Close()
-    {
-        lock (_gate)
-        {
-            _closed = true;
-            Monitor.Pulse(_gate);
-        }
-    }
-}
-
-/// <summary>A pending write. It first waits for the writer and then for its batch to be saved.</summary>
-internal abstract class PendingWrite
-{
-    /// <summary>Runs the write and stores its result until <see cref="Complete"/>. It never throws.</summary>
-    public abstract void Run(WriteTransaction transaction);
-
-    /// <summary>Completes the caller's task, because the batch is saved and visible.</summary>
-    public abstract void Complete();
-
-    /// <summary>Fails the caller's task, because the batch could not be saved.</summary>
-    public abstract void Fail(Exception error);
-}
-
-internal sealed class PendingWrite<TResult>(Func<WriteTransaction, TResult> write, WriteCause? cause) : PendingWrite
-{
-    // The writer must not run its callers' code.
-    private readonly TaskCompletionSource<TResult> _answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private TResult? _result;
-    private Exception? _error;
-
-    public Task<TResult> Completion => _answer.Task;
-
-    public override void Run(WriteTransaction transaction)
-    {
-        transaction.Begin();
+        List<PendingWrite> batch = [];
         try
         {
-            _result = write(transaction);
-            transaction.End(cause);
+            while (await _writes.Reader.WaitToReadAsync().ConfigureAwait(false))
+            {
+                TakeAll(batch);
+                run(batch);
+                batch.Clear();
+            }
         }
         catch (Exception error)
         {
-            // An exception belongs to the caller of the write. The batch continues without this write.
-            transaction.Rollback();
-            _error = error;
+            // A batch can be saved but only partly published, so no write may build on it. No caller may wait forever, either.
+            _writes.Writer.TryComplete();
+            TakeAll(batch);
+            batch.ForEach(write => write.Fail(error));
         }
     }
 
-    public override void Complete()
+    private void TakeAll(List<PendingWrite> batch)
     {
-        if (_error is null)
+        while (_writes.Reader.TryRead(out var write))
         {
-            _answer.SetResult(_result!);
-        }
-        else
-        {
-            _answer.SetException(_error);
+            batch.Add(write);
         }
     }
-
-    public override void Fail(Exception error) => _answer.SetException(_error ?? error);
-}
-
-/// <summary>Combines several observers, which are notified in their order.</summary>
-internal sealed class CommitObservers(params IReadOnlyList<ICommitObserver> observers) : ICommitObserver
-{
-    public void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes)
-    {
-        foreach (var observer in observers)
-        {
-            observer.OnCommitted(snapshot, changes);
-        }
-    }
-
-    public void OnReplaced(Snapshot snapshot)
-    {
-        foreach (var observer in observers)
-        {
-            observer.OnReplaced(snapshot);
-        }
-    }
-}
-
-/// <summary>Receives each commit on the writer's thread, after readers can see it. The methods must be fast and must not throw.</summary>
-internal interface ICommitObserver
-{
-    void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes);
-
-    /// <summary>Called after the whole state was replaced.</summary>
-    void OnReplaced(Snapshot snapshot);
 }

@@ -25,7 +25,7 @@ internal sealed record RowEdit<T>(T? Before, T? After, ulong Index)
 /// <param name="Path">The path, without secrets.</param>
 internal sealed record WriteCause(long? Sequence, string Method, string Path);
 
-/// <summary>Receives each saved write on the writer's thread, before readers can see it. The methods must not throw.</summary>
+/// <summary>Receives each saved write from the writer, before readers can see it. The methods must not throw.</summary>
 internal interface IWriteObserver
 {
     void OnWritten(WriteRecord write);

@@ -4,7 +4,7 @@ using NomadNodes.Storage;
 namespace NomadNodes.State;
 
 /// <summary>
-/// The context of a write. The write runs on the writer's thread with the latest state. It first validates the request, then takes an index
+/// The context of a write. The writer runs the write with the latest state. It first validates the request, then takes an index
 /// and changes rows. A write that takes no index must not change anything. If it throws, its changes and indexes are undone.
 /// </summary>
 internal sealed class WriteTransaction

@@ -37,10 +37,10 @@ public sealed class ClockTests : IAsyncLifetime
     {
         // The clock must run. With a manual one, each response to a write waits for the queue anyway.
         var server = await ControlServer.StartAsync(settings => settings);
-        using var writer = new ManualResetEventSlim();
+        var writer = new TaskCompletionSource();
         try
         {
-            var write = server.App.Cluster.Store.WriteAsync(transaction => writer.Wait(Timeouts.Long) ? transaction.Put(1) : 0);
+            var write = server.App.Cluster.Store.WriteAsync(transaction => writer.Task.Wait(Timeouts.Long) ? transaction.Put(1) : 0);
             var change = server.ControlAsync(method, path, body);
             // The change has time to overtake the write.
             for (var i = 0; i < 50 && !change.IsCompleted; i++)
@@ -48,7 +48,7 @@ public sealed class ClockTests : IAsyncLifetime
                 await server.ControlAsync("GET", "/_emulator/clock");
             }
 
-            writer.Set();
+            writer.SetResult();
 
             Assert.Equal(await write, (await change).GetProperty("Index").GetUInt64());
         }

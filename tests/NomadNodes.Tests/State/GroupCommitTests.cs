@@ -94,16 +94,15 @@ public sealed class GroupCommitTests : IDisposable
     }
 
     [Fact]
-    public async Task Callers_GoOnElsewhere_ThanOnTheWritersThread()
+    public async Task Writer_Continues_IfACallerBlocksAfterItsWrite()
     {
         var held = _storage.HoldAsync();
-        var writer = _store.WriteAsync(write => (write.Put(1), Environment.CurrentManagedThreadId).Item2);
-        var caller = writer.ContinueWith(
-            _ => Environment.CurrentManagedThreadId, default, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+        var caller = _store.PutAsync(1).ContinueWith(
+            _ => _store.PutAsync(2).Wait(Timeouts.Long), default, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
         await held;
         _storage.Release();
 
-        Assert.NotEqual(await writer, await caller);
+        Assert.True(await caller);
     }
 
     public void Dispose()

@@ -7,8 +7,8 @@ namespace NomadNodes.Tests.State;
 /// <summary>Remembers the batches that it was given. Saves can be held up, and can be made to fail.</summary>
 internal sealed class HeldStorage : IStateStorage
 {
-    private readonly ManualResetEventSlim _gate = new(initialState: true);
     private readonly ConcurrentQueue<StorageBatch> _saved = new();
+    private volatile TaskCompletionSource? _gate;
     private int _started;
 
     /// <summary>Thrown by every save while it is set.</summary>
@@ -27,16 +27,17 @@ internal sealed class HeldStorage : IStateStorage
     public Task HoldAsync()
     {
         var before = Volatile.Read(ref _started);
-        _gate.Reset();
+        _gate = new();
         return Timeouts.WaitUntilAsync(() => Volatile.Read(ref _started) > before);
     }
 
-    public void Release() => _gate.Set();
+    public void Release() => _gate?.TrySetResult();
 
     public void Save(StorageBatch batch)
     {
         Interlocked.Increment(ref _started);
-        if (!_gate.Wait(Timeouts.Long))
+        // The thread pool adds a thread at once only for one that waits for a task.
+        if (_gate?.Task.Wait(Timeouts.Long) is false)
         {
             throw new TimeoutException("The test did not release the storage.");
         }

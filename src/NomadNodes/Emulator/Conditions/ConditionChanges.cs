@@ -6,7 +6,7 @@ namespace NomadNodes.Emulator;
 
 /// <summary>
 /// Changes the condition of the server, and everything that depends on it: requests in flight, the state that stale reads see, and the
-/// simulation, which is the leader's work. Changes run on the writer's thread, between two commits.
+/// simulation, which is the leader's work. The writer runs the changes, between two commits.
 /// </summary>
 internal sealed class ConditionChanges(
     CurrentCondition current, StateStore store, SimulatedClock clock, SimulationLoop simulation, HeldRequests held, OpenWatches watches)

@@ -37,7 +37,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
     /// <summary>Begins again with the present state.</summary>
     public Task ClearAsync() => store.WriteAsync(_ =>
     {
-        // This runs on the writer's thread, so no commit can come in between.
+        // The writer runs this, so no commit can come in between.
         lock (_lock)
         {
             var watched = _run.Groups.All.Where(group => group.IsWatched).Select(group => group.Key);
