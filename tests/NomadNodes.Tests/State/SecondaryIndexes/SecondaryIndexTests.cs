@@ -10,6 +10,8 @@ public sealed class TableOrderTests
     private const int Allocs = 300;
     private const int Groups = 6;
 
+    private static readonly string[] GroupIds = [.. Enumerable.Range(0, Groups).Select(Id)];
+
     private readonly Dictionary<UuidKey, Allocation> _model = [];
     private Snapshot _state = FreshState.Create(ClusterIdentity.Create(Guid.NewGuid));
 
@@ -137,14 +139,14 @@ public sealed class TableOrderTests
 
     private void AssertSame(Snapshot state)
     {
-        foreach (var node in Enumerable.Range(0, Groups))
+        foreach (var node in GroupIds)
         {
-            AssertSame(alloc => alloc.NodeID == Id(node), state.AllocsOnNode(Key(node)));
+            AssertSame(alloc => alloc.NodeID == node, state.AllocsOnNode(UuidKey.Of(node)));
         }
 
-        foreach (var eval in Enumerable.Range(0, Groups))
+        foreach (var eval in GroupIds)
         {
-            AssertSame(alloc => alloc.EvalID == Id(eval), state.AllocsOfEval(Key(eval)));
+            AssertSame(alloc => alloc.EvalID == eval, state.AllocsOfEval(UuidKey.Of(eval)));
         }
 
         foreach (var job in Jobs())
@@ -152,19 +154,19 @@ public sealed class TableOrderTests
             AssertSame(alloc => alloc.Namespace == job.Namespace && alloc.JobID == job.ID, state.AllocsOfJob(job));
         }
 
-        Assert.Equal(_model.Values.OrderBy(alloc => alloc.CreateIndex).ThenBy(alloc => UuidKey.Of(alloc.ID)), Records(state));
+        AssertSame(_model.OrderBy(pair => pair.Value.CreateIndex).ThenBy(pair => pair.Key), Records(state));
     }
 
     private void AssertSame(WriteTransaction write)
     {
-        foreach (var node in Enumerable.Range(0, Groups))
+        foreach (var node in GroupIds)
         {
-            AssertSame(alloc => alloc.NodeID == Id(node), write.AllocsOnNode(Key(node)));
+            AssertSame(alloc => alloc.NodeID == node, write.AllocsOnNode(UuidKey.Of(node)));
         }
 
-        foreach (var eval in Enumerable.Range(0, Groups))
+        foreach (var eval in GroupIds)
         {
-            AssertSame(alloc => alloc.EvalID == Id(eval), write.AllocsOfEval(Key(eval)));
+            AssertSame(alloc => alloc.EvalID == eval, write.AllocsOfEval(UuidKey.Of(eval)));
         }
 
         foreach (var job in Jobs())
@@ -174,7 +176,17 @@ public sealed class TableOrderTests
     }
 
     private void AssertSame(Func<Allocation, bool> isWanted, IEnumerable<Allocation> group) =>
-        Assert.Equal(_model.Values.Where(isWanted).OrderBy(alloc => UuidKey.Of(alloc.ID)), group);
+        AssertSame(_model.Where(pair => isWanted(pair.Value)).OrderBy(pair => pair.Key), group);
+
+    // Assert.Equal uses reflection for each element, so it only describes a difference.
+    private static void AssertSame(IEnumerable<KeyValuePair<UuidKey, Allocation>> model, IEnumerable<Allocation> actual)
+    {
+        var expected = model.Select(pair => pair.Value).ToList();
+        if (!expected.SequenceEqual(actual))
+        {
+            Assert.Equal(expected, actual);
+        }
+    }
 
     private static IEnumerable<JobKey> Jobs() =>
         from ns in new[] { "a", "a-b", "b" } from job in Enumerable.Range(0, Groups) select new JobKey(ns, "job" + job);
