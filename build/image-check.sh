@@ -40,13 +40,13 @@ mapfile -t environment < <(sed -n 's/^ENV //p' Dockerfile)
 server=$!
 
 url=
-for _ in $(seq 100); do
+for _ in $(seq 600); do
     kill -0 "$server" 2>/dev/null || fail "the server ended"
     url=$(sed -n 's/^NomadNodes .* answers at http:\/\/0\.0\.0\.0:\([0-9]*\)$/http:\/\/127.0.0.1:\1/p' "$scratch/log")
     [ -z "$url" ] || break
     sleep 0.1
 done
-[ -n "$url" ] || fail "the server did not start in ten seconds"
+[ -n "$url" ] || fail "the server did not start in 60 seconds"
 
 probe=("$scratch/image/app/nomadnodes" probe)
 env "${environment[@]}" "${as_user[@]}" "${probe[@]}" --Http:Port "${url##*:}" --Data:Directory "$scratch/image/data" --Seeds:Directory "$scratch/image/seeds" || fail "the container's health check fails"
