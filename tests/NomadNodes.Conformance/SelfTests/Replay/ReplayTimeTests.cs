@@ -18,6 +18,7 @@ public sealed class ReplayTimeTests
         Assert.Empty(await Scenario.ReplayAsync(Script.Of(string.Join('\n', steps)), server, CancellationToken.None));
     }
 
+    // With a negative limit, the step looks only once and lets no time pass.
     private static string JobIs(string status) =>
-        $"{{'do':'wait','path':'/v1/job/web','pointer':'/Status','equals':'{status}','within':0}}";
+        $"{{'do':'wait','path':'/v1/job/web','pointer':'/Status','equals':'{status}','within':-1}}";
 }

@@ -5,7 +5,7 @@ using NomadNodes.State;
 namespace NomadNodes.Tests.State;
 
 /// <summary>Random writes of allocations, saved and rolled back. Each secondary index is compared with a sorted dictionary.</summary>
-public sealed class TableOrderTests
+public sealed class SecondaryIndexTests
 {
     private const int Allocs = 300;
     private const int Groups = 6;
