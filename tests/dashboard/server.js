@@ -1,4 +1,4 @@
-// A separate server for each test, and a page that shows it.
+// A server, and a page that shows it.
 import { spawn } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -2,28 +2,33 @@
 import { after, test } from "node:test";
 import { launch, open, start } from "./server.js";
 
-// Starting a browser takes longer than most tests.
+// Starting a browser and a server takes longer than most tests, so those of a file share them.
 const browser = await launch();
-after(() => browser.close());
+const server = await start();
+after(() => Promise.all([browser.close(), server.stop()]));
+
+async function resetServer() {
+  const { Clusters } = await server.send("GET", "/_emulator/clusters");
+  for (const { Name } of Clusters) await server.send("DELETE", `/_emulator/clusters/${encodeURIComponent(Name)}`);
+  const { Snapshots } = await server.send("GET", "/_emulator/snapshots");
+  for (const { Name } of Snapshots) await server.send("DELETE", `/_emulator/snapshots/${encodeURIComponent(Name)}`);
+  await server.send("POST", "/_emulator/reset");
+}
 
 const task = { Name: "t", Driver: "docker", Config: { image: "nginx" }, Resources: { CPU: 100, MemoryMB: 128 } };
 
 export const web = { ID: "web", Datacenters: ["*"], TaskGroups: [{ Name: "g", Count: 2, Tasks: [task] }] };
 
-/** Runs a test with its own server and page. */
+/** Runs a test with the demo and its own page. */
 export const withPage = (name, run) => test(name, async () => {
-  const server = await start();
+  await resetServer();
+  const { page, close } = await open({}, browser);
   try {
-    const { page, close } = await open({}, browser);
-    try {
-      await page.goto(server.address);
-      await page.getByLabel("Nodes by state").getByText("ready").waitFor();
-      await run(page, server);
-    } finally {
-      await close();
-    }
+    await page.goto(server.address);
+    await page.getByLabel("Nodes by state").getByText("ready").waitFor();
+    await run(page, server);
   } finally {
-    await server.stop();
+    await close();
   }
 });
 
