@@ -72,8 +72,8 @@ internal sealed class JsonMutations(Step step)
 
     private Mutation Insert(string what, JsonSite container, string item)
     {
-        var rest = Encoding.UTF8.GetString(_body.AsSpan(container.End)).TrimStart();
-        return Splice(what, container.End, container.End, rest[0] is ']' or '}' ? item : item + ",");
+        var next = (char)_body.AsSpan(container.End).TrimStart(" \t\r\n"u8)[0];
+        return Splice(what, container.End, container.End, next is ']' or '}' ? item : item + ",");
     }
 
     /// <summary>Adjacent members, both with plain values, change places.</summary>
@@ -112,9 +112,6 @@ internal sealed class JsonMutations(Step step)
 
     private Mutation Replace(string what, JsonSite site, string text) => Splice(what, site.Start, site.End, text);
 
-    private Mutation Splice(string what, int start, int end, string text)
-    {
-        byte[] body = [.. _body.AsSpan(..start), .. Encoding.UTF8.GetBytes(text), .. _body.AsSpan(end..)];
-        return new Mutation($"{what} at {start}", step.Response! with { Body = Encoding.UTF8.GetString(body) });
-    }
+    private Mutation Splice(string what, int start, int end, string text) =>
+        new($"{what} at {start}", () => step.Response! with { Body = Text(0, start) + text + Text(end, _body.Length) });
 }

@@ -42,8 +42,9 @@ public sealed class MutationTests
 
     private static void Notices(Recording recording, Step mutated, Mutation mutation)
     {
-        var problems = Compare(recording with { Steps = [mutated] }, _ => mutation.Response);
-        Assert.True(problems.Count > 0, $"{recording.Id} {mutated}: {mutation.What} went unnoticed in\n{mutation.Response.Body}");
+        var response = mutation.Apply();
+        var problems = Compare(recording with { Steps = [mutated] }, _ => response);
+        Assert.True(problems.Count > 0, $"{recording.Id} {mutated}: {mutation.What} went unnoticed in\n{response.Body}");
     }
 
     private static List<string> Compare(Recording recording, Func<Step, ResponseData> seen)

@@ -9,7 +9,7 @@ internal static class ResponseMutations
     public static IEnumerable<Mutation> Of(Step step)
     {
         var response = step.Response!;
-        var status = new Mutation("status", response with { Status = response.Status + 1 });
+        var status = new Mutation("status", () => response with { Status = response.Status + 1 });
         return [status, .. step.Loose.Contains("headers") ? [] : Headers(response), .. step.Loose.Contains("body") ? [] : Bodies(step)];
     }
 
@@ -32,9 +32,9 @@ internal static class ResponseMutations
         var isJson = step.Response!.Headers.GetValueOrDefault("Content-Type") == "application/json";
         return isJson
             ? new JsonMutations(step).All()
-            : [new Mutation("longer body", step.Response with { Body = step.Response.Body + "x" })];
+            : [new Mutation("longer body", () => step.Response with { Body = step.Response.Body + "x" })];
     }
 
     private static Mutation With(string what, ResponseData response, IEnumerable<KeyValuePair<string, string>> headers) =>
-        new(what, response with { Headers = headers.ToDictionary(one => one.Key, one => one.Value) });
+        new(what, () => response with { Headers = headers.ToDictionary(one => one.Key, one => one.Value) });
 }
