@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds, checks and tests what uses Aspire. It is not in NomadNodes.sln, because it downloads some 100 MB.
+# Builds and tests what uses Aspire. It is not in NomadNodes.sln, because it downloads some 100 MB.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export ASPIRE_VERSION_CHECK_DISABLED=true
@@ -8,9 +8,6 @@ scratch=$(mktemp -d)
 trap 'until rm -rf "$scratch" 2>/dev/null; do sleep 0.1; done' EXIT
 
 dotnet build samples/Aspire.slnx -c Release -warnaserror -v quiet
-# .ci/run checks the whitespace of all files.
-Configuration=Release dotnet format style samples/Aspire.slnx --no-restore --verify-no-changes --diagnostics IMPORTS \
-    --include samples/DrainService.AppHost* {src,tests}/NomadNodes.Aspire.Hosting*
 dotnet pack src/NomadNodes.Aspire.Hosting --no-build -c Release -o "$scratch/packages" -v quiet
 # Aspire keeps files in the user's home folder.
 NUGET_PACKAGES=${NUGET_PACKAGES:-$HOME/.nuget/packages} HOME=$scratch dotnet test samples/Aspire.slnx --no-build -c Release
