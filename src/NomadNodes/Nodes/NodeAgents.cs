@@ -24,16 +24,17 @@ internal sealed class NodeAgents(
     public Task<Outcome<RegisteredNodes>> RegisterAsync(IReadOnlyList<Node> nodes, bool fill = false) =>
         store.WriteAsync<Outcome<RegisteredNodes>>(write =>
         {
-            var settings = mode.Settings;
+            var (integrations, release) = (mode.Settings.Integrations, mode.Settings.Agent.Release);
+            var localClient = LocalClients.IdOf(write.Identity.ServerId);
             var registered = new Node[nodes.Count];
             foreach (var at in RequestedNode.OldestFirst(nodes))
             {
                 // The nodes are processed one after another, because the list can contain a node twice. The second entry updates the first
                 // one.
-                var node = RequestedNode.Complete(write, nodes[at], newId, fill, settings.Integrations, settings.Agent.Release);
+                var node = RequestedNode.Complete(write, nodes[at], newId, fill, integrations, release);
                 var key = UuidKey.Of(node.ID);
                 ClientMetadata? metadata = null;
-                if (key == LocalClients.IdOf(write.Identity.ServerId))
+                if (key == localClient)
                 {
                     (node, metadata) = NodeMetadata.Restore(node, write.Nodes.Find(key));
                 }
