@@ -71,41 +71,23 @@ internal static class DrainPlanner
     /// <param name="isDraining">Returns whether a node is draining.</param>
     /// <param name="isMoving">Returns whether an allocation is about to be marked.</param>
     public static IReadOnlyList<DrainMark> Movable(
-        Job job, IReadOnlyCollection<Allocation> allocs, Func<string, bool> isDraining, Func<UuidKey, bool> isMoving)
+        Job job, IReadOnlyCollection<Allocation> allocs, Func<string, bool> isDraining, Func<string, bool> isMoving)
     {
         List<DrainMark> marks = [];
         foreach (var group in job.TaskGroups ?? [])
         {
-            AddMovable(
-                marks,
-                group,
-                allocs.Where(alloc =>
-                    alloc.TaskGroup == group.Name && !alloc.IsClientTerminal && !alloc.IsMigrating && !isMoving(UuidKey.Of(alloc.ID))),
-                isDraining);
+            var staying = allocs
+                .Where(alloc => alloc.TaskGroup == group.Name && !alloc.IsClientTerminal && !alloc.IsMigrating && !isMoving(alloc.ID))
+                .ToList();
+            var healthy = staying.Count(static alloc => !alloc.IsServerTerminal && alloc.DeploymentStatus?.Healthy is not null);
+            var allowed = (int)Math.Clamp(healthy - (group.Count - (group.Migrate?.MaxParallel ?? 1)), 0, staying.Count);
+            marks.AddRange(staying
+                .Where(alloc => isDraining(alloc.NodeID))
+                .Take(allowed)
+                .Select(static alloc => new DrainMark(UuidKey.Of(alloc.ID), false)));
         }
 
         return marks;
-    }
-
-    private static void AddMovable(List<DrainMark> marks, TaskGroup group, IEnumerable<Allocation> allocs, Func<string, bool> isDraining)
-    {
-        var healthy = 0L;
-        List<DrainMark> candidates = [];
-        foreach (var alloc in allocs)
-        {
-            if (!alloc.IsServerTerminal && alloc.DeploymentStatus?.Healthy is not null)
-            {
-                healthy++;
-            }
-
-            if (isDraining(alloc.NodeID))
-            {
-                candidates.Add(new DrainMark(UuidKey.Of(alloc.ID), false));
-            }
-        }
-
-        var allowed = healthy - (group.Count - (group.Migrate?.MaxParallel ?? 1));
-        marks.AddRange(candidates.Take((int)Math.Clamp(allowed, 0, candidates.Count)));
     }
 
     private static DrainMark Final(Allocation alloc) => new(UuidKey.Of(alloc.ID), alloc.Job?.Type == JobType.Batch);

@@ -201,11 +201,13 @@ internal sealed class Drainer(DrainWrites writes, SimulationSettings settings) :
     {
         if (context.Snapshot.Jobs.Find(key)?.Record is { Type: JobType.Service, Stop: false } job && !DrainPlanner.StopsLast(job))
         {
-            _moves.Add(
-                key,
-                DrainPlanner.Movable(
-                    job, [.. context.Snapshot.AllocsOfJob(key)], node => _draining.ContainsKey(UuidKey.Of(node)), _moves.Contains),
-                context.Now);
+            var mayBeMoving = _moves.Contains(key) || _moves.Nodes.Count > 0;
+            var marks = DrainPlanner.Movable(
+                job,
+                [.. context.Snapshot.AllocsOfJob(key)],
+                isDraining: node => _draining.ContainsKey(UuidKey.Of(node)),
+                isMoving: alloc => mayBeMoving && _moves.Contains(UuidKey.Of(alloc)));
+            _moves.Add(key, marks, context.Now);
         }
     }
 
