@@ -6,8 +6,8 @@ namespace NomadNodes.Nodes;
 
 /// <summary>
 /// The states of the agents of this cluster's nodes. They are kept until a reset, an import or the removal of a node that will not join
-/// again, and are part of snapshots. A restart discards them. They change only inside writes, so that no change
-/// comes after the removal of the node. Reads are thread-safe.
+/// again, and are part of snapshots. A restart discards them. They change only inside writes, so that no change comes after the removal
+/// of the node. Reads are thread-safe.
 /// </summary>
 internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommitObserver
 {
