@@ -169,7 +169,7 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
         _storage.Dispose();
     }
 
-    /// <summary>Blocks a thread while the writer needs another one, so a server uses <see cref="DisposeAsync"/>.</summary>
+    /// <summary>Blocks until the store is closed. Servers use <see cref="DisposeAsync"/>, which leaves the pool to the writer.</summary>
     public void Dispose() => DisposeAsync().AsTask().GetAwaiter().GetResult();
 
     /// <summary>Ends all blocking queries and event streams and prevents new ones, because the server is stopping.</summary>

@@ -1,8 +1,8 @@
 namespace NomadNodes.Storage;
 
 /// <summary>
-/// Saves the state, so that it survives the process. Only one thread may use it at a time, which is the writer after the first call of
-/// <see cref="Load"/>.
+/// Saves the state, so that it survives the process. This type is not thread-safe. After <see cref="Load"/>, only the writer
+/// uses it.
 /// </summary>
 internal interface IStateStorage : IDisposable
 {

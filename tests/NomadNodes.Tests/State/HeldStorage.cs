@@ -36,7 +36,7 @@ internal sealed class HeldStorage : IStateStorage
     public void Save(StorageBatch batch)
     {
         Interlocked.Increment(ref _started);
-        // The thread pool adds a thread at once only for one that waits for a task.
+        // With Task.Wait, unlike with an event, the thread pool quickly replaces the blocked thread.
         if (_gate?.Task.Wait(Timeouts.Long) is false)
         {
             throw new TimeoutException("The test did not release the storage.");

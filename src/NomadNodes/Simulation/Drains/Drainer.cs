@@ -201,7 +201,7 @@ internal sealed class Drainer(DrainWrites writes, SimulationSettings settings) :
     {
         if (context.Snapshot.Jobs.Find(key)?.Record is { Type: JobType.Service, Stop: false } job && !DrainPlanner.StopsLast(job))
         {
-            var mayBeMoving = _moves.Contains(key) || _moves.Nodes.Count > 0;
+            var mayBeMoving = _moves.MayConcern(key);
             var marks = DrainPlanner.Movable(
                 job,
                 [.. context.Snapshot.AllocsOfJob(key)],

@@ -30,6 +30,9 @@ internal sealed class MoveBatch
     /// <summary>Gets whether allocations of the job move for another reason than a deadline.</summary>
     public bool Contains(JobKey job) => _jobs.Contains(job);
 
+    /// <summary>Gets whether the batch can contain allocations of the job. If it cannot, their IDs need not be parsed.</summary>
+    public bool MayConcern(JobKey job) => _jobs.Contains(job) || _nodes.Count > 0;
+
     public void Add(JobKey job, IReadOnlyList<DrainMark> marks, DateTimeOffset now)
     {
         foreach (var mark in marks)

@@ -178,7 +178,7 @@ public sealed class SecondaryIndexTests
     private void AssertSame(Func<Allocation, bool> isWanted, IEnumerable<Allocation> group) =>
         AssertSame(_model.Where(pair => isWanted(pair.Value)).OrderBy(pair => pair.Key), group);
 
-    // Assert.Equal uses reflection for each element, so it only describes a difference.
+    // Assert.Equal is slow for long lists, so it is called only to describe a difference.
     private static void AssertSame(IEnumerable<KeyValuePair<UuidKey, Allocation>> model, IEnumerable<Allocation> actual)
     {
         var expected = model.Select(pair => pair.Value).ToList();
