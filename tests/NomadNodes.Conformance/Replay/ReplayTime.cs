@@ -18,6 +18,9 @@ internal sealed class ReplayTime(TimeProvider time, Func<CancellationToken, Task
 
     public DateTimeOffset Now => time.GetUtcNow();
 
+    /// <summary>Waits for the work that needs no time to pass. On a busy machine, the next step could overtake it.</summary>
+    public Task SettleAsync(CancellationToken stop) => settle(stop);
+
     /// <summary>Lets time pass. It also takes that long in real time, in which requests and responses can arrive.</summary>
     public async Task PassAsync(TimeSpan span, CancellationToken stop)
     {

@@ -62,6 +62,7 @@ internal sealed class Scenario
         foreach (var step in _recording.Steps)
         {
             await RunAsync(step);
+            await _time.SettleAsync(_stop);
         }
     }
 
