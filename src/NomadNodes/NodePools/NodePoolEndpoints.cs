@@ -84,7 +84,7 @@ internal static class NodePoolEndpoints
     private static async Task<Response> UpsertAsync(string id, WriteRequest request, NodePoolWrites writes)
     {
         if (!(await request.ReadBodyAsync(NodePoolRequest.FormIn(request.Version))).Succeeded(out var body, out var error)
-            || !NodePoolRules.Read(body).Succeeded(out var pool, out error))
+            || !RequestedNodePool.Read(body).Succeeded(out var pool, out error))
         {
             return error;
         }

@@ -5,8 +5,8 @@ using NomadNodes.Model;
 namespace NomadNodes.NodePools;
 
 /// <summary>
-/// The rules for a node pool, in Nomad's order. Nomad's endpoint (<see cref="NodePoolRules"/>) and documents
-/// (<see cref="NodePoolValidation"/>) each have texts for the violations that concern them.
+/// The rules for a node pool, in Nomad's order. Nomad's endpoint (<see cref="RequestedNodePool"/>) and documents
+/// (<see cref="DocumentPoolValidation"/>) each have texts for the violations that concern them.
 /// </summary>
 internal sealed class NodePoolValidator : AbstractValidator<NodePool>
 {

@@ -13,7 +13,7 @@ internal sealed class NodePoolWrites(StateStore store, CurrentMode mode, ServerS
     {
         return store.WriteAsync<Outcome<ulong>>(write =>
         {
-            if (NodePoolRules.Check(pool, mode.IsEnterprise) is { } error)
+            if (RequestedNodePool.Check(pool, mode.IsEnterprise) is { } error)
             {
                 return error;
             }

@@ -23,7 +23,7 @@ internal static class ExportedStateValidation
                 ? Array.Empty<string>()
                 : ["Fleet: is only valid in a seed. Leave it out of an exported state, which has an Index."],
             .. Document.Validate(document).Errors.Select(error => error.ErrorMessage),
-            .. NodePoolValidation.ValidateStored(pools),
+            .. DocumentPoolValidation.ValidateStored(pools),
             .. NodeValidation.ValidateStored(nodes),
             .. ValidatePoolsOfNodes(nodes, pools),
             .. ExportedTableValidation.Validate(document),

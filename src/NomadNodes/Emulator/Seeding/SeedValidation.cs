@@ -14,7 +14,7 @@ internal static class SeedValidation
     public static IReadOnlyList<string> Validate(StateDocument seed) =>
     [
         .. ValidateMembers(seed),
-        .. NodePoolValidation.ValidateSent(seed.NodePools ?? []),
+        .. DocumentPoolValidation.ValidateSent(seed.NodePools ?? []),
         .. NodeValidation.ValidateSent(seed.Nodes ?? []),
         .. ValidateJobs(seed),
         .. ValidateVariables(seed.Variables ?? []),

@@ -3,7 +3,7 @@ using NomadNodes.Model;
 namespace NomadNodes.NodePools;
 
 /// <summary>Validates the node pools of a document. Each error contains the position of the node pool.</summary>
-internal static class NodePoolValidation
+internal static class DocumentPoolValidation
 {
     /// <summary>Validates the node pools of a seed.</summary>
     public static IReadOnlyList<string> ValidateSent(IReadOnlyList<NodePool> pools) => Validate(pools, isStored: false);

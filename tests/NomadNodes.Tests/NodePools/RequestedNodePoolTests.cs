@@ -4,7 +4,7 @@ using NomadNodes.NodePools;
 
 namespace NomadNodes.Tests.NodePools;
 
-public sealed class NodePoolRulesTests
+public sealed class RequestedNodePoolTests
 {
     private const string Pattern = "must match regex ^[a-zA-Z0-9-_]{1,128}$";
 
@@ -55,7 +55,7 @@ public sealed class NodePoolRulesTests
     [MemberData(nameof(Ttls))]
     public void Read_TakesTheTtl_WhateverItsForm(object? sent, long nanoseconds)
     {
-        Assert.True(NodePoolRules.Read(new NodePoolRequest { NodeIdentityTTL = sent }).Succeeded(out var pool, out _));
+        Assert.True(RequestedNodePool.Read(new NodePoolRequest { NodeIdentityTTL = sent }).Succeeded(out var pool, out _));
         Assert.Equal(nanoseconds, pool.NodeIdentityTTL);
     }
 
@@ -65,7 +65,7 @@ public sealed class NodePoolRulesTests
     [InlineData("10", "time: missing unit in duration \"10\"")]
     [InlineData("9999999h", "time: invalid duration \"9999999h\"")]
     public void Read_RejectsTheBody_IfTheTtlIsNoDuration(string sent, string text) =>
-        Assert.Equal(new ApiError(400, text), NodePoolRules.Read(new NodePoolRequest { NodeIdentityTTL = sent }).Error);
+        Assert.Equal(new ApiError(400, text), RequestedNodePool.Read(new NodePoolRequest { NodeIdentityTTL = sent }).Error);
 
     [Fact]
     public void Read_TakesEverythingElseAsItIs()
@@ -79,7 +79,7 @@ public sealed class NodePoolRulesTests
             SchedulerConfiguration = new() { SchedulerAlgorithm = "spread", MemoryOversubscriptionEnabled = false },
         };
 
-        Assert.True(NodePoolRules.Read(request).Succeeded(out var pool, out _));
+        Assert.True(RequestedNodePool.Read(request).Succeeded(out var pool, out _));
 
         Assert.Equal("any name", pool.Name);
         Assert.Equal("text", pool.Description);
@@ -94,7 +94,7 @@ public sealed class NodePoolRulesTests
     [MemberData(nameof(InvalidRequests))]
     public void Check_SaysWhatIsWrong_InNomadsOrder(
         string name, string description, string? algorithm, bool acceptsConfiguration, int status, string text) =>
-        Assert.Equal(new ApiError(status, text), NodePoolRules.Check(Pool(name, description, algorithm), acceptsConfiguration));
+        Assert.Equal(new ApiError(status, text), RequestedNodePool.Check(Pool(name, description, algorithm), acceptsConfiguration));
 
     [Theory]
     [InlineData(null, false)]
@@ -103,7 +103,7 @@ public sealed class NodePoolRulesTests
     [InlineData("binpack", true)]
     [InlineData("spread", true)]
     public void Check_FindsNothing_IfThePoolIsInOrder(string? algorithm, bool acceptsConfiguration) =>
-        Assert.Null(NodePoolRules.Check(Pool(new string('a', 128), new string('ä', 128), algorithm), acceptsConfiguration));
+        Assert.Null(RequestedNodePool.Check(Pool(new string('a', 128), new string('ä', 128), algorithm), acceptsConfiguration));
 
     private static NodePool Pool(string name, string description, string? algorithm) => new()
     {

@@ -3,8 +3,8 @@ using NomadNodes.Model;
 
 namespace NomadNodes.NodePools;
 
-/// <summary>Validates node pools and creates them from requests.</summary>
-internal static class NodePoolRules
+/// <summary>Creates a node pool from a request to Nomad's endpoint, and validates it with Nomad's error texts.</summary>
+internal static class RequestedNodePool
 {
     /// <summary>
     /// Creates a node pool from a request. Nomad: the TTL is read after the rest of the body was validated. A missing TTL, 0 and an empty
