@@ -18,7 +18,7 @@ public sealed class AclLoginsApiTests : IAsyncLifetime
     [Fact]
     public async Task AuthMethod_KeepsItsDurations()
     {
-        var method = await _server.ControlAsync("PUT", "/v1/acl/auth-method", Method);
+        var method = await _server.SendOkAsync("PUT", "/v1/acl/auth-method", Method);
 
         Assert.Equal(
             ("1h0m0s", "1m30s"),
@@ -47,17 +47,17 @@ public sealed class AclLoginsApiTests : IAsyncLifetime
     [Fact]
     public async Task BindingRule_IsReplaced_ByItsId()
     {
-        await _server.ControlAsync("PUT", "/v1/acl/auth-method", Method);
-        var first = await _server.ControlAsync("PUT", "/v1/acl/binding-rule", """{"AuthMethod": "ci", "BindType": "management"}""");
+        await _server.SendOkAsync("PUT", "/v1/acl/auth-method", Method);
+        var first = await _server.SendOkAsync("PUT", "/v1/acl/binding-rule", """{"AuthMethod": "ci", "BindType": "management"}""");
         var id = first.GetProperty("ID").GetString();
 
-        var second = await _server.ControlAsync(
+        var second = await _server.SendOkAsync(
             "PUT",
             "/v1/acl/binding-rule/" + id,
             $$"""{"ID": "{{id}}", "AuthMethod": "ci", "BindType": "role", "BindName": "ops"}""");
 
         Assert.Equal(first.GetProperty("CreateIndex").GetUInt64(), second.GetProperty("CreateIndex").GetUInt64());
-        Assert.Equal(1, (await _server.ControlAsync("GET", "/v1/acl/binding-rules")).GetArrayLength());
+        Assert.Equal(1, (await _server.SendOkAsync("GET", "/v1/acl/binding-rules")).GetArrayLength());
     }
 
     [Theory]
@@ -65,10 +65,10 @@ public sealed class AclLoginsApiTests : IAsyncLifetime
     [InlineData("?secrets=true", "s3cret")]
     public async Task State_ContainsAuthMethods_AndTheirSecretsOnRequest(string query, string secret)
     {
-        await _server.ControlAsync("PUT", "/v1/acl/auth-method", Method);
-        await _server.ControlAsync("PUT", "/v1/acl/binding-rule", """{"AuthMethod": "ci", "BindType": "management"}""");
+        await _server.SendOkAsync("PUT", "/v1/acl/auth-method", Method);
+        await _server.SendOkAsync("PUT", "/v1/acl/binding-rule", """{"AuthMethod": "ci", "BindType": "management"}""");
 
-        var state = await _server.ControlAsync("GET", "/_emulator/state" + query);
+        var state = await _server.SendOkAsync("GET", "/_emulator/state" + query);
         await _server.SendAsync("PUT", "/_emulator/state", state.GetRawText());
 
         Assert.Equal(
@@ -76,18 +76,18 @@ public sealed class AclLoginsApiTests : IAsyncLifetime
             state.GetProperty("ACL").GetProperty("AuthMethods")[0].GetProperty("Config").GetProperty("OIDCClientSecret").GetString());
         Assert.Equal(
             "s3cret",
-            (await _server.ControlAsync("GET", "/v1/acl/auth-method/ci"))
+            (await _server.SendOkAsync("GET", "/v1/acl/auth-method/ci"))
                 .GetProperty("Config").GetProperty("OIDCClientSecret").GetString());
-        Assert.Equal(1, (await _server.ControlAsync("GET", "/v1/acl/binding-rules")).GetArrayLength());
+        Assert.Equal(1, (await _server.SendOkAsync("GET", "/v1/acl/binding-rules")).GetArrayLength());
     }
 
     [Fact]
     public async Task OneTimeToken_Expires()
     {
-        var created = await _server.ControlAsync("PUT", "/v1/acl/token/onetime");
+        var created = await _server.SendOkAsync("PUT", "/v1/acl/token/onetime");
         var body = $$"""{"OneTimeSecretID": "{{created.GetProperty("OneTimeToken").GetProperty("OneTimeSecretID").GetString()}}"}""";
 
-        await _server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "10m1s"}""");
+        await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "10m1s"}""");
 
         Assert.Equal(HttpStatusCode.Forbidden, (await _server.SendAsync("PUT", "/v1/acl/token/onetime/exchange", body)).Status);
     }

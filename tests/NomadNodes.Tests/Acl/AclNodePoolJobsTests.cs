@@ -20,11 +20,11 @@ public sealed class AclNodePoolJobsTests : IAsyncLifetime
     [InlineData("*", "read-job", 0)]
     public async Task List_HasOnlyTheJobsOfNamespacesWithListJobs(string ns, string capability, int count)
     {
-        await _server.ControlAsync("PUT", "/v1/jobs", Job);
+        await _server.SendOkAsync("PUT", "/v1/jobs", Job);
         var token = await _server.AllowAsync(
             $$"""node_pool "default" { policy = "read" } namespace "default" { capabilities = ["{{capability}}"] }""");
 
-        var jobs = await _server.ControlAsync("GET", $"/v1/node/pool/default/jobs?namespace={ns}", token: token);
+        var jobs = await _server.SendOkAsync("GET", $"/v1/node/pool/default/jobs?namespace={ns}", token: token);
 
         Assert.Equal(count, jobs.GetArrayLength());
     }

@@ -42,8 +42,8 @@ public sealed class AclNodeSecretTests : IAsyncLifetime
     public async Task Drain_SaysWhoWantedIt()
     {
         var token = await _server.AllowAsync("node { policy = \"write\" }");
-        var accessor = (await _server.ControlAsync("GET", "/v1/acl/token/self", token: token)).GetProperty("AccessorID").GetString();
-        await _server.ControlAsync("PUT", "/v1/acl/policy/anonymous", """{"Name": "anonymous", "Rules": "node { policy = \"write\" }"}""");
+        var accessor = (await _server.SendOkAsync("GET", "/v1/acl/token/self", token: token)).GetProperty("AccessorID").GetString();
+        await _server.SendOkAsync("PUT", "/v1/acl/policy/anonymous", """{"Name": "anonymous", "Rules": "node { policy = \"write\" }"}""");
 
         Assert.Equal("client:" + AclServer.NodeId, await DrainAsync(AclServer.NodeSecret));
         Assert.Equal("token:" + accessor, await DrainAsync(token));
@@ -52,9 +52,9 @@ public sealed class AclNodeSecretTests : IAsyncLifetime
 
     private async Task<string?> DrainAsync(string? token)
     {
-        await _server.ControlAsync("PUT", $"/v1/node/{AclServer.NodeId}/drain", """{"DrainSpec": null}""");
-        await _server.ControlAsync("PUT", $"/v1/node/{AclServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 60000000000}}""", token);
-        return (await _server.ControlAsync("GET", $"/v1/node/{AclServer.NodeId}"))
+        await _server.SendOkAsync("PUT", $"/v1/node/{AclServer.NodeId}/drain", """{"DrainSpec": null}""");
+        await _server.SendOkAsync("PUT", $"/v1/node/{AclServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 60000000000}}""", token);
+        return (await _server.SendOkAsync("GET", $"/v1/node/{AclServer.NodeId}"))
             .GetProperty("LastDrain")
             .GetProperty("AccessorID")
             .GetString();

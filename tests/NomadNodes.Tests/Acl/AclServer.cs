@@ -15,40 +15,37 @@ public sealed class AclServer : IAsyncLifetime
     internal const string NodeSecret = "5ec4e7ed-0000-4000-8000-000000000001";
     internal const string Unknown = "99999999-8888-7777-6666-555555555555";
 
-    private readonly Func<ServerSettings, ServerSettings> _change;
     private readonly FakeTimeProvider _clock = new(TestTime.Start);
-    private (ServerApp App, HttpClient Client) _running;
+    private readonly TestServer _server;
 
     public AclServer()
         : this(static settings => settings)
     {
     }
 
-    internal AclServer(Func<ServerSettings, ServerSettings> change) => _change = change;
+    internal AclServer(Func<ServerSettings, ServerSettings> change) =>
+        _server = new TestServer(
+            settings => change(TestServer.WithoutSimulation(settings) with { Acl = new AclSettings { Enabled = true } }), _clock);
 
-    internal ServerApp App => _running.App;
+    internal ServerApp App => _server.App;
 
     internal FakeTimeProvider Clock => _clock;
 
-    internal HttpClient Client => _running.Client;
+    internal HttpClient Client => _server.Client;
 
     public async Task InitializeAsync()
     {
-        await StartAsync();
-        await ControlAsync("PUT", "/v1/acl/bootstrap", $$"""{"BootstrapSecret": "{{Boss}}"}""");
+        await _server.InitializeAsync();
+        await SendOkAsync("PUT", "/v1/acl/bootstrap", $$"""{"BootstrapSecret": "{{Boss}}"}""");
     }
 
-    public async Task DisposeAsync()
-    {
-        Client.Dispose();
-        await App.DisposeAsync();
-    }
+    public Task DisposeAsync() => _server.DisposeAsync();
 
     /// <summary>Stops it, and starts one on the same settings.</summary>
     internal async Task RestartAsync()
     {
         await DisposeAsync();
-        await StartAsync();
+        await _server.InitializeAsync();
     }
 
     internal async Task<(HttpStatusCode Status, string Text)> SendAsync(
@@ -70,7 +67,7 @@ public sealed class AclServer : IAsyncLifetime
     }
 
     /// <summary>A call that must succeed.</summary>
-    internal async Task<JsonElement> ControlAsync(string method, string path, string? body = null, string? token = Boss)
+    internal async Task<JsonElement> SendOkAsync(string method, string path, string? body = null, string? token = Boss)
     {
         var (status, text) = await SendAsync(method, path, body, token);
         Assert.True(status == HttpStatusCode.OK, $"{method} {path}: {status} {text}");
@@ -80,17 +77,11 @@ public sealed class AclServer : IAsyncLifetime
     /// <summary>The secret of a new token with one policy of these rules.</summary>
     internal async Task<string> AllowAsync(string rules, string name = "p")
     {
-        await ControlAsync("PUT", "/v1/acl/policy/" + name, JsonSerializer.Serialize(new { Name = name, Rules = rules }));
-        var token = await ControlAsync("PUT", "/v1/acl/token", $$"""{"Type": "client", "Policies": ["{{name}}"]}""");
+        await SendOkAsync("PUT", "/v1/acl/policy/" + name, JsonSerializer.Serialize(new { Name = name, Rules = rules }));
+        var token = await SendOkAsync("PUT", "/v1/acl/token", $$"""{"Type": "client", "Policies": ["{{name}}"]}""");
         return token.GetProperty("SecretID").GetString()!;
     }
 
     internal Task RegisterNodeAsync(string id = NodeId, string secret = NodeSecret, string pool = "default") =>
-        ControlAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{id}}", "SecretID": "{{secret}}", "Name": "web", "NodePool": "{{pool}}"}""");
-
-    private async Task StartAsync()
-    {
-        var app = await ServerApp.StartAsync(_change(TestServer.Settings with { Acl = new AclSettings { Enabled = true } }), _clock);
-        _running = (app, new HttpClient { BaseAddress = app.Address });
-    }
+        SendOkAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{id}}", "SecretID": "{{secret}}", "Name": "web", "NodePool": "{{pool}}"}""");
 }

@@ -49,7 +49,7 @@ public sealed class AclTokensApiTests : IAsyncLifetime
         "json: cannot unmarshal number into Go struct field .Alias.Policies of type string")]
     public async Task Update_LeavesTheTimesAsTheyAre(string members, int status, string? text)
     {
-        var token = await _server.ControlAsync("PUT", "/v1/acl/token", """{"Type": "client", "Policies": ["p"], "ExpirationTTL": "1h"}""");
+        var token = await _server.SendOkAsync("PUT", "/v1/acl/token", """{"Type": "client", "Policies": ["p"], "ExpirationTTL": "1h"}""");
         var accessor = token.GetProperty("AccessorID").GetString();
 
         var response = await _server.SendAsync("PUT", "/v1/acl/token/" + accessor, $$"""{"AccessorID": "{{accessor}}", {{members}}}""");
@@ -70,10 +70,10 @@ public sealed class AclTokensApiTests : IAsyncLifetime
     [Fact]
     public async Task Token_ExpiresWhenItsTimeIsOver()
     {
-        var secret = (await _server.ControlAsync("PUT", "/v1/acl/token", """{"Type": "management", "ExpirationTTL": "1m"}"""))
+        var secret = (await _server.SendOkAsync("PUT", "/v1/acl/token", """{"Type": "management", "ExpirationTTL": "1m"}"""))
             .GetProperty("SecretID")
             .GetString();
-        await _server.ControlAsync("GET", "/v1/nodes", token: secret);
+        await _server.SendOkAsync("GET", "/v1/nodes", token: secret);
 
         _server.Clock.Advance(TimeSpan.FromSeconds(61));
 
@@ -97,23 +97,23 @@ public sealed class AclTokensApiTests : IAsyncLifetime
     [Fact]
     public async Task Roles_AreNamedAsTheyAreNow_AndGoneWhenDeleted()
     {
-        await _server.ControlAsync("PUT", "/v1/acl/policy/p", """{"Name": "p"}""");
-        var id = (await _server.ControlAsync("PUT", "/v1/acl/role", """{"Name": "old", "Policies": [{"Name": "p"}]}"""))
+        await _server.SendOkAsync("PUT", "/v1/acl/policy/p", """{"Name": "p"}""");
+        var id = (await _server.SendOkAsync("PUT", "/v1/acl/role", """{"Name": "old", "Policies": [{"Name": "p"}]}"""))
             .GetProperty("ID")
             .GetString();
-        var accessor = (await _server.ControlAsync(
+        var accessor = (await _server.SendOkAsync(
             "PUT",
             "/v1/acl/token",
             $$"""{"Type": "client", "Roles": [{"ID": "{{id}}"}, {"Name": "old"}]}""")).GetProperty("AccessorID").GetString();
-        await _server.ControlAsync("PUT", "/v1/acl/role/" + id, $$"""{"ID": "{{id}}", "Name": "new", "Policies": [{"Name": "p"}]}""");
+        await _server.SendOkAsync("PUT", "/v1/acl/role/" + id, $$"""{"ID": "{{id}}", "Name": "new", "Policies": [{"Name": "p"}]}""");
 
-        var token = await _server.ControlAsync("GET", "/v1/acl/token/" + accessor);
+        var token = await _server.SendOkAsync("GET", "/v1/acl/token/" + accessor);
         Assert.Equal($$"""[{"ID":"{{id}}","Name":"new"}]""", token.GetProperty("Roles").GetRawText());
-        var listed = (await _server.ControlAsync("GET", "/v1/acl/tokens")).EnumerateArray().Last();
+        var listed = (await _server.SendOkAsync("GET", "/v1/acl/tokens")).EnumerateArray().Last();
         Assert.Equal($$"""[{"ID":"{{id}}","Name":""}]""", listed.GetProperty("Roles").GetRawText());
 
-        await _server.ControlAsync("DELETE", "/v1/acl/role/" + id);
-        Assert.Equal("[]", (await _server.ControlAsync("GET", "/v1/acl/token/" + accessor)).GetProperty("Roles").GetRawText());
+        await _server.SendOkAsync("DELETE", "/v1/acl/role/" + id);
+        Assert.Equal("[]", (await _server.SendOkAsync("GET", "/v1/acl/token/" + accessor)).GetProperty("Roles").GetRawText());
     }
 
     [Theory]
@@ -138,14 +138,14 @@ public sealed class AclTokensApiTests : IAsyncLifetime
             ("c", "0aaaaaaa-0000-1111-2222-333333333333"),
         })
         {
-            await _server.ControlAsync(
+            await _server.SendOkAsync(
                 "PUT",
                 "/v1/acl/token",
                 $$"""{"AccessorID": "{{accessor}}", "SecretID": "{{Guid.NewGuid()}}", "Name": "{{name}}", "Type": "client","""
                 + $$""" "Policies": ["p"]}""");
         }
 
-        var tokens = await _server.ControlAsync("GET", "/v1/acl/tokens" + query);
+        var tokens = await _server.SendOkAsync("GET", "/v1/acl/tokens" + query);
 
         Assert.Equal(names, string.Join(' ', tokens.EnumerateArray().Select(token => token.GetProperty("Name").GetString())));
         Assert.All(tokens.EnumerateArray(), token => Assert.False(token.TryGetProperty("SecretID", out _)));
@@ -160,7 +160,7 @@ public sealed class AclTokensApiTests : IAsyncLifetime
         Assert.Equal(
             HttpStatusCode.BadRequest,
             (await _server.SendAsync("PUT", "/v1/acl/token", $$"""{{{Both}}, "Type": "management"}""")).Status);
-        await _server.ControlAsync("PUT", "/v1/acl/token", $$"""{{{Both}}, "Type": "client", "Policies": ["p"]}""");
+        await _server.SendOkAsync("PUT", "/v1/acl/token", $$"""{{{Both}}, "Type": "client", "Policies": ["p"]}""");
     }
 
     [Fact]
@@ -212,12 +212,12 @@ public sealed class AclTokensApiTests : IAsyncLifetime
         var server = new AclServer(settings => settings with { Data = new DataSettings { Directory = directory.Path } });
         await server.InitializeAsync();
         var token = await server.AllowAsync("node { policy = \"read\" }");
-        await server.ControlAsync("PUT", "/v1/acl/role", """{"Name": "r", "Policies": [{"Name": "p"}]}""");
+        await server.SendOkAsync("PUT", "/v1/acl/role", """{"Name": "r", "Policies": [{"Name": "p"}]}""");
 
         await server.RestartAsync();
 
-        await server.ControlAsync("GET", "/v1/nodes", token: token);
-        Assert.Equal(1, (await server.ControlAsync("GET", "/v1/acl/roles")).GetArrayLength());
+        await server.SendOkAsync("GET", "/v1/nodes", token: token);
+        Assert.Equal(1, (await server.SendOkAsync("GET", "/v1/acl/roles")).GetArrayLength());
         Assert.Equal("ACL bootstrap already done (reset index: 8)", (await server.SendAsync("PUT", "/v1/acl/bootstrap")).Text);
         await server.DisposeAsync();
     }

@@ -12,9 +12,9 @@ public sealed class AgentApiTests
     [Fact]
     public async Task Schedulers_AreOneWorker()
     {
-        await using var own = await DedicatedServer.StartAsync(Named);
+        await using var server = await TestServer.StartAsync(Named);
 
-        var response = await own.Server.ControlAsync("GET", "/v1/agent/schedulers");
+        var response = await server.SendOkAsync("GET", "/v1/agent/schedulers");
 
         Assert.Equal(["schedulers", "server_id"], Names(response));
         Assert.Equal("server-1.global", response.GetProperty("server_id").GetString());
@@ -24,8 +24,8 @@ public sealed class AgentApiTests
             ["batch", "system", "sysbatch", "service", "_core"],
             worker.GetProperty("enabled_schedulers").EnumerateArray().Select(one => one.GetString()));
         Assert.True(Guid.TryParse(worker.GetProperty("id").GetString(), out _));
-        Assert.Equal(response.GetRawText(), (await own.Server.SendAsync("GET", "/v1/agent/schedulers")).Text);
-        Assert.Equal(1, (await own.Server.ControlAsync("GET", "/v1/agent/schedulers/config")).GetProperty("num_schedulers").GetInt32());
+        Assert.Equal(response.GetRawText(), (await server.SendAsync("GET", "/v1/agent/schedulers")).Text);
+        Assert.Equal(1, (await server.SendOkAsync("GET", "/v1/agent/schedulers/config")).GetProperty("num_schedulers").GetInt32());
     }
 
     [Theory]
@@ -42,28 +42,28 @@ public sealed class AgentApiTests
     [InlineData("GET", "reload", 405, "Invalid method")]
     public async Task Servers_NeitherComeNorGo(string method, string path, int status, string text)
     {
-        await using var own = await DedicatedServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
 
-        Assert.Equal(((HttpStatusCode)status, text), await own.Server.SendAsync(method, "/v1/agent/" + path));
+        Assert.Equal(((HttpStatusCode)status, text), await server.SendAsync(method, "/v1/agent/" + path));
     }
 
     [Fact]
     public async Task Host_IsRejected_WhileAclsAreOff()
     {
-        await using var own = await DedicatedServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
 
-        Assert.Equal((HttpStatusCode.Forbidden, "Permission denied"), await own.Server.SendAsync("GET", "/v1/agent/host"));
+        Assert.Equal((HttpStatusCode.Forbidden, "Permission denied"), await server.SendAsync("GET", "/v1/agent/host"));
     }
 
     [Fact]
     public async Task Servers_AreThisOne_IfTheAgentIsAClient()
     {
-        await using var own =
-            await DedicatedServer.StartAsync(settings => settings with { Client = new ClientSettings { Enabled = true } });
+        await using var server =
+            await TestServer.StartAsync(settings => settings with { Client = new ClientSettings { Enabled = true } });
 
-        Assert.Equal((HttpStatusCode.OK, "[\"127.0.0.1:4647\"]"), await own.Server.SendAsync("GET", "/v1/agent/servers"));
-        Assert.Equal((HttpStatusCode.BadRequest, "missing server address"), await own.Server.SendAsync("PUT", "/v1/agent/servers"));
-        Assert.Equal((HttpStatusCode.OK, ""), await own.Server.SendAsync("PUT", "/v1/agent/servers?address=127.0.0.1:4647"));
+        Assert.Equal((HttpStatusCode.OK, "[\"127.0.0.1:4647\"]"), await server.SendAsync("GET", "/v1/agent/servers"));
+        Assert.Equal((HttpStatusCode.BadRequest, "missing server address"), await server.SendAsync("PUT", "/v1/agent/servers"));
+        Assert.Equal((HttpStatusCode.OK, ""), await server.SendAsync("PUT", "/v1/agent/servers?address=127.0.0.1:4647"));
     }
 
     [Theory]
@@ -95,7 +95,7 @@ public sealed class AgentApiTests
         await server.InitializeAsync();
         var token = await server.AllowAsync("agent { policy = \"read\" }");
 
-        var response = await server.ControlAsync("GET", "/v1/agent/host", token: token);
+        var response = await server.SendOkAsync("GET", "/v1/agent/host", token: token);
 
         Assert.Equal(server.App.ServerId, response.GetProperty("AgentID").GetString());
         Assert.Equal("{}", response.GetProperty("HostData").GetProperty("Environment").GetRawText());

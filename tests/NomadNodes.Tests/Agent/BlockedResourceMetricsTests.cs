@@ -1,12 +1,13 @@
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Agent;
 
 /// <summary>The expected values are those of a real server with the same nodes and jobs.</summary>
 public sealed class BlockedResourceMetricsTests : IAsyncLifetime
 {
-    private readonly ControlServer _server = new(settings => settings with
+    private readonly TestServer _server = new(settings => settings with
     {
         Clock = new ClockSettings { Mode = ClockMode.Manual },
         Telemetry = new TelemetrySettings { PrometheusMetrics = true },
@@ -17,7 +18,7 @@ public sealed class BlockedResourceMetricsTests : IAsyncLifetime
         await _server.InitializeAsync();
         foreach (var (datacenter, nodeClass) in new[] { ("a", "x"), ("a", "y"), ("b", "x"), ("c", "") })
         {
-            await _server.ControlAsync("PUT", "/_emulator/nodes", $$$"""
+            await _server.SendOkAsync("PUT", "/_emulator/nodes", $$$"""
                 {"Fill": true, "Nodes": [{"Status": "ready", "NodePool": "p",
                  "Datacenter": "{{{datacenter}}}", "NodeClass": "{{{nodeClass}}}",
                  "NodeResources": {"Cpu": {"CpuShares": 4000}, "Memory": {"MemoryMB": 8192}, "Disk": {"DiskMB": 50000}} }]}
@@ -33,8 +34,8 @@ public sealed class BlockedResourceMetricsTests : IAsyncLifetime
         await RunAsync("wide", """ "Datacenters": ["a", "b"]""", """{"MemoryMB": 10000}""", count: 2);
         await RunAsync("busy", """ "Datacenters": ["c"]""", """{"CPU": 5000}""");
         var blocked = await ReadAsync();
-        await _server.ControlAsync("DELETE", "/v1/job/wide");
-        await _server.ControlAsync("DELETE", "/v1/job/busy");
+        await _server.SendOkAsync("DELETE", "/v1/job/wide");
+        await _server.SendOkAsync("DELETE", "/v1/job/busy");
 
         Assert.Equal(
             [
@@ -54,7 +55,7 @@ public sealed class BlockedResourceMetricsTests : IAsyncLifetime
     }
 
     private async Task RunAsync(string id, string members, string resources, int count = 1) =>
-        await _server.ControlAsync("PUT", "/v1/jobs", $$$"""
+        await _server.SendOkAsync("PUT", "/v1/jobs", $$$"""
             {"Job": {"ID": "{{{id}}}", "NodePool": "p", {{{members}}}, "TaskGroups": [{"Name": "g", "Count": {{{count}}},
              "Tasks": [{"Name": "t", "Driver": "docker", "Resources": {{{resources}}} }]}]}}
             """);
@@ -64,9 +65,9 @@ public sealed class BlockedResourceMetricsTests : IAsyncLifetime
     {
         const string Prefix = "nomad.nomad.blocked_evals.";
         string[] labels = ["datacenter", "node_class", "node_pool", "job", "namespace"];
-        await _server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
+        await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
         var lines =
-            from gauge in (await _server.ControlAsync("GET", "/v1/metrics")).GetProperty("Gauges").EnumerateArray()
+            from gauge in (await _server.SendOkAsync("GET", "/v1/metrics")).GetProperty("Gauges").EnumerateArray()
             let name = gauge.GetProperty("Name").GetString()!
             where name.StartsWith(Prefix, StringComparison.Ordinal) && !name.Contains("total", StringComparison.Ordinal)
             where gauge.GetProperty("Value").GetDouble() > 0

@@ -27,7 +27,7 @@ public sealed class MemberListTests : IDisposable
         Assert.True(await _second.JoinAsync($"127.0.0.1:{_port}", Member("second")));
 
         Assert.Equal(["first"], NamesOf(_second));
-        await Until.HoldsAsync(() => NamesOf(_first) is ["second"]);
+        await Timeouts.WaitUntilAsync(() => NamesOf(_first) is ["second"]);
     }
 
     [Theory]

@@ -11,7 +11,7 @@ namespace NomadNodes.Tests.Agent;
 public sealed class MetricsApiTests
 {
     private const string Prometheus = "/v1/metrics?format=prometheus";
-    private const string Node = ControlServer.NodeId;
+    private const string Node = TestServer.NodeId;
     private const string WebJob =
         """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 2,"""
         + """ "Tasks": [{"Name": "t", "Driver": "docker", "Resources": {"CPU": 100, "MemoryMB": 64}}]}]}}""";
@@ -19,17 +19,17 @@ public sealed class MetricsApiTests
     [Fact]
     public async Task Prometheus_IsRejected_UnlessItIsSwitchedOn()
     {
-        await using var own = await DedicatedServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
 
-        Assert.Equal((HttpStatusCode.UnsupportedMediaType, "Prometheus is not enabled"), await own.Server.SendAsync("GET", Prometheus));
+        Assert.Equal((HttpStatusCode.UnsupportedMediaType, "Prometheus is not enabled"), await server.SendAsync("GET", Prometheus));
     }
 
     [Fact]
     public async Task Prometheus_ReadsEachFigureOnce_UnderItsType()
     {
-        await using var own = await StartAsync();
-        await PlaceAsync(own.Server);
-        using var response = await own.Server.Client.GetAsync(Prometheus);
+        await using var server = await StartAsync();
+        await PlaceAsync(server);
+        using var response = await server.Client.GetAsync(Prometheus);
         var lines = (await response.Content.ReadAsStringAsync()).Split('\n');
 
         Assert.Equal("text/plain; version=0.0.4; charset=utf-8", response.Content.Headers.ContentType!.ToString());
@@ -57,18 +57,18 @@ public sealed class MetricsApiTests
     [Fact]
     public async Task Figures_AreThoseOfTheCluster()
     {
-        await using var own = await StartAsync();
-        await PlaceAsync(own.Server);
+        await using var server = await StartAsync();
+        await PlaceAsync(server);
 
-        var figures = await ReadAsync(own.Server);
+        var figures = await ReadAsync(server);
 
         Assert.Equal(1, figures["nomad_nomad_nodes{status=\"ready\"}"]);
         Assert.Equal(0, figures["nomad_nomad_nodes{status=\"down\"}"]);
         Assert.Equal(1, figures["nomad_nomad_heartbeat_active"]);
         Assert.Equal(1, figures["nomad_nomad_job_status_running"]);
         Assert.Equal(2, figures["nomad_nomad_job_summary_running{job=\"web\",namespace=\"default\",task_group=\"g\"}"]);
-        Assert.Equal(own.Server.Index, figures["nomad_raft_appliedIndex"]);
-        Assert.InRange(figures["nomad_raft_apply"], 1, own.Server.Index);
+        Assert.Equal(server.Index, figures["nomad_raft_appliedIndex"]);
+        Assert.InRange(figures["nomad_raft_apply"], 1, server.Index);
         Assert.InRange(figures["nomad_nomad_rpc_request"], 1, 1000);
         Assert.InRange(figures["process_resident_memory_bytes"], 1e6, 1e12);
         Assert.DoesNotContain(figures.Keys, key => key.StartsWith("nomad_client", StringComparison.Ordinal));
@@ -77,21 +77,21 @@ public sealed class MetricsApiTests
     [Fact]
     public async Task Figures_OfNodesAndTasks_AreThere_IfTheyAreWanted()
     {
-        await using var own = await StartAsync(
+        await using var server = await StartAsync(
             new TelemetrySettings { PrometheusMetrics = true, PublishNodeMetrics = true, PublishAllocationMetrics = true });
-        await PlaceAsync(own.Server);
-        var name = (await own.Server.ControlAsync("GET", "/v1/node/" + Node)).GetProperty("Name").GetString();
+        await PlaceAsync(server);
+        var name = (await server.SendOkAsync("GET", "/v1/node/" + Node)).GetProperty("Name").GetString();
         var labels =
             $"host=\"{name}\",datacenter=\"dc1\",node_class=\"none\",node_id=\"{Node}\",node_pool=\"default\","
             + "node_scheduling_eligibility=\"eligible\",node_status=\"ready\"";
-        var alloc = (await own.Server.ControlAsync("GET", "/v1/allocations"))[0].GetProperty("ID").GetString();
+        var alloc = (await server.SendOkAsync("GET", "/v1/allocations"))[0].GetProperty("ID").GetString();
 
-        var figures = await ReadAsync(own.Server);
+        var figures = await ReadAsync(server);
 
         Assert.Equal(200, figures[$"nomad_client_allocated_cpu{{{labels}}}"]);
         Assert.Equal(128, figures[$"nomad_client_allocated_memory{{{labels}}}"]);
         Assert.Equal(2, figures[$"nomad_client_allocations_running{{{labels}}}"]);
-        var stats = await own.Server.ControlAsync("GET", "/v1/client/stats?node_id=" + Node);
+        var stats = await server.SendOkAsync("GET", "/v1/client/stats?node_id=" + Node);
         Assert.Equal(stats.GetProperty("Memory").GetProperty("Total").GetDouble(), figures[$"nomad_client_host_memory_total{{{labels}}}"]);
         Assert.Equal(
             100,
@@ -102,19 +102,19 @@ public sealed class MetricsApiTests
     [Fact]
     public async Task Figures_OfANodeThatIsDown_AreNot()
     {
-        await using var own = await StartAsync(new TelemetrySettings { PrometheusMetrics = true, PublishNodeMetrics = true });
-        await own.Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "down"}""");
+        await using var server = await StartAsync(new TelemetrySettings { PrometheusMetrics = true, PublishNodeMetrics = true });
+        await server.SendOkAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "down"}""");
 
-        Assert.DoesNotContain((await ReadAsync(own.Server)).Keys, key => key.StartsWith("nomad_client", StringComparison.Ordinal));
+        Assert.DoesNotContain((await ReadAsync(server)).Keys, key => key.StartsWith("nomad_client", StringComparison.Ordinal));
     }
 
     [Fact]
     public async Task Json_SaysTheSame()
     {
-        await using var own = await StartAsync();
-        await PlaceAsync(own.Server);
+        await using var server = await StartAsync();
+        await PlaceAsync(server);
 
-        var response = await own.Server.ControlAsync("GET", "/v1/metrics?format=json");
+        var response = await server.SendOkAsync("GET", "/v1/metrics?format=json");
 
         Assert.Equal(
             ["Counters", "Gauges", "Points", "PrecisionGauges", "Samples", "Timestamp"],
@@ -131,34 +131,34 @@ public sealed class MetricsApiTests
     [Fact]
     public async Task Evaluations_AreCounted_ByWhatTheyWaitFor()
     {
-        await using var own = await StartAsync();
-        await own.Server.ControlAsync("PUT", "/v1/jobs", WebJob);
-        await own.Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
+        await using var server = await StartAsync();
+        await server.SendOkAsync("PUT", "/v1/jobs", WebJob);
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
 
-        Assert.Equal(1, (await ReadAsync(own.Server))["nomad_nomad_blocked_evals_total_blocked"]);
-        await own.Server.ControlAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
-        Assert.Equal(0, (await ReadAsync(own.Server))["nomad_nomad_blocked_evals_total_blocked"]);
+        Assert.Equal(1, (await ReadAsync(server))["nomad_nomad_blocked_evals_total_blocked"]);
+        await server.SendOkAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
+        Assert.Equal(0, (await ReadAsync(server))["nomad_nomad_blocked_evals_total_blocked"]);
     }
 
-    private static Task<DedicatedServer> StartAsync(TelemetrySettings? telemetry = null) =>
-        DedicatedServer.StartAsync(settings => settings with
+    private static Task<TestServer> StartAsync(TelemetrySettings? telemetry = null) =>
+        TestServer.StartAsync(settings => settings with
         {
             Telemetry = telemetry ?? new TelemetrySettings { PrometheusMetrics = true },
             Clock = new ClockSettings { Mode = ClockMode.Manual },
         });
 
-    private static async Task PlaceAsync(ControlServer server)
+    private static async Task PlaceAsync(TestServer server)
     {
-        await server.ControlAsync(
+        await server.SendOkAsync(
             "PUT",
             "/_emulator/nodes",
             $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
-        await server.ControlAsync("PUT", "/v1/jobs", WebJob);
-        await server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
+        await server.SendOkAsync("PUT", "/v1/jobs", WebJob);
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
     }
 
     /// <summary>By name and labels, without the host's.</summary>
-    private static async Task<Dictionary<string, double>> ReadAsync(ControlServer server)
+    private static async Task<Dictionary<string, double>> ReadAsync(TestServer server)
     {
         var host = $"host=\"{Environment.MachineName}\"";
         return (await server.SendAsync("GET", Prometheus))

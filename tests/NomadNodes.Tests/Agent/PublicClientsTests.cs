@@ -9,17 +9,15 @@ namespace NomadNodes.Tests.Agent;
 /// <summary>Responses that the tests of public clients check.</summary>
 public sealed class PublicClientsTests : IAsyncLifetime
 {
-    private DedicatedServer _dedicated = null!;
+    private TestServer _server = null!;
 
-    private ControlServer Server => _dedicated.Server;
-
-    public async Task InitializeAsync() => _dedicated = await DedicatedServer.StartAsync(settings => settings with
+    public async Task InitializeAsync() => _server = await TestServer.StartAsync(settings => settings with
     {
         AgentFile = new AgentFileSettings { Shown = new JsonObject { ["enable_debug"] = true } },
         Simulation = new SimulationSettings { SchedulingDelay = TimeSpan.FromSeconds(60) },
     });
 
-    public async Task DisposeAsync() => await _dedicated.DisposeAsync();
+    public async Task DisposeAsync() => await _server.DisposeAsync();
 
     [Theory]
     [InlineData("cmdline", 200)]
@@ -28,7 +26,7 @@ public sealed class PublicClientsTests : IAsyncLifetime
     [InlineData("cmdline?server_id=unknown.global", 500)]
     public async Task Profile_HasContent(string profile, int status)
     {
-        var (actual, text) = await Server.SendAsync("GET", "/v1/agent/pprof/" + profile);
+        var (actual, text) = await _server.SendAsync("GET", "/v1/agent/pprof/" + profile);
 
         Assert.Equal((HttpStatusCode)status, actual);
         Assert.NotEmpty(text);
@@ -37,9 +35,9 @@ public sealed class PublicClientsTests : IAsyncLifetime
     [Fact]
     public async Task Profile_IsRejected_IfDebuggingIsOff()
     {
-        await using var plain = await DedicatedServer.StartAsync();
+        await using var plain = await TestServer.StartAsync();
 
-        Assert.Equal((HttpStatusCode.Forbidden, "Permission denied"), await plain.Server.SendAsync("GET", "/v1/agent/pprof/heap"));
+        Assert.Equal((HttpStatusCode.Forbidden, "Permission denied"), await plain.SendAsync("GET", "/v1/agent/pprof/heap"));
     }
 
     [Theory]
@@ -48,18 +46,18 @@ public sealed class PublicClientsTests : IAsyncLifetime
     [InlineData("{\"num_schedulers\": 1, \"enabled_schedulers\": [\"_core\", \"other\"]}", "Invalid request")]
     [InlineData("x", "Invalid request: invalid character 'x' looking for beginning of value")]
     public async Task SchedulerWorkers_AreValidated(string body, string text) =>
-        Assert.Equal((HttpStatusCode.BadRequest, text), await Server.SendAsync("PUT", "/v1/agent/schedulers/config", body));
+        Assert.Equal((HttpStatusCode.BadRequest, text), await _server.SendAsync("PUT", "/v1/agent/schedulers/config", body));
 
     [Fact]
     public async Task SchedulerWorkers_AreReportedAsConfigured()
     {
-        await Server.ControlAsync(
+        await _server.SendOkAsync(
             "PUT", "/v1/agent/schedulers/config", """{"num_schedulers": 2, "enabled_schedulers": ["_core", "batch"]}""");
 
-        Assert.Equal(2, (await Server.ControlAsync("GET", "/v1/agent/schedulers/config")).GetProperty("num_schedulers").GetInt32());
+        Assert.Equal(2, (await _server.SendOkAsync("GET", "/v1/agent/schedulers/config")).GetProperty("num_schedulers").GetInt32());
         Assert.Equal(
             2,
-            (await Server.ControlAsync("GET", "/v1/agent/schedulers"))
+            (await _server.SendOkAsync("GET", "/v1/agent/schedulers"))
                 .GetProperty("schedulers")
                 .EnumerateArray()
                 .Select(worker => worker.GetProperty("id").GetString())
@@ -72,7 +70,7 @@ public sealed class PublicClientsTests : IAsyncLifetime
     {
         await RegisterAsync(100);
 
-        var sample = (await Server.ControlAsync("GET", "/v1/metrics")).GetProperty("Samples")[0];
+        var sample = (await _server.SendOkAsync("GET", "/v1/metrics")).GetProperty("Samples")[0];
 
         Assert.Equal("nomad.raft.fsm.apply", sample.GetProperty("Name").GetString());
         Assert.True(sample.GetProperty("Count").GetInt64() > 0);
@@ -98,19 +96,19 @@ public sealed class PublicClientsTests : IAsyncLifetime
     {
         await RegisterAsync(100);
 
-        var eval = (await Server.ControlAsync("DELETE", "/v1/job/web" + query)).GetProperty("EvalID").GetString();
+        var eval = (await _server.SendOkAsync("DELETE", "/v1/job/web" + query)).GetProperty("EvalID").GetString();
 
-        Assert.Equal(priority, (await Server.ControlAsync("GET", "/v1/evaluation/" + eval)).GetProperty("Priority").GetInt32());
+        Assert.Equal(priority, (await _server.SendOkAsync("GET", "/v1/evaluation/" + eval)).GetProperty("Priority").GetInt32());
     }
 
-    private async Task RegisterAsync(int cpu, string more = "") => await Server.ControlAsync(
+    private async Task RegisterAsync(int cpu, string more = "") => await _server.SendOkAsync(
         "PUT",
         "/v1/jobs",
         $$$"""{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker","""
         + $$$""" "Resources": {"CPU": {{{cpu}}}}}]}]}{{{more}}}}""");
 
     private async Task<int> CpuAsync() =>
-        (await Server.ControlAsync("GET", "/v1/job/web"))
+        (await _server.SendOkAsync("GET", "/v1/job/web"))
             .GetProperty("TaskGroups")[0]
             .GetProperty("Tasks")[0]
             .GetProperty("Resources")

@@ -6,7 +6,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Clusters;
 
 /// <summary>Clusters with a port, which clients reach that know only NOMAD_ADDR.</summary>
-public sealed class ClusterPortTests : ClusterServer
+public sealed class ClusterPortTests : ClusterTest
 {
     private const string Python =
         "import json, os, urllib.request; print(len(json.load(urllib.request.urlopen(os.environ['NOMAD_ADDR'] + '/v1/nodes'))))";
@@ -53,7 +53,7 @@ public sealed class ClusterPortTests : ClusterServer
         using var removed = await client.DeleteAsync(new Uri(address + "/_emulator/clusters/one"));
 
         Assert.Equal("""{"Name":"one"}""", await removed.Content.ReadAsStringAsync());
-        Assert.Equal("""{"Clusters":[]}""", (await Server.ControlAsync("GET", "/_emulator/clusters")).GetRawText());
+        Assert.Equal("""{"Clusters":[]}""", (await Server.SendOkAsync("GET", "/_emulator/clusters")).GetRawText());
     }
 
     [Fact]
@@ -68,7 +68,7 @@ public sealed class ClusterPortTests : ClusterServer
 
         Assert.StartsWith($"Port: the server cannot listen on {port}: ", Assert.Single(inUse), StringComparison.Ordinal);
         Assert.Equal(["Port: 70000 is not between 0 (any free port) and 65535."], wrong);
-        Assert.Equal("""{"Clusters":[]}""", (await Server.ControlAsync("GET", "/_emulator/clusters")).GetRawText());
+        Assert.Equal("""{"Clusters":[]}""", (await Server.SendOkAsync("GET", "/_emulator/clusters")).GetRawText());
     }
 
     private async Task<string> StartAsync(string name, int nodes)

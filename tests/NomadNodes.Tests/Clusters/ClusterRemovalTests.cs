@@ -7,7 +7,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Clusters;
 
-public sealed class ClusterRemovalTests : ClusterServer
+public sealed class ClusterRemovalTests : ClusterTest
 {
     private const string A = "a.localhost";
 
@@ -17,10 +17,10 @@ public sealed class ClusterRemovalTests : ClusterServer
         await MakeAsync("a");
         var waiting = AskAsync(A, "GET", "/v1/nodes?index=100&wait=300s");
         using var stream = RawStreamOf(A);
-        await Until.HoldsAsync(() => ClusterOf("a")!.Get<BlockingQuery>().Runs > 0);
-        await ControlAsync(A, "GET", "/_emulator/requests/wait?path=/v1/event/stream&status=200&timeout=60s");
+        await Timeouts.WaitUntilAsync(() => ClusterOf("a")!.Get<BlockingQuery>().Runs > 0);
+        await SendOkAsync(A, "GET", "/_emulator/requests/wait?path=/v1/event/stream&status=200&timeout=60s");
 
-        await Server.ControlAsync("DELETE", "/_emulator/clusters/a");
+        await Server.SendOkAsync("DELETE", "/_emulator/clusters/a");
 
         Assert.Equal((HttpStatusCode.OK, "[]"), await waiting);
         Assert.Contains("200", (await stream).StatusLine);
@@ -33,15 +33,15 @@ public sealed class ClusterRemovalTests : ClusterServer
     public async Task Remove_EndsDelaysWaitsForRequestsAndLogs()
     {
         await MakeAsync("a");
-        await ControlAsync(A, "PUT", "/_emulator/faults", """{"Path": "/v1/regions", "Delay": "300s"}""");
+        await SendOkAsync(A, "PUT", "/_emulator/faults", """{"Path": "/v1/regions", "Delay": "300s"}""");
         var delayed = AskAsync(A, "GET", "/v1/regions");
         var counting = AskAsync(A, "GET", "/_emulator/requests/wait?count=100&timeout=300s");
         var listening = AskAsync(A, "GET", "/v1/agent/monitor?plain=true");
         var cluster = ClusterOf("a")!;
-        await ControlAsync(A, "GET", "/_emulator/requests/wait?count=2&timeout=60s");
-        await Until.HoldsAsync(() => cluster.Get<RequestJournal>().HasWaiters);
+        await SendOkAsync(A, "GET", "/_emulator/requests/wait?count=2&timeout=60s");
+        await Timeouts.WaitUntilAsync(() => cluster.Get<RequestJournal>().HasWaiters);
 
-        await Server.ControlAsync("DELETE", "/_emulator/clusters/a");
+        await Server.SendOkAsync("DELETE", "/_emulator/clusters/a");
 
         // Each request gets a response or is cut off. None continues.
         await Task.WhenAll(((Task[])[delayed, counting, listening]).Select(task => task.ContinueWith(_ => { }, TaskScheduler.Default)))
@@ -85,13 +85,13 @@ public sealed class ClusterRemovalTests : ClusterServer
     [Fact]
     public async Task StopOfTheServer_EndsTheWaitsOfEveryCluster()
     {
-        var server = new NomadNodes.Tests.Emulator.ControlServer();
+        var server = new TestServer();
         await server.InitializeAsync();
-        await server.ControlAsync("POST", "/_emulator/clusters/a");
+        await server.SendOkAsync("POST", "/_emulator/clusters/a");
         server.Client.DefaultRequestHeaders.Host = A;
         var waiting = server.SendAsync("GET", "/v1/nodes?index=100&wait=300s");
         var cluster = server.App.Clusters.Find("a")!.Cluster;
-        await Until.HoldsAsync(() => cluster.Get<BlockingQuery>().Runs > 0);
+        await Timeouts.WaitUntilAsync(() => cluster.Get<BlockingQuery>().Runs > 0);
 
         await server.App.DisposeAsync();
 
@@ -108,12 +108,12 @@ public sealed class ClusterRemovalTests : ClusterServer
         await Task.WhenAll(names.Select(async name =>
         {
             await MakeAsync(name);
-            await ControlAsync($"{name}.localhost", "PUT", "/_emulator/nodes", $$"""{"Name": "node-of-{{name}}"}""");
+            await SendOkAsync($"{name}.localhost", "PUT", "/_emulator/nodes", $$"""{"Name": "node-of-{{name}}"}""");
             Assert.Contains($"node-of-{name}\"", (await AskAsync($"{name}.localhost", "GET", "/v1/nodes")).Text);
-            await Server.ControlAsync("DELETE", $"/_emulator/clusters/{name}");
+            await Server.SendOkAsync("DELETE", $"/_emulator/clusters/{name}");
         }));
 
-        Assert.Equal("""{"Clusters":[]}""", (await Server.ControlAsync("GET", "/_emulator/clusters")).GetRawText());
+        Assert.Equal("""{"Clusters":[]}""", (await Server.SendOkAsync("GET", "/_emulator/clusters")).GetRawText());
     }
 
     // By itself, so that nothing of it is left on a stack.
@@ -121,10 +121,10 @@ public sealed class ClusterRemovalTests : ClusterServer
     private async Task<WeakReference> MakeAndRemoveAsync()
     {
         await MakeAsync("a");
-        await ControlAsync(A, "PUT", "/_emulator/nodes", """{"Name": "web"}""");
+        await SendOkAsync(A, "PUT", "/_emulator/nodes", """{"Name": "web"}""");
         await AskAsync(A, "GET", "/_emulator/state");
         var cluster = new WeakReference(ClusterOf("a")!.Store);
-        await Server.ControlAsync("DELETE", "/_emulator/clusters/a");
+        await Server.SendOkAsync("DELETE", "/_emulator/clusters/a");
         return cluster;
     }
 

@@ -1,9 +1,10 @@
 using System.Net;
 using NomadNodes.Tests.Emulator;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Clusters;
 
-public sealed class ClusterTests : ClusterServer
+public sealed class ClusterTests : ClusterTest
 {
     private const string A = "a.localhost";
 
@@ -15,7 +16,7 @@ public sealed class ClusterTests : ClusterServer
         Assert.Equal(
             $$"""{"Name":"suite-1","Host":"suite-1.localhost:{{Server.Port}}","Address":"http://suite-1.localhost:{{Server.Port}}"}""",
             made.GetRawText());
-        Assert.Equal($$"""{"Clusters":[{{made.GetRawText()}}]}""", (await Server.ControlAsync("GET", "/_emulator/clusters")).GetRawText());
+        Assert.Equal($$"""{"Clusters":[{{made.GetRawText()}}]}""", (await Server.SendOkAsync("GET", "/_emulator/clusters")).GetRawText());
     }
 
     [Fact]
@@ -23,8 +24,8 @@ public sealed class ClusterTests : ClusterServer
     {
         await MakeAsync("a");
         await MakeAsync("b");
-        await ControlAsync(A, "PUT", "/_emulator/nodes", """{"Name": "only-in-a"}""");
-        await ControlAsync(A, "PUT", "/_emulator/snapshots/kept");
+        await SendOkAsync(A, "PUT", "/_emulator/nodes", """{"Name": "only-in-a"}""");
+        await SendOkAsync(A, "PUT", "/_emulator/snapshots/kept");
 
         Assert.Contains("only-in-a", (await AskAsync(A, "GET", "/v1/nodes")).Text);
         Assert.Equal("[]", (await AskAsync("b.localhost", "GET", "/v1/nodes")).Text);
@@ -42,27 +43,27 @@ public sealed class ClusterTests : ClusterServer
 
         Assert.Equal(
             """{"Count":2,"Unknown":{"GET /v1/nope":1}}""",
-            (await ControlAsync(A, "GET", "/_emulator")).GetProperty("Requests").GetRawText());
-        Assert.Equal("""{"Count":0,"Unknown":{}}""", (await Server.ControlAsync("GET", "/_emulator")).GetProperty("Requests").GetRawText());
+            (await SendOkAsync(A, "GET", "/_emulator")).GetProperty("Requests").GetRawText());
+        Assert.Equal("""{"Count":0,"Unknown":{}}""", (await Server.SendOkAsync("GET", "/_emulator")).GetProperty("Requests").GetRawText());
     }
 
     [Fact]
     public async Task FaultsAndJournal_AreOfOneClusterAlone()
     {
         await MakeAsync("a");
-        await ControlAsync(A, "PUT", "/_emulator/faults", """{"Status": 503, "Text": "only in a"}""");
+        await SendOkAsync(A, "PUT", "/_emulator/faults", """{"Status": 503, "Text": "only in a"}""");
 
         Assert.Equal((HttpStatusCode.ServiceUnavailable, "only in a"), await AskAsync(A, "GET", "/v1/nodes"));
         Assert.Equal((HttpStatusCode.OK, "[]"), await AskAsync(null, "GET", "/v1/nodes"));
         Assert.Equal(
             "/v1/nodes",
-            Assert.Single((await ControlAsync(A, "GET", "/_emulator/requests")).GetProperty("Requests").EnumerateArray())
+            Assert.Single((await SendOkAsync(A, "GET", "/_emulator/requests")).GetProperty("Requests").EnumerateArray())
                 .GetProperty("Path")
                 .GetString());
         Assert.Equal("""{"Faults":[]}""", (await AskAsync(null, "GET", "/_emulator/faults")).Text);
         Assert.Equal(
             200,
-            Assert.Single((await Server.ControlAsync("GET", "/_emulator/requests")).GetProperty("Requests").EnumerateArray())
+            Assert.Single((await Server.SendOkAsync("GET", "/_emulator/requests")).GetProperty("Requests").EnumerateArray())
                 .GetProperty("Status")
                 .GetInt32());
     }
@@ -78,7 +79,7 @@ public sealed class ClusterTests : ClusterServer
     {
         await MakeAsync("a");
         await MakeAsync("b");
-        await ControlAsync(A, "PUT", "/_emulator/nodes", """{"Name": "only-in-a"}""");
+        await SendOkAsync(A, "PUT", "/_emulator/nodes", """{"Name": "only-in-a"}""");
 
         Assert.Contains("only-in-a", (await AskAsync(host, "GET", "/v1/nodes", header: header)).Text);
     }
@@ -95,7 +96,7 @@ public sealed class ClusterTests : ClusterServer
         await MakeAsync("a");
         await Server.RegisterAsync();
 
-        Assert.Contains(ControlServer.NodeId, (await AskAsync(host, "GET", "/v1/nodes")).Text);
+        Assert.Contains(TestServer.NodeId, (await AskAsync(host, "GET", "/v1/nodes")).Text);
     }
 
     [Theory]
@@ -119,7 +120,7 @@ public sealed class ClusterTests : ClusterServer
     [Fact]
     public async Task HostOfTheSettings_IsTheServersOwn()
     {
-        var server = await ControlServer.StartAsync(settings => settings with { Control = new() { Hosts = ["nomad.localhost"] } });
+        var server = await TestServer.StartAsync(settings => settings with { Control = new() { Hosts = ["nomad.localhost"] } });
         using var request = new HttpRequestMessage(HttpMethod.Get, "/v1/nodes");
         request.Headers.Host = "nomad.localhost:4646";
 
@@ -135,7 +136,7 @@ public sealed class ClusterTests : ClusterServer
             """{"Seed": "demo", "Simulation": "manual", "Edition": "community", "Acl": true,"""
             + """ "Clock": {"Mode": "manual", "Scale": 2, "Now": "2030-05-01T00:00:00Z"}}""");
 
-        var status = await ControlAsync(A, "GET", "/_emulator");
+        var status = await SendOkAsync(A, "GET", "/_emulator");
 
         Assert.Equal(
             ("manual", "community", true),
@@ -152,10 +153,10 @@ public sealed class ClusterTests : ClusterServer
     [Fact]
     public async Task Make_IsAsTheServerWasStarted_IfTheBodySaysNothing()
     {
-        await Server.ControlAsync("POST", "/_emulator/reset", """{"Edition": "community", "Seed": "demo"}""");
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Edition": "community", "Seed": "demo"}""");
         await MakeAsync("a");
 
-        var status = await ControlAsync(A, "GET", "/_emulator");
+        var status = await SendOkAsync(A, "GET", "/_emulator");
 
         Assert.Equal("enterprise", status.GetProperty("Edition").GetString());
         Assert.Equal(0, status.GetProperty("Counts").GetProperty("Nodes").GetInt32());
@@ -166,12 +167,12 @@ public sealed class ClusterTests : ClusterServer
     {
         await Server.RegisterAsync();
         await MakeAsync("a", """{"Seed": "demo"}""");
-        var demo = (await ControlAsync(A, "GET", "/v1/nodes")).GetArrayLength();
-        await ControlAsync(A, "PUT", "/_emulator/nodes", """{"Name": "one-more"}""");
+        var demo = (await SendOkAsync(A, "GET", "/v1/nodes")).GetArrayLength();
+        await SendOkAsync(A, "PUT", "/_emulator/nodes", """{"Name": "one-more"}""");
 
-        await ControlAsync(A, "POST", "/_emulator/reset");
+        await SendOkAsync(A, "POST", "/_emulator/reset");
 
-        Assert.Equal(demo, (await ControlAsync(A, "GET", "/v1/nodes")).GetArrayLength());
+        Assert.Equal(demo, (await SendOkAsync(A, "GET", "/v1/nodes")).GetArrayLength());
         Assert.Equal(1, Server.App.NodeCount);
     }
 
@@ -188,12 +189,12 @@ public sealed class ClusterTests : ClusterServer
     [Fact]
     public async Task Make_IsRejected_IfThereAreTooMany()
     {
-        var server = await ControlServer.StartAsync(settings => settings with { Control = new() { MaxClusters = 1 } });
-        await server.ControlAsync("POST", "/_emulator/clusters/a");
+        var server = await TestServer.StartAsync(settings => settings with { Control = new() { MaxClusters = 1 } });
+        await server.SendOkAsync("POST", "/_emulator/clusters/a");
         var errors = await server.ErrorsAsync(HttpStatusCode.Conflict, "POST", "/_emulator/clusters/b");
-        await server.ControlAsync("DELETE", "/_emulator/clusters/a");
+        await server.SendOkAsync("DELETE", "/_emulator/clusters/a");
 
-        await server.ControlAsync("POST", "/_emulator/clusters/b");
+        await server.SendOkAsync("POST", "/_emulator/clusters/b");
 
         Assert.Equal(
             [
@@ -226,15 +227,15 @@ public sealed class ClusterTests : ClusterServer
     public async Task Make_IsRejected_IfItDoesNotFit(string name, string? body, string error)
     {
         Assert.Equal([error], await Server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", $"/_emulator/clusters/{name}", body));
-        Assert.Equal("""{"Clusters":[]}""", (await Server.ControlAsync("GET", "/_emulator/clusters")).GetRawText());
+        Assert.Equal("""{"Clusters":[]}""", (await Server.SendOkAsync("GET", "/_emulator/clusters")).GetRawText());
     }
 
     [Fact]
     public async Task Guard_HoldsForEveryCluster()
     {
-        var server = await ControlServer.StartAsync(settings => settings with { Control = new() { Token = "s3cret" } });
+        var server = await TestServer.StartAsync(settings => settings with { Control = new() { Token = "s3cret" } });
         server.Client.DefaultRequestHeaders.Add("X-Emulator-Token", "s3cret");
-        await server.ControlAsync("POST", "/_emulator/clusters/a");
+        await server.SendOkAsync("POST", "/_emulator/clusters/a");
         server.Client.DefaultRequestHeaders.Remove("X-Emulator-Token");
         server.Client.DefaultRequestHeaders.Host = "a.localhost";
 
@@ -258,7 +259,7 @@ public sealed class ClusterTests : ClusterServer
     [Fact]
     public async Task NoCluster_IsToBeFound_IfTheControlApiIsOff()
     {
-        var server = await ControlServer.StartAsync(settings =>
+        var server = await TestServer.StartAsync(settings =>
             settings with { Control = new() { Access = NomadNodes.Settings.ControlAccess.Off } });
         server.Client.DefaultRequestHeaders.Host = "a.localhost";
 
@@ -267,5 +268,5 @@ public sealed class ClusterTests : ClusterServer
     }
 
     private async Task<string> IdentityAsync(string host) =>
-        (await ControlAsync(host, "GET", "/_emulator/state")).GetProperty("Identity").GetRawText();
+        (await SendOkAsync(host, "GET", "/_emulator/state")).GetProperty("Identity").GetRawText();
 }

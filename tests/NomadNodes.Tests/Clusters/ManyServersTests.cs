@@ -10,13 +10,13 @@ public sealed class ManyServersTests
     {
         var ids = await Task.WhenAll(Enumerable.Range(0, 30).Select(async i =>
         {
-            await using var app = await TestServer.StartAsync();
-            using var client = new HttpClient { BaseAddress = app.Address };
+            await using var server = await TestServer.StartAsync();
+            using var client = new HttpClient { BaseAddress = server.Address };
             using var body = new StringContent($$"""{"Name": "node-{{i}}"}""");
             await client.PutAsync(new Uri("/_emulator/nodes", UriKind.Relative), body);
             Assert.Contains($"\"node-{i}\"", await client.GetStringAsync("/v1/nodes"), StringComparison.Ordinal);
-            Assert.Equal(1, app.NodeCount);
-            return app.ServerId;
+            Assert.Equal(1, server.App.NodeCount);
+            return server.App.ServerId;
         }));
 
         Assert.Distinct(ids);
@@ -25,10 +25,10 @@ public sealed class ManyServersTests
     [Fact]
     public async Task SecondDispose_DoesNothing()
     {
-        var app = await TestServer.StartAsync();
-        await app.DisposeAsync();
+        var server = await TestServer.StartAsync();
+        await server.DisposeAsync();
 
-        await app.DisposeAsync();
+        await server.DisposeAsync();
     }
 
     [Fact]
@@ -47,9 +47,9 @@ public sealed class ManyServersTests
 
     private static async Task<WeakReference> StartAndStopAsync()
     {
-        await using var app = await TestServer.StartAsync();
-        using var client = new HttpClient { BaseAddress = app.Address };
+        await using var server = await TestServer.StartAsync();
+        using var client = new HttpClient { BaseAddress = server.Address };
         await client.GetStringAsync("/v1/nodes");
-        return new WeakReference(app.Cluster.Store);
+        return new WeakReference(server.Cluster.Store);
     }
 }

@@ -45,12 +45,12 @@ public sealed partial class CompatibilityTests
     public async Task Endpoint_Returns501_IfItsStatusIsNo()
     {
         var missing = CompatibilityRow.All.Where(row => row.Status.StartsWith("no", StringComparison.Ordinal)).ToList();
-        await using var server = await DedicatedServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
 
         Assert.NotEmpty(missing);
         foreach (var row in missing)
         {
-            var (status, text) = await server.Server.SendAsync(row.Methods[0], row.Path, "{}");
+            var (status, text) = await server.SendAsync(row.Methods[0], row.Path, "{}");
             Assert.True(status == HttpStatusCode.NotImplemented, $"{row.Path}: {status} {text}");
         }
     }

@@ -16,7 +16,7 @@ public sealed class SampleTests
         var sample = Sample.All[number];
         await using var server = await StartDemoAsync();
 
-        var (status, text) = await server.Server.SendAsync(sample.Method, sample.Target, sample.Body);
+        var (status, text) = await server.SendAsync(sample.Method, sample.Target, sample.Body);
 
         Assert.True((HttpStatusCode)sample.Status == status, $"{sample.Method} {sample.Target}: {status} {text}");
         if (sample.Members.Count == 0)
@@ -34,13 +34,13 @@ public sealed class SampleTests
     [Fact]
     public async Task Node_HasAllThatTheDocumentationShows_WithoutExceptions_AsNomad16()
     {
-        await using var server = await DedicatedServer.StartAsync(settings => settings with { Seed = "demo", NomadVersion = "1.6" });
+        await using var server = await TestServer.StartAsync(settings => settings with { Seed = "demo", NomadVersion = "1.6" });
         var samples = Sample.All.Where(sample => sample.Path == "/v1/node/:id").ToList();
 
         Assert.Contains(samples, sample => sample.Members.Any(member => member is { Path: "Resources/CPU", IsFilled: true }));
         foreach (var sample in samples)
         {
-            var response = await server.Server.ControlAsync(sample.Method, sample.Target);
+            var response = await server.SendOkAsync(sample.Method, sample.Target);
             Assert.Empty(sample.Members.Where(member => !member.IsIn(response)).Select(member => $"{sample.Target}: {member}"));
         }
     }
@@ -69,5 +69,5 @@ public sealed class SampleTests
     private static bool IsChanged(Sample sample, SampleMember member) =>
         ChangedMember.All.Any(changed => changed.Covers(sample.Path, member.Path));
 
-    private static Task<DedicatedServer> StartDemoAsync() => DedicatedServer.StartAsync(settings => settings with { Seed = "demo" });
+    private static Task<TestServer> StartDemoAsync() => TestServer.StartAsync(settings => settings with { Seed = "demo" });
 }

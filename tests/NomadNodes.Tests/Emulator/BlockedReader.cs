@@ -1,4 +1,5 @@
 using NomadNodes.State;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -14,7 +15,7 @@ internal sealed class BlockedReader
     /// <param name="server">Whose only reader this is.</param>
     /// <param name="path">Without index and wait.</param>
     /// <param name="index">An index that is not below that of the current response, so that the reader waits.</param>
-    public static async Task<BlockedReader> StartAsync(ControlServer server, string path, ulong index)
+    public static async Task<BlockedReader> StartAsync(TestServer server, string path, ulong index)
     {
         var runs = server.App.Cluster.Get<BlockingQuery>().Runs;
         var reader = new BlockedReader(server.Client.GetStringAsync($"{path}{(path.Contains('?') ? '&' : '?')}index={index}&wait=300s"));
@@ -23,6 +24,6 @@ internal sealed class BlockedReader
     }
 
     /// <summary>Waits until queries have run a number of times. It polls, because there is no notification.</summary>
-    public static Task WaitForRunsAsync(ControlServer server, long runs) => Task.Run(() =>
+    public static Task WaitForRunsAsync(TestServer server, long runs) => Task.Run(() =>
         Assert.True(SpinWait.SpinUntil(() => server.App.Cluster.Get<BlockingQuery>().Runs >= runs, MaxWait), "The query did not run."));
 }

@@ -5,7 +5,7 @@ namespace NomadNodes.Tests.Emulator;
 
 public sealed class BodyLimitTests : IAsyncLifetime
 {
-    private readonly ControlServer _server = new(settings => settings with { Http = settings.Http with { MaxBodyBytes = 1000 } });
+    private readonly TestServer _server = new(settings => settings with { Http = settings.Http with { MaxBodyBytes = 1000 } });
 
     public Task InitializeAsync() => _server.InitializeAsync();
 
@@ -36,6 +36,6 @@ public sealed class BodyLimitTests : IAsyncLifetime
     {
         var body = "{}".PadRight(1000);
 
-        Assert.Equal(8, (await _server.ControlAsync("PUT", "/_emulator/nodes", body)).GetProperty("Index").GetInt32());
+        Assert.Equal(8, (await _server.SendOkAsync("PUT", "/_emulator/nodes", body)).GetProperty("Index").GetInt32());
     }
 }

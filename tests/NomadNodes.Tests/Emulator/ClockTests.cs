@@ -8,7 +8,7 @@ namespace NomadNodes.Tests.Emulator;
 
 public sealed class ClockTests : IAsyncLifetime
 {
-    private readonly ControlServer _server = new(settings => settings with
+    private readonly TestServer _server = new(settings => settings with
     {
         Clock = new ClockSettings { Mode = ClockMode.Manual },
         Simulation = settings.Simulation with { Seed = 42 },
@@ -23,10 +23,10 @@ public sealed class ClockTests : IAsyncLifetime
     {
         const string start = """{"Mode":"manual","Scale":1,"Now":"2026-01-01T00:00:00+00:00",""";
 
-        Assert.StartsWith(start, (await _server.ControlAsync("GET", "/_emulator/clock")).GetRawText(), StringComparison.Ordinal);
+        Assert.StartsWith(start, (await _server.SendOkAsync("GET", "/_emulator/clock")).GetRawText(), StringComparison.Ordinal);
         Assert.StartsWith(
             start,
-            (await _server.ControlAsync("GET", "/_emulator")).GetProperty("Clock").GetRawText(),
+            (await _server.SendOkAsync("GET", "/_emulator")).GetProperty("Clock").GetRawText(),
             StringComparison.Ordinal);
     }
 
@@ -36,16 +36,16 @@ public sealed class ClockTests : IAsyncLifetime
     public async Task Change_ComesAfterWrites_ThatNoRequestWaitsFor(string method, string path, string body)
     {
         // The clock must run. With a manual one, each response to a write waits for the queue anyway.
-        var server = await ControlServer.StartAsync(settings => settings);
+        var server = await TestServer.StartAsync();
         var writer = new TaskCompletionSource();
         try
         {
             var write = server.App.Cluster.Store.WriteAsync(transaction => writer.Task.Wait(Timeouts.Long) ? transaction.Put(1) : 0);
-            var change = server.ControlAsync(method, path, body);
+            var change = server.SendOkAsync(method, path, body);
             // The change has time to overtake the write.
             for (var i = 0; i < 50 && !change.IsCompleted; i++)
             {
-                await server.ControlAsync("GET", "/_emulator/clock");
+                await server.SendOkAsync("GET", "/_emulator/clock");
             }
 
             writer.SetResult();
@@ -67,9 +67,9 @@ public sealed class ClockTests : IAsyncLifetime
     [Fact]
     public async Task Advance_ToNext_ReachesTheNextDueTime()
     {
-        var next = (await _server.ControlAsync("GET", "/_emulator/clock")).GetProperty("Next").GetString();
+        var next = (await _server.SendOkAsync("GET", "/_emulator/clock")).GetProperty("Next").GetString();
 
-        var advanced = await _server.ControlAsync("POST", "/_emulator/clock/advance", """{"To": "next"}""");
+        var advanced = await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"To": "next"}""");
 
         Assert.Equal(next, advanced.GetProperty("Now").GetString());
     }
@@ -77,7 +77,7 @@ public sealed class ClockTests : IAsyncLifetime
     [Fact]
     public async Task Advance_MovesTheClock_AndWritesHaveItsTime()
     {
-        var response = await _server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "90s"}""");
+        var response = await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "90s"}""");
         await _server.RegisterAsync();
 
         Assert.Equal("""{"Index":7,"Mode":"manual","Scale":1,"Now":"2026-01-01T00:01:30+00:00"}""", response.GetRawText());
@@ -89,26 +89,26 @@ public sealed class ClockTests : IAsyncLifetime
     public async Task Drain_EndsOnTheClock()
     {
         await _server.RegisterAsync();
-        await _server.ControlAsync("PUT", $"/v1/node/{ControlServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
+        await _server.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
 
-        await _server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "499ms"}""");
+        await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "499ms"}""");
         Assert.True((await _server.ReadNodeAsync()).GetProperty("Drain").GetBoolean());
-        await _server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "1ms"}""");
+        await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1ms"}""");
         Assert.False((await _server.ReadNodeAsync()).GetProperty("Drain").GetBoolean());
     }
 
     [Fact]
     public async Task Change_SetsWhatItNames_AndAResetReturnsToTheSettings()
     {
-        var moved = await _server.ControlAsync("PUT", "/_emulator/clock", """{"Now": "2026-02-01T00:00:00Z"}""");
-        var scaled = await _server.ControlAsync("PUT", "/_emulator/clock", """{"Mode": "scaled", "Scale": 1000}""");
-        await _server.ControlAsync("POST", "/_emulator/reset");
+        var moved = await _server.SendOkAsync("PUT", "/_emulator/clock", """{"Now": "2026-02-01T00:00:00Z"}""");
+        var scaled = await _server.SendOkAsync("PUT", "/_emulator/clock", """{"Mode": "scaled", "Scale": 1000}""");
+        await _server.SendOkAsync("POST", "/_emulator/reset");
 
         Assert.Equal(
             ("manual", "2026-02-01T00:00:00+00:00"),
             (moved.GetProperty("Mode").GetString(), moved.GetProperty("Now").GetString()));
         Assert.Equal(("scaled", 1000), (scaled.GetProperty("Mode").GetString(), scaled.GetProperty("Scale").GetInt32()));
-        var reset = await _server.ControlAsync("GET", "/_emulator/clock");
+        var reset = await _server.SendOkAsync("GET", "/_emulator/clock");
         Assert.Equal(
             ("manual", 1, "2026-01-01T00:00:00+00:00"),
             (reset.GetProperty("Mode").GetString(), reset.GetProperty("Scale").GetInt32(), reset.GetProperty("Now").GetString()));
@@ -140,7 +140,7 @@ public sealed class ClockTests : IAsyncLifetime
     public async Task Clock_StaysAsItIs_IfTheRequestIsWrong(string method, string path, string body, string error)
     {
         Assert.Equal([error], await _server.ErrorsAsync(HttpStatusCode.BadRequest, method, "/_emulator/clock" + path, body));
-        Assert.Equal("2026-01-01T00:00:00+00:00", (await _server.ControlAsync("GET", "/_emulator/clock")).GetProperty("Now").GetString());
+        Assert.Equal("2026-01-01T00:00:00+00:00", (await _server.SendOkAsync("GET", "/_emulator/clock")).GetProperty("Now").GetString());
     }
 
     [Fact]
@@ -149,20 +149,20 @@ public sealed class ClockTests : IAsyncLifetime
         var histories = new List<string>();
         for (var round = 0; round < 2; round++)
         {
-            await _server.ControlAsync("POST", "/_emulator/reset");
-            await _server.ControlAsync("PUT", "/_emulator/nodes",
+            await _server.SendOkAsync("POST", "/_emulator/reset");
+            await _server.SendOkAsync("PUT", "/_emulator/nodes",
                 """[{"Name": "a", "Status": "ready"}, {"Name": "b", "Status": "ready"}]""");
-            var nodes = (await _server.ControlAsync("GET", "/v1/nodes"))
+            var nodes = (await _server.SendOkAsync("GET", "/v1/nodes"))
                 .EnumerateArray()
                 .Select(node => node.GetProperty("ID").GetString())
                 .ToList();
             foreach (var id in nodes)
             {
-                await _server.ControlAsync("PUT", $"/_emulator/node/{id}/silence", """{"Silent": true}""");
+                await _server.SendOkAsync("PUT", $"/_emulator/node/{id}/silence", """{"Silent": true}""");
             }
 
-            await _server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "1h"}""");
-            histories.Add((await _server.ControlAsync("GET", "/_emulator/state")).GetRawText());
+            await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1h"}""");
+            histories.Add((await _server.SendOkAsync("GET", "/_emulator/state")).GetRawText());
         }
 
         Assert.Equal(histories[0], histories[1]);

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -7,7 +8,7 @@ public sealed class ExpireTests : IAsyncLifetime
 {
     private const int Nodes = 10;
 
-    private readonly ControlServer _server =
+    private readonly TestServer _server =
         new(settings => settings with { Simulation = settings.Simulation with { SchedulingDelay = TimeSpan.Zero } });
 
     public Task InitializeAsync() => _server.InitializeAsync();
@@ -17,21 +18,21 @@ public sealed class ExpireTests : IAsyncLifetime
     [Fact]
     public async Task Response_ComesAfterTheAllocationsAreLost()
     {
-        await _server.ControlAsync("POST", "/_emulator/nodes/scale", $$"""{"Count": {{Nodes}}}""");
-        await _server.ControlAsync(
+        await _server.SendOkAsync("POST", "/_emulator/nodes/scale", $$"""{"Count": {{Nodes}}}""");
+        await _server.SendOkAsync(
             "PUT",
             "/v1/jobs",
             """{"Job": {"ID": "web", "Type": "system", "TaskGroups": [{"Name": "g","""
             + """ "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "i"}}]}]}}""");
-        await _server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
-        var placed = (await _server.ControlAsync("GET", "/v1/job/web/allocations")).EnumerateArray().ToList();
+        await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
+        var placed = (await _server.SendOkAsync("GET", "/v1/job/web/allocations")).EnumerateArray().ToList();
         Assert.Equal(Nodes, placed.Count);
 
         foreach (var allocation in placed)
         {
-            await _server.ControlAsync("PUT", $"/_emulator/node/{Text(allocation, "NodeID")}/expire");
+            await _server.SendOkAsync("PUT", $"/_emulator/node/{Text(allocation, "NodeID")}/expire");
 
-            Assert.Equal("lost", Text(await _server.ControlAsync("GET", $"/v1/allocation/{Text(allocation, "ID")}"), "ClientStatus"));
+            Assert.Equal("lost", Text(await _server.SendOkAsync("GET", $"/v1/allocation/{Text(allocation, "ID")}"), "ClientStatus"));
         }
     }
 

@@ -1,7 +1,9 @@
+using NomadNodes.Tests.Support;
+
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>Unusual but valid nodes. Every accepted node can be read again in every form.</summary>
-public sealed class ExtremeNodeTests : ControlTest
+public sealed class ExtremeNodeTests : ServerTest
 {
     public static TheoryData<string> Nodes() =>
     [
@@ -20,12 +22,12 @@ public sealed class ExtremeNodeTests : ControlTest
     [MemberData(nameof(Nodes))]
     public async Task Node_CanBeReadInEveryForm(string body)
     {
-        var made = await Server.ControlAsync("PUT", "/_emulator/nodes", body);
+        var made = await Server.SendOkAsync("PUT", "/_emulator/nodes", body);
         var id = made.GetProperty("Nodes")[0].GetProperty("ID").GetString()!;
 
         Assert.Equal(8, made.GetProperty("Index").GetInt32());
         Assert.Equal(id, (await Server.ReadNodeAsync(id)).GetProperty("ID").GetString());
-        Assert.Equal(1, (await Server.ControlAsync("GET", "/v1/nodes?resources=true&os=true&pretty")).GetArrayLength());
-        Assert.Equal(1, (await Server.ControlAsync("GET", "/_emulator/state")).GetProperty("Nodes").GetArrayLength());
+        Assert.Equal(1, (await Server.SendOkAsync("GET", "/v1/nodes?resources=true&os=true&pretty")).GetArrayLength());
+        Assert.Equal(1, (await Server.SendOkAsync("GET", "/_emulator/state")).GetProperty("Nodes").GetArrayLength());
     }
 }

@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Simulation;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -24,9 +25,9 @@ public sealed class ExtremeValueTests : IAsyncLifetime
     ];
 
     private readonly ConcurrentQueue<string> _log = new();
-    private readonly ControlServer _server;
+    private readonly TestServer _server;
 
-    public ExtremeValueTests() => _server = new ControlServer(
+    public ExtremeValueTests() => _server = new TestServer(
         settings => settings with
         {
             Clock = new ClockSettings { Mode = ClockMode.Manual },

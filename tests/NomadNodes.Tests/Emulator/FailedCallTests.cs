@@ -2,6 +2,7 @@ using System.Net;
 using NomadNodes.Settings;
 using NomadNodes.Storage;
 using NomadNodes.Tests.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -14,7 +15,7 @@ public sealed class FailedCallTests : IDisposable
     [InlineData("POST", "/_emulator/reset", null)]
     public async Task Call_SaysWhatFailedAsJson_IfTheStateCannotBeSaved(string method, string path, string? body)
     {
-        var server = await ControlServer.StartAsync(settings => settings with { Data = new DataSettings { Directory = _directory.Path } });
+        var server = await TestServer.StartAsync(settings => settings with { Data = new DataSettings { Directory = _directory.Path } });
         using (var other = SqlitePragmas.Connect(_directory.Database, Durability.Off))
         {
             other.Run("DROP TABLE meta");
@@ -36,7 +37,7 @@ public sealed class FailedCallTests : IDisposable
     public async Task Health_ReportsFailingWrites_UntilTheCauseIsGone()
     {
         var (data, aside) = (Path.Combine(_directory.Path, "data"), Path.Combine(_directory.Path, "aside"));
-        var server = await ControlServer.StartAsync(settings => settings with { Data = new DataSettings { Directory = data } });
+        var server = await TestServer.StartAsync(settings => settings with { Data = new DataSettings { Directory = data } });
         var index = server.Index;
         Directory.Move(data, aside);
         await server.SendAsync("PUT", "/v1/node/pool/x", """{"Name": "x"}""");

@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>Requests that a web page of another site can cause are rejected. There is no token.</summary>
-public sealed class GuardHeaderTests(ControlServer server) : IClassFixture<ControlServer>
+public sealed class GuardHeaderTests(TestServer server) : IClassFixture<TestServer>
 {
     public static TheoryData<string> WebPages() =>
     [

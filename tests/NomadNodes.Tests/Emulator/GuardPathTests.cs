@@ -6,7 +6,7 @@ namespace NomadNodes.Tests.Emulator;
 /// <summary>The guard protects every spelling of a path. The server requires a token, which these requests do not have.</summary>
 public sealed class GuardPathTests(GuardPathTests.GuardedServer guarded) : IClassFixture<GuardPathTests.GuardedServer>
 {
-    private readonly ControlServer _server = guarded.Server;
+    private readonly TestServer _server = guarded.Server;
 
     public static TheoryData<string> Targets() =>
     [
@@ -100,7 +100,7 @@ public sealed class GuardPathTests(GuardPathTests.GuardedServer guarded) : IClas
     /// <summary>Shared, because nothing changes it.</summary>
     public sealed class GuardedServer : IAsyncLifetime
     {
-        internal ControlServer Server { get; } =
+        internal TestServer Server { get; } =
             new(settings => settings with { Seed = "demo", Control = new ControlSettings { Token = "s3cret" } });
 
         public Task InitializeAsync() => Server.InitializeAsync();

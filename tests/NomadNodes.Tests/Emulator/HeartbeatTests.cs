@@ -1,12 +1,13 @@
 using System.Text.Json;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
 public sealed class HeartbeatTests : IAsyncLifetime
 {
-    private readonly ControlServer _server = new(settings => settings with
+    private readonly TestServer _server = new(settings => settings with
     {
         Clock = new ClockSettings { Mode = ClockMode.Manual },
         Simulation = settings.Simulation with { Seed = 7 },
@@ -35,7 +36,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     [InlineData("disconnected")]
     public async Task Node_KeepsTheRequestedStatus_AfterAHeartbeat(string status)
     {
-        await _server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/status", $$"""{"Status": "{{status}}"}""");
+        await _server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/status", $$"""{"Status": "{{status}}"}""");
 
         await AdvanceAsync("23h");
 
@@ -71,7 +72,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
         Assert.Equal(("ready", 3), await NodeAsync());
         var node = await _server.ReadNodeAsync();
         Assert.Equal("Node reregistered by heartbeat", node.GetProperty("Events")[2].GetProperty("Message").GetString());
-        var agent = await _server.ControlAsync("GET", $"/_emulator/node/{ControlServer.NodeId}");
+        var agent = await _server.SendOkAsync("GET", $"/_emulator/node/{TestServer.NodeId}");
         Assert.Equal("2026-01-01T00:01:00+00:00", agent.GetProperty("LastHeartbeat").GetString());
     }
 
@@ -92,7 +93,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     {
         await SilenceAsync(true);
         await AdvanceAsync("19s");
-        await _server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/status", """{"Status": "ready"}""");
+        await _server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/status", """{"Status": "ready"}""");
 
         await AdvanceAsync("19s");
         Assert.Equal("ready", (await NodeAsync()).Status);
@@ -103,7 +104,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     [Fact]
     public async Task ExpiredNode_BeatsAgain_InItsTime()
     {
-        await _server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/expire");
+        await _server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/expire");
 
         await AdvanceAsync("9s");
         Assert.Equal("down", (await NodeAsync()).Status);
@@ -114,7 +115,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     [Fact]
     public async Task Nothing_Happens_InTheManualSimulation()
     {
-        await _server.ControlAsync("POST", "/_emulator/reset", """{"Simulation": "manual"}""");
+        await _server.SendOkAsync("POST", "/_emulator/reset", """{"Simulation": "manual"}""");
         await _server.RegisterAsync(more: ", \"Status\": \"ready\"");
         await SilenceAsync(true);
 
@@ -124,12 +125,12 @@ public sealed class HeartbeatTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("POST", "/v1/node/" + ControlServer.NodeId + "/purge")]
-    [InlineData("DELETE", "/_emulator/node/" + ControlServer.NodeId)]
+    [InlineData("POST", "/v1/node/" + TestServer.NodeId + "/purge")]
+    [InlineData("DELETE", "/_emulator/node/" + TestServer.NodeId)]
     public async Task Silence_IsForgotten_IfTheNodeIsRemoved(string method, string path)
     {
         await SilenceAsync(true);
-        await _server.ControlAsync(method, path);
+        await _server.SendOkAsync(method, path);
         Assert.Equal(0, _server.App.Cluster.Get<NodeAgentStates>().Count);
 
         await _server.RegisterAsync(more: ", \"Status\": \"ready\"");
@@ -141,7 +142,7 @@ public sealed class HeartbeatTests : IAsyncLifetime
     [Fact]
     public async Task ManyNodes_GetMoreTime()
     {
-        await _server.ControlAsync("POST", "/_emulator/nodes/scale", """{"Count": 2000}""");
+        await _server.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 2000}""");
         await SilenceAsync(true);
 
         await AdvanceAsync("50s");
@@ -150,10 +151,10 @@ public sealed class HeartbeatTests : IAsyncLifetime
         Assert.Equal("down", (await NodeAsync()).Status);
     }
 
-    private Task<JsonElement> AdvanceAsync(string by) => _server.ControlAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
+    private Task<JsonElement> AdvanceAsync(string by) => _server.SendOkAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
 
     private Task<JsonElement> SilenceAsync(bool silent) =>
-        _server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/silence", $$"""{"Silent": {{(silent ? "true" : "false")}}}""");
+        _server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/silence", $$"""{"Silent": {{(silent ? "true" : "false")}}}""");
 
     private async Task<(string Status, int Events)> NodeAsync()
     {

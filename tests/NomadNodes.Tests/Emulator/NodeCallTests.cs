@@ -8,12 +8,12 @@ namespace NomadNodes.Tests.Emulator;
 /// <summary>The reports of a node's agent except registrations.</summary>
 public sealed class NodeCallTests : IAsyncLifetime
 {
-    private const string Node = "/_emulator/node/" + ControlServer.NodeId;
+    private const string Node = "/_emulator/node/" + TestServer.NodeId;
 
     private readonly FakeTimeProvider _clock = new(TestTime.Start);
-    private readonly ControlServer _server;
+    private readonly TestServer _server;
 
-    public NodeCallTests() => _server = new ControlServer(settings => settings, _clock);
+    public NodeCallTests() => _server = new TestServer(settings => settings, _clock);
 
     public async Task InitializeAsync()
     {
@@ -26,14 +26,14 @@ public sealed class NodeCallTests : IAsyncLifetime
     [Fact]
     public async Task Status_IsWritten_AndReturnsItsIndex()
     {
-        Assert.Equal("""{"Index":9}""", (await _server.ControlAsync("PUT", $"{Node}/status", """{"Status": "down"}""")).GetRawText());
+        Assert.Equal("""{"Index":9}""", (await _server.SendOkAsync("PUT", $"{Node}/status", """{"Status": "down"}""")).GetRawText());
         Assert.Equal("down", (await _server.ReadNodeAsync()).GetProperty("Status").GetString());
     }
 
     [Fact]
     public async Task Status_ReturnsIndex0_IfItIsTheSame()
     {
-        Assert.Equal("""{"Index":0}""", (await _server.ControlAsync("PUT", $"{Node}/status", """{"Status": "ready"}""")).GetRawText());
+        Assert.Equal("""{"Index":0}""", (await _server.SendOkAsync("PUT", $"{Node}/status", """{"Status": "ready"}""")).GetRawText());
         Assert.Equal(8ul, _server.Index);
     }
 
@@ -42,7 +42,7 @@ public sealed class NodeCallTests : IAsyncLifetime
     {
         _clock.Advance(TimeSpan.FromSeconds(5));
 
-        await _server.ControlAsync(
+        await _server.SendOkAsync(
             "PUT",
             $"{Node}/events",
             """[{"Message": "a", "Subsystem": "Driver"}, {"Message": "b", "Timestamp": "2020-02-02T02:02:02Z"}]""");
@@ -55,9 +55,9 @@ public sealed class NodeCallTests : IAsyncLifetime
     [Fact]
     public async Task Heartbeat_MakesTheNodeReady()
     {
-        await _server.ControlAsync("PUT", $"{Node}/status", """{"Status": "down"}""");
+        await _server.SendOkAsync("PUT", $"{Node}/status", """{"Status": "down"}""");
 
-        Assert.Equal("""{"Index":10}""", (await _server.ControlAsync("PUT", $"{Node}/heartbeat", "{}")).GetRawText());
+        Assert.Equal("""{"Index":10}""", (await _server.SendOkAsync("PUT", $"{Node}/heartbeat", "{}")).GetRawText());
         Assert.Equal("ready", (await _server.ReadNodeAsync()).GetProperty("Status").GetString());
     }
 
@@ -66,25 +66,25 @@ public sealed class NodeCallTests : IAsyncLifetime
     {
         _clock.Advance(TimeSpan.FromSeconds(7));
 
-        Assert.Equal("""{"Index":0}""", (await _server.ControlAsync("PUT", $"{Node}/heartbeat")).GetRawText());
-        Assert.Equal("2026-01-01T00:00:07+00:00", (await _server.ControlAsync("GET", Node)).GetProperty("LastHeartbeat").GetString());
+        Assert.Equal("""{"Index":0}""", (await _server.SendOkAsync("PUT", $"{Node}/heartbeat")).GetRawText());
+        Assert.Equal("2026-01-01T00:00:07+00:00", (await _server.SendOkAsync("GET", Node)).GetProperty("LastHeartbeat").GetString());
     }
 
     [Fact]
     public async Task Show_ReportsHowTheAgentBehaves()
     {
         Assert.Equal(
-            $$"""{"ID":"{{ControlServer.NodeId}}","Name":"web","Status":"ready","Silent":false,"Reachable":true,"LastHeartbeat":null}""",
-            (await _server.ControlAsync("GET", Node)).GetRawText());
+            $$"""{"ID":"{{TestServer.NodeId}}","Name":"web","Status":"ready","Silent":false,"Reachable":true,"LastHeartbeat":null}""",
+            (await _server.SendOkAsync("GET", Node)).GetRawText());
     }
 
     [Fact]
     public async Task Silence_RejectsHeartbeats_UntilItEnds()
     {
-        var silent = await _server.ControlAsync("PUT", $"{Node}/silence", """{"Silent": true}""");
+        var silent = await _server.SendOkAsync("PUT", $"{Node}/silence", """{"Silent": true}""");
         var errors = await _server.ErrorsAsync(HttpStatusCode.Conflict, "PUT", $"{Node}/heartbeat");
-        var resumed = await _server.ControlAsync("PUT", $"{Node}/silence", """{"Silent": false}""");
-        await _server.ControlAsync("PUT", $"{Node}/heartbeat");
+        var resumed = await _server.SendOkAsync("PUT", $"{Node}/silence", """{"Silent": false}""");
+        await _server.SendOkAsync("PUT", $"{Node}/heartbeat");
 
         Assert.True(silent.GetProperty("Silent").GetBoolean());
         Assert.Equal(["The node is silent: its agent sends no heartbeats until {\"Silent\": false}."], errors);
@@ -95,13 +95,13 @@ public sealed class NodeCallTests : IAsyncLifetime
     [Fact]
     public async Task Reachable_IsKeptForTheNodeAlone()
     {
-        await _server.RegisterAsync(ControlServer.OtherId);
+        await _server.RegisterAsync(TestServer.OtherId);
 
-        var cut = await _server.ControlAsync("PUT", $"{Node}/reachable", """{"Reachable": false}""");
+        var cut = await _server.SendOkAsync("PUT", $"{Node}/reachable", """{"Reachable": false}""");
 
         Assert.False(cut.GetProperty("Reachable").GetBoolean());
         Assert.False(cut.GetProperty("Silent").GetBoolean());
-        Assert.True((await _server.ControlAsync("GET", $"/_emulator/node/{ControlServer.OtherId}")).GetProperty("Reachable").GetBoolean());
+        Assert.True((await _server.SendOkAsync("GET", $"/_emulator/node/{TestServer.OtherId}")).GetProperty("Reachable").GetBoolean());
     }
 
     [Fact]
@@ -109,7 +109,7 @@ public sealed class NodeCallTests : IAsyncLifetime
     {
         _clock.Advance(TimeSpan.FromSeconds(3));
 
-        Assert.Equal("""{"Index":9}""", (await _server.ControlAsync("PUT", $"{Node}/expire", "{}")).GetRawText());
+        Assert.Equal("""{"Index":9}""", (await _server.SendOkAsync("PUT", $"{Node}/expire", "{}")).GetRawText());
 
         var node = await _server.ReadNodeAsync();
         Assert.Equal("down", node.GetProperty("Status").GetString());
@@ -126,9 +126,9 @@ public sealed class NodeCallTests : IAsyncLifetime
     [Fact]
     public async Task Expire_WritesNothing_IfTheNodeIsDown()
     {
-        await _server.ControlAsync("PUT", $"{Node}/expire");
+        await _server.SendOkAsync("PUT", $"{Node}/expire");
 
-        Assert.Equal("""{"Index":0}""", (await _server.ControlAsync("PUT", $"{Node}/expire")).GetRawText());
+        Assert.Equal("""{"Index":0}""", (await _server.SendOkAsync("PUT", $"{Node}/expire")).GetRawText());
         Assert.Equal(2, (await _server.ReadNodeAsync()).GetProperty("Events").GetArrayLength());
     }
 
@@ -137,10 +137,10 @@ public sealed class NodeCallTests : IAsyncLifetime
     [InlineData("disconnected", 10)]
     public async Task Expire_MarksTheIndex_WhereTheNodeStoppedResponding(string before, int marked)
     {
-        await _server.RegisterAsync(ControlServer.OtherId);
-        await _server.ControlAsync("PUT", $"{Node}/status", $$"""{"Status": "{{before}}"}""");
+        await _server.RegisterAsync(TestServer.OtherId);
+        await _server.SendOkAsync("PUT", $"{Node}/status", $$"""{"Status": "{{before}}"}""");
 
-        await _server.ControlAsync("PUT", $"{Node}/expire");
+        await _server.SendOkAsync("PUT", $"{Node}/expire");
 
         Assert.Equal(marked, (await _server.ReadNodeAsync()).GetProperty("LastMissedHeartbeatIndex").GetInt32());
     }
@@ -148,8 +148,8 @@ public sealed class NodeCallTests : IAsyncLifetime
     [Fact]
     public async Task Heartbeat_BringsAnExpiredNodeBack()
     {
-        await _server.ControlAsync("PUT", $"{Node}/expire");
-        await _server.ControlAsync("PUT", $"{Node}/heartbeat");
+        await _server.SendOkAsync("PUT", $"{Node}/expire");
+        await _server.SendOkAsync("PUT", $"{Node}/heartbeat");
 
         var node = await _server.ReadNodeAsync();
         Assert.Equal("ready", node.GetProperty("Status").GetString());
@@ -162,17 +162,17 @@ public sealed class NodeCallTests : IAsyncLifetime
     [Fact]
     public async Task Delete_RemovesTheNode_AndForgetsItsAgent()
     {
-        await _server.ControlAsync("PUT", $"{Node}/silence", """{"Silent": true}""");
+        await _server.SendOkAsync("PUT", $"{Node}/silence", """{"Silent": true}""");
 
-        Assert.Equal("""{"Index":9}""", (await _server.ControlAsync("DELETE", Node)).GetRawText());
-        Assert.Equal(HttpStatusCode.NotFound, (await _server.SendAsync("GET", $"/v1/node/{ControlServer.NodeId}")).Status);
+        Assert.Equal("""{"Index":9}""", (await _server.SendOkAsync("DELETE", Node)).GetRawText());
+        Assert.Equal(HttpStatusCode.NotFound, (await _server.SendAsync("GET", $"/v1/node/{TestServer.NodeId}")).Status);
         await _server.RegisterAsync();
-        Assert.False((await _server.ControlAsync("GET", Node)).GetProperty("Silent").GetBoolean());
+        Assert.False((await _server.SendOkAsync("GET", Node)).GetProperty("Silent").GetBoolean());
     }
 
     [Fact]
     public async Task Node_MayBeNamedInAnyCase() =>
         Assert.Equal(
             JsonValueKind.Object,
-            (await _server.ControlAsync("GET", "/_emulator/node/" + ControlServer.NodeId.ToUpperInvariant())).ValueKind);
+            (await _server.SendOkAsync("GET", "/_emulator/node/" + TestServer.NodeId.ToUpperInvariant())).ValueKind);
 }

@@ -1,9 +1,10 @@
 using System.Net;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>Calls about a node that change nothing.</summary>
-public sealed class NodeCallValidationTests(ControlServer server) : IClassFixture<ControlServer>
+public sealed class NodeCallValidationTests(TestServer server) : IClassFixture<TestServer>
 {
     private const string Empty = "is not a known member. Send an empty object or no body.";
     private const string NoList = "The body is not a list of events. Send [{\"Message\": \"…\", \"Subsystem\": \"Driver\"}].";
@@ -53,14 +54,14 @@ public sealed class NodeCallValidationTests(ControlServer server) : IClassFixtur
     public async Task Call_SaysAllThatIsWrong(string call, string? body, string[] errors) =>
         Assert.Equal(
             errors,
-            await server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", $"/_emulator/node/{ControlServer.NodeId}/{call}", body));
+            await server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", $"/_emulator/node/{TestServer.NodeId}/{call}", body));
 
     [Theory]
     [MemberData(nameof(Calls))]
     public async Task Call_Is404_IfThereIsNoSuchNode(string method, string call, string? body) =>
         Assert.Equal(
             ["node not found"],
-            await server.ErrorsAsync(HttpStatusCode.NotFound, method, $"/_emulator/node/{ControlServer.NodeId}{call}", body));
+            await server.ErrorsAsync(HttpStatusCode.NotFound, method, $"/_emulator/node/{TestServer.NodeId}{call}", body));
 
     [Theory]
     [MemberData(nameof(Calls))]

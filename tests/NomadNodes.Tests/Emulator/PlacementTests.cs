@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>PUT /_emulator/allocations: allocations without the scheduler.</summary>
-public sealed class PlacementTests : ControlTest
+public sealed class PlacementTests : ServerTest
 {
     private const string Path = "/_emulator/allocations";
 
@@ -19,19 +19,19 @@ public sealed class PlacementTests : ControlTest
         await Server.RegisterAsync();
         var before = Server.Index;
 
-        var response = await Server.ControlAsync("PUT", Path, One($$""" "Job": {{Web}}, "ClientStatus": "running", "Healthy": true """));
+        var response = await Server.SendOkAsync("PUT", Path, One($$""" "Job": {{Web}}, "ClientStatus": "running", "Healthy": true """));
 
         Assert.Equal(before + 1, response.GetProperty("Index").GetUInt64());
         var placed = Assert.Single(response.GetProperty("Allocations").EnumerateArray());
         Assert.Equal("web.g[0]", placed.GetProperty("Name").GetString());
         var alloc = await ReadAsync(placed);
         Assert.Equal(
-            ("web", "g", ControlServer.NodeId, "web", "running", "run", "default"),
+            ("web", "g", TestServer.NodeId, "web", "running", "run", "default"),
             (Text(alloc, "JobID"), Text(alloc, "TaskGroup"), Text(alloc, "NodeID"), Text(alloc, "NodeName"),
                 Text(alloc, "ClientStatus"), Text(alloc, "DesiredStatus"), Text(alloc, "Namespace")));
         Assert.True(alloc.GetProperty("DeploymentStatus").GetProperty("Healthy").GetBoolean());
         Assert.Equal("running", Text(alloc.GetProperty("TaskStates").GetProperty("side"), "State"));
-        Assert.Equal("complete", Text(await Server.ControlAsync("GET", $"/v1/evaluation/{Text(alloc, "EvalID")}"), "Status"));
+        Assert.Equal("complete", Text(await Server.SendOkAsync("GET", $"/v1/evaluation/{Text(alloc, "EvalID")}"), "Status"));
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public sealed class PlacementTests : ControlTest
     {
         await Server.RegisterAsync();
 
-        var response = await Server.ControlAsync("PUT", Path, $"[{One($""" "Job": {Web} """)}, {One(""" "JobID": "web" """)}]");
+        var response = await Server.SendOkAsync("PUT", Path, $"[{One($""" "Job": {Web} """)}, {One(""" "JobID": "web" """)}]");
 
         var allocs = new List<JsonElement>();
         foreach (var placed in response.GetProperty("Allocations").EnumerateArray())
@@ -73,28 +73,28 @@ public sealed class PlacementTests : ControlTest
     public async Task Placement_MovesTheJobsStatusAndSummary(string[] statuses, string job, string summary)
     {
         ArgumentNullException.ThrowIfNull(statuses);
-        await Server.ControlAsync("POST", "/_emulator/reset", """{"Simulation": "manual"}""");
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Simulation": "manual"}""");
         await Server.RegisterAsync();
 
-        await Server.ControlAsync(
+        await Server.SendOkAsync(
             "PUT",
             Path,
             "[" + string.Join(',', statuses.Select((status, i) =>
                 One($""" {(i == 0 ? $"\"Job\": {Web}" : "\"JobID\": \"web\"")}, "ClientStatus": "{status}" """))) + "]");
 
-        Assert.Equal(job, Text(await Server.ControlAsync("GET", "/v1/job/web"), "Status"));
+        Assert.Equal(job, Text(await Server.SendOkAsync("GET", "/v1/job/web"), "Status"));
         Assert.Equal(
-            summary, (await Server.ControlAsync("GET", "/v1/job/web/summary")).GetProperty("Summary").GetProperty("g").GetRawText());
+            summary, (await Server.SendOkAsync("GET", "/v1/job/web/summary")).GetProperty("Summary").GetProperty("g").GetRawText());
     }
 
     [Fact]
     public async Task Placement_TakesTheLowestFreeName_IfOthersAreOver()
     {
-        await Server.ControlAsync("POST", "/_emulator/reset", """{"Simulation": "manual"}""");
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Simulation": "manual"}""");
         await Server.RegisterAsync();
-        await Server.ControlAsync("PUT", Path, $"[{One($""" "Job": {Web}, "ClientStatus": "failed" """)}, {One(""" "JobID": "web" """)}]");
+        await Server.SendOkAsync("PUT", Path, $"[{One($""" "Job": {Web}, "ClientStatus": "failed" """)}, {One(""" "JobID": "web" """)}]");
 
-        var response = await Server.ControlAsync(
+        var response = await Server.SendOkAsync(
             "PUT", Path, $"[{One(""" "JobID": "web" """)}, {One(""" "JobID": "web", "Name": "web.g[9]" """)}]");
 
         Assert.Equal(["web.g[0]", "web.g[9]"], response.GetProperty("Allocations").EnumerateArray().Select(alloc => Text(alloc, "Name")));
@@ -106,7 +106,7 @@ public sealed class PlacementTests : ControlTest
         const string Given = "5eed00aa-0000-4000-8000-000000000001";
         await Server.RegisterAsync();
 
-        var response = await Server.ControlAsync(
+        var response = await Server.SendOkAsync(
             "PUT",
             Path,
             One(
@@ -124,25 +124,25 @@ public sealed class PlacementTests : ControlTest
     [Fact]
     public async Task Allocation_IsStartedByItsClient_IfItIsPending()
     {
-        await using var server = await DedicatedServer.StartAsync(settings => settings with
+        await using var server = await TestServer.StartAsync(settings => settings with
         {
             Clock = new() { Mode = NomadNodes.Settings.ClockMode.Manual },
         });
-        await server.Server.RegisterAsync(more: ", \"Status\": \"ready\"");
+        await server.RegisterAsync(more: ", \"Status\": \"ready\"");
 
-        var response = await server.Server.ControlAsync("PUT", Path, One($""" "Job": {Web} """));
-        await server.Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
+        var response = await server.SendOkAsync("PUT", Path, One($""" "Job": {Web} """));
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
 
         Assert.Equal(
             "running",
             Text(
-                await server.Server.ControlAsync("GET", $"/v1/allocation/{Text(response.GetProperty("Allocations")[0], "ID")}"),
+                await server.SendOkAsync("GET", $"/v1/allocation/{Text(response.GetProperty("Allocations")[0], "ID")}"),
                 "ClientStatus"));
     }
 
-    private static string One(string members) => $$"""{"NodeID": "{{ControlServer.NodeId}}", {{members}}}""";
+    private static string One(string members) => $$"""{"NodeID": "{{TestServer.NodeId}}", {{members}}}""";
 
     private static string? Text(JsonElement value, string member) => value.GetProperty(member).GetString();
 
-    private Task<JsonElement> ReadAsync(JsonElement placed) => Server.ControlAsync("GET", $"/v1/allocation/{Text(placed, "ID")}");
+    private Task<JsonElement> ReadAsync(JsonElement placed) => Server.SendOkAsync("GET", $"/v1/allocation/{Text(placed, "ID")}");
 }

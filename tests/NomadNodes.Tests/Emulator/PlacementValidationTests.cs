@@ -1,12 +1,13 @@
 using System.Net;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>If one allocation of a request is not valid, none is created, and the response contains all errors.</summary>
-public sealed class PlacementValidationTests : ControlTest
+public sealed class PlacementValidationTests : ServerTest
 {
     private const string Path = "/_emulator/allocations";
-    private const string Node = $"\"NodeID\": \"{ControlServer.NodeId}\"";
+    private const string Node = $"\"NodeID\": \"{TestServer.NodeId}\"";
     private const string There = "5eed00aa-0000-4000-8000-000000000001";
     private const string TwoGroups =
         """{"ID": "two", "TaskGroups": [{"Name": "a", "Tasks": [{"Name": "t", "Driver": "d"}]},"""
@@ -36,8 +37,8 @@ public sealed class PlacementValidationTests : ControlTest
         { $$"""{{{Node}}, "JobID": "two"}""", ["TaskGroup: is missing. Use one of a, b."] },
         { $$"""{{{Node}}, "JobID": "two", "TaskGroup": "c"}""", ["TaskGroup: 'c' is not a group of the job 'two'. Use one of a, b."] },
         {
-            $$"""{"NodeID": "{{ControlServer.OtherId}}", "JobID": "two", "TaskGroup": "a"}""",
-            [$"NodeID: the node '{ControlServer.OtherId}' does not exist."]
+            $$"""{"NodeID": "{{TestServer.OtherId}}", "JobID": "two", "TaskGroup": "a"}""",
+            [$"NodeID: the node '{TestServer.OtherId}' does not exist."]
         },
         {
             $$"""{{{Node}}, "JobID": "two", "TaskGroup": "a", "ID": "x", "EvalID": "y", "ClientStatus": "up", "DesiredStatus": "gone"}""",
@@ -50,9 +51,9 @@ public sealed class PlacementValidationTests : ControlTest
         },
         { $$"""{{{Node}}, "JobID": "two", "TaskGroup": "a", "ID": "{{There}}"}""", [$"ID: '{There}' exists already."] },
         {
-            $$"""[{{{Node}}, "JobID": "two", "TaskGroup": "a", "ID": "{{ControlServer.OtherId}}"},"""
-            + $$""" {{{Node}}, "JobID": "two", "TaskGroup": "b", "ID": "{{ControlServer.OtherId}}"}]""",
-            [$"Allocations[1].ID: '{ControlServer.OtherId}' is a duplicate."]
+            $$"""[{{{Node}}, "JobID": "two", "TaskGroup": "a", "ID": "{{TestServer.OtherId}}"},"""
+            + $$""" {{{Node}}, "JobID": "two", "TaskGroup": "b", "ID": "{{TestServer.OtherId}}"}]""",
+            [$"Allocations[1].ID: '{TestServer.OtherId}' is a duplicate."]
         },
         {
             $$"""{{{Node}}, "Job": {{TwoGroups}}, "TaskGroup": "a"}""",
@@ -76,7 +77,7 @@ public sealed class PlacementValidationTests : ControlTest
     public async Task Placement_ChangesNothing_AndSaysAllThatIsWrong(string body, string[] errors)
     {
         await Server.RegisterAsync();
-        await Server.ControlAsync(
+        await Server.SendOkAsync(
             "PUT",
             Path,
             $$"""{{{Node}}, "ID": "{{There}}", "Job": {{TwoGroups}}, "TaskGroup": "a", "ClientStatus": "complete"}""");

@@ -1,9 +1,10 @@
 using System.Net;
 using System.Text.Json;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
-public sealed class RegisterTests : ControlTest
+public sealed class RegisterTests : ServerTest
 {
     [Fact]
     public async Task Register_ReturnsIndexAndIds()
@@ -11,13 +12,13 @@ public sealed class RegisterTests : ControlTest
         var response = await Server.RegisterAsync();
 
         Assert.Equal(
-            $$"""{"Index":8,"Nodes":[{"ID":"{{ControlServer.NodeId}}","SecretID":"{{ControlServer.NodeId}}"}]}""", response.GetRawText());
+            $$"""{"Index":8,"Nodes":[{"ID":"{{TestServer.NodeId}}","SecretID":"{{TestServer.NodeId}}"}]}""", response.GetRawText());
     }
 
     [Fact]
     public async Task Register_MakesUpWhatIsLeftOut()
     {
-        var made = (await Server.ControlAsync("PUT", "/_emulator/nodes", "{}")).GetProperty("Nodes")[0];
+        var made = (await Server.SendOkAsync("PUT", "/_emulator/nodes", "{}")).GetProperty("Nodes")[0];
         var id = made.GetProperty("ID").GetString()!;
 
         var node = await Server.ReadNodeAsync(id);
@@ -43,32 +44,32 @@ public sealed class RegisterTests : ControlTest
     {
         await Server.RegisterAsync();
 
-        var again = await Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{ControlServer.NodeId}}", "Name": "new"}""");
+        var again = await Server.SendOkAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{TestServer.NodeId}}", "Name": "new"}""");
 
-        Assert.Equal(ControlServer.NodeId, again.GetProperty("Nodes")[0].GetProperty("SecretID").GetString());
+        Assert.Equal(TestServer.NodeId, again.GetProperty("Nodes")[0].GetProperty("SecretID").GetString());
         Assert.Equal("new", (await Server.ReadNodeAsync()).GetProperty("Name").GetString());
     }
 
     [Fact]
     public async Task RegisterList_GivesEachNodeAnIndex_InItsOrder()
     {
-        var response = await Server.ControlAsync(
+        var response = await Server.SendOkAsync(
             "PUT",
             "/_emulator/nodes",
-            $$"""[{"ID": "{{ControlServer.OtherId}}"}, {"ID": "{{ControlServer.NodeId}}"}]""");
+            $$"""[{"ID": "{{TestServer.OtherId}}"}, {"ID": "{{TestServer.NodeId}}"}]""");
 
         Assert.Equal(9, response.GetProperty("Index").GetInt32());
         Assert.Equal(
-            [ControlServer.OtherId, ControlServer.NodeId],
+            [TestServer.OtherId, TestServer.NodeId],
             response.GetProperty("Nodes").EnumerateArray().Select(node => node.GetProperty("ID").GetString()));
-        Assert.Equal(8, (await Server.ReadNodeAsync(ControlServer.OtherId)).GetProperty("CreateIndex").GetInt32());
+        Assert.Equal(8, (await Server.ReadNodeAsync(TestServer.OtherId)).GetProperty("CreateIndex").GetInt32());
         Assert.Equal(9, (await Server.ReadNodeAsync()).GetProperty("CreateIndex").GetInt32());
     }
 
     [Fact]
     public async Task RegisterList_MayBeEmpty()
     {
-        Assert.Equal("""{"Index":7,"Nodes":[]}""", (await Server.ControlAsync("PUT", "/_emulator/nodes", "[]")).GetRawText());
+        Assert.Equal("""{"Index":7,"Nodes":[]}""", (await Server.SendOkAsync("PUT", "/_emulator/nodes", "[]")).GetRawText());
     }
 
     [Fact]
@@ -80,7 +81,7 @@ public sealed class RegisterTests : ControlTest
             HttpStatusCode.BadRequest,
             "PUT",
             "/_emulator/nodes",
-            $$"""[{"ID": "{{ControlServer.OtherId}}"}, {"ID": "{{ControlServer.NodeId}}", "SecretID": "wrong"}]""");
+            $$"""[{"ID": "{{TestServer.OtherId}}"}, {"ID": "{{TestServer.NodeId}}", "SecretID": "wrong"}]""");
 
         Assert.Equal(["node secret ID does not match. Not registering node."], errors);
         Assert.Equal(1, Server.App.NodeCount);
@@ -90,11 +91,11 @@ public sealed class RegisterTests : ControlTest
     [Fact]
     public async Task RegisterWithFill_MakesAPlausibleMachine_TheSameEveryTime()
     {
-        var body = $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}", "SecretID": "x", "NodeClass": "gpu"}], "Fill": true}""";
-        await Server.ControlAsync("PUT", "/_emulator/nodes", body);
+        var body = $$"""{"Nodes": [{"ID": "{{TestServer.NodeId}}", "SecretID": "x", "NodeClass": "gpu"}], "Fill": true}""";
+        await Server.SendOkAsync("PUT", "/_emulator/nodes", body);
         var first = await Server.ReadNodeAsync();
-        await Server.ControlAsync("POST", "/_emulator/reset");
-        await Server.ControlAsync("PUT", "/_emulator/nodes", body);
+        await Server.SendOkAsync("POST", "/_emulator/reset");
+        await Server.SendOkAsync("PUT", "/_emulator/nodes", body);
         var second = await Server.ReadNodeAsync();
 
         Assert.Equal("gpu", first.GetProperty("NodeClass").GetString());
@@ -106,7 +107,7 @@ public sealed class RegisterTests : ControlTest
     [Fact]
     public async Task RegisterWithoutFill_LeavesAbsentFieldsAbsent()
     {
-        await Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}"}], "Fill": false}""");
+        await Server.SendOkAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{TestServer.NodeId}}"}], "Fill": false}""");
 
         Assert.Equal(JsonValueKind.Null, (await Server.ReadNodeAsync()).GetProperty("NodeResources").ValueKind);
     }

@@ -1,13 +1,14 @@
 using System.Net;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>Bodies of PUT /_emulator/nodes that register nothing.</summary>
-public sealed class RegisterValidationTests(ControlServer server) : IClassFixture<ControlServer>
+public sealed class RegisterValidationTests(TestServer server) : IClassFixture<TestServer>
 {
     private const string Wrong = "has the wrong type or is out of range.";
     private const string NoList = "Nodes: is not a list. Use a list, such as [{\"Name\": \"web\"}].";
-    private const string Id = ControlServer.NodeId;
+    private const string Id = TestServer.NodeId;
 
     public static TheoryData<string, string[]> Bodies() => new()
     {

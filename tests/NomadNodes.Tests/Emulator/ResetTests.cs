@@ -1,9 +1,10 @@
 using System.Net;
 using System.Text.Json;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
-public sealed class ResetTests : ControlTest
+public sealed class ResetTests : ServerTest
 {
     [Theory]
     [InlineData(null)]
@@ -12,19 +13,19 @@ public sealed class ResetTests : ControlTest
     {
         await Server.RegisterAsync(more: ", \"NodePool\": \"gpu\"");
 
-        var response = await Server.ControlAsync("POST", "/_emulator/reset", body);
+        var response = await Server.SendOkAsync("POST", "/_emulator/reset", body);
 
         Assert.Equal("""{"Index":7}""", response.GetRawText());
-        Assert.Equal("[]", (await Server.ControlAsync("GET", "/v1/nodes")).GetRawText());
+        Assert.Equal("[]", (await Server.SendOkAsync("GET", "/v1/nodes")).GetRawText());
     }
 
     [Fact]
     public async Task Reset_TakesOtherSeed_UntilTheNextOne()
     {
-        await Server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
         var demo = Server.App.NodeCount;
 
-        await Server.ControlAsync("POST", "/_emulator/reset");
+        await Server.SendOkAsync("POST", "/_emulator/reset");
 
         Assert.True(demo > 0);
         Assert.Equal(0, Server.App.NodeCount);
@@ -36,24 +37,24 @@ public sealed class ResetTests : ControlTest
     [InlineData("""{"edition": "community"}""", "Edition", "community", "enterprise")]
     public async Task Reset_OverridesAMode_UntilTheNextOne(string body, string mode, string then, string later)
     {
-        await Server.ControlAsync("POST", "/_emulator/reset", body);
-        var overridden = await Server.ControlAsync("GET", "/_emulator");
-        await Server.ControlAsync("POST", "/_emulator/reset");
+        await Server.SendOkAsync("POST", "/_emulator/reset", body);
+        var overridden = await Server.SendOkAsync("GET", "/_emulator");
+        await Server.SendOkAsync("POST", "/_emulator/reset");
 
         Assert.Equal(then, overridden.GetProperty(mode).GetString());
-        Assert.Equal(later, (await Server.ControlAsync("GET", "/_emulator")).GetProperty(mode).GetString());
+        Assert.Equal(later, (await Server.SendOkAsync("GET", "/_emulator")).GetProperty(mode).GetString());
     }
 
     [Fact]
     public async Task Reset_ForgetsHowAgentsBehave()
     {
         await Server.RegisterAsync();
-        await Server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/silence", """{"Silent": true}""");
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/silence", """{"Silent": true}""");
 
-        await Server.ControlAsync("POST", "/_emulator/reset");
+        await Server.SendOkAsync("POST", "/_emulator/reset");
         await Server.RegisterAsync();
 
-        Assert.False((await Server.ControlAsync("GET", $"/_emulator/node/{ControlServer.NodeId}")).GetProperty("Silent").GetBoolean());
+        Assert.False((await Server.SendOkAsync("GET", $"/_emulator/node/{TestServer.NodeId}")).GetProperty("Silent").GetBoolean());
     }
 
     [Fact]
@@ -62,7 +63,7 @@ public sealed class ResetTests : ControlTest
         await Server.RegisterAsync();
         var reader = await BlockedReader.StartAsync(Server, "/v1/nodes", Server.Index);
 
-        await Server.ControlAsync("POST", "/_emulator/reset");
+        await Server.SendOkAsync("POST", "/_emulator/reset");
 
         Assert.Equal("[]", await reader.Response);
     }
@@ -101,11 +102,11 @@ public sealed class ResetTests : ControlTest
     [Fact]
     public async Task Reset_KeepsTheServersIdentity()
     {
-        var before = (await Server.ControlAsync("GET", "/_emulator/state")).GetProperty("Identity").GetRawText();
+        var before = (await Server.SendOkAsync("GET", "/_emulator/state")).GetProperty("Identity").GetRawText();
 
-        await Server.ControlAsync("POST", "/_emulator/reset");
+        await Server.SendOkAsync("POST", "/_emulator/reset");
 
-        var after = await Server.ControlAsync("GET", "/_emulator/state");
+        var after = await Server.SendOkAsync("GET", "/_emulator/state");
         Assert.Equal(before, after.GetProperty("Identity").GetRawText());
         Assert.Equal(JsonValueKind.Object, after.ValueKind);
     }

@@ -3,11 +3,12 @@ using System.Text;
 using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>Seeds and bodies of the control API in the forms in which editors, shells and people save them.</summary>
-public sealed class SavedFormTests(ControlServer server) : IClassFixture<ControlServer>
+public sealed class SavedFormTests(TestServer server) : IClassFixture<TestServer>
 {
     private const string Plain = """{"NodePools": [{"Name": "gpu"}], "Nodes": [{"Name": "Zoë", "NodePool": "gpu", "Status": "ready"}]}""";
 
@@ -39,7 +40,7 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
 
         Assert.True(status is HttpStatusCode.OK, response);
         Assert.DoesNotContain("Warnings", response, StringComparison.Ordinal);
-        var node = Assert.Single((await server.ControlAsync("GET", "/v1/nodes")).EnumerateArray());
+        var node = Assert.Single((await server.SendOkAsync("GET", "/v1/nodes")).EnumerateArray());
         Assert.Equal(
             ("Zoë", "gpu", "ready"),
             (node.GetProperty("Name").GetString(), node.GetProperty("NodePool").GetString(), node.GetProperty("Status").GetString()));
@@ -59,8 +60,8 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
         await server.RegisterAsync("5eed0009-0000-4000-8000-000000000001");
         var method = path.EndsWith("scale", StringComparison.Ordinal) ? "POST" : "PUT";
 
-        await server.ControlAsync(method, path, body);
-        await server.ControlAsync("DELETE", "/_emulator/faults");
+        await server.SendOkAsync(method, path, body);
+        await server.SendOkAsync("DELETE", "/_emulator/faults");
     }
 
     [Theory]
@@ -122,7 +123,7 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
         "PUT", "/_emulator/clock", """{"Mode": "real", "Mode": "real"}""", "Mode: is a duplicate member. Only one of them was used.")]
     public async Task MisspelledAndDuplicateMembers_AreWarnings(string method, string path, string body, string warning)
     {
-        var response = await server.ControlAsync(method, path, body);
+        var response = await server.SendOkAsync(method, path, body);
 
         Assert.Equal([warning], WarningsOf(response));
     }
@@ -147,7 +148,7 @@ public sealed class SavedFormTests(ControlServer server) : IClassFixture<Control
             Seeds = new SeedSettings { Directory = folder.Path },
         };
 
-        await using (var app = await ServerApp.StartAsync(settings, TimeProvider.System, log.Add))
+        await using (var app = await TestServer.StartAsync(_ => settings, log: log.Add))
         {
             using var client = new HttpClient { BaseAddress = app.Address };
             using var fleet = await client.PostAsync("/_emulator/reset", null);

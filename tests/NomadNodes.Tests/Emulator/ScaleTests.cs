@@ -1,9 +1,10 @@
 using System.Net;
 using System.Text.Json;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
-public sealed class ScaleTests : ControlTest
+public sealed class ScaleTests : ServerTest
 {
     [Fact]
     public async Task Scale_AddsNumberedNodes_AndRemovesTheHighest()
@@ -33,13 +34,13 @@ public sealed class ScaleTests : ControlTest
     [Fact]
     public async Task Scale_LeavesOtherNodesAlone_AndFillsGaps()
     {
-        await Server.ControlAsync("PUT", "/_emulator/nodes", """{"Name": "fleet-00002"}""");
+        await Server.SendOkAsync("PUT", "/_emulator/nodes", """{"Name": "fleet-00002"}""");
         await ScaleAsync("""{"Count": 3}""");
         var first = (await NodesAsync())
             .Single(node => node.GetProperty("Name").GetString() == "fleet-00001")
             .GetProperty("ID")
             .GetString();
-        await Server.ControlAsync("DELETE", $"/_emulator/node/{first}");
+        await Server.SendOkAsync("DELETE", $"/_emulator/node/{first}");
 
         var filled = await ScaleAsync("""{"Count": 3}""");
         Assert.Equal(1, filled.GetProperty("Added").GetInt32());
@@ -102,9 +103,9 @@ public sealed class ScaleTests : ControlTest
         Assert.Equal(7UL, Server.Index);
     }
 
-    private Task<JsonElement> ScaleAsync(string body) => Server.ControlAsync("POST", "/_emulator/nodes/scale", body);
+    private Task<JsonElement> ScaleAsync(string body) => Server.SendOkAsync("POST", "/_emulator/nodes/scale", body);
 
-    private async Task<List<JsonElement>> NodesAsync() => [.. (await Server.ControlAsync("GET", "/v1/nodes")).EnumerateArray()];
+    private async Task<List<JsonElement>> NodesAsync() => [.. (await Server.SendOkAsync("GET", "/v1/nodes")).EnumerateArray()];
 
     private async Task<IEnumerable<string?>> NamesAsync() =>
         (await NodesAsync()).Select(node => node.GetProperty("Name").GetString()).Order();

@@ -3,10 +3,11 @@ using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Tests.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
-public sealed class SnapshotTests : ControlTest
+public sealed class SnapshotTests : ServerTest
 {
     private const string Snapshot = "/_emulator/snapshots/before";
 
@@ -15,11 +16,11 @@ public sealed class SnapshotTests : ControlTest
     {
         await Server.RegisterAsync(more: ", \"NodePool\": \"gpu\"");
         var state = await ReadStateAsync();
-        await Server.ControlAsync("PUT", Snapshot);
-        await Server.RegisterAsync(ControlServer.OtherId);
-        await Server.ControlAsync("DELETE", $"/_emulator/node/{ControlServer.NodeId}");
+        await Server.SendOkAsync("PUT", Snapshot);
+        await Server.RegisterAsync(TestServer.OtherId);
+        await Server.SendOkAsync("DELETE", $"/_emulator/node/{TestServer.NodeId}");
 
-        var response = await Server.ControlAsync("POST", $"{Snapshot}/restore");
+        var response = await Server.SendOkAsync("POST", $"{Snapshot}/restore");
 
         Assert.Equal("""{"Index":8}""", response.GetRawText());
         Assert.Equal(state, await ReadStateAsync());
@@ -30,21 +31,21 @@ public sealed class SnapshotTests : ControlTest
     {
         await Server.RegisterAsync();
 
-        Assert.Equal("""{"Name":"before","Index":8}""", (await Server.ControlAsync("PUT", Snapshot)).GetRawText());
+        Assert.Equal("""{"Name":"before","Index":8}""", (await Server.SendOkAsync("PUT", Snapshot)).GetRawText());
         Assert.Equal(8ul, Server.Index);
     }
 
     [Fact]
     public async Task Keep_ReplacesTheOneOfThatName()
     {
-        await Server.ControlAsync("PUT", Snapshot);
+        await Server.SendOkAsync("PUT", Snapshot);
         await Server.RegisterAsync();
 
-        await Server.ControlAsync("PUT", Snapshot);
+        await Server.SendOkAsync("PUT", Snapshot);
 
         Assert.Equal(
             """{"Snapshots":[{"Name":"before","Index":8}]}""",
-            (await Server.ControlAsync("GET", "/_emulator/snapshots")).GetRawText());
+            (await Server.SendOkAsync("GET", "/_emulator/snapshots")).GetRawText());
     }
 
     [Fact]
@@ -52,12 +53,12 @@ public sealed class SnapshotTests : ControlTest
     {
         await Server.RegisterAsync();
         var state = await ReadStateAsync();
-        await Server.ControlAsync("PUT", Snapshot);
-        await Server.ControlAsync("POST", "/_emulator/reset");
+        await Server.SendOkAsync("PUT", Snapshot);
+        await Server.SendOkAsync("POST", "/_emulator/reset");
         var (_, document) = await Server.SendAsync("GET", Snapshot);
-        var other = await ControlServer.StartAsync(settings => settings);
+        var other = await TestServer.StartAsync();
 
-        await other.ControlAsync("PUT", "/_emulator/state", document);
+        await other.SendOkAsync("PUT", "/_emulator/state", document);
 
         Assert.Equal(state, document);
         Assert.Equal(state, (await other.SendAsync("GET", "/_emulator/state")).Text);
@@ -68,45 +69,45 @@ public sealed class SnapshotTests : ControlTest
     public async Task Show_IncludesSecrets_OnRequest()
     {
         await Server.RegisterAsync();
-        await Server.ControlAsync("PUT", Snapshot);
+        await Server.SendOkAsync("PUT", Snapshot);
 
         string SecretIn(JsonElement state) => state.GetProperty("Nodes")[0].GetProperty("SecretID").GetString()!;
-        Assert.Equal(ControlServer.NodeId, SecretIn(await Server.ControlAsync("GET", Snapshot + "?secrets=true")));
-        Assert.Equal("", SecretIn(await Server.ControlAsync("GET", Snapshot)));
+        Assert.Equal(TestServer.NodeId, SecretIn(await Server.SendOkAsync("GET", Snapshot + "?secrets=true")));
+        Assert.Equal("", SecretIn(await Server.SendOkAsync("GET", Snapshot)));
     }
 
     [Fact]
     public async Task Snapshots_OutliveAReset_AndCanBeForgotten()
     {
-        await Server.ControlAsync("PUT", "/_emulator/snapshots/b");
-        await Server.ControlAsync("PUT", "/_emulator/snapshots/a.1_x-y");
-        await Server.ControlAsync("POST", "/_emulator/reset");
-        var kept = await Server.ControlAsync("GET", "/_emulator/snapshots");
+        await Server.SendOkAsync("PUT", "/_emulator/snapshots/b");
+        await Server.SendOkAsync("PUT", "/_emulator/snapshots/a.1_x-y");
+        await Server.SendOkAsync("POST", "/_emulator/reset");
+        var kept = await Server.SendOkAsync("GET", "/_emulator/snapshots");
 
-        var response = await Server.ControlAsync("DELETE", "/_emulator/snapshots/b");
+        var response = await Server.SendOkAsync("DELETE", "/_emulator/snapshots/b");
 
         Assert.Equal("""{"Snapshots":[{"Name":"a.1_x-y","Index":7},{"Name":"b","Index":7}]}""", kept.GetRawText());
         Assert.Equal("""{"Index":7}""", response.GetRawText());
         Assert.Equal(
             """{"Snapshots":[{"Name":"a.1_x-y","Index":7}]}""",
-            (await Server.ControlAsync("GET", "/_emulator/snapshots")).GetRawText());
+            (await Server.SendOkAsync("GET", "/_emulator/snapshots")).GetRawText());
     }
 
     [Fact]
     public async Task Restore_LeavesReadersWaiting_IfItsIndexIsNotAboveTheirs()
     {
         await Server.RegisterAsync();
-        await Server.ControlAsync("PUT", Snapshot);
-        await Server.RegisterAsync(ControlServer.OtherId);
+        await Server.SendOkAsync("PUT", Snapshot);
+        await Server.RegisterAsync(TestServer.OtherId);
         var reader = await BlockedReader.StartAsync(Server, "/v1/nodes", 9);
         var runs = Server.App.Cluster.Get<BlockingQuery>().Runs;
 
-        await Server.ControlAsync("POST", $"{Snapshot}/restore");
+        await Server.SendOkAsync("POST", $"{Snapshot}/restore");
         await BlockedReader.WaitForRunsAsync(Server, runs + 1);
         var waitedOn = !reader.Response.IsCompleted;
-        await Server.RegisterAsync(ControlServer.OtherId);
+        await Server.RegisterAsync(TestServer.OtherId);
         await BlockedReader.WaitForRunsAsync(Server, runs + 2);
-        await Server.RegisterAsync(ControlServer.OtherId, ", \"NodeClass\": \"index-10\"");
+        await Server.RegisterAsync(TestServer.OtherId, ", \"NodeClass\": \"index-10\"");
 
         Assert.True(waitedOn);
         Assert.Contains("index-10", await reader.Response);
@@ -116,42 +117,42 @@ public sealed class SnapshotTests : ControlTest
     public async Task Restore_WakesReaders_IfItsIndexIsAboveTheirs()
     {
         await Server.RegisterAsync();
-        await Server.ControlAsync("PUT", Snapshot);
-        await Server.ControlAsync("POST", "/_emulator/reset");
+        await Server.SendOkAsync("PUT", Snapshot);
+        await Server.SendOkAsync("POST", "/_emulator/reset");
         var reader = await BlockedReader.StartAsync(Server, "/v1/nodes", 7);
 
-        await Server.ControlAsync("POST", $"{Snapshot}/restore");
+        await Server.SendOkAsync("POST", $"{Snapshot}/restore");
 
-        Assert.Contains(ControlServer.NodeId, await reader.Response);
+        Assert.Contains(TestServer.NodeId, await reader.Response);
     }
 
     [Fact]
     public async Task Restore_BringsBackHowAgentsBehaved()
     {
         await Server.RegisterAsync();
-        await Server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/reachable", """{"Reachable": false}""");
-        await Server.ControlAsync("PUT", Snapshot);
-        await Server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/reachable", """{"Reachable": true}""");
-        await Server.RegisterAsync(ControlServer.OtherId);
-        await Server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.OtherId}/silence", """{"Silent": true}""");
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/reachable", """{"Reachable": false}""");
+        await Server.SendOkAsync("PUT", Snapshot);
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/reachable", """{"Reachable": true}""");
+        await Server.RegisterAsync(TestServer.OtherId);
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.OtherId}/silence", """{"Silent": true}""");
 
-        await Server.ControlAsync("POST", $"{Snapshot}/restore");
-        await Server.RegisterAsync(ControlServer.OtherId);
+        await Server.SendOkAsync("POST", $"{Snapshot}/restore");
+        await Server.RegisterAsync(TestServer.OtherId);
 
-        Assert.False((await Server.ControlAsync("GET", $"/_emulator/node/{ControlServer.NodeId}")).GetProperty("Reachable").GetBoolean());
-        Assert.False((await Server.ControlAsync("GET", $"/_emulator/node/{ControlServer.OtherId}")).GetProperty("Silent").GetBoolean());
+        Assert.False((await Server.SendOkAsync("GET", $"/_emulator/node/{TestServer.NodeId}")).GetProperty("Reachable").GetBoolean());
+        Assert.False((await Server.SendOkAsync("GET", $"/_emulator/node/{TestServer.OtherId}")).GetProperty("Silent").GetBoolean());
     }
 
     [Fact]
     public async Task Restore_BringsBackWhatAResetHadChosen()
     {
-        await Server.ControlAsync("POST", "/_emulator/reset", """{"Edition": "community", "Acl": true}""");
-        await Server.ControlAsync("PUT", Snapshot);
-        await Server.ControlAsync("POST", "/_emulator/reset");
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Edition": "community", "Acl": true}""");
+        await Server.SendOkAsync("PUT", Snapshot);
+        await Server.SendOkAsync("POST", "/_emulator/reset");
 
-        await Server.ControlAsync("POST", $"{Snapshot}/restore");
+        await Server.SendOkAsync("POST", $"{Snapshot}/restore");
 
-        var status = await Server.ControlAsync("GET", "/_emulator");
+        var status = await Server.SendOkAsync("GET", "/_emulator");
         Assert.Equal(("community", true), (status.GetProperty("Edition").GetString(), status.GetProperty("Acl").GetBoolean()));
         Assert.Equal(HttpStatusCode.Forbidden, (await Server.SendAsync("GET", "/v1/nodes")).Status);
     }
@@ -161,29 +162,29 @@ public sealed class SnapshotTests : ControlTest
     {
         using var directory = new StorageDirectory();
         ServerSettings Stored(ServerSettings settings) => settings with { Data = new DataSettings { Directory = directory.Path } };
-        var first = await ControlServer.StartAsync(Stored);
+        var first = await TestServer.StartAsync(Stored);
         await first.RegisterAsync();
-        await first.ControlAsync("PUT", Snapshot);
-        await first.ControlAsync("POST", "/_emulator/reset");
-        await first.ControlAsync("POST", $"{Snapshot}/restore");
+        await first.SendOkAsync("PUT", Snapshot);
+        await first.SendOkAsync("POST", "/_emulator/reset");
+        await first.SendOkAsync("POST", $"{Snapshot}/restore");
         var state = (await first.SendAsync("GET", "/_emulator/state")).Text;
         await first.DisposeAsync();
 
-        var second = await ControlServer.StartAsync(Stored);
+        var second = await TestServer.StartAsync(Stored);
 
         Assert.Equal(state, (await second.SendAsync("GET", "/_emulator/state")).Text);
-        Assert.Equal("""{"Snapshots":[]}""", (await second.ControlAsync("GET", "/_emulator/snapshots")).GetRawText());
+        Assert.Equal("""{"Snapshots":[]}""", (await second.SendOkAsync("GET", "/_emulator/snapshots")).GetRawText());
         await second.DisposeAsync();
     }
 
     [Fact]
     public async Task Keep_IsRejected_IfThereAreTooMany()
     {
-        var server = await ControlServer.StartAsync(settings => settings with { Control = new ControlSettings { MaxSnapshots = 1 } });
-        await server.ControlAsync("PUT", Snapshot);
+        var server = await TestServer.StartAsync(settings => settings with { Control = new ControlSettings { MaxSnapshots = 1 } });
+        await server.SendOkAsync("PUT", Snapshot);
 
         var errors = await server.ErrorsAsync(HttpStatusCode.Conflict, "PUT", "/_emulator/snapshots/another");
-        await server.ControlAsync("PUT", Snapshot);
+        await server.SendOkAsync("PUT", Snapshot);
 
         Assert.Equal(
             [
@@ -201,7 +202,7 @@ public sealed class SnapshotTests : ControlTest
     public async Task Call_IsRejected_IfThereIsNoSuchSnapshot(string method, string path)
     {
         var none = await Server.ErrorsAsync(HttpStatusCode.NotFound, method, path);
-        await Server.ControlAsync("PUT", Snapshot);
+        await Server.SendOkAsync("PUT", Snapshot);
 
         Assert.Equal(["The snapshot 'x' does not exist. There are no snapshots."], none);
         Assert.Equal(

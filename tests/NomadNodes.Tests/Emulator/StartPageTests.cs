@@ -10,16 +10,16 @@ public sealed partial class StartPageTests : IAsyncLifetime
 {
     private const string Browser = "Accept: text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8";
 
-    private ServerApp _app = null!;
+    private TestServer _server = null!;
 
-    public async Task InitializeAsync() => _app = await TestServer.StartAsync();
+    public async Task InitializeAsync() => _server = await TestServer.StartAsync();
 
-    public Task DisposeAsync() => _app.DisposeAsync().AsTask();
+    public Task DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public void Browser_IsSentToTheDashboard()
     {
-        var response = RawHttp.Exchange(_app.Address.Port, "GET /", Browser);
+        var response = RawHttp.Exchange(_server.Address.Port, "GET /", Browser);
 
         Assert.Equal((302, "/_emulator/ui/"), (response.Status, response.Header("Location")));
     }
@@ -27,13 +27,13 @@ public sealed partial class StartPageTests : IAsyncLifetime
     [Fact]
     public async Task Browser_WithoutTheControlApi_GetsAPageWhoseLinksAllWork()
     {
-        await using var app = await StartWithoutControlAsync();
+        await using var server = await StartWithoutSendOkAsync();
 
-        var page = RawHttp.Exchange(app.Address.Port, "GET /", Browser);
+        var page = RawHttp.Exchange(server.Address.Port, "GET /", Browser);
 
         Assert.Equal(200, page.Status);
         Assert.Equal("text/html; charset=utf-8", page.Header("Content-Type"));
-        using var client = new HttpClient { BaseAddress = app.Address };
+        using var client = new HttpClient { BaseAddress = server.Address };
         var links = Links().Matches(page.Text).Select(match => match.Groups[1].Value).ToList();
         Assert.Contains("/swagger/index.html", links);
         foreach (var link in links)
@@ -46,7 +46,7 @@ public sealed partial class StartPageTests : IAsyncLifetime
     [Fact]
     public async Task Documentation_HasEveryPageOfTheRepository()
     {
-        using var client = new HttpClient { BaseAddress = _app.Address };
+        using var client = new HttpClient { BaseAddress = _server.Address };
         var links = Links().Matches(await client.GetStringAsync("/_emulator/docs")).Select(match => match.Groups[1].Value).ToList();
 
         var files = Directory.GetFiles(Repository.PathOf("docs"), "*.md").Append(Repository.PathOf("README.md")).ToList();
@@ -68,8 +68,8 @@ public sealed partial class StartPageTests : IAsyncLifetime
     [InlineData("/_emulator/state", "same-origin", HttpStatusCode.Forbidden)]
     public async Task Documentation_NeedsNoToken(string path, string site, HttpStatusCode status)
     {
-        await using var app = await TestServer.StartAsync(TestServer.Settings with { Control = new() { Token = "secret" } });
-        using var client = new HttpClient { BaseAddress = app.Address, DefaultRequestHeaders = { { "Sec-Fetch-Site", site } } };
+        await using var server = await TestServer.StartAsync(settings => settings with { Control = new() { Token = "secret" } });
+        using var client = new HttpClient { BaseAddress = server.Address, DefaultRequestHeaders = { { "Sec-Fetch-Site", site } } };
 
         using var response = await client.GetAsync(path);
 
@@ -83,7 +83,7 @@ public sealed partial class StartPageTests : IAsyncLifetime
     [InlineData("POST /", Browser)]
     public void OtherRequest_GetsTheRedirectOfARealServer(string line, params string[] headers)
     {
-        var response = RawHttp.Exchange(_app.Address.Port, line, headers);
+        var response = RawHttp.Exchange(_server.Address.Port, line, headers);
 
         Assert.Equal((307, "/ui/"), (response.Status, response.Header("Location")));
     }
@@ -91,16 +91,16 @@ public sealed partial class StartPageTests : IAsyncLifetime
     [Fact]
     public async Task Head_HasTheHeadersOfTheBrowsersPage_AndNoBody()
     {
-        await using var app = await StartWithoutControlAsync();
+        await using var server = await StartWithoutSendOkAsync();
 
-        var head = RawHttp.Exchange(app.Address.Port, "HEAD /", Browser);
+        var head = RawHttp.Exchange(server.Address.Port, "HEAD /", Browser);
 
         Assert.Equal(200, head.Status);
-        Assert.Equal(RawHttp.Exchange(app.Address.Port, "GET /", Browser).Header("Content-Length"), head.Header("Content-Length"));
+        Assert.Equal(RawHttp.Exchange(server.Address.Port, "GET /", Browser).Header("Content-Length"), head.Header("Content-Length"));
     }
 
-    private static Task<ServerApp> StartWithoutControlAsync() =>
-        TestServer.StartAsync(TestServer.Settings with { Control = new ControlSettings { Access = ControlAccess.Off } });
+    private static Task<TestServer> StartWithoutSendOkAsync() =>
+        TestServer.StartAsync(settings => settings with { Control = new ControlSettings { Access = ControlAccess.Off } });
 
     [GeneratedRegex("<a href=\"([^\"]+)\"")]
     private static partial Regex Links();

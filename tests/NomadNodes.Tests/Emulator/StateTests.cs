@@ -13,7 +13,7 @@ public sealed class StateTests : IAsyncLifetime
 {
     private const string State = "/_emulator/state";
 
-    private readonly ControlServer _server = new(settings => settings, new FakeTimeProvider(TestTime.Start));
+    private readonly TestServer _server = new(settings => settings, new FakeTimeProvider(TestTime.Start));
 
     public Task InitializeAsync() => _server.InitializeAsync();
 
@@ -24,7 +24,7 @@ public sealed class StateTests : IAsyncLifetime
     {
         await _server.RegisterAsync(more: ", \"NodePool\": \"gpu\"");
 
-        var state = await _server.ControlAsync("GET", State + "?secrets=true");
+        var state = await _server.SendOkAsync("GET", State + "?secrets=true");
 
         Assert.Equal(
             [
@@ -39,19 +39,19 @@ public sealed class StateTests : IAsyncLifetime
         Assert.Equal(
             ["all", "default", "gpu"],
             state.GetProperty("NodePools").EnumerateArray().Select(pool => pool.GetProperty("Name").GetString()));
-        Assert.Equal(ControlServer.NodeId, state.GetProperty("Nodes")[0].GetProperty("SecretID").GetString());
+        Assert.Equal(TestServer.NodeId, state.GetProperty("Nodes")[0].GetProperty("SecretID").GetString());
     }
 
     [Fact]
     public async Task Export_HasNoSecrets_UnlessTheyAreAskedFor()
     {
-        await _server.ControlAsync(
+        await _server.SendOkAsync(
             "PUT",
             "/_emulator/nodes",
-            $$"""{"ID": "{{ControlServer.NodeId}}", "SecretID": "{{ControlServer.OtherId}}"}""");
+            $$"""{"ID": "{{TestServer.NodeId}}", "SecretID": "{{TestServer.OtherId}}"}""");
 
-        Assert.DoesNotContain(ControlServer.OtherId, (await _server.SendAsync("GET", State)).Text, StringComparison.Ordinal);
-        Assert.Contains(ControlServer.OtherId, (await _server.SendAsync("GET", State + "?secrets=true")).Text, StringComparison.Ordinal);
+        Assert.DoesNotContain(TestServer.OtherId, (await _server.SendAsync("GET", State)).Text, StringComparison.Ordinal);
+        Assert.Contains(TestServer.OtherId, (await _server.SendAsync("GET", State + "?secrets=true")).Text, StringComparison.Ordinal);
         Assert.Equal(
             ["secrets: is not true or false."],
             await _server.ErrorsAsync(HttpStatusCode.BadRequest, "GET", State + "?secrets=yes"));
@@ -64,9 +64,9 @@ public sealed class StateTests : IAsyncLifetime
     {
         await MakeRichStateAsync();
         var exported = (await _server.SendAsync("GET", State + query)).Text;
-        await _server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
+        await _server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
 
-        var index = (await _server.ControlAsync("PUT", State, exported)).GetProperty("Index").GetUInt64();
+        var index = (await _server.SendOkAsync("PUT", State, exported)).GetProperty("Index").GetUInt64();
 
         Assert.Equal(exported, (await _server.SendAsync("GET", State + query)).Text);
         Assert.Equal(_server.Index, index);
@@ -77,9 +77,9 @@ public sealed class StateTests : IAsyncLifetime
     {
         var exported = await MakeRichStateAsync();
         var before = await ReadAllAsync();
-        await _server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
+        await _server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
 
-        await _server.ControlAsync("PUT", State, exported);
+        await _server.SendOkAsync("PUT", State, exported);
 
         Assert.Equal(before, await ReadAllAsync());
     }
@@ -94,11 +94,11 @@ public sealed class StateTests : IAsyncLifetime
             Data = new DataSettings { Directory = directory.Path },
             Simulation = new SimulationSettings { Mode = SimulationMode.Manual },
         };
-        var other = await ControlServer.StartAsync(Stored);
-        await other.ControlAsync("PUT", State, exported);
+        var other = await TestServer.StartAsync(Stored);
+        await other.SendOkAsync("PUT", State, exported);
         await other.DisposeAsync();
 
-        var restarted = await ControlServer.StartAsync(Stored);
+        var restarted = await TestServer.StartAsync(Stored);
 
         Assert.Equal(exported, (await restarted.SendAsync("GET", State)).Text);
         await restarted.DisposeAsync();
@@ -109,12 +109,12 @@ public sealed class StateTests : IAsyncLifetime
     {
         await _server.RegisterAsync();
         var exported = (await _server.SendAsync("GET", State)).Text;
-        await _server.RegisterAsync(ControlServer.OtherId, ", \"NodePool\": \"gpu\"");
+        await _server.RegisterAsync(TestServer.OtherId, ", \"NodePool\": \"gpu\"");
 
-        await _server.ControlAsync("PUT", State, exported);
+        await _server.SendOkAsync("PUT", State, exported);
 
-        Assert.Equal(HttpStatusCode.NotFound, (await _server.SendAsync("GET", $"/v1/node/{ControlServer.OtherId}")).Status);
-        Assert.Equal(9, (await _server.RegisterAsync(ControlServer.OtherId)).GetProperty("Index").GetInt32());
+        Assert.Equal(HttpStatusCode.NotFound, (await _server.SendAsync("GET", $"/v1/node/{TestServer.OtherId}")).Status);
+        Assert.Equal(9, (await _server.RegisterAsync(TestServer.OtherId)).GetProperty("Index").GetInt32());
     }
 
     [Fact]
@@ -122,21 +122,21 @@ public sealed class StateTests : IAsyncLifetime
     {
         await _server.RegisterAsync();
         var exported = (await _server.SendAsync("GET", State)).Text;
-        await _server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/reachable", """{"Reachable": false}""");
+        await _server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/reachable", """{"Reachable": false}""");
 
-        await _server.ControlAsync("PUT", State, exported);
+        await _server.SendOkAsync("PUT", State, exported);
 
-        Assert.True((await _server.ControlAsync("GET", $"/_emulator/node/{ControlServer.NodeId}")).GetProperty("Reachable").GetBoolean());
+        Assert.True((await _server.SendOkAsync("GET", $"/_emulator/node/{TestServer.NodeId}")).GetProperty("Reachable").GetBoolean());
     }
 
     [Fact]
     public async Task ImportOfASeed_IsWhatAResetToItIs()
     {
-        await _server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        await _server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
         var reset = (await _server.SendAsync("GET", State)).Text;
-        await _server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
+        await _server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
 
-        await _server.ControlAsync("PUT", State, await File.ReadAllTextAsync(Repository.PathOf("src", "NomadNodes", "Seeds", "demo.json")));
+        await _server.SendOkAsync("PUT", State, await File.ReadAllTextAsync(Repository.PathOf("src", "NomadNodes", "Seeds", "demo.json")));
 
         Assert.Equal(reset, (await _server.SendAsync("GET", State)).Text);
     }
@@ -146,7 +146,7 @@ public sealed class StateTests : IAsyncLifetime
     {
         var before = (await _server.SendAsync("GET", State)).Text;
 
-        var placed = await _server.ControlAsync("PUT", "/_emulator/allocations", "[]");
+        var placed = await _server.SendOkAsync("PUT", "/_emulator/allocations", "[]");
 
         Assert.Empty(placed.GetProperty("Allocations").EnumerateArray());
         Assert.Equal(before, (await _server.SendAsync("GET", State)).Text);
@@ -155,9 +155,9 @@ public sealed class StateTests : IAsyncLifetime
     [Fact]
     public async Task ImportOfASeed_MakesUpWhatItLeavesOut()
     {
-        await _server.ControlAsync("PUT", State, """{"Nodes": [{"Name": "a"}, {"Name": "b", "NodePool": "gpu"}]}""");
+        await _server.SendOkAsync("PUT", State, """{"Nodes": [{"Name": "a"}, {"Name": "b", "NodePool": "gpu"}]}""");
 
-        var nodes = (await _server.ControlAsync("GET", State + "?secrets=true")).GetProperty("Nodes").EnumerateArray().ToList();
+        var nodes = (await _server.SendOkAsync("GET", State + "?secrets=true")).GetProperty("Nodes").EnumerateArray().ToList();
         Assert.Equal(["a", "b"], nodes.Select(node => node.GetProperty("Name").GetString()).Order());
         Assert.All(nodes, node => Assert.NotEmpty(node.GetProperty("SecretID").GetString()!));
         Assert.Equal(9ul, _server.Index);
@@ -168,7 +168,7 @@ public sealed class StateTests : IAsyncLifetime
     {
         await _server.RegisterAsync();
 
-        Assert.Equal("""{"Index":7}""", (await _server.ControlAsync("PUT", State, "{}")).GetRawText());
+        Assert.Equal("""{"Index":7}""", (await _server.SendOkAsync("PUT", State, "{}")).GetRawText());
         Assert.Equal(0, _server.App.NodeCount);
     }
 
@@ -177,16 +177,16 @@ public sealed class StateTests : IAsyncLifetime
     {
         await _server.RegisterAsync();
         var exported = (await _server.SendAsync("GET", State)).Text;
-        await _server.RegisterAsync(ControlServer.OtherId);
+        await _server.RegisterAsync(TestServer.OtherId);
         var reader = await BlockedReader.StartAsync(_server, "/v1/nodes", 9);
         var runs = _server.App.Cluster.Get<BlockingQuery>().Runs;
 
-        await _server.ControlAsync("PUT", State, exported);
+        await _server.SendOkAsync("PUT", State, exported);
         await BlockedReader.WaitForRunsAsync(_server, runs + 1);
-        await _server.RegisterAsync(ControlServer.OtherId, ", \"NodeClass\": \"index-9-again\"");
+        await _server.RegisterAsync(TestServer.OtherId, ", \"NodeClass\": \"index-9-again\"");
         await BlockedReader.WaitForRunsAsync(_server, runs + 2);
         var waitedOn = !reader.Response.IsCompleted;
-        await _server.RegisterAsync(ControlServer.OtherId, ", \"NodeClass\": \"index-10\"");
+        await _server.RegisterAsync(TestServer.OtherId, ", \"NodeClass\": \"index-10\"");
 
         Assert.True(waitedOn);
         Assert.Contains("index-10", await reader.Response);
@@ -196,28 +196,28 @@ public sealed class StateTests : IAsyncLifetime
     public async Task Import_WakesReaders_IfItsIndexIsAboveTheirs()
     {
         await _server.RegisterAsync();
-        await _server.RegisterAsync(ControlServer.OtherId);
+        await _server.RegisterAsync(TestServer.OtherId);
         var exported = (await _server.SendAsync("GET", State)).Text;
-        await _server.ControlAsync("POST", "/_emulator/reset");
+        await _server.SendOkAsync("POST", "/_emulator/reset");
         var reader = await BlockedReader.StartAsync(_server, "/v1/nodes", 8);
 
-        await _server.ControlAsync("PUT", State, exported);
+        await _server.SendOkAsync("PUT", State, exported);
 
         Assert.Equal(2, JsonSerializer.Deserialize<JsonElement>(await reader.Response).GetArrayLength());
     }
 
     private async Task<string> MakeRichStateAsync()
     {
-        await _server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
-        await _server.ControlAsync(
+        await _server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        await _server.SendOkAsync(
             "PUT",
             "/_emulator/nodes",
-            $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}", "Meta": {"ü<&>": "\ud83d\ude00\u0000\u2028"} }], "Fill": true}""");
-        await _server.ControlAsync(
+            $$"""{"Nodes": [{"ID": "{{TestServer.NodeId}}", "Meta": {"ü<&>": "\ud83d\ude00\u0000\u2028"} }], "Fill": true}""");
+        await _server.SendOkAsync(
             "PUT",
-            $"/_emulator/node/{ControlServer.NodeId}/events",
+            $"/_emulator/node/{TestServer.NodeId}/events",
             """[{"Message": "m", "Details": {"z": "1", "a": "2"}}]""");
-        await _server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/expire");
+        await _server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/expire");
         await _server.App.Cluster.Store.WriteAsync(write => write.PutWeb());
         return (await _server.SendAsync("GET", State)).Text;
     }

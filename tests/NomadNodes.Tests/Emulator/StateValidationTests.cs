@@ -1,10 +1,11 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>Documents that replace nothing.</summary>
-public sealed class StateValidationTests(ControlServer server) : IClassFixture<ControlServer>
+public sealed class StateValidationTests(TestServer server) : IClassFixture<TestServer>
 {
     private const string Missing = "is missing. A document with an Index must be a complete exported state.";
     private const string Wrong = "has the wrong type or is out of range.";
@@ -258,9 +259,9 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
     [Fact]
     public async Task WholeState_IsTaken_AsItIs()
     {
-        await using var other = new Started(await ControlServer.StartAsync(settings => settings));
+        await using var other = new Started(await TestServer.StartAsync());
 
-        Assert.Equal("""{"Index":20}""", (await other.Server.ControlAsync("PUT", "/_emulator/state", Whole)).GetRawText());
+        Assert.Equal("""{"Index":20}""", (await other.Server.SendOkAsync("PUT", "/_emulator/state", Whole)).GetRawText());
         Assert.Equal(12, (await other.Server.ReadNodeAsync()).GetProperty("ModifyIndex").GetInt32());
     }
 
@@ -327,7 +328,7 @@ public sealed class StateValidationTests(ControlServer server) : IClassFixture<C
         }
     }
 
-    private sealed record Started(ControlServer Server) : IAsyncDisposable
+    private sealed record Started(TestServer Server) : IAsyncDisposable
     {
         public async ValueTask DisposeAsync() => await Server.DisposeAsync();
     }

@@ -1,16 +1,17 @@
 using System.Text.Json;
 using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
-public sealed class StatusTests : ControlTest
+public sealed class StatusTests : ServerTest
 {
     [Theory]
     [InlineData("/_emulator")]
     [InlineData("/_emulator/")]
     public async Task Status_SaysWhatThisIs(string path)
     {
-        var status = await Server.ControlAsync("GET", path);
+        var status = await Server.SendOkAsync("GET", path);
 
         Assert.Equal("enterprise", status.GetProperty("Edition").GetString());
         Assert.Equal("auto", status.GetProperty("Simulation").GetString());
@@ -24,7 +25,7 @@ public sealed class StatusTests : ControlTest
     {
         await Server.RegisterAsync(more: ", \"NodePool\": \"gpu\"");
 
-        var counts = (await Server.ControlAsync("GET", "/_emulator")).GetProperty("Counts");
+        var counts = (await Server.SendOkAsync("GET", "/_emulator")).GetProperty("Counts");
 
         Assert.Equal("""{"Nodes":1,"NodePools":3}""", counts.GetRawText());
     }
@@ -33,13 +34,8 @@ public sealed class StatusTests : ControlTest
     public async Task Start_LeavesNoRequest_BehindIt()
     {
         var lines = new List<string>();
-        await using var server = await ServerApp.StartAsync(
-            new ServerSettings
-            {
-                Http = new HttpSettings { Port = 0 },
-                Data = new DataSettings { Directory = "" },
-                Log = new LogSettings { Level = LogDetail.Debug },
-            },
+        await using var server = await TestServer.StartAsync(
+            settings => settings with { Seed = "demo", Log = new LogSettings { Level = LogDetail.Debug } },
             log: line =>
             {
                 lock (lines)
@@ -63,7 +59,7 @@ public sealed class StatusTests : ControlTest
     [Fact]
     public async Task Status_LinksToExistingPaths()
     {
-        var links = (await Server.ControlAsync("GET", "/_emulator"))
+        var links = (await Server.SendOkAsync("GET", "/_emulator"))
             .GetProperty("Links")
             .EnumerateArray()
             .Select(link => link.GetString()!)
@@ -78,7 +74,7 @@ public sealed class StatusTests : ControlTest
 
     [Fact]
     public async Task Health_IsOk() =>
-        Assert.Equal("""{"Status":"ok"}""", (await Server.ControlAsync("GET", "/_emulator/health")).GetRawText());
+        Assert.Equal("""{"Status":"ok"}""", (await Server.SendOkAsync("GET", "/_emulator/health")).GetRawText());
 
     [Fact]
     public async Task Responses_AreJson()

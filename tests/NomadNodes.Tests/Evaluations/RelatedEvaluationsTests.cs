@@ -1,4 +1,5 @@
 using NomadNodes.Tests.Emulator;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Evaluations;
 
@@ -9,20 +10,20 @@ public sealed class RelatedEvaluationsTests : IAsyncLifetime
 {
     private const string Job = """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}""";
 
-    private readonly ControlServer _server = new();
+    private readonly TestServer _server = new();
     private string _id = "";
 
     public async Task InitializeAsync()
     {
         await _server.InitializeAsync();
-        _id = (await _server.ControlAsync("PUT", "/v1/jobs", Job)).GetProperty("EvalID").GetString()!;
-        await _server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
+        _id = (await _server.SendOkAsync("PUT", "/v1/jobs", Job)).GetProperty("EvalID").GetString()!;
+        await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
     }
 
     [Fact]
     public async Task Related_ShowsTheBlockedEvaluation_WithEveryMember()
     {
-        var eval = await _server.ControlAsync("GET", $"/v1/evaluation/{_id}?related=true");
+        var eval = await _server.SendOkAsync("GET", $"/v1/evaluation/{_id}?related=true");
 
         var stub = Assert.Single(eval.GetProperty("RelatedEvals").EnumerateArray());
         Assert.Equal(eval.GetProperty("BlockedEval").GetString(), stub.GetProperty("ID").GetString());
@@ -36,9 +37,9 @@ public sealed class RelatedEvaluationsTests : IAsyncLifetime
     [Fact]
     public async Task Related_LeadsBack_FromTheBlockedEvaluation()
     {
-        var blocked = (await _server.ControlAsync("GET", $"/v1/evaluation/{_id}")).GetProperty("BlockedEval").GetString();
+        var blocked = (await _server.SendOkAsync("GET", $"/v1/evaluation/{_id}")).GetProperty("BlockedEval").GetString();
 
-        var related = (await _server.ControlAsync("GET", $"/v1/evaluation/{blocked}?related=true")).GetProperty("RelatedEvals");
+        var related = (await _server.SendOkAsync("GET", $"/v1/evaluation/{blocked}?related=true")).GetProperty("RelatedEvals");
 
         Assert.Equal(_id, Assert.Single(related.EnumerateArray()).GetProperty("ID").GetString());
     }
@@ -47,7 +48,7 @@ public sealed class RelatedEvaluationsTests : IAsyncLifetime
     [InlineData("")]
     [InlineData("?related=false")]
     public async Task Related_IsLeftOut_ByDefault(string query) =>
-        Assert.False((await _server.ControlAsync("GET", $"/v1/evaluation/{_id}{query}")).TryGetProperty("RelatedEvals", out _));
+        Assert.False((await _server.SendOkAsync("GET", $"/v1/evaluation/{_id}{query}")).TryGetProperty("RelatedEvals", out _));
 
     [Fact]
     public async Task Related_IsRejected_IfItIsNotABool()

@@ -11,15 +11,15 @@ namespace NomadNodes.Tests.Events;
 public sealed class EventStreamApiTests : IAsyncLifetime
 {
     private readonly FakeTimeProvider _realTime = new(TestTime.Start);
-    private ServerApp? _app;
+    private TestServer? _server;
 
-    private ServerApp App => _app!;
+    private TestServer Server => _server!;
 
-    private int Port => App.Address.Port;
+    private int Port => Server.Port;
 
-    public async Task InitializeAsync() => _app = await TestServer.StartAsync(realTime: _realTime);
+    public async Task InitializeAsync() => _server = await TestServer.StartAsync(TestServer.WithoutSimulation, streamTime: _realTime);
 
-    public async Task DisposeAsync() => await App.DisposeAsync();
+    public async Task DisposeAsync() => await Server.DisposeAsync();
 
     [Theory]
     [InlineData("")]
@@ -147,7 +147,7 @@ public sealed class EventStreamApiTests : IAsyncLifetime
         var streams = await Task.WhenAll(opening);
         try
         {
-            Assert.Equal(2_000, App.Cluster.Store.Events.Followers);
+            Assert.Equal(2_000, Server.Cluster.Store.Events.Followers);
             await RegisterAsync(1);
             var lines = await Task.WhenAll(streams.Select(NextAsync));
 
@@ -168,7 +168,7 @@ public sealed class EventStreamApiTests : IAsyncLifetime
         await RegisterAsync(1);
         using var stream = await OpenAsync("");
         Assert.Equal("8", IndexOf(await NextAsync(stream)));
-        await App.Cluster.Get<ClusterResets>().ResetAsync(new NomadNodes.Emulator.ModeOverrides());
+        await Server.Cluster.Get<ClusterResets>().ResetAsync(new NomadNodes.Emulator.ModeOverrides());
 
         Assert.Null(await NextAsync(stream));
         using var later = await OpenAsync("");
@@ -179,11 +179,11 @@ public sealed class EventStreamApiTests : IAsyncLifetime
     [Fact]
     public async Task Stream_Ends_IfTheServerStops()
     {
-        var app = await TestServer.StartAsync();
-        using var stream = await RawStream.OpenAsync(app.Address.Port);
-        using var silent = await RawStream.OpenAsync(app.Address.Port, "?region=mars");
+        var server = await TestServer.StartAsync();
+        using var stream = await RawStream.OpenAsync(server.Address.Port);
+        using var silent = await RawStream.OpenAsync(server.Address.Port, "?region=mars");
         Assert.Equal("{}", await NextAsync(stream));
-        await app.DisposeAsync();
+        await server.DisposeAsync();
 
         Assert.Null(await NextAsync(stream));
         Assert.Null(await NextAsync(silent));
@@ -194,13 +194,13 @@ public sealed class EventStreamApiTests : IAsyncLifetime
     {
         using (await OpenAsync(""))
         {
-            Assert.Equal(1, App.Cluster.Store.Events.Followers);
+            Assert.Equal(1, Server.Cluster.Store.Events.Followers);
         }
 
-        await Until.HoldsAsync(() => App.Cluster.Store.Events.Followers == 0);
+        await Timeouts.WaitUntilAsync(() => Server.Cluster.Store.Events.Followers == 0);
     }
 
-    private static async Task<string?> NextAsync(RawStream stream) => await stream.NextLineAsync().WaitAsync(Watch.TooLong);
+    private static async Task<string?> NextAsync(RawStream stream) => await stream.NextLineAsync().WaitAsync(Timeouts.Long);
 
     private static string? IndexOf(string? line) =>
         line is null || line == "{}" ? line : line["{\"Index\":".Length..line.IndexOf(',', StringComparison.Ordinal)];
@@ -224,6 +224,6 @@ public sealed class EventStreamApiTests : IAsyncLifetime
     private async Task RegisterAsync(int number, string pool = "default")
     {
         var node = new Node { ID = IdOf(number), Name = $"node-{number}", NodePool = pool };
-        Assert.Null((await App.Cluster.Get<NodeAgents>().RegisterAsync([node])).Error);
+        Assert.Null((await Server.Cluster.Get<NodeAgents>().RegisterAsync([node])).Error);
     }
 }

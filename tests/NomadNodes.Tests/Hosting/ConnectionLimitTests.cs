@@ -3,6 +3,7 @@ using NomadNodes.Hosting;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Http;
 using NomadNodes.Tests.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Hosting;
 
@@ -28,7 +29,7 @@ public sealed class ConnectionLimitTests
     {
         var lines = new ConcurrentQueue<string>();
         var settings = new ServerSettings { Http = new() { Port = 0, MaxConnections = 1 }, Data = new() { Directory = "" } };
-        await using var server = await ServerApp.StartAsync(settings, log: lines.Enqueue);
+        await using var server = await TestServer.StartAsync(_ => settings, log: lines.Enqueue);
         using var first = new HttpClient { BaseAddress = server.Address };
         using var second = new HttpClient { BaseAddress = server.Address };
         var regions = await first.GetStringAsync("/v1/regions");

@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Simulation;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Hosting;
 
@@ -12,7 +13,7 @@ public sealed class CrowdTests : IAsyncLifetime, IDisposable
     private const int Writers = 20;
 
     private readonly int _readers = Histories.Count(100);
-    private readonly ControlServer _server = new();
+    private readonly TestServer _server = new();
     private readonly HttpClient _client = new(new SocketsHttpHandler { MaxConnectionsPerServer = int.MaxValue })
     {
         Timeout = Timeout.InfiniteTimeSpan,

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NomadNodes.Emulator;
+using NomadNodes.Hosting;
 using NomadNodes.Tests.Program;
 using NomadNodes.Tests.Support;
 
@@ -10,10 +11,21 @@ namespace NomadNodes.Tests.Hosting;
 /// <summary>A server in a test's process has a host, as the service under test does.</summary>
 public sealed class HostIsolationTests
 {
+    // Other servers do without the validation, which slows down each start.
+    [Fact]
+    public async Task Services_CanAllBeCreated_AndNoneOfAClusterIsShared()
+    {
+        await using var app = await ServerApp.StartAsync(new ServerOptions(TestServer.Settings) { ValidatesServices = true }, log: null);
+        using var client = new HttpClient { BaseAddress = app.Address };
+
+        Assert.Equal("[]", await client.GetStringAsync("/v1/nodes"));
+        Assert.Contains("ok", await client.GetStringAsync("/_emulator/health"), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Server_IsNotTakenForTheHost_OfAFactoryThatStartsIt()
     {
-        ServerApp? inner = null;
+        TestServer? inner = null;
         await using var outer = new ProgramHostTests.Factory();
         await using var factory = outer.WithWebHostBuilder(builder =>
             builder.ConfigureServices(_ => inner ??= TestServer.StartAsync().GetAwaiter().GetResult()));
@@ -37,9 +49,9 @@ public sealed class HostIsolationTests
             ActivityStarted = activity => isTraced |= activity.TraceId == trace,
         };
         ActivitySource.AddActivityListener(listener);
-        await using var app = await TestServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
 
-        RawHttp.Exchange(app.Address.Port, "GET /v1/nodes", $"traceparent: 00-{trace}-{ActivitySpanId.CreateRandom()}-01");
+        RawHttp.Exchange(server.Address.Port, "GET /v1/nodes", $"traceparent: 00-{trace}-{ActivitySpanId.CreateRandom()}-01");
 
         Assert.False(isTraced);
     }
@@ -47,14 +59,14 @@ public sealed class HostIsolationTests
     [Fact]
     public async Task Stop_CompletesARequest_AtThePortOfACluster()
     {
-        var app = await TestServer.StartAsync();
-        await app.Clusters.AddAsync("a", new NewClusterOptions(new ModeOverrides(), Port: 0), "localhost");
-        var journal = app.Clusters.Find("a")!.Cluster.Get<RequestJournal>();
-        using var connection = new RawHttp(app.Clusters.PortAddressOf("a")!.Port);
+        var server = await TestServer.StartAsync();
+        await server.App.Clusters.AddAsync("a", new NewClusterOptions(new ModeOverrides(), Port: 0), "localhost");
+        var journal = server.App.Clusters.Find("a")!.Cluster.Get<RequestJournal>();
+        using var connection = new RawHttp(server.App.Clusters.PortAddressOf("a")!.Port);
         connection.SendText("PUT /v1/node/pools HTTP/1.1\r\nHost: localhost\r\nContent-Length: 12\r\n\r\n{\"Name\"");
         await Timeouts.WaitUntilAsync(() => journal.Read(new JournalQuery()).Entries.Count == 1);
 
-        var stop = app.DisposeAsync().AsTask();
+        var stop = server.DisposeAsync();
         connection.SendText(":\"a\"}");
 
         Assert.Equal(200, connection.Receive("PUT").Status);

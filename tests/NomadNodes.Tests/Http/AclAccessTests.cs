@@ -112,19 +112,21 @@ public sealed class AclAccessTests : IAsyncLifetime
     {
         foreach (var isGlobal in new[] { "true", "false" })
         {
-            await _server.ControlAsync("PUT", "/v1/acl/token", $$"""{"Type": "management", "Global": {{isGlobal}}, "ExpirationTTL": "10m"}""");
+            await _server.SendOkAsync(
+                "PUT", "/v1/acl/token", $$"""{"Type": "management", "Global": {{isGlobal}}, "ExpirationTTL": "10m"}""");
         }
 
-        var lasting = (await _server.ControlAsync("PUT", "/v1/acl/token", """{"Type": "management"}""")).GetProperty("AccessorID").GetString();
+        var lasting = (await _server.SendOkAsync("PUT", "/v1/acl/token", """{"Type": "management"}"""))
+            .GetProperty("AccessorID").GetString();
         _server.Clock.Advance(TimeSpan.FromMinutes(11));
 
         var index = await _server.App.Cluster.Get<GarbageWrites>().CollectAsync(GarbageThresholds.From(new()));
-        Assert.Equal((0ul, 4), (index, (await _server.ControlAsync("GET", "/v1/acl/tokens")).GetArrayLength()));
+        Assert.Equal((0ul, 4), (index, (await _server.SendOkAsync("GET", "/v1/acl/tokens")).GetArrayLength()));
         index = await _server.App.Cluster.Get<GarbageWrites>().CollectAsync(NomadNodes.Simulation.GarbageThresholds.Forced);
 
         // One write for the region's tokens, one for all regions'.
         Assert.Equal(13ul, index);
-        var left = (await _server.ControlAsync("GET", "/v1/acl/tokens"))
+        var left = (await _server.SendOkAsync("GET", "/v1/acl/tokens"))
             .EnumerateArray()
             .Select(token => token.GetProperty("AccessorID").GetString())
             .ToList();
@@ -137,7 +139,7 @@ public sealed class AclAccessTests : IAsyncLifetime
     {
         const string Job = """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}""";
         var token = await _server.AllowAsync("namespace \"default\" { policy = \"write\" }");
-        await _server.ControlAsync("PUT", "/v1/operator/scheduler/configuration", """{"RejectJobRegistration": true}""");
+        await _server.SendOkAsync("PUT", "/v1/operator/scheduler/configuration", """{"RejectJobRegistration": true}""");
 
         var refused = (HttpStatusCode.Forbidden, "Job registration, dispatch, and scale are disabled by the scheduler configuration");
         Assert.Equal(refused, await _server.SendAsync("PUT", "/v1/jobs", Job, token));
@@ -146,11 +148,11 @@ public sealed class AclAccessTests : IAsyncLifetime
             (await _server.SendAsync("PUT", "/v1/jobs", """{"Job": {"ID": "web"}}""", token)).Text,
             StringComparison.Ordinal);
         Assert.Equal("Permission denied", (await _server.SendAsync("PUT", "/v1/jobs", Job, token: null)).Text);
-        await _server.ControlAsync("PUT", "/v1/jobs", Job);
-        await _server.ControlAsync("DELETE", "/v1/job/web", token: token);
+        await _server.SendOkAsync("PUT", "/v1/jobs", Job);
+        await _server.SendOkAsync("DELETE", "/v1/job/web", token: token);
 
-        await _server.ControlAsync("PUT", "/v1/operator/scheduler/configuration", "{}");
-        await _server.ControlAsync("PUT", "/v1/jobs", Job, token);
+        await _server.SendOkAsync("PUT", "/v1/operator/scheduler/configuration", "{}");
+        await _server.SendOkAsync("PUT", "/v1/jobs", Job, token);
     }
 
     [Fact]
@@ -170,14 +172,14 @@ public sealed class AclAccessTests : IAsyncLifetime
     [Fact]
     public async Task Reset_SwitchesAclsOffAndOn()
     {
-        await _server.ControlAsync("POST", "/_emulator/reset", """{"Acl": false}""");
-        await _server.ControlAsync("GET", "/v1/nodes", token: null);
+        await _server.SendOkAsync("POST", "/_emulator/reset", """{"Acl": false}""");
+        await _server.SendOkAsync("GET", "/v1/nodes", token: null);
         Assert.Equal("ACL support disabled", (await _server.SendAsync("PUT", "/v1/acl/bootstrap")).Text);
-        Assert.False((await _server.ControlAsync("GET", "/_emulator")).GetProperty("Acl").GetBoolean());
+        Assert.False((await _server.SendOkAsync("GET", "/_emulator")).GetProperty("Acl").GetBoolean());
 
-        await _server.ControlAsync("POST", "/_emulator/reset");
+        await _server.SendOkAsync("POST", "/_emulator/reset");
         Assert.Equal(HttpStatusCode.Forbidden, (await _server.SendAsync("GET", "/v1/nodes")).Status);
-        await _server.ControlAsync("PUT", "/v1/acl/bootstrap");
+        await _server.SendOkAsync("PUT", "/v1/acl/bootstrap");
     }
 
     [Theory]
@@ -217,8 +219,8 @@ public sealed class AclAccessTests : IAsyncLifetime
     public async Task Stream_TellsManagementOfTokensPoliciesAndRoles_WithoutSecrets()
     {
         var secret = await _server.AllowAsync("");
-        await _server.ControlAsync("PUT", "/v1/acl/role", """{"Name": "r", "Policies": [{"Name": "p"}]}""");
-        await _server.ControlAsync("DELETE", "/v1/acl/policy/p");
+        await _server.SendOkAsync("PUT", "/v1/acl/role", """{"Name": "r", "Policies": [{"Name": "p"}]}""");
+        await _server.SendOkAsync("DELETE", "/v1/acl/policy/p");
 
         using var stream = await OpenAsync("/v1/event/stream?topic=ACLToken&topic=ACLPolicy&topic=ACLRole", AclServer.Boss);
         var lines = new List<string>();
@@ -243,7 +245,7 @@ public sealed class AclAccessTests : IAsyncLifetime
         await _server.RegisterNodeAsync();
         Assert.Contains("NodeRegistration", await stream.ReadLineAsync(), StringComparison.Ordinal);
 
-        await _server.ControlAsync("DELETE", "/v1/acl/policy/p");
+        await _server.SendOkAsync("DELETE", "/v1/acl/policy/p");
         await _server.RegisterNodeAsync();
 
         Assert.Null(await stream.ReadLineAsync());
@@ -253,14 +255,14 @@ public sealed class AclAccessTests : IAsyncLifetime
     public async Task State_TakesTokensPoliciesAndRolesAlong()
     {
         var token = await _server.AllowAsync("node { policy = \"read\" }");
-        await _server.ControlAsync("PUT", "/v1/acl/role", """{"Name": "r", "Policies": [{"Name": "p"}]}""");
+        await _server.SendOkAsync("PUT", "/v1/acl/role", """{"Name": "r", "Policies": [{"Name": "p"}]}""");
         var exported = (await _server.SendAsync("GET", "/_emulator/state?secrets=true")).Text;
-        await _server.ControlAsync("POST", "/_emulator/reset");
+        await _server.SendOkAsync("POST", "/_emulator/reset");
 
-        await _server.ControlAsync("PUT", "/_emulator/state", exported);
+        await _server.SendOkAsync("PUT", "/_emulator/state", exported);
 
         Assert.Equal(exported, (await _server.SendAsync("GET", "/_emulator/state?secrets=true")).Text);
-        await _server.ControlAsync("GET", "/v1/nodes", token: token);
+        await _server.SendOkAsync("GET", "/v1/nodes", token: token);
         Assert.Equal("ACL bootstrap already done (reset index: 8)", (await _server.SendAsync("PUT", "/v1/acl/bootstrap")).Text);
     }
 
@@ -273,14 +275,14 @@ public sealed class AclAccessTests : IAsyncLifetime
         Assert.All(
             [token, AclServer.Boss, AclServer.NodeSecret],
             secret => Assert.DoesNotContain(secret, exported, StringComparison.Ordinal));
-        await _server.ControlAsync("DELETE", "/v1/acl/policy/p");
+        await _server.SendOkAsync("DELETE", "/v1/acl/policy/p");
 
-        await _server.ControlAsync("PUT", "/_emulator/state", exported);
+        await _server.SendOkAsync("PUT", "/_emulator/state", exported);
 
         Assert.Equal(exported, (await _server.SendAsync("GET", "/_emulator/state")).Text);
         foreach (var secret in new[] { token, AclServer.Boss, AclServer.NodeSecret })
         {
-            await _server.ControlAsync("GET", "/v1/nodes", token: secret);
+            await _server.SendOkAsync("GET", "/v1/nodes", token: secret);
         }
     }
 
@@ -289,12 +291,12 @@ public sealed class AclAccessTests : IAsyncLifetime
     {
         var token = await _server.AllowAsync("node { policy = \"read\" }");
         var exported = (await _server.SendAsync("GET", "/_emulator/state?secrets=false")).Text;
-        await _server.ControlAsync("POST", "/_emulator/reset");
+        await _server.SendOkAsync("POST", "/_emulator/reset");
 
-        await _server.ControlAsync("PUT", "/_emulator/state", exported);
+        await _server.SendOkAsync("PUT", "/_emulator/state", exported);
 
         Assert.Equal("Permission denied", (await _server.SendAsync("GET", "/v1/nodes", token: token)).Text);
-        var tokens = (await _server.ControlAsync("GET", "/_emulator/state?secrets=true"))
+        var tokens = (await _server.SendOkAsync("GET", "/_emulator/state?secrets=true"))
             .GetProperty("ACL")
             .GetProperty("Tokens")
             .EnumerateArray()

@@ -24,64 +24,65 @@ public sealed class ClosingClientTests
     [InlineData(Ending.Close, 20_000)]
     public async Task Write_IsApplied(Ending ending, int padding)
     {
-        await using var app = await TestServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
 
-        await SendAllAsync(app, ending, number => PutPool(number, padding));
+        await SendAllAsync(server, ending, number => PutPool(number, padding));
 
-        await Timeouts.WaitUntilAsync(() => PoolsOf(app) == Writes);
+        await Timeouts.WaitUntilAsync(() => PoolsOf(server) == Writes);
     }
 
     [Fact]
     public async Task ChunkedWrite_AndWriteWithoutABody_AreApplied()
     {
-        await using var app = await TestServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
 
         await SendAllAsync(
-            app,
+            server,
             Ending.Close,
             number => Head("PUT /v1/node/pools", "Transfer-Encoding: chunked") + $"e\r\n{{\"Name\":\"p{number:00}\"}}\r\n0\r\n\r\n");
-        await Timeouts.WaitUntilAsync(() => PoolsOf(app) == Writes);
-        await SendAllAsync(app, Ending.Reset, number => Head($"DELETE /v1/node/pool/p{number:00}", "Accept: */*"));
+        await Timeouts.WaitUntilAsync(() => PoolsOf(server) == Writes);
+        await SendAllAsync(server, Ending.Reset, number => Head($"DELETE /v1/node/pool/p{number:00}", "Accept: */*"));
 
-        await Timeouts.WaitUntilAsync(() => PoolsOf(app) == 0);
+        await Timeouts.WaitUntilAsync(() => PoolsOf(server) == 0);
     }
 
     [Fact]
     public async Task ControlCall_IsApplied()
     {
-        await using var app = await TestServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
 
-        await SendAllAsync(app, Ending.Close, _ => Head("PUT /_emulator/nodes", "Content-Length: 28") + """{"Nodes": [{}], "Fill":true}""");
+        await SendAllAsync(
+            server, Ending.Close, _ => Head("PUT /_emulator/nodes", "Content-Length: 28") + """{"Nodes": [{}], "Fill":true}""");
 
-        await Timeouts.WaitUntilAsync(() => app.NodeCount == Writes);
+        await Timeouts.WaitUntilAsync(() => server.App.NodeCount == Writes);
     }
 
     [Fact]
     public async Task DelayedWrite_IsApplied_WhenItsClientLeaves()
     {
-        await using var app = await TestServer.StartAsync();
-        using var client = new HttpClient { BaseAddress = app.Address };
+        await using var server = await TestServer.StartAsync();
+        using var client = new HttpClient { BaseAddress = server.Address };
         using var rule = new StringContent("""{"Path": "/v1/node/pools", "Delay": "24h"}""");
         (await client.PutAsync("/_emulator/faults", rule)).EnsureSuccessStatusCode();
 
-        await SendAllAsync(app, Ending.Close, number => PutPool(number, padding: 0));
+        await SendAllAsync(server, Ending.Close, number => PutPool(number, padding: 0));
 
-        await Timeouts.WaitUntilAsync(() => PoolsOf(app) == Writes);
+        await Timeouts.WaitUntilAsync(() => PoolsOf(server) == Writes);
     }
 
     [Fact]
     public async Task IncompleteWrite_IsNotApplied()
     {
-        await using var app = await TestServer.StartAsync();
-        using var client = new HttpClient { BaseAddress = app.Address };
+        await using var server = await TestServer.StartAsync();
+        using var client = new HttpClient { BaseAddress = server.Address };
 
-        await SendAllAsync(app, Ending.Close, number => PutPool(number, padding: 10)[..^5]);
+        await SendAllAsync(server, Ending.Close, number => PutPool(number, padding: 10)[..^5]);
 
         await client.GetStringAsync($"/_emulator/requests/wait?count={Writes}&pending=false");
-        Assert.Equal(0, PoolsOf(app));
+        Assert.Equal(0, PoolsOf(server));
     }
 
-    private static int PoolsOf(ServerApp app) => app.Cluster.Store.Current.NodePools.Count - BuiltInPools;
+    private static int PoolsOf(TestServer server) => server.Cluster.Store.Current.NodePools.Count - BuiltInPools;
 
     private static string Head(string line, string header) => $"{line} HTTP/1.1\r\nHost: localhost\r\n{header}\r\n\r\n";
 
@@ -91,12 +92,12 @@ public sealed class ClosingClientTests
         return Head("PUT /v1/node/pools", $"Content-Length: {body.Length}") + body;
     }
 
-    private static async Task SendAllAsync(ServerApp app, Ending ending, Func<int, string> request)
+    private static async Task SendAllAsync(TestServer server, Ending ending, Func<int, string> request)
     {
         for (var number = 0; number < Writes; number++)
         {
             using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-            await socket.ConnectAsync(app.Address.Host, app.Address.Port);
+            await socket.ConnectAsync(server.Address.Host, server.Address.Port);
             await socket.SendAsync(Encoding.ASCII.GetBytes(request(number)));
             if (ending is Ending.CloseSendingSide)
             {

@@ -5,11 +5,11 @@ namespace NomadNodes.Tests.Http;
 /// <summary>The paths that a real server does not have are routed by the ordinary rules of ASP.NET Core.</summary>
 public sealed class EmulatorPathsTests : IAsyncLifetime
 {
-    private ServerApp? _app;
+    private TestServer? _server;
 
-    public async Task InitializeAsync() => _app = await TestServer.StartAsync();
+    public async Task InitializeAsync() => _server = await TestServer.StartAsync();
 
-    public async Task DisposeAsync() => await _app!.DisposeAsync();
+    public async Task DisposeAsync() => await _server!.DisposeAsync();
 
     [Theory]
     [InlineData("GET /_emulator", "\"Version\"")]
@@ -26,7 +26,7 @@ public sealed class EmulatorPathsTests : IAsyncLifetime
     [InlineData("PUT /_emulator/node//status", "does not have this endpoint")]
     [InlineData("GET /_emulator/nodes/scale/x", "does not have this endpoint")]
     public void Endpoint_IsFoundByPathAndMethod(string line, string expected) =>
-        Assert.Contains(expected, RawHttp.Exchange(_app!.Address.Port, line).Text, StringComparison.Ordinal);
+        Assert.Contains(expected, RawHttp.Exchange(_server!.Address.Port, line).Text, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("DELETE /_emulator/clock", "GET, PUT")]
@@ -34,7 +34,7 @@ public sealed class EmulatorPathsTests : IAsyncLifetime
     [InlineData("HEAD /_emulator/nodes/scale", "POST")]
     public void OtherMethod_GetsTheMethodsThatThePathHas(string line, string allowed)
     {
-        var response = RawHttp.Exchange(_app!.Address.Port, line);
+        var response = RawHttp.Exchange(_server!.Address.Port, line);
 
         Assert.Equal((405, allowed), (response.Status, response.Header("Allow")));
     }
@@ -45,7 +45,7 @@ public sealed class EmulatorPathsTests : IAsyncLifetime
     [InlineData("GET /swagger/../v1/node")]
     public void Path_DoesNotCrossBetweenNomadsRoutesAndOurs(string line)
     {
-        var response = RawHttp.Exchange(_app!.Address.Port, line);
+        var response = RawHttp.Exchange(_server!.Address.Port, line);
 
         Assert.Equal((404, ""), (response.Status, response.Text));
     }

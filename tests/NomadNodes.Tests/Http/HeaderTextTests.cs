@@ -15,11 +15,11 @@ public sealed class HeaderTextTests
     [InlineData("/v1/jobs", "b\u001b\t\u007f\u2400", "default.b\u001b\t\u007f\u2400")]
     public async Task NextToken_IsSentInUtf8(string path, string id, string expected)
     {
-        await using var app = await TestServer.StartAsync();
-        await RegisterAsync(app, "a");
-        await RegisterAsync(app, id);
+        await using var server = await TestServer.StartAsync();
+        await RegisterAsync(server, "a");
+        await RegisterAsync(server, id);
 
-        var response = RawHttp.Exchange(app.Address.Port, $"GET {path}?per_page=1");
+        var response = RawHttp.Exchange(server.Address.Port, $"GET {path}?per_page=1");
 
         Assert.Equal((200, expected), (response.Status, Utf8Of(response.Header("X-Nomad-Nexttoken"))));
         Assert.Null(response.Header("X-Forged"));
@@ -29,19 +29,19 @@ public sealed class HeaderTextTests
     public async Task ConfiguredHeader_IsSentInUtf8()
     {
         var headers = new Dictionary<string, string> { ["X-Team"] = " München\u001b\r\nà " };
-        await using var app = await TestServer.StartAsync(
-            TestServer.Settings with { AgentFile = new AgentFileSettings { ResponseHeaders = headers } });
+        await using var server = await TestServer.StartAsync(
+            settings => settings with { AgentFile = new AgentFileSettings { ResponseHeaders = headers } });
 
-        Assert.Equal("München\u001b  à", Utf8Of(RawHttp.Exchange(app.Address.Port, "GET /v1/nodes").Header("X-Team")));
+        Assert.Equal("München\u001b  à", Utf8Of(RawHttp.Exchange(server.Address.Port, "GET /v1/nodes").Header("X-Team")));
     }
 
     [Fact]
     public async Task Preflight_RepeatsTheBytesOfTheRequestedHeaders()
     {
-        await using var app = await TestServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
 
         var response = RawHttp.Exchange(
-            app.Address.Port,
+            server.Address.Port,
             "OPTIONS /v1/vars",
             "Origin: http://nomad.example",
             "Access-Control-Request-Method: GET",
@@ -53,9 +53,9 @@ public sealed class HeaderTextTests
 
     private static string Utf8Of(string? bytes) => Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(bytes ?? ""));
 
-    private static async Task RegisterAsync(ServerApp app, string id)
+    private static async Task RegisterAsync(TestServer server, string id)
     {
-        using var client = new HttpClient { BaseAddress = app.Address };
+        using var client = new HttpClient { BaseAddress = server.Address };
         using var job = new StringContent(
             $$$"""{"Job": {"ID": {{{JsonSerializer.Serialize(id)}}}, "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "d"}]}]}}""");
         (await client.PutAsync("/v1/jobs", job)).EnsureSuccessStatusCode();

@@ -2,6 +2,7 @@ using System.Globalization;
 using NomadNodes.State;
 using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.State;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Http;
 
@@ -10,7 +11,7 @@ public sealed class SchedulingReadsTests : IAsyncLifetime
 {
     private const string Unknown = "99999999-8888-7777-6666-555555555555";
 
-    private readonly ControlServer _server = new();
+    private readonly TestServer _server = new();
 
     /// <summary>Path, status, index ("" for none), how the body begins.</summary>
     public static TheoryData<string, int, string, string> Reads => new()

@@ -16,14 +16,14 @@ public sealed class SlowStreamTests : IAsyncLifetime
     private static readonly Dictionary<string, string> HalfMegabyte = new() { ["text"] = new('x', 512 * 1024) };
 
     private readonly ManualTimeProvider _realTime = new();
-    private ServerApp? _app;
+    private TestServer? _server;
 
-    private ServerApp App => _app!;
+    private TestServer Server => _server!;
 
-    public async Task InitializeAsync() =>
-        _app = await TestServer.StartAsync(TestServer.Settings with { Events = new EventSettings { BufferSize = 1 } }, _realTime);
+    public async Task InitializeAsync() => _server = await TestServer.StartAsync(
+        settings => TestServer.WithoutSimulation(settings) with { Events = new EventSettings { BufferSize = 1 } }, streamTime: _realTime);
 
-    public async Task DisposeAsync() => await App.DisposeAsync();
+    public async Task DisposeAsync() => await Server.DisposeAsync();
 
     [Fact]
     public async Task Stream_IsDropped_IfItsClientDoesNotRead_AndOthersGoOn()
@@ -55,12 +55,12 @@ public sealed class SlowStreamTests : IAsyncLifetime
         using var slow = await OpenAsync();
         // One line that no buffer holds, so that its write cannot complete between two checks.
         var meta = new Dictionary<string, string> { ["text"] = new('x', 16 << 20) };
-        Assert.Null((await App.Cluster.Get<NodeAgents>().RegisterAsync([new Node { Meta = meta }])).Error);
+        Assert.Null((await Server.Cluster.Get<NodeAgents>().RegisterAsync([new Node { Meta = meta }])).Error);
 
-        await Until.HoldsAsync(() =>
+        await Timeouts.WaitUntilAsync(() =>
         {
             _realTime.Advance(TimeSpan.FromSeconds(41));
-            return App.Cluster.Store.Events.Followers == 0;
+            return Server.Cluster.Store.Events.Followers == 0;
         });
 
         var end = await Record.ExceptionAsync(async () =>
@@ -72,15 +72,15 @@ public sealed class SlowStreamTests : IAsyncLifetime
         Assert.True(end is IOException or System.Net.Sockets.SocketException, $"The connection was not broken: {end}");
     }
 
-    private static async Task<string?> NextAsync(RawStream stream) => await stream.NextLineAsync().WaitAsync(Watch.TooLong);
+    private static async Task<string?> NextAsync(RawStream stream) => await stream.NextLineAsync().WaitAsync(Timeouts.Long);
 
     private async Task<RawStream> OpenAsync()
     {
-        var stream = await RawStream.OpenAsync(App.Address.Port);
+        var stream = await RawStream.OpenAsync(Server.Address.Port);
         Assert.Equal("{}", await NextAsync(stream));
         return stream;
     }
 
     private async Task RegisterAsync() =>
-        Assert.Null((await App.Cluster.Get<NodeAgents>().RegisterAsync([new Node { Meta = HalfMegabyte }])).Error);
+        Assert.Null((await Server.Cluster.Get<NodeAgents>().RegisterAsync([new Node { Meta = HalfMegabyte }])).Error);
 }

@@ -9,25 +9,23 @@ namespace NomadNodes.Tests.Jobs;
 /// <summary>Evaluating, marking and planning jobs.</summary>
 public sealed class JobActionsApiTests : IAsyncLifetime
 {
-    private DedicatedServer _dedicated = null!;
-
-    private ControlServer Server => _dedicated.Server;
+    private TestServer _server = null!;
 
     public async Task InitializeAsync()
     {
-        _dedicated = await DedicatedServer.StartAsync(settings =>
+        _server = await TestServer.StartAsync(settings =>
             settings with { Simulation = new SimulationSettings { SchedulingDelay = TimeSpan.FromSeconds(60) } });
         await RegisterAsync("web", "");
     }
 
-    public async Task DisposeAsync() => await _dedicated.DisposeAsync();
+    public async Task DisposeAsync() => await _server.DisposeAsync();
 
     [Fact]
     public async Task Evaluate_MovesTheIndexOfAllocations()
     {
-        var index = (await Server.ControlAsync("PUT", "/v1/job/web/evaluate")).GetProperty("Index").GetRawText();
+        var index = (await _server.SendOkAsync("PUT", "/v1/job/web/evaluate")).GetProperty("Index").GetRawText();
 
-        using var list = await Server.Client.GetAsync(new Uri("/v1/allocations", UriKind.Relative));
+        using var list = await _server.Client.GetAsync(new Uri("/v1/allocations", UriKind.Relative));
 
         Assert.Equal([index], list.Headers.GetValues("X-Nomad-Index"));
     }
@@ -44,7 +42,7 @@ public sealed class JobActionsApiTests : IAsyncLifetime
     [InlineData("plan", "{\"Job\": {}}", 400, "Job must have a valid ID")]
     [InlineData("plan", "{\"Job\": {\"ID\": \"api\"}}", 400, "Job ID does not match")]
     public async Task Request_IsRejected(string action, string? body, int status, string text) =>
-        Assert.Equal(((HttpStatusCode)status, text), await Server.SendAsync("PUT", "/v1/job/web/" + action, body));
+        Assert.Equal(((HttpStatusCode)status, text), await _server.SendAsync("PUT", "/v1/job/web/" + action, body));
 
     [Theory]
     [InlineData("\"Periodic\": {\"Specs\": [\"@daily\"]}", "can't evaluate periodic job")]
@@ -53,27 +51,27 @@ public sealed class JobActionsApiTests : IAsyncLifetime
     {
         await RegisterAsync("later", ", \"Type\": \"batch\", " + members);
 
-        Assert.Equal((HttpStatusCode.InternalServerError, text), await Server.SendAsync("PUT", "/v1/job/later/evaluate"));
+        Assert.Equal((HttpStatusCode.InternalServerError, text), await _server.SendAsync("PUT", "/v1/job/later/evaluate"));
     }
 
     [Fact]
     public async Task Evaluate_CreatesAnEvaluation()
     {
-        var id = (await Server.ControlAsync("PUT", "/v1/job/web/evaluate")).GetProperty("EvalID").GetString();
+        var id = (await _server.SendOkAsync("PUT", "/v1/job/web/evaluate")).GetProperty("EvalID").GetString();
 
-        Assert.Equal("job-register", (await Server.ControlAsync("GET", "/v1/evaluation/" + id)).GetProperty("TriggeredBy").GetString());
+        Assert.Equal("job-register", (await _server.SendOkAsync("GET", "/v1/evaluation/" + id)).GetProperty("TriggeredBy").GetString());
     }
 
     [Fact]
     public async Task Stable_MovesTheModifyIndexOnly()
     {
-        var before = await Server.ControlAsync("GET", "/v1/job/web");
+        var before = await _server.SendOkAsync("GET", "/v1/job/web");
 
-        var index = (await Server.ControlAsync("PUT", "/v1/job/web/stable", """{"JobID": "web", "Stable": true}"""))
+        var index = (await _server.SendOkAsync("PUT", "/v1/job/web/stable", """{"JobID": "web", "Stable": true}"""))
             .GetProperty("Index")
             .GetUInt64();
 
-        var after = await Server.ControlAsync("GET", "/v1/job/web");
+        var after = await _server.SendOkAsync("GET", "/v1/job/web");
         Assert.True(after.GetProperty("Stable").GetBoolean());
         Assert.Equal(
             (index, before.GetProperty("JobModifyIndex").GetUInt64()),
@@ -84,14 +82,14 @@ public sealed class JobActionsApiTests : IAsyncLifetime
     public async Task Plan_StoresNothing()
     {
         // The scheduler finishes the evaluation of the registration.
-        await Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
-        var index = Server.Index;
+        await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
+        var index = _server.Index;
 
-        var plan = await Server.ControlAsync("PUT", "/v1/job/web/plan", Job("web", ", \"Priority\": 70"));
+        var plan = await _server.SendOkAsync("PUT", "/v1/job/web/plan", Job("web", ", \"Priority\": 70"));
 
         Assert.Equal(1, plan.GetProperty("Annotations").GetProperty("DesiredTGUpdates").GetProperty("g").GetProperty("Place").GetInt32());
-        Assert.Equal(index, Server.Index);
-        Assert.Equal(50, (await Server.ControlAsync("GET", "/v1/job/web")).GetProperty("Priority").GetInt32());
+        Assert.Equal(index, _server.Index);
+        Assert.Equal(50, (await _server.SendOkAsync("GET", "/v1/job/web")).GetProperty("Priority").GetInt32());
     }
 
     [Fact]
@@ -100,20 +98,20 @@ public sealed class JobActionsApiTests : IAsyncLifetime
         var order = new JobRegistrationRequest(JobCanonical.Of(SentJobs.Read(SentJobs.OfGroup("\"Count\":1")), "global", "default"));
 
         Assert.Throws<OperationCanceledException>(() =>
-            Server.App.Cluster.Get<JobPlans>().Plan(order, aborted: new CancellationToken(canceled: true)));
+            _server.App.Cluster.Get<JobPlans>().Plan(order, aborted: new CancellationToken(canceled: true)));
     }
 
     [Fact]
     public async Task Plan_IsCancelled_WhenTheServerStops()
     {
-        Server.App.Cluster.Lifecycle.EndWaits();
+        _server.App.Cluster.Lifecycle.EndWaits();
 
         Assert.Equal(
             (HttpStatusCode.ServiceUnavailable, "The server is stopping."),
-            await Server.SendAsync("PUT", "/v1/job/web/plan", Job("web", "")));
+            await _server.SendAsync("PUT", "/v1/job/web/plan", Job("web", "")));
     }
 
-    private async Task RegisterAsync(string id, string members) => await Server.SendAsync("PUT", "/v1/jobs", Job(id, members));
+    private async Task RegisterAsync(string id, string members) => await _server.SendAsync("PUT", "/v1/jobs", Job(id, members));
 
     private static string Job(string id, string members) =>
         $$$"""{"Job": {"ID": "{{{id}}}", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]{{{members}}}}}""";

@@ -10,7 +10,7 @@ namespace NomadNodes.Tests.Jobs;
 /// <summary>Less common requests for jobs, evaluations and files.</summary>
 public sealed class JobChecksApiTests
 {
-    private const string Node = ControlServer.NodeId;
+    private const string Node = TestServer.NodeId;
     private const string Unknown = AclServer.Unknown;
     private const string Web =
         """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 2, "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}""";
@@ -24,9 +24,9 @@ public sealed class JobChecksApiTests
         "")]
     public async Task Validate_ReportsTheErrorsOfARegistration(string body, string? errors, string warnings)
     {
-        await using var own = await DedicatedServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
 
-        var verdict = await own.Server.ControlAsync("PUT", "/v1/validate/job", body);
+        var verdict = await server.SendOkAsync("PUT", "/v1/validate/job", body);
 
         Assert.Equal(
             ["DriverConfigValidated", "ValidationErrors", "Error", "Warnings"],
@@ -39,7 +39,7 @@ public sealed class JobChecksApiTests
                 : string.Join('|', reported.EnumerateArray().Select(error => error.GetString())));
         Assert.Equal(errors is null, verdict.GetProperty("Error").GetString() == "");
         Assert.Equal(warnings, verdict.GetProperty("Warnings").GetString());
-        Assert.Equal(7ul, own.Server.Index);
+        Assert.Equal(7ul, server.Index);
     }
 
     [Theory]
@@ -62,21 +62,21 @@ public sealed class JobChecksApiTests
     [InlineData("GET", "/v1/client/fs/nope/x", null, 404, "Invalid method")]
     public async Task Request_GetsTheServersText(string method, string path, string? body, int status, string text)
     {
-        await using var own = await DedicatedServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
 
-        Assert.Equal(((HttpStatusCode)status, text), await own.Server.SendAsync(method, path, body));
+        Assert.Equal(((HttpStatusCode)status, text), await server.SendAsync(method, path, body));
     }
 
     [Fact]
     public async Task Statuses_ShowJobsWithTheirAllocations_LatestChangeFirst()
     {
-        await using var own = await StartAsync();
-        using var empty = await own.Server.Client.GetAsync("/v1/jobs/statuses");
+        await using var server = await StartAsync();
+        using var empty = await server.Client.GetAsync("/v1/jobs/statuses");
         Assert.Equal(("0", "[]"), (empty.Headers.GetValues("X-Nomad-Index").Single(), await empty.Content.ReadAsStringAsync()));
-        await PlaceAsync(own.Server);
-        await own.Server.ControlAsync("PUT", "/v1/jobs", Web.Replace("\"web\"", "\"later\"", StringComparison.Ordinal));
+        await PlaceAsync(server);
+        await server.SendOkAsync("PUT", "/v1/jobs", Web.Replace("\"web\"", "\"later\"", StringComparison.Ordinal));
 
-        var jobs = (await own.Server.ControlAsync("GET", "/v1/jobs/statuses")).EnumerateArray().ToList();
+        var jobs = (await server.SendOkAsync("GET", "/v1/jobs/statuses")).EnumerateArray().ToList();
 
         Assert.Equal(["later", "web"], jobs.Select(job => job.GetProperty("ID").GetString()));
         Assert.Equal(2, jobs[1].GetProperty("GroupCountSum").GetInt32());
@@ -86,73 +86,73 @@ public sealed class JobChecksApiTests
                 ' ',
                 jobs[1].GetProperty("Allocs").EnumerateArray().Select(alloc => alloc.GetProperty("ClientStatus").GetString())));
         Assert.Equal(
-            (await own.Server.ControlAsync("GET", "/v1/job/web/deployment")).GetProperty("ID").GetString(),
+            (await server.SendOkAsync("GET", "/v1/job/web/deployment")).GetProperty("ID").GetString(),
             jobs[1].GetProperty("LatestDeployment").GetProperty("ID").GetString());
-        Assert.Equal("web", (await own.Server.ControlAsync("GET", "/v1/jobs/statuses?reverse=true"))[0].GetProperty("ID").GetString());
-        Assert.Equal("[]", (await own.Server.SendAsync("GET", "/v1/jobs/statuses?namespace=x")).Text);
+        Assert.Equal("web", (await server.SendOkAsync("GET", "/v1/jobs/statuses?reverse=true"))[0].GetProperty("ID").GetString());
+        Assert.Equal("[]", (await server.SendAsync("GET", "/v1/jobs/statuses?namespace=x")).Text);
     }
 
     [Fact]
     public async Task Evaluations_AreDeleted_WhileTheBrokerIsPaused()
     {
-        await using var own = await StartAsync();
-        await PlaceAsync(own.Server);
-        await own.Server.ControlAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
-        var id = (await own.Server.ControlAsync("GET", "/v1/evaluations?filter=TriggeredBy+%3D%3D+%22job-register%22"))[0]
+        await using var server = await StartAsync();
+        await PlaceAsync(server);
+        await server.SendOkAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
+        var id = (await server.SendOkAsync("GET", "/v1/evaluations?filter=TriggeredBy+%3D%3D+%22job-register%22"))[0]
             .GetProperty("ID")
             .GetString();
         Assert.Equal(
             (HttpStatusCode.InternalServerError, $"eval {id} is not safe to delete"),
-            await own.Server.SendAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{id}}"]}"""));
+            await server.SendAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{id}}"]}"""));
         Assert.Equal(
             (HttpStatusCode.InternalServerError, "eval not found"),
-            await own.Server.SendAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{Unknown}}"]}"""));
-        await own.Server.ControlAsync("DELETE", "/v1/job/web");
-        await own.Server.ControlAsync("PUT", "/v1/operator/scheduler/configuration", "{}");
-        await own.Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "60s"}""");
-        await own.Server.ControlAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
-        var before = (await own.Server.ControlAsync("GET", "/v1/evaluations")).GetArrayLength();
+            await server.SendAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{Unknown}}"]}"""));
+        await server.SendOkAsync("DELETE", "/v1/job/web");
+        await server.SendOkAsync("PUT", "/v1/operator/scheduler/configuration", "{}");
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "60s"}""");
+        await server.SendOkAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
+        var before = (await server.SendOkAsync("GET", "/v1/evaluations")).GetArrayLength();
 
-        var byId = await own.Server.ControlAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{id}}"]}""");
-        Assert.Equal((1, own.Server.Index), (byId.GetProperty("Count").GetInt32(), byId.GetProperty("Index").GetUInt64()));
-        Assert.Equal(before - 1, (await own.Server.ControlAsync("GET", "/v1/evaluations")).GetArrayLength());
-        var byFilter = await own.Server.ControlAsync("DELETE", "/v1/evaluations", """{"Filter": "JobID == \"web\""}""");
+        var byId = await server.SendOkAsync("DELETE", "/v1/evaluations", $$"""{"EvalIDs": ["{{id}}"]}""");
+        Assert.Equal((1, server.Index), (byId.GetProperty("Count").GetInt32(), byId.GetProperty("Index").GetUInt64()));
+        Assert.Equal(before - 1, (await server.SendOkAsync("GET", "/v1/evaluations")).GetArrayLength());
+        var byFilter = await server.SendOkAsync("DELETE", "/v1/evaluations", """{"Filter": "JobID == \"web\""}""");
 
         Assert.Equal(before - 1, byFilter.GetProperty("Count").GetInt32());
-        Assert.Equal("[]", (await own.Server.SendAsync("GET", "/v1/evaluations")).Text);
+        Assert.Equal("[]", (await server.SendAsync("GET", "/v1/evaluations")).Text);
         Assert.Equal(
             HttpStatusCode.InternalServerError,
-            (await own.Server.SendAsync("DELETE", "/v1/evaluations", """{"Filter": "JobID = 1"}""")).Status);
+            (await server.SendAsync("DELETE", "/v1/evaluations", """{"Filter": "JobID = 1"}""")).Status);
     }
 
     [Fact]
     public async Task Files_AreFoldersAlone()
     {
-        await using var own = await StartAsync();
-        await PlaceAsync(own.Server);
-        var id = (await own.Server.ControlAsync("GET", "/v1/allocations"))[0].GetProperty("ID").GetString();
+        await using var server = await StartAsync();
+        await PlaceAsync(server);
+        var id = (await server.SendOkAsync("GET", "/v1/allocations"))[0].GetProperty("ID").GetString();
 
-        var folders = await own.Server.ControlAsync("GET", $"/v1/client/fs/ls/{id}?path=/");
+        var folders = await server.SendOkAsync("GET", $"/v1/client/fs/ls/{id}?path=/");
 
         Assert.Equal(["alloc", "t"], folders.EnumerateArray().Select(folder => folder.GetProperty("Name").GetString()));
         Assert.Equal(
             (HttpStatusCode.NotFound, "stat /alloc/x: no such file or directory"),
-            await own.Server.SendAsync("GET", $"/v1/client/fs/stat/{id}?path=/alloc/x"));
-        Assert.Equal((HttpStatusCode.OK, ""), await own.Server.SendAsync("GET", $"/v1/client/fs/logs/{id}?task=t&type=stderr"));
-        await own.Server.ControlAsync("PUT", $"/_emulator/node/{Node}/reachable", """{"Reachable": false}""");
-        Assert.Equal((HttpStatusCode.NotFound, "No path to node"), await own.Server.SendAsync("GET", $"/v1/client/fs/ls/{id}"));
+            await server.SendAsync("GET", $"/v1/client/fs/stat/{id}?path=/alloc/x"));
+        Assert.Equal((HttpStatusCode.OK, ""), await server.SendAsync("GET", $"/v1/client/fs/logs/{id}?task=t&type=stderr"));
+        await server.SendOkAsync("PUT", $"/_emulator/node/{Node}/reachable", """{"Reachable": false}""");
+        Assert.Equal((HttpStatusCode.NotFound, "No path to node"), await server.SendAsync("GET", $"/v1/client/fs/ls/{id}"));
     }
 
-    private static Task<DedicatedServer> StartAsync() =>
-        DedicatedServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
+    private static Task<TestServer> StartAsync() =>
+        TestServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
 
-    private static async Task PlaceAsync(ControlServer server)
+    private static async Task PlaceAsync(TestServer server)
     {
-        await server.ControlAsync(
+        await server.SendOkAsync(
             "PUT",
             "/_emulator/nodes",
             $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
-        await server.ControlAsync("PUT", "/v1/jobs", Web);
-        await server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
+        await server.SendOkAsync("PUT", "/v1/jobs", Web);
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "5s"}""");
     }
 }

@@ -8,37 +8,48 @@ namespace NomadNodes.Tests.Jobs;
 /// <summary>The children of parameterized and periodic jobs.</summary>
 public sealed class JobLaunchesApiTests : IAsyncLifetime
 {
-    private DedicatedServer _dedicated = null!;
-
-    private ControlServer Server => _dedicated.Server;
+    private TestServer _server = null!;
 
     public async Task InitializeAsync()
     {
-        _dedicated = await DedicatedServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
-        await Server.ControlAsync(
+        _server = await TestServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
+        await _server.SendOkAsync(
             "PUT",
             "/_emulator/nodes",
-            $$"""{"Nodes": [{"ID": "{{ControlServer.NodeId}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
+            $$"""{"Nodes": [{"ID": "{{TestServer.NodeId}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
     }
 
-    public async Task DisposeAsync() => await _dedicated.DisposeAsync();
+    public async Task DisposeAsync() => await _server.DisposeAsync();
+
+    [Fact]
+    public async Task Dispatch_TakesTheBodyAsThePayload()
+    {
+        await _server.SendOkAsync("PUT", "/v1/jobs", """
+            {"Job": {"ID": "enc", "Type": "batch", "ParameterizedJob": {},
+             "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}
+            """);
+
+        var child = (await _server.SendOkAsync("POST", "/v1/job/enc/dispatch/payload", "hello")).GetProperty("DispatchedJobID");
+
+        Assert.Equal("aGVsbG8=", (await _server.SendOkAsync("GET", $"/v1/job/{child}")).GetProperty("Payload").GetString());
+    }
 
     [Fact]
     public async Task DispatchedJob_Runs_AndIsCollectedWhenItIsDead()
     {
         await RegisterAsync("enc", "\"ParameterizedJob\": {}");
-        var id = (await Server.ControlAsync("PUT", "/v1/job/enc/dispatch", "{}")).GetProperty("DispatchedJobID").GetString();
+        var id = (await _server.SendOkAsync("PUT", "/v1/job/enc/dispatch", "{}")).GetProperty("DispatchedJobID").GetString();
 
         await AdvanceAsync("2s");
-        Assert.Equal("running", (await Server.ControlAsync("GET", "/v1/job/" + id)).GetProperty("Status").GetString());
+        Assert.Equal("running", (await _server.SendOkAsync("GET", "/v1/job/" + id)).GetProperty("Status").GetString());
         await AdvanceAsync("10m");
-        Assert.Equal("dead", (await Server.ControlAsync("GET", "/v1/job/" + id)).GetProperty("Status").GetString());
-        await Server.SendAsync("PUT", "/v1/system/gc");
+        Assert.Equal("dead", (await _server.SendOkAsync("GET", "/v1/job/" + id)).GetProperty("Status").GetString());
+        await _server.SendAsync("PUT", "/v1/system/gc");
         await AdvanceAsync("1s");
 
         Assert.Equal(
             ["enc"],
-            (await Server.ControlAsync("GET", "/v1/jobs")).EnumerateArray().Select(job => job.GetProperty("ID").GetString()));
+            (await _server.SendOkAsync("GET", "/v1/jobs")).EnumerateArray().Select(job => job.GetProperty("ID").GetString()));
     }
 
     [Theory]
@@ -48,7 +59,7 @@ public sealed class JobLaunchesApiTests : IAsyncLifetime
     {
         await RegisterAsync("enc", "\"ParameterizedJob\": {}");
 
-        var response = await Server.SendAsync("PUT", "/v1/job/enc/dispatch", JsonSerializer.Serialize(new { Payload = new byte[length] }));
+        var response = await _server.SendAsync("PUT", "/v1/job/enc/dispatch", JsonSerializer.Serialize(new { Payload = new byte[length] }));
 
         Assert.Contains(text, response.Text, StringComparison.Ordinal);
     }
@@ -58,23 +69,23 @@ public sealed class JobLaunchesApiTests : IAsyncLifetime
     {
         await RegisterAsync("beat", "\"Periodic\": {\"Specs\": [\"@yearly\"], \"ProhibitOverlap\": true}");
 
-        await Server.ControlAsync("PUT", "/v1/job/beat/periodic/force");
-        await Server.ControlAsync("PUT", "/v1/job/beat/periodic/force");
+        await _server.SendOkAsync("PUT", "/v1/job/beat/periodic/force");
+        await _server.SendOkAsync("PUT", "/v1/job/beat/periodic/force");
 
         Assert.Equal(
             3,
-            (await Server.ControlAsync("GET", "/v1/jobs"))
+            (await _server.SendOkAsync("GET", "/v1/jobs"))
                 .EnumerateArray()
                 .Select(job => job.GetProperty("ID").GetString())
                 .Distinct()
                 .Count());
     }
 
-    private Task<JsonElement> RegisterAsync(string id, string members) => Server.ControlAsync(
+    private Task<JsonElement> RegisterAsync(string id, string members) => _server.SendOkAsync(
         "PUT",
         "/v1/jobs",
         $$$"""{"Job": {"ID": "{{{id}}}", "Type": "batch", "TaskGroups": [{"Name": "g","""
         + $$$""" "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x", "run_for": "1m"}}]}], {{{members}}}}}""");
 
-    private Task<JsonElement> AdvanceAsync(string by) => Server.ControlAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
+    private Task<JsonElement> AdvanceAsync(string by) => _server.SendOkAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
 }

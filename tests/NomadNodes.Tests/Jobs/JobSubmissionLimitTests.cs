@@ -1,11 +1,12 @@
 using System.Net;
 using System.Text.Json;
 using NomadNodes.Tests.Emulator;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Jobs;
 
 /// <summary>The limit for the source text of a job, as Nomad 1.11.3 has it.</summary>
-public sealed class JobSubmissionLimitTests : ControlTest
+public sealed class JobSubmissionLimitTests : ServerTest
 {
     private const string Warning = "job source size of 1.0 MB exceeds maximum of 1.0 MB and will be discarded";
 
@@ -35,7 +36,7 @@ public sealed class JobSubmissionLimitTests : ControlTest
     }
 
     private Task<JsonElement> RegisterAsync(string source, string variables = "", string job = "") =>
-        Server.ControlAsync("PUT", "/v1/jobs", $$"""
+        Server.SendOkAsync("PUT", "/v1/jobs", $$"""
             {
               "Job": {"ID": "a", "Type": "batch", {{job}} "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]},
               "Submission": {"Format": "hcl2", "Source": "{{source}}"{{variables}} }

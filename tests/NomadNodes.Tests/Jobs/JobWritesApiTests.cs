@@ -6,7 +6,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Jobs;
 
-public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<ControlServer>
+public sealed class JobWritesApiTests(TestServer server) : IClassFixture<TestServer>
 {
     private const string NoPath = "No path to region";
 
@@ -77,10 +77,10 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
     [Fact]
     public async Task Job_IsRegisteredStoppedAndPurged()
     {
-        await using var own = await DedicatedServer.StartAsync();
-        var registered = await own.Server.ControlAsync("PUT", "/v1/job/a%2Fb", Body("", "a/b"));
-        var stopped = await own.Server.ControlAsync("DELETE", "/v1/job/a%2Fb");
-        var purged = await own.Server.ControlAsync("DELETE", "/v1/job/a%2Fb?purge=true");
+        await using var server = await TestServer.StartAsync();
+        var registered = await server.SendOkAsync("PUT", "/v1/job/a%2Fb", Body("", "a/b"));
+        var stopped = await server.SendOkAsync("DELETE", "/v1/job/a%2Fb");
+        var purged = await server.SendOkAsync("DELETE", "/v1/job/a%2Fb?purge=true");
 
         Assert.Equal(
             $$"""{"EvalID":"{{Id(registered)}}","EvalCreateIndex":8,"JobModifyIndex":8,"Warnings":"","Index":8,"LastContact":0,"KnownLeader":false,"NextToken":""}""",
@@ -99,14 +99,14 @@ public sealed class JobWritesApiTests(ControlServer server) : IClassFixture<Cont
     [InlineData("DELETE", "0")]
     public async Task Write_SaysItsIndex_AndThatOfNoWriteIsZero(string method, string index)
     {
-        await using var own = await DedicatedServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
         using var request = new HttpRequestMessage(new HttpMethod(method), "/v1/job/web");
         if (method == "PUT")
         {
             request.Content = new StringContent(Body(""));
         }
 
-        using var response = await own.Server.Client.SendAsync(request);
+        using var response = await server.Client.SendAsync(request);
 
         Assert.Equal([index], response.Headers.GetValues("X-Nomad-Index"));
         Assert.Equal("application/json", response.Content.Headers.ContentType?.ToString());

@@ -1,10 +1,11 @@
 using System.Net;
 using NomadNodes.Tests.Emulator;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Namespaces;
 
 /// <summary>The node pools that the jobs of a namespace may use, in the Enterprise edition.</summary>
-public sealed class NodePoolGovernanceTests : ControlTest
+public sealed class NodePoolGovernanceTests : ServerTest
 {
     private const string Groups = """ "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]""";
 
@@ -17,7 +18,7 @@ public sealed class NodePoolGovernanceTests : ControlTest
     public async Task Jobs_CanUseOnlyTheAllowedPools_AlsoAfterAnExport(string configuration, string allowed)
     {
         await ConfigureAsync(configuration);
-        await Server.ControlAsync("PUT", "/_emulator/state", (await Server.SendAsync("GET", "/_emulator/state")).Text);
+        await Server.SendOkAsync("PUT", "/_emulator/state", (await Server.SendAsync("GET", "/_emulator/state")).Text);
 
         foreach (var pool in new[] { "all", "default", "gpu-a", "gpu-b" })
         {
@@ -36,21 +37,21 @@ public sealed class NodePoolGovernanceTests : ControlTest
     {
         await ConfigureAsync("""{"Default": "gpu-a", "Allowed": []}""");
 
-        await Server.ControlAsync("PUT", "/v1/jobs", Job(""));
+        await Server.SendOkAsync("PUT", "/v1/jobs", Job(""));
 
         Assert.Equal("gpu-a", await PoolOfJobAsync());
-        var plan = await Server.ControlAsync("PUT", "/v1/job/train/plan", Job("")[..^1] + """, "Diff": true}""");
+        var plan = await Server.SendOkAsync("PUT", "/v1/job/train/plan", Job("")[..^1] + """, "Diff": true}""");
         Assert.Equal("None", plan.GetProperty("Diff").GetProperty("Type").GetString());
-        Assert.Equal("", (await Server.ControlAsync("PUT", "/v1/validate/job", Job(""))).GetProperty("Error").GetString());
+        Assert.Equal("", (await Server.SendOkAsync("PUT", "/v1/validate/job", Job(""))).GetProperty("Error").GetString());
         Assert.Equal(
             """{"Default":"gpu-a","Allowed":[],"Denied":null}""",
-            (await Server.ControlAsync("GET", "/v1/namespace/lab")).GetProperty("NodePoolConfiguration").GetRawText());
+            (await Server.SendOkAsync("GET", "/v1/namespace/lab")).GetProperty("NodePoolConfiguration").GetRawText());
     }
 
     [Fact]
     public async Task JobOfASeed_GetsTheDefaultOfItsNamespace()
     {
-        await Server.ControlAsync("PUT", "/_emulator/state", $$$"""
+        await Server.SendOkAsync("PUT", "/_emulator/state", $$$"""
             {"NodePools": [{"Name": "gpu"}], "Namespaces": [{"Name": "lab", "NodePoolConfiguration": {"Default": "gpu"}}],
              "Jobs": [{"ID": "train", "Namespace": "lab", {{{Groups}}}}]}
             """);
@@ -62,8 +63,8 @@ public sealed class NodePoolGovernanceTests : ControlTest
     public async Task Revert_CannotReturnToADeniedPool()
     {
         await ConfigureAsync("{}");
-        await Server.ControlAsync("PUT", "/v1/jobs", Job("gpu-a"));
-        await Server.ControlAsync("PUT", "/v1/jobs", Job("gpu-b"));
+        await Server.SendOkAsync("PUT", "/v1/jobs", Job("gpu-a"));
+        await Server.SendOkAsync("PUT", "/v1/jobs", Job("gpu-b"));
         await ConfigureAsync("""{"Denied": ["gpu-a"]}""");
 
         var refused = await Server.SendAsync("PUT", "/v1/job/train/revert?namespace=lab", """{"JobID": "train", "JobVersion": 0}""");
@@ -100,5 +101,5 @@ public sealed class NodePoolGovernanceTests : ControlTest
     }
 
     private async Task<string?> PoolOfJobAsync() =>
-        (await Server.ControlAsync("GET", "/v1/job/train?namespace=lab")).GetProperty("NodePool").GetString();
+        (await Server.SendOkAsync("GET", "/v1/job/train?namespace=lab")).GetProperty("NodePool").GetString();
 }

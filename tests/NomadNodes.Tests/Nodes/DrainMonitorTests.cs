@@ -12,7 +12,7 @@ namespace NomadNodes.Tests.Nodes;
 /// </summary>
 public sealed class DrainMonitorTests
 {
-    private const string Drained = ControlServer.NodeId;
+    private const string Drained = TestServer.NodeId;
 
     // Loops of blocking queries that never end would keep the suite waiting.
     private const int MostRounds = 200;
@@ -34,8 +34,7 @@ public sealed class DrainMonitorTests
     [MemberData(nameof(Drains))]
     public async Task BothLoopsEnd_IfTheNodeRunsServiceBatchAndSystemJobs(string spec, string[] left)
     {
-        await using var own = await DedicatedServer.StartAsync(settings => settings with { Simulation = Quick(settings.Simulation) });
-        var server = own.Server;
+        await using var server = await TestServer.StartAsync(settings => settings with { Simulation = Quick(settings.Simulation) });
         await FillAsync(server);
 
         var index = await DrainAsync(server, spec);
@@ -61,7 +60,7 @@ public sealed class DrainMonitorTests
     };
 
     // All of it runs on the first node, because the second one comes when it is placed.
-    private static async Task FillAsync(ControlServer server)
+    private static async Task FillAsync(TestServer server)
     {
         await server.RegisterAsync(Drained, ", " + Machine);
         const string Slowly = """ "Migrate": {"MaxParallel": 1, "MinHealthyTime": 1, "HealthyDeadline": 60000000000},""";
@@ -72,7 +71,7 @@ public sealed class DrainMonitorTests
             ("every", "system", 1, ""),
         })
         {
-            await server.ControlAsync("PUT", "/v1/jobs", $$"""
+            await server.SendOkAsync("PUT", "/v1/jobs", $$"""
                 {"Job": {"ID": "{{id}}", "Type": "{{type}}", "TaskGroups": [{"Name": "g", "Count": {{count}},{{migrate}}
                  "Tasks": [{"Name": "t", "Driver": "mock_driver", "Resources": {"CPU": 100, "MemoryMB": 32} }]}]} }
                 """);
@@ -84,17 +83,17 @@ public sealed class DrainMonitorTests
             allocs =>
                 allocs.GetArrayLength() == 4
                 && allocs.EnumerateArray().All(alloc => alloc.GetProperty("ClientStatus").GetString() == "running"));
-        await server.RegisterAsync(ControlServer.OtherId, ", " + Machine);
+        await server.RegisterAsync(TestServer.OtherId, ", " + Machine);
     }
 
-    private static async Task<ulong> DrainAsync(ControlServer server, string spec)
+    private static async Task<ulong> DrainAsync(TestServer server, string spec)
     {
-        var response = await server.ControlAsync("PUT", $"/v1/node/{Drained}/drain", $$"""{"DrainSpec": {{spec}}}""");
+        var response = await server.SendOkAsync("PUT", $"/v1/node/{Drained}/drain", $$"""{"DrainSpec": {{spec}}}""");
         return response.GetProperty("Index").GetUInt64();
     }
 
     // From the index of the drain on, until the strategy is gone.
-    private static async Task WatchNodeAsync(ControlServer server, ulong index)
+    private static async Task WatchNodeAsync(TestServer server, ulong index)
     {
         for (var round = 0; round < MostRounds; round++)
         {
@@ -109,7 +108,7 @@ public sealed class DrainMonitorTests
     }
 
     // From the present on, until nothing is left that has to move.
-    private static async Task WatchAllocationsAsync(ControlServer server, string[] left)
+    private static async Task WatchAllocationsAsync(TestServer server, string[] left)
     {
         var index = 0ul;
         for (var round = 0; round < MostRounds; round++)
@@ -126,7 +125,7 @@ public sealed class DrainMonitorTests
         Assert.Fail("The allocations do not end.");
     }
 
-    private static async Task UntilAsync(ControlServer server, string path, Func<JsonElement, bool> holds)
+    private static async Task UntilAsync(TestServer server, string path, Func<JsonElement, bool> holds)
     {
         var index = 0ul;
         for (var round = 0; round < MostRounds; round++)
@@ -141,7 +140,7 @@ public sealed class DrainMonitorTests
         Assert.Fail($"{path} does not get there.");
     }
 
-    private static async Task<string[]> LiveJobsAsync(ControlServer server)
+    private static async Task<string[]> LiveJobsAsync(TestServer server)
     {
         var (_, allocs) = await ReadAsync(server, $"/v1/node/{Drained}/allocations", 0);
         return
@@ -153,7 +152,7 @@ public sealed class DrainMonitorTests
         ];
     }
 
-    private static async Task<(ulong Index, JsonElement Body)> ReadAsync(ControlServer server, string path, ulong index)
+    private static async Task<(ulong Index, JsonElement Body)> ReadAsync(TestServer server, string path, ulong index)
     {
         using var response = await server.Client.GetAsync(
             new Uri($"{path}{(path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}index={index}", UriKind.Relative));

@@ -1,6 +1,7 @@
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Nodes;
 
@@ -31,26 +32,26 @@ public sealed class HiddenMetadataTests : IDisposable
     {
         var server = await StartAsync();
         await HideAsync(server);
-        var exported = await server.ControlAsync("GET", "/_emulator/state?secrets=true");
-        await server.ControlAsync("PUT", "/_emulator/snapshots/hidden");
+        var exported = await server.SendOkAsync("GET", "/_emulator/state?secrets=true");
+        await server.SendOkAsync("PUT", "/_emulator/snapshots/hidden");
 
-        await server.ControlAsync("PUT", "/_emulator/state", exported.GetRawText());
+        await server.SendOkAsync("PUT", "/_emulator/state", exported.GetRawText());
         await AssertLayersAsync(server);
-        await server.ControlAsync("POST", "/_emulator/snapshots/hidden/restore");
+        await server.SendOkAsync("POST", "/_emulator/snapshots/hidden/restore");
         await AssertLayersAsync(server);
         await server.DisposeAsync();
     }
 
-    private static async Task HideAsync(ControlServer server)
+    private static async Task HideAsync(TestServer server)
     {
-        await server.ControlAsync(
+        await server.SendOkAsync(
             "PUT", "/_emulator/nodes", $$$"""{"ID": "{{{Id}}}", "Status": "ready", "Meta": {"a": "1", "b": "2", "c": "3"}}""");
-        await server.ControlAsync("POST", MetadataPath, """{"Meta": {"a": "moved", "b": null, "d": "new"}}""");
+        await server.SendOkAsync("POST", MetadataPath, """{"Meta": {"a": "moved", "b": null, "d": "new"}}""");
     }
 
-    private static async Task AssertLayersAsync(ControlServer server)
+    private static async Task AssertLayersAsync(TestServer server)
     {
-        var layers = await server.ControlAsync("GET", MetadataPath);
+        var layers = await server.SendOkAsync("GET", MetadataPath);
         Assert.Equal(["a=1", "b=2", "c=3"], Pairs("Static"));
         Assert.Equal(["a=moved", "c=3", "d=new"], Pairs("Meta"));
         Assert.DoesNotContain("HiddenMeta", (await server.ReadNodeAsync(Id)).GetRawText(), StringComparison.Ordinal);
@@ -59,7 +60,7 @@ public sealed class HiddenMetadataTests : IDisposable
             layers.GetProperty(layer).EnumerateObject().Select(pair => $"{pair.Name}={pair.Value}").Order(StringComparer.Ordinal);
     }
 
-    private Task<ControlServer> StartAsync() => ControlServer.StartAsync(settings => settings with
+    private Task<TestServer> StartAsync() => TestServer.StartAsync(settings => settings with
     {
         Data = new DataSettings { Directory = _directory.Path, Synchronous = Durability.Off },
     });

@@ -2,6 +2,7 @@ using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Nodes;
 
@@ -16,12 +17,12 @@ public sealed class LocalMetadataTests : IDisposable
     public async Task Metadata_ThatWasSetAtRunTime_SurvivesARestart()
     {
         var first = await StartAsync("rack=r1", "team=a");
-        await first.ControlAsync("POST", "/v1/client/metadata", """{"Meta": {"rack": "r2", "team": null, "new": "x"}}""");
+        await first.SendOkAsync("POST", "/v1/client/metadata", """{"Meta": {"rack": "r2", "team": null, "new": "x"}}""");
         await first.DisposeAsync();
 
         var second = await StartAsync("rack=r1", "team=a", "later=b");
-        var response = await second.ControlAsync("GET", "/v1/client/metadata");
-        var node = (await second.ControlAsync("GET", "/v1/nodes?meta=true"))[0].GetProperty("ID").GetString()!;
+        var response = await second.SendOkAsync("GET", "/v1/client/metadata");
+        var node = (await second.SendOkAsync("GET", "/v1/nodes?meta=true"))[0].GetProperty("ID").GetString()!;
         var meta = (await second.ReadNodeAsync(node)).GetProperty("Meta");
         await second.DisposeAsync();
 
@@ -32,16 +33,16 @@ public sealed class LocalMetadataTests : IDisposable
 
     private static string? Text(JsonElement map, string key) => map.GetProperty(key).GetString();
 
-    private async Task<ControlServer> StartAsync(params string[] meta)
+    private async Task<TestServer> StartAsync(params string[] meta)
     {
-        var server = await ControlServer.StartAsync(settings => settings with
+        var server = await TestServer.StartAsync(settings => settings with
         {
             Client = new ClientSettings { Enabled = true, Meta = meta },
             Clock = new ClockSettings { Mode = ClockMode.Manual },
             Data = new DataSettings { Directory = _directory.Path, Synchronous = Durability.Off },
         });
         // Ends when the node has registered.
-        await server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
         return server;
     }
 }

@@ -8,20 +8,20 @@ namespace NomadNodes.Tests.Nodes;
 /// <summary>The responses of simulated clients.</summary>
 public sealed class NodeClientsApiTests
 {
-    private const string Node = ControlServer.NodeId;
+    private const string Node = TestServer.NodeId;
 
     [Fact]
     public async Task Stats_AreThoseOfTheMachine()
     {
-        await using var own = await DedicatedServer.StartAsync();
-        await own.Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready"}], "Fill": true}""");
-        var megabytes = (await own.Server.ControlAsync("GET", $"/v1/node/{Node}"))
+        await using var server = await TestServer.StartAsync();
+        await server.SendOkAsync("PUT", "/_emulator/nodes", $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready"}], "Fill": true}""");
+        var megabytes = (await server.SendOkAsync("GET", $"/v1/node/{Node}"))
             .GetProperty("NodeResources")
             .GetProperty("Memory")
             .GetProperty("MemoryMB")
             .GetInt64();
 
-        var stats = await own.Server.ControlAsync("GET", $"/v1/client/stats?node_id={Node}");
+        var stats = await server.SendOkAsync("GET", $"/v1/client/stats?node_id={Node}");
 
         Assert.Equal(
             ["Memory", "CPU", "DiskStats", "AllocDirStats", "DeviceStats", "Uptime", "Timestamp", "CPUTicksConsumed"],
@@ -38,25 +38,25 @@ public sealed class NodeClientsApiTests
     [InlineData("gc")]
     public async Task Client_IsUnreachable_OnRequest(string what)
     {
-        await using var own = await DedicatedServer.StartAsync();
-        await own.Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "ready"}""");
-        Assert.Equal(HttpStatusCode.OK, (await own.Server.SendAsync("GET", $"/v1/client/{what}?node_id={Node}")).Status);
+        await using var server = await TestServer.StartAsync();
+        await server.SendOkAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "ready"}""");
+        Assert.Equal(HttpStatusCode.OK, (await server.SendAsync("GET", $"/v1/client/{what}?node_id={Node}")).Status);
 
-        await own.Server.ControlAsync("PUT", $"/_emulator/node/{Node}/reachable", """{"Reachable": false}""");
+        await server.SendOkAsync("PUT", $"/_emulator/node/{Node}/reachable", """{"Reachable": false}""");
 
-        Assert.Equal((HttpStatusCode.NotFound, "No path to node"), await own.Server.SendAsync("GET", $"/v1/client/{what}?node_id={Node}"));
+        Assert.Equal((HttpStatusCode.NotFound, "No path to node"), await server.SendAsync("GET", $"/v1/client/{what}?node_id={Node}"));
     }
 
     [Fact]
     public async Task Metadata_IsChanged_AndShownByTheNode()
     {
-        await using var own = await DedicatedServer.StartAsync();
-        await own.Server.ControlAsync(
+        await using var server = await TestServer.StartAsync();
+        await server.SendOkAsync(
             "PUT",
             "/_emulator/nodes",
             $$$"""{"ID": "{{{Node}}}", "Status": "ready", "Meta": {"rack": "r1", "row": "1"}}""");
 
-        var changed = await own.Server.ControlAsync(
+        var changed = await server.SendOkAsync(
             "POST",
             $"/v1/client/metadata?node_id={Node}",
             """{"Meta": {"rack": null, "a.b": "c", "none": null}}""");
@@ -65,8 +65,8 @@ public sealed class NodeClientsApiTests
             """{"Meta":{"a.b":"c","row":"1"},"Dynamic":{"rack":null,"a.b":"c"},"Static":{"rack":"r1","row":"1"}}""",
             changed.GetRawText());
         Assert.Equal(
-            """{"a.b":"c","row":"1"}""", (await own.Server.ControlAsync("GET", $"/v1/node/{Node}")).GetProperty("Meta").GetRawText());
-        Assert.Equal(changed.GetRawText(), (await own.Server.SendAsync("GET", $"/v1/client/metadata?node_id={Node}")).Text);
+            """{"a.b":"c","row":"1"}""", (await server.SendOkAsync("GET", $"/v1/node/{Node}")).GetProperty("Meta").GetRawText());
+        Assert.Equal(changed.GetRawText(), (await server.SendAsync("GET", $"/v1/client/metadata?node_id={Node}")).Text);
     }
 
     [Theory]
@@ -76,45 +76,45 @@ public sealed class NodeClientsApiTests
     [InlineData("""{"Meta": {"a..b": "x"}}""", "\"a..b\" is invalid; metadata keys must be valid dotted hcl identifiers")]
     public async Task Metadata_IsRejected_IfItOrItsKeysAreNotValid(string body, string text)
     {
-        await using var own = await DedicatedServer.StartAsync();
-        await own.Server.ControlAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "ready"}""");
+        await using var server = await TestServer.StartAsync();
+        await server.SendOkAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{Node}}", "Status": "ready"}""");
 
-        Assert.Equal((HttpStatusCode.BadRequest, text), await own.Server.SendAsync("POST", $"/v1/client/metadata?node_id={Node}", body));
+        Assert.Equal((HttpStatusCode.BadRequest, text), await server.SendAsync("POST", $"/v1/client/metadata?node_id={Node}", body));
     }
 
     [Fact]
     public async Task Client_IsTheAgentsOwn_IfNoNodeIsNamed()
     {
-        await using var own = await DedicatedServer.StartAsync(settings => settings with
+        await using var server = await TestServer.StartAsync(settings => settings with
         {
             Client = new ClientSettings { Enabled = true, Meta = ["rack=r1"] },
             Clock = new ClockSettings { Mode = ClockMode.Manual },
         });
-        await own.Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
-        var id = (await own.Server.ControlAsync("GET", "/v1/nodes"))[0].GetProperty("ID").GetString();
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
+        var id = (await server.SendOkAsync("GET", "/v1/nodes"))[0].GetProperty("ID").GetString();
 
         foreach (var what in new[] { "stats", "metadata", "identity", "gc" })
         {
             Assert.Equal(
-                await own.Server.SendAsync("GET", $"/v1/client/{what}?node_id={id}"),
-                await own.Server.SendAsync("GET", $"/v1/client/{what}"));
+                await server.SendAsync("GET", $"/v1/client/{what}?node_id={id}"),
+                await server.SendAsync("GET", $"/v1/client/{what}"));
         }
 
-        var changed = await own.Server.ControlAsync("POST", "/v1/client/metadata", """{"Meta": {"rack": "r2"}}""");
+        var changed = await server.SendOkAsync("POST", "/v1/client/metadata", """{"Meta": {"rack": "r2"}}""");
         Assert.Equal("r2", changed.GetProperty("Meta").GetProperty("rack").GetString());
-        Assert.Equal((HttpStatusCode.OK, "{}"), await own.Server.SendAsync("PUT", "/v1/client/identity/renew"));
-        Assert.Equal("Unknown node " + Node, (await own.Server.SendAsync("GET", $"/v1/client/stats?node_id={Node}")).Text);
+        Assert.Equal((HttpStatusCode.OK, "{}"), await server.SendAsync("PUT", "/v1/client/identity/renew"));
+        Assert.Equal("Unknown node " + Node, (await server.SendAsync("GET", $"/v1/client/stats?node_id={Node}")).Text);
     }
 
     [Fact]
     public async Task Preflight_IsAccepted_WhereOtherOriginsMayRead()
     {
-        await using var own = await DedicatedServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
         using var request = new HttpRequestMessage(HttpMethod.Options, "/v1/client/stats");
         request.Headers.Add("Origin", "http://x.test");
         request.Headers.Add("Access-Control-Request-Method", "GET");
 
-        using var response = await own.Server.Client.SendAsync(request);
+        using var response = await server.Client.SendAsync(request);
 
         Assert.Equal(HttpStatusCode.NoContent, response.StatusCode);
         Assert.Equal(["*"], response.Headers.GetValues("Access-Control-Allow-Origin"));
@@ -124,12 +124,12 @@ public sealed class NodeClientsApiTests
     [Fact]
     public async Task Unknown_IsCounted_ForEveryReader()
     {
-        await using var own = await DedicatedServer.StartAsync();
-        await own.Server.SendAsync("GET", "/v1/nope?a=b");
-        await own.Server.SendAsync("GET", "/v1/nope");
-        await own.Server.SendAsync("GET", "/v1/nodes");
+        await using var server = await TestServer.StartAsync();
+        await server.SendAsync("GET", "/v1/nope?a=b");
+        await server.SendAsync("GET", "/v1/nope");
+        await server.SendAsync("GET", "/v1/nodes");
 
-        var requests = (await own.Server.ControlAsync("GET", "/_emulator")).GetProperty("Requests");
+        var requests = (await server.SendOkAsync("GET", "/_emulator")).GetProperty("Requests");
 
         Assert.Equal("""{"Count":3,"Unknown":{"GET /v1/nope":2}}""", requests.GetRawText());
     }
@@ -139,11 +139,11 @@ public sealed class NodeClientsApiTests
     [InlineData("POST", "/v1/deployment/cancel/" + Node)]
     public async Task Unserved_IsCounted_BelowWhatIsServed(string method, string path)
     {
-        await using var own = await DedicatedServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
 
-        Assert.Equal((HttpStatusCode.NotFound, ""), await own.Server.SendAsync(method, path, "{}"));
+        Assert.Equal((HttpStatusCode.NotFound, ""), await server.SendAsync(method, path, "{}"));
 
-        var unknown = (await own.Server.ControlAsync("GET", "/_emulator")).GetProperty("Requests").GetProperty("Unknown");
+        var unknown = (await server.SendOkAsync("GET", "/_emulator")).GetProperty("Requests").GetProperty("Unknown");
         Assert.Equal($$"""{"{{method}} {{path}}":1}""", unknown.GetRawText());
     }
 }

@@ -17,8 +17,8 @@ public sealed class ApiDocumentTests
     [Fact]
     public async Task Document_HasExactlyTheEndpointsOfTheServer()
     {
-        await using var app = await TestServer.StartAsync();
-        var document = await ReadAsync(app);
+        await using var server = await TestServer.StartAsync();
+        var document = await ReadAsync(server);
 
         var said = document.Paths.SelectMany(path => path.Value.Operations!.Keys.Select(method => $"{method} {path.Key}"));
         var there = SharedPipeline.Endpoints.Where(IsOurs).SelectMany(EndpointNames);
@@ -37,8 +37,8 @@ public sealed class ApiDocumentTests
     [Fact]
     public async Task EveryOperation_HasItsPathParametersAnExampleAndItsErrors()
     {
-        await using var app = await TestServer.StartAsync();
-        var document = await ReadAsync(app);
+        await using var server = await TestServer.StartAsync();
+        var document = await ReadAsync(server);
 
         Assert.All(Operations(document), one =>
         {
@@ -62,8 +62,8 @@ public sealed class ApiDocumentTests
     [Fact]
     public async Task Reads_SayTheirHeaders()
     {
-        await using var app = await TestServer.StartAsync();
-        var list = (await ReadAsync(app)).Paths["/v1/nodes"].Operations![HttpMethod.Get];
+        await using var server = await TestServer.StartAsync();
+        var list = (await ReadAsync(server)).Paths["/v1/nodes"].Operations![HttpMethod.Get];
 
         Assert.Equal(
             ["X-Nomad-Index", "X-Nomad-Knownleader", "X-Nomad-Lastcontact", "X-Nomad-Nexttoken"],
@@ -73,8 +73,8 @@ public sealed class ApiDocumentTests
     [Fact]
     public async Task CommonParametersAndErrors_AreReferences()
     {
-        await using var app = await TestServer.StartAsync();
-        var list = (await ReadAsync(app)).Paths["/v1/nodes"].Operations![HttpMethod.Get];
+        await using var server = await TestServer.StartAsync();
+        var list = (await ReadAsync(server)).Paths["/v1/nodes"].Operations![HttpMethod.Get];
 
         var reverse = Assert.IsType<OpenApiParameterReference>(list.Parameters!.Single(parameter => parameter.Name == "reverse"));
         Assert.Equal(JsonSchemaType.Boolean, reverse.Schema!.Type);
@@ -86,8 +86,8 @@ public sealed class ApiDocumentTests
     [Fact]
     public async Task Tokens_AreOptionalSecuritySchemes()
     {
-        await using var app = await TestServer.StartAsync();
-        var document = await ReadAsync(app);
+        await using var server = await TestServer.StartAsync();
+        var document = await ReadAsync(server);
         static IEnumerable<string?> Names(IList<OpenApiSecurityRequirement>? security) =>
             security!.Select(one => one.Keys.Select(scheme => scheme.Name ?? scheme.Scheme).SingleOrDefault());
 
@@ -146,8 +146,8 @@ public sealed class ApiDocumentTests
     [Fact]
     public async Task ExportedState_FitsItsSchema()
     {
-        await using var app = await TestServer.StartAsync(TestServer.Settings with { Seed = "demo" });
-        using var client = new HttpClient { BaseAddress = app.Address };
+        await using var server = await TestServer.StartAsync(settings => TestServer.WithoutSimulation(settings) with { Seed = "demo" });
+        using var client = new HttpClient { BaseAddress = server.Address };
         var state = JsonSerializer.Deserialize<JsonElement>(await client.GetStringAsync("/_emulator/state"));
         var schema = Document.GetProperty("components").GetProperty("schemas").GetProperty("StateDocument");
 
@@ -157,8 +157,8 @@ public sealed class ApiDocumentTests
     [Fact]
     public async Task SwaggerPage_IsThere()
     {
-        await using var app = await TestServer.StartAsync();
-        using var client = new HttpClient { BaseAddress = app.Address };
+        await using var server = await TestServer.StartAsync();
+        using var client = new HttpClient { BaseAddress = server.Address };
 
         Assert.Contains("NomadNodes", await client.GetStringAsync("/swagger/index.html"));
     }
@@ -169,9 +169,9 @@ public sealed class ApiDocumentTests
             .SelectMany(path => path.Value.EnumerateObject())
             .Select(operation => operation.Value);
 
-    private static async Task<OpenApiDocument> ReadAsync(ServerApp app)
+    private static async Task<OpenApiDocument> ReadAsync(TestServer server)
     {
-        using var client = new HttpClient { BaseAddress = app.Address };
+        using var client = new HttpClient { BaseAddress = server.Address };
         var read = OpenApiDocument.Parse(await client.GetStringAsync("/openapi/v1.json"));
         Assert.Empty(read.Diagnostic!.Errors);
         return read.Document!;

@@ -43,8 +43,8 @@ public sealed class DescribedResponsesTests
     [InlineData("empty")]
     public async Task Reads_AreDescribed(string seed)
     {
-        await using var app = await TestServer.StartAsync(TestServer.Settings with { Seed = seed });
-        using var client = new HttpClient { BaseAddress = app.Address };
+        await using var server = await TestServer.StartAsync(settings => TestServer.WithoutSimulation(settings) with { Seed = seed });
+        using var client = new HttpClient { BaseAddress = server.Address };
         var templates = CheckedInDocument.Root.GetProperty("paths").EnumerateObject()
             .Where(path => path.Value.TryGetProperty("get", out _) && !Waiting.Any(path.Name.Contains))
             .Select(path => path.Name);

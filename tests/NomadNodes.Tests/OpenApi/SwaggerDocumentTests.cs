@@ -68,8 +68,8 @@ public sealed class SwaggerDocumentTests
     [Fact]
     public async Task Library_ServesTheFilesOfThePage()
     {
-        await using var app = await TestServer.StartAsync();
-        using var client = new HttpClient { BaseAddress = app.Address };
+        await using var server = await TestServer.StartAsync();
+        using var client = new HttpClient { BaseAddress = server.Address };
         var page = await client.GetStringAsync("/swagger/index.html");
 
         Assert.Equal(SwaggerDocument.Json, await client.GetByteArrayAsync("/swagger/page.json"));

@@ -26,8 +26,8 @@ public sealed class TryItOutTests
     public async Task Execute_GivesAMeaningfulResponse(string name)
     {
         var operation = PageOperation.All[name];
-        await using var app = await TestServer.StartAsync(TestServer.Settings with { Seed = "demo", Simulation = new() });
-        using var client = new HttpClient { BaseAddress = app.Address, Timeout = TimeSpan.FromSeconds(20) };
+        await using var server = await TestServer.StartAsync(settings => settings with { Seed = "demo" });
+        using var client = new HttpClient { BaseAddress = server.Address, Timeout = TimeSpan.FromSeconds(20) };
         var example = await TakeStepsAsync(client, operation);
         // The document leaves out an example that is an empty object, and Swagger UI derives it from the schema.
         using var request = MessageOf(example with { Body = example.Body ?? (operation.HasBody ? "{}" : null) });

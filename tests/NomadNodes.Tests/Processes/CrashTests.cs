@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.Tests.Simulation;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
@@ -41,12 +42,10 @@ public sealed class CrashTests : IDisposable
                 await agent.EndAsync();
             }
 
-            await using var server = await ServerApp.StartAsync(new ServerSettings
+            await using var server = await TestServer.StartAsync(settings => settings with
             {
-                Http = new HttpSettings { Port = 0 },
                 Data = new DataSettings { Directory = _directory.Data },
                 Clock = new ClockSettings { Mode = ClockMode.Manual },
-                Log = new LogSettings { Level = LogDetail.Off },
             });
             await server.Cluster.Lifecycle.SettleAsync(CancellationToken.None);
             SettledState.Check(server.Cluster.Store.Current, server.Cluster.Get<ClockDriver>().Clock.GetUtcNow());

@@ -11,7 +11,7 @@ namespace NomadNodes.Tests.Program;
 
 public sealed class ProbeCommandTests : IAsyncLifetime
 {
-    private readonly ControlServer _server = new(settings => settings with { Control = new ControlSettings { Token = "t" } });
+    private readonly TestServer _server = new(settings => settings with { Control = new ControlSettings { Token = "t" } });
 
     public Task InitializeAsync() => _server.InitializeAsync();
 
@@ -53,7 +53,7 @@ public sealed class ProbeCommandTests : IAsyncLifetime
             }
             : new TlsSettings();
         var settings = new ServerSettings();
-        var server = await ControlServer.StartAsync(given => settings = given with
+        var server = await TestServer.StartAsync(given => settings = given with
         {
             Control = new ControlSettings { Access = access, Token = token },
             Acl = new AclSettings { Enabled = true },
@@ -77,7 +77,7 @@ public sealed class ProbeCommandTests : IAsyncLifetime
             CaFile = certificates.RootFile,
             VerifyClient = true,
         };
-        var server = await ControlServer.StartAsync(settings => settings with { Http = settings.Http with { Tls = tls } });
+        var server = await TestServer.StartAsync(settings => settings with { Http = settings.Http with { Tls = tls } });
 
         var result = await RunAsync(new ServerSettings { Http = new HttpSettings { Port = server.Port, Tls = tls } });
 
@@ -145,10 +145,10 @@ public sealed class ProbeCommandTests : IAsyncLifetime
     [Fact]
     public async Task Probe_Fails_IfNoServerListens()
     {
-        using var taken = new TcpListener(IPAddress.Loopback, 0);
-        taken.Start();
-        var port = ((IPEndPoint)taken.LocalEndpoint).Port;
-        taken.Stop();
+        // The port stays bound, so no other test can listen on it.
+        using var taken = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        taken.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        var port = ((IPEndPoint)taken.LocalEndPoint!).Port;
 
         var (code, errors) = await ProbeAsync(null, $"http://127.0.0.1:{port}/");
 

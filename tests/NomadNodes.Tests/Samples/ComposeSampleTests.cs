@@ -19,11 +19,11 @@ public sealed class ComposeSampleTests
     {
         var (settings, errors) = SettingsBinder.Bind(new ConfigurationBuilder().AddInMemoryCollection(SettingsOfTheFile()).Build());
         Assert.Empty(errors);
-        await using var app = await TestServer.StartAsync(settings with { Http = TestServer.Settings.Http, Log = TestServer.Settings.Log });
+        await using var server = await TestServer.StartAsync(test => settings with { Http = test.Http, Log = test.Log });
 
         var (code, output) = await SampleRun.RunAsync(
             Folder,
-            new Dictionary<string, string> { ["NOMAD_ADDR"] = app.Address.ToString().TrimEnd('/') },
+            new Dictionary<string, string> { ["NOMAD_ADDR"] = server.Address.ToString().TrimEnd('/') },
             "./check.sh");
 
         Assert.True(code == 0, output);

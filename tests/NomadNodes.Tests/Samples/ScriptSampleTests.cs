@@ -6,8 +6,6 @@ namespace NomadNodes.Tests.Samples;
 /// <summary>The samples in other languages, with the tests that they bring along, against a server of this process.</summary>
 public sealed class ScriptSampleTests
 {
-    private static readonly ServerSettings Settings = TestServer.Settings with { Simulation = new SimulationSettings() };
-
     [ToolsFact("sh", "curl")]
     public Task Shell_Passes() => PassesAsync("shell", "ok: a node that is not there is an error", "./test.sh");
 
@@ -22,11 +20,11 @@ public sealed class ScriptSampleTests
     /// <param name="command">What runs its tests.</param>
     private static async Task PassesAsync(string folder, string sign, params string[] command)
     {
-        await using var app = await TestServer.StartAsync(Settings);
+        await using var server = await TestServer.StartAsync();
 
         var (code, output) = await SampleRun.RunAsync(
             Repository.PathOf("samples", folder),
-            new Dictionary<string, string> { ["NOMAD_ADDR"] = app.Address.ToString().TrimEnd('/') },
+            new Dictionary<string, string> { ["NOMAD_ADDR"] = server.Address.ToString().TrimEnd('/') },
             command);
 
         Assert.True(code == 0, output);

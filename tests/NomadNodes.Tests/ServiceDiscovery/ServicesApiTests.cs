@@ -9,90 +9,88 @@ namespace NomadNodes.Tests.ServiceDiscovery;
 /// <summary>The services that simulated clients register.</summary>
 public sealed class ServicesApiTests : IAsyncLifetime
 {
-    private const string Node = ControlServer.NodeId;
+    private const string Node = TestServer.NodeId;
 
-    private DedicatedServer _dedicated = null!;
-
-    private ControlServer Server => _dedicated.Server;
+    private TestServer _server = null!;
 
     public async Task InitializeAsync()
     {
-        _dedicated = await DedicatedServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
-        await Server.ControlAsync(
+        _server = await TestServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
+        await _server.SendOkAsync(
             "PUT",
             "/_emulator/nodes",
             $$"""{"Nodes": [{"ID": "{{Node}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
-        await Server.ControlAsync("PUT", "/v1/jobs", """
+        await _server.SendOkAsync("PUT", "/v1/jobs", """
             {"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Networks": [{"DynamicPorts": [{"Label": "http"}]}],
               "Services": [{"Name": "web", "Provider": "nomad", "PortLabel": "http", "Tags": ["a"]}],
               "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"},
                "Services": [{"Name": "admin", "Provider": "nomad", "PortLabel": "http"}]}]}]}}
             """);
-        await Server.ControlAsync("PUT", "/v1/jobs", """
+        await _server.SendOkAsync("PUT", "/v1/jobs", """
             {"Job": {"ID": "other", "TaskGroups": [{"Name": "g", "Services": [{"Name": "other", "Provider": "consul"}],
              "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}
             """);
         await AdvanceAsync();
     }
 
-    public async Task DisposeAsync() => await _dedicated.DisposeAsync();
+    public async Task DisposeAsync() => await _server.DisposeAsync();
 
     [Fact]
     public async Task Services_AreRegistered_WhileTheAllocationRuns()
     {
-        var alloc = (await Server.ControlAsync("GET", "/v1/job/web/allocations"))[0].GetProperty("ID").GetString();
+        var alloc = (await _server.SendOkAsync("GET", "/v1/job/web/allocations"))[0].GetProperty("ID").GetString();
 
         Assert.Equal(
             ["admin", "web"],
-            (await Server.ControlAsync("GET", "/v1/services"))[0]
+            (await _server.SendOkAsync("GET", "/v1/services"))[0]
                 .GetProperty("Services")
                 .EnumerateArray()
                 .Select(service => service.GetProperty("ServiceName").GetString()));
-        var web = (await Server.ControlAsync("GET", "/v1/service/web"))[0];
+        var web = (await _server.SendOkAsync("GET", "/v1/service/web"))[0];
         Assert.Equal($"_nomad-task-{alloc}-group-g-web-http", web.GetProperty("ID").GetString());
         Assert.InRange(web.GetProperty("Port").GetInt32(), 20_000, 32_000);
         Assert.Equal(
             $"_nomad-task-{alloc}-t-admin-http",
-            (await Server.ControlAsync("GET", "/v1/service/admin"))[0].GetProperty("ID").GetString());
-        Assert.Equal(2, (await Server.ControlAsync("GET", $"/v1/allocation/{alloc}/services")).GetArrayLength());
+            (await _server.SendOkAsync("GET", "/v1/service/admin"))[0].GetProperty("ID").GetString());
+        Assert.Equal(2, (await _server.SendOkAsync("GET", $"/v1/allocation/{alloc}/services")).GetArrayLength());
 
-        await Server.ControlAsync("DELETE", "/v1/job/web");
+        await _server.SendOkAsync("DELETE", "/v1/job/web");
         await AdvanceAsync();
 
-        Assert.Equal("[]", (await Server.SendAsync("GET", "/v1/services")).Text);
+        Assert.Equal("[]", (await _server.SendAsync("GET", "/v1/services")).Text);
     }
 
     [Fact]
     public async Task Services_AreGone_IfTheNodeIsDown()
     {
-        await Server.ControlAsync("PUT", $"/_emulator/node/{Node}/status", """{"Status": "down"}""");
+        await _server.SendOkAsync("PUT", $"/_emulator/node/{Node}/status", """{"Status": "down"}""");
         await AdvanceAsync();
 
-        Assert.Equal("[]", (await Server.SendAsync("GET", "/v1/service/web")).Text);
+        Assert.Equal("[]", (await _server.SendAsync("GET", "/v1/service/web")).Text);
     }
 
     [Fact]
     public async Task Services_ArePartOfTheExportedState()
     {
-        var before = (await Server.SendAsync("GET", "/v1/job/web/services")).Text;
-        var document = (await Server.SendAsync("GET", "/_emulator/state?secrets=true")).Text;
-        await Server.ControlAsync("POST", "/_emulator/reset");
+        var before = (await _server.SendAsync("GET", "/v1/job/web/services")).Text;
+        var document = (await _server.SendAsync("GET", "/_emulator/state?secrets=true")).Text;
+        await _server.SendOkAsync("POST", "/_emulator/reset");
 
-        await Server.ControlAsync("PUT", "/_emulator/state", document);
+        await _server.SendOkAsync("PUT", "/_emulator/state", document);
 
-        Assert.Equal(before, (await Server.SendAsync("GET", "/v1/job/web/services")).Text);
+        Assert.Equal(before, (await _server.SendAsync("GET", "/v1/job/web/services")).Text);
     }
 
     [Fact]
     public async Task Events_FollowTheStart_AnUpdateInPlace_AndTheStop()
     {
-        using var stream = await RawStream.OpenAsync(Server.Port, $"?topic=Service:shop&index={Server.Index}");
+        using var stream = await RawStream.OpenAsync(_server.Port, $"?topic=Service:shop&index={_server.Index}");
 
         await RunShopAsync(""" "Tags": ["a"]""");
         var started = await NextEventAsync(stream);
         await RunShopAsync(""" "Tags": ["b"]""");
         var updated = await NextEventAsync(stream);
-        await Server.ControlAsync("DELETE", "/v1/job/store?purge=true");
+        await _server.SendOkAsync("DELETE", "/v1/job/store?purge=true");
         var stopped = await NextEventAsync(stream);
 
         Assert.Equal(("ServiceRegistration", "a"), Summary(started));
@@ -114,7 +112,7 @@ public sealed class ServicesApiTests : IAsyncLifetime
     {
         await RunShopAsync($$""" "Tags": ["{{tag}}"]""", name: "shop-${NOMAD_DC}");
 
-        Assert.Equal(replaced, (await Server.ControlAsync("GET", "/v1/service/shop-dc1"))[0].GetProperty("Tags")[0].GetString());
+        Assert.Equal(replaced, (await _server.SendOkAsync("GET", "/v1/service/shop-dc1"))[0].GetProperty("Tags")[0].GetString());
     }
 
     [Fact]
@@ -124,9 +122,9 @@ public sealed class ServicesApiTests : IAsyncLifetime
         await RunShopAsync(Tags);
         await RunShopAsync(Tags, group: """ "Update": {"Canary": 1}, "Meta": {"release": "2"},""");
         var waiting = await IdsAsync("?filter=canary in Tags");
-        var id = (await Server.ControlAsync("GET", "/v1/job/store/deployment")).GetProperty("ID").GetString();
+        var id = (await _server.SendOkAsync("GET", "/v1/job/store/deployment")).GetProperty("ID").GetString();
 
-        await Server.ControlAsync("PUT", $"/v1/deployment/promote/{id}", $$"""{"DeploymentID": "{{id}}", "All": true}""");
+        await _server.SendOkAsync("PUT", $"/v1/deployment/promote/{id}", $$"""{"DeploymentID": "{{id}}", "All": true}""");
         await AdvanceAsync();
 
         Assert.Equal([Assert.Single(waiting)], await IdsAsync("?filter=live in Tags"));
@@ -138,8 +136,8 @@ public sealed class ServicesApiTests : IAsyncLifetime
         await RunShopAsync(""" "Tags": []""", group: """ "Count": 4, "Update": {"MaxParallel": 4},""");
         var (all, ranked, chosen) = (await IdsAsync(""), await IdsAsync("?choose=9|key"), await IdsAsync("?choose=2|key"));
 
-        var deleted = await Server.SendAsync("DELETE", $"/v1/service/shop/{ranked[3]}");
-        var elsewhere = await Server.SendAsync("DELETE", $"/v1/service/shop/{ranked[2]}?namespace=other");
+        var deleted = await _server.SendAsync("DELETE", $"/v1/service/shop/{ranked[3]}");
+        var elsewhere = await _server.SendAsync("DELETE", $"/v1/service/shop/{ranked[2]}?namespace=other");
 
         Assert.Equal(all, ranked.Order(StringComparer.Ordinal));
         Assert.Equal(ranked[..2], chosen);
@@ -151,9 +149,9 @@ public sealed class ServicesApiTests : IAsyncLifetime
     [Fact]
     public async Task Delete_NeedsAPermission()
     {
-        await Server.ControlAsync("POST", "/_emulator/reset", """{"Acl": true}""");
+        await _server.SendOkAsync("POST", "/_emulator/reset", """{"Acl": true}""");
 
-        Assert.Equal(HttpStatusCode.Forbidden, (await Server.SendAsync("DELETE", "/v1/service/shop/a")).Status);
+        Assert.Equal(HttpStatusCode.Forbidden, (await _server.SendAsync("DELETE", "/v1/service/shop/a")).Status);
     }
 
     private static async Task<JsonElement> NextEventAsync(RawStream stream)
@@ -168,11 +166,11 @@ public sealed class ServicesApiTests : IAsyncLifetime
     }
 
     private async Task<string[]> IdsAsync(string query) =>
-        [.. (await Server.ControlAsync("GET", "/v1/service/shop" + query)).EnumerateArray().Select(one => $"{one.GetProperty("ID")}")];
+        [.. (await _server.SendOkAsync("GET", "/v1/service/shop" + query)).EnumerateArray().Select(one => $"{one.GetProperty("ID")}")];
 
     private async Task RunShopAsync(string service, string name = "shop", string group = "")
     {
-        await Server.ControlAsync("PUT", "/v1/jobs", $$$$"""
+        await _server.SendOkAsync("PUT", "/v1/jobs", $$$$"""
             {"Job": {"ID": "store", "Meta": {"a-b": "${NOMAD_DC}"}, "TaskGroups": [{"Name": "g", {{{{group}}}}
               "Networks": [{"DynamicPorts": [{"Label": "http", "To": 8080}]}],
               "Tasks": [{"Name": "t", "Driver": "docker", "Env": {"OWN": "${NOMAD_NAMESPACE}"},
@@ -181,5 +179,5 @@ public sealed class ServicesApiTests : IAsyncLifetime
         await AdvanceAsync();
     }
 
-    private Task<JsonElement> AdvanceAsync() => Server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "30s"}""");
+    private Task<JsonElement> AdvanceAsync() => _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "30s"}""");
 }

@@ -1,6 +1,7 @@
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.Tests.Emulator;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Simulation;
 
@@ -9,9 +10,9 @@ public sealed class SameHistoryTests : IAsyncLifetime
 {
     private const int Requests = 60;
 
-    private ControlServer _server = null!;
+    private TestServer _server = null!;
 
-    public async Task InitializeAsync() => _server = await ControlServer.StartAsync(settings => settings with
+    public async Task InitializeAsync() => _server = await TestServer.StartAsync(settings => settings with
     {
         Clock = new ClockSettings { Mode = ClockMode.Manual },
         Simulation = new SimulationSettings { Seed = 7, Jitter = 0.5 },
@@ -54,7 +55,7 @@ public sealed class SameHistoryTests : IAsyncLifetime
     {
         // So many that the collection would take longer than the response.
         var nodes = Enumerable.Range(0, 1_000).Select(i => $$"""{"Name": "node-{{i}}", "Status": "down"}""");
-        await _server.ControlAsync("PUT", "/_emulator/nodes", $"[{string.Join(',', nodes)}]");
+        await _server.SendOkAsync("PUT", "/_emulator/nodes", $"[{string.Join(',', nodes)}]");
         Assert.Equal(1_000, _server.App.NodeCount);
 
         await _server.SendAsync("PUT", "/v1/system/gc");
@@ -84,7 +85,7 @@ public sealed class SameHistoryTests : IAsyncLifetime
 
     private async Task<HttpClient> ClientOfAsync(string cluster)
     {
-        await _server.ControlAsync("POST", $"/_emulator/clusters/{cluster}", "{}");
+        await _server.SendOkAsync("POST", $"/_emulator/clusters/{cluster}", "{}");
         var client = new HttpClient { BaseAddress = _server.App.Address };
         client.DefaultRequestHeaders.Add("X-Emulator-Cluster", cluster);
         return client;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
-using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Tests.Support;
@@ -9,37 +8,20 @@ namespace NomadNodes.Tests.Support;
 /// <summary>
 /// A server on a loopback port with a manual clock, and its blocked readers. So only changes wake them, and not the time.
 /// </summary>
-internal sealed class BlockingServer : IAsyncDisposable
+internal sealed class BlockingServer(TestServer server, ManualTimeProvider clock) : IAsyncDisposable
 {
-    private readonly ServerApp _app;
-    private readonly HttpClient _client;
+    public ManualTimeProvider Clock => clock;
 
-    private BlockingServer(ServerApp app, ManualTimeProvider clock)
-    {
-        _app = app;
-        Clock = clock;
-        _client = new HttpClient { BaseAddress = app.Address, Timeout = Timeouts.Long };
-    }
+    public NodeAgents Agents => server.Cluster.Get<NodeAgents>();
 
-    public ManualTimeProvider Clock { get; }
+    public long Runs => server.Cluster.Get<BlockingQuery>().Runs;
 
-    public NodeAgents Agents => _app.Cluster.Get<NodeAgents>();
-
-    public long Runs => _app.Cluster.Get<BlockingQuery>().Runs;
-
-    public int Waiting => _app.Cluster.Get<BlockingQuery>().Waiting;
+    public int Waiting => server.Cluster.Get<BlockingQuery>().Waiting;
 
     public static async Task<BlockingServer> StartAsync()
     {
         var clock = new ManualTimeProvider();
-        var settings = new ServerSettings
-        {
-            Http = new HttpSettings { Port = 0 },
-            Data = new DataSettings { Directory = "" },
-            Log = new LogSettings { Level = LogDetail.Off },
-            Seed = "empty",
-        };
-        return new BlockingServer(await ServerApp.StartAsync(settings, clock), clock);
+        return new BlockingServer(await TestServer.StartAsync(time: clock), clock);
     }
 
     public static string Id(int number) => $"{number:x8}-0000-4000-8000-000000000000";
@@ -55,7 +37,7 @@ internal sealed class BlockingServer : IAsyncDisposable
 
     public async Task<QueryResponse> GetAsync(string target, CancellationToken abort = default)
     {
-        using var response = await _client.GetAsync(target, abort);
+        using var response = await server.Client.GetAsync(target, abort);
         var index = ulong.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture);
         return new QueryResponse((int)response.StatusCode, index, await response.Content.ReadAsStringAsync(abort));
     }
@@ -70,20 +52,11 @@ internal sealed class BlockingServer : IAsyncDisposable
         return response;
     }
 
-    public async Task ResetAsync()
-    {
-        using var empty = new StringContent("");
-        using var response = await _client.PostAsync(new Uri("/_emulator/reset", UriKind.Relative), empty);
-        response.EnsureSuccessStatusCode();
-    }
+    public Task ResetAsync() => server.SendOkAsync("POST", "/_emulator/reset");
 
-    public Task StopAsync() => _app.DisposeAsync().AsTask();
+    public Task StopAsync() => server.App.DisposeAsync().AsTask();
 
-    public async ValueTask DisposeAsync()
-    {
-        _client.Dispose();
-        await _app.DisposeAsync();
-    }
+    public async ValueTask DisposeAsync() => await server.DisposeAsync();
 }
 
 /// <summary>The response to a read.</summary>

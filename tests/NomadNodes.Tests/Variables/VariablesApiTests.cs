@@ -6,18 +6,18 @@ namespace NomadNodes.Tests.Variables;
 /// <summary>Cases of variables that the recordings do not cover.</summary>
 public sealed class VariablesApiTests : IAsyncLifetime
 {
-    private DedicatedServer _dedicated = null!;
+    private TestServer _server = null!;
 
-    public async Task InitializeAsync() => _dedicated = await DedicatedServer.StartAsync();
+    public async Task InitializeAsync() => _server = await TestServer.StartAsync();
 
-    public async Task DisposeAsync() => await _dedicated.DisposeAsync();
+    public async Task DisposeAsync() => await _server.DisposeAsync();
 
     [Theory]
     [InlineData("", "{\"Items\": {\"k\": \"v\"}}", "default")]
     [InlineData("", "{\"Namespace\": \"dev\", \"Items\": {\"k\": \"v\"}}", "dev")]
     [InlineData("?namespace=prod", "{\"Namespace\": \"dev\", \"Items\": {\"k\": \"v\"}}", "prod")]
     public async Task Put_TakesTheNamespaceOfTheQuery_ElseOfTheBody(string query, string body, string ns) =>
-        Assert.Equal(ns, (await _dedicated.Server.ControlAsync("PUT", "/v1/var/a" + query, body)).GetProperty("Namespace").GetString());
+        Assert.Equal(ns, (await _server.SendOkAsync("PUT", "/v1/var/a" + query, body)).GetProperty("Namespace").GetString());
 
     [Theory]
     [InlineData("nomad", 400)]
@@ -29,7 +29,7 @@ public sealed class VariablesApiTests : IAsyncLifetime
     public async Task Put_ValidatesThePath(string path, int status) =>
         Assert.Equal(
             (HttpStatusCode)status,
-            (await _dedicated.Server.SendAsync("PUT", "/v1/var/" + path, """{"Items": {"k": "v"}}""")).Status);
+            (await _server.SendAsync("PUT", "/v1/var/" + path, """{"Items": {"k": "v"}}""")).Status);
 
     [Theory]
     [InlineData(64 * 1024 - 1, 200)]
@@ -37,7 +37,7 @@ public sealed class VariablesApiTests : IAsyncLifetime
     public async Task Put_LimitsTheSizeOfTheItems(int length, int status) =>
         Assert.Equal(
             (HttpStatusCode)status,
-            (await _dedicated.Server.SendAsync("PUT", "/v1/var/a", $$$"""{"Items": {"k": "{{{new string('v', length)}}}"}}""")).Status);
+            (await _server.SendAsync("PUT", "/v1/var/a", $$$"""{"Items": {"k": "{{{new string('v', length)}}}"}}""")).Status);
 
     [Theory]
     [InlineData("VariableMetadata.Path contains \"two\"", "b/two")]
@@ -48,7 +48,7 @@ public sealed class VariablesApiTests : IAsyncLifetime
         await PutAsync("a/one");
         await PutAsync("b/two");
 
-        var listed = await _dedicated.Server.ControlAsync("GET", "/v1/vars?filter=" + Uri.EscapeDataString(filter));
+        var listed = await _server.SendOkAsync("GET", "/v1/vars?filter=" + Uri.EscapeDataString(filter));
 
         Assert.Equal(paths, string.Join(' ', listed.EnumerateArray().Select(variable => variable.GetProperty("Path").GetString())));
     }
@@ -59,9 +59,9 @@ public sealed class VariablesApiTests : IAsyncLifetime
         await PutAsync("app/db");
 
         var found =
-            (await _dedicated.Server.ControlAsync("PUT", "/v1/search", """{"Prefix": "app", "Context": "vars"}""")).GetProperty("Matches");
+            (await _server.SendOkAsync("PUT", "/v1/search", """{"Prefix": "app", "Context": "vars"}""")).GetProperty("Matches");
         var fuzzy =
-            (await _dedicated.Server.ControlAsync("PUT", "/v1/search/fuzzy", """{"Text": "db", "Context": "vars"}"""))
+            (await _server.SendOkAsync("PUT", "/v1/search/fuzzy", """{"Text": "db", "Context": "vars"}"""))
                 .GetProperty("Matches");
 
         Assert.Equal("""{"vars":["app/db"]}""", found.GetRawText());
@@ -71,10 +71,10 @@ public sealed class VariablesApiTests : IAsyncLifetime
     [Fact]
     public async Task Namespace_WithVariables_CannotBeDeleted()
     {
-        await _dedicated.Server.SendAsync("PUT", "/v1/namespace", """{"Name": "dev"}""");
-        await _dedicated.Server.ControlAsync("PUT", "/v1/var/a?namespace=dev", """{"Items": {"k": "v"}}""");
+        await _server.SendAsync("PUT", "/v1/namespace", """{"Name": "dev"}""");
+        await _server.SendOkAsync("PUT", "/v1/var/a?namespace=dev", """{"Items": {"k": "v"}}""");
 
-        var (status, text) = await _dedicated.Server.SendAsync("DELETE", "/v1/namespace/dev");
+        var (status, text) = await _server.SendAsync("DELETE", "/v1/namespace/dev");
 
         Assert.Equal(
             (
@@ -89,25 +89,25 @@ public sealed class VariablesApiTests : IAsyncLifetime
     public async Task State_ContainsVariables_AndTheirItemsOnRequest(string query, string items)
     {
         await PutAsync("a", "a");
-        var state = await _dedicated.Server.ControlAsync("GET", "/_emulator/state" + query);
+        var state = await _server.SendOkAsync("GET", "/_emulator/state" + query);
         await PutAsync("a", "b");
 
-        await _dedicated.Server.ControlAsync("PUT", "/_emulator/state", state.GetRawText());
+        await _server.SendOkAsync("PUT", "/_emulator/state", state.GetRawText());
 
-        var variable = await _dedicated.Server.ControlAsync("GET", "/v1/var/a");
+        var variable = await _server.SendOkAsync("GET", "/v1/var/a");
         Assert.Equal(("8", items), (variable.GetProperty("ModifyIndex").GetRawText(), variable.GetProperty("Items").GetRawText()));
     }
 
     [Fact]
     public async Task Seed_CanContainVariables()
     {
-        await _dedicated.Server.ControlAsync(
+        await _server.SendOkAsync(
             "PUT",
             "/_emulator/state",
             """{"Variables": [{"Path": "a", "Items": {"k": "v"}}, {"Namespace": "dev", "Path": "a", "Items": {"k": "w"}}]}""");
 
-        Assert.Equal("""{"k":"v"}""", (await _dedicated.Server.ControlAsync("GET", "/v1/var/a")).GetProperty("Items").GetRawText());
-        Assert.Equal(2, (await _dedicated.Server.ControlAsync("GET", "/v1/vars?namespace=*")).GetArrayLength());
+        Assert.Equal("""{"k":"v"}""", (await _server.SendOkAsync("GET", "/v1/var/a")).GetProperty("Items").GetRawText());
+        Assert.Equal(2, (await _server.SendOkAsync("GET", "/v1/vars?namespace=*")).GetArrayLength());
     }
 
     [Theory]
@@ -121,12 +121,12 @@ public sealed class VariablesApiTests : IAsyncLifetime
         "Variables[0]: its indexes are only valid in an exported state")]
     public async Task Seed_IsValidated(string variables, string error)
     {
-        var (status, text) = await _dedicated.Server.SendAsync("PUT", "/_emulator/state", $$"""{"Variables": [{{variables}}]}""");
+        var (status, text) = await _server.SendAsync("PUT", "/_emulator/state", $$"""{"Variables": [{{variables}}]}""");
 
         Assert.Equal(HttpStatusCode.BadRequest, status);
         Assert.Contains(error, text, StringComparison.Ordinal);
     }
 
     private async Task PutAsync(string path, string value = "v") =>
-        await _dedicated.Server.ControlAsync("PUT", "/v1/var/" + path, $$$"""{"Items": {"k": "{{{value}}}"}}""");
+        await _server.SendOkAsync("PUT", "/v1/var/" + path, $$$"""{"Items": {"k": "{{{value}}}"}}""");
 }

@@ -11,15 +11,14 @@ namespace NomadNodes.Tests.Versions;
 /// <summary>A version changes only the responses for nodes and node pools of its own cluster.</summary>
 public sealed class VersionIsolationTests
 {
-    private const string Node = "/v1/node/" + ControlServer.NodeId;
+    private const string Node = "/v1/node/" + TestServer.NodeId;
 
     [Fact]
     public async Task CachedBodies_NeverCrossVersions()
     {
-        await using var own = await DedicatedServer.StartAsync(Manual);
-        var server = own.Server;
-        await server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
-        var node = "/v1/node/" + (await server.ControlAsync("GET", "/v1/allocations"))[0].GetProperty("NodeID").GetString();
+        await using var server = await TestServer.StartAsync(Manual);
+        await server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        var node = "/v1/node/" + (await server.SendOkAsync("GET", "/v1/allocations"))[0].GetProperty("NodeID").GetString();
         string[] paths = ["/v1/nodes?resources=true", node, node + "/allocations", "/v1/node/pools", "/v1/node/pool/all"];
         var mode = server.App.Cluster.Get<CurrentMode>();
 
@@ -47,11 +46,11 @@ public sealed class VersionIsolationTests
     [Fact]
     public async Task Clusters_OfOneServer_HaveTheirOwnVersions()
     {
-        await using var own = await DedicatedServer.StartAsync();
-        await own.Server.ControlAsync("POST", "/_emulator/clusters/old", """{"NomadVersion": "1.9"}""");
+        await using var server = await TestServer.StartAsync();
+        await server.SendOkAsync("POST", "/_emulator/clusters/old", """{"NomadVersion": "1.9"}""");
 
-        Assert.Equal(301, RawHttp.Exchange(own.Server.Port, "GET /v1//nodes", "X-Emulator-Cluster: old").Status);
-        Assert.Equal(307, RawHttp.Exchange(own.Server.Port, "GET /v1//nodes").Status);
+        Assert.Equal(301, RawHttp.Exchange(server.Port, "GET /v1//nodes", "X-Emulator-Cluster: old").Status);
+        Assert.Equal(307, RawHttp.Exchange(server.Port, "GET /v1//nodes").Status);
     }
 
     [Theory]
@@ -59,11 +58,11 @@ public sealed class VersionIsolationTests
     [InlineData("/v1/node/pool/default")]
     public async Task BlockedReader_GetsTheVersionOfTheReset(string path)
     {
-        await using var own = await DedicatedServer.StartAsync();
-        var reader = own.Server.SendAsync("GET", path + "?index=100");
-        await own.Server.ControlAsync("GET", "/_emulator/requests/watchers");
+        await using var server = await TestServer.StartAsync();
+        var reader = server.SendAsync("GET", path + "?index=100");
+        await server.SendOkAsync("GET", "/_emulator/requests/watchers");
 
-        await own.Server.ControlAsync("POST", "/_emulator/reset", """{"NomadVersion": "1.9"}""");
+        await server.SendOkAsync("POST", "/_emulator/reset", """{"NomadVersion": "1.9"}""");
 
         var (status, text) = await reader;
         Assert.Equal(HttpStatusCode.OK, status);
@@ -73,9 +72,9 @@ public sealed class VersionIsolationTests
     [Fact]
     public async Task OtherEndpoints_StayAsTheyAre()
     {
-        await using var own = await DedicatedServer.StartAsync(settings => Manual(settings) with { Seed = "demo", NomadVersion = "1.6" });
-        var port = own.Server.Port;
-        var allocation = (await own.Server.ControlAsync("GET", "/v1/allocations"))[0].GetProperty("ID").GetString();
+        await using var server = await TestServer.StartAsync(settings => Manual(settings) with { Seed = "demo", NomadVersion = "1.6" });
+        var port = server.Port;
+        var allocation = (await server.SendOkAsync("GET", "/v1/allocations"))[0].GetProperty("ID").GetString();
 
         Assert.Equal(307, RawHttp.Exchange(port, "GET /v1//jobs").Status);
         Assert.Equal(400, RawHttp.Exchange(port, "GET /v1/jobs?per_page=x").Status);
@@ -87,25 +86,25 @@ public sealed class VersionIsolationTests
     public async Task DataDirectory_OpensUnderEveryVersion_WithTheSameState()
     {
         using var folder = new StorageDirectory();
-        Task<DedicatedServer> StartAsync(string version) => DedicatedServer.StartAsync(
+        Task<TestServer> StartAsync(string version) => TestServer.StartAsync(
             settings => Manual(settings) with { NomadVersion = version, Data = new DataSettings { Directory = folder.Path } });
         string exported;
         await using (var first = await StartAsync("2.0"))
         {
-            await first.Server.RegisterAsync(more: """
+            await first.RegisterAsync(more: """
                 , "Resources": {"CPU": 7}, "NodeMaxAllocs": 3, "NodeResources": {"Cpu": {"CpuShares": 8, "TotalCpuCores": 2}}
                 """);
-            await first.Server.ControlAsync("PUT", Node + "/eligibility", """{"Eligibility": "ineligible"}""");
-            exported = (await first.Server.SendAsync("GET", "/_emulator/state")).Text;
+            await first.SendOkAsync("PUT", Node + "/eligibility", """{"Eligibility": "ineligible"}""");
+            exported = (await first.SendAsync("GET", "/_emulator/state")).Text;
         }
 
         foreach (var version in NomadVersion.Supported)
         {
-            await using var own = await StartAsync(version);
-            var node = await own.Server.ReadNodeAsync();
+            await using var server = await StartAsync(version);
+            var node = await server.ReadNodeAsync();
             var cores = node.GetProperty("NodeResources").GetProperty("Cpu").GetProperty("ReservableCpuCores");
 
-            Assert.Equal(exported, (await own.Server.SendAsync("GET", "/_emulator/state")).Text);
+            Assert.Equal(exported, (await server.SendAsync("GET", "/_emulator/state")).Text);
             Assert.Equal(version == "1.6", cores.ValueKind is JsonValueKind.Null);
             Assert.Equal(
                 version is "1.11" or "2.0" ? 3 : 7,
@@ -118,11 +117,11 @@ public sealed class VersionIsolationTests
     {
         var states = await Task.WhenAll(NomadVersion.Supported.Select(async version =>
         {
-            await using var own = await DedicatedServer.StartAsync(settings => Manual(settings) with { NomadVersion = version });
-            await own.Server.RegisterAsync(more: """, "NodeResources": {"Memory": {"MemoryMB": 1}}""");
-            await own.Server.ControlAsync("PUT", Node + "/drain", """{"DrainSpec": {"Deadline": 1}}""");
-            await own.Server.SendAsync("PUT", "/v1/node/pools", """{"Name": "gpu"}""");
-            return (await own.Server.SendAsync("GET", "/_emulator/state")).Text;
+            await using var server = await TestServer.StartAsync(settings => Manual(settings) with { NomadVersion = version });
+            await server.RegisterAsync(more: """, "NodeResources": {"Memory": {"MemoryMB": 1}}""");
+            await server.SendOkAsync("PUT", Node + "/drain", """{"DrainSpec": {"Deadline": 1}}""");
+            await server.SendAsync("PUT", "/v1/node/pools", """{"Name": "gpu"}""");
+            return (await server.SendAsync("GET", "/_emulator/state")).Text;
         }));
 
         Assert.Contains("\"gpu\"", Assert.Single(states.Distinct()), StringComparison.Ordinal);

@@ -26,11 +26,11 @@ public sealed class VersionSettingTests
     {
         string[] expected = [$"NomadVersion: '{version}' {reason}"];
         var body = $$"""{"NomadVersion": "{{version}}"}""";
-        await using var own = await DedicatedServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
 
         Assert.Equal(expected, Bind(version, label: null).Faults);
-        Assert.Equal(expected, await own.Server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", body));
-        Assert.Equal(expected, await own.Server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/clusters/a", body));
+        Assert.Equal(expected, await server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", body));
+        Assert.Equal(expected, await server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/clusters/a", body));
     }
 
     [Theory]
@@ -44,31 +44,30 @@ public sealed class VersionSettingTests
     public async Task Label_FollowsTheVersion_UnlessItIsSet(string? version, string? label, string ofAgent, string ofNodes, bool isOlder)
     {
         var (bound, errors) = Bind(version, label);
-        await using var own = await DedicatedServer.StartAsync(
+        await using var server = await TestServer.StartAsync(
             settings => settings with { NomadVersion = bound.NomadVersion, Agent = bound.Agent });
-        await own.Server.ControlAsync("POST", "/_emulator/nodes/scale", """{"Count": 1}""");
+        await server.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 1}""");
 
-        var node = (await own.Server.ControlAsync("GET", "/v1/nodes"))[0];
+        var node = (await server.SendOkAsync("GET", "/v1/nodes"))[0];
 
         Assert.Empty(errors);
-        Assert.Equal((ofAgent, ofNodes), (await LabelAsync(own.Server), node.GetProperty("Version").GetString()));
-        Assert.Equal(isOlder, (await own.Server.ReadNodeAsync(node.GetProperty("ID").GetString()!)).TryGetProperty("Resources", out _));
+        Assert.Equal((ofAgent, ofNodes), (await LabelAsync(server), node.GetProperty("Version").GetString()));
+        Assert.Equal(isOlder, (await server.ReadNodeAsync(node.GetProperty("ID").GetString()!)).TryGetProperty("Resources", out _));
     }
 
     [Fact]
     public async Task Version_LastsUntilTheNextReset_AndIsPartOfASnapshot()
     {
-        await using var own = await DedicatedServer.StartAsync(settings => settings with { NomadVersion = "1.11" });
-        var server = own.Server;
+        await using var server = await TestServer.StartAsync(settings => settings with { NomadVersion = "1.11" });
 
-        await server.ControlAsync("POST", "/_emulator/reset", """{"NomadVersion": "1.6"}""");
-        await server.ControlAsync("PUT", "/_emulator/snapshots/old");
-        Assert.Equal("1.6", (await server.ControlAsync("GET", "/_emulator")).GetProperty("NomadVersion").GetString());
+        await server.SendOkAsync("POST", "/_emulator/reset", """{"NomadVersion": "1.6"}""");
+        await server.SendOkAsync("PUT", "/_emulator/snapshots/old");
+        Assert.Equal("1.6", (await server.SendOkAsync("GET", "/_emulator")).GetProperty("NomadVersion").GetString());
 
-        await server.ControlAsync("POST", "/_emulator/reset");
+        await server.SendOkAsync("POST", "/_emulator/reset");
         Assert.Equal("1.11.3", await LabelAsync(server));
 
-        await server.ControlAsync("POST", "/_emulator/snapshots/old/restore");
+        await server.SendOkAsync("POST", "/_emulator/snapshots/old/restore");
         Assert.Equal("1.6.3", await LabelAsync(server));
     }
 
@@ -79,12 +78,12 @@ public sealed class VersionSettingTests
         await File.WriteAllTextAsync(seed, """{"Fleet": {"Count": 1}}""");
         try
         {
-            await using var own = await DedicatedServer.StartAsync(settings => settings with { Seed = seed, NomadVersion = "1.7" });
-            Assert.Equal("1.7.7", (await own.Server.ControlAsync("GET", "/v1/nodes"))[0].GetProperty("Version").GetString());
-            Assert.Contains("respond as Nomad 1.7.7", StartBanner.Of(own.Server.App), StringComparison.Ordinal);
+            await using var server = await TestServer.StartAsync(settings => settings with { Seed = seed, NomadVersion = "1.7" });
+            Assert.Equal("1.7.7", (await server.SendOkAsync("GET", "/v1/nodes"))[0].GetProperty("Version").GetString());
+            Assert.Contains("respond as Nomad 1.7.7", StartBanner.Of(server.App), StringComparison.Ordinal);
 
-            await own.Server.ControlAsync("POST", "/_emulator/reset", """{"NomadVersion": "2.0"}""");
-            Assert.Equal("2.0.6", (await own.Server.ControlAsync("GET", "/v1/nodes"))[0].GetProperty("Version").GetString());
+            await server.SendOkAsync("POST", "/_emulator/reset", """{"NomadVersion": "2.0"}""");
+            Assert.Equal("2.0.6", (await server.SendOkAsync("GET", "/v1/nodes"))[0].GetProperty("Version").GetString());
         }
         finally
         {
@@ -99,12 +98,12 @@ public sealed class VersionSettingTests
     [InlineData("1.6", "1.4.0", "The cluster runs Nomad 1.4.0. NomadNodes does not emulate this version.")]
     public async Task Export_SaysWhichVersionItRead(string version, string? label, string expected)
     {
-        await using var own = await DedicatedServer.StartAsync(
+        await using var server = await TestServer.StartAsync(
             settings => settings with { Seed = "demo", NomadVersion = version, Agent = Bind(version, label).Settings.Agent });
         using var summary = new StringWriter();
 
         var code = await ExportCommand.RunAsync(
-            ["--from", own.Server.App.Address.ToString()], _ => null, TimeProvider.System, TextWriter.Null, summary);
+            ["--from", server.App.Address.ToString()], _ => null, TimeProvider.System, TextWriter.Null, summary);
 
         Assert.Equal(0, code);
         Assert.EndsWith(expected, summary.ToString().TrimEnd(), StringComparison.Ordinal);
@@ -113,6 +112,6 @@ public sealed class VersionSettingTests
     private static (ServerSettings Settings, IReadOnlyList<string> Faults) Bind(string? version, string? label) => SettingsBinder.Bind(
         new ConfigurationBuilder().AddInMemoryCollection([new("NomadVersion", version), new("Agent:Version", label)]).Build());
 
-    private static async Task<string?> LabelAsync(ControlServer server) =>
-        (await server.ControlAsync("GET", "/v1/agent/self")).GetProperty("member").GetProperty("Tags").GetProperty("build").GetString();
+    private static async Task<string?> LabelAsync(TestServer server) =>
+        (await server.SendOkAsync("GET", "/v1/agent/self")).GetProperty("member").GetProperty("Tags").GetProperty("build").GetString();
 }

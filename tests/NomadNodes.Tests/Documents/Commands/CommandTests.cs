@@ -20,11 +20,11 @@ public sealed class CommandTests : IDisposable
     public async Task Commands_PrintWhatThePageShows(string name)
     {
         var page = CommandPage.All.Single(page => page.Name == name);
-        await using var app = await ServerApp.StartAsync(SettingsOf(page));
+        await using var server = await TestServer.StartAsync(_ => SettingsOf(page));
 
         for (var times = page.CanBeRepeated ? 2 : 1; times > 0; times--)
         {
-            await FollowAsync(page, app.Address.Port);
+            await FollowAsync(page, server.Port);
         }
     }
 

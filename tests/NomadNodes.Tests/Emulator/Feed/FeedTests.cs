@@ -1,8 +1,9 @@
 using System.Text.Json;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator.Feed;
 
-public sealed class FeedTests : ControlTest
+public sealed class FeedTests : ServerTest
 {
     [Fact]
     public async Task Feed_BeginsWithTheWholeCluster()
@@ -12,7 +13,7 @@ public sealed class FeedTests : ControlTest
         using var feed = await FeedReader.OpenAsync(Server.Client);
         var line = await feed.ReadAsync(line => line.TryGetProperty("Nodes", out _));
 
-        Assert.Equal(ControlServer.NodeId, line.GetProperty("Nodes")[0].GetProperty("ID").GetString());
+        Assert.Equal(TestServer.NodeId, line.GetProperty("Nodes")[0].GetProperty("ID").GetString());
         Assert.Equal(Server.Index, line.GetProperty("Index").GetUInt64());
         Assert.Equal("enterprise", line.GetProperty("Cluster").GetProperty("Edition").GetString());
     }
@@ -21,26 +22,26 @@ public sealed class FeedTests : ControlTest
     public async Task Feed_SendsOnlyWhatHasChanged()
     {
         await Server.RegisterAsync();
-        await Server.RegisterAsync(ControlServer.OtherId);
+        await Server.RegisterAsync(TestServer.OtherId);
         using var feed = await FeedReader.OpenAsync(Server.Client);
         await feed.ReadAsync(line => line.TryGetProperty("Nodes", out _));
 
-        await Server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.OtherId}/silence", """{"Silent": true}""");
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.OtherId}/silence", """{"Silent": true}""");
         var changed = await feed.ReadAsync(line => line.TryGetProperty("Nodes", out _));
-        await Server.ControlAsync("DELETE", $"/_emulator/node/{ControlServer.NodeId}");
+        await Server.SendOkAsync("DELETE", $"/_emulator/node/{TestServer.NodeId}");
         var removed = await feed.ReadAsync(line => line.TryGetProperty("RemovedNodes", out _));
 
         var node = Assert.Single(changed.GetProperty("Nodes").EnumerateArray());
         Assert.True(node.GetProperty("Silent").GetBoolean());
         Assert.False(changed.TryGetProperty("Cluster", out _));
-        Assert.Equal(ControlServer.NodeId, Assert.Single(removed.GetProperty("RemovedNodes").EnumerateArray()).GetString());
+        Assert.Equal(TestServer.NodeId, Assert.Single(removed.GetProperty("RemovedNodes").EnumerateArray()).GetString());
     }
 
     [Fact]
     public async Task Feed_ShowsRequestsAndFaultRules()
     {
         using var feed = await FeedReader.OpenAsync(Server.Client);
-        await Server.ControlAsync("POST", "/_emulator/faults", """{"Name": "busy", "Path": "/v1/nodes", "Status": 503}""");
+        await Server.SendOkAsync("POST", "/_emulator/faults", """{"Name": "busy", "Path": "/v1/nodes", "Status": 503}""");
         using var response = await Server.Client.GetAsync(new Uri("/v1/nodes?x=1", UriKind.Relative));
 
         var line = await feed.ReadAsync(line =>
@@ -77,15 +78,15 @@ public sealed class FeedTests : ControlTest
     [Fact]
     public async Task Pools_SumTheCapacityAndUseOfReadyNodes()
     {
-        await AddNodeAsync(ControlServer.NodeId);
+        await AddNodeAsync(TestServer.NodeId);
         await RunJobAsync("web", "service", count: 2);
-        await AddNodeAsync(ControlServer.OtherId, pool: "gpu");
+        await AddNodeAsync(TestServer.OtherId, pool: "gpu");
         using var feed = await FeedReader.OpenAsync(Server.Client);
         var first = await feed.ReadAsync(line => line.TryGetProperty("Pools", out _));
 
-        await Server.ControlAsync("PUT", $"/_emulator/node/{ControlServer.NodeId}/status", """{"Status": "down"}""");
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/status", """{"Status": "down"}""");
         var down = await feed.ReadAsync(line => line.TryGetProperty("Pools", out _));
-        await Server.ControlAsync("DELETE", $"/_emulator/node/{ControlServer.OtherId}");
+        await Server.SendOkAsync("DELETE", $"/_emulator/node/{TestServer.OtherId}");
         var removed = await feed.ReadAsync(line => line.TryGetProperty("Pools", out _));
 
         Assert.Equal([(256, 1024), (0, 1024), (256, 2048)], [MemoryOf(first, "default"), MemoryOf(first, "gpu"), MemoryOf(first, "all")]);
@@ -96,13 +97,13 @@ public sealed class FeedTests : ControlTest
     [Fact]
     public async Task Drain_CountsAReplacement_OnlyWhenItRuns()
     {
-        await AddNodeAsync(ControlServer.NodeId);
+        await AddNodeAsync(TestServer.NodeId);
         await RunJobAsync("web", "service", count: 2);
-        await Server.ControlAsync("PUT", $"/v1/node/{ControlServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
+        await Server.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
         await AdvanceAsync("1m");
         Assert.Equal((1, 0, 1, true), await ReadDrainAsync());
 
-        await AddNodeAsync(ControlServer.OtherId);
+        await AddNodeAsync(TestServer.OtherId);
         await AdvanceAsync("100ms");
         Assert.Equal((1, 0, 1, false), await ReadDrainAsync());
 
@@ -119,7 +120,7 @@ public sealed class FeedTests : ControlTest
     [InlineData("system", 1, "", 0)]
     public async Task Job_HasItsPool_AndTheAllocationsThatShouldRunAndDoNot(string type, int count, string more, int missing)
     {
-        await AddNodeAsync(ControlServer.NodeId, pool: "gpu");
+        await AddNodeAsync(TestServer.NodeId, pool: "gpu");
         await RunJobAsync("web", type, count, """, "NodePool": "gpu" """ + more);
 
         var job = Row(await ReadEverythingAsync(), "Jobs", "ID", "web");
@@ -130,10 +131,10 @@ public sealed class FeedTests : ControlTest
     [Fact]
     public async Task BatchJob_DoesNotMissWhatHasCompleted()
     {
-        await AddNodeAsync(ControlServer.NodeId);
+        await AddNodeAsync(TestServer.NodeId);
         await RunJobAsync("report", "batch", count: 2);
-        await Server.ControlAsync(
-            "PUT", $"/_emulator/node/{ControlServer.NodeId}/client", """{"Step": "set", "Job": "report", "ClientStatus": "complete"}""");
+        await Server.SendOkAsync(
+            "PUT", $"/_emulator/node/{TestServer.NodeId}/client", """{"Step": "set", "Job": "report", "ClientStatus": "complete"}""");
 
         var job = Row(await ReadEverythingAsync(), "Jobs", "ID", "report");
 
@@ -157,15 +158,15 @@ public sealed class FeedTests : ControlTest
 
     private async Task RunJobAsync(string id, string type, int count, string more = "")
     {
-        await Server.ControlAsync("PUT", "/_emulator/clock", """{"Mode": "manual"}""");
-        await Server.ControlAsync("PUT", "/v1/jobs", $$$"""
+        await Server.SendOkAsync("PUT", "/_emulator/clock", """{"Mode": "manual"}""");
+        await Server.SendOkAsync("PUT", "/v1/jobs", $$$"""
             {"Job": {"ID": "{{{id}}}", "Type": "{{{type}}}", "Datacenters": ["*"]{{{more}}}, "TaskGroups": [{"Name": "g",
              "Count": {{{count}}}, "Tasks": [{"Name": "t", "Driver": "docker", "Resources": {"CPU": 100, "MemoryMB": 128}}]}]}}
             """);
         await AdvanceAsync("5s");
     }
 
-    private Task<JsonElement> AdvanceAsync(string by) => Server.ControlAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
+    private Task<JsonElement> AdvanceAsync(string by) => Server.SendOkAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
 
     private async Task<JsonElement> ReadEverythingAsync()
     {
@@ -175,7 +176,7 @@ public sealed class FeedTests : ControlTest
 
     private async Task<(int Moved, int Replaced, int Remaining, bool Stuck)> ReadDrainAsync()
     {
-        var drain = Row(await ReadEverythingAsync(), "Drains", "ID", ControlServer.NodeId);
+        var drain = Row(await ReadEverythingAsync(), "Drains", "ID", TestServer.NodeId);
         int Count(string name) => drain.GetProperty(name).GetInt32();
         return (Count("Moved"), Count("Replaced"), Count("Remaining"), drain.GetProperty("Stuck").GetBoolean());
     }

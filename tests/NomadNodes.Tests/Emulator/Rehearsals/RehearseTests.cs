@@ -1,4 +1,5 @@
 using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator.Rehearsals;
 
@@ -14,7 +15,7 @@ public sealed class RehearseTests
         await using var server = await StartAsync(nodes: 2);
         var before = server.Index;
 
-        var report = await server.ControlAsync("POST", "/_emulator/rehearse", """{"Filter": "Name == \"fleet-00001\""}""");
+        var report = await server.SendOkAsync("POST", "/_emulator/rehearse", """{"Filter": "Name == \"fleet-00001\""}""");
 
         Assert.Equal(before, server.Index);
         Assert.True(report.GetProperty("Finished").GetBoolean());
@@ -31,7 +32,7 @@ public sealed class RehearseTests
     {
         await using var server = await StartAsync(nodes: 1);
 
-        var report = await server.ControlAsync("POST", "/_emulator/rehearse", """{"Filter": "NodePool == default"}""");
+        var report = await server.SendOkAsync("POST", "/_emulator/rehearse", """{"Filter": "NodePool == default"}""");
 
         var job = Assert.Single(report.GetProperty("Jobs").EnumerateArray());
         Assert.Equal(
@@ -44,7 +45,7 @@ public sealed class RehearseTests
     {
         await using var server = await StartAsync(nodes: 1);
 
-        var report = await server.ControlAsync("POST", "/_emulator/rehearse", """{"Filter": "NodePool == default", "Longest": "10m"}""");
+        var report = await server.SendOkAsync("POST", "/_emulator/rehearse", """{"Filter": "NodePool == default", "Longest": "10m"}""");
 
         var drain = Assert.Single(report.GetProperty("Drains").EnumerateArray());
         Assert.StartsWith("web: no node for the replacement", drain.GetProperty("WaitsFor")[0].GetString());
@@ -69,12 +70,12 @@ public sealed class RehearseTests
         Assert.Contains(reason, await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
-    private static async Task<ControlServer> StartAsync(int nodes)
+    private static async Task<TestServer> StartAsync(int nodes)
     {
-        var server = await ControlServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
-        await server.ControlAsync("POST", "/_emulator/nodes/scale", $$"""{"Count": {{nodes}}}""");
+        var server = await TestServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
+        await server.SendOkAsync("POST", "/_emulator/nodes/scale", $$"""{"Count": {{nodes}}}""");
         using var response = await server.Client.PutAsync(new Uri("/v1/jobs", UriKind.Relative), new StringContent(Web));
-        await server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
         return server;
     }
 }

@@ -7,7 +7,7 @@ namespace NomadNodes.Tests.Emulator;
 
 public sealed class DemoSeedTests : IAsyncLifetime
 {
-    private readonly ControlServer _server = new(settings => settings with { Seed = "demo" });
+    private readonly TestServer _server = new(settings => settings with { Seed = "demo" });
 
     public Task InitializeAsync() => _server.InitializeAsync();
 
@@ -30,7 +30,7 @@ public sealed class DemoSeedTests : IAsyncLifetime
     [Fact]
     public async Task JobWithVaultConsulAndABridge_FindsANode()
     {
-        var plan = await _server.ControlAsync("PUT", "/v1/job/api/plan", """
+        var plan = await _server.SendOkAsync("PUT", "/v1/job/api/plan", """
             {"Job": {"ID": "api", "Name": "api", "Datacenters": ["*"], "TaskGroups": [{
                 "Name": "g", "Networks": [{"Mode": "bridge"}], "Services": [{"Name": "api"}],
                 "Tasks": [{"Name": "t", "Driver": "docker", "Vault": {"Role": "api"}}]}]}}

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -11,8 +12,8 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
         """{"ID": "web", "Datacenters": ["dc1"], "TaskGroups": [{"Name": "g", "Count": 2,"""
         + """ "Tasks": [{"Name": "t", "Driver": "docker"}]}]}""";
 
-    private readonly ControlServer _server = Manual();
-    private readonly ControlServer _source = Manual();
+    private readonly TestServer _server = Manual();
+    private readonly TestServer _source = Manual();
 
     public Task InitializeAsync() => Task.WhenAll(_server.InitializeAsync(), _source.InitializeAsync());
 
@@ -22,27 +23,27 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
     public async Task StubsOfNodes_KeepAddressVersionAndDrain()
     {
         await _source.RegisterAsync(more: """, "Status": "ready", "HTTPAddr": "10.0.0.7:4646", "Attributes": {"nomad.version": "1.9.3"}""");
-        await _source.ControlAsync("PUT", $"/v1/node/{ControlServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
-        var stubs = await _source.ControlAsync("GET", "/v1/nodes");
+        await _source.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
+        var stubs = await _source.SendOkAsync("GET", "/v1/nodes");
 
         await ImportAsync($$"""{"Nodes": {{stubs.GetRawText()}}}""");
 
         Assert.Equal(
             Picked(stubs[0], "Address", "Version", "Drain", "SchedulingEligibility"),
-            Picked((await _server.ControlAsync("GET", "/v1/nodes"))[0], "Address", "Version", "Drain", "SchedulingEligibility"));
+            Picked((await _server.SendOkAsync("GET", "/v1/nodes"))[0], "Address", "Version", "Drain", "SchedulingEligibility"));
     }
 
     [Fact]
     public async Task Nodes_KeepDrainAndEvents()
     {
         await _source.RegisterAsync(more: """, "Status": "ready" """);
-        await _source.ControlAsync("PUT", $"/v1/node/{ControlServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
+        await _source.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
         var node = await _source.ReadNodeAsync();
 
         await ImportAsync($$"""{"Nodes": [{{node.GetRawText()}}]}""");
         var seeded = await _server.ReadNodeAsync();
-        await _server.ControlAsync("POST", "/_emulator/reset");
-        var response = await _server.ControlAsync("PUT", "/_emulator/nodes", node.GetRawText());
+        await _server.SendOkAsync("POST", "/_emulator/reset");
+        var response = await _server.SendOkAsync("PUT", "/_emulator/nodes", node.GetRawText());
 
         Assert.Equal(Picked(node, "DrainStrategy", "LastDrain", "Events"), Picked(seeded, "DrainStrategy", "LastDrain", "Events"));
         Assert.Equal(
@@ -64,7 +65,7 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
             }]}
             """);
 
-        var id = (await _server.ControlAsync("GET", "/v1/nodes"))[0].GetProperty("ID").GetString()!;
+        var id = (await _server.SendOkAsync("GET", "/v1/nodes"))[0].GetProperty("ID").GetString()!;
         var node = await _server.ReadNodeAsync(id);
         var (size, reserved) = (node.GetProperty("NodeResources"), node.GetProperty("ReservedResources"));
         Assert.Equal(
@@ -85,10 +86,10 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
     public async Task AllocationsOfANode_ArePlaced_AsTheServerShowedThem()
     {
         await PlaceAtTheSourceAsync();
-        var allocs = await _source.ControlAsync("GET", $"/v1/node/{ControlServer.NodeId}/allocations");
+        var allocs = await _source.SendOkAsync("GET", $"/v1/node/{TestServer.NodeId}/allocations");
         await _server.RegisterAsync(more: """, "Status": "ready" """);
 
-        var response = await _server.ControlAsync("PUT", "/_emulator/allocations", allocs.GetRawText());
+        var response = await _server.SendOkAsync("PUT", "/_emulator/allocations", allocs.GetRawText());
 
         Assert.False(response.TryGetProperty("Warnings", out _), response.GetRawText());
         Assert.Equal(await AllocationsAsync(_source), await AllocationsAsync(_server));
@@ -105,10 +106,10 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
         await PlaceAtTheSourceAsync();
         var parts = new Dictionary<char, string>
         {
-            ['N'] = (await _source.ControlAsync("GET", "/v1/nodes")).GetRawText(),
-            ['J'] = (await _source.ControlAsync("GET", "/v1/job/web")).GetRawText(),
-            ['L'] = (await _source.ControlAsync("GET", "/v1/job/web/allocations")).GetRawText(),
-            ['A'] = (await _source.ControlAsync("GET", $"/v1/node/{ControlServer.NodeId}/allocations")).GetRawText(),
+            ['N'] = (await _source.SendOkAsync("GET", "/v1/nodes")).GetRawText(),
+            ['J'] = (await _source.SendOkAsync("GET", "/v1/job/web")).GetRawText(),
+            ['L'] = (await _source.SendOkAsync("GET", "/v1/job/web/allocations")).GetRawText(),
+            ['A'] = (await _source.SendOkAsync("GET", $"/v1/node/{TestServer.NodeId}/allocations")).GetRawText(),
         };
 
         await ImportAsync(
@@ -117,16 +118,16 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
         Assert.Equal(await AllocationsAsync(_source), await AllocationsAsync(_server));
     }
 
-    private static ControlServer Manual() =>
+    private static TestServer Manual() =>
         new(settings => settings with { Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
 
     private static string Picked(JsonElement record, params string[] members) =>
         new JsonObject(members.Select(member => KeyValuePair.Create(member, JsonNode.Parse(record.GetProperty(member).GetRawText()))))
             .ToJsonString();
 
-    private static async Task<IEnumerable<string>> AllocationsAsync(ControlServer server) =>
+    private static async Task<IEnumerable<string>> AllocationsAsync(TestServer server) =>
     [
-        .. (await server.ControlAsync("GET", "/v1/allocations"))
+        .. (await server.SendOkAsync("GET", "/v1/allocations"))
             .EnumerateArray()
             .Select(alloc => Picked(alloc, "ID", "Name", "JobID", "NodeID", "TaskGroup", "ClientStatus", "DesiredStatus"))
             .Order(StringComparer.Ordinal),
@@ -135,16 +136,16 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
     private async Task PlaceAtTheSourceAsync()
     {
         await _source.RegisterAsync(more: """, "Status": "ready" """);
-        await _source.ControlAsync(
+        await _source.SendOkAsync(
             "PUT",
             "/_emulator/allocations",
-            $$"""[{"NodeID": "{{ControlServer.NodeId}}", "ClientStatus": "running", "Job": {{Job}}},"""
-            + $$""" {"NodeID": "{{ControlServer.NodeId}}", "JobID": "web", "ClientStatus": "failed"}]""");
+            $$"""[{"NodeID": "{{TestServer.NodeId}}", "ClientStatus": "running", "Job": {{Job}}},"""
+            + $$""" {"NodeID": "{{TestServer.NodeId}}", "JobID": "web", "ClientStatus": "failed"}]""");
     }
 
     private async Task ImportAsync(string seed)
     {
-        var response = await _server.ControlAsync("PUT", "/_emulator/state", seed);
+        var response = await _server.SendOkAsync("PUT", "/_emulator/state", seed);
         Assert.False(response.TryGetProperty("Warnings", out _), response.GetRawText());
     }
 }

@@ -8,7 +8,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>What people have saved from a real cluster. The folder <c>saved</c> has the output of real agents and their commands.</summary>
-public sealed class SavedOutputTests : ControlTest
+public sealed class SavedOutputTests : ServerTest
 {
     private const string ByAge = """
         [{"Name": "unknown"}, {"Name": "new", "CreateIndex": 800}, {"Name": "old", "CreateIndex": 6, "Status": "ready"},
@@ -26,12 +26,12 @@ public sealed class SavedOutputTests : ControlTest
             var saved = Saved(version, name);
             foreach (var (path, body) in new[] { ("state", saved), ("state", $$"""{"Nodes": {{saved}}}"""), ("nodes", saved) })
             {
-                await Server.ControlAsync("PUT", "/_emulator/state", "{}");
+                await Server.SendOkAsync("PUT", "/_emulator/state", "{}");
 
-                var response = await Server.ControlAsync("PUT", "/_emulator/" + path, body);
+                var response = await Server.SendOkAsync("PUT", "/_emulator/" + path, body);
 
                 Assert.False(response.TryGetProperty("Warnings", out var warnings), $"{name}: {warnings}");
-                var node = Assert.Single((await Server.ControlAsync("GET", "/v1/nodes?resources=true")).EnumerateArray());
+                var node = Assert.Single((await Server.SendOkAsync("GET", "/v1/nodes?resources=true")).EnumerateArray());
                 Assert.Equal(("dev-1", "gpu", version), (Text(node, "Name"), Text(node, "NodePool"), Text(node, "Version")));
                 Assert.Equal(("ready", "ineligible"), (Text(node, "Status"), Text(node, "SchedulingEligibility")));
                 if (name.EndsWith("-node", StringComparison.Ordinal))
@@ -50,9 +50,9 @@ public sealed class SavedOutputTests : ControlTest
         {
             foreach (var body in (string[])[saved, $$"""{"NodePools": {{saved}}}"""])
             {
-                var response = await Server.ControlAsync("PUT", "/_emulator/state", body);
+                var response = await Server.SendOkAsync("PUT", "/_emulator/state", body);
 
-                var pools = await Server.ControlAsync("GET", "/v1/node/pools");
+                var pools = await Server.SendOkAsync("GET", "/v1/node/pools");
                 Assert.False(response.TryGetProperty("Warnings", out _));
                 Assert.Equal(["all", "default", "example", "gpu"], pools.EnumerateArray().Select(pool => Text(pool, "Name")));
                 Assert.Equal(1, pools[1].GetProperty("ModifyIndex").GetInt32());
@@ -66,11 +66,11 @@ public sealed class SavedOutputTests : ControlTest
     [Fact]
     public async Task OwnResponses_AreSeeds()
     {
-        await Server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
         var names = await NamesByAgeAsync();
         var list = (await Server.SendAsync("GET", "/v1/nodes?resources=true&os=true")).Text;
 
-        await Server.ControlAsync("PUT", "/_emulator/state", list);
+        await Server.SendOkAsync("PUT", "/_emulator/state", list);
 
         Assert.Equal(names, await NamesByAgeAsync());
     }
@@ -78,9 +78,9 @@ public sealed class SavedOutputTests : ControlTest
     [Fact]
     public async Task PoolFile_InJson_IsASeed()
     {
-        await Server.ControlAsync("PUT", "/_emulator/state", Saved("1.11.3", "pool.nomad").Replace("24h", "90m", StringComparison.Ordinal));
+        await Server.SendOkAsync("PUT", "/_emulator/state", Saved("1.11.3", "pool.nomad").Replace("24h", "90m", StringComparison.Ordinal));
 
-        var pool = await Server.ControlAsync("GET", "/v1/node/pool/example");
+        var pool = await Server.SendOkAsync("GET", "/v1/node/pool/example");
         Assert.Equal(5_400_000_000_000, pool.GetProperty("NodeIdentityTTL").GetInt64());
         Assert.Equal("spread", Text(pool.GetProperty("SchedulerConfiguration"), "SchedulerAlgorithm"));
     }
@@ -110,10 +110,10 @@ public sealed class SavedOutputTests : ControlTest
             node_pool "edge" {}
             """.ReplaceLineEndings("\r\n"));
 
-        await using var server = await ControlServer.StartAsync(settings =>
+        await using var server = await TestServer.StartAsync(settings =>
             settings with { Seed = "pools", Seeds = settings.Seeds with { Directory = folder.Path } });
 
-        await server.ControlAsync("GET", "/v1/node/pool/edge");
+        await server.SendOkAsync("GET", "/v1/node/pool/edge");
         Assert.StartsWith(
             """{"Name":"gpu","Description":"Fast","Meta":{"owner":"sre","racks":"3"},"SchedulerConfiguration":"""
                 + """{"MemoryOversubscriptionEnabled":true,"SchedulerAlgorithm":"spread"},"NodeIdentityTTL":7200000000000,""",
@@ -170,18 +170,18 @@ public sealed class SavedOutputTests : ControlTest
     [Fact]
     public async Task DurationsOfAJob_CanBeTexts()
     {
-        await Server.ControlAsync("PUT", "/_emulator/state", """
+        await Server.SendOkAsync("PUT", "/_emulator/state", """
             {"Jobs": [{"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "KillTimeout": "7s"}]}]}]}
             """);
 
-        var task = (await Server.ControlAsync("GET", "/v1/job/web")).GetProperty("TaskGroups")[0].GetProperty("Tasks")[0];
+        var task = (await Server.SendOkAsync("GET", "/v1/job/web")).GetProperty("TaskGroups")[0].GetProperty("Tasks")[0];
         Assert.Equal(7_000_000_000, task.GetProperty("KillTimeout").GetInt64());
     }
 
     [Fact]
     public async Task Nodes_KeepTheirOrderOfAge_InARegistration()
     {
-        var response = await Server.ControlAsync("PUT", "/_emulator/nodes", ByAge);
+        var response = await Server.SendOkAsync("PUT", "/_emulator/nodes", ByAge);
 
         Assert.Equal(["old", "middle", "new", "unknown"], await NamesByAgeAsync());
         Assert.Equal("unknown", Text(await Server.ReadNodeAsync(Text(response.GetProperty("Nodes")[0], "ID")), "Name"));
@@ -190,12 +190,12 @@ public sealed class SavedOutputTests : ControlTest
     [Fact]
     public async Task Nodes_KeepTheirOrderOfAge_InASeed_AndThroughAnExport()
     {
-        await Server.ControlAsync("PUT", "/_emulator/state", ByAge);
+        await Server.SendOkAsync("PUT", "/_emulator/state", ByAge);
         var seeded = await NamesByAgeAsync();
         using var output = new StringWriter();
         await ExportCommand.RunAsync(["--from", Server.App.Address.ToString()], _ => null, new InstantTimers(), output, TextWriter.Null);
 
-        await Server.ControlAsync("PUT", "/_emulator/state", output.ToString());
+        await Server.SendOkAsync("PUT", "/_emulator/state", output.ToString());
 
         Assert.Equal(["old", "middle", "new", "unknown"], seeded);
         Assert.Equal(seeded, await NamesByAgeAsync());
@@ -206,22 +206,22 @@ public sealed class SavedOutputTests : ControlTest
     [InlineData(""", "TaskStates": {"t": {"State": "running", "StartedAt": "2021-04-05T21:40:49Z"}}""")]
     public async Task RunningBatchAllocation_RunsFromTheImportOn(string states)
     {
-        await using var server = await ControlServer.StartAsync(settings => settings with
+        await using var server = await TestServer.StartAsync(settings => settings with
         {
             Clock = new ClockSettings { Mode = ClockMode.Manual },
             Simulation = settings.Simulation with { BatchDuration = TimeSpan.FromHours(1) },
         });
-        await server.ControlAsync("PUT", "/_emulator/state", $$"""
-            {"Nodes": [{"ID": "{{ControlServer.NodeId}}", "Status": "ready"}], "Fill": true,
+        await server.SendOkAsync("PUT", "/_emulator/state", $$"""
+            {"Nodes": [{"ID": "{{TestServer.NodeId}}", "Status": "ready"}], "Fill": true,
              "Jobs": [{"ID": "report", "Type": "batch", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}],
-             "Allocs": [{"JobID": "report", "NodeID": "{{ControlServer.NodeId}}", "ClientStatus": "running",
+             "Allocs": [{"JobID": "report", "NodeID": "{{TestServer.NodeId}}", "ClientStatus": "running",
               "CreateTime": 1617658848000000000{{states}}}]}
             """);
 
         foreach (var (by, status) in new[] { ("59m", "running"), ("2m", "complete") })
         {
-            await server.ControlAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
-            Assert.Equal(status, Text((await server.ControlAsync("GET", "/v1/allocations"))[0], "ClientStatus"));
+            await server.SendOkAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
+            Assert.Equal(status, Text((await server.SendOkAsync("GET", "/v1/allocations"))[0], "ClientStatus"));
         }
     }
 
@@ -235,7 +235,7 @@ public sealed class SavedOutputTests : ControlTest
 
     private async Task<string[]> NamesByAgeAsync() =>
     [
-        .. (await Server.ControlAsync("GET", "/v1/nodes")).EnumerateArray()
+        .. (await Server.SendOkAsync("GET", "/v1/nodes")).EnumerateArray()
             .OrderBy(node => node.GetProperty("CreateIndex").GetInt64())
             .Select(node => Text(node, "Name")),
     ];

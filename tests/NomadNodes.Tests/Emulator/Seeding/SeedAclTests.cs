@@ -1,10 +1,11 @@
 using System.Net;
 using NomadNodes.State;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>Policies, roles and tokens of a seed: a test suite knows its tokens before the server starts.</summary>
-public sealed class SeedAclTests : ControlTest
+public sealed class SeedAclTests : ServerTest
 {
     private const string Secret = "5ec4e7a0-0000-4000-8000-000000000001";
     private const string Root = "5ec4e7a0-0000-4000-8000-000000000002";
@@ -96,7 +97,7 @@ public sealed class SeedAclTests : ControlTest
     [Fact]
     public async Task AuthMethods_AndBindingRules_AreStored()
     {
-        await Server.ControlAsync("PUT", "/_emulator/state", """
+        await Server.SendOkAsync("PUT", "/_emulator/state", """
             {"ACL": {
               "AuthMethods": [{"Name": "ci", "Type": "JWT", "TokenLocality": "local", "MaxTokenTTL": 3600000000000, "Config": {}}],
               "BindingRules": [{"AuthMethod": "ci", "BindType": "management"}]
@@ -110,8 +111,8 @@ public sealed class SeedAclTests : ControlTest
 
     private async Task SeedAsync()
     {
-        await Server.ControlAsync("POST", "/_emulator/reset", """{"Acl": true}""");
-        await Server.ControlAsync("PUT", "/_emulator/state", Seed);
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Acl": true}""");
+        await Server.SendOkAsync("PUT", "/_emulator/state", Seed);
     }
 
     private async Task<HttpStatusCode> StatusAsync(string method, string path, string? token)

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -20,12 +21,12 @@ public sealed class SeedFileTests : IDisposable
     public async Task Start_TakesAFile_AndSoDoesAReset()
     {
         var file = Write("mine.json", OneNode);
-        var server = await ControlServer.StartAsync(settings => settings with { Seed = file });
+        var server = await TestServer.StartAsync(settings => settings with { Seed = file });
         var started = await NamesAsync(server);
-        await server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
+        await server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
         var emptied = await NamesAsync(server);
 
-        await server.ControlAsync("POST", "/_emulator/reset");
+        await server.SendOkAsync("POST", "/_emulator/reset");
 
         Assert.Equal(["from-the-file"], started);
         Assert.Empty(emptied);
@@ -44,9 +45,9 @@ public sealed class SeedFileTests : IDisposable
             + """ "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Services": [{"Name": "x y","""
             + """ "Checks": [{"Interval": "10s"}]}]}]}]}""";
         var file = Write("old.json", $$"""{"Jobs": [{{Job}}]}""");
-        await using var server = await ControlServer.StartAsync(settings => settings with { Seed = file });
+        await using var server = await TestServer.StartAsync(settings => settings with { Seed = file });
 
-        var group = (await server.ControlAsync("GET", "/v1/job/old")).GetProperty("TaskGroups")[0];
+        var group = (await server.SendOkAsync("GET", "/v1/job/old")).GetProperty("TaskGroups")[0];
 
         Assert.Equal(JsonValueKind.Null, group.GetProperty("Update").ValueKind);
         Assert.Equal("x y", group.GetProperty("Tasks")[0].GetProperty("Services")[0].GetProperty("Name").GetString());
@@ -60,10 +61,10 @@ public sealed class SeedFileTests : IDisposable
     public async Task Reset_ReadsAFileAnew()
     {
         var file = Write("mine.json", OneNode);
-        var server = await ControlServer.StartAsync(settings => settings with { Seed = file });
+        var server = await TestServer.StartAsync(settings => settings with { Seed = file });
         Write("mine.json", """{"Nodes": [{"Name": "changed"}]}""");
 
-        await server.ControlAsync("POST", "/_emulator/reset");
+        await server.SendOkAsync("POST", "/_emulator/reset");
 
         Assert.Equal(["changed"], await NamesAsync(server));
         await server.DisposeAsync();
@@ -75,12 +76,12 @@ public sealed class SeedFileTests : IDisposable
         Write("one.json", OneNode);
         Write("two.json", """{"Nodes": [{"Name": "a"}, {"Name": "b"}]}""");
         Write("notes.txt", "no seed");
-        var server = await ControlServer.StartAsync(settings =>
+        var server = await TestServer.StartAsync(settings =>
             settings with { Seed = "one", Seeds = new SeedSettings { Directory = _folder.Path } });
         var started = await NamesAsync(server);
 
-        await server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "two"}""");
-        await server.ControlAsync("POST", "/_emulator/clusters/x", """{"Seed": "two"}""");
+        await server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "two"}""");
+        await server.SendOkAsync("POST", "/_emulator/clusters/x", """{"Seed": "two"}""");
 
         Assert.Equal(["from-the-file"], started);
         Assert.Equal(["a", "b"], await NamesAsync(server));
@@ -98,7 +99,7 @@ public sealed class SeedFileTests : IDisposable
     {
         Write("one.json", OneNode);
         Write("notes.txt", OneNode);
-        var server = await ControlServer.StartAsync(settings => settings with { Seeds = new SeedSettings { Directory = _folder.Path } });
+        var server = await TestServer.StartAsync(settings => settings with { Seeds = new SeedSettings { Directory = _folder.Path } });
 
         var errors = await server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", $$"""{"Seed": "{{name}}"}""");
 
@@ -110,7 +111,7 @@ public sealed class SeedFileTests : IDisposable
     public async Task Reset_ReadsNoOtherFileOfTheMachine()
     {
         var file = Write("mine.json", OneNode);
-        var server = await ControlServer.StartAsync(settings => settings);
+        var server = await TestServer.StartAsync();
 
         var errors = await server.ErrorsAsync(
             HttpStatusCode.BadRequest, "POST", "/_emulator/reset", JsonSerializer.Serialize(new { Seed = file }));
@@ -124,7 +125,7 @@ public sealed class SeedFileTests : IDisposable
     {
         var file = Write("bad.json", """{"Nodes": [{"Status": "up"}], "Sead": 1}""");
 
-        var wrong = await Assert.ThrowsAsync<SettingsException>(() => ControlServer.StartAsync(settings => settings with { Seed = file }));
+        var wrong = await Assert.ThrowsAsync<SettingsException>(() => TestServer.StartAsync(settings => settings with { Seed = file }));
 
         Assert.Equal([$"Seed {file}: Sead: is not a known member."], wrong.Faults.Select(error => error.Split(" The members")[0]));
     }
@@ -133,7 +134,7 @@ public sealed class SeedFileTests : IDisposable
     public async Task Reset_IsRejected_IfTheFileIsWrong_AndTheStateStays()
     {
         Write("bad.json", """{"Nodes": [{"Status": "up"}]}""");
-        var server = await ControlServer.StartAsync(settings => settings with { Seeds = new SeedSettings { Directory = _folder.Path } });
+        var server = await TestServer.StartAsync(settings => settings with { Seeds = new SeedSettings { Directory = _folder.Path } });
         await server.RegisterAsync();
 
         var errors = await server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/reset", """{"Seed": "bad"}""");
@@ -151,24 +152,24 @@ public sealed class SeedFileTests : IDisposable
     [Fact]
     public async Task ExportedState_IsASeedToo_AndPutInPlaceAsItIs()
     {
-        var first = await ControlServer.StartAsync(settings => settings);
+        var first = await TestServer.StartAsync();
         await first.RegisterAsync(more: ", \"NodePool\": \"gpu\"");
         var (_, state) = await first.SendAsync("GET", "/_emulator/state");
         await first.DisposeAsync();
         var file = Write("exported.json", state);
 
-        var second = await ControlServer.StartAsync(settings => settings with { Seed = file });
+        var second = await TestServer.StartAsync(settings => settings with { Seed = file });
         var started = (await second.SendAsync("GET", "/_emulator/state")).Text;
-        await second.RegisterAsync(ControlServer.OtherId);
-        await second.ControlAsync("POST", "/_emulator/reset");
+        await second.RegisterAsync(TestServer.OtherId);
+        await second.SendOkAsync("POST", "/_emulator/reset");
 
         Assert.Equal(state, started);
         Assert.Equal(state, (await second.SendAsync("GET", "/_emulator/state")).Text);
         await second.DisposeAsync();
     }
 
-    private static async Task<IEnumerable<string?>> NamesAsync(ControlServer server) =>
-        [.. (await server.ControlAsync("GET", "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("Name").GetString()).Order()];
+    private static async Task<IEnumerable<string?>> NamesAsync(TestServer server) =>
+        [.. (await server.SendOkAsync("GET", "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("Name").GetString()).Order()];
 
     private string Write(string name, string text)
     {

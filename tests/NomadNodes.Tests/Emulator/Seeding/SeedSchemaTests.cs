@@ -8,7 +8,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>The published schema, against what reads seeds and against the seeds there are.</summary>
-public sealed class SeedSchemaTests : ControlTest
+public sealed class SeedSchemaTests : ServerTest
 {
     private static readonly string File = Repository.PathOf("src", "NomadNodes", "Seeds", "seed.schema.json");
 
@@ -43,10 +43,10 @@ public sealed class SeedSchemaTests : ControlTest
     [Fact]
     public async Task ExportedState_Fits()
     {
-        await Server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo", "Acl": true}""");
-        await Server.ControlAsync("PUT", "/v1/acl/bootstrap");
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "demo", "Acl": true}""");
+        await Server.SendOkAsync("PUT", "/v1/acl/bootstrap");
 
-        Assert.Empty(Schema.Validate(await Server.ControlAsync("GET", "/_emulator/state")));
+        Assert.Empty(Schema.Validate(await Server.SendOkAsync("GET", "/_emulator/state")));
     }
 
     [Theory]
@@ -58,7 +58,7 @@ public sealed class SeedSchemaTests : ControlTest
     public async Task WhatFits_IsTaken(string seed)
     {
         Assert.Empty(Schema.Validate(JsonSerializer.Deserialize<JsonElement>(seed)));
-        await Server.ControlAsync("PUT", "/_emulator/state", seed);
+        await Server.SendOkAsync("PUT", "/_emulator/state", seed);
     }
 
     [Theory]

@@ -13,13 +13,13 @@ public sealed class ScalingApiTests
     [Fact]
     public async Task Policies_AreListedByJob()
     {
-        await using var own = await DedicatedServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
         foreach (var id in "hcafdbge")
         {
-            await own.Server.ControlAsync("PUT", "/v1/jobs", Web.Replace("web", $"{id}", StringComparison.Ordinal));
+            await server.SendOkAsync("PUT", "/v1/jobs", Web.Replace("web", $"{id}", StringComparison.Ordinal));
         }
 
-        var policies = (await own.Server.ControlAsync("GET", "/v1/scaling/policies")).EnumerateArray();
+        var policies = (await server.SendOkAsync("GET", "/v1/scaling/policies")).EnumerateArray();
 
         Assert.Equal("abcdefgh", string.Concat(policies.Select(policy => policy.GetProperty("Target").GetProperty("Job").GetString())));
     }
@@ -27,46 +27,46 @@ public sealed class ScalingApiTests
     [Fact]
     public async Task Policy_StaysTheSame_IfTheJobIsSentAgain()
     {
-        await using var own = await DedicatedServer.StartAsync();
-        await own.Server.ControlAsync("PUT", "/v1/jobs", Web);
-        var policy = await PolicyAsync(own.Server);
+        await using var server = await TestServer.StartAsync();
+        await server.SendOkAsync("PUT", "/v1/jobs", Web);
+        var policy = await PolicyAsync(server);
 
-        await own.Server.ControlAsync("PUT", "/v1/jobs", Web);
+        await server.SendOkAsync("PUT", "/v1/jobs", Web);
 
-        Assert.Equal(0UL, (await own.Server.ControlAsync("GET", "/v1/job/web")).GetProperty("Version").GetUInt64());
-        Assert.Equal(policy, await PolicyAsync(own.Server));
+        Assert.Equal(0UL, (await server.SendOkAsync("GET", "/v1/job/web")).GetProperty("Version").GetUInt64());
+        Assert.Equal(policy, await PolicyAsync(server));
     }
 
     [Fact]
     public async Task PolicyAndEvents_ArePartOfTheExportedState()
     {
-        await using var own = await DedicatedServer.StartAsync();
-        await own.Server.ControlAsync("PUT", "/v1/jobs", Web);
-        await own.Server.ControlAsync(
+        await using var server = await TestServer.StartAsync();
+        await server.SendOkAsync("PUT", "/v1/jobs", Web);
+        await server.SendOkAsync(
             "POST",
             "/v1/job/web/scale",
             """{"Target": {"Group": "g"}, "Count": 3, "Message": "more", "Meta": {"load": 7}}""");
-        var before = ((await own.Server.SendAsync("GET", "/v1/job/web/scale")).Text, await PolicyAsync(own.Server));
-        var document = (await own.Server.SendAsync("GET", "/_emulator/state?secrets=true")).Text;
-        await own.Server.ControlAsync("POST", "/_emulator/reset");
-        Assert.Equal("[]", (await own.Server.SendAsync("GET", "/v1/scaling/policies")).Text);
+        var before = ((await server.SendAsync("GET", "/v1/job/web/scale")).Text, await PolicyAsync(server));
+        var document = (await server.SendAsync("GET", "/_emulator/state?secrets=true")).Text;
+        await server.SendOkAsync("POST", "/_emulator/reset");
+        Assert.Equal("[]", (await server.SendAsync("GET", "/v1/scaling/policies")).Text);
 
-        await own.Server.ControlAsync("PUT", "/_emulator/state", document);
+        await server.SendOkAsync("PUT", "/_emulator/state", document);
 
-        Assert.Equal(before, ((await own.Server.SendAsync("GET", "/v1/job/web/scale")).Text, await PolicyAsync(own.Server)));
+        Assert.Equal(before, ((await server.SendAsync("GET", "/v1/job/web/scale")).Text, await PolicyAsync(server)));
     }
 
     [Fact]
     public async Task Events_AreTheLastTwenty()
     {
-        await using var own = await DedicatedServer.StartAsync();
-        await own.Server.ControlAsync("PUT", "/v1/jobs", Web);
+        await using var server = await TestServer.StartAsync();
+        await server.SendOkAsync("PUT", "/v1/jobs", Web);
         for (var i = 0; i < 22; i++)
         {
-            await own.Server.ControlAsync("POST", "/v1/job/web/scale", $$$"""{"Target": {"Group": "g"}, "Message": "{{{i}}}"}""");
+            await server.SendOkAsync("POST", "/v1/job/web/scale", $$$"""{"Target": {"Group": "g"}, "Message": "{{{i}}}"}""");
         }
 
-        var events = (await own.Server.ControlAsync("GET", "/v1/job/web/scale"))
+        var events = (await server.SendOkAsync("GET", "/v1/job/web/scale"))
             .GetProperty("TaskGroups")
             .GetProperty("g")
             .GetProperty("Events");
@@ -79,16 +79,16 @@ public sealed class ScalingApiTests
     [Fact]
     public async Task Scale_IsRejected_OutsideThePolicy()
     {
-        await using var own = await DedicatedServer.StartAsync();
-        await own.Server.ControlAsync("PUT", "/v1/jobs", Web);
+        await using var server = await TestServer.StartAsync();
+        await server.SendOkAsync("PUT", "/v1/jobs", Web);
         Assert.Equal(
             (HttpStatusCode.BadRequest, "group count was greater than scaling policy maximum: 6 > 5"),
-            await own.Server.SendAsync("PUT", "/v1/job/web/scale", """{"Target": {"Group": "g"}, "Count": 6}"""));
+            await server.SendAsync("PUT", "/v1/job/web/scale", """{"Target": {"Group": "g"}, "Count": 6}"""));
     }
 
-    private static async Task<string> PolicyAsync(ControlServer server)
+    private static async Task<string> PolicyAsync(TestServer server)
     {
-        var stub = (await server.ControlAsync("GET", "/v1/scaling/policies")).EnumerateArray().Single();
+        var stub = (await server.SendOkAsync("GET", "/v1/scaling/policies")).EnumerateArray().Single();
         return (await server.SendAsync("GET", "/v1/scaling/policy/" + stub.GetProperty("ID").GetString())).Text;
     }
 }

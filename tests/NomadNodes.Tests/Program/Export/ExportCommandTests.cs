@@ -7,6 +7,7 @@ using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Http;
 using NomadNodes.Tests.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Program.Export;
 
@@ -19,7 +20,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     private static readonly string[] Own =
         ["CreateIndex", "ModifyIndex", "JobModifyIndex", "StatusUpdatedAt", "SubmitTime", "Events", "LastDrain", "IdentitySigningKeyID"];
 
-    private readonly ControlServer _server =
+    private readonly TestServer _server =
         new(settings => settings with { Seed = "demo", Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
     private readonly StorageDirectory _folder = new();
 
@@ -43,14 +44,14 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
 
         Assert.Equal((0, ""), (code, output));
         Assert.StartsWith($"Exported from {_server.App.Address}: ", summary);
-        var copy = await ControlServer.StartAsync(settings =>
+        var copy = await TestServer.StartAsync(settings =>
             settings with { Seed = file, Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
         foreach (var list in new[] { "/v1/nodes?os=true&resources=true", "/v1/node/pools", "/v1/namespaces" })
         {
             Assert.Equal(await ReadAsync(_server, list), await ReadAsync(copy, list));
         }
 
-        foreach (var node in (await _server.ControlAsync("GET", "/v1/nodes"))
+        foreach (var node in (await _server.SendOkAsync("GET", "/v1/nodes"))
             .EnumerateArray()
             .Select(node => node.GetProperty("ID").GetString()))
         {
@@ -67,13 +68,13 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Export_HoldsNoSecrets()
     {
-        await _server.ControlAsync("PUT", "/v1/jobs", """
+        await _server.SendOkAsync("PUT", "/v1/jobs", """
             {"Job": {"ID": "keeper", "Meta": {"owner": "team", "db_password": "hunter-meta"},
              "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker",
               "Env": {"PLAIN": "hunter-env"}, "Templates": [{"EmbeddedTmpl": "hunter-template", "DestPath": "local/x"}],
               "Config": {"image": "nginx", "auth": {"username": "hunter-user", "password": "hunter-auth"}}}]}]}}
             """);
-        var secrets = (await _server.ControlAsync("GET", "/_emulator/state?secrets=true"))
+        var secrets = (await _server.SendOkAsync("GET", "/_emulator/state?secrets=true"))
             .GetProperty("Nodes")
             .EnumerateArray()
             .Select(node => node.GetProperty("SecretID").GetString()!);
@@ -91,7 +92,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task KeepValues_LeavesJobsAsTheyAre()
     {
-        await _server.ControlAsync(
+        await _server.SendOkAsync(
             "PUT",
             "/v1/jobs",
             """{"Job": {"ID": "keeper", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker","""
@@ -116,11 +117,11 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task JobsThatAreOver_AreLeftOut()
     {
-        await _server.ControlAsync(
+        await _server.SendOkAsync(
             "PUT",
             "/v1/jobs",
             """{"Job": {"ID": "over", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}""");
-        await _server.ControlAsync("DELETE", "/v1/job/over");
+        await _server.SendOkAsync("DELETE", "/v1/job/over");
 
         var (_, output, summary) = await ExportAsync("--from", _server.App.Address.ToString());
 
@@ -131,8 +132,8 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Export_SaysThatItNeedsAToken_AndTakesOne()
     {
-        await _server.ControlAsync("POST", "/_emulator/reset", """{"Acl": true}""");
-        await _server.ControlAsync(
+        await _server.SendOkAsync("POST", "/_emulator/reset", """{"Acl": true}""");
+        await _server.SendOkAsync(
             "PUT",
             "/_emulator/state",
             $$$"""{"Nodes": [{"Name": "web"}], "ACL": {"Tokens": [{"Type": "management", "SecretID": "{{{Root}}}"}]}}""");
@@ -179,7 +180,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     public async Task Export_TrustsTheAuthorityOfNomadsVariables()
     {
         using var certificates = new TestCertificates();
-        var server = await ControlServer.StartAsync(settings => settings with
+        var server = await TestServer.StartAsync(settings => settings with
         {
             Http = settings.Http with
             {
@@ -243,8 +244,8 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         return (code, output.ToString(), errors.ToString());
     }
 
-    private static async Task<string> ReadAsync(ControlServer server, string path) =>
-        Cores().Replace(Without(await server.ControlAsync("GET", path)), "");
+    private static async Task<string> ReadAsync(TestServer server, string path) =>
+        Cores().Replace(Without(await server.SendOkAsync("GET", path)), "");
 
     // Nomad fills them in with the next write of a node that was registered without a topology: a copy of the node is such a write.
     [GeneratedRegex("""\"ReservableCpuCores\":(null|\[[0-9,]*\])""")]
@@ -261,15 +262,15 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         _ => value.GetRawText(),
     };
 
-    private static async Task<IEnumerable<string>> NamesAsync(ControlServer server, string path, params string[] members) =>
+    private static async Task<IEnumerable<string>> NamesAsync(TestServer server, string path, params string[] members) =>
     [
-        .. (await server.ControlAsync("GET", path))
+        .. (await server.SendOkAsync("GET", path))
             .EnumerateArray()
             .Select(one => string.Join(' ', members.Select(member => one.GetProperty(member).ToString())))
             .Order(StringComparer.Ordinal),
     ];
 
-    private static async Task<IEnumerable<string>> LivingAsync(ControlServer server) =>
+    private static async Task<IEnumerable<string>> LivingAsync(TestServer server) =>
         (await NamesAsync(server, "/v1/allocations?namespace=*", "DesiredStatus", "ClientStatus", "ID", "JobID", "NodeID", "Name"))
             .Where(alloc => alloc.StartsWith("run running", StringComparison.Ordinal));
 }

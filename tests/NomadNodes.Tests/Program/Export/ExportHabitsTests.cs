@@ -9,7 +9,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Program.Export;
 
 /// <summary>Exports of clusters as they are used: with a wrong address, a limited token, a proxy, changed defaults.</summary>
-public sealed class ExportHabitsTests : ControlTest
+public sealed class ExportHabitsTests : ServerTest
 {
     private const string Management = "5ec4e7a0-0000-4000-8000-000000000001";
     private const string Limited = "5ec4e7a0-0000-4000-8000-000000000002";
@@ -19,7 +19,7 @@ public sealed class ExportHabitsTests : ControlTest
     [Fact]
     public async Task WrongAddress_IsAnError()
     {
-        await Server.ControlAsync("PUT", "/_emulator/faults", """{"Path": "/v1/*", "Status": 404, "Text": "no such page"}""");
+        await Server.SendOkAsync("PUT", "/_emulator/faults", """{"Path": "/v1/*", "Status": 404, "Text": "no such page"}""");
 
         var (code, output, errors) = await ExportAsync([], "--from", Address);
 
@@ -30,8 +30,8 @@ public sealed class ExportHabitsTests : ControlTest
     [Fact]
     public async Task WhatTheTokenCannotRead_IsNamed()
     {
-        await Server.ControlAsync("POST", "/_emulator/reset", """{"Acl": true}""");
-        await Server.ControlAsync("PUT", "/_emulator/state", $$$"""
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Acl": true}""");
+        await Server.SendOkAsync("PUT", "/_emulator/state", $$$"""
             {
               "NodePools": [{"Name": "gpu"}], "Nodes": [{"Name": "n", "NodePool": "gpu"}],
                "Namespaces": [{"Name": "open"}, {"Name": "half"}],
@@ -64,29 +64,29 @@ public sealed class ExportHabitsTests : ControlTest
         using var folder = new StorageDirectory();
         Directory.CreateDirectory(folder.Path);
         var file = Path.Combine(folder.Path, "seed.json");
-        var source = await ControlServer.StartAsync(Manual("europe"));
+        var source = await TestServer.StartAsync(Manual("europe"));
         await source.RegisterAsync(more: """, "Status": "ready" """);
         await source.SendAsync("PUT", "/v1/namespace", """{"Name": "default", "Meta": {"owner": "team"}}""");
         // The first one has ended and is not exported. Its ports are those that the copy would choose by itself.
-        await source.ControlAsync("PUT", "/_emulator/allocations", $$$"""
+        await source.SendOkAsync("PUT", "/_emulator/allocations", $$$"""
             [
-              {"NodeID": "{{{ControlServer.NodeId}}}", "ClientStatus": "complete",
+              {"NodeID": "{{{TestServer.NodeId}}}", "ClientStatus": "complete",
                "Job": {"ID": "web", "Region": "europe", "TaskGroups": [{"Name": "g",
                "Networks": [{"DynamicPorts": [{"Label": "http"}, {"Label": "admin"}]}], "Tasks": [{"Name": "t", "Driver": "docker"}]}]}},
-              {"NodeID": "{{{ControlServer.NodeId}}}", "ClientStatus": "unknown", "JobID": "web"}
+              {"NodeID": "{{{TestServer.NodeId}}}", "ClientStatus": "unknown", "JobID": "web"}
             ]
             """);
         var ports = await PortsAsync(source);
 
         var (code, _, errors) = await ExportAsync([], "--from", source.App.Address.ToString(), "--output", file, "--allocations");
-        var copy = await ControlServer.StartAsync(settings => Manual("europe")(settings) with { Seed = file });
+        var copy = await TestServer.StartAsync(settings => Manual("europe")(settings) with { Seed = file });
 
         Assert.True(code == 0, errors);
         Assert.EndsWith("Start the server with --Agent:Region europe, the region of this cluster.", errors, StringComparison.Ordinal);
         Assert.Equal(
-            "team", (await copy.ControlAsync("GET", "/v1/namespace/default")).GetProperty("Meta").GetProperty("owner").GetString());
-        Assert.Equal("unknown", (await copy.ControlAsync("GET", "/v1/allocations"))[0].GetProperty("ClientStatus").GetString());
-        Assert.Equal("europe", (await copy.ControlAsync("GET", "/v1/job/web")).GetProperty("Region").GetString());
+            "team", (await copy.SendOkAsync("GET", "/v1/namespace/default")).GetProperty("Meta").GetProperty("owner").GetString());
+        Assert.Equal("unknown", (await copy.SendOkAsync("GET", "/v1/allocations"))[0].GetProperty("ClientStatus").GetString());
+        Assert.Equal("europe", (await copy.SendOkAsync("GET", "/v1/job/web")).GetProperty("Region").GetString());
         Assert.Equal(ports, await PortsAsync(copy));
         await copy.DisposeAsync();
         await source.DisposeAsync();
@@ -97,8 +97,8 @@ public sealed class ExportHabitsTests : ControlTest
     {
         var manual = await File.ReadAllTextAsync(Repository.PathOf("docs", "commands.md"));
         var rules = manual.Split("## nomadnodes export")[1].Split("```hcl")[1].Split("```")[0];
-        await Server.ControlAsync("POST", "/_emulator/reset", """{"Acl": true}""");
-        await Server.ControlAsync("PUT", "/_emulator/state", $$$"""
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Acl": true}""");
+        await Server.SendOkAsync("PUT", "/_emulator/state", $$$"""
             {
               "NodePools": [{"Name": "gpu"}], "Nodes": [{"Name": "n", "NodePool": "gpu"}], "Namespaces": [{"Name": "prod"}],
               "Jobs": [{"ID": "web", "Namespace": "prod", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}],
@@ -118,14 +118,14 @@ public sealed class ExportHabitsTests : ControlTest
     [Fact]
     public async Task Seed_CausesNoWarnings_AndTheSummaryNamesUnsupportedValues()
     {
-        await Server.ControlAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
         var namespaces = JsonSerializer.Serialize("""[{"Name": "prod", "Quota": "small", "VaultConfiguration": null, "New\n": 1}]""");
-        await Server.ControlAsync("PUT", "/_emulator/faults", $$"""{"Path": "/v1/namespaces", "Status": 200, "Text": {{namespaces}}}""");
+        await Server.SendOkAsync("PUT", "/_emulator/faults", $$"""{"Path": "/v1/namespaces", "Status": 200, "Text": {{namespaces}}}""");
 
         var (_, seed, errors) = await ExportAsync([], "--from", Address, "--allocations");
 
         Assert.Contains(@"does not support them: Namespace.New\n, Namespace.Quota.", errors, StringComparison.Ordinal);
-        Assert.False((await Server.ControlAsync("PUT", "/_emulator/state", seed)).TryGetProperty("Warnings", out _));
+        Assert.False((await Server.SendOkAsync("PUT", "/_emulator/state", seed)).TryGetProperty("Warnings", out _));
     }
 
     [Fact]
@@ -133,13 +133,13 @@ public sealed class ExportHabitsTests : ControlTest
     {
         await ExportAsync([], "--from", Address, "--nodes-only");
 
-        Assert.Contains("gzip", (await Server.ControlAsync("GET", "/_emulator/requests")).GetRawText(), StringComparison.Ordinal);
+        Assert.Contains("gzip", (await Server.SendOkAsync("GET", "/_emulator/requests")).GetRawText(), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Region_IsNamed_WithoutJobs()
     {
-        var source = await ControlServer.StartAsync(Manual("europe"));
+        var source = await TestServer.StartAsync(Manual("europe"));
 
         var (_, _, errors) = await ExportAsync([], "--from", source.App.Address.ToString(), "--nodes-only");
 
@@ -179,8 +179,8 @@ public sealed class ExportHabitsTests : ControlTest
     [Fact]
     public async Task Redirect_ToAnotherHost_GetsNoToken()
     {
-        var other = await ControlServer.StartAsync(settings => settings);
-        await Server.ControlAsync(
+        var other = await TestServer.StartAsync();
+        await Server.SendOkAsync(
             "PUT",
             "/_emulator/faults",
             $$$"""{"Path": "/v1/nodes", "Status": 307, "Headers": {"Location": "{{{other.App.Address}}}v1/nodes"}}""");
@@ -189,7 +189,7 @@ public sealed class ExportHabitsTests : ControlTest
             new() { ["NOMAD_HTTP_AUTH"] = "me:hunter" }, "--from", Address, "--token", Limited, "--nodes-only");
 
         Assert.True(code == 0, errors);
-        var sent = await other.ControlAsync("GET", "/_emulator/requests");
+        var sent = await other.SendOkAsync("GET", "/_emulator/requests");
         Assert.Contains("/v1/nodes", sent.GetRawText(), StringComparison.Ordinal);
         Assert.DoesNotContain("X-Nomad-Token", sent.GetRawText(), StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain("Authorization", sent.GetRawText(), StringComparison.OrdinalIgnoreCase);
@@ -237,7 +237,7 @@ public sealed class ExportHabitsTests : ControlTest
 
         await ExportAsync(new() { ["NOMAD_HTTP_AUTH"] = variable }, "--from", from, "--nodes-only");
 
-        Assert.Contains("Authorization", (await Server.ControlAsync("GET", "/_emulator/requests")).GetRawText(), StringComparison.Ordinal);
+        Assert.Contains("Authorization", (await Server.SendOkAsync("GET", "/_emulator/requests")).GetRawText(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -247,7 +247,7 @@ public sealed class ExportHabitsTests : ControlTest
         using var folder = new StorageDirectory();
         Directory.CreateDirectory(folder.Path);
         File.Copy(certificates.RootFile, Path.Combine(folder.Path, "root.pem"));
-        var server = await ControlServer.StartAsync(settings => settings with
+        var server = await TestServer.StartAsync(settings => settings with
         {
             Http = settings.Http with { Tls = new TlsSettings { CertFile = certificates.LeafFile, KeyFile = certificates.LeafKeyFile } },
         });
@@ -269,11 +269,11 @@ public sealed class ExportHabitsTests : ControlTest
         Simulation = new SimulationSettings { Mode = SimulationMode.Manual },
     };
 
-    private static async Task<string> PortsAsync(ControlServer server)
+    private static async Task<string> PortsAsync(TestServer server)
     {
         var id =
-            (await server.ControlAsync("GET", "/v1/allocations?filter=ClientStatus+==+%22unknown%22"))[0].GetProperty("ID").GetString();
-        return (await server.ControlAsync("GET", $"/v1/allocation/{id}"))
+            (await server.SendOkAsync("GET", "/v1/allocations?filter=ClientStatus+==+%22unknown%22"))[0].GetProperty("ID").GetString();
+        return (await server.SendOkAsync("GET", $"/v1/allocation/{id}"))
             .GetProperty("AllocatedResources")
             .GetProperty("Shared")
             .GetProperty("Ports")

@@ -1,9 +1,10 @@
 using NomadNodes.Cli.Export;
 using NomadNodes.Tests.Emulator;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Program.Export;
 
-public sealed class ExportRetryTests : ControlTest
+public sealed class ExportRetryTests : ServerTest
 {
     [Theory]
     [InlineData(""" "Status": 429, "Count": 2 """, 0, 250, 500)]
@@ -13,7 +14,7 @@ public sealed class ExportRetryTests : ControlTest
     [InlineData(""" "Status": 400 """, 1)]
     public async Task Request_IsRepeatedAfterPauses_IfTheServerIsBusy(string fault, int expectedCode, params int[] milliseconds)
     {
-        await Server.ControlAsync("PUT", "/_emulator/faults", $$"""{"Path": "/v1/nodes", {{fault}}}""");
+        await Server.SendOkAsync("PUT", "/_emulator/faults", $$"""{"Path": "/v1/nodes", {{fault}}}""");
         var time = new InstantTimers();
 
         var code = await ExportCommand.RunAsync(["--from", $"{Server.App.Address}"], _ => null, time, TextWriter.Null, TextWriter.Null);

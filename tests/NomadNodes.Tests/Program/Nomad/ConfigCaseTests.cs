@@ -7,6 +7,7 @@ using NomadNodes.Cli;
 using NomadNodes.Cli.Nomad;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Processes;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Program.Nomad;
 

@@ -1,5 +1,6 @@
 using NomadNodes.Settings;
 using NomadNodes.Tests.Emulator;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Simulation.Clients;
 
@@ -12,19 +13,19 @@ public sealed class ClientDelayTests
     [Fact]
     public async Task BatchTask_StartsAndEnds_AfterTheDelaysOfTheSettings()
     {
-        await using var server = await ControlServer.StartAsync(settings => settings with
+        await using var server = await TestServer.StartAsync(settings => settings with
         {
             Clock = new ClockSettings { Mode = ClockMode.Manual },
             Simulation = new SimulationSettings { StartDelay = TimeSpan.FromSeconds(10), BatchDuration = TimeSpan.FromSeconds(40) },
         });
-        await server.ControlAsync("POST", "/_emulator/nodes/scale", """{"Count": 1}""");
-        await server.ControlAsync("PUT", "/v1/jobs", Nightly);
+        await server.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 1}""");
+        await server.SendOkAsync("PUT", "/v1/jobs", Nightly);
 
         List<string?> statuses = [];
         foreach (var by in new[] { "9s", "2s", "38s", "2s" })
         {
-            await server.ControlAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
-            statuses.Add((await server.ControlAsync("GET", "/v1/job/nightly/allocations"))[0].GetProperty("ClientStatus").GetString());
+            await server.SendOkAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
+            statuses.Add((await server.SendOkAsync("GET", "/v1/job/nightly/allocations"))[0].GetProperty("ClientStatus").GetString());
         }
 
         Assert.Equal(["pending", "running", "running", "complete"], statuses);

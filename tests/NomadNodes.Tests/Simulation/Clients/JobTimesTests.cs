@@ -3,6 +3,7 @@ using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Tests.Emulator;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Simulation.Clients;
 
@@ -126,36 +127,36 @@ public sealed class JobTimesTests
     {
         await using var server =
             await StartAsync(useJobTimes: true, group + """ "Services": [{"Name": "web", "Provider": "nomad"}],""", task);
-        await server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
-        Assert.Equal(1, (await server.ControlAsync("GET", "/v1/service/web")).GetArrayLength());
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
+        Assert.Equal(1, (await server.SendOkAsync("GET", "/v1/service/web")).GetArrayLength());
 
-        await server.ControlAsync("DELETE", "/v1/job/web");
-        await server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
+        await server.SendOkAsync("DELETE", "/v1/job/web");
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
 
-        Assert.Equal(0, (await server.ControlAsync("GET", "/v1/service/web")).GetArrayLength());
-        Assert.Equal("running", (await server.ControlAsync("GET", "/v1/allocations"))[0].GetProperty("ClientStatus").GetString());
+        Assert.Equal(0, (await server.SendOkAsync("GET", "/v1/service/web")).GetArrayLength());
+        Assert.Equal("running", (await server.SendOkAsync("GET", "/v1/allocations"))[0].GetProperty("ClientStatus").GetString());
     }
 
     [Fact]
     public async Task Rehearsal_UsesTheTimesOfJobs_AlthoughItsClusterDoesNot()
     {
         await using var server = await StartAsync(useJobTimes: false, "", "\"ShutdownDelay\": 90000000000,");
-        await server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
 
-        var report = await server.ControlAsync("POST", "/_emulator/rehearse", """{"Filter": "NodePool == default"}""");
+        var report = await server.SendOkAsync("POST", "/_emulator/rehearse", """{"Filter": "NodePool == default"}""");
 
         Assert.Equal("1m31.3s", report.GetProperty("Duration").GetString());
     }
 
-    private static async Task<ControlServer> StartAsync(bool useJobTimes, string group, string task)
+    private static async Task<TestServer> StartAsync(bool useJobTimes, string group, string task)
     {
-        var server = await ControlServer.StartAsync(settings => settings with
+        var server = await TestServer.StartAsync(settings => settings with
         {
             Clock = new ClockSettings { Mode = ClockMode.Manual },
             Simulation = new SimulationSettings { UseJobTimes = useJobTimes },
         });
-        await server.ControlAsync("POST", "/_emulator/nodes/scale", """{"Count": 1}""");
-        await server.ControlAsync(
+        await server.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 1}""");
+        await server.SendOkAsync(
             "PUT",
             "/v1/jobs",
             $$"""

@@ -30,7 +30,7 @@ public sealed class EventLogTests : IDisposable
         Assert.False(next.IsCompleted);
 
         Append(5);
-        Assert.Equal(5UL, (await next.WaitAsync(Watch.TooLong))!.Index);
+        Assert.Equal(5UL, (await next.WaitAsync(Timeouts.Long))!.Index);
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public sealed class EventLogTests : IDisposable
             var next = Watch.OutOfContext(() => follower.NextAsync().AsTask());
             Assert.False(next.IsCompleted);
             _time.Advance(TimeSpan.FromSeconds(seconds));
-            Assert.Same(EventBatch.Heartbeat, await next.WaitAsync(Watch.TooLong));
+            Assert.Same(EventBatch.Heartbeat, await next.WaitAsync(Timeouts.Long));
         }
     }
 
@@ -182,7 +182,7 @@ public sealed class EventLogTests : IDisposable
         var next = Watch.OutOfContext(() => follower.NextAsync().AsTask());
         _log.Stop();
 
-        Assert.Null(await next.WaitAsync(Watch.TooLong));
+        Assert.Null(await next.WaitAsync(Timeouts.Long));
         using var later = Follow(0);
         Assert.Null(await NextAsync(later));
     }
@@ -190,7 +190,7 @@ public sealed class EventLogTests : IDisposable
     public void Dispose() => _log.Dispose();
 
     private static async Task<EventBatch?> NextAsync(EventFollower follower) =>
-        await follower.NextAsync().AsTask().WaitAsync(Watch.TooLong);
+        await follower.NextAsync().AsTask().WaitAsync(Timeouts.Long);
 
     private static async Task<List<ulong>> TakeAsync(EventFollower follower, int count)
     {

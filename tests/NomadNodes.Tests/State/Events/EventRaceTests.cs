@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.State;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.State;
 
@@ -26,7 +27,7 @@ public sealed class EventRaceTests
             }
         }
 
-        var firsts = await Task.WhenAll(readers).WaitAsync(Watch.TooLong);
+        var firsts = await Task.WhenAll(readers).WaitAsync(Timeouts.Long);
         Assert.All(firsts, first => Assert.InRange(first, 1UL, Last));
         Assert.Equal(0, log.Followers);
     }
@@ -38,7 +39,7 @@ public sealed class EventRaceTests
         var readers = Enumerable.Range(0, 1_000).Select(_ => Task.Run(() => ReadToEndAsync(log))).ToList();
         log.Stop();
 
-        await Task.WhenAll(readers).WaitAsync(Watch.TooLong);
+        await Task.WhenAll(readers).WaitAsync(Timeouts.Long);
         Assert.Equal(0, log.Followers);
     }
 

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Model;
 using NomadNodes.State;
 using NomadNodes.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.State;
 
@@ -98,7 +99,7 @@ public sealed class EventStoreTests : IDisposable
         return write.Index;
     }
 
-    private async Task<EventBatch?> NextAsync() => await _follower.NextAsync().AsTask().WaitAsync(Watch.TooLong);
+    private async Task<EventBatch?> NextAsync() => await _follower.NextAsync().AsTask().WaitAsync(Timeouts.Long);
 
     private sealed class FailingStorage : IStateStorage
     {

@@ -50,7 +50,7 @@ public sealed class BlockingQueryTests
 
         Assert.False(response.IsCompleted);
         _store.Write("a");
-        Assert.Equal(index + 1, await response.WaitAsync(Watch.TooLong));
+        Assert.Equal(index + 1, await response.WaitAsync(Timeouts.Long));
         Assert.Equal((0, 0), (_blocking.Waiting, _clock.ArmedTimers));
     }
 
@@ -62,12 +62,12 @@ public sealed class BlockingQueryTests
         Assert.Equal(1_000, _blocking.Runs);
 
         _store.Write(TestStore.Key(7));
-        Assert.Equal(2UL, await responses[7].WaitAsync(Watch.TooLong));
+        Assert.Equal(2UL, await responses[7].WaitAsync(Timeouts.Long));
         Assert.Equal(1_001, _blocking.Runs);
         Assert.Equal(2, queries[7].Runs);
         Assert.Equal(999, _blocking.Waiting);
         _watches.Stop();
-        await Task.WhenAll(responses).WaitAsync(Watch.TooLong);
+        await Task.WhenAll(responses).WaitAsync(Timeouts.Long);
     }
 
     [Theory]
@@ -86,7 +86,7 @@ public sealed class BlockingQueryTests
         Assert.Equal(1, _blocking.Waiting);
 
         _clock.Advance(TimeSpan.FromSeconds(waited / 16.0) + TimeSpan.FromMilliseconds(20));
-        Assert.Equal(1UL, await response.WaitAsync(Watch.TooLong));
+        Assert.Equal(1UL, await response.WaitAsync(Timeouts.Long));
         Assert.Equal(1, query.Runs);
     }
 
@@ -98,14 +98,14 @@ public sealed class BlockingQueryTests
         var response = Start(query, 1, TimeSpan.FromSeconds(16));
         for (var i = 0; i < 20; i++)
         {
-            Assert.True(await woken.WaitAsync(Watch.TooLong));
+            Assert.True(await woken.WaitAsync(Timeouts.Long));
             _clock.Advance(TimeSpan.FromSeconds(0.7));
             _store.Write("a");
         }
 
         Assert.False(response.IsCompleted);
         _clock.Advance(TimeSpan.FromSeconds(3.1));
-        Assert.Equal(1UL, await response.WaitAsync(Watch.TooLong));
+        Assert.Equal(1UL, await response.WaitAsync(Timeouts.Long));
     }
 
     [Theory]
@@ -127,7 +127,7 @@ public sealed class BlockingQueryTests
                 return _store.Index;
             });
 
-        var response = await Start(query, 1_000, TimeSpan.FromSeconds(16)).WaitAsync(Watch.TooLong);
+        var response = await Start(query, 1_000, TimeSpan.FromSeconds(16)).WaitAsync(Timeouts.Long);
 
         // The wait begins after the first run and ends during the third one. The fourth run sees the last write before that.
         Assert.Equal((4, _store.Index), (runs, response));
@@ -141,7 +141,7 @@ public sealed class BlockingQueryTests
         Assert.False(response.IsCompleted);
         await client.CancelAsync();
 
-        Assert.Equal(1UL, await response.WaitAsync(Watch.TooLong));
+        Assert.Equal(1UL, await response.WaitAsync(Timeouts.Long));
         Assert.Equal(0, _blocking.Waiting);
     }
 
@@ -151,8 +151,8 @@ public sealed class BlockingQueryTests
         var responses = Enumerable.Range(0, 500).Select(_ => Start(_store.ReadAll(), 1)).ToList();
         _watches.Stop();
 
-        Assert.All(await Task.WhenAll(responses).WaitAsync(Watch.TooLong), a => Assert.Equal(1UL, a));
-        Assert.Equal(1UL, await Start(_store.Read("a"), 1).WaitAsync(Watch.TooLong));
+        Assert.All(await Task.WhenAll(responses).WaitAsync(Timeouts.Long), a => Assert.Equal(1UL, a));
+        Assert.Equal(1UL, await Start(_store.Read("a"), 1).WaitAsync(Timeouts.Long));
     }
 
     [Fact]
@@ -162,7 +162,7 @@ public sealed class BlockingQueryTests
         var response = Start(query, 10);
         _watches.ReleaseAll();
 
-        Assert.Equal(1UL, await response.WaitAsync(Watch.TooLong));
+        Assert.Equal(1UL, await response.WaitAsync(Timeouts.Long));
         Assert.Equal(2, query.Runs);
     }
 
@@ -173,12 +173,12 @@ public sealed class BlockingQueryTests
         var query = new TestQuery(() => WatchKey.Whole(StateTable.Nodes), () => Released(ran));
         var response = Start(query, 10);
         _watches.SignalAll();
-        Assert.True(await ran.WaitAsync(Watch.TooLong));
-        Assert.True(await ran.WaitAsync(Watch.TooLong));
+        Assert.True(await ran.WaitAsync(Timeouts.Long));
+        Assert.True(await ran.WaitAsync(Timeouts.Long));
 
         Assert.False(response.IsCompleted);
         _watches.Stop();
-        await response.WaitAsync(Watch.TooLong);
+        await response.WaitAsync(Timeouts.Long);
         Assert.Equal(2, query.Runs);
     }
 
@@ -188,7 +188,7 @@ public sealed class BlockingQueryTests
         var first = true;
         var query = new TestQuery(() => WatchKey.Exact(StateTable.Nodes, "a"), () => ReadThenWrite(ref first));
 
-        Assert.Equal(2UL, await Start(query, 1).WaitAsync(Watch.TooLong));
+        Assert.Equal(2UL, await Start(query, 1).WaitAsync(Timeouts.Long));
         Assert.Equal(2, query.Runs);
     }
 
@@ -210,7 +210,7 @@ public sealed class BlockingQueryTests
         _store.Write("a");
         Assert.Equal(3, query.Runs);
         _store.Write("cc2");
-        Assert.Equal(4UL, await response.WaitAsync(Watch.TooLong));
+        Assert.Equal(4UL, await response.WaitAsync(Timeouts.Long));
         Assert.Equal(4, query.Runs);
     }
 
@@ -225,7 +225,7 @@ public sealed class BlockingQueryTests
         fails = true;
         _store.Write("a");
 
-        await Assert.ThrowsAsync<InvalidOperationException>(() => response.WaitAsync(Watch.TooLong));
+        await Assert.ThrowsAsync<InvalidOperationException>(() => response.WaitAsync(Timeouts.Long));
         await Assert.ThrowsAsync<InvalidOperationException>(() => Start(query, 1));
         Assert.Equal(0, _blocking.Waiting);
     }

@@ -1,4 +1,5 @@
 using NomadNodes.State;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.State;
 
@@ -25,7 +26,7 @@ public sealed class BlockingRaceTests
         all.Add(Task.Run(() => FollowAsync(blocking, store.ReadAll(), (ulong)writes + 1)));
         plan.ForEach(k => store.Write(TestStore.Key(k)));
 
-        await Task.WhenAll(all).WaitAsync(Watch.TooLong);
+        await Task.WhenAll(all).WaitAsync(Timeouts.Long);
         Assert.Equal(0, blocking.Waiting);
     }
 
@@ -40,7 +41,7 @@ public sealed class BlockingRaceTests
             Enumerable.Range(0, 10_000).Select(_ => blocking.RunAsync(store.ReadAll(), 1, TimeSpan.Zero, default).AsTask()).ToList());
         store.Write("b");
 
-        Assert.Equal([2UL], (await Task.WhenAll(all).WaitAsync(Watch.TooLong)).Distinct());
+        Assert.Equal([2UL], (await Task.WhenAll(all).WaitAsync(Timeouts.Long)).Distinct());
         Assert.Equal(20_000, blocking.Runs);
     }
 

@@ -1,4 +1,5 @@
 using NomadNodes.State;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.State;
 
@@ -17,7 +18,7 @@ public sealed class WaiterTests
         var before = _waiter.WaitAsync().AsTask();
         Assert.False(before.IsCompleted);
         _waiter.Complete(outcome);
-        Assert.Equal(outcome, await before.WaitAsync(Watch.TooLong));
+        Assert.Equal(outcome, await before.WaitAsync(Timeouts.Long));
 
         _waiter.Complete(outcome);
         Assert.Equal(outcome, await _waiter.WaitAsync());
@@ -33,7 +34,7 @@ public sealed class WaiterTests
         var next = _waiter.WaitAsync().AsTask();
         Assert.False(next.IsCompleted);
         _waiter.Complete(WaitOutcome.Signalled);
-        Assert.Equal(WaitOutcome.Signalled, await next.WaitAsync(Watch.TooLong));
+        Assert.Equal(WaitOutcome.Signalled, await next.WaitAsync(Timeouts.Long));
     }
 
     [Theory]
@@ -70,7 +71,7 @@ public sealed class WaiterTests
             Assert.False(reader.IsCompleted);
         }
 
-        await reader.WaitAsync(Watch.TooLong);
+        await reader.WaitAsync(Timeouts.Long);
 
         async Task ReadAsync()
         {
@@ -99,7 +100,7 @@ public sealed class WaiterTests
             _waiter.Complete(WaitOutcome.Signalled);
         });
 
-        await reader.WaitAsync(Watch.TooLong);
+        await reader.WaitAsync(Timeouts.Long);
         Assert.Equal(Signals, seen);
     }
 }

@@ -4,9 +4,6 @@ namespace NomadNodes.Tests.State;
 
 internal static class Watch
 {
-    /// <summary>A safety net: a wait that takes this long in real time is a lost wake-up.</summary>
-    public static TimeSpan TooLong { get; } = TimeSpan.FromSeconds(60);
-
     public static Waiter On(this WatchRegistry registry, params WatchKey[] keys)
     {
         var waiter = registry.CreateWaiter();

@@ -1,4 +1,5 @@
 using NomadNodes.State;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.State;
 
@@ -121,7 +122,7 @@ public sealed class WatchRegistryTests
         var waits = Enumerable.Range(0, 1_000).Select(i => _registry.On(keys[i % 4]).WaitAsync().AsTask()).ToList();
         CompleteAll(outcome);
 
-        Assert.All(await Task.WhenAll(waits).WaitAsync(Watch.TooLong), o => Assert.Equal(outcome, o));
+        Assert.All(await Task.WhenAll(waits).WaitAsync(Timeouts.Long), o => Assert.Equal(outcome, o));
     }
 
     [Fact]

@@ -72,10 +72,10 @@ public sealed class FaultTroubleTests : IAsyncLifetime
         using var response = await _server.Control.Client.GetAsync(
             new Uri($"/v1/node/{TroubledServer.Node}", UriKind.Relative), HttpCompletionOption.ResponseHeadersRead);
         var body = response.Content.ReadAsStringAsync();
-        await _server.Control.ControlAsync("GET", "/_emulator/health");
+        await _server.Control.SendOkAsync("GET", "/_emulator/health");
 
         Assert.False(body.IsCompleted);
-        await _server.Control.ControlAsync("DELETE", "/_emulator/faults");
+        await _server.Control.SendOkAsync("DELETE", "/_emulator/faults");
         Assert.Equal(whole.Text, await body);
     }
 
@@ -101,10 +101,10 @@ public sealed class FaultTroubleTests : IAsyncLifetime
         var writing = slow.WriteAsync(new byte[250]).AsTask();
         Assert.Equal(0, sent.Length);
         time.Advance(TimeSpan.FromSeconds(1));
-        await Until.HoldsAsync(() => sent.Length >= 100);
+        await Timeouts.WaitUntilAsync(() => sent.Length >= 100);
 
         Assert.Equal((100, false), (sent.Length, writing.IsCompleted));
-        await Until.HoldsAsync(() =>
+        await Timeouts.WaitUntilAsync(() =>
         {
             time.Advance(TimeSpan.FromSeconds(0.1));
             return writing.IsCompleted;
@@ -147,5 +147,5 @@ public sealed class FaultTroubleTests : IAsyncLifetime
         Assert.Equal(503, (await _server.GetAsync("/v1/nodes?stale")).Status);
     }
 
-    private Task<System.Text.Json.JsonElement> PutAsync(string rules) => _server.Control.ControlAsync("PUT", "/_emulator/faults", rules);
+    private Task<System.Text.Json.JsonElement> PutAsync(string rules) => _server.Control.SendOkAsync("PUT", "/_emulator/faults", rules);
 }

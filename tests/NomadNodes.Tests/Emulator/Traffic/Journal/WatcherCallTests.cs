@@ -5,7 +5,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>GET /_emulator/requests/watchers.</summary>
-public sealed class WatcherCallTests : ControlTest
+public sealed class WatcherCallTests : ServerTest
 {
     private const string Path = "/_emulator/requests/watchers";
 
@@ -15,12 +15,12 @@ public sealed class WatcherCallTests : ControlTest
         await Server.RegisterAsync();
         var reader = await BlockedReader.StartAsync(Server, "/v1/nodes?token=5eed0009-0000-4000-8000-000000000009", Server.Index);
 
-        var response = await Server.ControlAsync("GET", $"{Path}?path=/v1/*&timeout=30s");
+        var response = await Server.SendOkAsync("GET", $"{Path}?path=/v1/*&timeout=30s");
 
         Assert.Equal(
             $$"""{"Watchers":[{"Path":"/v1/nodes","Query":"token=redacted&index={{Server.Index}}&wait=300s"}]}""",
             response.GetRawText());
-        await Server.ControlAsync("POST", "/_emulator/reset");
+        await Server.SendOkAsync("POST", "/_emulator/reset");
         await reader.Response;
     }
 
@@ -50,7 +50,7 @@ public sealed class WatcherCallTests : ControlTest
     [Fact]
     public async Task Wait_Ends_WhenTheServerStops()
     {
-        var server = await ControlServer.StartAsync(settings => settings);
+        var server = await TestServer.StartAsync();
         using var client = new HttpClient { BaseAddress = server.App.Address };
         var wait = client.GetAsync(new Uri($"{Path}?path=/v1/nodes&timeout=1h", UriKind.Relative));
         await Timeouts.WaitUntilAsync(() => server.App.Cluster.Get<BlockingQuery>().IsWaitingForReaders);

@@ -8,13 +8,13 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>A server with a manual clock, which also ends blocking queries, and one ready node.</summary>
-internal sealed class TroubledServer(ControlServer server) : IAsyncDisposable
+internal sealed class TroubledServer(TestServer server) : IAsyncDisposable
 {
     public const string Node = "05a1b2c3-1111-4aaa-8bbb-000000000001";
     public const string Root = "0b5e55ed-0000-4000-8000-000000000001";
     public const string Ineligible = """{"Eligibility": "ineligible"}""";
 
-    public ControlServer Control => server;
+    public TestServer Control => server;
 
     public int Port => server.Port;
 
@@ -22,7 +22,7 @@ internal sealed class TroubledServer(ControlServer server) : IAsyncDisposable
 
     public static async Task<TroubledServer> StartAsync(bool acl = false, Func<ServerSettings, ServerSettings>? change = null)
     {
-        var started = new TroubledServer(await ControlServer.StartAsync(settings => (change ?? (same => same))(settings with
+        var started = new TroubledServer(await TestServer.StartAsync(settings => (change ?? (same => same))(settings with
         {
             Clock = new ClockSettings { Mode = ClockMode.Manual, Waits = ClockWaits.Virtual },
             Acl = new AclSettings { Enabled = acl },
@@ -30,7 +30,7 @@ internal sealed class TroubledServer(ControlServer server) : IAsyncDisposable
         await started.RegisterAsync();
         if (acl)
         {
-            await started.Control.ControlAsync("PUT", "/v1/acl/bootstrap", $$"""{"BootstrapSecret": "{{Root}}"}""");
+            await started.Control.SendOkAsync("PUT", "/v1/acl/bootstrap", $$"""{"BootstrapSecret": "{{Root}}"}""");
         }
 
         return started;
@@ -38,18 +38,18 @@ internal sealed class TroubledServer(ControlServer server) : IAsyncDisposable
 
     public Task RegisterAsync(string id = Node) => server.RegisterAsync(id, """, "Status": "ready" """);
 
-    public Task<JsonElement> SetAsync(string condition) => server.ControlAsync("PUT", "/_emulator/condition", condition);
+    public Task<JsonElement> SetAsync(string condition) => server.SendOkAsync("PUT", "/_emulator/condition", condition);
 
-    public Task<JsonElement> ElectAsync() => server.ControlAsync("POST", "/_emulator/election");
+    public Task<JsonElement> ElectAsync() => server.SendOkAsync("POST", "/_emulator/election");
 
-    public Task AdvanceAsync(double seconds) => server.ControlAsync(
+    public Task AdvanceAsync(double seconds) => server.SendOkAsync(
         "POST", "/_emulator/clock/advance", $$"""{"By": "{{seconds.ToString("0.###", CultureInfo.InvariantCulture)}}s"}""");
 
     public Task SetStatusAsync(string status) =>
-        server.ControlAsync("PUT", $"/_emulator/node/{Node}/status", $$"""{"Status": "{{status}}"}""");
+        server.SendOkAsync("PUT", $"/_emulator/node/{Node}/status", $$"""{"Status": "{{status}}"}""");
 
     public async Task<JsonElement[]> JournalAsync(string query = "") =>
-        [.. (await server.ControlAsync("GET", "/_emulator/requests" + query)).GetProperty("Requests").EnumerateArray()];
+        [.. (await server.SendOkAsync("GET", "/_emulator/requests" + query)).GetProperty("Requests").EnumerateArray()];
 
     public Task<Reply> GetAsync(string path, string? token = null) => SendAsync("GET", path, token: token);
 
@@ -73,7 +73,7 @@ internal sealed class TroubledServer(ControlServer server) : IAsyncDisposable
     public async Task<Task<Reply>> BeginAsync(string method, string path, string? body = null, string? token = null)
     {
         var (held, reply) = (Held, SendAsync(method, path, body, token));
-        await Until.HoldsAsync(() => reply.IsCompleted || Held > held);
+        await Timeouts.WaitUntilAsync(() => reply.IsCompleted || Held > held);
         return reply;
     }
 
@@ -83,7 +83,7 @@ internal sealed class TroubledServer(ControlServer server) : IAsyncDisposable
         var blocking = server.App.Cluster.Get<BlockingQuery>();
         var waiting = blocking.Waiting;
         var reply = GetAsync($"/v1/nodes?index={index ?? server.App.Cluster.Store.Current.Nodes.Index}{query}");
-        await Until.HoldsAsync(() => blocking.Waiting > waiting);
+        await Timeouts.WaitUntilAsync(() => blocking.Waiting > waiting);
         return reply;
     }
 
@@ -93,7 +93,7 @@ internal sealed class TroubledServer(ControlServer server) : IAsyncDisposable
         var blocking = server.App.Cluster.Get<BlockingQuery>();
         var (waiting, connection) = (blocking.Waiting, new RawHttp(Port));
         connection.SendText($"GET {path}?index=1000 HTTP/1.1\r\nHost: localhost\r\n\r\n");
-        await Until.HoldsAsync(() => blocking.Waiting > waiting);
+        await Timeouts.WaitUntilAsync(() => blocking.Waiting > waiting);
         return connection;
     }
 

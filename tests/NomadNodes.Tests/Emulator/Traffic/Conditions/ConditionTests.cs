@@ -25,7 +25,7 @@ public sealed class ConditionTests : IAsyncLifetime
         var shown = await _server.GetAsync("/_emulator/condition");
         var held = await _server.BeginAsync("GET", "/v1/status/peers");
 
-        await _server.Control.ControlAsync(method, path, "{}");
+        await _server.Control.SendOkAsync(method, path, "{}");
 
         Assert.Equal("""{"Follower":true,"Lagging":true,"NoQuorum":true,"Gradual":false,"Election":false}""", shown.Text);
         Assert.Equal(shown.Text, set.GetRawText());
@@ -48,7 +48,7 @@ public sealed class ConditionTests : IAsyncLifetime
     [Fact]
     public async Task Condition_BelongsToOneCluster_AndSparesTheFixture()
     {
-        await _server.Control.ControlAsync("POST", "/_emulator/clusters/other", "{}");
+        await _server.Control.SendOkAsync("POST", "/_emulator/clusters/other", "{}");
         await _server.SetAsync("""{"NoQuorum": true}""");
 
         Assert.Equal(200, RawHttp.Exchange(_server.Port, "GET /v1/nodes", "X-Emulator-Cluster: other").Status);
@@ -131,12 +131,12 @@ public sealed class ConditionTests : IAsyncLifetime
     [Fact]
     public async Task Lagging_PassesOnARestore_WhenItIsCleared()
     {
-        await _server.Control.ControlAsync("PUT", "/_emulator/snapshots/ready");
+        await _server.Control.SendOkAsync("PUT", "/_emulator/snapshots/ready");
         await _server.SetStatusAsync("down");
         using var stream = await _server.FollowAsync();
         await _server.SetAsync("""{"Lagging": true}""");
 
-        await _server.Control.ControlAsync("POST", "/_emulator/snapshots/ready/restore");
+        await _server.Control.SendOkAsync("POST", "/_emulator/snapshots/ready/restore");
 
         Assert.Equal("down", (await _server.GetAsync("/v1/nodes?stale")).NodeStatus);
         Assert.Equal(1, _server.Control.App.Cluster.Store.Events.Followers);
@@ -153,7 +153,7 @@ public sealed class ConditionTests : IAsyncLifetime
 
         await _server.AdvanceAsync(4.999);
         Assert.Equal(1, _server.Held);
-        await _server.Control.ControlAsync("POST", "/_emulator/clock/advance", """{"To": "next"}""");
+        await _server.Control.SendOkAsync("POST", "/_emulator/clock/advance", """{"To": "next"}""");
 
         Assert.Equal((500, "No cluster leader", index), ((await write).Status, (await write).Text, _server.Control.Index));
         Assert.DoesNotContain((await write).Headers.Keys, name => name.StartsWith("X-Nomad", StringComparison.Ordinal));
@@ -166,7 +166,7 @@ public sealed class ConditionTests : IAsyncLifetime
         await _server.SetAsync("""{"NoQuorum": true}""");
         var read = await _server.BeginAsync("GET", "/v1/nodes");
 
-        var step = await _server.Control.ControlAsync("POST", "/_emulator/clock/step", """{"Timeout": "30s", "Pause": "0s"}""");
+        var step = await _server.Control.SendOkAsync("POST", "/_emulator/clock/step", """{"Timeout": "30s", "Pause": "0s"}""");
 
         Assert.Equal((true, "No cluster leader"), (step.GetProperty("Waiting").GetBoolean(), (await read).Text));
     }

@@ -1,5 +1,6 @@
 using System.Net;
 using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -55,12 +56,12 @@ public sealed class FaultCallTests : FaultTest
     public async Task Rules_AreAdded_AndRemovedOneByOne_OrAll()
     {
         await PutAsync("""{"Name": "a", "Drop": true}""");
-        await Server.ControlAsync("POST", "/_emulator/faults", """{"Name": "b", "Drop": true}""");
-        await Server.ControlAsync("POST", "/_emulator/faults", """[{"Name": "c", "Drop": true}]""");
-        var removed = await Server.ControlAsync("DELETE", "/_emulator/faults/b");
+        await Server.SendOkAsync("POST", "/_emulator/faults", """{"Name": "b", "Drop": true}""");
+        await Server.SendOkAsync("POST", "/_emulator/faults", """[{"Name": "c", "Drop": true}]""");
+        var removed = await Server.SendOkAsync("DELETE", "/_emulator/faults/b");
 
         Assert.Equal(["a", "c"], removed.GetProperty("Faults").EnumerateArray().Select(rule => rule.GetProperty("Name").GetString()));
-        Assert.Equal("""{"Faults":[]}""", (await Server.ControlAsync("DELETE", "/_emulator/faults")).GetRawText());
+        Assert.Equal("""{"Faults":[]}""", (await Server.SendOkAsync("DELETE", "/_emulator/faults")).GetRawText());
         Assert.Empty(await RulesAsync());
     }
 
@@ -83,7 +84,7 @@ public sealed class FaultCallTests : FaultTest
     {
         await PutAsync("""{"Drop": true}""");
 
-        await Server.ControlAsync("POST", "/_emulator/reset");
+        await Server.SendOkAsync("POST", "/_emulator/reset");
 
         Assert.Empty(await RulesAsync());
         Assert.Equal(HttpStatusCode.OK, (await Server.SendAsync("GET", "/v1/nodes")).Status);
@@ -98,9 +99,9 @@ public sealed class FaultCallTests : FaultTest
     [Fact]
     public async Task Rule_MeansAToken_ByItsAccessor()
     {
-        await using var server = await EmulatorServer.StartAsync(settings => settings with { Acl = new AclSettings { Enabled = true } });
-        var boss = await server.ControlAsync("PUT", "/v1/acl/bootstrap");
-        await server.ControlAsync(
+        await using var server = await TestServer.StartAsync(settings => settings with { Acl = new AclSettings { Enabled = true } });
+        var boss = await server.SendOkAsync("PUT", "/v1/acl/bootstrap");
+        await server.SendOkAsync(
             "PUT",
             "/_emulator/faults",
             $$"""{"Token": "{{boss.GetProperty("AccessorID").GetString()}}", "Status": 503}""");
@@ -116,8 +117,8 @@ public sealed class FaultCallTests : FaultTest
     public async Task Rules_WorkWithoutAJournal()
     {
         await using var server =
-            await EmulatorServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 0 } });
-        await server.ControlAsync("PUT", "/_emulator/faults", """[{"Method": "PUT", "Status": 503, "Text": "busy"}, {"Truncate": 2}]""");
+            await TestServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 0 } });
+        await server.SendOkAsync("PUT", "/_emulator/faults", """[{"Method": "PUT", "Status": 503, "Text": "busy"}, {"Truncate": 2}]""");
 
         Assert.Equal((HttpStatusCode.ServiceUnavailable, "busy"), await server.SendAsync("PUT", "/v1/node/pools", "{}"));
         Assert.Equal("[\"", (await WholeConnection.ReadAsync(server.Port, "GET /v1/regions")).Body);
@@ -126,7 +127,7 @@ public sealed class FaultCallTests : FaultTest
     [Fact]
     public async Task Clusters_HaveSeparateRules()
     {
-        await using var other = await EmulatorServer.StartAsync(settings => settings);
+        await using var other = await TestServer.StartAsync();
         await PutAsync("""{"Drop": true}""");
 
         Assert.Equal(HttpStatusCode.OK, (await other.SendAsync("GET", "/v1/nodes")).Status);
@@ -142,8 +143,8 @@ public sealed class FaultCallTests : FaultTest
     private static async Task<string> DrawsAsync(long seed)
     {
         await using var server =
-            await EmulatorServer.StartAsync(settings => settings with { Simulation = settings.Simulation with { Seed = seed } });
-        await server.ControlAsync("PUT", "/_emulator/faults", """{"Probability": 0.5, "Status": 503}""");
+            await TestServer.StartAsync(settings => settings with { Simulation = settings.Simulation with { Seed = seed } });
+        await server.SendOkAsync("PUT", "/_emulator/faults", """{"Probability": 0.5, "Status": 503}""");
         var draws = new List<string>();
         for (var i = 0; i < 40; i++)
         {

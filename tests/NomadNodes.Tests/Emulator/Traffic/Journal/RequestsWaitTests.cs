@@ -10,9 +10,9 @@ namespace NomadNodes.Tests.Emulator;
 public sealed class RequestsWaitTests : IAsyncLifetime
 {
     private readonly FakeTimeProvider _time = new(TestTime.Start);
-    private readonly ControlServer _server;
+    private readonly TestServer _server;
 
-    public RequestsWaitTests() => _server = new ControlServer(settings => settings, _time);
+    public RequestsWaitTests() => _server = new TestServer(settings => settings, _time);
 
     public Task InitializeAsync() => _server.InitializeAsync();
 
@@ -24,7 +24,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
         await _server.SendAsync("GET", "/v1/nodes");
         await _server.SendAsync("GET", "/v1/nodes");
 
-        var response = await _server.ControlAsync("GET", "/_emulator/requests/wait?count=2&path=/v1/nodes");
+        var response = await _server.SendOkAsync("GET", "/_emulator/requests/wait?count=2&path=/v1/nodes");
 
         Assert.Equal(2, response.GetProperty("Requests").GetArrayLength());
     }
@@ -52,12 +52,12 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     {
         using var gone = new CancellationTokenSource();
         var response = _server.Client.GetAsync("/v1/nodes?index=1000", gone.Token);
-        await _server.ControlAsync("GET", "/_emulator/requests/wait?pending=true");
+        await _server.SendOkAsync("GET", "/_emulator/requests/wait?pending=true");
 
         await gone.CancelAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => response);
-        var ended = (await _server.ControlAsync("GET", "/_emulator/requests/wait?pending=false")).GetProperty("Requests")[0];
+        var ended = (await _server.SendOkAsync("GET", "/_emulator/requests/wait?pending=false")).GetProperty("Requests")[0];
         Assert.Equal(0, ended.GetProperty("Status").GetInt32());
         Assert.Equal(JsonValueKind.Null, ended.GetProperty("Index").ValueKind);
     }
@@ -71,7 +71,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
         await BlockedReader.StartAsync(_server, "/v1/nodes", _server.Index);
 
         Assert.Equal(1, (await wait.WaitAsync(Timeouts.Long)).GetProperty("Requests").GetArrayLength());
-        await _server.ControlAsync("POST", "/_emulator/reset");
+        await _server.SendOkAsync("POST", "/_emulator/reset");
     }
 
     [Fact]
@@ -132,7 +132,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     public async Task Wait_GoesOn_OverAReset()
     {
         var wait = await WaitAsync("?path=/v1/nodes");
-        await _server.ControlAsync("POST", "/_emulator/reset");
+        await _server.SendOkAsync("POST", "/_emulator/reset");
         Assert.False(wait.IsCompleted);
 
         await _server.SendAsync("GET", "/v1/nodes");
@@ -179,7 +179,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
         Assert.Equal(
             ["This request has no parameters, because it always deletes all recorded requests."],
             await _server.ErrorsAsync(HttpStatusCode.BadRequest, "DELETE", "/_emulator/requests?method=PUT"));
-        Assert.Equal(1, (await _server.ControlAsync("GET", "/_emulator/requests")).GetProperty("Requests").GetArrayLength());
+        Assert.Equal(1, (await _server.SendOkAsync("GET", "/_emulator/requests")).GetProperty("Requests").GetArrayLength());
     }
 
     private Task<string[]> ErrorsAsync(HttpStatusCode expected, string query) =>
@@ -188,7 +188,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     /// <summary>A wait that has begun.</summary>
     private async Task<Task<JsonElement>> WaitAsync(string query)
     {
-        var wait = _server.ControlAsync("GET", "/_emulator/requests/wait" + query);
+        var wait = _server.SendOkAsync("GET", "/_emulator/requests/wait" + query);
         await WaitersAsync();
         return wait;
     }

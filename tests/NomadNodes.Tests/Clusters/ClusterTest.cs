@@ -2,20 +2,21 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using NomadNodes.Tests.Emulator;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Clusters;
 
 /// <summary>A server with clusters that are selected by the Host header, without resolving their names.</summary>
-public abstract class ClusterServer : IAsyncLifetime
+public abstract class ClusterTest : IAsyncLifetime
 {
-    private protected ControlServer Server { get; } = new();
+    private protected TestServer Server { get; } = new();
 
     public Task InitializeAsync() => Server.InitializeAsync();
 
     public Task DisposeAsync() => Server.DisposeAsync();
 
     internal Task<JsonElement> MakeAsync(string name, string? body = null) =>
-        Server.ControlAsync("POST", $"/_emulator/clusters/{name}", body);
+        Server.SendOkAsync("POST", $"/_emulator/clusters/{name}", body);
 
     /// <param name="host">The Host header with or without a port, or null for the server's address.</param>
     /// <param name="header">The value of X-Emulator-Cluster, or null.</param>
@@ -38,7 +39,7 @@ public abstract class ClusterServer : IAsyncLifetime
         return (response.StatusCode, await response.Content.ReadAsStringAsync());
     }
 
-    internal async Task<JsonElement> ControlAsync(string host, string method, string path, string? body = null)
+    internal async Task<JsonElement> SendOkAsync(string host, string method, string path, string? body = null)
     {
         var (status, text) = await AskAsync(host, method, path, body);
         Assert.True(status == HttpStatusCode.OK, $"{host} {method} {path}: {status} {text}");

@@ -113,7 +113,7 @@ public sealed class FaultResponseTests : FaultTest
         var before = Server.Index;
 
         var (status, text) = await Server.SendAsync(
-            "PUT", $"/v1/node/{ControlServer.NodeId}/eligibility", """{"Eligibility": "ineligible"}""");
+            "PUT", $"/v1/node/{TestServer.NodeId}/eligibility", """{"Eligibility": "ineligible"}""");
 
         Assert.Equal((HttpStatusCode.InternalServerError, "rpc error", before), (status, text, Server.Index));
         Assert.Equal("""{"Eligibility": "ineligible"}""", Assert.Single(await JournalAsync("?method=PUT")).GetProperty("Body").GetString());
@@ -126,7 +126,7 @@ public sealed class FaultResponseTests : FaultTest
         await PutAsync("""{"Method": "PUT", "IndexOffset": -1}""");
 
         var (status, _) = await Server.SendAsync(
-            "PUT", $"/v1/node/{ControlServer.NodeId}/eligibility", """{"Eligibility": "ineligible"}""");
+            "PUT", $"/v1/node/{TestServer.NodeId}/eligibility", """{"Eligibility": "ineligible"}""");
 
         Assert.Equal(
             (HttpStatusCode.OK, "ineligible"),
@@ -139,9 +139,9 @@ public sealed class FaultResponseTests : FaultTest
         await Server.RegisterAsync();
         await PutAsync("""{"IndexOffset": -3}""");
         var client = Server.Client.GetAsync($"/v1/nodes?index={Server.Index}&wait=300s");
-        await Server.ControlAsync("GET", "/_emulator/requests/wait?path=/v1/nodes&pending=true");
+        await Server.SendOkAsync("GET", "/_emulator/requests/wait?path=/v1/nodes&pending=true");
 
-        await Server.RegisterAsync(ControlServer.OtherId);
+        await Server.RegisterAsync(TestServer.OtherId);
 
         using var response = await client;
         Assert.Equal((Server.Index - 3).ToString(CultureInfo.InvariantCulture), response.Headers.GetValues("X-Nomad-Index").Single());

@@ -4,6 +4,7 @@ using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
 using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -17,14 +18,14 @@ public sealed class SecretsTests : IAsyncLifetime
     private const string Body = "b0000000-5ec2-4000-8000-000000000005";
     private const string Emulator = "b0000000-5ec2-4000-8000-000000000006";
 
-    private readonly ControlServer _server = new(settings => settings with { Acl = new AclSettings { Enabled = true } });
+    private readonly TestServer _server = new(settings => settings with { Acl = new AclSettings { Enabled = true } });
 
     private JsonElement _boss;
 
     public async Task InitializeAsync()
     {
         await _server.InitializeAsync();
-        _boss = await _server.ControlAsync("PUT", "/v1/acl/bootstrap");
+        _boss = await _server.SendOkAsync("PUT", "/v1/acl/bootstrap");
     }
 
     public Task DisposeAsync() => _server.DisposeAsync();
@@ -49,7 +50,7 @@ public sealed class SecretsTests : IAsyncLifetime
     {
         await SendAsync(Request("GET", $"/v1/unknown/{Secret}"));
 
-        var unknown = (await _server.ControlAsync("GET", "/_emulator")).GetProperty("Requests").GetProperty("Unknown");
+        var unknown = (await _server.SendOkAsync("GET", "/_emulator")).GetProperty("Requests").GetProperty("Unknown");
 
         Assert.Equal("GET /v1/unknown/redacted", Assert.Single(unknown.EnumerateObject()).Name);
     }
@@ -65,7 +66,7 @@ public sealed class SecretsTests : IAsyncLifetime
             Secret,
             Secret.ToUpperInvariant(),
             Secret.Replace("-", "%2D", StringComparison.Ordinal),
-            ControlServer.NodeId.Replace("5eed0001", "5eed0042", StringComparison.Ordinal),
+            TestServer.NodeId.Replace("5eed0001", "5eed0042", StringComparison.Ordinal),
         })
         {
             await SendAsync(Request("GET", string.Format(System.Globalization.CultureInfo.InvariantCulture, path, secret)));
@@ -108,7 +109,7 @@ public sealed class SecretsTests : IAsyncLifetime
     public async Task Secrets_InUrls_AreHiddenFromTheLog()
     {
         var log = new ConcurrentQueue<string>();
-        var server = new ControlServer(
+        var server = new TestServer(
             settings => settings with
             {
                 Acl = new AclSettings { Enabled = true },
@@ -117,7 +118,7 @@ public sealed class SecretsTests : IAsyncLifetime
             },
             log: log.Enqueue);
         await server.InitializeAsync();
-        var secret = (await server.ControlAsync("PUT", "/v1/acl/bootstrap")).GetProperty("SecretID").GetString()!;
+        var secret = (await server.SendOkAsync("PUT", "/v1/acl/bootstrap")).GetProperty("SecretID").GetString()!;
 
         await server.SendAsync("GET", $"/v1/acl/token/{secret}");
         await server.SendAsync("PUT", $"/v1/acl/token/{secret}", new string(' ', 2048));
@@ -134,9 +135,9 @@ public sealed class SecretsTests : IAsyncLifetime
     {
         await SendAsync(
             Request("PUT", "/_emulator/nodes", ("X-Nomad-Token", Secret)),
-            $$"""{"ID": "{{ControlServer.NodeId}}", "SecretID": "{{ControlServer.NodeId}}", "Name": "web"}""");
+            $$"""{"ID": "{{TestServer.NodeId}}", "SecretID": "{{TestServer.NodeId}}", "Name": "web"}""");
         string[] paths =
-            [$"/v1/node/{ControlServer.NodeId[..8]}", "/v1/job/nightly-1767225600-3f2a9bc1", "/v1/nodes?prefix=" + Secret[..4]];
+            [$"/v1/node/{TestServer.NodeId[..8]}", "/v1/job/nightly-1767225600-3f2a9bc1", "/v1/nodes?prefix=" + Secret[..4]];
         foreach (var path in paths)
         {
             await SendAsync(Request("GET", path));
@@ -145,7 +146,7 @@ public sealed class SecretsTests : IAsyncLifetime
         var shown = await JournalAsync();
 
         Assert.All(
-            [ControlServer.NodeId[..8], "nightly-1767225600-3f2a9bc1", "prefix=" + Secret[..4]],
+            [TestServer.NodeId[..8], "nightly-1767225600-3f2a9bc1", "prefix=" + Secret[..4]],
             text => Assert.Contains(text, shown, StringComparison.Ordinal));
     }
 

@@ -10,7 +10,7 @@ public sealed class HeldWriteTests
         await server.SetAsync(condition.GetRawText());
         var held = await server.BeginAsync("PUT", "/v1/node/pools", """{"Name": "leak"}""");
 
-        await server.Control.ControlAsync("POST", "/_emulator/reset");
+        await server.Control.SendOkAsync("POST", "/_emulator/reset");
 
         Assert.Equal((500, "No cluster leader"), ((await held).Status, (await held).Text));
         Assert.Equal(404, (await server.GetAsync("/v1/node/pool/leak")).Status);

@@ -11,7 +11,7 @@ public sealed class RestoreAsNomadTests : IAsyncLifetime
     {
         _server = await TroubledServer.StartAsync();
         _saved = await _server.GetAsync("/v1/nodes");
-        await _server.Control.ControlAsync("PUT", "/_emulator/snapshots/saved");
+        await _server.Control.SendOkAsync("PUT", "/_emulator/snapshots/saved");
         await _server.SetStatusAsync("down");
         await _server.SendAsync("PUT", "/v1/node/pool/late", """{"Name": "late"}""");
     }
@@ -55,7 +55,7 @@ public sealed class RestoreAsNomadTests : IAsyncLifetime
     public async Task ClockAndAgents_GoOn()
     {
         await _server.AdvanceAsync(60);
-        await _server.Control.ControlAsync("PUT", $"/_emulator/node/{TroubledServer.Node}/silence", """{"Silent": true}""");
+        await _server.Control.SendOkAsync("PUT", $"/_emulator/node/{TroubledServer.Node}/silence", """{"Silent": true}""");
         var now = (await _server.GetAsync("/_emulator/clock")).Json.GetProperty("Now").GetString();
 
         await RestoreAsync("""{"AsNomad": true}""");
@@ -66,7 +66,7 @@ public sealed class RestoreAsNomadTests : IAsyncLifetime
     }
 
     private Task<JsonElement> RestoreAsync(string? body) =>
-        _server.Control.ControlAsync("POST", "/_emulator/snapshots/saved/restore", body);
+        _server.Control.SendOkAsync("POST", "/_emulator/snapshots/saved/restore", body);
 
     private Task<Reply> WriteAsync() => _server.SendAsync("PUT", $"/v1/node/{TroubledServer.Node}/eligibility", TroubledServer.Ineligible);
 }

@@ -7,9 +7,9 @@ namespace NomadNodes.Tests.Emulator;
 public sealed class FaultDelayTests : IAsyncLifetime
 {
     private readonly ManualTimeProvider _time = new();
-    private readonly ControlServer _server;
+    private readonly TestServer _server;
 
-    public FaultDelayTests() => _server = new ControlServer(settings => settings, _time);
+    public FaultDelayTests() => _server = new TestServer(settings => settings, _time);
 
     public Task InitializeAsync() => _server.InitializeAsync();
 
@@ -40,7 +40,7 @@ public sealed class FaultDelayTests : IAsyncLifetime
     {
         var response = await DelayedAsync("""{"Delay": "1h"}""");
 
-        await _server.ControlAsync("POST", "/_emulator/clock/advance", """{"By": "2h"}""");
+        await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "2h"}""");
 
         Assert.False(response.IsCompleted);
         _time.Advance(TimeSpan.FromHours(1));
@@ -55,7 +55,7 @@ public sealed class FaultDelayTests : IAsyncLifetime
     {
         var response = await DelayedAsync("""{"Name": "slow", "Delay": "1h"}""");
 
-        await _server.ControlAsync(method, path);
+        await _server.SendOkAsync(method, path);
 
         Assert.Equal("[]", await response.WaitAsync(Timeouts.Long));
     }
@@ -73,22 +73,22 @@ public sealed class FaultDelayTests : IAsyncLifetime
     [Fact]
     public async Task Request_IsOver_IfItsClientGoesAwayMeanwhile()
     {
-        await _server.ControlAsync("PUT", "/_emulator/faults", """{"Delay": "1h"}""");
+        await _server.SendOkAsync("PUT", "/_emulator/faults", """{"Delay": "1h"}""");
         using var gone = new CancellationTokenSource();
         var response = _server.Client.GetAsync("/v1/nodes", gone.Token);
-        await _server.ControlAsync("GET", "/_emulator/requests/wait?pending=true");
+        await _server.SendOkAsync("GET", "/_emulator/requests/wait?pending=true");
 
         await gone.CancelAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => response);
-        var over = (await _server.ControlAsync("GET", "/_emulator/requests/wait?status=0")).GetProperty("Requests")[0];
+        var over = (await _server.SendOkAsync("GET", "/_emulator/requests/wait?status=0")).GetProperty("Requests")[0];
         Assert.Equal("/v1/nodes", over.GetProperty("Path").GetString());
     }
 
     [Fact]
     public async Task EventStream_BeginsLate()
     {
-        await _server.ControlAsync("PUT", "/_emulator/faults", """{"Path": "/v1/event/stream", "Delay": "1h"}""");
+        await _server.SendOkAsync("PUT", "/_emulator/faults", """{"Path": "/v1/event/stream", "Delay": "1h"}""");
         await _server.RegisterAsync();
         var timers = _time.ArmedTimers;
         var stream = RawStream.OpenAsync(_server.Port, "?index=1");
@@ -105,23 +105,21 @@ public sealed class FaultDelayTests : IAsyncLifetime
     [Fact]
     public async Task RealDelay_IsWaitedFor()
     {
-        await using var app = await ServerApp.StartAsync(TestServer.Settings);
-        using var client = new HttpClient { BaseAddress = app.Address };
-        using var rule = new StringContent("""{"Delay": "50ms"}""");
-        await client.PutAsync(new Uri("/_emulator/faults", UriKind.Relative), rule);
+        await using var server = await TestServer.StartAsync();
+        await server.SendOkAsync("PUT", "/_emulator/faults", """{"Delay": "50ms"}""");
         var started = TimeProvider.System.GetTimestamp();
 
-        await client.GetStringAsync("/v1/nodes");
+        await server.SendOkAsync("GET", "/v1/nodes");
 
         // The system's timers are coarse, and may be some milliseconds early.
         Assert.True(TimeProvider.System.GetElapsedTime(started) >= TimeSpan.FromMilliseconds(40));
-        var journal = JsonSerializer.Deserialize<JsonElement>(await client.GetStringAsync("/_emulator/requests"));
+        var journal = await server.SendOkAsync("GET", "/_emulator/requests");
         Assert.Equal(1, journal.GetProperty("Requests").GetArrayLength());
     }
 
     private async Task<Task<string>> DelayedAsync(string rule)
     {
-        await _server.ControlAsync("PUT", "/_emulator/faults", rule);
+        await _server.SendOkAsync("PUT", "/_emulator/faults", rule);
         var timers = _time.ArmedTimers;
         var response = _server.Client.GetStringAsync("/v1/nodes");
         await PendingAsync();
@@ -130,5 +128,5 @@ public sealed class FaultDelayTests : IAsyncLifetime
         return response;
     }
 
-    private Task<JsonElement> PendingAsync() => _server.ControlAsync("GET", "/_emulator/requests/wait?pending=true");
+    private Task<JsonElement> PendingAsync() => _server.SendOkAsync("GET", "/_emulator/requests/wait?pending=true");
 }

@@ -28,7 +28,7 @@ public sealed class InterruptTests
     public async Task Interrupt_SparesTheFixture_AndOtherClusters()
     {
         await using var server = await TroubledServer.StartAsync();
-        await server.Control.ControlAsync("POST", "/_emulator/clusters/other", "{}");
+        await server.Control.SendOkAsync("POST", "/_emulator/clusters/other", "{}");
         using var unseen = await RawStream.OpenAsync(server.Port, "", "X-Emulator-Unseen: true");
         using var other = await RawStream.OpenAsync(server.Port, "", "X-Emulator-Cluster: other");
 
@@ -55,7 +55,7 @@ public sealed class InterruptTests
     public async Task Journal_NamesTheConditionOfEachRequest()
     {
         await using var server = await TroubledServer.StartAsync();
-        await server.Control.ControlAsync("PUT", "/_emulator/snapshots/saved");
+        await server.Control.SendOkAsync("PUT", "/_emulator/snapshots/saved");
         await server.GetAsync("/v1/jobs");
         await server.SetAsync("""{"Follower": true, "Lagging": true}""");
         await server.GetAsync("/v1/jobs");
@@ -63,7 +63,7 @@ public sealed class InterruptTests
         await server.ElectAsync();
         await watch;
         await server.SetAsync("{}");
-        await server.Control.ControlAsync("POST", "/_emulator/snapshots/saved/restore", """{"AsNomad": true}""");
+        await server.Control.SendOkAsync("POST", "/_emulator/snapshots/saved/restore", """{"AsNomad": true}""");
         await server.SendAsync("PUT", "/v1/node/pool/a", """{"Name": "a"}""");
         await server.GetAsync("/v1/jobs");
 
@@ -81,5 +81,5 @@ public sealed class InterruptTests
         $"{entry.GetProperty("Path")} {entry.GetProperty("Status")} {entry.GetProperty("Condition")}";
 
     private static async Task<int> InterruptAsync(TroubledServer server, string query = "") =>
-        (await server.Control.ControlAsync("POST", "/_emulator/requests/interrupt" + query)).GetProperty("Interrupted").GetInt32();
+        (await server.Control.SendOkAsync("POST", "/_emulator/requests/interrupt" + query)).GetProperty("Interrupted").GetInt32();
 }

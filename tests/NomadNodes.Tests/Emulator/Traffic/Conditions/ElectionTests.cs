@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -82,12 +83,12 @@ public sealed class ElectionTests : IAsyncLifetime
     [Fact]
     public async Task SilentNode_GetsFiveMinutes_UnlessItFallsSilentAfterwards()
     {
-        await _server.RegisterAsync(ControlServer.OtherId);
+        await _server.RegisterAsync(TestServer.OtherId);
         await SilenceAsync(TroubledServer.Node);
         await _server.AdvanceAsync(5);
         await _server.ElectAsync();
         await _server.AdvanceAsync(3.5);
-        await SilenceAsync(ControlServer.OtherId);
+        await SilenceAsync(TestServer.OtherId);
 
         await _server.AdvanceAsync(40);
         Assert.Equal(["ready", "down"], await StatusesAsync());
@@ -112,7 +113,7 @@ public sealed class ElectionTests : IAsyncLifetime
     [Fact]
     public async Task RunningClock_EndsTheElectionByItself()
     {
-        await _server.Control.ControlAsync("PUT", "/_emulator/clock", """{"Mode": "scaled", "Scale": 100}""");
+        await _server.Control.SendOkAsync("PUT", "/_emulator/clock", """{"Mode": "scaled", "Scale": 100}""");
         var before = await LeaderAsync();
         await _server.ElectAsync();
 
@@ -125,10 +126,10 @@ public sealed class ElectionTests : IAsyncLifetime
         Assert.NotEqual(before, reply.Json.GetString());
     }
 
-    private Task<JsonElement> NextAsync() => _server.Control.ControlAsync("POST", "/_emulator/clock/advance", """{"To": "next"}""");
+    private Task<JsonElement> NextAsync() => _server.Control.SendOkAsync("POST", "/_emulator/clock/advance", """{"To": "next"}""");
 
     private Task<JsonElement> SilenceAsync(string id) =>
-        _server.Control.ControlAsync("PUT", $"/_emulator/node/{id}/silence", """{"Silent": true}""");
+        _server.Control.SendOkAsync("PUT", $"/_emulator/node/{id}/silence", """{"Silent": true}""");
 
     private async Task<string?> LeaderAsync() => (await _server.GetAsync("/v1/status/leader")).Json.GetString();
 

@@ -8,9 +8,9 @@ public sealed class VirtualWaitTests
     [Fact]
     public async Task Wait_CountsAnAdvance_AfterTheJournalShowsTheRequest()
     {
-        await using var app = await TestServer.StartAsync(
-            TestServer.Settings with { Clock = new ClockSettings { Mode = ClockMode.Manual, Waits = ClockWaits.Virtual } });
-        using var client = new HttpClient { BaseAddress = app.Address };
+        await using var server = await TestServer.StartAsync(
+            settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual, Waits = ClockWaits.Virtual } });
+        using var client = new HttpClient { BaseAddress = server.Address };
         // The delay holds the request between the journal and its query.
         await PostAsync(client, "/_emulator/faults", """{"Path": "/v1/nodes", "Delay": "24h"}""");
         var blocked = client.GetStringAsync("/v1/nodes?index=999&wait=5m");

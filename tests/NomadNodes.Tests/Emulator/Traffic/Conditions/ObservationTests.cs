@@ -149,7 +149,7 @@ public sealed partial class ObservationTests
         foreach (var one in Observations.Read("acl").GetProperty("no quorum").EnumerateObject())
         {
             var words = one.Name.Split(": ")[1].Split(' ');
-            var token = one.Name.Split(", ")[1][0] switch { 'm' => TroubledServer.Root, 'u' => ControlServer.OtherId, _ => null };
+            var token = one.Name.Split(", ")[1][0] switch { 'm' => TroubledServer.Root, 'u' => TestServer.OtherId, _ => null };
             var reply = await server.BeginAsync(words[0], words[1], words[0] == "PUT" ? """{"Name": "a"}""" : null, token);
             await server.AdvanceAsync(5);
             AssertSame(one.Name, one.Value, await reply);
@@ -253,5 +253,6 @@ public sealed partial class ObservationTests
 internal static class Observations
 {
     public static JsonElement Read(string name) => JsonSerializer.Deserialize<JsonElement>(
-        File.ReadAllText(Repository.PathOf("tests", "NomadNodes.Tests", "Emulator", "Conditions", "observations", name + ".json")));
+        File.ReadAllText(
+            Repository.PathOf("tests", "NomadNodes.Tests", "Emulator", "Traffic", "Conditions", "observations", $"{name}.json")));
 }

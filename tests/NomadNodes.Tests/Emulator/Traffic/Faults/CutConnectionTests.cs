@@ -130,7 +130,7 @@ public sealed class CutConnectionTests : FaultTest
         await Server.RegisterAsync();
 
         await Assert.ThrowsAsync<HttpRequestException>(
-            () => Server.SendAsync("PUT", $"/v1/node/{ControlServer.NodeId}/eligibility", """{"Eligibility": "ineligible"}"""));
+            () => Server.SendAsync("PUT", $"/v1/node/{TestServer.NodeId}/eligibility", """{"Eligibility": "ineligible"}"""));
 
         Assert.Equal("ineligible", (await Server.ReadNodeAsync()).GetProperty("SchedulingEligibility").GetString());
     }

@@ -16,7 +16,7 @@ public sealed class RequestsTests : JournalTest
 
         await Server.SendAsync(
             "PUT",
-            $"/v1/node/{ControlServer.NodeId}/eligibility?namespace=default",
+            $"/v1/node/{TestServer.NodeId}/eligibility?namespace=default",
             """{"Eligibility": "ineligible"}""");
 
         var request = Assert.Single(await WaitAsync("?pending=false"));
@@ -27,7 +27,7 @@ public sealed class RequestsTests : JournalTest
             ],
             request.EnumerateObject().Select(member => member.Name));
         Assert.Equal("PUT", request.GetProperty("Method").GetString());
-        Assert.Equal($"/v1/node/{ControlServer.NodeId}/eligibility", request.GetProperty("Path").GetString());
+        Assert.Equal($"/v1/node/{TestServer.NodeId}/eligibility", request.GetProperty("Path").GetString());
         Assert.Equal("namespace=default", request.GetProperty("Query").GetString());
         Assert.Equal("test/1", request.GetProperty("Headers").GetProperty("User-Agent").GetString());
         Assert.Equal("""{"Eligibility": "ineligible"}""", request.GetProperty("Body").GetString());
@@ -51,7 +51,7 @@ public sealed class RequestsTests : JournalTest
     {
         await Server.SendAsync("GET", "/v1/nodes");
         var entry = Assert.Single(Server.App.Cluster.Get<RequestJournal>().Read(new JournalQuery()).Entries);
-        await Until.HoldsAsync(() => entry.Duration is not null);
+        await Timeouts.WaitUntilAsync(() => entry.Duration is not null);
 
         Assert.Matches(@"^[0-9.]+(µs|ms|s)$", Assert.Single(await JournalAsync()).GetProperty("Duration").GetString());
     }
@@ -63,7 +63,7 @@ public sealed class RequestsTests : JournalTest
         var reader = await BlockedReader.StartAsync(Server, "/v1/nodes", Server.Index);
 
         var waiting = Assert.Single(await JournalAsync("?pending=true"));
-        await Server.RegisterAsync(ControlServer.OtherId);
+        await Server.RegisterAsync(TestServer.OtherId);
         await reader.Response;
         var completed = Assert.Single(await JournalAsync("?pending=false"));
 
@@ -207,13 +207,13 @@ public sealed class RequestsTests : JournalTest
     public async Task Journal_KeepsTheNewest()
     {
         await using var server =
-            await EmulatorServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 2 } });
+            await TestServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 2 } });
         foreach (var path in (string[])["/v1/a", "/v1/b", "/v1/c"])
         {
             await server.SendAsync("GET", path);
         }
 
-        var journal = await server.ControlAsync("GET", "/_emulator/requests");
+        var journal = await server.SendOkAsync("GET", "/_emulator/requests");
 
         Assert.Equal(["/v1/b", "/v1/c"], RequestsOf(journal).Select(request => request.GetProperty("Path").GetString()));
         Assert.Equal((3, 1), (journal.GetProperty("Last").GetInt32(), journal.GetProperty("Dropped").GetInt32()));
@@ -226,9 +226,9 @@ public sealed class RequestsTests : JournalTest
     {
         await Server.SendAsync("GET", "/v1/nodes");
 
-        await Server.ControlAsync(method, path);
+        await Server.SendOkAsync(method, path);
 
-        Assert.Equal("""{"Requests":[],"Last":1,"Dropped":0}""", (await Server.ControlAsync("GET", "/_emulator/requests")).GetRawText());
+        Assert.Equal("""{"Requests":[],"Last":1,"Dropped":0}""", (await Server.SendOkAsync("GET", "/_emulator/requests")).GetRawText());
     }
 
     [Theory]
@@ -238,7 +238,7 @@ public sealed class RequestsTests : JournalTest
     public async Task Journal_IsRejected_IfItIsOff(string method, string path)
     {
         await using var server =
-            await EmulatorServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 0 } });
+            await TestServer.StartAsync(settings => settings with { Journal = new JournalSettings { Capacity = 0 } });
         await server.SendAsync("PUT", "/v1/node/pools", """{"Name": "gpu"}""");
 
         Assert.Equal(

@@ -1,9 +1,9 @@
-namespace NomadNodes.Tests.Emulator;
+namespace NomadNodes.Tests.Support;
 
 /// <summary>A test with a separate server.</summary>
-public abstract class ControlTest : IAsyncLifetime
+public abstract class ServerTest : IAsyncLifetime
 {
-    internal ControlServer Server { get; } = new();
+    internal TestServer Server { get; } = new();
 
     public Task InitializeAsync() => Server.InitializeAsync();
 
