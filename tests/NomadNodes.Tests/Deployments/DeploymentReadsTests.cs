@@ -1,4 +1,3 @@
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.State;
 using NomadNodes.Tests.Support;
 

@@ -2,7 +2,6 @@ using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Emulator;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
-using NomadNodes.Tests.State;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Events;

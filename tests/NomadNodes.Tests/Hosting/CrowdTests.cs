@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Net.Http.Json;
 using System.Text.Json;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Simulation;
 using NomadNodes.Tests.Support;
 

@@ -1,7 +1,6 @@
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
-using NomadNodes.Tests.State;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Http;

@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Acl;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Jobs;

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using NomadNodes.Settings;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Jobs;

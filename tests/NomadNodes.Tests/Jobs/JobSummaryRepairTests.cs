@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using NomadNodes.Settings;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Jobs;

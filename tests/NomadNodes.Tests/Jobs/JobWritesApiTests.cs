@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.Json;
 using NomadNodes.Errors;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Jobs;

@@ -1,5 +1,4 @@
 using System.Net;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Namespaces;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
 using NomadNodes.Settings;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Nodes;

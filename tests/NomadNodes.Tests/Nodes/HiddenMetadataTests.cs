@@ -1,5 +1,4 @@
 using NomadNodes.Settings;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 

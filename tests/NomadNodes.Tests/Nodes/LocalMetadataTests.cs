@@ -1,6 +1,5 @@
 using System.Text.Json;
 using NomadNodes.Settings;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 

@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using NomadNodes.Cli;
 using NomadNodes.Emulator;
 using NomadNodes.Settings;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Http;
 using NomadNodes.Tests.Support;
 

@@ -1,4 +1,3 @@
-using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Samples;

@@ -1,6 +1,5 @@
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Simulation;

@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Net;
 using NomadNodes.Model;
 using NomadNodes.Settings;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Versions;

@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json;
 using NomadNodes.Model;
 using NomadNodes.Settings;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 

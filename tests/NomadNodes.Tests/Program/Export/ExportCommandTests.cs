@@ -4,7 +4,6 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using NomadNodes.Cli.Export;
 using NomadNodes.Settings;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Http;
 using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;

@@ -1,5 +1,4 @@
 using NomadNodes.Cli.Export;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Program.Export;

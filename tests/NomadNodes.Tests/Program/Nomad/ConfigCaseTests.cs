@@ -7,7 +7,6 @@ using NomadNodes.Cli;
 using NomadNodes.Cli.Nomad;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Processes;
-using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Program.Nomad;
 

@@ -2,7 +2,6 @@ using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.State;
-using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Simulation.Clients;
