@@ -8,12 +8,9 @@ namespace NomadNodes.Events;
 /// <param name="namespaceName">
 /// The namespace of the events, or <c>*</c> for all namespaces. Events without a namespace are always included.
 /// </param>
-/// <param name="canSee">
-/// Returns whether the client may see an event. It is used with all namespaces. Null means that the client may see all events.
-/// </param>
+/// <param name="canSee">Returns whether the client may see an event. It is used with all namespaces.</param>
 /// <param name="version">The version whose form the events have.</param>
-internal sealed class EventFilter(
-    TopicSelection topics, string namespaceName, Func<ClusterEvent, bool>? canSee = null, ApiVersion version = default)
+internal sealed class EventFilter(TopicSelection topics, string namespaceName, Func<ClusterEvent, bool> canSee, ApiVersion version)
 {
     private const string AnyNamespace = "*";
 
@@ -58,5 +55,5 @@ internal sealed class EventFilter(
     private int TimesSent(ClusterEvent one) => IsInNamespace(one) ? topics.TimesSent(one) : 0;
 
     private bool IsInNamespace(ClusterEvent one) =>
-        one.Namespace.Length == 0 || (namespaceName is AnyNamespace ? canSee?.Invoke(one) != false : one.Namespace == namespaceName);
+        one.Namespace.Length == 0 || (namespaceName is AnyNamespace ? canSee(one) : one.Namespace == namespaceName);
 }

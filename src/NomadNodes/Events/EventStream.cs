@@ -6,7 +6,7 @@ namespace NomadNodes.Events;
 /// <param name="follower">The position of the stream in the events.</param>
 /// <param name="filter">Selects the events. If it is null, the stream sends no events and does not end.</param>
 /// <param name="access">Authorizes the client again before each line.</param>
-internal sealed class EventStream(EventFollower follower, EventFilter? filter, EventAccess? access = null) : IDisposable
+internal sealed class EventStream(EventFollower follower, EventFilter? filter, EventAccess access) : IDisposable
 {
     /// <summary>Gets whether the stream never sends an event.</summary>
     public bool IsSilent => filter is null;
@@ -26,7 +26,7 @@ internal sealed class EventStream(EventFollower follower, EventFilter? filter, E
             }
 
             await StreamTurns.Next;
-            if (access?.IsAuthorized() == false)
+            if (!access.IsAuthorized())
             {
                 return;
             }

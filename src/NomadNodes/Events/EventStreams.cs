@@ -47,7 +47,7 @@ internal sealed class EventStreams(StateStore store, Callers callers, CurrentMod
         var access = AccessOf(request);
         if (!request.IsRegionKnown || !access.IsAuthorized())
         {
-            return new EventStream(store.Events.Follow(request.Index, cutOff, StreamSelector.None), null);
+            return new EventStream(store.Events.Follow(request.Index, cutOff, StreamSelector.None), filter: null, access);
         }
 
         var filter = new EventFilter(request.Topics, request.Namespace, access.CanSee, mode.ApiVersion);

@@ -1,3 +1,4 @@
+using NomadNodes.Model;
 using NomadNodes.State;
 
 namespace NomadNodes.Events;
@@ -12,7 +13,8 @@ internal sealed class StreamSelector(EventFilter filter, bool isAclEnabled) : IE
     private readonly string[] _topics = [.. filter.Topics, .. isAclEnabled ? AclTopics : []];
 
     /// <summary>Gets a selector for a stream that sends no events.</summary>
-    public static StreamSelector None { get; } = new(new EventFilter(new TopicSelection(), ""), isAclEnabled: false);
+    public static StreamSelector None { get; } =
+        new(new EventFilter(new TopicSelection(), "", static _ => false, ApiVersion.Default), isAclEnabled: false);
 
     public ReadOnlySpan<string> Topics => _topics;
 

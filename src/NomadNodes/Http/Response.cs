@@ -56,7 +56,11 @@ internal abstract class Response : IResult
         query.IsCompletedSuccessfully ? Find(query.Result, missing) : new PendingResponse(query.AsTask(), missing);
 
     /// <summary>Returns the object of a write. Nomad: the response to a failed write has no index.</summary>
-    public static Response Written<T>(Outcome<T> outcome, Func<T, ulong> indexOf, ApiVersion version = default)
+    public static Response Written<T>(Outcome<T> outcome, Func<T, ulong> indexOf)
+        where T : IWireForm => WrittenIn(ApiVersion.Default, outcome, indexOf);
+
+    /// <summary>Returns the same for an object whose members depend on the version.</summary>
+    public static Response WrittenIn<T>(ApiVersion version, Outcome<T> outcome, Func<T, ulong> indexOf)
         where T : IWireForm =>
         outcome.Succeeded(out var response, out var error)
             ? new BodyResponse { Index = indexOf(response), Body = WireBytes.In(version, response) }

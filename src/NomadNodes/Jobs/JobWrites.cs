@@ -1,7 +1,6 @@
 using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Model;
-using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Jobs;
@@ -9,17 +8,15 @@ namespace NomadNodes.Jobs;
 /// <summary>Registers, validates and stops jobs.</summary>
 /// <param name="newId">Generates the IDs of evaluations.</param>
 /// <param name="capabilities">The features of the cluster that jobs can use, or null for Nomad's defaults.</param>
-internal sealed class JobWrites(StateStore store, Func<Guid> newId, ServerCapabilities? capabilities = null)
+internal sealed class JobWrites(StateStore store, Func<Guid> newId, ServerCapabilities capabilities)
 {
     /// <summary>Gets the priority of a job without one.</summary>
-    public long DefaultPriority => Limits.DefaultPriority;
-
-    private JobLimits Limits => (capabilities ?? ServerCapabilities.Default).Limits;
+    public long DefaultPriority => capabilities.Limits.DefaultPriority;
 
     /// <summary>Gets whether a real server of this edition would also run the job in another region.</summary>
     public bool IsForOtherRegions(Job job) =>
         job.Multiregion?.List("Regions")?.Any(region => !Equals(new AnyValue(region).Member("Name"), job.Region)) == true
-        && (capabilities ?? ServerCapabilities.Default).IsEnterprise();
+        && capabilities.IsEnterprise();
 
     public Task<Outcome<JobRegisterResponse>> RegisterAsync(JobRegistrationRequest sent) =>
         store.WriteAsync<Outcome<JobRegisterResponse>>(write =>
@@ -44,7 +41,7 @@ internal sealed class JobWrites(StateStore store, Func<Guid> newId, ServerCapabi
             return (JobRegistrationRules.CheckIndex(registration.EnforcedIndex, known)
                 ?? JobRegistrationRules.CheckKind(registration.Job, known)) is { } conflict
                 ? conflict
-                : JobRegistration.Register(write, registration.LimitSubmission(Limits.MaxSourceBytes), known, NewId());
+                : JobRegistration.Register(write, registration.LimitSubmission(capabilities.Limits.MaxSourceBytes), known, NewId());
         });
 
     /// <summary>

@@ -11,9 +11,8 @@ namespace NomadNodes.NodePools;
 /// order cannot be reversed. For a pool that does not exist, the list is empty, the index is 0 and the filter is not parsed. With one
 /// namespace, the filter is applied to the jobs of all pools, and a change of any of these jobs wakes the reader.
 /// </summary>
-/// <param name="mode">Has the version, which a reset can change while the reader waits. Null stands for the default version.</param>
-internal sealed class NodePoolJobsQuery(
-    StateStore store, string pool, JobListRequest request, ReadOptions options = default, CurrentMode? mode = null)
+/// <param name="mode">Has the version, which a reset can change while the reader waits.</param>
+internal sealed class NodePoolJobsQuery(StateStore store, string pool, JobListRequest request, ReadOptions options, CurrentMode mode)
     : IBlockingQuery<Outcome<ListResult>>
 {
     public void Watch(ref WatchSet keys)
@@ -39,7 +38,7 @@ internal sealed class NodePoolJobsQuery(
             return new ListResult(0, ListPage.Empty);
         }
 
-        var version = mode?.ApiVersion ?? ApiVersion.Default;
+        var version = mode.ApiVersion;
         if (!RowFilter<Job>.Create(request.Filter, version, JobFilterType.In).Succeeded(out var filter, out var error))
         {
             return error;

@@ -6,8 +6,8 @@ using NomadNodes.State;
 namespace NomadNodes.NodePools;
 
 /// <summary>Lists node pools by name, in ascending or descending order. Nomad: the index is the index of the table, at least 1.</summary>
-/// <param name="mode">Has the version, which a reset can change while the reader waits. Null stands for the default version.</param>
-internal sealed class NodePoolListQuery(StateStore store, NodePoolListRequest request, RowFilter<NodePool> filter, CurrentMode? mode = null)
+/// <param name="mode">Has the version, which a reset can change while the reader waits.</param>
+internal sealed class NodePoolListQuery(StateStore store, NodePoolListRequest request, RowFilter<NodePool> filter, CurrentMode mode)
     : IBlockingQuery<Outcome<ListResult>>
 {
     public void Watch(ref WatchSet keys)
@@ -74,8 +74,8 @@ internal sealed record NodePoolListRequest(string Prefix, string Filter, ListOpt
 internal sealed class OlderPoolElements(ApiVersion version) : IElementWriter<NodePool>
 {
     /// <summary>Gets the writer, or null if the stored JSON is that of the cluster's version.</summary>
-    public static OlderPoolElements? For(CurrentMode? mode) =>
-        mode is { ApiVersion: not ApiVersion.Default and var version } ? new(version) : null;
+    public static OlderPoolElements? For(CurrentMode mode) =>
+        mode.ApiVersion is not ApiVersion.Default and var version ? new(version) : null;
 
     public ReadOnlyMemory<byte> Write(NodePool record) => WireBytes.In(version, record.In(version));
 }

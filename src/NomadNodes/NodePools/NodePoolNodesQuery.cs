@@ -10,8 +10,8 @@ namespace NomadNodes.NodePools;
 /// Lists the nodes of a pool. Nomad: the pool <c>all</c> contains every node. For a pool that does not exist, the list is empty, the index
 /// is 0 and the filter is not parsed.
 /// </summary>
-/// <param name="mode">Has the version, which a reset can change while the reader waits. Null stands for the default version.</param>
-internal sealed class NodePoolNodesQuery(StateStore store, string pool, NodeListRequest request, CurrentMode? mode = null)
+/// <param name="mode">Has the version, which a reset can change while the reader waits.</param>
+internal sealed class NodePoolNodesQuery(StateStore store, string pool, NodeListRequest request, CurrentMode mode)
     : IBlockingQuery<Outcome<ListResult>>
 {
     public void Watch(ref WatchSet keys)
@@ -32,7 +32,7 @@ internal sealed class NodePoolNodesQuery(StateStore store, string pool, NodeList
             return new ListResult(0, ListPage.Empty);
         }
 
-        var version = mode?.ApiVersion ?? ApiVersion.Default;
+        var version = mode.ApiVersion;
         if (!request.FilterIn(version).Succeeded(out var filter, out var error))
         {
             return error;

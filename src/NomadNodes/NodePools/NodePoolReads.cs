@@ -48,8 +48,8 @@ internal sealed class NodePoolReads(StateStore store, BlockingQuery blocking, Cu
 /// Finds a node pool. Nomad: only changes of the pool itself wake the reader. If the pool does not exist, changes of pools with similar
 /// names do, too.
 /// </summary>
-/// <param name="mode">Has the version, which a reset can change while the reader waits. Null stands for the default version.</param>
-internal sealed class NodePoolQuery(StateStore store, string name, CurrentMode? mode = null) : IBlockingQuery<RowResult>
+/// <param name="mode">Has the version, which a reset can change while the reader waits.</param>
+internal sealed class NodePoolQuery(StateStore store, string name, CurrentMode mode) : IBlockingQuery<RowResult>
 {
     public void Watch(ref WatchSet keys)
     {

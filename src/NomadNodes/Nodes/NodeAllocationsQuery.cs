@@ -9,8 +9,8 @@ namespace NomadNodes.Nodes;
 /// before the others, then by ID. The index is the highest index of the allocations. If there are none, it is the index of the table, at
 /// least 1, and changes of neighbouring nodes wake the reader.
 /// </summary>
-/// <param name="mode">Has the version, which a reset can change while the reader waits. Null stands for the default version.</param>
-internal sealed class NodeAllocationsQuery(StateStore store, string idPrefix, ReadOptions options = default, CurrentMode? mode = null)
+/// <param name="mode">Has the version, which a reset can change while the reader waits.</param>
+internal sealed class NodeAllocationsQuery(StateStore store, string idPrefix, ReadOptions options, CurrentMode mode)
     : IBlockingQuery<ListResult>
 {
     private readonly UuidTextRange? _nodes = UuidTextRange.Of(idPrefix);
@@ -47,7 +47,7 @@ internal sealed class NodeAllocationsQuery(StateStore store, string idPrefix, Re
         ref ulong index)
     {
         var finished = new List<ReadOnlyMemory<byte>>();
-        var version = mode?.ApiVersion ?? ApiVersion.Default;
+        var version = mode.ApiVersion;
         UuidKey? node = null;
         foreach (var (key, row) in rows.LowerBound(new(range.First, default)).Ascending())
         {

@@ -96,7 +96,7 @@ internal static class NodeEndpoints
         }
 
         return Response.Written(
-            await writes.SetEligibilityAsync(nodeId, body.Eligibility, request.Version),
+            await writes.SetEligibilityAsync(nodeId, body.Eligibility),
             static response => response.Index);
     }
 
@@ -121,19 +121,19 @@ internal static class NodeEndpoints
         var identity = caller.Identity.Length > 0 ? caller.Identity : $":{request.Context.Connection.RemoteIpAddress}";
         var spec = body.DrainSpec is { } sent ? new DrainSpec(sent.Deadline, sent.IgnoreSystemJobs) : null;
         return Response.Written(
-            await writes.DrainAsync(id, new DrainChange(spec, body.MarkEligible, body.Meta, identity), request.Version),
+            await writes.DrainAsync(id, new DrainChange(spec, body.MarkEligible, body.Meta, identity)),
             static response => response.Index);
     }
 
     /// <summary>Nomad: the body is not read.</summary>
     private static async Task<Response> EvaluateAsync(string id, WriteRequest request, NodeWrites writes) =>
         request.Authorize(Permission.NodeWrite, out var error)
-            ? Response.Written(await writes.EvaluateAsync(id, request.Version), static response => response.Index, request.Version)
+            ? Response.WrittenIn(request.Version, await writes.EvaluateAsync(id), static response => response.Index)
             : error;
 
     /// <summary>Nomad: the body is not read.</summary>
     private static async Task<Response> PurgeAsync(string id, WriteRequest request, NodeWrites writes) =>
         request.Authorize(Permission.NodeWrite, out var error)
-            ? Response.Written(await writes.PurgeAsync(id, request.Version), static response => response.Index, request.Version)
+            ? Response.WrittenIn(request.Version, await writes.PurgeAsync(id), static response => response.Index)
             : error;
 }

@@ -9,9 +9,9 @@ namespace NomadNodes.Nodes;
 /// <summary>
 /// Lists nodes by ID. Nomad: with a prefix, only nodes with that prefix wake the reader, but the index is the index of the table.
 /// </summary>
-/// <param name="mode">Has the version, which a reset can change while the reader waits. Null stands for the default version.</param>
+/// <param name="mode">Has the version, which a reset can change while the reader waits.</param>
 internal sealed class NodeListQuery(
-    StateStore store, NodeListRequest request, UuidPrefix prefix, RowFilter<Node> filter, CurrentMode? mode = null)
+    StateStore store, NodeListRequest request, UuidPrefix prefix, RowFilter<Node> filter, CurrentMode mode)
     : IBlockingQuery<Outcome<ListResult>>
 {
     public void Watch(ref WatchSet keys)
@@ -31,7 +31,7 @@ internal sealed class NodeListQuery(
             return new ListResult(nodes.Index, ListPage.Empty);
         }
 
-        var elements = NodeElements.For(request.Fields, mode?.ApiVersion ?? ApiVersion.Default);
+        var elements = NodeElements.For(request.Fields, mode.ApiVersion);
         return IsWholeTable && elements is null ? new ListResult(nodes.Index, WholeList.Of(nodes.Rows)) : Page(nodes, elements);
     }
 
@@ -91,14 +91,14 @@ internal sealed record NodeListRequest(string Prefix, string Filter, NodeListFie
 /// <summary>Writes the stubs of nodes, with members that are included only on request, or as an older version does.</summary>
 internal sealed class NodeElements : IElementWriter<Node>
 {
-    private static readonly NodeElements Resources = new(NodeListFields.Resources);
-    private static readonly NodeElements OS = new(NodeListFields.OS);
-    private static readonly NodeElements Both = new(NodeListFields.Resources | NodeListFields.OS);
+    private static readonly NodeElements Resources = new(NodeListFields.Resources, ApiVersion.Default);
+    private static readonly NodeElements OS = new(NodeListFields.OS, ApiVersion.Default);
+    private static readonly NodeElements Both = new(NodeListFields.Resources | NodeListFields.OS, ApiVersion.Default);
 
     private readonly NodeListFields _fields;
     private readonly ApiVersion _version;
 
-    private NodeElements(NodeListFields fields, ApiVersion version = ApiVersion.Default) => (_fields, _version) = (fields, version);
+    private NodeElements(NodeListFields fields, ApiVersion version) => (_fields, _version) = (fields, version);
 
     public bool IsCached => true;
 

@@ -13,10 +13,10 @@ internal sealed class NodeWrites(
     ServerFacts facts,
     NodeAgentStates agents,
     SimulationSettings settings,
-    ServerSet? servers = null)
+    ServerSet servers)
 {
     /// <summary>Nomad: if the node already has the value, nothing is written, and the index is 0.</summary>
-    public Task<Outcome<NodeChangeResponse>> SetEligibilityAsync(string id, string eligibility, ApiVersion version = default) =>
+    public Task<Outcome<NodeChangeResponse>> SetEligibilityAsync(string id, string eligibility) =>
         store.WriteAsync<Outcome<NodeChangeResponse>>(write =>
         {
             if (!NodeEligibility.IsValid(eligibility))
@@ -42,14 +42,12 @@ internal sealed class NodeWrites(
             var index = write.NextIndex();
             var changed = NodeEligibilityRules.Apply(node, eligibility, index, write.Now);
             NodeChange.Put(write, changed, EventType.NodeEligibility);
-            var created = eligibility == NodeEligibility.Eligible
-                ? evaluations.Create(write, changed, index, version)
-                : CreatedEvaluations.None;
+            var created = eligibility == NodeEligibility.Eligible ? evaluations.Create(write, changed, index) : CreatedEvaluations.None;
             return new NodeChangeResponse(0, created.Ids, created.Index, index);
         });
 
     /// <summary>Nomad: this is always a write, even if it changes nothing.</summary>
-    public Task<Outcome<NodeChangeResponse>> DrainAsync(string id, DrainChange request, ApiVersion version = default) =>
+    public Task<Outcome<NodeChangeResponse>> DrainAsync(string id, DrainChange request) =>
         store.WriteAsync<Outcome<NodeChangeResponse>>(write =>
         {
             if (!Find(write, id).Succeeded(out var node, out var error))
@@ -60,12 +58,12 @@ internal sealed class NodeWrites(
             var index = write.NextIndex();
             var changed = NodeDrainRules.Apply(node, request, index, write.Now);
             NodeChange.Put(write, changed, EventType.NodeDrain);
-            var created = IsUsableAgain(node, changed) ? evaluations.Create(write, changed, index, version) : CreatedEvaluations.None;
+            var created = IsUsableAgain(node, changed) ? evaluations.Create(write, changed, index) : CreatedEvaluations.None;
             return new NodeChangeResponse(index, created.Ids, created.Index, index);
         });
 
     /// <summary>Nomad: if the node has no allocations and no job concerns it, nothing is written, and the index is 0.</summary>
-    public Task<Outcome<NodeUpdateResponse>> EvaluateAsync(string id, ApiVersion version = default) =>
+    public Task<Outcome<NodeUpdateResponse>> EvaluateAsync(string id) =>
         store.WriteAsync<Outcome<NodeUpdateResponse>>(write =>
         {
             if (!Find(write, id).Succeeded(out var node, out var error))
@@ -73,22 +71,21 @@ internal sealed class NodeWrites(
                 return error;
             }
 
-            var created = evaluations.Create(write, node, node.ModifyIndex, version);
-            var cluster = servers?.Describe();
-            var peers = cluster?.Peers.Select(peer => peer.Address) ?? [facts.RpcAddress];
+            var created = evaluations.Create(write, node, node.ModifyIndex);
+            var cluster = servers.Describe();
             return new NodeUpdateResponse
             {
                 EvalIDs = created.Ids,
                 EvalCreateIndex = created.Index,
                 Index = created.Index,
-                LeaderRPCAddr = cluster?.Leader?.Address ?? facts.RpcAddress,
+                LeaderRPCAddr = cluster.Leader?.Address ?? facts.RpcAddress,
                 NumNodes = write.Nodes.Count,
-                Servers = [.. peers.Select(address => new NodeServerInfo(address, facts.Datacenter))],
+                Servers = [.. cluster.Peers.Select(peer => new NodeServerInfo(peer.Address, facts.Datacenter))],
                 SchedulingEligibility = node.SchedulingEligibility,
             };
         });
 
-    public Task<Outcome<NodeUpdateResponse>> PurgeAsync(string id, ApiVersion version = default) =>
+    public Task<Outcome<NodeUpdateResponse>> PurgeAsync(string id) =>
         store.WriteAsync<Outcome<NodeUpdateResponse>>(write =>
         {
             if (!Find(write, id).Succeeded(out var node, out var error))
@@ -100,7 +97,7 @@ internal sealed class NodeWrites(
             // Nomad: no event.
             write.Nodes.Remove(UuidKey.Of(node.ID), index);
             PurgedAgents.Remember(write, node, agents, settings);
-            var created = evaluations.Create(write, node, index, version);
+            var created = evaluations.Create(write, node, index);
             return new NodeUpdateResponse
             {
                 EvalIDs = created.Ids,

@@ -8,10 +8,10 @@ namespace NomadNodes.Scheduling;
 /// </summary>
 internal static class Scheduler
 {
-    /// <remarks><paramref name="candidates"/>: the cache of earlier evaluations, or null. It does not affect the result.</remarks>
+    /// <remarks><paramref name="candidates"/>: the cache of earlier evaluations. It does not affect the result.</remarks>
     internal static SchedulingDecision Process(
-        Evaluation eval, Snapshot state, ulong? takenAt, Timestamp now, SchedulerInputs inputs, CandidateCache? candidates = null) =>
-        Process(eval, new SnapshotState(state, SchedulerConfiguration.Of(state.Scheduling), takenAt, candidates ?? new()), now, inputs);
+        Evaluation eval, Snapshot state, ulong? takenAt, Timestamp now, SchedulerInputs inputs, CandidateCache candidates) =>
+        Process(eval, new SnapshotState(state, SchedulerConfiguration.Of(state.Scheduling), takenAt, candidates), now, inputs);
 
     /// <remarks><paramref name="eval"/>: a pending evaluation, or a blocked one after a relevant change.</remarks>
     internal static SchedulingDecision Process(Evaluation eval, ISchedulerState state, Timestamp now, SchedulerInputs inputs)

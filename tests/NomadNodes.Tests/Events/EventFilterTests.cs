@@ -1,5 +1,6 @@
 using NomadNodes.Errors;
 using NomadNodes.Events;
+using NomadNodes.Model;
 using NomadNodes.State;
 using NomadNodes.Tests.State;
 
@@ -65,12 +66,12 @@ public sealed class EventFilterTests
         var batch = new EventBatch(7, [Sample.Event(7, "Node", "n1"), Sample.Event(7, "Node", "n2")]);
         var topics = Topics("Node:n1", "Node:n2", "NodePool");
 
-        Assert.Equal(batch.LineIn(default).Whole, new EventFilter(topics, "default").LineOf(batch));
+        Assert.Equal(batch.LineIn(default).Whole, Filter(topics, "default").LineOf(batch));
     }
 
     [Fact]
     public void Line_OfAHeartbeat_IsSentToAll() =>
-        Assert.Equal("{}\n", new EventFilter(Topics("None:x"), "default").LineOf(EventBatch.Heartbeat).Text());
+        Assert.Equal("{}\n", Filter(Topics("None:x"), "default").LineOf(EventBatch.Heartbeat).Text());
 
     [Theory]
     [InlineData("Node:*:*")]
@@ -88,7 +89,7 @@ public sealed class EventFilterTests
     private static string Selected(string topics, string inNamespace)
     {
         var selection = Topics([.. topics.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(topic => topic == ":" ? "" : topic)]);
-        var line = new EventFilter(selection, inNamespace).LineOf(Batch).Text();
+        var line = Filter(selection, inNamespace).LineOf(Batch).Text();
         return string.Join(' ', line.Split("\"Key\":\"").Skip(1).Select(rest => rest[..rest.IndexOf('"', StringComparison.Ordinal)]));
     }
 
@@ -97,4 +98,6 @@ public sealed class EventFilterTests
         Assert.True(TopicSelection.Parse(topics).Succeeded(out var selection, out _));
         return selection;
     }
+
+    private static EventFilter Filter(TopicSelection topics, string inNamespace) => new(topics, inNamespace, _ => true, ApiVersion.Default);
 }

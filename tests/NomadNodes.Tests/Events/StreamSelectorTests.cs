@@ -1,4 +1,5 @@
 using NomadNodes.Events;
+using NomadNodes.Model;
 using NomadNodes.State;
 using NomadNodes.Tests.State;
 using NomadNodes.Tests.Support;
@@ -59,7 +60,7 @@ public sealed class StreamSelectorTests : IDisposable
     private static StreamSelector Selector(string topic, bool acl = false)
     {
         Assert.True(TopicSelection.Parse([topic]).Succeeded(out var topics, out _));
-        return new StreamSelector(new EventFilter(topics, "default"), acl);
+        return new StreamSelector(new EventFilter(topics, "default", _ => true, ApiVersion.Default), acl);
     }
 
     private async Task<EventFollower> FollowAsync(IEventSelector selector)

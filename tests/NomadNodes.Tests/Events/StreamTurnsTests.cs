@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Authentication;
 using NomadNodes.Events;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
@@ -37,7 +38,7 @@ public sealed class StreamTurnsTests
         var callers = new Callers(store, TimeProvider.System, new CurrentMode(new ServerSettings()));
         using var stream = new EventStream(
             log.Follow(0, static () => { }),
-            new EventFilter(topics, "default"),
+            new EventFilter(topics, "default", _ => true, ApiVersion.Default),
             new EventAccess(callers, new EventStreamRequest(true, 0, topics, "default"), []));
 
         await Task.Run(() => stream.SendAsync(_ =>

@@ -117,7 +117,7 @@ public sealed class JobAdmissionTests
         Assert.Equal(
             new Port { Label = "connect-proxy-api", To = -1, HostNetwork = "default" },
             Assert.Single(group.Networks![0].DynamicPorts!));
-        Assert.Empty(JobValidation.Validate(Admitted(Sidecar)));
+        Assert.Empty(JobValidation.Validate(Admitted(Sidecar), SentJobs.AllFeatures));
     }
 
     [Fact]
@@ -128,7 +128,7 @@ public sealed class JobAdmissionTests
             "\"LogConfig\":{\"MaxFiles\":1}");
 
         Assert.Equal(128, job.TaskGroups![0].Tasks![1].Resources!.MemoryMB);
-        Assert.Empty(JobValidation.Validate(job));
+        Assert.Empty(JobValidation.Validate(job, SentJobs.AllFeatures));
     }
 
     [Fact]
@@ -140,7 +140,7 @@ public sealed class JobAdmissionTests
                     + """ "Services":[{"Name":"in","Connect":{"Gateway":{"Mesh":{}}}}]}]}"""));
 
         Assert.Equal("connect-mesh:in", Assert.Single(job.TaskGroups![0].Tasks!).Kind);
-        Assert.Empty(JobValidation.Validate(job));
+        Assert.Empty(JobValidation.Validate(job, SentJobs.AllFeatures));
         Assert.Equal(Written.Of(job), Written.Of(JobAdmission.Admit(SentJobs.Canonical(Written.Of(job)))));
     }
 

@@ -13,7 +13,7 @@ public sealed class JobDeregistrationTests : IDisposable
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
     private readonly JobWrites _jobs;
 
-    public JobDeregistrationTests() => _jobs = new JobWrites(_store, Guid.NewGuid);
+    public JobDeregistrationTests() => _jobs = new JobWrites(_store, Guid.NewGuid, SentJobs.AllFeatures);
 
     private Snapshot Now => _store.Current;
 

@@ -2,6 +2,7 @@ using NomadNodes.Errors;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.NodePools;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;
@@ -14,6 +15,7 @@ public sealed class JobListQueryTests : IAsyncLifetime
 {
     private static readonly ListOptions Whole = new(0, "", false);
 
+    private readonly CurrentMode _mode = new(new ServerSettings());
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
 
     public Task InitializeAsync() => _store.WriteAsync(write =>
@@ -60,7 +62,7 @@ public sealed class JobListQueryTests : IAsyncLifetime
     [InlineData("missing", "*", false, "", 0)]
     public void ListOfAPool_GivesThoseThatNameIt(string pool, string ns, bool reverse, string jobs, ulong index)
     {
-        var list = Value(new NodePoolJobsQuery(_store, pool, new(ns, "", "", false, new(0, "", reverse))).Run());
+        var list = Value(PoolJobs(pool, new(ns, "", "", false, new(0, "", reverse))).Run());
 
         Assert.Equal((jobs, index), (string.Join(' ', list.Page.Ids()), list.Index));
     }
@@ -70,8 +72,8 @@ public sealed class JobListQueryTests : IAsyncLifetime
     {
         Assert.Equal(
             "failed to create",
-            Error(new NodePoolJobsQuery(_store, "gpu", new("default", "", "ID =", false, Whole)).Run()).Text[..16]);
-        Assert.Empty(Value(new NodePoolJobsQuery(_store, "missing", new("default", "", "ID =", false, Whole)).Run()).Page.Pieces);
+            Error(PoolJobs("gpu", new("default", "", "ID =", false, Whole)).Run()).Text[..16]);
+        Assert.Empty(Value(PoolJobs("missing", new("default", "", "ID =", false, Whole)).Run()).Page.Pieces);
     }
 
     [Fact]
@@ -116,7 +118,7 @@ public sealed class JobListQueryTests : IAsyncLifetime
     public void WatchesOfAPool_AreOnThePoolAndItsJobs() =>
         Assert.Equal(
             ["Exact NodePools gpu", "Exact Jobs gpu", "Exact JobSummaries gpu"],
-            Watched(new NodePoolJobsQuery(_store, "gpu", new("*", "", "", false, Whole))));
+            Watched(PoolJobs("gpu", new("*", "", "", false, Whole))));
 
     public Task DisposeAsync()
     {
@@ -157,4 +159,6 @@ public sealed class JobListQueryTests : IAsyncLifetime
 
     private static ApiError Error(Outcome<ListResult> outcome) =>
         outcome.Succeeded(out _, out var error) ? throw new InvalidOperationException("It succeeded.") : error;
+
+    private NodePoolJobsQuery PoolJobs(string pool, JobListRequest request) => new(_store, pool, request, default, _mode);
 }

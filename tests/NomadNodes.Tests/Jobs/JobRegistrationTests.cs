@@ -14,7 +14,7 @@ public sealed class JobRegistrationTests : IDisposable
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
     private readonly JobWrites _jobs;
 
-    public JobRegistrationTests() => _jobs = new JobWrites(_store, Guid.NewGuid);
+    public JobRegistrationTests() => _jobs = new JobWrites(_store, Guid.NewGuid, SentJobs.AllFeatures);
 
     private Snapshot Now => _store.Current;
 

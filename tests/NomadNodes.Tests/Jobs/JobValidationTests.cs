@@ -120,7 +120,7 @@ public sealed class JobValidationTests
     {
         string[] expected = errors.Length == 0 ? [] : [task.Length == 0 ? InGroup(errors.Split('|')) : InTask(errors)];
 
-        Assert.Equal(expected, JobValidation.Validate(SentJobs.Canonical(SentJobs.OfGroup(group, task: task))));
+        Assert.Equal(expected, JobValidation.Validate(SentJobs.Canonical(SentJobs.OfGroup(group, task: task)), SentJobs.AllFeatures));
     }
 
     [Fact]
@@ -130,7 +130,7 @@ public sealed class JobValidationTests
             SentJobs.OfTask(
                 "\"Vault\":{},\"Schedule\":{\"Cron\":{}},\"Resources\":{\"NUMA\":{\"Affinity\":\"require\"},\"MemoryMaxMB\":-1}"));
 
-        Assert.Empty(JobValidation.Validate(job, oversubscribes: true));
+        Assert.Empty(JobValidation.Validate(job, SentJobs.AllFeatures, oversubscribes: true));
         Assert.Equal(
             [
                 "Vault \"default\" not enabled but used in the job",
@@ -143,7 +143,7 @@ public sealed class JobValidationTests
     [Theory]
     [MemberData(nameof(InvalidJobs))]
     public void Validate_SaysWhatIsWrong(string job, string expected) =>
-        Assert.Equal([expected], JobValidation.Validate(SentJobs.Canonical(job)));
+        Assert.Equal([expected], JobValidation.Validate(SentJobs.Canonical(job), SentJobs.AllFeatures));
 
     [Fact]
     public void Validate_ReportsAllAtOnce_InOrder()
@@ -162,7 +162,7 @@ public sealed class JobValidationTests
                     + "1 error occurred:\n\t* Missing task driver\n\n\n\n",
                 "job priority must be between [1, 100]",
             ],
-            JobValidation.Validate(job));
+            JobValidation.Validate(job, SentJobs.AllFeatures));
     }
 
     [Theory]
@@ -172,7 +172,7 @@ public sealed class JobValidationTests
     [InlineData("\"ReschedulePolicy\":{\"Attempts\":0,\"Unlimited\":false,\"Delay\":0}", "")]
     [InlineData("\"Count\":1", "\"Type\":\"sysbatch\",\"Periodic\":{\"Spec\":\"@daily\"},\"Priority\":100")]
     public void Validate_IsEmpty_IfTheJobIsInOrder(string group, string members) =>
-        Assert.Empty(JobValidation.Validate(SentJobs.Canonical(SentJobs.OfGroup(group, members))));
+        Assert.Empty(JobValidation.Validate(SentJobs.Canonical(SentJobs.OfGroup(group, members)), SentJobs.AllFeatures));
 
     [Fact]
     public void Validate_SaysThatATaskHasNoName_InBothPlaces()
@@ -181,7 +181,7 @@ public sealed class JobValidationTests
 
         Assert.Equal(
             [InGroup("Task 1 missing name", "Task  validation failed: 1 error occurred:\n\t* Missing task name\n\n")],
-            JobValidation.Validate(job));
+            JobValidation.Validate(job, SentJobs.AllFeatures));
     }
 
     private static string Job(string id, string members) =>

@@ -1,5 +1,6 @@
 using NomadNodes.Jobs;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.Tests.Model;
 
 namespace NomadNodes.Tests.Jobs;
@@ -8,6 +9,9 @@ namespace NomadNodes.Tests.Jobs;
 internal static class SentJobs
 {
     public const string Group = """{"Name":"g","Tasks":[{"Name":"t","Driver":"mock_driver"}]}""";
+
+    /// <summary>Gets the capabilities of a server that has every feature.</summary>
+    public static ServerCapabilities AllFeatures { get; } = new(JobLimits.Default, HasVault: true, () => true);
 
     /// <summary>A job with one group <c>g</c> of one task <c>t</c>.</summary>
     /// <param name="members">Additional members, such as <c>"Type":"batch"</c>, or an empty string.</param>

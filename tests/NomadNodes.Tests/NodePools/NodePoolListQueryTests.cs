@@ -3,6 +3,7 @@ using System.Text.Json;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.NodePools;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;
@@ -11,6 +12,7 @@ namespace NomadNodes.Tests.NodePools;
 
 public sealed class NodePoolListQueryTests : IAsyncLifetime
 {
+    private readonly CurrentMode _mode = new(new ServerSettings());
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
 
     /// <summary>Besides the built-in ones: a-1, a-2, a_3 and b.</summary>
@@ -96,5 +98,8 @@ public sealed class NodePoolListQueryTests : IAsyncLifetime
     private ListResult Run(string prefix, string filter, ListOptions options) => Value(Query(prefix, filter, options).Run());
 
     private NodePoolListQuery Query(string prefix, string filter, ListOptions options) => new(
-        _store, new NodePoolListRequest(prefix, filter, options), Value(RowFilter<NodePool>.Create(filter, () => NodePoolFilterType.Instance)));
+        _store,
+        new NodePoolListRequest(prefix, filter, options),
+        Value(RowFilter<NodePool>.Create(filter, () => NodePoolFilterType.Instance)),
+        _mode);
 }

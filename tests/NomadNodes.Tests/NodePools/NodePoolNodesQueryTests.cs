@@ -3,6 +3,7 @@ using System.Text.Json;
 using NomadNodes.Model;
 using NomadNodes.NodePools;
 using NomadNodes.Nodes;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;
@@ -11,6 +12,7 @@ namespace NomadNodes.Tests.NodePools;
 
 public sealed class NodePoolNodesQueryTests : IAsyncLifetime
 {
+    private readonly CurrentMode _mode = new(new ServerSettings());
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
 
     /// <summary>Creates the pools blue and green with one node each.</summary>
@@ -113,7 +115,7 @@ public sealed class NodePoolNodesQueryTests : IAsyncLifetime
     private static WaitOutcome OutcomeIf(bool isWoken) => isWoken ? WaitOutcome.Signalled : WaitOutcome.Deadline;
 
     private NodePoolNodesQuery Query(string pool, string filter = "") =>
-        new(_store, pool, new NodeListRequest("", filter, NodeListFields.None, new ListOptions(0, "", false)));
+        new(_store, pool, new NodeListRequest("", filter, NodeListFields.None, new ListOptions(0, "", false)), _mode);
 
     private Waiter WaiterOn(string pool)
     {

@@ -20,6 +20,7 @@ public sealed class FollowingReadersTests : IDisposable
 {
     private const string Last = "the last";
 
+    private readonly CurrentMode _mode = new(new ServerSettings());
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
     private readonly BlockingQuery _blocking;
     private readonly NodeAgents _agents;
@@ -28,7 +29,7 @@ public sealed class FollowingReadersTests : IDisposable
     public FollowingReadersTests()
     {
         _agents = new NodeAgents(
-            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid, new CurrentMode(new()));
+            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid, _mode), Guid.NewGuid, _mode);
         _blocking = new BlockingQuery(_store.Watches, TimeProvider.System, new Random(1));
         _reads = new NodeReads(_store, _blocking, new CurrentMode(new()));
     }

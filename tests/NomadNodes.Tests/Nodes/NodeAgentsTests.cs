@@ -12,12 +12,13 @@ namespace NomadNodes.Tests.Nodes;
 
 public sealed class NodeAgentsTests : IDisposable
 {
+    private readonly CurrentMode _mode = new(new ServerSettings());
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
     private readonly NodeAgents _agents;
 
     public NodeAgentsTests() =>
         _agents = new NodeAgents(
-            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid, new CurrentMode(new()));
+            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid, _mode), Guid.NewGuid, _mode);
 
     private Node Stored => Find(0)!;
 

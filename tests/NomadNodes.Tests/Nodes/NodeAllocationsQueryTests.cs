@@ -1,6 +1,7 @@
 using System.Globalization;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 using NomadNodes.Tests.State;
@@ -14,6 +15,7 @@ public sealed class NodeAllocationsQueryTests : IAsyncLifetime
     private const string Second = "05a1b2c3-1111-4aaa-8bbb-000000000002";
     private const string Third = "1c9e7d40-2222-4aaa-8bbb-000000000003";
 
+    private readonly CurrentMode _mode = new(new ServerSettings());
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
 
     /// <summary>Creates the allocations. Those of the second node have its ID as the agent wrote it.</summary>
@@ -41,7 +43,7 @@ public sealed class NodeAllocationsQueryTests : IAsyncLifetime
     [InlineData("nope", "", 41)]
     public void Run_GivesThoseOfTheNodesThatBeginSo_UnfinishedFirst(string prefix, string allocs, ulong index)
     {
-        var response = new NodeAllocationsQuery(_store, prefix).Run();
+        var response = Query(prefix).Run();
 
         Assert.Equal(allocs, string.Join(' ', response.Page.Ids().Select(id => int.Parse(id[..8], CultureInfo.InvariantCulture))));
         Assert.Equal(index, response.Index);
@@ -49,7 +51,7 @@ public sealed class NodeAllocationsQueryTests : IAsyncLifetime
 
     [Fact]
     public void Run_ShowsTheJob() =>
-        Assert.Contains("\"Job\":{\"Stop\":false,", new NodeAllocationsQuery(_store, Third).Run().Page.Text(), StringComparison.Ordinal);
+        Assert.Contains("\"Job\":{\"Stop\":false,", Query(Third).Run().Page.Text(), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("05a1", "05a1")]
@@ -60,7 +62,7 @@ public sealed class NodeAllocationsQueryTests : IAsyncLifetime
     public void Watch_IsOnTheTextInThePath_OrTheNearestBranch(string id, string watched)
     {
         var keys = default(WatchSet);
-        new NodeAllocationsQuery(_store, id).Watch(ref keys);
+        Query(id).Watch(ref keys);
 
         Assert.Equal(WatchKey.Prefix(StateTable.Allocs, watched, WatchSpace.Node), keys[0]);
         Assert.Equal(1, keys.Count);
@@ -77,4 +79,6 @@ public sealed class NodeAllocationsQueryTests : IAsyncLifetime
         write.Allocs.Put(
             SchedulingRecords.Alloc(number) with { NodeID = node, ClientStatus = status, DesiredStatus = desired, ModifyIndex = modified },
             41);
+
+    private NodeAllocationsQuery Query(string prefix) => new(_store, prefix, default, _mode);
 }

@@ -17,6 +17,7 @@ public sealed class NodeEventTests : IDisposable
 
     private static readonly UuidKey Key = UuidKey.Of(Id);
 
+    private readonly CurrentMode _mode = new(new ServerSettings());
     private readonly EventLog _log = new(100, new FakeTimeProvider());
     private readonly StateStore _store;
     private readonly NodeAgents _agents;
@@ -25,7 +26,7 @@ public sealed class NodeEventTests : IDisposable
     {
         _store = StateStore.Open(new MemoryStorage(), new WatchRegistry(), _log, new FakeTimeProvider(), Guid.NewGuid, null, out _);
         _agents = new NodeAgents(
-            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid), Guid.NewGuid, new CurrentMode(new()));
+            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid, _mode), Guid.NewGuid, _mode);
     }
 
     [Fact]

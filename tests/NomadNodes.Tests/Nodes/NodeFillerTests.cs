@@ -33,8 +33,8 @@ public sealed class NodeFillerTests
     [Fact]
     public void NodesOfOneSize_ShareWhatIsEqual_AndKeepTheirOwnValues()
     {
-        var one = NodeFiller.Fill(Bare, release: "1.9.0", address: "127.1.0.1");
-        var other = NodeFiller.Fill(Bare with { Name = "m", Datacenter = "dc2" }, release: "2.0.0", address: "127.1.0.2");
+        var one = NodeFiller.Fill(Bare, new(), release: "1.9.0", address: "127.1.0.1");
+        var other = NodeFiller.Fill(Bare with { Name = "m", Datacenter = "dc2" }, new(), release: "2.0.0", address: "127.1.0.2");
         string[] keys = ["unique.hostname", "consul.datacenter", "nomad.version", "unique.network.ip-address"];
 
         Assert.Same(one.Drivers, other.Drivers);
@@ -59,7 +59,7 @@ public sealed class NodeFillerTests
     [MemberData(nameof(Needed))]
     public void RegisteredNode_HasWhatTheCommandLineNeeds(string path)
     {
-        using var node = JsonDocument.Parse(Registered(NodeFiller.Fill(Bare)));
+        using var node = JsonDocument.Parse(Registered(Fill(Bare)));
 
         var (top, rest) = path.Split('.', 2) is [var first, var second] ? (first, second) : (path, null);
         var found = node.RootElement.GetProperty(top);
@@ -71,7 +71,7 @@ public sealed class NodeFillerTests
     [Fact]
     public void RegisteredNode_HasTheSizeThatItsAttributesSay()
     {
-        using var node = JsonDocument.Parse(Registered(NodeFiller.Fill(Bare)));
+        using var node = JsonDocument.Parse(Registered(Fill(Bare)));
         var (resources, attributes) = (node.RootElement.GetProperty("NodeResources"), node.RootElement.GetProperty("Attributes"));
         var cores = resources.GetProperty("Cpu").GetProperty("TotalCpuCores").GetInt32();
 
@@ -90,13 +90,13 @@ public sealed class NodeFillerTests
 
     [Fact]
     public void Fill_MakesTheSame_IfTheNodeIsTheSame() =>
-        Assert.Equal(Registered(NodeFiller.Fill(Bare)), Registered(NodeFiller.Fill(Bare with { })));
+        Assert.Equal(Registered(Fill(Bare)), Registered(Fill(Bare with { })));
 
     [Fact]
     public void Fill_MakesDifferentMachines_OfDifferentNodes()
     {
         var nodes = Enumerable.Range(0, 1_000)
-            .Select(i => NodeFiller.Fill(Bare with { ID = $"05a1b2c3-1111-4aaa-8bbb-0000{(uint)i * 2_654_435_761U % uint.MaxValue:x8}" }))
+            .Select(i => Fill(Bare with { ID = $"05a1b2c3-1111-4aaa-8bbb-0000{(uint)i * 2_654_435_761U % uint.MaxValue:x8}" }))
             .ToList();
 
         Assert.InRange(nodes.Select(node => node.HTTPAddr).Distinct().Count(), 990, 1_000);
@@ -109,7 +109,7 @@ public sealed class NodeFillerTests
     [InlineData(false, true)]
     public void Fill_ReportsTheIntegrations_ThatTheClusterHas(bool consul, bool vault)
     {
-        var attributes = NodeFiller.Fill(Bare, new IntegrationSettings { Consul = consul, Vault = vault }).Attributes!;
+        var attributes = NodeFiller.Fill(Bare, new IntegrationSettings { Consul = consul, Vault = vault }, "2.0.0").Attributes!;
 
         Assert.Equal((consul, vault), (attributes.ContainsKey("consul.version"), attributes.ContainsKey("vault.version")));
     }
@@ -119,7 +119,7 @@ public sealed class NodeFillerTests
     {
         var rich = Written.Node(RichNode.Sent);
 
-        Assert.Equal(rich, NodeFiller.Fill(rich));
+        Assert.Equal(rich, Fill(rich));
     }
 
     private static string Registered(Node node)
@@ -128,4 +128,6 @@ public sealed class NodeFillerTests
         NodeRegistration.Register(write.Transaction, node);
         return Written.Of(NodeCanonical.Copied(write.Stored));
     }
+
+    private static Node Fill(Node node) => NodeFiller.Fill(node, new IntegrationSettings(), NomadVersion.Number);
 }

@@ -26,8 +26,11 @@ public sealed class NodeWritesTests : IDisposable
     {
         _store = StateStore.Open(new MemoryStorage(), new WatchRegistry(), _events, new FakeTimeProvider(), Guid.NewGuid, null, out _);
         _published = _events.Follow(0, () => Assert.Fail("The follower must not fall behind."));
-        _nodes = new NodeWrites(
-            _store, new NodeEvaluations(Guid.NewGuid), new ServerFacts("10.0.0.9:4647", "dc7"), new(TimeProvider.System), new());
+        var settings = new ServerSettings();
+        var facts = new ServerFacts("10.0.0.9:4647", "dc7") { SerfAddress = "10.0.0.9:4648" };
+        var servers = new ServerSet(_store, new CurrentCondition(TimeProvider.System), settings, facts);
+        var evaluations = new NodeEvaluations(Guid.NewGuid, new CurrentMode(settings));
+        _nodes = new NodeWrites(_store, evaluations, facts, new(TimeProvider.System), settings.Simulation, servers);
     }
 
     /// <summary>The ID and eligibility, whether the node drains, and the error. Only the first error is reported.</summary>

@@ -11,7 +11,7 @@ public sealed class NodeDraftTests
     [Fact]
     public void Complete_MakesUpWhatARegistrationNeeds()
     {
-        var node = RequestedNode.Complete(_write.Transaction, new Node(), NewId, fill: false);
+        var node = Complete(new Node(), fill: false);
 
         Assert.Equal("00000001-0000-0000-0000-000000000000", node.ID);
         Assert.Equal("00000002-0000-0000-0000-000000000000", node.SecretID);
@@ -24,7 +24,7 @@ public sealed class NodeDraftTests
     {
         var requested = new Node { ID = OneWrite.Id, SecretID = "s", Name = "n", Datacenter = "d" };
 
-        Assert.Equal(requested, RequestedNode.Complete(_write.Transaction, requested, NewId, fill: false));
+        Assert.Equal(requested, Complete(requested, fill: false));
         Assert.Equal(0, _ids);
     }
 
@@ -35,20 +35,20 @@ public sealed class NodeDraftTests
     {
         _write.Store(new Node { ID = OneWrite.Id, SecretID = "known" });
 
-        Assert.Equal(
-            expected,
-            RequestedNode.Complete(
-                _write.Transaction, new Node { ID = OneWrite.Id.ToUpperInvariant(), SecretID = sent }, NewId, fill: false).SecretID);
+        Assert.Equal(expected, Complete(new Node { ID = OneWrite.Id.ToUpperInvariant(), SecretID = sent }, fill: false).SecretID);
     }
 
     [Fact]
     public void Complete_FillsTheNode_IfAsked()
     {
-        var node = RequestedNode.Complete(_write.Transaction, new Node(), NewId, fill: true);
+        var node = Complete(new Node(), fill: true);
 
         Assert.Equal(node.Name, node.Attributes!["unique.hostname"]);
         Assert.NotNull(node.Drivers);
     }
+
+    private Node Complete(Node node, bool fill) =>
+        RequestedNode.Complete(_write.Transaction, node, NewId, fill, new(), NomadVersion.Number);
 
     private Guid NewId() => new(++_ids, 0, 0, new byte[8]);
 }

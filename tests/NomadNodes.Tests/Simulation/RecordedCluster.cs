@@ -46,7 +46,8 @@ internal sealed class RecordedCluster : IAsyncDisposable
             StreamTime = new FakeTimeProvider(TestTime.Start),
         };
         var root = new ServiceCollection().AddLogging().AddNomadServices(options).BuildServiceProvider(validateScopes: true);
-        var cluster = await Cluster.OpenAsync(root.GetRequiredService<IServiceScopeFactory>(), new ClusterOptions("", settings));
+        var unnamed = new ClusterOptions("", settings, Followed: null);
+        var cluster = await Cluster.OpenAsync(root.GetRequiredService<IServiceScopeFactory>(), unnamed);
         return new RecordedCluster(root, cluster, calls);
     }
 

@@ -28,7 +28,7 @@ internal sealed class SimulationBench : IAsyncLifetime
         var services = new ServiceCollection()
             .AddLogging()
             .AddNomadServices(new ServerOptions(settings) { Time = RealTime, StreamTime = RealTime })
-            .AddScoped(_ => new SimulatedClock(settings.Clock with { Mode = ClockMode.Manual }, RealTime))
+            .AddScoped(_ => new SimulatedClock(settings.Clock with { Mode = ClockMode.Manual }, RealTime, followed: null))
             .AddScoped(_ => new SeededRandom(settings.Simulation.Seed ?? 1))
             .AddScoped(_ =>
                 StateStore.Open(Storage, new WatchRegistry(), Get<EventLog>(), Clock, Get<Func<Guid>>(), seed: null, out var _));
@@ -37,7 +37,7 @@ internal sealed class SimulationBench : IAsyncLifetime
         Array.ForEach(more, component => services.AddSingleton(component));
         _root = services.BuildServiceProvider(validateScopes: true);
         _scope = _root.CreateAsyncScope();
-        Get<ClusterOptionsAccessor>().Value = new ClusterOptions("", settings);
+        Get<ClusterOptionsAccessor>().Value = new ClusterOptions("", settings, Followed: null);
     }
 
     public ManualTimeProvider RealTime { get; } = new();

@@ -133,7 +133,7 @@ internal static class FleetNames
     public static string NameOf(string prefix, int number) => string.Create(CultureInfo.InvariantCulture, $"{prefix}-{number:00000}");
 
     /// <summary>Creates a node from the template of its fleet.</summary>
-    public static Node Create(int number, Node template, Func<Guid> newId, string release, IntegrationSettings? integrations)
+    public static Node Create(int number, Node template, Func<Guid> newId, string release, IntegrationSettings integrations)
     {
         var node = template with
         {

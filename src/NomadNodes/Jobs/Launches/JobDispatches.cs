@@ -10,7 +10,7 @@ namespace NomadNodes.Jobs;
 /// <summary>Launches parameterized jobs: each dispatch runs a copy of the job as its child.</summary>
 /// <param name="newId">Generates the IDs of evaluations and children.</param>
 /// <param name="limits">The limits for jobs, or null for Nomad's defaults.</param>
-internal sealed class JobDispatches(StateStore store, Func<Guid> newId, JobLimits? limits = null)
+internal sealed class JobDispatches(StateStore store, Func<Guid> newId, JobLimits limits)
 {
     private const int MaxPayloadBytes = 16 * 1024;
 
@@ -90,7 +90,7 @@ internal sealed class JobDispatches(StateStore store, Func<Guid> newId, JobLimit
             return DispatchErrors.MissingMeta(missing);
         }
 
-        var maxPriority = (limits ?? JobLimits.Default).MaxPriority;
+        var maxPriority = limits.MaxPriority;
         return request.Priority < 0 || request.Priority > maxPriority ? DispatchErrors.Priority(maxPriority) : null;
     }
 

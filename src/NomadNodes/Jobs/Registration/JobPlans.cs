@@ -11,7 +11,7 @@ namespace NomadNodes.Jobs;
 /// <param name="random">Generates the IDs of evaluations and decides between equal nodes.</param>
 /// <param name="capabilities">The features of the cluster that jobs can use, or null for Nomad's defaults.</param>
 internal sealed class JobPlans(
-    StateStore store, [ClusterTime] TimeProvider clock, SeededRandom random, ServerCapabilities? capabilities, ClusterLifetime lifetime)
+    StateStore store, [ClusterTime] TimeProvider clock, SeededRandom random, ServerCapabilities capabilities, ClusterLifetime lifetime)
 {
     /// <param name="registration">The registration.</param>
     /// <param name="withDiff">Whether to compare the job with the stored one.</param>
@@ -41,14 +41,11 @@ internal sealed class JobPlans(
         };
         var state = write.ToSnapshot();
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(aborted, lifetime.Stopping);
+        var inputs = SchedulerInputs.Of(state, UuidKey.Of(eval.ID), random) with { IsDryRun = true, Cancellation = cancellation.Token };
         SchedulingDecision decision;
         try
         {
-            decision = Scheduler.Process(eval, state, null, write.Now, SchedulerInputs.Of(state, UuidKey.Of(eval.ID), random) with
-            {
-                IsDryRun = true,
-                Cancellation = cancellation.Token,
-            });
+            decision = Scheduler.Process(eval, state, null, write.Now, inputs, new CandidateCache());
         }
         catch (OperationCanceledException) when (lifetime.Stopping.IsCancellationRequested)
         {

@@ -9,11 +9,11 @@ namespace NomadNodes.Jobs;
 internal static class JobRegistrationRules
 {
     /// <summary>Returns null if the job is valid. Nomad: the errors of the namespace and the node pool are part of the same list.</summary>
-    public static ApiError? Check(WriteTransaction write, Job job, ServerCapabilities? capabilities = null) =>
+    public static ApiError? Check(WriteTransaction write, Job job, ServerCapabilities capabilities) =>
         ExposedChecks.Check(job) ?? (Validate(write, job, capabilities) is { Count: > 0 } errors ? JobErrors.Invalid(errors) : null);
 
     /// <summary>Returns all validation errors.</summary>
-    public static ValidationErrors Validate(WriteTransaction write, Job job, ServerCapabilities? capabilities = null)
+    public static ValidationErrors Validate(WriteTransaction write, Job job, ServerCapabilities capabilities)
     {
         var errors = PlaceErrors(write, job);
         errors.AddRange(PoolErrors(write, job));

@@ -11,7 +11,7 @@ namespace NomadNodes.Jobs;
 /// <summary>Changes the counts of task groups, and keeps the notes of autoscalers.</summary>
 /// <param name="newId">Generates the IDs of evaluations.</param>
 /// <param name="limits">The limits for jobs, or null for Nomad's defaults.</param>
-internal sealed class JobScaling(StateStore store, Func<Guid> newId, JobLimits? limits = null)
+internal sealed class JobScaling(StateStore store, Func<Guid> newId, JobLimits limits)
 {
     /// <summary>Nomad: the job, its evaluation and the scaling event take an index each.</summary>
     /// <param name="ns">The job's namespace.</param>
@@ -65,7 +65,7 @@ internal sealed class JobScaling(StateStore store, Func<Guid> newId, JobLimits? 
         }
 
         var total = job.TaskGroups!.Sum(one => one.Name == group.Name ? (decimal)count : one.Count);
-        var maxCount = (limits ?? JobLimits.Default).MaxCount;
+        var maxCount = limits.MaxCount;
         if (total > maxCount)
         {
             return ScalingErrors.TotalCount(total, maxCount);

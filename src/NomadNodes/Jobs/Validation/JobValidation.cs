@@ -11,9 +11,8 @@ internal static class JobValidation
     /// <param name="job">Canonical.</param>
     /// <param name="capabilities">Null: a cluster with Nomad's defaults.</param>
     /// <param name="oversubscribes">Whether tasks can use more memory than they reserve.</param>
-    public static ValidationErrors Validate(Job job, ServerCapabilities? capabilities = null, bool oversubscribes = false)
+    public static ValidationErrors Validate(Job job, ServerCapabilities capabilities, bool oversubscribes = false)
     {
-        capabilities ??= ServerCapabilities.Default;
         var errors = new ValidationErrors();
         ConnectValidation.Add(errors, job);
         AddOwn(errors, job);

@@ -8,8 +8,6 @@ namespace NomadNodes.Jobs;
 /// <param name="IsEnterprise">Gets whether the edition is Enterprise. A reset can change it.</param>
 internal sealed record ServerCapabilities(JobLimits Limits, bool HasVault, Func<bool> IsEnterprise)
 {
-    public static readonly ServerCapabilities Default = new(JobLimits.Default, HasVault: true, () => true);
-
     public static ServerCapabilities From(ServerSettings settings, CurrentMode mode) =>
         new(settings.AgentFile.Jobs, settings.Integrations.Vault, () => mode.IsEnterprise);
 }

@@ -34,11 +34,10 @@ internal static class NodeFiller
     });
 
     /// <param name="node">The node, which must have an ID.</param>
-    /// <param name="integrations">The other HashiCorp products of the cluster, or null for all.</param>
+    /// <param name="integrations">The other HashiCorp products of the cluster.</param>
     /// <param name="release">The version of Nomad that the node reports.</param>
     /// <param name="address">The node's IP address, or null for one that follows from its ID.</param>
-    public static Node Fill(
-        Node node, IntegrationSettings? integrations = null, string release = NomadVersion.Number, string? address = null)
+    public static Node Fill(Node node, IntegrationSettings integrations, string release, string? address = null)
     {
         var id = UuidKey.Of(node.ID);
         var machine = Machines[(uint)id.Low % Machines.Length];
@@ -46,7 +45,7 @@ internal static class NodeFiller
         return node with
         {
             HTTPAddr = node.HTTPAddr.Length == 0 ? $"{address}:4646" : node.HTTPAddr,
-            Attributes = node.Attributes ?? machine.AttributesWith(integrations ?? new())
+            Attributes = node.Attributes ?? machine.AttributesWith(integrations)
                 .With([Hostname, IPAddress, Release, ConsulDatacenter], [node.Name, address, release, node.Datacenter]),
             Drivers = node.Drivers ?? Drivers,
             NodeResources = node.NodeResources ?? machine.Resources with

@@ -15,15 +15,10 @@ internal static class RequestedNode
     /// <param name="requested">The requested node. ID, Name, Datacenter and SecretID can be empty.</param>
     /// <param name="newId">The source of new IDs.</param>
     /// <param name="fill">Whether missing drivers, resources and attributes are generated, too.</param>
-    /// <param name="integrations">The other HashiCorp products of the cluster, which the attributes contain, or null for all.</param>
+    /// <param name="integrations">The other HashiCorp products of the cluster, which the attributes contain.</param>
     /// <param name="release">The version of Nomad that a filled node reports.</param>
     public static Node Complete(
-        WriteTransaction write,
-        Node requested,
-        Func<Guid> newId,
-        bool fill,
-        IntegrationSettings? integrations = null,
-        string release = NomadVersion.Number)
+        WriteTransaction write, Node requested, Func<Guid> newId, bool fill, IntegrationSettings integrations, string release)
     {
         var id = requested.ID.Length == 0 ? newId().ToString("D") : requested.ID;
         var node = requested with

@@ -1,10 +1,11 @@
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Scheduling;
 
-/// <summary>Creates the evaluations of jobs after a change of a node.</summary>
-internal sealed class NodeEvaluations(Func<Guid> newId)
+/// <summary>Creates the evaluations of jobs after a change of a node. The cluster's version selects the jobs.</summary>
+internal sealed class NodeEvaluations(Func<Guid> newId, CurrentMode mode)
 {
     /// <summary>
     /// Creates the evaluations in the same write as the change, at a separate index. Nomad: there is one for each job with a relevant
@@ -14,8 +15,7 @@ internal sealed class NodeEvaluations(Func<Guid> newId)
     /// <param name="write">The write that has changed the node.</param>
     /// <param name="node">The node after the change, or before its removal.</param>
     /// <param name="nodeModifyIndex">The index of the change.</param>
-    /// <param name="version">The version whose rules select the jobs.</param>
-    public CreatedEvaluations Create(WriteTransaction write, Node node, ulong nodeModifyIndex, ApiVersion version = default)
+    public CreatedEvaluations Create(WriteTransaction write, Node node, ulong nodeModifyIndex)
     {
         if (write.Jobs.Count == 0 && write.Allocs.Count == 0)
         {
@@ -23,7 +23,7 @@ internal sealed class NodeEvaluations(Func<Guid> newId)
         }
 
         List<Allocation> allocs = [.. write.AllocsOnNode(UuidKey.Of(node.ID))];
-        var jobs = JobsOf(write, node, allocs, version);
+        var jobs = JobsOf(write, node, allocs, mode.ApiVersion);
         if (allocs.Count == 0 && jobs.Count == 0)
         {
             return CreatedEvaluations.None;

@@ -27,7 +27,7 @@ internal sealed class SimulatedClock : TimeProvider, IResettableClock, IDisposab
     /// <param name="followed">
     /// If set, the clock is a manual one that <see cref="ClockFollower"/> keeps at the time of this provider.
     /// </param>
-    public SimulatedClock(ClockSettings settings, TimeProvider real, TimeProvider? followed = null)
+    public SimulatedClock(ClockSettings settings, TimeProvider real, TimeProvider? followed)
     {
         _settings = followed is null ? settings : settings with { Mode = ClockMode.Manual };
         _real = real;

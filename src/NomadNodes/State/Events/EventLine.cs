@@ -10,7 +10,7 @@ internal sealed record EventLine(ReadOnlyMemory<byte> Whole, IReadOnlyList<ReadO
 {
     public ApiVersion Version { get; private init; }
 
-    public static EventLine Of(EventBatch batch, ApiVersion version = default)
+    public static EventLine Of(EventBatch batch, ApiVersion version)
     {
         var written = batch.Events.Select(one => new ReadOnlyMemory<byte>(one.ToJson(version))).ToArray();
         var whole = Join(batch.Index, written);

@@ -160,7 +160,8 @@ public sealed class SimulatedClockTests
         Assert.Equal(["often", "often", "once", "once"], _ran);
     }
 
-    private SimulatedClock Make(ClockMode mode, double scale = 1) => new(new ClockSettings { Mode = mode, Scale = scale }, _real);
+    private SimulatedClock Make(ClockMode mode, double scale = 1) =>
+        new(new ClockSettings { Mode = mode, Scale = scale }, _real, followed: null);
 
     private DueEntry Schedule(SimulatedClock clock, int seconds, string name) =>
         clock.Schedule(clock.GetUtcNow() + (seconds * Second), () => _ran.Add(name));

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using NomadNodes.Model;
 using NomadNodes.Scheduling;
+using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 using NomadNodes.Storage;
@@ -21,7 +22,7 @@ public sealed class GarbageRequestsTests : IDisposable
     {
         _logs = new LoggerFactory([_log]);
         _requests = new GarbageRequests(
-            new GarbageWrites(_store, new NodeEvaluations(Guid.NewGuid)),
+            new GarbageWrites(_store, new NodeEvaluations(Guid.NewGuid, new CurrentMode(new()))),
             _logs.CreateLogger<GarbageRequests>());
     }
 

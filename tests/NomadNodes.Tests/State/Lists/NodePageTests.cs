@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 
@@ -13,6 +14,7 @@ public sealed class NodePageTests : IDisposable
     private static readonly string[] StrangeTokens = ["!", "-", "0", "zzz", " ", "é", "\uFFFF", "😀", "g", "F", "a", "aaaaaaaa-aaaa", "\0"];
     private static readonly int[] Sizes = [0, 0, 1, 2, 3, 7, 100, 1_000, int.MaxValue, -1, -5, int.MinValue];
 
+    private readonly CurrentMode _mode = new(new ServerSettings());
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
 
     [Theory]
@@ -208,6 +210,6 @@ public sealed class NodePageTests : IDisposable
     {
         Assert.True(UuidPrefix.TryParse(prefix, out var parsed, out _));
         Assert.True(RowFilter<Node>.Create(filter?.Text ?? "", () => NodeFilterType.Instance).Succeeded(out var rows, out _));
-        return new NodeListQuery(_store, new NodeListRequest(prefix, "", fields, options), parsed, rows);
+        return new NodeListQuery(_store, new NodeListRequest(prefix, "", fields, options), parsed, rows, _mode);
     }
 }
