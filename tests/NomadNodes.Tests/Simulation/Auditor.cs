@@ -18,6 +18,9 @@ internal sealed class Auditor : ISimulationComponent
 
     public int Placements { get; private set; }
 
+    /// <summary>Gets the number of placements that have evicted other allocations.</summary>
+    public int Preemptions { get; private set; }
+
     public void OnReplaced(Snapshot snapshot) => _before = snapshot;
 
     public void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes)
@@ -105,6 +108,7 @@ internal sealed class Auditor : ISimulationComponent
     private void LookAtPlacement(Snapshot snapshot, Allocation alloc)
     {
         Placements++;
+        Preemptions += alloc.PreemptedAllocations is { Count: > 0 } ? 1 : 0;
         var node = snapshot.Nodes.Find(UuidKey.Of(alloc.NodeID))?.Record;
         if (node is not { Status: NodeStatus.Ready, DrainStrategy: null, SchedulingEligibility: NodeEligibility.Eligible })
         {
@@ -142,22 +146,41 @@ internal sealed class Auditor : ISimulationComponent
         }
 
         List<Allocation> allocs = [.. snapshot.AllocsOnNode(id).Where(alloc => !alloc.IsClientTerminal)];
-        CheckCapacity(node, allocs.Where(alloc => !alloc.IsServerTerminal));
+        CheckCapacity(node, allocs.FindAll(alloc => !alloc.IsServerTerminal));
         // Nomad: an allocation uses its resources until its client reports the end, but a plan that stops or evicts it can use them.
         if (allocs.Exists(alloc => alloc.CreateIndex > _before!.Index))
         {
             var evicted = allocs.Where(alloc => alloc.CreateIndex > _before!.Index).SelectMany(alloc => alloc.PreemptedAllocations ?? []);
-            CheckCapacity(node, allocs.Where(alloc => !alloc.IsServerTerminal || (WasStopping(alloc) && !evicted.Contains(alloc.ID))));
+            CheckCapacity(node, allocs.FindAll(alloc => !alloc.IsServerTerminal || (WasStopping(alloc) && !evicted.Contains(alloc.ID))));
         }
     }
 
     private bool WasStopping(Allocation alloc) => _before!.Allocs.Find(UuidKey.Of(alloc.ID)) is { Record.IsServerTerminal: true };
 
-    private void CheckCapacity(Node node, IEnumerable<Allocation> allocs)
+    private void CheckCapacity(Node node, List<Allocation> allocs)
     {
         if (SettledState.OverloadOf(node, allocs) is { } overload)
         {
             Errors.Add(overload);
         }
+
+        // A stopping allocation shares its resources with the one to which an earlier plan has passed them.
+        Errors.AddRange(
+            from alloc in allocs
+            from resource in ExclusiveResourcesOf(alloc)
+            group alloc by resource into holders
+            where holders.Count() > 1 && holders.Any(alloc => alloc.CreateIndex > _before!.Index)
+            select $"{node.ID}: {holders.Key} is held by {string.Join(" and ", holders.Select(alloc => alloc.Name))}");
+    }
+
+    private static IEnumerable<string> ExclusiveResourcesOf(Allocation alloc)
+    {
+        var tasks = alloc.AllocatedResources!.Tasks!.Values;
+        return
+        [
+            .. (alloc.AllocatedResources.Shared.Ports ?? []).Select(port => $"port {port.Value}"),
+            .. tasks.SelectMany(task => task.Cpu.ReservedCores ?? []).Select(core => $"core {core}"),
+            .. tasks.SelectMany(task => task.Devices ?? []).SelectMany(kind => kind.DeviceIDs!).Select(id => $"device {id}"),
+        ];
     }
 }

@@ -17,6 +17,9 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
 
     private readonly Random _random = new(seed);
 
+    /// <summary>Gets whether the jobs compete for ports, devices and cores, of which each node has only a few.</summary>
+    public bool HasExclusiveResources { get; init; }
+
     /// <summary>A number of calls, each followed by all that it brings about.</summary>
     /// <param name="calls">The number of actions.</param>
     /// <param name="settled">Called after each.</param>
@@ -78,6 +81,11 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
     private async Task RegisterJobAsync()
     {
         var job = RandomJob.Of(_random, _random.Next(MostJobs));
+        if (HasExclusiveResources)
+        {
+            job = RandomJob.WithExclusiveResources(_random, job);
+        }
+
         // Often only the count changes, as it does in life.
         if (_random.Next(3) == 0 && store.Current.Jobs.Find(new JobKey("default", job.ID))?.Record is { } known)
         {
@@ -96,7 +104,15 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
             NodePool = number % 5 == 0 ? "gpu" : NodePool.Default,
             SecretID = Guid.Empty.ToString(),
         };
-        await Get<NodeAgents>().RegisterAsync([node]);
+        await Get<NodeAgents>().RegisterAsync([HasExclusiveResources ? WithFewPortsAndDevices(node) : node]);
+    }
+
+    private static Node WithFewPortsAndDevices(Node node)
+    {
+        NodeDevice[] instances = [new() { ID = "a", Healthy = true }, new() { ID = "b", Healthy = true }];
+        var gpus = new NodeDeviceResource { Vendor = "nvidia", Type = "gpu", Name = "t4", Instances = instances };
+        var resources = node.NodeResources! with { MinDynamicPort = 20_000, MaxDynamicPort = 20_002, Devices = [gpus] };
+        return node with { NodeResources = resources };
     }
 
     private Task DrainAsync(string id)

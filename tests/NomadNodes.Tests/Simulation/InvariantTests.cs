@@ -1,29 +1,52 @@
+using NomadNodes.Agent;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Tests.Simulation;
 
 public sealed class InvariantTests
 {
+    private static readonly PreemptionConfig AllPreempt = new()
+    {
+        SystemSchedulerEnabled = true,
+        SysBatchSchedulerEnabled = true,
+        BatchSchedulerEnabled = true,
+        ServiceSchedulerEnabled = true,
+    };
+
     public static TheoryData<int> Seeds => [.. Histories.Seeds(3)];
 
     [Theory]
     [MemberData(nameof(Seeds))]
-    public async Task RandomHistory_KeepsToTheRules_AtEveryCommit(int seed)
+    public async Task RandomHistory_KeepsToTheRules_AtEveryCommit(int seed) =>
+        Assert.InRange((await PlayAsync(seed, competes: false)).Placements, 50, int.MaxValue);
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public async Task RandomHistory_GivesNoPortDeviceOrCoreTwice_IfAllJobsPreempt(int seed) =>
+        Assert.InRange((await PlayAsync(seed, competes: true)).Preemptions, 1, int.MaxValue);
+
+    private static async Task<Auditor> PlayAsync(int seed, bool competes)
     {
         var simulation = new SimulationSettings { Seed = seed, Jitter = 0.5 };
         var auditor = new Auditor();
         var drains = new DrainAuditor();
         var bench = SimulationBench.WithAll(new ServerSettings { Simulation = simulation }, auditor, drains);
         await bench.InitializeAsync();
-        var history = new History(bench.Store, bench.Services, bench.Driver, seed);
+        var history = new History(bench.Store, bench.Services, bench.Driver, seed) { HasExclusiveResources = competes };
+        if (competes)
+        {
+            var configuration = bench.Store.Current.Scheduling with { PreemptionConfig = AllPreempt };
+            await bench.Get<OperatorConfigurations>().SetAsync(configuration, expected: null);
+        }
 
         await history.PlayAsync(250, Check);
         await history.EndAsync();
 
         Check();
         SettledState.CheckEnd(bench.Store.Current);
-        Assert.InRange(auditor.Placements, 50, int.MaxValue);
         await bench.DisposeAsync();
+        return auditor;
 
         void Check()
         {

@@ -2,6 +2,7 @@ using System.Globalization;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Tests.Jobs;
+using NomadNodes.Tests.Scheduling;
 
 namespace NomadNodes.Tests.Simulation;
 
@@ -50,6 +51,25 @@ internal static class RandomJob
             {"ID":"job-{{number}}","Type":"{{type}}","Priority":{{random.Next(1, 100)}},"NodePool":"{{Pick(random, "default", "default", "all", "gpu")}}",
              "Datacenters":["{{Pick(random, "*", "*", "dc1", "dc2")}}"],"Constraints":{{Pick(random, IsForAllNodes(type) ? Constraints[..^1] : Constraints)}},"Spreads":{{(IsForAllNodes(type) ? "[]" : Pick(random, Spreads))}},"TaskGroups":[{{group}}]}
             """;
+    }
+
+    /// <summary>Lets a job request some of the resources that only one allocation can have: ports, devices and cores.</summary>
+    public static Job WithExclusiveResources(Random random, Job job)
+    {
+        var network = new NetworkResource
+        {
+            ReservedPorts = [.. Enumerable.Range(80, 2).Where(_ => random.Next(3) == 0).Select(Static)],
+            DynamicPorts = [.. Enumerable.Range(0, Pick(random, 0, 0, 1, 2)).Select(n => new Port { Label = $"dynamic{n}" })],
+        };
+        var (devices, cores) = (Pick(random, 0UL, 0UL, 1UL, 2UL), Pick(random, 0, 0, 1, 2));
+        return job.WithGroup(group => group with { Networks = [network] }).WithResources(resources => resources with
+        {
+            CPU = cores > 0 ? 0 : resources.CPU,
+            Cores = cores,
+            Devices = devices > 0 ? [new RequestedDevice { Name = "gpu", Count = devices }] : null,
+        });
+
+        static Port Static(int value) => new() { Label = $"static{value}", Value = value };
     }
 
     public static T Pick<T>(Random random, params T[] choices) => choices[random.Next(choices.Length)];

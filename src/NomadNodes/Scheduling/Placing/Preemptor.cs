@@ -10,12 +10,12 @@ internal sealed class Preemptor(EvaluationRun run, GroupResources resources)
 
     /// <summary>
     /// Returns null if evictions do not help. Nomad: the users of static ports are selected first, then those of devices, then those of
-    /// CPU, memory and disk. Nothing is evicted for reserved cores.
+    /// CPU, memory and disk. Nothing is evicted for reserved cores, or while two allocations have the same port.
     /// </summary>
     internal Eviction? Find(PlacementNode node)
     {
         List<Allocation> candidates = [.. run.State.AllocsOnNode(node.Node.ID).Where(MayEvict)];
-        if (candidates.Count == 0)
+        if (candidates.Count == 0 || node.Usage.HasPortCollision)
         {
             return null;
         }
@@ -55,13 +55,16 @@ internal sealed class Preemptor(EvaluationRun run, GroupResources resources)
             return true;
         }
 
-        var users = candidates.Where(alloc => UsageOf(alloc).Devices.Count > 0).OrderBy(alloc => alloc.Job!.Priority);
+        // Nomad: a device that was passed on cannot be taken again until its earlier user has ended.
+        var users = candidates
+            .Where(alloc => UsageOf(alloc).Devices.Held is { Count: > 0 } held && !rest.Usage.Devices.IsAnyShared(held))
+            .OrderBy(alloc => alloc.Job!.Priority);
         if (TakeUntil(rest, users, HasDevices) is not { } enough)
         {
             return false;
         }
 
-        victims.AddRange(TakeUntil(rest, enough.OrderByDescending(alloc => UsageOf(alloc).Devices.Count), HasDevices)!);
+        victims.AddRange(TakeUntil(rest, enough.OrderByDescending(alloc => UsageOf(alloc).Devices.Held.Count), HasDevices)!);
         return true;
     }
 

@@ -12,10 +12,10 @@ internal static class Fit
 
     /// <summary>
     /// Gets the name of the missing resource in the form of the metrics, or null if the group fits. Nomad: the resources are checked in
-    /// this order.
+    /// this order. While two allocations have the same port, no group fits, not even one without ports.
     /// </summary>
     internal static string? Exhausted(GroupResources resources, NodeCapacity capacity, NodeUsage usage) =>
-        ExhaustedPorts(resources, capacity, usage)
+        (usage.HasPortCollision ? "network: port collision" : ExhaustedPorts(resources, capacity, usage))
         ?? (resources.Devices.Count > 0 ? ExhaustedDevices(resources, capacity.Node, usage) : null)
         ?? (resources.Cores > 0 && resources.Cores > FreeCores(capacity, usage) ? "cores" : null)
         ?? (usage.Allocs >= capacity.MaxAllocs ? Allocs : null)
@@ -83,7 +83,7 @@ internal static class Fit
 
     internal static string? ExhaustedDevices(GroupResources resources, Node node, NodeUsage usage)
     {
-        var taken = new HashSet<string>(usage.Devices);
+        var taken = new HashSet<string>(usage.Devices.Held);
         return resources.Devices.All(request => DeviceOffer.Take(request, node, taken) is not null)
             ? null
             : "devices: no devices match request";

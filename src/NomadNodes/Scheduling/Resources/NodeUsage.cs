@@ -7,21 +7,28 @@ namespace NomadNodes.Scheduling;
 /// </summary>
 internal sealed class NodeUsage
 {
-    // An evaluation has a usage for every candidate node, and most of them need no set.
-    private HashSet<int>? _ports;
-    private HashSet<int>? _cores;
-    private HashSet<string>? _devices;
+    // An evaluation has a usage for every candidate node, and most of them need none of these.
+    private Holders<int>? _ports;
+    private Holders<int>? _stoppingPorts;
+    private Holders<int>? _cores;
+    private Holders<string>? _devices;
 
     internal Amount Used { get; private set; }
 
     internal int Allocs { get; private set; }
 
-    internal IReadOnlySet<int> Ports => _ports ??= [];
+    internal Holders<int> Ports => _ports ??= new();
 
-    internal IReadOnlySet<int> Cores => _cores ??= [];
+    internal Holders<int> Cores => _cores ??= new();
 
-    /// <summary>Gets the IDs of the used device instances by <see cref="DeviceKey"/>.</summary>
-    internal IReadOnlySet<string> Devices => _devices ??= [];
+    /// <summary>Gets the used device instances by <see cref="DeviceKey"/>.</summary>
+    internal Holders<string> Devices => _devices ??= new();
+
+    /// <summary>
+    /// Gets whether an allocation is still stopping whose port another one already has. Allocations that a test has placed on the same port
+    /// do not count while they run, because they would block the node forever.
+    /// </summary>
+    internal bool HasPortCollision => _stoppingPorts is not null && Ports.IsAnyShared(_stoppingPorts.Held);
 
     internal static string DeviceKey(string vendor, string type, string name, string id) => $"{vendor}/{type}/{name}/{id}";
 
@@ -29,27 +36,27 @@ internal sealed class NodeUsage
     {
         Used = Used,
         Allocs = Allocs,
-        _ports = _ports is null ? null : [.. _ports],
-        _cores = _cores is null ? null : [.. _cores],
-        _devices = _devices is null ? null : [.. _devices],
+        _ports = _ports?.Copy(),
+        _stoppingPorts = _stoppingPorts?.Copy(),
+        _cores = _cores?.Copy(),
+        _devices = _devices?.Copy(),
     };
 
     internal void Add(Allocation alloc)
     {
         Used += Amount.Of(alloc);
         Allocs++;
-        ForEachResource(
-            alloc, port => (_ports ??= []).Add(port), core => (_cores ??= []).Add(core), device => (_devices ??= []).Add(device));
+        ChangeHolders(alloc, by: 1);
     }
 
     internal void Remove(Allocation alloc)
     {
         Used -= Amount.Of(alloc);
         Allocs--;
-        ForEachResource(alloc, port => _ports?.Remove(port), core => _cores?.Remove(core), device => _devices?.Remove(device));
+        ChangeHolders(alloc, by: -1);
     }
 
-    private static void ForEachResource(Allocation alloc, Action<int> port, Action<int> core, Action<string> device)
+    private void ChangeHolders(Allocation alloc, int by)
     {
         if (alloc.AllocatedResources is not { } held)
         {
@@ -58,35 +65,39 @@ internal sealed class NodeUsage
 
         foreach (var mapping in held.Shared.Ports ?? [])
         {
-            port((int)mapping.Value);
+            ChangePort((int)mapping.Value, mapping.IgnoreCollision);
         }
 
         foreach (var task in held.Tasks?.Values ?? [])
         {
             foreach (var taken in task.Networks ?? [])
             {
-                foreach (var one in taken.ReservedPorts ?? [])
+                foreach (var port in (taken.ReservedPorts ?? []).Concat(taken.DynamicPorts ?? []))
                 {
-                    port((int)one.Value);
-                }
-
-                foreach (var one in taken.DynamicPorts ?? [])
-                {
-                    port((int)one.Value);
+                    ChangePort((int)port.Value, port.IgnoreCollision);
                 }
             }
 
             foreach (var number in task.Cpu.ReservedCores ?? [])
             {
-                core(number);
+                Cores.Change(number, by);
             }
 
             foreach (var kind in task.Devices ?? [])
             {
                 foreach (var id in kind.DeviceIDs ?? [])
                 {
-                    device(DeviceKey(kind.Vendor, kind.Type, kind.Name, id));
+                    Devices.Change(DeviceKey(kind.Vendor, kind.Type, kind.Name, id), by);
                 }
+            }
+        }
+
+        void ChangePort(int port, bool ignoresCollision)
+        {
+            Ports.Change(port, by);
+            if (alloc.IsServerTerminal && !ignoresCollision)
+            {
+                (_stoppingPorts ??= new()).Change(port, by);
             }
         }
     }

@@ -8,7 +8,7 @@ internal sealed record ResourceOffer(AllocatedResources Allocated, Dictionary<st
     internal static ResourceOffer Make(TaskGroup group, GroupResources resources, PlacementNode node, Random random, bool oversubscribes)
     {
         var ports = PortOffer.Take(resources, node, random);
-        var devices = new HashSet<string>(node.Usage.Devices);
+        var devices = new HashSet<string>(node.Usage.Devices.Held);
         var cores = new Queue<ushort>(node.Capacity.Cores.Where(core => !node.Usage.Cores.Contains(core)));
         var allocated = new Dictionary<string, AllocatedTaskResources>();
         var lifecycles = new Dictionary<string, TaskLifecycleConfig?>();
