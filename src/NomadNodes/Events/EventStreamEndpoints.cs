@@ -33,7 +33,8 @@ internal static class EventStreamEndpoints
             return error;
         }
 
-        if (topics.Topics.Contains(VariableTopic))
+        // Beside other topics, the stream has events to send. Alone, it would be silent without a reason.
+        if (topics.Topics.All(topic => topic == VariableTopic))
         {
             return counters.Refuse(request.Context, "events of variables", "?topic=" + VariableTopic);
         }
