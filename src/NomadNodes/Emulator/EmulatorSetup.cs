@@ -15,7 +15,7 @@ internal static class EmulatorSetup
         .AddScoped<HeldRequests>()
         .AddScoped<OpenWatches>()
         .AddScoped<ClientCalls>()
-        .AddScoped<Traffic>()
+        .AddScoped<RequestRecorder>()
         .AddScoped<RunHistory>()
         .AddScoped<OpenRequests>()
         .AddScoped<ServiceWait>()

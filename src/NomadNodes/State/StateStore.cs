@@ -16,7 +16,6 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
     private readonly TimeProvider _clock;
     private readonly WriteQueue _queue;
     private volatile Snapshot _current;
-    private volatile Snapshot? _frozen;
     private ICommitObserver? _observer;
     private IWriteObserver? _writeObserver;
     private volatile bool _lastSaveFailed;
@@ -29,11 +28,14 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
         _current = snapshot;
         Watches = watches;
         Events = events;
+        Frozen = new FrozenStates(watches, events);
         _queue = new WriteQueue(Run);
     }
 
-    /// <summary>Gets the newest state, or the frozen one for the requests that <see cref="Freeze"/> concerns.</summary>
-    public Snapshot Current => _frozen is { } frozen && ServerCall.Current?.ReadsFrozenState is true ? frozen : _current;
+    /// <summary>Gets the newest state, or a frozen one for the requests that a condition leaves behind.</summary>
+    public Snapshot Current => Frozen.OfCurrentCall ?? _current;
+
+    public FrozenStates Frozen { get; }
 
     /// <summary>Gets the highest index since the start or the last reset. It is above the current one after a restore.</summary>
     public ulong HighestIndex => Math.Max(_highestReplaced, _current.Index);
@@ -138,27 +140,6 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
         var pending = new PendingReplacement(make, kind, published);
         _queue.Add(pending);
         return pending.Completion;
-    }
-
-    /// <summary>
-    /// Keeps the present state for stale reads, and holds back new events, as on a server that new writes do not reach. It must be called
-    /// inside a write.
-    /// </summary>
-    public void Freeze()
-    {
-        _frozen ??= _current;
-        Events.Pause();
-    }
-
-    /// <summary>Lets stale reads and event streams catch up. It must be called inside a write.</summary>
-    public void Thaw()
-    {
-        if (_frozen is not null)
-        {
-            _frozen = null;
-            Watches.SignalAll();
-            Events.Resume();
-        }
     }
 
     /// <summary>Ends all waits and streams, saves the pending writes and closes the storage.</summary>

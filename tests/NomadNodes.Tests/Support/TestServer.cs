@@ -102,7 +102,7 @@ public sealed class TestServer : IAsyncLifetime
     {
         var (status, text) = await SendAsync(method, path, body);
         Assert.True(status == HttpStatusCode.OK, $"{method} {path}: {status} {text}");
-        return JsonSerializer.Deserialize<JsonElement>(text);
+        return text.Length == 0 ? default : JsonSerializer.Deserialize<JsonElement>(text);
     }
 
     /// <summary>

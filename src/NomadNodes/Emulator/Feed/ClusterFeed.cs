@@ -16,7 +16,9 @@ internal sealed class ClusterFeed(
     NamedSnapshots snapshots,
     NodeAgentStates agents,
     SimulatedClock clock,
-    Traffic traffic,
+    RequestJournal journal,
+    FaultRules faults,
+    ConditionChanges condition,
     IClusterDirectory clusters,
     ServerSettings settings,
     RequestCounters counters)
@@ -29,7 +31,7 @@ internal sealed class ClusterFeed(
     private readonly Dictionary<string, string> _sent = [];
     private readonly NodeFeed _nodes = new(agents);
     private readonly JobFeed _jobs = new();
-    private readonly RequestFeed _requests = new(traffic.Journal);
+    private readonly RequestFeed _requests = new(journal);
     private (DateTimeOffset Now, long Timestamp) _sentTime;
 
     /// <summary>Returns the lines that describe the changes.</summary>
@@ -56,8 +58,8 @@ internal sealed class ClusterFeed(
             Requests = OrNull(requests),
             FirstRequest = firstRequest,
             UnknownRequests = IfChanged("unknown", counters.Unknown.ToDictionary()),
-            Faults = IfChanged("faults", traffic.Faults.List().Select(FaultView.Of).ToList()),
-            Condition = IfChanged("condition", traffic.Condition.Label ?? ""),
+            Faults = IfChanged("faults", faults.List().Select(FaultView.Of).ToList()),
+            Condition = IfChanged("condition", condition.Label ?? ""),
             Snapshots = IfChanged("snapshots", snapshots.All.Select(saved => new FeedSnapshot(saved.Name, saved.State.Index)).ToList()),
             Clusters = IfChanged("clusters", clusters.Names.ToList()),
         };

@@ -45,7 +45,7 @@ internal sealed class RequestFeed(RequestJournal journal)
             request.Target,
             entry.Status,
             entry.Duration?.TotalSeconds,
-            request.Fault ?? "",
+            entry.Fault ?? "",
             entry.Condition ?? "",
             entry.Error ?? "");
     }

@@ -23,7 +23,9 @@ internal sealed class ClusterResets(
     IResettableClock clock,
     SeedCatalog seeds,
     CurrentMode mode,
-    Traffic traffic)
+    FaultRules faults,
+    ConditionChanges condition,
+    RequestJournal journal)
 {
     /// <summary>
     /// Resets the cluster. Options that are null have the values of the server's settings. Returns the index of the new state.
@@ -64,7 +66,9 @@ internal sealed class ClusterResets(
                 clock.Reset();
                 agents.Clear();
                 mode.Value = next;
-                traffic.Reset();
+                faults.Reset();
+                condition.Reset();
+                journal.Clear();
             });
             return snapshot.Index;
         }

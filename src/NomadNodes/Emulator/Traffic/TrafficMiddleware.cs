@@ -2,7 +2,6 @@ using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
-using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -11,33 +10,32 @@ namespace NomadNodes.Emulator;
 /// paths and requests of the fixture are excluded, because they do not belong to the system under test.
 /// </summary>
 internal sealed class TrafficMiddleware(
-    Traffic traffic, ClientCalls calls, OpenRequests open, StateStore store, SimulatedClock clock, ServerSettings settings) : IMiddleware
+    RequestRecorder recorder, FaultRules faults, ClientCalls calls, OpenRequests open, SimulatedClock clock, ServerSettings settings)
+    : IMiddleware
 {
-    private const int LongestCause = 512;
-
-    /// <summary>Gets whether a request belongs to the system under test.</summary>
-    public static bool IsOfClient(HttpContext context) => IsOfClient(context.Request, RawTarget.Path(RawTarget.Of(context)));
-
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
-        var target = RawTarget.Of(context);
-        var path = RawTarget.Path(target);
-        var isOfClient = IsOfClient(context.Request, path);
-        if (calls.LimitsConnections)
+        var request = ClassifiedRequest.Of(context);
+        if (settings.Http.MaxConnectionsPerClient > 0)
         {
             // Nomad: event streams do not count.
-            context.Features.Get<ClientConnection>()?.SetCounted(isOfClient && path is not LeaderRoutes.EventStream);
+            context.Features.Get<ClientConnection>()?.SetCounted(request is { IsOfClient: true, Responder: not Responder.EventStream });
         }
 
-        if (!isOfClient)
+        if (request.IsOfClient)
         {
-            SetCause(context, target, entry: null);
-            return next(context);
+            return MatchAndRunAsync(context, request, next);
         }
 
+        recorder.SetCause(context, request, entry: null);
+        return next(context);
+    }
+
+    private Task MatchAndRunAsync(HttpContext context, ClassifiedRequest request, RequestDelegate next)
+    {
         if (!open.Step.IsCompleted)
         {
-            return RunAfterStepAsync(context, next);
+            return RunAfterStepAsync(context, request, next);
         }
 
         // A test can advance the clock as soon as the journal shows the request, so the wait counts from before that.
@@ -46,73 +44,66 @@ internal sealed class TrafficMiddleware(
             context.Features.Set(new Arrival(clock.GetTimestamp()));
         }
 
-        var token = traffic.TokenOf(context.Request);
-        if (traffic.Faults.IsEmpty)
+        var token = recorder.TokenOf(context.Request);
+        if (faults.IsEmpty)
         {
-            return RunAsync(context, target, token, fault: null, next);
+            return RunAsync(context, request, token, fault: null, next);
         }
 
-        var request = new ArrivedRequest(0, context.Request.Method, target, [.. context.Request.Headers], token, Fault: null);
-        return traffic.Faults.NeedsBody(request)
-            ? ReadBodyAndRunAsync(context, request, next)
-            : RunAsync(context, target, token, traffic.Faults.Match(request), next);
+        var sent = new ArrivedRequest(0, context.Request.Method, request.Target, [.. context.Request.Headers], token);
+        return faults.NeedsBody(sent)
+            ? ReadBodyAndRunAsync(context, request, sent, next)
+            : RunAsync(context, request, token, faults.Match(request, sent), next);
     }
 
-    private static bool IsOfClient(HttpRequest request, ReadOnlySpan<char> path) => !EmulatorPaths.Contains(path) && !request.IsUnseen();
-
-    private async Task RunAfterStepAsync(HttpContext context, RequestDelegate next)
+    private async Task RunAfterStepAsync(HttpContext context, ClassifiedRequest request, RequestDelegate next)
     {
         await open.Step;
-        await InvokeAsync(context, next);
+        await MatchAndRunAsync(context, request, next);
     }
 
-    private async Task ReadBodyAndRunAsync(HttpContext context, ArrivedRequest request, RequestDelegate next)
+    private async Task ReadBodyAndRunAsync(HttpContext context, ClassifiedRequest request, ArrivedRequest sent, RequestDelegate next)
     {
-        var body = new BodyCopy();
+        var body = new SentBody(entry: null);
         await UnreadBody.TakeAsync(context, body);
-        await RunAsync(context, request.Target, request.Token, traffic.Faults.Match(request, body.Value), next);
+        await RunAsync(context, request, sent.Token, faults.Match(request, sent, JournalBody.Of(body.Bytes)), next);
     }
 
-    private Task RunAsync(HttpContext context, string target, string token, AppliedFault? fault, RequestDelegate next)
+    private Task RunAsync(HttpContext context, ClassifiedRequest request, string token, AppliedFault? fault, RequestDelegate next)
     {
-        // A repetition after an injected failure is a retry that needs no time to pass.
-        var begun = open.Begin() is { } moment && fault?.Rule.MakesRequestFail is not true ? moment : null;
-        var call = calls.Begin(context, target, fault);
-        var entry = traffic.Journal.Begin(
-            context, traffic.Journal.Capacity == 0 ? "" : traffic.Secrets.Hide(target), token, fault?.Rule.Name);
-        entry?.Condition = traffic.Condition.Label;
+        var begun = open.Begin();
+        var call = calls.Begin(context, request, fault);
+        var entry = recorder.Begin(context, request, token, fault);
         call?.Entry = entry;
-        // The code that reads the body needs the entry. GET requests have no body, so they do not need this feature.
-        if (entry is not null && !HttpMethods.IsGet(context.Request.Method))
+        fault?.Entry = entry;
+        var body = request.CanHaveBody ? new SentBody(entry) : null;
+        if (body is not null)
         {
-            context.Features.Set<IBodyRecorder>(entry);
+            context.Features.Set<IBodyRecorder>(body);
         }
 
-        SetCause(context, target, entry);
-        var response = call?.RunAsync(next) ?? (fault is null ? next(context) : FaultResponse.SendAsync(context, fault, entry, next));
+        recorder.SetCause(context, request, entry);
+        var exchange = new Exchange(context, request, entry, fault, body, begun);
+        var response = call is not null ? calls.RunAsync(call, next)
+            : fault is not null ? FaultResponse.SendAsync(context, fault, next)
+            : next(context);
         if (!response.IsCompletedSuccessfully)
         {
-            return FollowAsync(response, context, entry, begun);
+            return FollowAsync(response, exchange);
         }
 
-        End(context, entry, begun, isLost: false);
+        End(exchange, isLost: false);
         return Task.CompletedTask;
     }
 
-    /// <summary>Lets the history name the request as the cause of its writes.</summary>
-    private void SetCause(HttpContext context, string target, JournalEntry? entry)
+    private async Task FollowAsync(Task response, Exchange exchange)
     {
-        if (!HttpMethods.IsGet(context.Request.Method))
+        var (context, isStream) = (exchange.Context, exchange.Request.IsStream);
+        if (isStream)
         {
-            var path = RawTarget.Path(target);
-            var shown = traffic.Secrets.Hide(path[..Math.Min(path.Length, LongestCause)].ToString());
-            store.Cause.Value = new WriteCause(entry?.Sequence, context.Request.Method, shown);
+            open.Follow(context.Response);
         }
-    }
 
-    private async Task FollowAsync(Task response, HttpContext context, JournalEntry? entry, Moment? begun)
-    {
-        var isStream = open.Follow(context);
         try
         {
             await response;
@@ -124,12 +115,13 @@ internal sealed class TrafficMiddleware(
                 open.Unfollow(context.Response);
             }
 
-            End(context, entry, begun, context.RequestAborted.IsCancellationRequested);
+            End(exchange, context.RequestAborted.IsCancellationRequested);
         }
     }
 
-    private void End(HttpContext context, JournalEntry? entry, Moment? begun, bool isLost)
+    private void End(in Exchange exchange, bool isLost)
     {
+        var (context, request, entry, fault, body, begun) = exchange;
         try
         {
             if (entry is not null && !isLost)
@@ -140,14 +132,23 @@ internal sealed class TrafficMiddleware(
         finally
         {
             entry?.End();
-            open.End(context, begun);
+            // A repetition after an injected failure is a retry that needs no time to pass.
+            open.End(context, request, body?.Bytes ?? default, fault is { Rule.MakesRequestFail: true, IsWithdrawn: false } ? null : begun);
         }
     }
 
-    private sealed class BodyCopy : IBodyRecorder
-    {
-        public JournalBody? Value { get; private set; }
+    private readonly record struct Exchange(
+        HttpContext Context, ClassifiedRequest Request, JournalEntry? Entry, AppliedFault? Fault, SentBody? Body, Moment? Begun);
 
-        public void Take(ReadOnlyMemory<byte> body) => Value = JournalBody.Of(body);
+    /// <summary>Keeps the body until the request ends, also if the journal is disabled.</summary>
+    private sealed class SentBody(JournalEntry? entry) : IBodyRecorder
+    {
+        public ReadOnlyMemory<byte> Bytes { get; private set; }
+
+        public void Take(ReadOnlyMemory<byte> body)
+        {
+            Bytes = body;
+            entry?.Take(body);
+        }
     }
 }

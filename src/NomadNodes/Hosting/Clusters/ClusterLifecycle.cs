@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using NomadNodes.Emulator;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
@@ -7,16 +8,19 @@ using NomadNodes.State;
 namespace NomadNodes.Hosting;
 
 /// <summary>Starts and stops the parts of a cluster that act without a request.</summary>
-internal sealed class ClusterLifecycle(
+internal sealed partial class ClusterLifecycle(
     ClusterOptions options,
     StateStore store,
     NodeAgentStates agents,
     IEnumerable<ISimulationComponent> components,
     SimulationLoop simulation,
     ClockDriver clock,
-    Traffic traffic,
+    FaultRules faults,
+    ConditionChanges condition,
+    RequestJournal journal,
     RunHistory history,
-    ClusterLifetime lifetime) : IDisposable
+    ClusterLifetime lifetime,
+    ILogger<FaultRules> faultLog) : IDisposable
 {
     private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -71,7 +75,15 @@ internal sealed class ClusterLifecycle(
     {
         Follower?.Dispose();
         _started.TrySetResult();
-        traffic.EndWaits();
+        // A test whose fault never happened has passed without testing it.
+        foreach (var unused in faults.List().Where(count => count.Applied == 0).Select(count => count.DescribeUnused()))
+        {
+            LogUnused(faultLog, unused);
+        }
+
+        faults.End();
+        condition.EndWaits();
+        journal.End();
         simulation.Stop();
         store.EndWaits();
         lifetime.Stop();
@@ -79,4 +91,7 @@ internal sealed class ClusterLifecycle(
 
     // The scope disposes this service before those that it uses.
     public void Dispose() => EndWaits();
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
+    private static partial void LogUnused(ILogger logger, string warning);
 }

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 
@@ -28,7 +29,7 @@ internal sealed class SimulationMiddleware(ClusterLifecycle cluster, SimulatedCl
 
     private Task RunAsync(HttpContext context, RequestDelegate next)
     {
-        if (clock.Mode is ClockMode.Manual && !HttpMethods.IsGet(context.Request.Method) && !HttpMethods.IsHead(context.Request.Method))
+        if (clock.Mode is ClockMode.Manual && !ClassifiedRequest.Of(context).IsRead)
         {
             context.Response.OnStarting(() => cluster.SettleAsync(context.RequestAborted));
         }

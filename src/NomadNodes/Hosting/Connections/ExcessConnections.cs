@@ -39,7 +39,7 @@ internal sealed partial class ExcessConnections(ClusterSelection clusters, ILogg
     private async Task RejectAsync(ConnectionContext connection, long limit, ConnectionDelegate next)
     {
         var request = await PeekAsync(connection);
-        if (request is not null && !TrafficMiddleware.IsOfClient(request))
+        if (request is not null && !ClassifiedRequest.Of(request).IsOfClient)
         {
             await next(connection);
             return;
@@ -50,7 +50,7 @@ internal sealed partial class ExcessConnections(ClusterSelection clusters, ILogg
         {
             await clusters.InvokeAsync(request, static context =>
             {
-                context.RequestServices.GetRequiredService<Traffic>().RecordExcess(context);
+                context.RequestServices.GetRequiredService<RequestRecorder>().RecordExcess(context);
                 return Task.CompletedTask;
             });
         }

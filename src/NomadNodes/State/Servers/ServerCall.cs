@@ -14,14 +14,13 @@ internal abstract class ServerCall
     private volatile ApiError? _failure;
     private volatile bool _isEnded;
 
-    public static ServerCall? Current
-    {
-        get => Ambient.Value;
-        protected set => Ambient.Value = value;
-    }
+    public static ServerCall? Current => Ambient.Value;
 
-    /// <summary>Gets whether the request reads the state of <see cref="StateStore.Freeze"/> while there is one.</summary>
-    public abstract bool ReadsFrozenState { get; }
+    /// <summary>Gets which state the request reads.</summary>
+    public abstract StateView View { get; }
+
+    /// <summary>Gets whether new writes do not reach that state.</summary>
+    public abstract bool IsBehind { get; }
 
     /// <summary>Gets whether the server that responds knows a leader.</summary>
     public abstract bool KnowsLeader { get; }
@@ -31,6 +30,24 @@ internal abstract class ServerCall
 
     /// <summary>Gets the error that has ended the wait, or null.</summary>
     public ApiError? Failure => _failure;
+
+    /// <summary>Runs a query as the control API would, which reads the newest state.</summary>
+    public static TResult RunOutside<TResult>(IBlockingQuery<TResult> query)
+    {
+        var call = Ambient.Value;
+        Ambient.Value = null;
+        try
+        {
+            return query.Run();
+        }
+        finally
+        {
+            Ambient.Value = call;
+        }
+    }
+
+    /// <summary>Makes this the call of the current asynchronous flow.</summary>
+    public void MakeCurrent() => Ambient.Value = this;
 
     /// <summary>Passes the request to the leader if it needs one. Returns null if it can continue.</summary>
     public abstract ApiError? Forward();
@@ -58,4 +75,16 @@ internal abstract class ServerCall
             waiter.Complete(WaitOutcome.Stopped);
         }
     }
+}
+
+/// <summary>The state that a request reads. All are the same on a server in good health.</summary>
+internal enum StateView
+{
+    Newest,
+
+    /// <summary>What the leader has committed. Without a quorum, it commits nothing.</summary>
+    Committed,
+
+    /// <summary>The copy of the server that was asked, which can also lag.</summary>
+    OwnCopy,
 }

@@ -60,7 +60,7 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
             string[] targets =
             [
                 .. Waiters()
-                    .Where(static waiter => waiter is { IsResting: true, IsAbandoned: false })
+                    .Where(static waiter => waiter is { IsResting: true, IsAbandoned: false, IsBehind: false })
                     .Select(static waiter => waiter.Target)
                     .OfType<string>()
                     .Where(matches),
@@ -155,6 +155,7 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
             {
                 if (!WatchesMoved(query, waiter))
                 {
+                    waiter.IsBehind = call?.IsBehind is true && query.IndexOf(ServerCall.RunOutside(query)) > index;
                     var next = waiter.WaitAsync();
                     NotifyRested();
                     if (next.IsCompleted)

@@ -26,6 +26,9 @@ internal sealed class Waiter : IValueTaskSource<WaitOutcome>
     /// <summary>Gets or sets whether the reader's client has left.</summary>
     internal bool IsAbandoned { get; set; }
 
+    /// <summary>Gets or sets whether a condition keeps a change from the reader.</summary>
+    internal bool IsBehind { get; set; }
+
     /// <summary>Gets whether the reader is waiting and no outcome has occurred.</summary>
     internal bool IsResting => Volatile.Read(ref _state) == Awaited;
 

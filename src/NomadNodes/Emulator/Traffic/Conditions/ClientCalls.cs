@@ -6,7 +6,10 @@ using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Decides which requests of clients the condition of the server concerns, and has what they need of their cluster.</summary>
+/// <summary>
+/// Responds to the requests of clients as a server in its condition does. Only the endpoint knows whether a request gets as far as the
+/// leader, so it runs in any case. If it asks for a leader that is absent, its response is withheld, and it runs again after the wait.
+/// </summary>
 internal sealed class ClientCalls(
     CurrentCondition condition,
     StateStore store,
@@ -17,31 +20,114 @@ internal sealed class ClientCalls(
     RequestCounters counters,
     ServerSettings settings)
 {
-    public CurrentCondition Condition => condition;
-
-    public StateStore Store => store;
-
-    public ServerSet Servers => servers;
-
-    public HeldRequests Held => held;
-
-    public OpenWatches Watches => watches;
-
-    public RequestCounters Counters => counters;
-
-    public bool LimitsConnections { get; } = settings.Http.MaxConnectionsPerClient > 0;
+    /// <summary>Nomad: a request waits this long for a leader.</summary>
+    private static readonly TimeSpan LongestHold = TimeSpan.FromSeconds(5);
 
     /// <summary>
     /// Returns null for a request that ends at once on a server in good health. Call it before the journal shows the request, because a
     /// test can then change the condition or advance the clock.
     /// </summary>
-    /// <param name="target">The raw request target.</param>
     /// <param name="fault">The fault rule that applies, or null.</param>
-    public ClientCall? Begin(HttpContext context, string target, AppliedFault? fault) =>
-        ReferenceEquals(condition.Value, ServerCondition.Healthy) && fault?.Rule.NoLeader is not true && !MayWait(target)
-            ? null
-            : new ClientCall(this, context, GoQuery.Parse(target), fault, TimeSpan.FromTicks(clock.GetCaughtUpTimestamp()));
+    public ClientCall? Begin(HttpContext context, ClassifiedRequest request, AppliedFault? fault)
+    {
+        if (ReferenceEquals(condition.Value, ServerCondition.Healthy) && fault?.Rule.NoLeader is not true && !request.IsWatch)
+        {
+            return null;
+        }
 
-    private static bool MayWait(string target) =>
-        RawTarget.Query(target).Contains("index=", StringComparison.Ordinal) || RawTarget.Path(target) is LeaderRoutes.EventStream;
+        var call = new ClientCall(context, request, fault, condition, servers, outlivesClient: settings.Http.MaxConnectionsPerClient > 0)
+        {
+            Arrival = TimeSpan.FromTicks(clock.GetCaughtUpTimestamp()),
+        };
+        if (request.IsWatch)
+        {
+            watches.Add(call);
+        }
+
+        return call;
+    }
+
+    /// <summary>Sends the response, with the effects of the fault rule.</summary>
+    public Task RunAsync(ClientCall call, RequestDelegate next) =>
+        call.Fault is { } fault ? RunWithFaultAsync(call, fault, next) : ServeAsync(call, next);
+
+    private async Task RunWithFaultAsync(ClientCall call, AppliedFault fault, RequestDelegate next)
+    {
+        try
+        {
+            await FaultResponse.SendAsync(call.Context, fault, _ =>
+            {
+                call.EndDelay();
+                return ServeAsync(call, next);
+            });
+        }
+        finally
+        {
+            Leave(call);
+        }
+    }
+
+    private async Task ServeAsync(ClientCall call, RequestDelegate next)
+    {
+        var (context, request) = (call.Context, call.Request);
+        call.MakeCurrent();
+        try
+        {
+            // Go's and .NET's clients repeat a read whose connection was closed. A real leader that has ended does not take it either.
+            if (request is { IsWatch: true, Responder: not Responder.Leader } && condition.Value.IsDownAt(condition.Now))
+            {
+                call.Close(call.Entry?.Condition);
+                return;
+            }
+
+            var body = request.CanHaveBody ? await BufferedBody.ReadAsync(context.Request, call.Entry) : null;
+            var index = store.Current.Index;
+            await next(context);
+            if (call.Withheld is { } response)
+            {
+                await (call.Phase is LeaderPhase.Alone
+                    ? LoseLeadershipAsync(context, response, index)
+                    : HoldAsync(call, response, body, next));
+            }
+        }
+        finally
+        {
+            Leave(call);
+        }
+    }
+
+    private async Task HoldAsync(ClientCall call, WithheldResponse response, BufferedBody? body, RequestDelegate next)
+    {
+        await response.DiscardAsync();
+        // A write is applied even if its client has left.
+        var gone = call.Request.IsRead ? call.Context.RequestAborted : default;
+        call.EndHold(hasLeader: await held.WaitForLeaderAsync(call.Arrival + LongestHold, gone));
+        body?.Rewind();
+        counters.Uncount();
+        await next(call.Context);
+    }
+
+    /// <summary>Nomad: the write is in the log of the leader, and takes effect when the quorum returns.</summary>
+    /// <param name="index">The cluster's index before the request.</param>
+    private async Task LoseLeadershipAsync(HttpContext context, WithheldResponse response, ulong index)
+    {
+        var hasWritten = context.Response.StatusCode == StatusCodes.Status200OK && store.Current.Index != index;
+        if (!hasWritten || condition.Value.Loss is not { } loss || await held.WaitForLeaderAsync(loss.Noticed, context.RequestAborted))
+        {
+            await response.SendAsync();
+            return;
+        }
+
+        await response.DiscardAsync();
+        ResponseWriter.Prepare(context.Response);
+        await ResponseWriter.WriteErrorAsync(context, ConditionErrors.LeadershipLost);
+    }
+
+    private void Leave(ClientCall call)
+    {
+        if (call.Request.IsWatch)
+        {
+            watches.Remove(call);
+        }
+    }
 }

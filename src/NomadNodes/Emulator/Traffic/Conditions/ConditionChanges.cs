@@ -93,16 +93,9 @@ internal sealed class ConditionChanges(
 
     private void Apply(ServerCondition next)
     {
-        if (next.IsBehind)
-        {
-            store.Freeze();
-        }
-
+        store.Frozen.Freeze(next, store.Current);
         current.Value = next == ServerCondition.Healthy ? ServerCondition.Healthy : next;
-        if (!next.IsBehind)
-        {
-            store.Thaw();
-        }
+        store.Frozen.Thaw(next);
 
         // Each phase is an event of the clock, so that an advance to the next event stops there.
         TimeSpan[] ends = next.Loss is { } loss ? [loss.Noticed] : next.Election is { } election ? [election.Noticed, election.Over] : [];

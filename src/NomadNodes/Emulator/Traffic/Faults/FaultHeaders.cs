@@ -11,39 +11,31 @@ internal sealed class FaultHeaders(FaultRule rule, HttpResponse response)
 
     private bool _isDone;
 
-    public static FaultHeaders Attach(FaultRule rule, HttpResponse response)
-    {
-        var headers = new FaultHeaders(rule, response);
-        response.OnStarting(() =>
-        {
-            headers.Apply();
-            return Task.CompletedTask;
-        });
-        return headers;
-    }
-
-    public void Apply()
+    /// <summary>Changes the headers at the first call. Returns whether the response had an X-Nomad header that the rule changes.</summary>
+    public bool Apply()
     {
         if (_isDone)
         {
-            return;
+            return false;
         }
 
         _isDone = true;
         var headers = response.Headers;
-        if (IndexShown(headers[Index].ToString()) is { } index)
+        var index = IndexShown(headers[Index].ToString());
+        if (index is not null)
         {
-            QueryMeta.SetIndex(response, index);
+            QueryMeta.SetIndex(response, index.Value);
         }
 
+        var isEdited = index is not null;
         if (rule.KnownLeader is { } known)
         {
-            Replace("X-Nomad-Knownleader", known ? "true" : "false");
+            isEdited |= Replace("X-Nomad-Knownleader", known ? "true" : "false");
         }
 
         if (rule.LastContact is { } contact)
         {
-            Replace("X-Nomad-Lastcontact", ((long)contact.TotalMilliseconds).ToString(CultureInfo.InvariantCulture));
+            isEdited |= Replace("X-Nomad-Lastcontact", ((long)contact.TotalMilliseconds).ToString(CultureInfo.InvariantCulture));
         }
 
         foreach (var (name, value) in rule.Headers)
@@ -57,15 +49,20 @@ internal sealed class FaultHeaders(FaultRule rule, HttpResponse response)
                 headers[name] = value;
             }
         }
+
+        return isEdited;
     }
 
     // A header that the response does not have is not added.
-    private void Replace(string name, string value)
+    private bool Replace(string name, string value)
     {
-        if (response.Headers.ContainsKey(name))
+        var exists = response.Headers.ContainsKey(name);
+        if (exists)
         {
             response.Headers[name] = value;
         }
+
+        return exists;
     }
 
     private ulong? IndexShown(string index)

@@ -1,4 +1,3 @@
-using System.IO.Pipelines;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using NomadNodes.Http;
@@ -11,21 +10,30 @@ internal static class FaultResponse
     /// <summary>Sends the response.</summary>
     /// <param name="context">The request.</param>
     /// <param name="fault">The rule that applies.</param>
-    /// <param name="entry">The entry in the request journal, or null if the journal is disabled.</param>
     /// <param name="next">The next middleware, which creates the normal response.</param>
-    internal static async Task SendAsync(HttpContext context, AppliedFault fault, JournalEntry? entry, RequestDelegate next)
+    internal static async Task SendAsync(HttpContext context, AppliedFault fault, RequestDelegate next)
     {
-        if (fault.Delay > TimeSpan.Zero)
+        try
         {
-            await BufferedBody.ReadAsync(context.Request, entry);
-        }
+            if (fault.Delay > TimeSpan.Zero)
+            {
+                await BufferedBody.ReadAsync(context.Request, fault.Entry);
+            }
 
-        // The delay ends when the client leaves. A write is then still applied.
-        if (!await fault.DelayAsync(context.RequestAborted) && HttpMethods.IsGet(context.Request.Method))
+            // The delay ends when the client leaves. A write is then still applied.
+            if (await fault.DelayAsync(context.RequestAborted) || !ClassifiedRequest.Of(context).IsRead)
+            {
+                await RespondAsync(context, fault, next);
+            }
+        }
+        finally
         {
-            return;
+            fault.Withdraw();
         }
+    }
 
+    private static async Task RespondAsync(HttpContext context, AppliedFault fault, RequestDelegate next)
+    {
         var (rule, replacement) = (fault.Rule, FaultText.Of(fault.Rule));
         if (replacement is null && !rule.Drop)
         {
@@ -33,20 +41,15 @@ internal static class FaultResponse
             return;
         }
 
-        if (rule.AfterWrite)
-        {
-            var withheld = new WithheldResponse(context);
-            await next(context);
-            await withheld.DiscardAsync();
-        }
-        else if (!await UnreadBody.TakeAsync(context, entry))
+        if (!await (rule.AfterWrite ? WriteAsync(context, fault, next) : UnreadBody.TakeAsync(context, fault.Entry)))
         {
             return;
         }
 
         if (replacement is null)
         {
-            Drop(context, entry);
+            fault.Entry?.RecordNoResponse();
+            context.Abort();
         }
         else
         {
@@ -54,105 +57,70 @@ internal static class FaultResponse
         }
     }
 
-    private static void Drop(HttpContext context, JournalEntry? entry)
+    /// <summary>Runs a write and discards its response. A write that the server rejects gets its error, and the result is false.</summary>
+    private static async Task<bool> WriteAsync(HttpContext context, AppliedFault fault, RequestDelegate next)
     {
-        entry?.RecordNoResponse();
-        context.Abort();
+        var withheld = new WithheldResponse(context);
+        await next(context);
+        if (context.Response.StatusCode >= StatusCodes.Status300MultipleChoices)
+        {
+            fault.Withdraw();
+            await withheld.SendAsync();
+            return false;
+        }
+
+        fault.Confirm();
+        await withheld.DiscardAsync();
+        return true;
     }
 
     private static async Task PassAsync(HttpContext context, AppliedFault fault, RequestDelegate response)
     {
         var rule = fault.Rule;
-        var headers = FaultHeaders.Attach(rule, context.Response);
+        var headers = new FaultHeaders(rule, context.Response);
         // The response to a HEAD request has no body.
         var hasBody = !HttpMethods.IsHead(context.Request.Method);
-        var send = hasBody && rule.Truncate is { } length ? _ => CutAsync(context, length, response) : response;
+        context.Response.OnStarting(() =>
+        {
+            ApplyHeaders();
+            return Task.CompletedTask;
+        });
+        var send = hasBody && rule.Truncate is { } length ? _ => CutAsync(context, fault, length, response) : response;
         await (hasBody && rule.BytesPerSecond is { } rate ? SlowStream.SendAsync(context, rate, fault, send) : send(context));
-        headers.Apply();
+        ApplyHeaders();
+
+        void ApplyHeaders()
+        {
+            if (headers.Apply() && rule.OnlyEditsHeaders)
+            {
+                fault.Confirm();
+            }
+
+            // Only the cut of a body can come later. The client's next request can arrive before this one has ended.
+            if (!hasBody || rule.Truncate is null || context.Response.ContentLength <= rule.Truncate)
+            {
+                fault.Withdraw();
+            }
+        }
     }
 
-    private static async Task CutAsync(HttpContext context, long length, RequestDelegate response)
+    private static async Task CutAsync(HttpContext context, AppliedFault fault, long length, RequestDelegate response)
     {
         var whole = context.Features.GetRequiredFeature<IHttpResponseBodyFeature>();
         var cut = new CutBody(whole, length);
         context.Features.Set<IHttpResponseBodyFeature>(cut);
         await response(context);
-        if (!cut.IsCut || context.RequestAborted.IsCancellationRequested)
+        if (!cut.IsCut)
         {
             return;
         }
-        // The headers are sent even if the rule allows no byte of the body.
-        await whole.Writer.FlushAsync();
-        throw new CutOffException();
+
+        fault.Confirm();
+        if (!context.RequestAborted.IsCancellationRequested)
+        {
+            // The headers are sent even if the rule allows no byte of the body.
+            await whole.Writer.FlushAsync();
+            throw new CutOffException();
+        }
     }
-}
-
-/// <summary>
-/// A response body of which only the first bytes are sent. After that, writes report that the client has closed the connection.
-/// </summary>
-internal sealed class CutBody : IHttpResponseBodyFeature
-{
-    private readonly IHttpResponseBodyFeature _whole;
-    private readonly CutWriter _writer;
-
-    public CutBody(IHttpResponseBodyFeature whole, long length)
-    {
-        _whole = whole;
-        _writer = new CutWriter(whole.Writer, length);
-        Stream = _writer.AsStream(leaveOpen: true);
-    }
-
-    /// <summary>Gets whether the body was longer than the limit.</summary>
-    public bool IsCut => _writer.IsCut;
-
-    public Stream Stream { get; }
-
-    public PipeWriter Writer => _writer;
-
-    public Task StartAsync(CancellationToken cancellationToken = default) => _whole.StartAsync(cancellationToken);
-
-    public Task CompleteAsync() => IsCut ? Task.CompletedTask : _whole.CompleteAsync();
-
-    public void DisableBuffering() => _whole.DisableBuffering();
-
-    public Task SendFileAsync(string path, long offset, long? count, CancellationToken cancellationToken = default) =>
-        SendFileFallback.SendFileAsync(Stream, path, offset, count, cancellationToken);
-}
-
-/// <summary>Writes up to a number of bytes and discards the rest.</summary>
-internal sealed class CutWriter(PipeWriter target, long length) : PipeWriter
-{
-    private long _left = length;
-
-    public bool IsCut { get; private set; }
-
-    public override bool CanGetUnflushedBytes => target.CanGetUnflushedBytes;
-
-    public override long UnflushedBytes => target.UnflushedBytes;
-
-    public override Memory<byte> GetMemory(int sizeHint = 0) => target.GetMemory(sizeHint);
-
-    public override Span<byte> GetSpan(int sizeHint = 0) => target.GetSpan(sizeHint);
-
-    public override void Advance(int bytes) => target.Advance(Limit(bytes));
-
-    public override async ValueTask<FlushResult> FlushAsync(CancellationToken cancellationToken = default) =>
-        WithCut(await target.FlushAsync(cancellationToken));
-
-    public override async ValueTask<FlushResult> WriteAsync(ReadOnlyMemory<byte> source, CancellationToken cancellationToken = default) =>
-        WithCut(await target.WriteAsync(source[..Limit(source.Length)], cancellationToken));
-
-    public override void CancelPendingFlush() => target.CancelPendingFlush();
-
-    public override void Complete(Exception? exception = null) => target.Complete(exception);
-
-    private int Limit(int bytes)
-    {
-        var allowed = (int)Math.Min(bytes, _left);
-        _left -= allowed;
-        IsCut |= allowed < bytes;
-        return allowed;
-    }
-
-    private FlushResult WithCut(FlushResult result) => new(result.IsCanceled, result.IsCompleted || IsCut);
 }

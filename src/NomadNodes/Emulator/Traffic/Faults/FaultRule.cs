@@ -85,6 +85,17 @@ internal sealed record FaultRule
 
     public bool MakesRequestFail => Status is not null || Drop || Truncate is not null || NoLeader;
 
+    /// <summary>Gets whether only the server's response shows if the rule has an effect.</summary>
+    public bool DependsOnResponse => AfterWrite || NoLeader || (Status is null && !Drop && (Truncate is not null || OnlyEditsHeaders));
+
+    /// <summary>Gets whether the rule does nothing but change X-Nomad headers, which not every response has.</summary>
+    public bool OnlyEditsHeaders =>
+        (Index is not null || IndexOffset is not null || KnownLeader is not null || LastContact is not null)
+        && !MakesRequestFail
+        && Delay + Jitter == TimeSpan.Zero
+        && Headers.Count == 0
+        && BytesPerSecond is null;
+
     public RequestSelector ToSelector() => new()
     {
         Method = Method,

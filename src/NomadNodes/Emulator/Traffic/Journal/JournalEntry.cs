@@ -30,6 +30,9 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
 
     public ArrivedRequest Request => request;
 
+    /// <summary>Gets or sets the name of the fault rule that applies, or null.</summary>
+    public string? Fault { get; set; }
+
     /// <summary>Gets or sets the condition of the server that has affected the request, or null.</summary>
     public string? Condition { get; set; }
 
@@ -98,9 +101,8 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
 /// <param name="Target">The path and the query as the client sent them.</param>
 /// <param name="Headers">A copy of the headers.</param>
 /// <param name="Token">The accessor ID of the token. It is empty if there is no token or if it is unknown.</param>
-/// <param name="Fault">The name of the fault rule that applies, or null.</param>
 internal readonly record struct ArrivedRequest(
-    long Started, string Method, string Target, KeyValuePair<string, StringValues>[] Headers, string Token, string? Fault)
+    long Started, string Method, string Target, KeyValuePair<string, StringValues>[] Headers, string Token)
 {
     public ReadOnlySpan<char> Path => RawTarget.Path(Target);
 

@@ -34,8 +34,8 @@ internal sealed class RequestJournal(int capacity, TimeProvider time)
     /// <param name="context">The request, which has just arrived.</param>
     /// <param name="target">The raw request target.</param>
     /// <param name="token">The accessor ID of the token, or an empty string.</param>
-    /// <param name="error">The name of the fault rule that applies, or null.</param>
-    public JournalEntry? Begin(HttpContext context, string target, string token, string? error = null)
+    /// <param name="fault">The name of the fault rule that applies, or null.</param>
+    public JournalEntry? Begin(HttpContext context, string target, string token, string? fault = null)
     {
         if (capacity == 0)
         {
@@ -44,8 +44,8 @@ internal sealed class RequestJournal(int capacity, TimeProvider time)
 
         var shown = SecretQuery.Redact(target.Length > LongestTarget ? target[..LongestTarget] : target);
         var request = new ArrivedRequest(
-            time.GetTimestamp(), context.Request.Method, shown, RequestHeaders.Copy(context.Request.Headers, token), token, error);
-        var entry = new JournalEntry(this, request, context.Response);
+            time.GetTimestamp(), context.Request.Method, shown, RequestHeaders.Copy(context.Request.Headers, token), token);
+        var entry = new JournalEntry(this, request, context.Response) { Fault = fault };
         context.Response.OnStarting(
             static entry =>
             {

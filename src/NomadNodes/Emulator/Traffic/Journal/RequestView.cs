@@ -41,7 +41,7 @@ internal sealed record RequestView(
             entry.Body?.Text ?? "",
             entry.Body?.IsCut ?? false,
             request.Token,
-            request.Fault ?? "",
+            entry.Fault ?? "",
             entry.Condition ?? "",
             entry.Status,
             entry.Error ?? "",

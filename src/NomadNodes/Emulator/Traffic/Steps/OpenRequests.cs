@@ -1,5 +1,5 @@
+using System.Security.Cryptography;
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
@@ -12,8 +12,6 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
     // These limit the memory for a client that reads many different things while nothing changes.
     private const int MaxTargets = 20_000;
     private const int LongestTarget = 1024;
-
-    private static readonly PathString[] StreamPaths = [LeaderRoutes.EventStream, "/v1/agent/monitor"];
 
     private readonly Lock _lock = new();
     private readonly HashSet<HttpResponse> _streams = [];
@@ -70,17 +68,12 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
         return clock.Mode is ClockMode.Manual ? Now : null;
     }
 
-    /// <summary>Follows a response that was not complete at once, if it can be a stream. Returns whether it can.</summary>
-    public bool Follow(HttpContext context)
+    /// <summary>Follows the response of a stream until <see cref="Unfollow"/>.</summary>
+    public void Follow(HttpResponse response)
     {
-        if (!Array.Exists(StreamPaths, path => context.Request.Path.StartsWithSegments(path, StringComparison.Ordinal)))
-        {
-            return false;
-        }
-
         lock (_lock)
         {
-            return _streams.Add(context.Response);
+            _streams.Add(response);
         }
     }
 
@@ -93,13 +86,13 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
     }
 
     /// <param name="begun">The result of <see cref="Begin"/>, or null if a repetition of the request does not mean that it waits.</param>
-    public void End(HttpContext context, Moment? begun)
+    public void End(HttpContext context, ClassifiedRequest request, ReadOnlyMemory<byte> body, Moment? begun)
     {
-        var hadNoEffect = HttpMethods.IsGet(context.Request.Method) || context.Response.StatusCode >= StatusCodes.Status400BadRequest;
+        var hadNoEffect = !request.IsWrite || context.Response.StatusCode >= StatusCodes.Status400BadRequest;
         if (hadNoEffect && begun is not null && begun == Now)
         {
-            var target = RawTarget.Of(context);
-            Remember($"{context.Request.Method} {target.AsSpan(0, Math.Min(target.Length, LongestTarget))}", begun);
+            var target = request.Target.AsSpan(0, Math.Min(request.Target.Length, LongestTarget));
+            Remember($"{context.Request.Method} {target} {(body.IsEmpty ? "" : Convert.ToHexString(SHA256.HashData(body.Span)))}", begun);
         }
 
         Interlocked.Increment(ref _ended);

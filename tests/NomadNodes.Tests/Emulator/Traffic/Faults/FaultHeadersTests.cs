@@ -68,7 +68,7 @@ public sealed class FaultHeadersTests
     {
         var response = new DefaultHttpContext().Response;
         response.Headers["X-Nomad-Index"] = "21";
-        var headers = FaultHeaders.Attach(new FaultRule { IndexOffset = -1 }, response);
+        var headers = new FaultHeaders(new FaultRule { IndexOffset = -1 }, response);
 
         headers.Apply();
         headers.Apply();
@@ -84,5 +84,5 @@ public sealed class FaultHeadersTests
         return response.Headers["X-Nomad-Index"].ToString();
     }
 
-    private static void Apply(FaultRule rule, HttpResponse response) => FaultHeaders.Attach(rule, response).Apply();
+    private static void Apply(FaultRule rule, HttpResponse response) => new FaultHeaders(rule, response).Apply();
 }

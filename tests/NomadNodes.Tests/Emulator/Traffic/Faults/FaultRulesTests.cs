@@ -227,7 +227,7 @@ public sealed class FaultRulesTests
     }
 
     private AppliedFault? Match(string method, string path, string token) =>
-        _rules.Match(new ArrivedRequest(0, method, path, [], token, Fault: null));
+        _rules.Match(new ClassifiedRequest(method, path), new ArrivedRequest(0, method, path, [], token));
 
     private bool Applies(string path = "/v1/nodes") => Match("GET", path, "") is not null;
 

@@ -95,7 +95,7 @@ public sealed class FaultTroubleTests : IAsyncLifetime
     public async Task SlowStream_KeepsItsRate()
     {
         var (time, sent) = (new FakeTimeProvider(), new MemoryStream());
-        var fault = new AppliedFault(new FaultRule(), TimeSpan.Zero, new TaskCompletionSource().Task, time);
+        var fault = new AppliedFault(new FaultRule(), TimeSpan.Zero, new TaskCompletionSource().Task, time, count: null);
         await using var slow = new SlowStream(sent, bytesPerSecond: 100, fault, CancellationToken.None);
 
         var writing = slow.WriteAsync(new byte[250]).AsTask();

@@ -19,33 +19,34 @@ internal enum Responder
 }
 
 /// <summary>
-/// Nomad's rules for the requests that need the leader. Errors that come before the check of the region, such as an unknown path or a
-/// malformed body, never need it.
+/// The table from which <see cref="ClassifiedRequest"/> is computed: which requests read, and which need the leader. Errors that come
+/// before the check of the region, such as an unknown path or a malformed body, never need it.
 /// </summary>
 internal static class LeaderRoutes
 {
-    public const string EventStream = "/v1/event/stream";
     public const string Health = "/v1/agent/health";
 
-    public static Responder ResponderOf(string method, ReadOnlySpan<char> path, in GoQuery query) => path switch
+    private const string EventStream = "/v1/event/stream";
+
+    public static Responder ResponderOf(ReadOnlySpan<char> path, bool isRead, in GoQuery query) => path switch
     {
         EventStream => Responder.EventStream,
         // Nomad: only the leader knows the health of the servers, so stale is ignored.
         "/v1/operator/autopilot/health" => Responder.Leader,
         "/v1/regions" or "/v1/metrics" or "/v1/jobs/parse" or "/v1/operator/license" => Responder.Agent,
         not Health when path.StartsWith("/v1/agent/") || path.StartsWith("/v1/client/") => Responder.Agent,
-        _ => IsRead(method, path) && IsStale(query) ? Responder.OwnCopy : Responder.Leader,
+        _ => isRead && IsStale(query) ? Responder.OwnCopy : Responder.Leader,
     };
 
     /// <summary>Nomad: searches and the statuses of selected jobs are reads with a body.</summary>
     public static bool IsRead(string method, ReadOnlySpan<char> path) =>
         HttpMethods.IsGet(method) || HttpMethods.IsHead(method) || path is "/v1/search" or "/v1/search/fuzzy" or "/v1/jobs/statuses";
 
-    /// <summary>Gets whether a request can change the state. Plans and validations have the method of writes, but cannot.</summary>
-    public static bool IsWrite(string method, ReadOnlySpan<char> path) =>
-        !IsRead(method, path)
-        && path is not ("/v1/validate/job" or "/v1/jobs/parse")
-        && !(path.StartsWith("/v1/job/") && path["/v1/job/".Length..].EndsWith("/plan"));
+    /// <summary>Plans and validations have the method of writes, but cannot change the state.</summary>
+    public static bool IsDryRun(ReadOnlySpan<char> path) =>
+        path is "/v1/validate/job" or "/v1/jobs/parse" || (path.StartsWith("/v1/job/") && path["/v1/job/".Length..].EndsWith("/plan"));
+
+    public static bool IsStream(ReadOnlySpan<char> path) => path is EventStream or "/v1/agent/monitor";
 
     private static bool IsStale(in GoQuery query) => ReadParameters.TryStale(query, out var stale) && stale;
 }

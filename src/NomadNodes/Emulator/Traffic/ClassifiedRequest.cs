@@ -1,0 +1,71 @@
+using Microsoft.AspNetCore.Http;
+using NomadNodes.Http;
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>
+/// The feature that says what kind of request this is. It is computed once, so that the journal, fault rules, conditions and steps agree.
+/// </summary>
+internal sealed class ClassifiedRequest
+{
+    /// <param name="method">The method.</param>
+    /// <param name="target">The raw request target.</param>
+    /// <param name="isUnseen">Whether the request has asked to be left out of the journal.</param>
+    public ClassifiedRequest(string method, string target, bool isUnseen = false)
+    {
+        var sent = RawTarget.Path(target);
+        var path = sent.Contains('%') && PercentText.IsValid(sent) ? PercentText.Decode(sent, plusIsSpace: false).AsSpan() : sent;
+        var query = GoQuery.Parse(target);
+        Target = target;
+        IsToNomad = !EmulatorPaths.Contains(sent);
+        IsOfClient = IsToNomad && !isUnseen;
+        CanHaveBody = !HttpMethods.IsGet(method);
+        IsRead = LeaderRoutes.IsRead(method, path);
+        IsWrite = !IsRead && !LeaderRoutes.IsDryRun(path);
+        IsStream = LeaderRoutes.IsStream(path);
+        IsHealthCheck = path is LeaderRoutes.Health;
+        Responder = LeaderRoutes.ResponderOf(path, IsRead, query);
+        Index = IsRead && query.Get("index") is { Length: > 0 } text && GoInt.TryParseUint(text, out var index, out _) ? index : 0;
+    }
+
+    /// <summary>Gets the path and the query as the client sent them.</summary>
+    public string Target { get; }
+
+    /// <summary>Gets whether the path is one of Nomad's, and not an emulator path.</summary>
+    public bool IsToNomad { get; }
+
+    /// <summary>Gets whether the request belongs to the system under test.</summary>
+    public bool IsOfClient { get; }
+
+    public bool CanHaveBody { get; }
+
+    public bool IsRead { get; }
+
+    /// <summary>Gets whether the request can change the state. A plan or a validation is neither a read nor a write.</summary>
+    public bool IsWrite { get; }
+
+    /// <summary>Gets whether the response continues until the client leaves.</summary>
+    public bool IsStream { get; }
+
+    public bool IsHealthCheck { get; }
+
+    public Responder Responder { get; }
+
+    /// <summary>Gets the index of a blocking query, or 0.</summary>
+    public ulong Index { get; }
+
+    /// <summary>Gets whether the request waits for changes of the state: a blocking query or an event stream.</summary>
+    public bool IsWatch => Responder is Responder.EventStream || (Index > 0 && Responder is not Responder.Agent);
+
+    public static ClassifiedRequest Of(HttpContext context)
+    {
+        if (context.Features.Get<ClassifiedRequest>() is not { } request)
+        {
+            request = new ClassifiedRequest(context.Request.Method, RawTarget.Of(context), context.Request.IsUnseen());
+            context.Features.Set(request);
+        }
+
+        return request;
+    }
+}

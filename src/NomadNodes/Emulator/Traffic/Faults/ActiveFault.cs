@@ -1,0 +1,95 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>An active fault rule with its counters. This type is thread-safe.</summary>
+/// <param name="rule">The rule with its name.</param>
+/// <param name="key">The key of the rule's random values.</param>
+/// <param name="draw">Returns a pseudo-random number from 0 to 1 (exclusive) for a key and a number.</param>
+/// <param name="time">The real time.</param>
+internal sealed class ActiveFault(FaultRule rule, UuidKey key, Func<UuidKey, long, double> draw, TimeProvider time)
+{
+    private readonly Lock _lock = new();
+    private readonly RequestSelector _selector = rule.ToSelector();
+    private readonly TaskCompletionSource _removed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private long _matched;
+    private long _applied;
+    private long _unaffected;
+
+    // Includes the requests whose effect is not known yet, so that concurrent ones do not exceed the rule's Count.
+    private long _taken;
+
+    public string Name => rule.Name;
+
+    public FaultCount Count()
+    {
+        lock (_lock)
+        {
+            return new FaultCount(rule, _matched, _applied, _unaffected);
+        }
+    }
+
+    public bool NeedsBody(ArrivedRequest request) => _selector.Pointer is not null && _selector.MatchesHead(request);
+
+    /// <summary>Returns null if the rule does not apply to the request.</summary>
+    public AppliedFault? Match(ClassifiedRequest request, ArrivedRequest sent, JournalBody? body)
+    {
+        if (!CanAffect(request) || !_selector.MatchesHead(sent) || !_selector.MatchesBody(body))
+        {
+            return null;
+        }
+
+        long number;
+        lock (_lock)
+        {
+            number = _matched++;
+            if (number < rule.Skip || _taken >= rule.Count || Draw(2 * number) >= rule.Probability)
+            {
+                return null;
+            }
+
+            _taken++;
+        }
+
+        var fault = new AppliedFault(rule, rule.Delay + (rule.Jitter * Draw((2 * number) + 1)), _removed.Task, time, CountEffect);
+        if (!rule.DependsOnResponse)
+        {
+            fault.Confirm();
+        }
+
+        return fault;
+    }
+
+    /// <summary>Returns what is left of NoLeader for a stale read: the server knows no leader. It is neither delayed nor counted.</summary>
+    public AppliedFault? MatchStaleRead(ClassifiedRequest request, ArrivedRequest sent, JournalBody? body) =>
+        rule is { NoLeader: true, AfterWrite: false, Probability: >= 1 }
+        && request.Responder is Responder.OwnCopy
+        && Count() is var count && count.Matched >= rule.Skip && !(count.Applied >= rule.Count)
+        && _selector.MatchesHead(sent)
+        && _selector.MatchesBody(body)
+            ? new AppliedFault(new FaultRule { Name = rule.Name, NoLeader = true }, TimeSpan.Zero, _removed.Task, time, count: null)
+            : null;
+
+    /// <summary>Ends the delays of the rule.</summary>
+    public void Remove() => _removed.TrySetResult();
+
+    private bool CanAffect(ClassifiedRequest request) =>
+        (!rule.AfterWrite || request.IsWrite) && (!rule.NoLeader || request.Responder is Responder.Leader);
+
+    private void CountEffect(bool hadEffect)
+    {
+        lock (_lock)
+        {
+            if (hadEffect)
+            {
+                _applied++;
+            }
+            else
+            {
+                (_taken, _unaffected) = (_taken - 1, _unaffected + 1);
+            }
+        }
+    }
+
+    private double Draw(long number) => draw(key, number);
+}

@@ -1,0 +1,47 @@
+using Microsoft.AspNetCore.Http;
+using NomadNodes.Authentication;
+using NomadNodes.Errors;
+using NomadNodes.Http;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Passes requests to the journal and the history, without their secrets.</summary>
+internal sealed class RequestRecorder(
+    RequestJournal journal, ConditionChanges condition, StateStore store, Callers callers, UrlSecrets secrets)
+{
+    private const int LongestCause = 512;
+
+    /// <summary>Adds a client's request to the journal. Returns null if the journal is disabled.</summary>
+    public JournalEntry? Begin(HttpContext context, ClassifiedRequest request, string token, AppliedFault? fault)
+    {
+        var entry = journal.Capacity == 0 ? null : journal.Begin(context, secrets.Hide(request.Target), token, fault?.Rule.Name);
+        entry?.Condition = condition.Label;
+        return entry;
+    }
+
+    /// <summary>Lets the history name the request as the cause of its writes.</summary>
+    public void SetCause(HttpContext context, ClassifiedRequest request, JournalEntry? entry)
+    {
+        if (!request.IsRead)
+        {
+            var path = RawTarget.Path(request.Target);
+            var shown = secrets.Hide(path[..Math.Min(path.Length, LongestCause)].ToString());
+            store.Cause.Value = new WriteCause(entry?.Sequence, context.Request.Method, shown);
+        }
+    }
+
+    /// <summary>Records a request whose connection exceeds the limit of its client.</summary>
+    public void RecordExcess(HttpContext context)
+    {
+        context.Response.StatusCode = StatusCodes.Status429TooManyRequests;
+        context.Features.Set(new ErrorText(RequestErrors.TooManyConnections.Text.TrimEnd()));
+        var entry = Begin(context, ClassifiedRequest.Of(context), TokenOf(context.Request), fault: null);
+        entry?.Condition = "connection limit";
+        entry?.End();
+    }
+
+    /// <summary>Gets the accessor ID of a request's token. It is empty if there is no token or if it is unknown.</summary>
+    public string TokenOf(HttpRequest request) =>
+        RequestToken.Of(request) is { Length: > 0 } secret ? callers.AccessorOf(secret) ?? "" : "";
+}
