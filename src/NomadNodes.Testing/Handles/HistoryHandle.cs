@@ -89,14 +89,16 @@ public sealed class HistoryHandle
                 all.Select(one => $"{one.Namespace}/{one.JobID}.{one.TaskGroup}"));
         }
 
-        if (groups.Find(one => !(one.Lowest >= count)) is not { } broken)
+        // Lowest does not follow a group that a restore has put back to its start, until it is complete again.
+        if (groups.Find(one => !(one.Lowest >= count) || (one.Count > 0 && one.Running < count)) is not { } broken)
         {
             return;
         }
 
         var expected = $"Expected {job}.{broken.TaskGroup} never to run fewer than {count} allocation(s), but ";
-        throw broken.LowestAt is not { } lowest
-            ? new NomadAssertionException($"{expected}it has never run complete: {broken.Running} of {broken.Count} run.")
+        var incomplete = broken.Lowest is null ? "it has never run complete" : "it has not run complete since the restore";
+        throw broken.LowestAt is not { } lowest || broken.Lowest >= count
+            ? new NomadAssertionException($"{expected}{incomplete}: {broken.Running} of {broken.Count} run.")
             : Failure(
                 $"{expected}{broken.Lowest} ran at index {lowest.Index}, {lowest.Time:HH:mm:ss.fff}"
                     + $"{(lowest.Node.Length == 0 ? "" : $", when one stopped on {lowest.Node}")}. These drains were open:",
@@ -113,8 +115,8 @@ public sealed class HistoryHandle
     {
         var history = await GetAsync(cancellationToken);
         var removed = ChangesOfNodes(history, id).Where(node => node.Any(change => change.Change == "removed")).ToList();
-        var early = removed.Find(WasRemovedTooEarly);
-        if (id is null || early is not null || removed.Count == 0)
+        var early = removed.Find(node => node.Any(change => change is { Change: "removed", Drained: not true }));
+        if (early is null && (id is null || removed.Count == 0))
         {
             ThrowIfIncomplete(history);
         }
@@ -168,23 +170,6 @@ public sealed class HistoryHandle
     private static IEnumerable<IGrouping<string, HistoryChange>> ChangesOfNodes(NomadHistory history, string? id) => history.Changes
         .Where(change => change.Kind == "node" && (id is null || change.ID.Equals(id, StringComparison.OrdinalIgnoreCase)))
         .GroupBy(change => change.ID);
-
-    private static bool WasRemovedTooEarly(IEnumerable<HistoryChange> changes)
-    {
-        var isDrained = false;
-        foreach (var change in changes.Select(one => one.Change))
-        {
-            if (change == "removed" && !isDrained)
-            {
-                return true;
-            }
-
-            // An eligible node can get new allocations.
-            isDrained = change == "drain-completed" || (isDrained && change is not ("drain-started" or "eligible" or "registered"));
-        }
-
-        return false;
-    }
 
     private static void ThrowIfIncomplete(NomadHistory history)
     {

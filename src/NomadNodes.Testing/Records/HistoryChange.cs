@@ -24,6 +24,11 @@ public sealed record HistoryChange
     /// <summary>Gets the request that caused the change, or null if the cluster acted by itself.</summary>
     public HistoryRequest? Request { get; init; }
 
+    /// <summary>
+    /// Gets, for the removal of a node, whether its last drain was complete and it has not been eligible since. Otherwise it is null.
+    /// </summary>
+    public bool? Drained { get; init; }
+
     /// <summary>Returns the change and its cause in one line.</summary>
     public override string ToString() =>
         $"index {Index}, {Time:HH:mm:ss.fff}: {Kind} {Name}: {Change}{(Request is null ? "" : $", by {Request}")}";

@@ -8,7 +8,7 @@ namespace NomadNodes.Agent;
 /// <summary>
 /// The workers that process evaluations, as the agent reports them. Their number and types have no effect on the scheduler.
 /// </summary>
-internal sealed class AgentSchedulers(AgentSelf self, ClusterLifetime lifetime)
+internal sealed class AgentSchedulers(AgentSelf self, ClusterLifetime lifetime) : IStatefulService
 {
     private const string Core = "_core";
 
@@ -16,9 +16,9 @@ internal sealed class AgentSchedulers(AgentSelf self, ClusterLifetime lifetime)
     private const int MaxWorkers = 1024;
 
     private static readonly string[] AllTypes = ["batch", "system", "sysbatch", "service", Core];
+    private static readonly WorkerConfiguration Initial = new(1, AllTypes);
 
-    private readonly Timestamp _started = Timestamp.FromDateTimeOffset(lifetime.StartedAt);
-    private volatile WorkerConfiguration _workers = new(1, AllTypes);
+    private volatile WorkerConfiguration _workers = Initial;
 
     /// <summary>Writes the workers as JSON.</summary>
     public byte[] Workers() => WireBytes.Of(this, static (w, schedulers) =>
@@ -32,7 +32,7 @@ internal sealed class AgentSchedulers(AgentSelf self, ClusterLifetime lifetime)
             w.BeginObject();
             w.List("enabled_schedulers"u8, types);
             w.Member("id"u8, schedulers.WorkerId(i));
-            w.Member("started"u8, schedulers._started);
+            w.Member("started"u8, schedulers.Started);
             w.Member("status"u8, "Started");
             w.Member("workload_status"u8, "WaitingToDequeue");
             w.EndObject();
@@ -65,6 +65,11 @@ internal sealed class AgentSchedulers(AgentSelf self, ClusterLifetime lifetime)
         _workers = new WorkerConfiguration((int)request.Count, [.. types]);
         return null;
     }
+
+    /// <summary>Nomad: the workers belong to the agent and not to the stored state, so only a reset and a restart change them.</summary>
+    public void OnReplaced(Replacement replacement) => _workers = replacement.Kind is ReplacementKind.Reset ? Initial : _workers;
+
+    private Timestamp Started => Timestamp.FromDateTimeOffset(lifetime.StartedAt);
 
     private string ServerName => self.MemberName;
 

@@ -12,7 +12,8 @@ using NomadNodes.State;
 namespace NomadNodes.Agent;
 
 /// <summary>Describes the agent and its cluster.</summary>
-internal sealed class AgentSelf(ServerSettings settings, StateStore store, CurrentMode mode, ServerSet servers) : IDisposable
+internal sealed class AgentSelf(ServerSettings settings, StateStore store, CurrentMode mode, ServerSet servers)
+    : IStatefulService, IDisposable
 {
     private static readonly JsonSerializerOptions Plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
@@ -92,6 +93,11 @@ internal sealed class AgentSelf(ServerSettings settings, StateStore store, Curre
     /// <param name="name">The name of the member.</param>
     /// <param name="prune">Whether to remove the member from the list.</param>
     public void ForceLeave(string name, bool prune) => _members.Leave(name, prune);
+
+    /// <summary>The members that have joined stay. They are other processes, which a call to this server does not end.</summary>
+    public void OnReplaced(Replacement replacement)
+    {
+    }
 
     public void Dispose() => _members.Dispose();
 

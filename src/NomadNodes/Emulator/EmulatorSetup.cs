@@ -5,8 +5,10 @@ namespace NomadNodes.Emulator;
 internal static class EmulatorSetup
 {
     public static IServiceCollection AddEmulator(this IServiceCollection services) => services
-        .AddScoped<ClusterResets>()
-        .AddScoped<ClusterStates>()
+        .AddScoped<ResetSeeds>()
+        .AddScoped<StateReplacer>()
+        .AddScoped<IdSequence>()
+        .AddScoped<ModeKeeper>()
         .AddScoped<NamedSnapshots>()
         .AddScoped<Fleet>()
         .AddScoped<Rehearsal>()

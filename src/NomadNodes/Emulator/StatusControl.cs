@@ -44,14 +44,14 @@ internal static class StatusControl
             Links);
     }
 
-    private static async Task<JsonHttpResult<Health>> CheckHealthAsync(StateStore store)
+    private static async Task<JsonHttpResult<Health>> CheckHealthAsync(StateStore store, SimulationLoop simulation, FailedParts parts)
     {
-        var failure = await store.FindWriteFailureAsync();
+        string[] errors = [.. new[] { await store.FindWriteFailureAsync() }.OfType<string>(), .. simulation.Failures, .. parts.Reasons];
         return TypedResults.Json(
-            failure is null ? new Health("ok", null) : new Health("failing", [failure.Message]),
+            errors.Length == 0 ? new Health("ok", null) : new Health("failing", errors),
             ControlJson.Options,
             "application/json",
-            failure is null ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable);
+            errors.Length == 0 ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable);
     }
 }
 

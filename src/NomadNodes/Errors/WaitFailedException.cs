@@ -1,6 +1,6 @@
 namespace NomadNodes.Errors;
 
-/// <summary>Ends a blocking query with an error while it waits. The exception is expected and is not logged.</summary>
+/// <summary>Ends a request whose wait has failed: a query that has lost its leader, or a write that a reset has overtaken.</summary>
 internal sealed class WaitFailedException(ApiError error) : Exception(error.Text)
 {
     public ApiError Error => error;

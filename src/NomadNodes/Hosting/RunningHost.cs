@@ -1,6 +1,8 @@
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
+using NomadNodes.Emulator;
+using NomadNodes.State;
 
 namespace NomadNodes.Hosting;
 
@@ -97,6 +99,14 @@ internal sealed class RunningHost : IAsyncDisposable
         await (app?.StopAsync() ?? Task.CompletedTask);
     }
 
+    // The last requests still change the journal and the history while the server stops.
+    private async Task<SavedParts> HandOverAsync()
+    {
+        var replacer = Cluster.Get<StateReplacer>();
+        await StopAsync();
+        return replacer.SaveForRestart();
+    }
+
     private bool TryBeginRestart(TimeSpan downtime)
     {
         lock (_lock)
@@ -122,8 +132,7 @@ internal sealed class RunningHost : IAsyncDisposable
         try
         {
             var http = _options.Settings.Http with { Port = Services.GetRequiredService<ServerAddress>().Value.Port };
-            var handover = Handover.From(Cluster);
-            await StopAsync();
+            var handover = await HandOverAsync();
             await Task.Delay(downtime, _options.Time, Stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (!Stopping.IsCancellationRequested)
             {

@@ -1,5 +1,6 @@
 using NomadNodes.Emulator;
 using NomadNodes.Settings;
+using NomadNodes.State;
 
 namespace NomadNodes.Hosting;
 
@@ -16,7 +17,7 @@ internal sealed record ServerOptions(ServerSettings Settings)
     public TimeProvider? Followed { get; init; }
 
     /// <summary>Gets what the default cluster takes over in a restart, or null at the first start.</summary>
-    public Handover? Handover { get; init; }
+    public SavedParts? Handover { get; init; }
 
     public ServerRestarts Restarts { get; init; } = new();
 

@@ -1,12 +1,13 @@
 using System.Collections.Concurrent;
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Errors;
+using NomadNodes.State;
 
 namespace NomadNodes.Http;
 
 /// <summary>Counts the requests of a cluster and the unknown paths. This type is thread-safe.</summary>
 /// <param name="secrets">Removes secrets from the paths.</param>
-internal sealed class RequestCounters(UrlSecrets secrets)
+internal sealed class RequestCounters(UrlSecrets secrets) : IStatefulService
 {
     // The limit prevents clients from filling the memory with random paths.
     private const int MostPaths = 200;
@@ -38,6 +39,11 @@ internal sealed class RequestCounters(UrlSecrets secrets)
     {
         CountUnknown(context, query);
         return RequestErrors.NotImplemented(feature);
+    }
+
+    /// <summary>The counters cover the time since the start or the restart, so that a suite can read them after its last test.</summary>
+    public void OnReplaced(Replacement replacement)
+    {
     }
 
     public void CountUnknown(HttpContext context, string query = "")

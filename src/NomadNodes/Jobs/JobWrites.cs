@@ -7,7 +7,7 @@ namespace NomadNodes.Jobs;
 
 /// <summary>Registers, validates and stops jobs.</summary>
 /// <param name="newId">Generates the IDs of evaluations.</param>
-/// <param name="capabilities">The features of the cluster that jobs can use, or null for Nomad's defaults.</param>
+/// <param name="capabilities">The features of the cluster that jobs can use.</param>
 internal sealed class JobWrites(StateStore store, Func<Guid> newId, ServerCapabilities capabilities)
 {
     /// <summary>Gets the priority of a job without one.</summary>

@@ -10,7 +10,32 @@ internal sealed class SeededRandom(long? seed)
     private readonly ulong _base = seed is { } value ? Mix((ulong)value) : (ulong)Random.Shared.NextInt64();
     private Sequence _ids = new(0);
 
-    public Guid NewId() => seed is null ? Guid.NewGuid() : Volatile.Read(ref _ids).Next(_base);
+    /// <summary>Gets or sets what finds the IDs that exist. A state can have those of any sequence with the same seed.</summary>
+    public Func<UuidKey, bool> IsTaken { get; set; } = static _ => false;
+
+    public bool IsSeeded => seed is not null;
+
+    public Guid NewId() => NewId(static _ => false);
+
+    /// <param name="isReserved">Finds further IDs to avoid.</param>
+    public Guid NewId(Func<UuidKey, bool> isReserved)
+    {
+        if (seed is null)
+        {
+            return Guid.NewGuid();
+        }
+
+        UuidKey id;
+        do
+        {
+            id = Volatile.Read(ref _ids).Next(_base);
+        }
+        while (IsTaken(id) || isReserved(id));
+
+        Span<byte> bytes = stackalloc byte[UuidKey.ByteCount];
+        id.CopyTo(bytes);
+        return new Guid(bytes, bigEndian: true);
+    }
 
     /// <summary>Creates a generator for values that are not visible to clients.</summary>
     public Random NewRandom() => seed is { } value ? new Random(value.GetHashCode()) : new Random();
@@ -40,13 +65,11 @@ internal sealed class SeededRandom(long? seed)
     {
         private long _count;
 
-        public Guid Next(ulong seed)
+        public UuidKey Next(ulong seed)
         {
             var high = Mix(Mix(seed ^ index) ^ (ulong)Interlocked.Increment(ref _count));
             // Version 4, variant 1: a random UUID.
-            Span<byte> bytes = stackalloc byte[UuidKey.ByteCount];
-            new UuidKey((high & 0xffffffffffff0fff) | 0x4000, (Mix(high) & 0x3fffffffffffffff) | 0x8000000000000000).CopyTo(bytes);
-            return new Guid(bytes, bigEndian: true);
+            return new UuidKey((high & 0xffffffffffff0fff) | 0x4000, (Mix(high) & 0x3fffffffffffffff) | 0x8000000000000000);
         }
     }
 }

@@ -6,6 +6,7 @@ namespace NomadNodes.Model;
 public readonly record struct Timestamp : IComparable<Timestamp>
 {
     private const long SecondsToUnixEpoch = 62_135_596_800;
+    private const int LargestOffsetMinutes = 14 * 60;
     private const int NanosecondsPerSecond = 1_000_000_000;
 
     private readonly long _seconds;
@@ -62,7 +63,7 @@ public readonly record struct Timestamp : IComparable<Timestamp>
 
     /// <summary>
     /// Converts the value with a precision of 100 ns and its own offset. A value that <see cref="DateTimeOffset"/> cannot represent becomes
-    /// its first or last one.
+    /// its first or last one. An offset of more than 14 hours becomes UTC.
     /// </summary>
     public DateTimeOffset ToDateTimeOffset()
     {
@@ -70,7 +71,7 @@ public readonly record struct Timestamp : IComparable<Timestamp>
         // A second outside the range is enough to see on which side the time is.
         var seconds = Math.Clamp(_seconds, -1, (last / TimeSpan.TicksPerSecond) + 1);
         var ticks = (seconds * TimeSpan.TicksPerSecond) + (Nanosecond / 100);
-        var offset = TimeSpan.FromMinutes(OffsetMinutes);
+        var offset = TimeSpan.FromMinutes(Math.Abs((int)OffsetMinutes) <= LargestOffsetMinutes ? OffsetMinutes : 0);
         var shown = ticks + offset.Ticks;
         // Near the ends, the time may fit while its text with the offset does not.
         return ticks < 0 ? DateTimeOffset.MinValue

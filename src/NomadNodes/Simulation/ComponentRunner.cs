@@ -16,6 +16,12 @@ internal sealed class ComponentRunner(ISimulationComponent component, SimulatedC
     /// <summary>Gets the exception because of which the component is paused, or null.</summary>
     public Exception? Failure => _failure;
 
+    /// <summary>Gets the exception of the last step, also while the component tries again, or null if that step has succeeded.</summary>
+    public Exception? LastFailure { get; private set; }
+
+    /// <summary>Records a step that has succeeded.</summary>
+    public void Recover() => LastFailure = null;
+
     /// <summary>Sets the time at which the loop is woken, in place of the previous one.</summary>
     public void WakeAt(DateTimeOffset? time)
     {
@@ -40,7 +46,7 @@ internal sealed class ComponentRunner(ISimulationComponent component, SimulatedC
     public void Restart()
     {
         WakeAt(null);
-        _failure = null;
+        _failure = LastFailure = null;
     }
 
     /// <summary>
@@ -48,7 +54,7 @@ internal sealed class ComponentRunner(ISimulationComponent component, SimulatedC
     /// </summary>
     public void Pause(Exception failure)
     {
-        _failure = failure;
+        _failure = LastFailure = failure;
         _retry?.Dispose();
         _retry = clock.Real.CreateTimer(static runner => ((ComponentRunner)runner!).Resume(), this, RetryDelay, Timeout.InfiniteTimeSpan);
     }

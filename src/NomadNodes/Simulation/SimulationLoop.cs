@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.State;
 
@@ -24,6 +25,8 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
     private readonly CurrentMode _mode;
     private readonly SeededRandom _random;
     private readonly SimulatedClock _clock;
+    private readonly NodeAgentStates _agents;
+    private readonly FailedParts _failed;
     private readonly ILogger _log;
     private Task _running = Task.CompletedTask;
     private int _isStopped;
@@ -37,26 +40,43 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
         CurrentMode mode,
         SeededRandom random,
         SimulatedClock clock,
+        NodeAgentStates agents,
+        FailedParts failed,
         ILogger<SimulationLoop> log)
     {
-        (_store, _gate, _mode, _random, _clock, _log) = (store, gate, mode, random, clock, log);
+        (_store, _gate, _mode, _random, _clock, _agents, _failed, _log) = (store, gate, mode, random, clock, agents, failed, log);
         _runners.AddRange(
             components.Where(component => component.IsEnabled).Select(component => new ComponentRunner(component, clock, Signal)));
     }
+
+    /// <summary>Gets why the simulation, or a component of it, does not run. A failed save is the storage's to report.</summary>
+    public IEnumerable<string> Failures => _running.Exception is { } ended
+        ? [$"The simulation has stopped: {ended.GetBaseException().Message} Start the server again."]
+        : from runner in _runners
+          let failure = runner.LastFailure
+          where failure is not (null or Storage.StorageException)
+          select $"The simulation component {runner.Component.Name} fails: {failure.Message} The log has details.";
 
     /// <summary>Starts the loop. Before that, commits are only recorded. It can be called only once.</summary>
     public void Start() => _running = Task.Run(RunAsync);
 
     public void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes) =>
-        Post(() => _runners.ForEach(runner => runner.Component.OnCommitted(snapshot, changes)));
+        Post(() => NotifyAll(component => component.OnCommitted(snapshot, changes)));
 
-    public void OnReplaced(Snapshot snapshot) => Post(() => _runners.ForEach(runner =>
+    public void OnReplaced(Snapshot snapshot)
     {
-        runner.Restart();
-        runner.Component.OnReplaced(snapshot);
-    }));
+        Post(() =>
+        {
+            _runners.ForEach(runner => runner.Restart());
+            NotifyAll(component => component.OnReplaced(snapshot));
+        });
+        foreach (var node in _agents.Ids)
+        {
+            OnAgentChanged(node);
+        }
+    }
 
-    public void OnAgentChanged(UuidKey node) => Post(() => _runners.ForEach(runner => runner.Component.OnAgentChanged(node)));
+    public void OnAgentChanged(UuidKey node) => Post(() => NotifyAll(component => component.OnAgentChanged(node)));
 
     /// <summary>Pauses all components, because their work is that of the leader.</summary>
     public void OnLeaderLost() => Post(() => _isLeaderless = true);
@@ -67,7 +87,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
         Post(() =>
         {
             _isLeaderless = false;
-            _runners.ForEach(runner => runner.Component.OnLeaderElected(now));
+            NotifyAll(component => component.OnLeaderElected(now));
         });
     }
 
@@ -185,6 +205,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
                 Cancellation = cancellation,
             };
             var result = _isLeaderless ? StepResult.Idle : await runner.Component.StepAsync(context);
+            runner.Recover();
             if (!result.HasActed)
             {
                 runner.WakeAt(result.Next);
@@ -210,6 +231,9 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
             return false;
         }
     }
+
+    private void NotifyAll(Action<ISimulationComponent> notify) =>
+        _runners.ForEach(runner => _failed.Notify(runner.Component, notify, static (component, notify) => notify(component)));
 
     private void RunCallbacks()
     {

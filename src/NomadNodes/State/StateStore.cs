@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using NomadNodes.Errors;
 using NomadNodes.Storage;
 
 namespace NomadNodes.State;
@@ -15,9 +16,10 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
     private readonly IStateStorage _storage;
     private readonly TimeProvider _clock;
     private readonly WriteQueue _queue;
+    private readonly AsyncLocal<int?> _resetsAtArrival = new();
     private volatile Snapshot _current;
-    private ICommitObserver? _observer;
-    private IWriteObserver? _writeObserver;
+    private StateObservers? _observers;
+    private volatile int _resets;
     private volatile bool _lastSaveFailed;
     private ulong _highestReplaced;
 
@@ -88,31 +90,39 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
     /// <summary>
     /// Sets the observers that are notified of each commit. They first receive the current state. Call this before the first write.
     /// </summary>
-    public void Observe(ICommitObserver observer, IWriteObserver writes)
+    public void Observe(StateObservers observers)
     {
-        observer.OnReplaced(_current);
-        writes.OnReplaced(_current, ReplacementKind.Reset);
-        (_observer, _writeObserver) = (observer, writes);
+        observers.OnReplaced(_current);
+        _observers = observers;
     }
+
+    /// <summary>
+    /// Lets the writes of the current asynchronous flow fail after the next reset, because they belong to the previous test. A request can
+    /// wait for a long time before it writes: for its body, a fault rule or a leader.
+    /// </summary>
+    public void RejectWritesAfterReset() => _resetsAtArrival.Value = _resets;
 
     /// <summary>Queues a write. The task completes when its batch is saved and visible to all readers.</summary>
     /// <exception cref="StorageException">The batch could not be saved, and nothing has changed.</exception>
-    public Task<TResult> WriteAsync<TResult>(Func<WriteTransaction, TResult> write)
-    {
-        var pending = new PendingWrite<TResult>(write, Cause.Value);
-        _queue.Add(pending);
-        return pending.Completion;
-    }
+    /// <exception cref="WaitFailedException">The write has come too late (<see cref="RejectWritesAfterReset"/>).</exception>
+    public Task<TResult> WriteAsync<TResult>(Func<WriteTransaction, TResult> write) => Queue(_resetsAtArrival.Value is { } resets
+        ? transaction => resets == _resets ? write(transaction) : throw new WaitFailedException(RequestErrors.NoLeader)
+        : write);
 
     /// <summary>Waits for all queued writes. A request, such as one for a garbage collection, can end before its write.</summary>
-    public Task WaitForWritesAsync() => WriteAsync(static _ => 0);
+    public Task WaitForWritesAsync() => Queue(static _ => 0);
 
     /// <summary>
     /// Returns why writes cannot be saved, or null if they can. After a failed save, it tries the storage again, so that the result does
     /// not depend on a client that writes.
     /// </summary>
-    public async Task<StorageException?> FindWriteFailureAsync()
+    public async Task<string?> FindWriteFailureAsync()
     {
+        if (_queue.Failure is { } ended)
+        {
+            return $"The writer has stopped: {ended.Message} Start the server again.";
+        }
+
         try
         {
             if (_lastSaveFailed)
@@ -128,11 +138,11 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
         }
         catch (StorageException failure)
         {
-            return failure;
+            return failure.Message;
         }
     }
 
-    /// <summary>Replaces the whole state. All blocking queries run again, and all event streams end.</summary>
+    /// <summary>Replaces the whole state. Services use the class that also tells each <see cref="IStatefulService"/>.</summary>
     /// <exception cref="StorageException">The new state could not be saved, and nothing has changed.</exception>
     public Task<Snapshot> ReplaceAsync(
         Func<Snapshot, TimeProvider, Snapshot> make, ReplacementKind kind = ReplacementKind.Reset, Action? published = null)
@@ -158,6 +168,13 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
     {
         Watches.Stop();
         Events.Stop();
+    }
+
+    private Task<TResult> Queue<TResult>(Func<WriteTransaction, TResult> write)
+    {
+        var pending = new PendingWrite<TResult>(write, Cause.Value);
+        _queue.Add(pending);
+        return pending.Completion;
     }
 
     private void Run(List<PendingWrite> batch)
@@ -247,12 +264,12 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
     /// <summary>Publishes a saved batch. The batch cannot be undone, so this method must not throw.</summary>
     private void Publish(SavedBatch saved)
     {
-        saved.Writes.ForEach(write => _writeObserver?.OnWritten(write));
+        saved.Writes.ForEach(write => _observers?.OnWritten(write));
         _current = saved.Snapshot;
         Commits++;
         Watches.Signal(CollectionsMarshal.AsSpan(saved.Changes.Watched));
         Events.Append(saved.Batches);
-        _observer?.OnCommitted(_current, saved.Changes.Watched);
+        _observers?.OnCommitted(_current, saved.Changes.Watched);
     }
 
     private void Replace(PendingReplacement replacement)
@@ -265,7 +282,7 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
                 Save(WholeState.ToBatch(_current, next));
             }
 
-            _highestReplaced = replacement.Kind is ReplacementKind.Restore ? HighestIndex : 0;
+            (_highestReplaced, _resets) = replacement.Kind is ReplacementKind.Reset ? (0, _resets + 1) : (HighestIndex, _resets);
             _current = next;
             Commits++;
         }
@@ -276,18 +293,18 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
         }
 
         replacement.Published();
-        _writeObserver?.OnReplaced(_current, replacement.Kind);
         Events.Reset();
-        if (replacement.Kind is ReplacementKind.Restore)
-        {
-            Watches.SignalAll();
-        }
-        else
+        if (replacement.Kind is ReplacementKind.Reset)
         {
             Watches.ReleaseAll();
         }
+        else
+        {
+            // Nomad: after a restore, blocking queries continue to wait if the new index is not above theirs.
+            Watches.SignalAll();
+        }
 
-        _observer?.OnReplaced(_current);
+        _observers?.OnReplaced(_current);
         replacement.Complete();
     }
 }

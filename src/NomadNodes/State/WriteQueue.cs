@@ -14,6 +14,9 @@ internal sealed class WriteQueue
     /// <param name="run">Runs a batch, and completes or fails each of its writes.</param>
     public WriteQueue(Action<List<PendingWrite>> run) => _writer = RunAsync(run);
 
+    /// <summary>Gets the exception that has ended the writer, or null.</summary>
+    public Exception? Failure { get; private set; }
+
     /// <summary>Adds a write.</summary>
     /// <exception cref="ObjectDisposedException">The store is closed.</exception>
     public void Add(PendingWrite write) => ObjectDisposedException.ThrowIf(!_writes.Writer.TryWrite(write), typeof(StateStore));
@@ -40,6 +43,7 @@ internal sealed class WriteQueue
         catch (Exception error)
         {
             // A batch can be saved but only partly published, so no write may build on it. No caller may wait forever, either.
+            Failure = error;
             _writes.Writer.TryComplete();
             TakeAll(batch);
             batch.ForEach(write => write.Fail(error));

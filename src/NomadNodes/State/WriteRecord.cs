@@ -25,11 +25,8 @@ internal sealed record RowEdit<T>(T? Before, T? After, ulong Index)
 /// <param name="Path">The path, without secrets.</param>
 internal sealed record WriteCause(long? Sequence, string Method, string Path);
 
-/// <summary>Receives each saved write from the writer, before readers can see it. The methods must not throw.</summary>
+/// <summary>Receives each saved write from the writer, before readers can see it.</summary>
 internal interface IWriteObserver
 {
     void OnWritten(WriteRecord write);
-
-    /// <summary>Called with the first state, and after the whole state was replaced.</summary>
-    void OnReplaced(Snapshot snapshot, ReplacementKind kind);
 }

@@ -177,6 +177,46 @@ public sealed class HistoryHandleTests
         Assert.Equal((0, 0, 0), (reset.MostDraining, reset.Changes.Count, reset.Groups.Count));
     }
 
+    [Fact]
+    public async Task DrainBeforeRemoval_IsUndoneByARestore_ButNotByAClear()
+    {
+        await using var nomad = await StartAsync();
+        var nodes = await nomad.Nodes.AddAsync(2);
+        await nomad.Nodes.DrainAsync(nodes[0].ID);
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
+        await nomad.Snapshots.SaveAsync("one-drained");
+        await nomad.Nodes.DrainAsync(nodes[1].ID);
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
+
+        await nomad.Snapshots.RestoreAsNomadAsync("one-drained");
+        await nomad.Nodes.RemoveAsync(nodes[1].ID);
+        var undone = await FailureAsync(nomad.History.ShouldHaveDrainedBeforeRemovalAsync());
+        await nomad.History.ClearAsync();
+        await nomad.Nodes.RemoveAsync(nodes[0].ID);
+
+        Assert.Contains($"{nodes[1].Name} was removed before a drain of it was complete", undone);
+        await nomad.History.ShouldHaveDrainedBeforeRemovalAsync();
+    }
+
+    [Fact]
+    public async Task JobThatARestorePutsBackToItsStart_MustRunCompleteAgain()
+    {
+        await using var nomad = await StartAsync();
+        using var client = nomad.CreateClient();
+        var tasks = new[] { new { Name = "t", Driver = "docker" } };
+        await client.PutAsJsonAsync("/v1/jobs", new { Job = new { ID = "web", TaskGroups = new[] { new { Name = "g", Tasks = tasks } } } });
+        await nomad.Snapshots.SaveAsync("without-nodes");
+        await nomad.Nodes.AddAsync();
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
+        await nomad.History.ShouldHaveRunAtLeastAsync("web", 1);
+
+        await nomad.Snapshots.RestoreAsync("without-nodes");
+
+        Assert.EndsWith(
+            "it has not run complete since the restore: 0 of 1 run.",
+            await FailureAsync(nomad.History.ShouldHaveRunAtLeastAsync("web", 1)));
+    }
+
     private static Task<NomadServer> StartAsync(int capacity = 1000) => NomadServer.StartAsync(o =>
     {
         o.Clock = ClockMode.Manual;

@@ -20,7 +20,6 @@ public sealed class SigningKeyTests : IDisposable
     public void Dispose()
     {
         _lifetime.Dispose();
-        _key.Dispose();
         _store.Dispose();
     }
 

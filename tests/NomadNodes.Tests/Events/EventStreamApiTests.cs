@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Time.Testing;
-using NomadNodes.Emulator;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Tests.Support;
@@ -170,7 +169,7 @@ public sealed class EventStreamApiTests : IAsyncLifetime
         await RegisterAsync(1);
         using var stream = await OpenAsync("");
         Assert.Equal("8", IndexOf(await NextAsync(stream)));
-        await Server.Cluster.Get<ClusterResets>().ResetAsync(new NomadNodes.Emulator.ModeOverrides());
+        await Server.SendOkAsync("POST", "/_emulator/reset");
 
         Assert.Null(await NextAsync(stream));
         using var later = await OpenAsync("");

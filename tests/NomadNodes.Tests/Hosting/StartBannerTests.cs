@@ -72,7 +72,7 @@ public sealed class StartBannerTests
         {
             Assert.Contains($"  data     12 nodes from the demo fleet, stored in {directory.Path}", Lines(first));
             Assert.Contains("  edition  community, ACLs off", Lines(first));
-            await first.Cluster.Get<ClusterResets>().ResetAsync(new ModeOverrides("empty", null, null, null));
+            await first.Cluster.Get<StateReplacer>().ResetAsync(new ModeOverrides(), new StateDocument());
         }
 
         await using (var second = await ServerApp.StartAsync(settings))

@@ -120,6 +120,8 @@ public sealed class TimestampTests
     [InlineData("9999-12-31T23:59:59+00:00", "9999-12-31T23:59:59.0000000+00:00")]
     [InlineData("9999-12-31T12:00:00-12:00", "9999-12-31T23:59:59.9999999+00:00")]
     [InlineData("2026-01-02T03:04:05+01:00", "2026-01-02T03:04:05.0000000+01:00")]
+    [InlineData("2026-01-02T03:04:05+14:00", "2026-01-02T03:04:05.0000000+14:00")]
+    [InlineData("2026-01-02T03:04:05-20:00", "2026-01-02T23:04:05.0000000+00:00")]
     public void ToDateTimeOffset_StaysWithinItsRange(string text, string expected)
     {
         Assert.True(Timestamp.TryParse(text, out var time));

@@ -1,4 +1,3 @@
-using NomadNodes.Emulator;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
@@ -115,7 +114,7 @@ public sealed class OwnNodeTests : IAsyncLifetime
         Listen();
         await Bench.AdvanceAsync(Second);
 
-        await Bench.Get<ClusterResets>().ResetAsync(new());
+        await Bench.ResetAsync();
         await Bench.AdvanceAsync(Second);
 
         Assert.Equal(NodeStatus.Ready, Assert.Single(Nodes()).Status);

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using NomadNodes.Emulator;
 using NomadNodes.Hosting;
 using NomadNodes.Model;
 using NomadNodes.Settings;
@@ -76,6 +77,8 @@ internal sealed class SimulationBench : IAsyncLifetime
         var outcome = await Driver.AdvanceAsync(by, default).WaitAsync(Timeouts.Long);
         Assert.Null(outcome.Error);
     }
+
+    public Task<ulong> ResetAsync() => Get<StateReplacer>().ResetAsync(new ModeOverrides(), new StateDocument());
 
     public Task SettleAsync() => Loop.SettleAsync(default).WaitAsync(Timeouts.Long);
 

@@ -1,4 +1,3 @@
-using NomadNodes.Emulator;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
@@ -36,7 +35,7 @@ public sealed class SimulationHostTests
         await using var bench = await StartAsync(part);
         await bench.Store.PutAsync(1);
         await bench.Store.PutAsync(2);
-        await bench.Get<ClusterResets>().ResetAsync(new());
+        await bench.ResetAsync();
 
         await bench.SettleAsync();
 
@@ -250,7 +249,7 @@ public sealed class SimulationHostTests
         await using var bench = await StartAsync(part);
         await inside.Task.WaitAsync(Timeouts.Long);
 
-        var reset = bench.Get<ClusterResets>().ResetAsync(new());
+        var reset = bench.ResetAsync();
         await bench.Store.PutAsync(1);
         Assert.False(reset.IsCompleted);
         goOn.SetResult();
@@ -277,7 +276,7 @@ public sealed class SimulationHostTests
         await bench.Store.PutAsync(1);
         await inside.Task.WaitAsync(Timeouts.Long);
 
-        await bench.Get<ClusterResets>().ResetAsync(new()).WaitAsync(Timeouts.Long);
+        await bench.ResetAsync().WaitAsync(Timeouts.Long);
         await bench.SettleAsync();
 
         Assert.Equal([1, 0], seen.SkipWhile(count => count == 0).Distinct());

@@ -76,13 +76,20 @@ public sealed class TestServer : IAsyncLifetime
     public async Task InitializeAsync()
     {
         _app = await ServerApp.StartAsync(_options, _log);
-        _client = new HttpClient { BaseAddress = _app.Address };
+        _client = ClientOf(_app.Address);
     }
 
     public async Task DisposeAsync()
     {
         Client.Dispose();
         await App.DisposeAsync();
+    }
+
+    /// <summary>Restarts a server that has a data directory, and returns when it responds again.</summary>
+    internal async Task RestartAsync()
+    {
+        var wanted = (await SendOkAsync("POST", "/_emulator/restart")).GetProperty("Restarts").GetInt32();
+        await Timeouts.WaitUntilAsync(() => _options.Restarts.Count == wanted || App.Stopping.IsCancellationRequested);
     }
 
     internal async Task<(HttpStatusCode Status, string Text)> SendAsync(string method, string path, string? body = null)
@@ -127,4 +134,6 @@ public sealed class TestServer : IAsyncLifetime
         SendOkAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{id}}", "SecretID": "{{id}}", "Name": "web"{{more}}}""");
 
     internal Task<JsonElement> ReadNodeAsync(string id = NodeId) => SendOkAsync("GET", $"/v1/node/{id}");
+
+    private static HttpClient ClientOf(Uri address) => new() { BaseAddress = address };
 }

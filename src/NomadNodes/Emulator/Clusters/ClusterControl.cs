@@ -21,12 +21,12 @@ internal static class ClusterControl
         new ClusterList(clusters.Names.Select(name => ViewOf(name, clusters)));
 
     private static async Task<ControlResult<ClusterView>> AddAsync(
-        HostLabel label, ControlBody body, HttpRequest http, IClusterDirectory clusters, ClusterResets resets)
+        HostLabel label, ControlBody body, HttpRequest http, IClusterDirectory clusters, ResetSeeds seeds)
     {
         var request = ControlBody.ParseObject(body.Bytes, body.Errors, ClusterRequest.Rules);
         if (request?.Seed is { } seed)
         {
-            resets.ReadSeed(seed, body.Errors);
+            seeds.ReadSeed(seed, body.Errors);
         }
 
         if (request is null || body.Errors.Count > 0)

@@ -10,10 +10,14 @@ internal sealed class GroupHistories(DrainPeaks drains)
     private const int MaxRemoved = 10_000;
 
     private readonly Dictionary<GroupKey, GroupHistory> _groups = [];
-    private readonly Queue<GroupHistory> _removed = new();
+    private readonly LinkedList<GroupHistory> _removed = [];
     private HashSet<GroupHistory> _changed = [];
 
     public IEnumerable<GroupHistory> All => _groups.Values;
+
+    /// <summary>Gets the groups that have run complete.</summary>
+    public IReadOnlyList<GroupKey> Watched =>
+        [.. All.Where(group => group is { IsWatched: true, IsInJob: true }).Select(group => group.Key)];
 
     /// <summary>Gets the number of groups that were forgotten after their job was removed.</summary>
     public long Dropped { get; private set; }
@@ -37,12 +41,14 @@ internal sealed class GroupHistories(DrainPeaks drains)
     }
 
     /// <summary>Counts a whole state in place of the earlier one.</summary>
+    /// <param name="before">The time at which the earlier state has ended.</param>
     /// <param name="watched">The groups that have run complete before, so that they count even if they are not complete now.</param>
-    public void Load(Snapshot state, DateTimeOffset now, IEnumerable<GroupKey> watched)
+    public void Load(Snapshot state, DateTimeOffset before, DateTimeOffset now, IEnumerable<GroupKey> watched)
     {
         foreach (var group in All)
         {
-            group.Forget(now);
+            group.Forget(before);
+            _changed.Add(group);
         }
 
         foreach (var (_, job) in state.Jobs.Rows)
@@ -57,7 +63,10 @@ internal sealed class GroupHistories(DrainPeaks drains)
 
         foreach (var key in watched)
         {
-            _groups.GetValueOrDefault(key)?.IsWatched = true;
+            if (_groups.GetValueOrDefault(key) is { IsInJob: true } group)
+            {
+                group.IsWatched = true;
+            }
         }
 
         Observe(state.Index, now);
@@ -70,17 +79,14 @@ internal sealed class GroupHistories(DrainPeaks drains)
         foreach (var group in before?.TaskGroups ?? [])
         {
             var history = Changing(new GroupKey(before!.Namespace, before.ID, group.Name));
-            history.Desired = history.Desired is null ? null : 0;
-            if (after is null)
-            {
-                _removed.Enqueue(history);
-            }
+            (history.IsInJob, history.Desired) = (false, history.Desired is null ? null : 0);
         }
 
         foreach (var group in after?.TaskGroups ?? [])
         {
-            Changing(new GroupKey(after!.Namespace, after.ID, group.Name)).Desired =
-                after.Type != JobType.Service ? null : after.Stop ? 0 : (int)Math.Min(group.Count, int.MaxValue);
+            var history = Changing(new GroupKey(after!.Namespace, after.ID, group.Name));
+            history.IsInJob = true;
+            history.Desired = after.Type != JobType.Service ? null : after.Stop ? 0 : (int)Math.Min(group.Count, int.MaxValue);
         }
     }
 
@@ -120,17 +126,24 @@ internal sealed class GroupHistories(DrainPeaks drains)
         {
             group.Observe(index, time, drains);
             Observed?.Invoke(group, time);
+            if (group.IsUnused && group.Removal is null)
+            {
+                group.Removal = _removed.AddLast(group);
+            }
+            else if (!group.IsUnused && group.Removal is { } removal)
+            {
+                _removed.Remove(removal);
+                group.Removal = null;
+            }
         }
 
         // Clearing a set takes time for the most elements that it ever had.
         _changed = [];
         while (_removed.Count > MaxRemoved)
         {
-            // The job may have been registered again.
-            if (_removed.Dequeue() is { IsUnused: true } oldest && _groups.Remove(oldest.Key))
-            {
-                Dropped++;
-            }
+            _groups.Remove(_removed.First!.Value.Key);
+            _removed.RemoveFirst();
+            Dropped++;
         }
     }
 }

@@ -33,7 +33,13 @@ internal sealed class GroupHistory(GroupKey key)
     /// <summary>Gets the number to compare with in place of the count.</summary>
     public int? Baseline { get; private set; }
 
-    public bool IsUnused => Running == 0 && _live == 0 && Count == 0;
+    /// <summary>Gets or sets whether a stored job has the group.</summary>
+    public bool IsInJob { get; set; }
+
+    /// <summary>Gets or sets the group's place among those that can be dropped, or null while it is in use.</summary>
+    public LinkedListNode<GroupHistory>? Removal { get; set; }
+
+    public bool IsUnused => !IsInJob && _running + _stopping + _live == 0 && Count == 0;
 
     private int Count => Baseline ?? Desired ?? _live;
 
@@ -71,9 +77,12 @@ internal sealed class GroupHistory(GroupKey key)
         (IsWatched, _timeBelow, _belowSince) = (true, default, null);
     }
 
-    /// <summary>Forgets the allocations and keeps the extremes. They count again when the group is complete.</summary>
-    public void Forget(DateTimeOffset now) =>
-        (_timeBelow, _belowSince, IsWatched, _running, _stopping, _live, Desired) = (TimeBelow(now), null, false, 0, 0, 0, null);
+    /// <summary>Forgets the allocations and the job, and keeps the extremes.</summary>
+    public void Forget(DateTimeOffset now)
+    {
+        (_timeBelow, _belowSince, _running, _stopping, _live) = (TimeBelow(now), null, 0, 0, 0);
+        (IsWatched, IsInJob, Desired, LastNode) = (false, false, null, "");
+    }
 
     public GroupView ToView(DateTimeOffset now) =>
         new(key.Namespace, key.JobID, key.TaskGroup, Count, Running, _lowest, _lowestAt, DurationText.Of(TimeBelow(now)));

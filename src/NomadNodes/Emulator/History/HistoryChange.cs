@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using NomadNodes.Model;
 using NomadNodes.State;
 
@@ -15,6 +16,12 @@ internal sealed record HistoryChange(
     ulong Index, DateTimeOffset Time, string Kind, string ID, string Name, string Change, WriteCause? Request)
 {
     public const string DrainStarted = "drain-started";
+    public const string DrainCompleted = "drain-completed";
+    public const string Removed = "removed";
+
+    /// <summary>For the removal of a node, whether its last drain was complete and it has not been eligible since.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Drained { get; init; }
 
     public static HistoryChange Of(WriteRecord write, RowEdit<Node> edit, string change)
     {
@@ -38,7 +45,7 @@ internal sealed record HistoryChange(
     {
         if (edit is not { Before: { } before, After: { } after })
         {
-            return edit.After is null ? ["removed"] : edit.After.DrainStrategy is null ? ["registered"] : ["registered", DrainStarted];
+            return edit.After is null ? [Removed] : edit.After.DrainStrategy is null ? ["registered"] : ["registered", DrainStarted];
         }
 
         string?[] names =
@@ -57,7 +64,7 @@ internal sealed record HistoryChange(
     private static string? DrainChange(Node before, Node after) => (before.DrainStrategy, after.DrainStrategy) switch
     {
         (null, not null) => DrainStarted,
-        (not null, null) => after.LastDrain?.Status == DrainStatus.Canceled ? "drain-canceled" : "drain-completed",
+        (not null, null) => after.LastDrain?.Status == DrainStatus.Canceled ? "drain-canceled" : DrainCompleted,
         var (one, other) => one == other ? null : "drain-updated",
     };
 }

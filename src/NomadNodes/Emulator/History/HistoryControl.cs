@@ -1,6 +1,8 @@
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -13,11 +15,15 @@ internal static class HistoryControl
         control.MapDelete("/history", ClearAsync).Describe(() => HistoryDocs.Clear);
     }
 
-    private static ControlResult<HistoryView> Read(RunHistory history) => history.Read();
+    // A verdict must not rest on a history that has missed a change.
+    private static ControlResult<HistoryView> Read(RunHistory history, FailedParts failed) =>
+        failed.ReasonOf(history) is { } reason
+            ? new ControlError([reason], StatusCodes.Status500InternalServerError)
+            : history.Read();
 
-    private static async Task<ControlResult<HistoryView>> ClearAsync(RunHistory history)
+    private static async Task<ControlResult<HistoryView>> ClearAsync(RunHistory history, FailedParts failed)
     {
         await history.ClearAsync();
-        return history.Read();
+        return Read(history, failed);
     }
 }

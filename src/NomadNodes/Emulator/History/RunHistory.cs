@@ -8,11 +8,11 @@ namespace NomadNodes.Emulator;
 /// What has happened since the start or the last reset. It follows every write, so its extremes are exact, even if the list of changes has
 /// dropped the writes that reached them. This type is thread-safe.
 /// </summary>
-internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider clock, ServerSettings settings) : IWriteObserver
+internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider clock, ServerSettings settings)
+    : IWriteObserver, IStatefulService
 {
     private readonly Lock _lock = new();
     private Run _run = new(0, default);
-    private bool _isContinued;
 
     public HistoryView Read()
     {
@@ -40,16 +40,13 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
         // The writer runs this, so no commit can come in between.
         lock (_lock)
         {
-            var watched = _run.Groups.All.Where(group => group.IsWatched).Select(group => group.Key);
-            _run = new Run(store.Current.Index, clock.GetUtcNow());
-            Load(store.Current, watched);
+            var watched = _run.Groups.Watched;
+            _run = new Run(store.Current.Index, clock.GetUtcNow()) { Drained = _run.Drained };
+            Load(store.Current, clock.GetUtcNow(), watched);
         }
 
         return 0;
     });
-
-    /// <summary>Takes over the history of the server before its restart. It must be called before the state is observed.</summary>
-    public void Continue(RunHistory earlier) => (_run, _isContinued) = (earlier._run, true);
 
     /// <summary>Compares each group with its present number of running allocations from now on, as a rehearsal does.</summary>
     /// <param name="observed">Receives each group at once, and then whenever a write may have changed it.</param>
@@ -85,30 +82,50 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
         }
     }
 
-    public void OnReplaced(Snapshot snapshot, ReplacementKind kind)
+    public object? SaveFor(ReplacementKind kind)
     {
         lock (_lock)
         {
-            if (_isContinued)
-            {
-                _isContinued = false;
-                Add(OfCluster(snapshot, "restarted"));
-                return;
-            }
+            return kind is ReplacementKind.Restart ? new SavedRun(_run, store.Current.Index) : new WatchedGroups(_run.Groups.Watched);
+        }
+    }
 
-            if (kind is ReplacementKind.Reset)
+    /// <summary>Only a reset begins the history again. Otherwise its extremes stay, and it follows the new state.</summary>
+    public void OnReplaced(Replacement replacement)
+    {
+        var state = replacement.State;
+        lock (_lock)
+        {
+            if (replacement.Saved.Find<SavedRun>() is { } earlier)
             {
-                _run = new Run(snapshot.Index, clock.GetUtcNow());
+                _run = earlier.Run;
+                Add(OfCluster(state, "restarted"));
+                // Someone can have replaced the data directory during the downtime.
+                if (earlier.Index == state.Index)
+                {
+                    return;
+                }
+            }
+            else if (replacement.Kind is ReplacementKind.Start or ReplacementKind.Reset)
+            {
+                _run = new Run(state.Index, clock.GetUtcNow());
             }
             else
             {
-                Add(OfCluster(snapshot, "restored"));
-                _run.Drains.ForgetOpenDrains();
+                Add(OfCluster(state, "restored"));
             }
 
-            Load(snapshot, watched: []);
+            _run.Drained.Load(state);
+            Load(state, replacement.Before, replacement.Saved.Find<WatchedGroups>()?.Keys ?? StillWatchedIn(state));
         }
     }
+
+    /// <summary>A document does not say which groups have run complete, but it shows those that have not started.</summary>
+    private List<GroupKey> StillWatchedIn(Snapshot state) =>
+    [
+        .. _run.Groups.Watched.Where(key => state.AllocsOfJob(new JobKey(key.Namespace, key.JobID))
+            .Any(alloc => alloc.TaskGroup == key.TaskGroup && alloc.ClientStatus != AllocClientStatus.Pending)),
+    ];
 
     /// <summary>A write can change a node in several steps, which no client sees.</summary>
     private static IEnumerable<RowEdit<Node>> Merged(IReadOnlyList<RowEdit<Node>> edits) => edits
@@ -119,8 +136,9 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
     private HistoryChange OfCluster(Snapshot state, string change) =>
         new(state.Index, clock.GetUtcNow(), "cluster", ID: "", Name: "", change, Request: null);
 
-    private void Load(Snapshot state, IEnumerable<GroupKey> watched)
+    private void Load(Snapshot state, DateTimeOffset before, IReadOnlyList<GroupKey> watched)
     {
+        _run.Drains.ForgetOpenDrains();
         foreach (var (_, row) in state.Nodes.Rows)
         {
             if (row.Record is { DrainStrategy: not null } node)
@@ -129,12 +147,13 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
             }
         }
 
-        _run.Groups.Load(state, clock.GetUtcNow(), watched);
+        _run.Groups.Load(state, before, clock.GetUtcNow(), watched);
     }
 
     private void Follow(WriteRecord write, RowEdit<Node> edit)
     {
-        List<HistoryChange> changes = [.. HistoryChange.NamesOf(edit).Select(name => HistoryChange.Of(write, edit, name))];
+        List<HistoryChange> changes =
+            [.. HistoryChange.NamesOf(edit).Select(name => _run.Drained.Follow(HistoryChange.Of(write, edit, name)))];
         changes.ForEach(Add);
         if (changes.Count > 0)
         {
@@ -156,10 +175,17 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
     {
         public DrainPeaks Drains { get; } = new();
 
+        public DrainedNodes Drained { get; init; } = new();
+
         public GroupHistories Groups => field ??= new GroupHistories(Drains);
 
         public Queue<HistoryChange> Changes { get; } = new();
 
         public long Dropped { get; set; }
     }
+
+    /// <param name="Index">The index of the state that the run has followed.</param>
+    private sealed record SavedRun(Run Run, ulong Index);
+
+    private sealed record WatchedGroups(IReadOnlyList<GroupKey> Keys);
 }

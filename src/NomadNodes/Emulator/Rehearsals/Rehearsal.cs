@@ -9,7 +9,7 @@ namespace NomadNodes.Emulator;
 
 /// <summary>Drains nodes in a temporary cluster with a manual clock, and reports from its history.</summary>
 internal sealed class Rehearsal(
-    StateStore store, NamedSnapshots snapshots, CurrentMode mode, NodeWrites writes, ClockDriver driver, RunHistory history)
+    StateStore store, StateReplacer replacer, CurrentMode mode, NodeWrites writes, ClockDriver driver, RunHistory history)
 {
     private readonly HashSet<GroupKey> _groups = [];
     private readonly Dictionary<GroupKey, int> _running = [];
@@ -24,7 +24,7 @@ internal sealed class Rehearsal(
     public async Task<RehearsalReport> RunAsync(
         NamedSnapshot saved, IReadOnlyList<Node> nodes, DrainSpec drain, TimeSpan longest, CancellationToken cancellation)
     {
-        await snapshots.RestoreAsync(saved with { Mode = mode.Value with { UseJobTimes = true }, ManualTime = _start });
+        await replacer.RestoreAsync(saved with { Parts = saved.Parts.With(mode.Value with { UseJobTimes = true }) });
         await driver.AdvanceAsync(TimeSpan.Zero, cancellation);
         var before = store.Current;
         foreach (var node in nodes)

@@ -15,15 +15,14 @@ internal static class RehearseControl
 
     private static async Task<ControlResult<RehearsalReport>> RehearseAsync(
         ControlBody<RehearseRequest> body,
-        NamedSnapshots snapshots,
-        SimulatedClock clock,
+        StateReplacer replacer,
         IClusterDirectory clusters,
         ClusterLifetime lifetime,
         CancellationToken aborted)
     {
         var request = body.Value;
         // The rehearsal uses only this state, because the cluster can change in the meantime.
-        var saved = await snapshots.CaptureAsync("rehearsal");
+        var saved = await replacer.CaptureAsync("rehearsal");
         if (!request.Select(saved.State).Succeeded(out var nodes, out var error))
         {
             return error;
@@ -34,7 +33,7 @@ internal static class RehearseControl
         try
         {
             return await clusters.RehearseAsync(
-                clock.GetUtcNow(), rehearsal => rehearsal.RunAsync(saved, nodes, drain, request.ParsedLongest, ending.Token));
+                saved.Parts.Time!.Value, rehearsal => rehearsal.RunAsync(saved, nodes, drain, request.ParsedLongest, ending.Token));
         }
         catch (OperationCanceledException) when (!aborted.IsCancellationRequested)
         {

@@ -11,10 +11,10 @@ internal static class ResetControl
 
     public static void MapReset(this RouteGroupBuilder control) => control.MapPost("/reset", ResetAsync).Describe(() => ResetDocs.Reset);
 
-    private static async Task<ControlResult<IndexResponse>> ResetAsync(ControlBody body, ClusterResets resets) =>
+    private static async Task<ControlResult<IndexResponse>> ResetAsync(ControlBody body, ResetSeeds seeds, StateReplacer replacer) =>
         ControlBody.ParseObject(body.Bytes, body.Errors, Rules) is { } request
-            && resets.ReadSeed(request.Seed, body.Errors) is { } seed
+            && seeds.ReadSeed(request.Seed, body.Errors) is { } seed
             && body.Errors.Count == 0
-            ? new IndexResponse(await resets.ResetAsync(request.ToOverrides(), seed))
+            ? new IndexResponse(await replacer.ResetAsync(request.ToOverrides(), seed))
             : new ControlError(body.Errors);
 }

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -23,19 +24,21 @@ internal static class SnapshotControl
 
     private static IResult Show(SnapshotPath path, HttpRequest request, NamedSnapshots snapshots) =>
         snapshots.Find(path.Name).Succeeded(out var snapshot, out var error)
-            ? StateControl.Export(request.Query, snapshot.Export)
+            ? StateControl.Export(request.Query, snapshot.State)
             : new ControlError(error);
 
     private static async Task<ControlResult<SnapshotView>> SaveAsync(
-        SnapshotPath path, ControlBody<NoRequest> _, NamedSnapshots snapshots) =>
-        (await snapshots.SaveAsync(path.Name)).ToResult(SnapshotView.Of);
+        SnapshotPath path, ControlBody<NoRequest> _, NamedSnapshots snapshots, StateReplacer replacer) =>
+        snapshots.Add(await replacer.CaptureAsync(path.Name)).ToResult(SnapshotView.Of);
 
     private static async Task<ControlResult<IndexResponse>> RestoreAsync(
-        SnapshotPath path, ControlBody<RestoreRequest> body, NamedSnapshots snapshots) =>
-        (await (body.Value.AsNomad ? snapshots.RestoreAsNomadAsync(path.Name) : snapshots.RestoreAsync(path.Name))).ToResult();
+        SnapshotPath path, ControlBody<RestoreRequest> body, NamedSnapshots snapshots, StateReplacer replacer) =>
+        snapshots.Find(path.Name).Succeeded(out var snapshot, out var error)
+            ? new IndexResponse(await (body.Value.AsNomad ? replacer.RestoreAsNomadAsync(snapshot) : replacer.RestoreAsync(snapshot)))
+            : error;
 
-    private static ControlResult<IndexResponse> Remove(SnapshotPath path, NamedSnapshots snapshots) =>
-        snapshots.Remove(path.Name).ToResult();
+    private static ControlResult<IndexResponse> Remove(SnapshotPath path, NamedSnapshots snapshots, StateStore store) =>
+        snapshots.Remove(path.Name) is { } error ? error : new IndexResponse(store.Current.Index);
 }
 
 /// <summary>The body of POST /_emulator/snapshots/:name/restore, which can be missing.</summary>

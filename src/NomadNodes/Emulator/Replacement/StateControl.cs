@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -11,7 +12,7 @@ internal static class StateControl
 {
     public static void MapState(this RouteGroupBuilder control)
     {
-        control.MapGet("/state", (HttpRequest request, ClusterStates states) => Export(request.Query, states.Export))
+        control.MapGet("/state", (HttpRequest request, StateStore store) => Export(request.Query, store.Current))
             .Describe(() => StateDocs.Export);
         control.MapPut("/state", ImportAsync).Describe(() => StateDocs.Import);
     }
@@ -19,15 +20,15 @@ internal static class StateControl
     /// <summary>
     /// Responds with an exported state. Secrets are included only on request, because documents are stored in files and shared with others.
     /// </summary>
-    public static IResult Export(IQueryCollection query, Func<bool, StateDocument> export) => query["secrets"].ToString() switch
+    public static IResult Export(IQueryCollection query, Snapshot state) => query["secrets"].ToString() switch
     {
         ("" or "true" or "false") and var secrets =>
-            TypedResults.Json(export(secrets == "true"), ModelJson.Default.StateDocument, "application/json"),
+            TypedResults.Json(ExportedState.ToDocument(state, secrets == "true"), ModelJson.Default.StateDocument, "application/json"),
         _ => new ControlError(["secrets: is not true or false."]),
     };
 
-    private static async Task<ControlResult<IndexResponse>> ImportAsync(ControlBody body, ClusterStates states) =>
+    private static async Task<ControlResult<IndexResponse>> ImportAsync(ControlBody body, StateReplacer replacer) =>
         StateDocumentReader.Read(body.Bytes, body.Errors) is { } document
-            ? new IndexResponse(await states.ImportAsync(document))
+            ? new IndexResponse(await replacer.ImportAsync(document))
             : new ControlError(body.Errors);
 }

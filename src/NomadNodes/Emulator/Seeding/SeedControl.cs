@@ -15,7 +15,7 @@ internal static class SeedControl
         control.MapGet("/schema/seed.json", GetSchema).Describe(() => SeedDocs.Schema);
     }
 
-    private static ControlResult<SeedList> List(ClusterResets resets) => new SeedList(resets.SeedNames, resets.DefaultSeed);
+    private static ControlResult<SeedList> List(ResetSeeds seeds) => new SeedList(seeds.SeedNames, seeds.DefaultSeed);
 
     private static FileStreamHttpResult GetSchema() =>
         TypedResults.Stream(EmbeddedFiles.Open("NomadNodes.Seeds.seed.schema.json"), "application/schema+json");

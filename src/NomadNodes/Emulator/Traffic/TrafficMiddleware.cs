@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -10,8 +11,13 @@ namespace NomadNodes.Emulator;
 /// paths and requests of the fixture are excluded, because they do not belong to the system under test.
 /// </summary>
 internal sealed class TrafficMiddleware(
-    RequestRecorder recorder, FaultRules faults, ClientCalls calls, OpenRequests open, SimulatedClock clock, ServerSettings settings)
-    : IMiddleware
+    RequestRecorder recorder,
+    FaultRules faults,
+    ClientCalls calls,
+    OpenRequests open,
+    StateStore store,
+    SimulatedClock clock,
+    ServerSettings settings) : IMiddleware
 {
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
@@ -20,6 +26,11 @@ internal sealed class TrafficMiddleware(
         {
             // Nomad: event streams do not count.
             context.Features.Get<ClientConnection>()?.SetCounted(request is { IsOfClient: true, Responder: not Responder.EventStream });
+        }
+
+        if (request is { IsToNomad: true, IsWrite: true })
+        {
+            store.RejectWritesAfterReset();
         }
 
         if (request.IsOfClient)

@@ -30,7 +30,6 @@ internal sealed class Cluster : IAsyncDisposable
         try
         {
             scope.ServiceProvider.GetRequiredService<ClusterOptionsAccessor>().Value = options;
-            options.Handover?.ApplyTo(scope.ServiceProvider);
             var cluster = new Cluster(scope);
             cluster.Lifecycle.StartSimulation();
             return cluster;

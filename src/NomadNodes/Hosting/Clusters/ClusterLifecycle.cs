@@ -19,6 +19,8 @@ internal sealed partial class ClusterLifecycle(
     ConditionChanges condition,
     RequestJournal journal,
     RunHistory history,
+    StateReplacer replacer,
+    FailedParts failed,
     ClusterLifetime lifetime,
     ILogger<FaultRules> faultLog) : IDisposable
 {
@@ -33,7 +35,8 @@ internal sealed partial class ClusterLifecycle(
     public void StartSimulation()
     {
         agents.Changed = simulation.OnAgentChanged;
-        store.Observe(new CommitObservers(agents, simulation), history);
+        replacer.Begin(options.Handover);
+        store.Observe(new StateObservers(failed, history, agents, simulation));
         simulation.Start();
     }
 

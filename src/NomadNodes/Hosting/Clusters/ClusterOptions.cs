@@ -1,4 +1,5 @@
 using NomadNodes.Settings;
+using NomadNodes.State;
 
 namespace NomadNodes.Hosting;
 
@@ -7,7 +8,7 @@ namespace NomadNodes.Hosting;
 /// <param name="Settings">The validated settings.</param>
 /// <param name="Followed">The provider of the cluster's time, or null to use the clock of the settings.</param>
 /// <param name="Handover">What the cluster takes over in a restart, or null.</param>
-internal sealed record ClusterOptions(string Name, ServerSettings Settings, TimeProvider? Followed, Handover? Handover = null);
+internal sealed record ClusterOptions(string Name, ServerSettings Settings, TimeProvider? Followed, SavedParts? Handover = null);
 
 /// <summary>Passes the options of a cluster into its scope.</summary>
 internal sealed class ClusterOptionsAccessor

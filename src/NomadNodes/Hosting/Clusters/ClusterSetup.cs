@@ -1,9 +1,11 @@
 using Microsoft.Extensions.DependencyInjection;
+using NomadNodes.Agent;
 using NomadNodes.Authentication;
 using NomadNodes.Emulator;
 using NomadNodes.Http;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
@@ -27,7 +29,31 @@ internal static class ClusterSetup
         .AddClusterSettings()
         .AddTimeAndIds(server)
         .AddState(server)
-        .AddTraffic(server);
+        .AddTraffic(server)
+        .AddStatefulServices();
+
+    // They are told of a replacement in this order. The clock and the mode come early, because others read them.
+    private static IServiceCollection AddStatefulServices(this IServiceCollection services) => services
+        .AddStateful<FailedParts>()
+        .AddStateful<SimulatedClock>()
+        .AddStateful<ModeKeeper>()
+        .AddStateful<ClusterLifetime>()
+        .AddStateful<IdSequence>()
+        .AddStateful<NodeAgentStates>()
+        .AddStateful<SigningKey>()
+        .AddStateful<AgentSelf>()
+        .AddStateful<AgentSchedulers>()
+        .AddStateful<RequestCounters>()
+        .AddStateful<FaultRules>()
+        .AddStateful<ConditionChanges>()
+        .AddStateful<RequestJournal>()
+        .AddStateful<OpenRequests>()
+        .AddStateful<ServiceWait>()
+        .AddStateful<RunHistory>()
+        .AddStateful<NamedSnapshots>();
+
+    private static IServiceCollection AddStateful<T>(this IServiceCollection services)
+        where T : class, IStatefulService => services.AddScoped<IStatefulService>(static cluster => cluster.Get<T>());
 
     private static IServiceCollection AddClusterSettings(this IServiceCollection services) => services
         .AddScoped<ClusterOptionsAccessor>()
@@ -43,13 +69,13 @@ internal static class ClusterSetup
     private static IServiceCollection AddTimeAndIds(this IServiceCollection services, ServerOptions server) => services
         .AddScoped(cluster => new SimulatedClock(cluster.Settings().Clock, server.Time, cluster.Get<ClusterOptions>().Followed))
         .AddKeyedScoped<TimeProvider>(ClusterTimeAttribute.ServiceKey, static (cluster, _) => cluster.Get<SimulatedClock>())
-        .AddScoped<IResettableClock>(static cluster => cluster.Get<SimulatedClock>())
         .AddScoped(static cluster => new SeededRandom(cluster.Settings().Simulation.Seed))
         .AddScoped<Func<Guid>>(static cluster => cluster.Get<SeededRandom>().NewId)
         .AddScoped<ClusterLifetime>();
 
     private static IServiceCollection AddState(this IServiceCollection services, ServerOptions server) => services
         .AddScoped(cluster => new EventLog(cluster.Settings().Events.BufferSize, server.StreamTime))
+        .AddScoped<FailedParts>()
         .AddScoped<StateOpener>()
         .AddScoped(static cluster => cluster.Get<StateOpener>().Open())
         .AddScoped(cluster => new BlockingQuery(

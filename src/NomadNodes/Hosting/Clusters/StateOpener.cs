@@ -43,11 +43,7 @@ internal sealed class StateOpener(
         var errors = new DocumentErrors();
         var seed = seeds.Read(settings.Seed, errors) ?? throw new SettingsException(errors);
         SeedCatalog.LogWarnings(errors, logs);
-        if (seed.Index is { } index)
-        {
-            random.BeginAt(index);
-        }
-
+        IdSequence.BeginForSeed(random, seed);
         return SeededState.Create(seed, fresh, clock, random.NewId, settings, settings.AgentFile.Scheduler);
     }
 

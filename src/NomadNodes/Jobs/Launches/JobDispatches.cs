@@ -9,7 +9,7 @@ namespace NomadNodes.Jobs;
 
 /// <summary>Launches parameterized jobs: each dispatch runs a copy of the job as its child.</summary>
 /// <param name="newId">Generates the IDs of evaluations and children.</param>
-/// <param name="limits">The limits for jobs, or null for Nomad's defaults.</param>
+/// <param name="limits">The limits for jobs.</param>
 internal sealed class JobDispatches(StateStore store, Func<Guid> newId, JobLimits limits)
 {
     private const int MaxPayloadBytes = 16 * 1024;

@@ -9,7 +9,7 @@ namespace NomadNodes.Jobs;
 /// <summary>Runs the scheduler for a registration without storing anything.</summary>
 /// <param name="clock">The clock of the cluster.</param>
 /// <param name="random">Generates the IDs of evaluations and decides between equal nodes.</param>
-/// <param name="capabilities">The features of the cluster that jobs can use, or null for Nomad's defaults.</param>
+/// <param name="capabilities">The features of the cluster that jobs can use.</param>
 internal sealed class JobPlans(
     StateStore store, [ClusterTime] TimeProvider clock, SeededRandom random, ServerCapabilities capabilities, ClusterLifetime lifetime)
 {

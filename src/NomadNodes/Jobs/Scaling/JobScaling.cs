@@ -10,7 +10,7 @@ namespace NomadNodes.Jobs;
 
 /// <summary>Changes the counts of task groups, and keeps the notes of autoscalers.</summary>
 /// <param name="newId">Generates the IDs of evaluations.</param>
-/// <param name="limits">The limits for jobs, or null for Nomad's defaults.</param>
+/// <param name="limits">The limits for jobs.</param>
 internal sealed class JobScaling(StateStore store, Func<Guid> newId, JobLimits limits)
 {
     /// <summary>Nomad: the job, its evaluation and the scaling event take an index each.</summary>

@@ -9,7 +9,7 @@ internal static class JobValidation
     private const long LowestPriority = 1;
 
     /// <param name="job">Canonical.</param>
-    /// <param name="capabilities">Null: a cluster with Nomad's defaults.</param>
+    /// <param name="capabilities">The features of the cluster that jobs can use.</param>
     /// <param name="oversubscribes">Whether tasks can use more memory than they reserve.</param>
     public static ValidationErrors Validate(Job job, ServerCapabilities capabilities, bool oversubscribes = false)
     {

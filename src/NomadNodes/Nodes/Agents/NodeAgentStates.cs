@@ -9,7 +9,7 @@ namespace NomadNodes.Nodes;
 /// again, and are part of snapshots. A restart discards them. They change only inside writes, so that no change comes after the removal
 /// of the node. Reads are thread-safe.
 /// </summary>
-internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommitObserver
+internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommitObserver, IStatefulService
 {
     private readonly ConcurrentDictionary<UuidKey, NodeAgentState> _states = new();
 
@@ -18,6 +18,9 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
 
     /// <summary>Gets the number of nodes whose agent state differs from the default.</summary>
     public int Count => _states.Count;
+
+    /// <summary>Gets the nodes whose agent state differs from the default, in the order of their IDs.</summary>
+    public IEnumerable<UuidKey> Ids => _states.Keys.Order();
 
     public NodeAgentState Of(UuidKey id) => _states.GetValueOrDefault(id, NodeAgentState.Default);
 
@@ -65,27 +68,24 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
         Change(id, state => state with { Since = now });
     }
 
-    public void Clear() => _states.Clear();
-
     /// <summary>Gets a copy of the states that differ from the default.</summary>
     public IReadOnlyDictionary<UuidKey, NodeAgentState> ToDictionary() => new Dictionary<UuidKey, NodeAgentState>(_states);
 
-    /// <summary>Replaces all states. Call <see cref="NotifyAll"/> afterwards.</summary>
-    public void Restore(IEnumerable<KeyValuePair<UuidKey, NodeAgentState>> states)
-    {
-        _states.Clear();
-        foreach (var (id, state) in states)
-        {
-            _states[id] = state;
-        }
-    }
+    public object? SaveFor(ReplacementKind kind) => kind is ReplacementKind.Restore ? new SavedAgents([.. _states]) : null;
 
-    /// <summary>Calls <see cref="Changed"/> for every agent.</summary>
-    public void NotifyAll()
+    /// <summary>The agents go on after a restore as Nomad, because they are not part of the servers' state.</summary>
+    public void OnReplaced(Replacement replacement)
     {
-        foreach (var id in _states.Keys)
+        var now = clock.GetUtcNow();
+        KeyValuePair<UuidKey, NodeAgentState>[] next = replacement.Kind is ReplacementKind.RestoreAsNomad
+            ? [.. _states.Where(agent => replacement.State.Nodes.Find(agent.Key) is not null)]
+            : replacement.Saved.Find<SavedAgents>()?.States ?? [];
+        // Unless the clock has returned to the time of the snapshot, a silence begins again.
+        var hasJumped = replacement.Kind is ReplacementKind.Restore && replacement.Saved.Time != now;
+        _states.Clear();
+        foreach (var (id, state) in next)
         {
-            Changed?.Invoke(id);
+            _states[id] = hasJumped && state.Silent ? state with { Since = now } : state;
         }
     }
 
@@ -111,11 +111,6 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
         }
     }
 
-    /// <summary>The code that replaces the state also sets the states of the agents.</summary>
-    public void OnReplaced(Snapshot snapshot)
-    {
-    }
-
     private void Change(UuidKey id, Func<NodeAgentState, NodeAgentState> change)
     {
         var before = Of(id);
@@ -128,4 +123,6 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
         _states[id] = after;
         Changed?.Invoke(id);
     }
+
+    private sealed record SavedAgents(KeyValuePair<UuidKey, NodeAgentState>[] States);
 }

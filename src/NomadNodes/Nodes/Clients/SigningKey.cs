@@ -9,17 +9,18 @@ namespace NomadNodes.Nodes;
 /// The key with which the cluster signs tokens. It is generated when it is first used, because that takes some time, and exists as long as
 /// the process. Only its ID is part of the state.
 /// </summary>
-internal sealed class SigningKey(StateStore store, ClusterLifetime lifetime) : IDisposable
+internal sealed class SigningKey(StateStore store, ClusterLifetime lifetime) : IStatefulService
 {
     private const int Bits = 2048;
 
-    private readonly Timestamp _created = Timestamp.FromDateTimeOffset(lifetime.StartedAt);
-    private readonly Lazy<RSA> _key = new(() => RSA.Create(Bits));
+    private Lazy<KeyPair> _key = new(Generate);
+
+    private long CreateTime => Timestamp.FromDateTimeOffset(lifetime.StartedAt).ToUnixNanoseconds();
 
     /// <summary>Writes the public key as a JSON Web Key Set.</summary>
     public byte[] ToKeySet()
     {
-        var key = _key.Value.ExportParameters(includePrivateParameters: false);
+        var key = _key.Value.Parameters;
         return WireBytes.Of((Id: store.Current.Identity.SigningKeyId, Key: key), static (w, set) =>
         {
             w.BeginObject();
@@ -41,7 +42,7 @@ internal sealed class SigningKey(StateStore store, ClusterLifetime lifetime) : I
     /// <summary>Writes the list of root keys, which describes the key and does not contain it.</summary>
     /// <param name="index">The index at which the key was generated.</param>
     public byte[] ToList(ulong index) =>
-        WireBytes.Of((Id: store.Current.Identity.SigningKeyId, Created: _created.ToUnixNanoseconds(), Index: index), static (w, key) =>
+        WireBytes.Of((Id: store.Current.Identity.SigningKeyId, Created: CreateTime, Index: index), static (w, key) =>
         {
             w.BeginArray();
             w.BeginObject();
@@ -61,16 +62,22 @@ internal sealed class SigningKey(StateStore store, ClusterLifetime lifetime) : I
     {
         var header = Encoding.UTF8.GetBytes($$"""{"alg":"RS256","kid":"{{store.Current.Identity.SigningKeyId}}","typ":"JWT"}""");
         var text = $"{ToBase64Url(header)}.{ToBase64Url(claims)}";
-        return $"{text}.{ToBase64Url(_key.Value.SignData(Encoding.ASCII.GetBytes(text), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1))}";
+        using var rsa = RSA.Create(_key.Value.Parameters);
+        return $"{text}.{ToBase64Url(rsa.SignData(Encoding.ASCII.GetBytes(text), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1))}";
     }
 
-    public void Dispose()
+    /// <summary>The key outlives a restart, like its ID, so that the tokens that it has signed stay valid.</summary>
+    public object? SaveFor(ReplacementKind kind) => kind is ReplacementKind.Restart && _key.IsValueCreated ? _key.Value : null;
+
+    public void OnReplaced(Replacement replacement) => _key = replacement.Saved.Find<KeyPair>() is { } saved ? new(saved) : _key;
+
+    private static KeyPair Generate()
     {
-        if (_key.IsValueCreated)
-        {
-            _key.Value.Dispose();
-        }
+        using var rsa = RSA.Create(Bits);
+        return new KeyPair(rsa.ExportParameters(includePrivateParameters: true));
     }
 
     private static string ToBase64Url(ReadOnlySpan<byte> bytes) => System.Buffers.Text.Base64Url.EncodeToString(bytes);
+
+    private sealed record KeyPair(RSAParameters Parameters);
 }

@@ -1,5 +1,3 @@
-using NomadNodes.Storage;
-
 namespace NomadNodes.Simulation;
 
 /// <summary>
@@ -11,7 +9,7 @@ internal sealed class ClockFollower : IDisposable
     // The interval for reading the time of a provider whose timers do not follow its time.
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan LongestSleep = TimeSpan.FromDays(1);
-    // The delay after a failed write. It uses real time, because the disk does not depend on the cluster's clock.
+    // The delay after a failed step. It uses real time, because the disk does not depend on the cluster's clock.
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
     private readonly TimeProvider _followed;
@@ -40,7 +38,7 @@ internal sealed class ClockFollower : IDisposable
         {
             await _driver.CatchUpAsync(_followed, cancellation);
         }
-        catch (StorageException)
+        catch (Exception error) when (error is not (OperationCanceledException or ObjectDisposedException))
         {
             // The simulation has logged the exception and will try again. The request uses the state that was saved.
         }
@@ -102,12 +100,13 @@ internal sealed class ClockFollower : IDisposable
                 await _driver.CatchUpAsync(_followed, _ending.Token);
             }
         }
-        catch (StorageException)
-        {
-            await Task.Delay(RetryDelay, _ending.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
         catch (Exception error) when (error is OperationCanceledException or ObjectDisposedException)
         {
+        }
+        catch (Exception)
+        {
+            // A step has failed. The simulation has logged that, and will try again.
+            await Task.Delay(RetryDelay, _ending.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         if (!_ending.IsCancellationRequested)

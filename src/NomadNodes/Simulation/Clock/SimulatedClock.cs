@@ -1,4 +1,5 @@
 using NomadNodes.Settings;
+using NomadNodes.State;
 
 namespace NomadNodes.Simulation;
 
@@ -7,7 +8,7 @@ namespace NomadNodes.Simulation;
 /// one queue, ordered by time and then by the order in which they were scheduled. A running clock sleeps until the next entry is due. A
 /// clock that stands still runs entries only while it is advanced (<see cref="ClockDriver"/>), except for those that are already due.
 /// </summary>
-internal sealed class SimulatedClock : TimeProvider, IResettableClock, IDisposable
+internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposable
 {
     // Timers are limited to about 49 days, so a longer sleep consists of several.
     private static readonly TimeSpan LongestSleep = TimeSpan.FromDays(1);
@@ -157,10 +158,11 @@ internal sealed class SimulatedClock : TimeProvider, IResettableClock, IDisposab
         }
     }
 
+    /// <summary>Gets the time that a reset would set, for data that is created before the reset.</summary>
     public TimeProvider ResetTime() => new FixedTime(InitialUtc);
 
     /// <summary>
-    /// Restores the clock of the settings. Only this method can set the date back. The time until scheduled callbacks does not change.
+    /// Restores the clock of the settings. The time until scheduled callbacks does not change.
     /// </summary>
     public void Reset()
     {
@@ -173,22 +175,22 @@ internal sealed class SimulatedClock : TimeProvider, IResettableClock, IDisposab
         }
     }
 
-    public DateTimeOffset Now => GetUtcNow();
+    public object? SaveFor(ReplacementKind kind) => IsFollowing ? null : new SavedClock(Mode, Scale, _real.GetUtcNow());
 
-    public DateTimeOffset? ManualTime => _rate is { Mode: ClockMode.Manual } rate && !IsFollowing ? UtcAt(rate, RealTicks) : null;
-
-    public bool ReturnTo(DateTimeOffset? time)
+    /// <summary>A restore sets a manual clock back to the time of a manual clock. After a restart, every clock continues.</summary>
+    public void OnReplaced(Replacement replacement)
     {
-        lock (_lock)
+        switch (replacement.Kind, replacement.Saved.Find<SavedClock>(), replacement.Saved.Time)
         {
-            if (time is not { } utc || Mode is not ClockMode.Manual || IsFollowing)
-            {
-                return false;
-            }
-
-            Epoch++;
-            _rate = _rate with { Utc = utc };
-            return true;
+            case (ReplacementKind.Reset, _, _):
+                Reset();
+                break;
+            case (ReplacementKind.Restore, { Mode: ClockMode.Manual }, { } time) when Mode is ClockMode.Manual && !IsFollowing:
+                JumpTo(time, Mode, Scale);
+                break;
+            case (ReplacementKind.Restart, { } saved, { } time):
+                JumpTo(time + saved.PassedUntil(_real.GetUtcNow()), saved.Mode, saved.Scale);
+                break;
         }
     }
 
@@ -288,6 +290,17 @@ internal sealed class SimulatedClock : TimeProvider, IResettableClock, IDisposab
         SetAlarm();
     }
 
+    private void JumpTo(DateTimeOffset utc, ClockMode mode, double scale)
+    {
+        lock (_lock)
+        {
+            Epoch++;
+            var real = RealTicks;
+            _rate = _rate with { Mode = ClockMode.Manual, RealTicks = real, Ticks = _rate.TicksAt(real), Utc = utc };
+            Continue(_rate with { Mode = mode, Scale = scale });
+        }
+    }
+
     private void MoveTo(long ticks)
     {
         var by = ticks - _rate.Ticks;
@@ -358,6 +371,13 @@ internal sealed class SimulatedClock : TimeProvider, IResettableClock, IDisposab
         var sleep = _rate.RealTimeUntil(due, realTicks);
         // Timers use whole milliseconds and would ignore the fraction.
         return sleep > LongestSleep ? LongestSleep : TimeSpan.FromMilliseconds(Math.Ceiling(sleep.TotalMilliseconds));
+    }
+
+    private sealed record SavedClock(ClockMode Mode, double Scale, DateTimeOffset RealTime)
+    {
+        public TimeSpan PassedUntil(DateTimeOffset realTime) =>
+            Mode is ClockMode.Manual || realTime < RealTime ? TimeSpan.Zero
+            : (realTime - RealTime) * (Mode is ClockMode.Scaled ? Scale : 1);
     }
 }
 

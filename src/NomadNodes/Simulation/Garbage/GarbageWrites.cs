@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using NomadNodes.Errors;
 using NomadNodes.Scheduling;
 using NomadNodes.State;
 
@@ -54,6 +55,10 @@ internal sealed partial class GarbageRequests(GarbageWrites garbage, ILogger<Gar
         try
         {
             await garbage.CollectAsync(GarbageThresholds.Forced);
+        }
+        catch (WaitFailedException)
+        {
+            // A reset has come first.
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {

@@ -10,6 +10,7 @@ namespace NomadNodes.Emulator;
 /// </summary>
 internal sealed class ConditionChanges(
     CurrentCondition current, StateStore store, SimulatedClock clock, SimulationLoop simulation, HeldRequests held, OpenWatches watches)
+    : IStatefulService
 {
     private readonly Lock _lock = new();
     private DueEntry[] _phases = [];
@@ -72,19 +73,17 @@ internal sealed class ConditionChanges(
         }
     });
 
-    /// <summary>Records that the indexes have gone back. That is a condition until the next write.</summary>
-    /// <param name="index">The highest index before the restore.</param>
-    public void OnRestored(ulong index) => Volatile.Write(ref _restoredAt, index);
-
-    /// <summary>Clears the condition. Only the writer calls this method.</summary>
-    public void Reset()
+    /// <summary>Only a reset clears the condition. That the indexes have gone back is a condition until the next write.</summary>
+    public void OnReplaced(Replacement replacement)
     {
         lock (_lock)
         {
-            // A write of the previous test must not land in the new state.
-            held.Fail();
-            Volatile.Write(ref _restoredAt, 0);
-            Apply(ServerCondition.Healthy);
+            Volatile.Write(ref _restoredAt, replacement.Kind is ReplacementKind.RestoreAsNomad ? replacement.State.Index : 0);
+            if (replacement.Kind is ReplacementKind.Reset)
+            {
+                held.Fail();
+                Apply(ServerCondition.Healthy);
+            }
         }
     }
 

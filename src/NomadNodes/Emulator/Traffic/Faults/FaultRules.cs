@@ -1,6 +1,7 @@
 using System.Globalization;
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -9,7 +10,7 @@ namespace NomadNodes.Emulator;
 /// </summary>
 /// <param name="draw">Returns a pseudo-random number from 0 to 1 (exclusive) for a key and a number.</param>
 /// <param name="time">The real time, which delays use.</param>
-internal sealed class FaultRules(Func<UuidKey, long, double> draw, TimeProvider time)
+internal sealed class FaultRules(Func<UuidKey, long, double> draw, TimeProvider time) : IStatefulService
 {
     /// <summary>The maximum number of rules.</summary>
     public const int MaxRules = 100;
@@ -71,6 +72,14 @@ internal sealed class FaultRules(Func<UuidKey, long, double> draw, TimeProvider 
         lock (_lock)
         {
             Put([]);
+        }
+    }
+
+    public void OnReplaced(Replacement replacement)
+    {
+        if (replacement.Kind is ReplacementKind.Reset)
+        {
+            Reset();
         }
     }
 

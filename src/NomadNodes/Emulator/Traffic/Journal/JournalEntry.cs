@@ -18,6 +18,8 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
 
     private const int None = -1;
 
+    // An entry that has ended is plain data, so that it can outlive its server.
+    private volatile RequestJournal? _journal = journal;
     private HttpResponse? _response = response;
     private volatile JournalBody? _body;
     private volatile string? _index;
@@ -56,14 +58,14 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
     public void Take(ReadOnlyMemory<byte> body)
     {
         _body = JournalBody.Of(body);
-        journal.NotifyWaiters();
+        _journal?.NotifyWaiters();
     }
 
     /// <summary>Records the status and the index immediately before the response is sent.</summary>
     public void Respond()
     {
         // The object is released, because the server uses it again for the next request of the connection.
-        if (Interlocked.Exchange(ref _response, null) is not { } response)
+        if (Interlocked.Exchange(ref _response, null) is not { } response || _journal is not { } journal)
         {
             return;
         }
@@ -88,10 +90,23 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
     /// <summary>Completes the entry.</summary>
     public void End()
     {
+        if (_journal is not { } journal)
+        {
+            return;
+        }
+
         Volatile.Write(ref _duration, journal.ElapsedSince(request.Started).Ticks);
         // A response without a body begins only after this call, but its status is already final.
         Respond();
+        _journal = null;
         journal.NotifyWaiters();
+    }
+
+    /// <summary>Completes the entry of a request that the stop of the server has not waited for.</summary>
+    public void Abandon()
+    {
+        RecordNoResponse();
+        End();
     }
 }
 

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -9,7 +10,7 @@ namespace NomadNodes.Emulator;
 /// </summary>
 /// <param name="capacity">The maximum number of requests, or 0 to disable the journal.</param>
 /// <param name="time">The real time.</param>
-internal sealed class RequestJournal(int capacity, TimeProvider time)
+internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefulService
 {
     // Longer request targets are truncated. They are not useful, and can have a length of a megabyte.
     public const int LongestTarget = 8 * 1024;
@@ -89,13 +90,35 @@ internal sealed class RequestJournal(int capacity, TimeProvider time)
         }
     }
 
-    /// <summary>Takes over the entries of the server before its restart. Both journals have the same capacity.</summary>
-    public void Continue(RequestJournal earlier)
+    public object? SaveFor(ReplacementKind kind)
     {
-        lock (_lock)
+        if (kind is not ReplacementKind.Restart)
         {
-            earlier._ring.CopyTo(_ring, 0);
-            (_first, _last, _dropped) = (earlier._first, earlier._last, earlier._dropped);
+            return null;
+        }
+
+        var (entries, page) = Copy();
+        Array.ForEach(entries, entry => entry.Abandon());
+        return page with { Entries = entries };
+    }
+
+    /// <summary>The journal is evidence for the verdicts of a test, so only a reset clears it.</summary>
+    public void OnReplaced(Replacement replacement)
+    {
+        if (replacement.Kind is ReplacementKind.Reset)
+        {
+            Clear();
+        }
+        else if (replacement.Saved.Find<JournalPage>() is { } earlier)
+        {
+            lock (_lock)
+            {
+                (_first, _last, _dropped) = (earlier.First, earlier.Last, earlier.Dropped);
+                foreach (var entry in earlier.Entries)
+                {
+                    _ring[entry.Sequence % capacity] = entry;
+                }
+            }
         }
     }
 

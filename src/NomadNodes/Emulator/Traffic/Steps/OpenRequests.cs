@@ -7,7 +7,7 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>Knows which requests of the service under test have not ended, and whether it polls. This type is thread-safe.</summary>
-internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
+internal sealed class OpenRequests(StateStore store, SimulatedClock clock) : IStatefulService
 {
     // These limit the memory for a client that reads many different things while nothing changes.
     private const int MaxTargets = 20_000;
@@ -21,12 +21,13 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
     private volatile Task _step = Task.CompletedTask;
     private long _begun;
     private long _ended;
+    private volatile int _replacements;
 
     public long Begun => Volatile.Read(ref _begun);
 
     public long Ended => Volatile.Read(ref _ended);
 
-    public Moment Now => new(store.Current.Index, clock.GetTimestamp());
+    public Moment Now => new(store.Current.Index, clock.GetTimestamp(), _replacements);
 
     /// <summary>Gets whether the service has sent the same request twice without an effect since the last change.</summary>
     public bool IsPolling => Volatile.Read(ref _repeatedAt) == Now;
@@ -51,6 +52,9 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
             done.SetResult();
         }
     }
+
+    /// <summary>What the service has read of the earlier state does not show that it waits for this one.</summary>
+    public void OnReplaced(Replacement replacement) => _replacements++;
 
     /// <summary>Counts the streams that have begun.</summary>
     public int CountStreams()
@@ -117,4 +121,5 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock)
 }
 
 /// <summary>A state of the cluster at a time of its clock.</summary>
-internal sealed record Moment(ulong Index, long Timestamp);
+/// <param name="Replacements">Tells states apart that have the same index.</param>
+internal sealed record Moment(ulong Index, long Timestamp, int Replacements);

@@ -9,6 +9,7 @@ namespace NomadNodes.Emulator;
 /// have seen the last change. What the service does between two requests is not visible, so unclear cases take a pause.
 /// </summary>
 internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking, HeldRequests held, StateStore store, ClockDriver driver)
+    : IStatefulService
 {
     // Only a query that begins to wait is signalled. Everything else is rare, and is found by looking again.
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(5);
@@ -45,6 +46,18 @@ internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking,
 
             await rested.WaitAsync(LookInterval, _real, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             cancellation.ThrowIfCancellationRequested();
+        }
+    }
+
+    /// <summary>After a reset, the service of the next test has not waited yet, and its silence counts from its first step.</summary>
+    public void OnReplaced(Replacement replacement)
+    {
+        if (replacement.Kind is ReplacementKind.Reset)
+        {
+            lock (_lock)
+            {
+                (_lastWait, _pauseStart, _lastActivity) = (null, null, null);
+            }
         }
     }
 

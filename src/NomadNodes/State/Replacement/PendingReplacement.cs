@@ -25,15 +25,3 @@ internal sealed class PendingReplacement(Func<Snapshot, TimeProvider, Snapshot> 
 
     public override void Fail(Exception error) => _answer.TrySetException(error);
 }
-
-/// <summary>The effect of a replacement on blocking queries.</summary>
-internal enum ReplacementKind
-{
-    /// <summary>They return the new state at once, whatever its index is.</summary>
-    Reset,
-
-    /// <summary>
-    /// They run again, and continue to wait if the new index is not above theirs. Nomad: this happens after the restore of a snapshot.
-    /// </summary>
-    Restore,
-}

@@ -1,0 +1,155 @@
+using System.Text.Json;
+using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Emulator;
+
+public sealed class HistoryAfterReplacementTests : IAsyncLifetime
+{
+    private const string Restore = "/_emulator/snapshots/saved/restore";
+
+    private readonly TestServer _server = new(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
+    private string[] _nodes = [];
+
+    public async Task InitializeAsync()
+    {
+        await _server.InitializeAsync();
+        await _server.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 3}""");
+        _nodes = [.. (await _server.SendOkAsync("GET", "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("ID").GetString()!)];
+    }
+
+    public Task DisposeAsync() => _server.DisposeAsync();
+
+    [Theory]
+    [InlineData("restore")]
+    [InlineData("as Nomad")]
+    [InlineData("import")]
+    public async Task Outage_Counts_AfterAReplacementInTheMiddleOfADrain(string way)
+    {
+        await RegisterAsync("web", count: 3);
+        await AdvanceAsync("1m");
+        await DrainAsync(_nodes[0]);
+
+        await (await SaveAsync(way))();
+        await DrainAsync(_nodes[1]);
+        await DrainAsync(_nodes[2]);
+
+        var group = await GroupAsync("web");
+        Assert.Equal((0, "2m59s"), (group.GetProperty("Lowest").GetInt32(), group.GetProperty("TimeBelow").GetString()));
+    }
+
+    [Theory]
+    [InlineData("restore")]
+    [InlineData("import")]
+    public async Task StartOfAJob_IsNoOutage_AfterAReplacement(string way)
+    {
+        await RegisterAsync("web", count: 3);
+        var replace = await SaveAsync(way);
+        await AdvanceAsync("1m");
+
+        await replace();
+        await AdvanceAsync("1m");
+
+        Assert.Equal(3, (await GroupAsync("web")).GetProperty("Lowest").GetInt32());
+    }
+
+    [Fact]
+    public async Task TimeBelow_KeepsTheTimeBeforeARestoreThatSetsTheClockBack()
+    {
+        await RegisterAsync("web", count: 3);
+        await AdvanceAsync("1m");
+        var restore = await SaveAsync("restore");
+        await DrainAsync(_nodes[0]);
+
+        await restore();
+
+        Assert.Equal("59s", (await GroupAsync("web")).GetProperty("TimeBelow").GetString());
+    }
+
+    [Theory]
+    [InlineData("restore")]
+    [InlineData("as Nomad")]
+    [InlineData("import")]
+    public async Task Removal_HasTheDrainOfTheReplacedState(string way)
+    {
+        await DrainAsync(_nodes[0]);
+        var replace = await SaveAsync(way);
+        await DrainAsync(_nodes[1]);
+        await _server.SendOkAsync("PUT", $"/v1/node/{_nodes[0]}/eligibility", """{"Eligibility": "eligible"}""");
+
+        await replace();
+
+        Assert.Equal((true, false), (await PurgeAsync(_nodes[0]), await PurgeAsync(_nodes[1])));
+    }
+
+    [Fact]
+    public async Task Removal_HasTheDrainFromBeforeAClear()
+    {
+        await DrainAsync(_nodes[0]);
+
+        await _server.SendOkAsync("DELETE", "/_emulator/history");
+
+        Assert.Equal((true, false), (await PurgeAsync(_nodes[0]), await PurgeAsync(_nodes[1])));
+    }
+
+    [Fact]
+    public async Task Limit_DropsTheOldestGroupsWithoutAJob_HoweverTheyWereRemoved()
+    {
+        var restore = await SaveAsync("restore");
+        for (var i = 0; i < 2; i++)
+        {
+            await RegisterAsync("web", count: 0);
+            await _server.SendOkAsync("DELETE", "/v1/job/web?purge=true");
+        }
+
+        await RegisterAsync("restored", count: 0, groups: 5000);
+        await restore();
+        await RegisterAsync("web", count: 1);
+        await RegisterAsync("purged", count: 0, groups: 5002);
+        await _server.SendOkAsync("DELETE", "/v1/job/purged?purge=true");
+
+        var history = await _server.SendOkAsync("GET", "/_emulator/history");
+        Assert.Equal((10_001, 2), (history.GetProperty("Groups").GetArrayLength(), history.GetProperty("DroppedGroups").GetInt32()));
+        Assert.Equal(1, (await GroupAsync("web")).GetProperty("Count").GetInt32());
+    }
+
+    /// <summary>Returns what brings the present state back.</summary>
+    private async Task<Func<Task>> SaveAsync(string way)
+    {
+        var exported = (await _server.SendOkAsync("GET", "/_emulator/state")).GetRawText();
+        await _server.SendOkAsync("PUT", "/_emulator/snapshots/saved");
+        return () => way == "import"
+            ? _server.SendOkAsync("PUT", "/_emulator/state", exported)
+            : _server.SendOkAsync("POST", Restore, JsonSerializer.Serialize(new { AsNomad = way == "as Nomad" }));
+    }
+
+    private async Task RegisterAsync(string id, int count, int groups = 1)
+    {
+        var tasks = new[] { new { Name = "t", Driver = "docker" } };
+        var job = new
+        {
+            ID = id,
+            Constraints = new[] { new { Operand = "distinct_hosts" } },
+            TaskGroups = Enumerable.Range(0, groups).Select(i => new { Name = $"g{i}", Count = count, Tasks = tasks }),
+        };
+        await _server.SendOkAsync("PUT", "/v1/jobs", JsonSerializer.Serialize(new { Job = job }));
+    }
+
+    private async Task DrainAsync(string node)
+    {
+        await _server.SendOkAsync("PUT", $"/v1/node/{node}/drain", """{"DrainSpec": {"Deadline": -1}}""");
+        await AdvanceAsync("1m");
+    }
+
+    private async Task<bool> PurgeAsync(string node)
+    {
+        await _server.SendOkAsync("PUT", $"/v1/node/{node}/purge");
+        var changes = (await _server.SendOkAsync("GET", "/_emulator/history")).GetProperty("Changes").EnumerateArray();
+        return changes.Last().GetProperty("Drained").GetBoolean();
+    }
+
+    private async Task AdvanceAsync(string by) => await _server.SendOkAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
+
+    private async Task<JsonElement> GroupAsync(string job) => (await _server.SendOkAsync("GET", "/_emulator/history"))
+        .GetProperty("Groups").EnumerateArray().Single(group => group.GetProperty("JobID").GetString() == job);
+}
