@@ -13,5 +13,12 @@ internal sealed class PathPattern(string pattern)
         StarGlob.Matches(pattern, path)
         || (path.Contains('%') && PercentText.IsValid(path) && StarGlob.Matches(pattern, PercentText.Decode(path, plusIsSpace: false)));
 
+    /// <summary>Checks whether a path with this start can match. One with escapes can, because its decoded form is not known.</summary>
+    public bool MayMatch(ReadOnlySpan<char> start)
+    {
+        var literal = pattern.AsSpan(0, pattern.Contains('*') ? pattern.IndexOf('*') : pattern.Length);
+        return start.Contains('%') || literal.StartsWith(start) || (literal.Length < pattern.Length && start.StartsWith(literal));
+    }
+
     public override string ToString() => pattern;
 }

@@ -26,6 +26,16 @@ internal readonly struct GoQuery
 
     internal bool IsEmpty => _pairs is null;
 
+    /// <summary>Gets the decoded names and values in their order.</summary>
+    internal IEnumerable<(string Name, string Value)> Pairs
+    {
+        get
+        {
+            var text = _text;
+            return (_pairs ?? []).Select(pair => (pair.Name(text), pair.Value(text)));
+        }
+    }
+
     /// <summary>Parses the query of a request.</summary>
     /// <param name="target">The raw request target. The query starts after the first question mark.</param>
     internal static GoQuery Parse(string target)
@@ -165,6 +175,8 @@ internal readonly struct QueryPair
 
     internal bool IsNamed(string text, string name) =>
         _decodedName is null ? text.AsSpan(_start, _equals - _start).SequenceEqual(name) : _decodedName == name;
+
+    internal string Name(string text) => _decodedName ?? text[_start.._equals];
 
     internal string Value(string text) =>
         _equals == _end ? "" : PercentText.Decode(text.AsSpan((_equals + 1).._end), plusIsSpace: true);

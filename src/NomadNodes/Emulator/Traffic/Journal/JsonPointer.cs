@@ -28,6 +28,8 @@ internal sealed class JsonPointer
     /// <exception cref="InvalidOperationException">The string contains an unpaired surrogate.</exception>
     public static string TextOf(JsonElement value) => value.ValueKind == JsonValueKind.String ? value.GetString()! : value.GetRawText();
 
+    public IReadOnlyList<string> Steps => _steps;
+
     public JsonElement? FindOrNull(JsonElement root)
     {
         var at = root;
@@ -59,7 +61,7 @@ internal sealed class JsonPointer
         .Select(member => (JsonElement?)member.Value)
         .LastOrDefault();
 
-    private static int? IndexOf(string step) =>
+    public static int? IndexOf(string step) =>
         int.TryParse(step, NumberStyles.None, CultureInfo.InvariantCulture, out var index) && (step == "0" || step[0] != '0')
             ? index
             : null;

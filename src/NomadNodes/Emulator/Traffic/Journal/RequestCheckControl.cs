@@ -24,7 +24,7 @@ internal static class RequestCheckControl
         }
 
         var page = journal.Read(query);
-        return MissingEvidence(journal, query, page) is { } missing ? missing : new RequestCount(page.Entries.Count);
+        return MissingEvidence(journal, query) is { } missing ? missing : new RequestCount(page.Entries.Count);
     }
 
     private static ControlResult<RequestList> Check(HttpRequest request, RequestJournal journal)
@@ -45,7 +45,7 @@ internal static class RequestCheckControl
         }
 
         // Further requests cannot change that there is at least one.
-        if ((count is not null || found == 0) && MissingEvidence(journal, query, page) is { } missing)
+        if ((count is not null || found == 0) && MissingEvidence(journal, query) is { } missing)
         {
             return missing;
         }
@@ -55,16 +55,22 @@ internal static class RequestCheckControl
             : RequestList.Of(page, journal);
     }
 
-    private static ControlError? MissingEvidence(RequestJournal journal, JournalQuery query, JournalPage page)
+    private static ControlError? MissingEvidence(RequestJournal journal, JournalQuery query)
     {
         var unknown = $"The number of requests {query.Describe()} is not known.";
-        if (page.Dropped > 0 && query.After < page.First - 1)
+        if (journal.Read(new JournalQuery()).Entries.FirstOrDefault(query.IsUndecided) is { } partial)
         {
-            return ControlError.Unmet([$"{unknown} {MissedRequests.Dropped(journal, page)} Raise it, or clear the journal earlier."]);
+            return ControlError.Unmet(
+                [$"{unknown} The journal has redacted or not stored the part of request {partial.Sequence} that decides."]);
         }
 
-        return journal.Read(new JournalQuery()).Entries.FirstOrDefault(query.IsUndecided) is { } partial
-            ? ControlError.Unmet([$"{unknown} The journal has redacted or not stored the part of request {partial.Sequence} that decides."])
+        // This comes last, because the journal can drop a request between two looks.
+        return journal.FindDropped(query) is { } dropped
+            ? ControlError.Unmet(
+            [
+                $"{unknown} {MissedRequests.Dropped(journal, journal.Read(query))} Raise it, or clear the journal earlier.",
+                $"These dropped requests may match: {dropped}",
+            ])
             : null;
     }
 }

@@ -5,8 +5,8 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>
-/// Stores the latest requests of a cluster, each as soon as it arrives. The cost of a request is one entry, one copy of its headers and
-/// two short locks. All other work happens when the journal is read. This type is thread-safe.
+/// Stores the latest requests of a cluster, each as soon as it arrives. The cost of a request is one entry, one copy of its headers, two
+/// short locks and the summary of a dropped one. All other work happens when the journal is read. This type is thread-safe.
 /// </summary>
 /// <param name="capacity">The maximum number of requests, or 0 to disable the journal.</param>
 /// <param name="time">The real time.</param>
@@ -20,7 +20,7 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
     private TaskCompletionSource? _change;
     private long _first = 1;
     private long _last;
-    private long _dropped;
+    private DroppedRequests _dropped = new();
     private bool _isEnded;
 
     public int Capacity => capacity;
@@ -66,6 +66,15 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
         return page with { Entries = [.. entries.Where(query.Matches)] };
     }
 
+    /// <summary>Describes dropped requests that may match, or returns null if none can.</summary>
+    public string? FindDropped(JournalQuery query)
+    {
+        lock (_lock)
+        {
+            return _dropped.FindPossible(query);
+        }
+    }
+
     /// <summary>
     /// Waits until enough entries match, the timeout has passed or the server is stopping. The entries are compared again only after a
     /// change.
@@ -99,7 +108,7 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
 
         var (entries, page) = Copy();
         Array.ForEach(entries, entry => entry.Abandon());
-        return page with { Entries = entries };
+        return new SavedJournal(page with { Entries = entries }, _dropped);
     }
 
     /// <summary>The journal is evidence for the verdicts of a test, so only a reset clears it.</summary>
@@ -109,11 +118,11 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
         {
             Clear();
         }
-        else if (replacement.Saved.Find<JournalPage>() is { } earlier)
+        else if (replacement.Saved.Find<SavedJournal>() is var (earlier, dropped))
         {
             lock (_lock)
             {
-                (_first, _last, _dropped) = (earlier.First, earlier.Last, earlier.Dropped);
+                (_first, _last, _dropped) = (earlier.First, earlier.Last, dropped);
                 foreach (var entry in earlier.Entries)
                 {
                     _ring[entry.Sequence % capacity] = entry;
@@ -129,7 +138,7 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
         {
             Array.Clear(_ring);
             _first = _last + 1;
-            _dropped = 0;
+            _dropped = new DroppedRequests();
         }
     }
 
@@ -164,12 +173,14 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
         lock (_lock)
         {
             entry.Sequence = ++_last;
-            _ring[_last % capacity] = entry;
-            var isFull = _last - _first >= capacity;
-            if (isFull)
+            ref var place = ref _ring[_last % capacity];
+            if (_last - _first >= capacity)
             {
-                (_first, _dropped) = (_first + 1, _dropped + 1);
+                _dropped.Add(place!);
+                _first++;
             }
+
+            place = entry;
         }
     }
 
@@ -190,9 +201,11 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
                 entries[i] = _ring[(_first + i) % capacity]!;
             }
 
-            return (entries, new JournalPage([], _first, _last, _dropped, _isEnded));
+            return (entries, new JournalPage([], _first, _last, _dropped.Count, _isEnded));
         }
     }
+
+    private sealed record SavedJournal(JournalPage Page, DroppedRequests Dropped);
 }
 
 /// <param name="Entries">The entries, oldest first.</param>

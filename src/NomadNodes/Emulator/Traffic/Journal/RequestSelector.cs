@@ -30,7 +30,7 @@ internal record RequestSelector
     public bool MatchesHead(ArrivedRequest request) =>
         HasMethod(request) && HasToken(request) && HasPath(request) && HasQuery(request) && HasHeaders(request);
 
-    public bool MatchesBody(JournalBody? body) => Pointer is null || (ValueIn(body) is { } found && (Value is null || found == Value));
+    public bool MatchesBody(JournalBody? body) => Pointer is null || body?.Find(Pointer).Matches(Value) is true;
 
     /// <summary>Names the requests with all conditions, such as "GET /v1/nodes with the parameter index".</summary>
     public string Describe() => $"{Method ?? "of any method"} {Path?.ToString() ?? "of any path"} {string.Join(", ", Details())}".TrimEnd();
@@ -44,10 +44,10 @@ internal record RequestSelector
             HasMethod(request) ? null : $"{request.Method}, not {Method}",
             HasPath(request) ? null : "another path",
             HasToken(request) ? null : request.Token.Length == 0 ? "no known token" : $"the token {request.Token}",
-            .. Query.Select(condition => condition.Mismatch("parameter", ParameterOf(request, condition.Name))),
-            .. Headers.Select(condition => condition.Mismatch("header", HeaderOf(request, condition.Name))),
+            .. Query.Select(condition => condition.Mismatch("parameter", request.Parameter(condition.Name))),
+            .. Headers.Select(condition => condition.Mismatch("header", request.Header(condition.Name))),
             MatchesBody(entry.Body) ? null
-            : ValueIn(entry.Body) is { } found ? $"{Pointer} is '{NamedCondition.Shorten(found)}', not '{Value}'"
+            : entry.Body?.Find(Pointer!).Text is { } found ? $"{Pointer} is '{NamedCondition.Shorten(found)}', not '{Value}'"
             : $"no {Pointer} in the body",
         ];
         return mismatches.OfType<string>();
@@ -63,12 +63,11 @@ internal record RequestSelector
             return false;
         }
 
-        var isCut = request.Target.Length >= RequestJournal.LongestTarget;
         bool?[] results =
         [
-            .. Query.Select(condition => isCut ? null : condition.Judge(ParameterOf(request, condition.Name))),
-            .. Headers.Select(condition => condition.Judge(HeaderOf(request, condition.Name))),
-            Pointer is not null && IsHidden(request, body) ? null : MatchesBody(body),
+            .. Query.Select(condition => request.IsCut ? null : condition.Judge(request.Parameter(condition.Name))),
+            .. Headers.Select(condition => condition.Judge(request.Header(condition.Name))),
+            JudgeBody(request, body),
         ];
         return results.Contains(null) && !results.Contains(false);
     }
@@ -85,49 +84,26 @@ internal record RequestSelector
         return details.OfType<string>();
     }
 
-    private static List<string> ParameterOf(ArrivedRequest request, string name) => GoQuery.Parse(request.Target).All(name);
-
-    private static List<string> HeaderOf(ArrivedRequest request, string name) =>
-    [
-        .. request.Headers
-            .Where(header => header.Key.Equals(name, StringComparison.OrdinalIgnoreCase))
-            .SelectMany(header => header.Value.OfType<string>()),
-    ];
-
-    private bool HasMethod(ArrivedRequest request) =>
+    public bool HasMethod(ArrivedRequest request) =>
         Method is null
         || Method.Equals(request.Method, StringComparison.OrdinalIgnoreCase)
         || (request.Method is "PUT" or "POST" && Method.Equals(Write, StringComparison.OrdinalIgnoreCase));
 
-    private bool HasToken(ArrivedRequest request) => Token is null || Token.Equals(request.Token, StringComparison.OrdinalIgnoreCase);
+    public bool HasToken(ArrivedRequest request) => Token is null || Token.Equals(request.Token, StringComparison.OrdinalIgnoreCase);
 
-    private bool HasQuery(ArrivedRequest request) => Query.All(condition => condition.HoldsFor(ParameterOf(request, condition.Name)));
+    private bool HasQuery(ArrivedRequest request) => Query.All(condition => condition.HoldsFor(request.Parameter(condition.Name)));
 
-    private bool HasHeaders(ArrivedRequest request) => Headers.All(condition => condition.HoldsFor(HeaderOf(request, condition.Name)));
+    private bool HasHeaders(ArrivedRequest request) => Headers.All(condition => condition.HoldsFor(request.Header(condition.Name)));
 
-    // The server does not wait for a body that the endpoint ignores.
-    private bool IsHidden(ArrivedRequest request, JournalBody? body) => body is null
-        ? HeaderOf(request, "Transfer-Encoding").Count > 0 || HeaderOf(request, "Content-Length") is [not "0", ..]
-        : body.IsCut || (Value is not (null or SecretNames.Redacted) && ValueIn(body) is SecretNames.Redacted);
-
-    private string? ValueIn(JournalBody? body)
+    /// <summary>Returns null if the result depends on a part of the body that the journal has redacted or not stored.</summary>
+    private bool? JudgeBody(ArrivedRequest request, JournalBody? body)
     {
-        if (body?.TryParse(out var document) is not true)
+        if (Pointer is null)
         {
-            return null;
+            return true;
         }
 
-        using (document)
-        {
-            try
-            {
-                return Pointer!.FindOrNull(document.RootElement) is { } found ? JsonPointer.TextOf(found) : null;
-            }
-            catch (InvalidOperationException)
-            {
-                // The value is an escaped unpaired surrogate, which is equal to no text.
-                return Value is null ? "" : null;
-            }
-        }
+        var found = body?.Find(Pointer) ?? (request.AnnouncesBody ? BodyValue.Unknown : BodyValue.Absent);
+        return Value is not (null or SecretNames.Redacted) && found.Text is SecretNames.Redacted ? null : found.Matches(Value);
     }
 }
