@@ -1,12 +1,9 @@
 #!/usr/bin/env bash
-# Checks that PROGRAM, the published server, keeps what each release promised: stored data, the control API, settings, commands and flags.
-# The checks are beside the checkout where releases are made. Elsewhere there is nothing to run.
+# Checks that PROGRAM, the published server, keeps what each release promised. README.md lists the checks.
 set -uo pipefail
 program=$(realpath "${1:?"usage: tests/released/run.sh PROGRAM"}")
-cd "$(dirname "$0")/../.."
-checks=../shared/released
-[ -d "$checks" ] || { echo "released: there is no $checks, so nothing to check"; exit 0; }
-export CORRECTED=$PWD/tests/released/corrected.txt
+cd "$(dirname "$0")" || exit
+export CORRECTED=$PWD/corrected.txt
 export NO_PROXY=127.0.0.1 no_proxy=127.0.0.1
 scratch=$(mktemp -d)
 trap 'kill $(jobs -p) 2>/dev/null; wait; rm -rf "$scratch"' EXIT
@@ -20,6 +17,7 @@ start() {
 }
 
 # with_server SCRIPT: runs a check against a new server with the default settings.
+# shellcheck disable=SC2329 # start calls it.
 with_server() {
     local folder
     folder=$(mktemp -d -p "$scratch")
@@ -38,11 +36,14 @@ if unshare --map-root-user --net ip link set lo up 2>/dev/null; then
     namespace=(unshare --map-root-user --net sh -c 'ip link set lo up && exec "$@"' sh)
 fi
 
-start "71344ee, settings" "${namespace[@]}" "$checks/71344ee/settings.sh" "$program"
-start "3f39038, settings" "$checks/3f39038/settings.py" "$program"
-for release in 71344ee 3f39038; do
-    start "$release, data" "$checks/$release/check.py" --program "$program"
-    start "$release, control" with_server "$checks/$release/control.py"
+start "71344ee, settings" "${namespace[@]}" 71344ee/settings.sh "$program"
+for release in */; do
+    release=${release%/}
+    [ "$release" != stored-members ] || continue
+    [ "$release" = 71344ee ] || start "$release, settings" "$release/settings.py" "$program"
+    start "$release, data" "$release/check.py" --program "$program"
+    start "$release, control" with_server "$release/control.py"
+    [ ! -d "$release/api" ] || start "$release, api" "$release/api.py" ../..
 done
 
 failed=0

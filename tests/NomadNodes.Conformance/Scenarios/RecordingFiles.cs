@@ -14,11 +14,9 @@ internal static class RecordingFiles
     /// <summary>Gets the recordings of the same scenarios on older versions. Each version has a folder.</summary>
     public static IReadOnlyList<Recording> OfOlderVersions => Older.Value;
 
-    public static string RepositoryRoot { get; } = FindRoot();
+    private static string Folder => Path.Combine(FindRoot(), "tests", "NomadNodes.Conformance", "recordings");
 
-    public static string Folder => Path.Combine(RepositoryRoot, "tests", "NomadNodes.Conformance", "recordings");
-
-    public static IReadOnlyList<string> Files(string folder) =>
+    private static List<string> Files(string folder) =>
         [.. Directory.EnumerateFiles(folder, "*.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal)];
 
     private static string FindRoot()
