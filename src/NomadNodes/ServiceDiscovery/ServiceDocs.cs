@@ -57,7 +57,9 @@ internal static class ServiceDocs
 
     public static readonly EndpointDoc OfAllocation = Of(
         "List the services of an allocation",
-        ParameterDoc.Path("id", "The allocation's ID.", JobExamples.AllocationId));
+        ParameterDoc.Path("id", "The allocation's ID.", JobExamples.AllocationId),
+        CommonDocs.Error("The allocation does not exist", ServiceErrors.AllocationNotFound) with { Headers = HeaderDoc.ReadMeta },
+        CommonDocs.Error("The ID is not a UUID", ServiceErrors.AllocationLookupFailed("UUID must be 36 characters")));
 
     private static EndpointDoc WithChoice(EndpointDoc doc) => doc with
     {

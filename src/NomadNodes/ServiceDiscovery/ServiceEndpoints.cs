@@ -4,7 +4,6 @@ using Microsoft.AspNetCore.Routing;
 using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Http;
-using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.State;
 
@@ -93,17 +92,19 @@ internal static class ServiceEndpoints
         }
 
         var job = new JobKey(request.Namespace, id);
-        return services.HasJob(job)
-            ? await services.ListOfJobAsync(job, PageOf(request), request.Options, request.Aborted)
-            : Response.Find(0, null, JobErrors.NotFound);
+        return ResponseOf(await services.ListOfJobAsync(job, PageOf(request), request.Options, request.Aborted));
     }
 
     private static async Task<Response> ListOfAllocationAsync(string id, ReadRequest request, ServiceReads services) =>
         request.Authorize(
             Permission.Namespace(services.NamespaceOfAllocation(id) ?? request.Namespace, NamespaceCapability.ReadJob),
             out var error)
-            ? await services.ListOfAllocationAsync(id, PageOf(request), request.Options, request.Aborted)
+            ? ResponseOf(await services.ListOfAllocationAsync(id, PageOf(request), request.Options, request.Aborted))
             : error;
+
+    /// <summary>Nomad: the response for an unknown job or allocation has the headers of a read.</summary>
+    private static Response ResponseOf(Outcome<ListResult> list) =>
+        !list.Succeeded(out _, out var error) && error.Status == StatusCodes.Status404NotFound ? Response.Find(0, null, error) : list;
 
     private static InstancePage PageOf(ReadRequest request) => new(request.Filter, request.List);
 }

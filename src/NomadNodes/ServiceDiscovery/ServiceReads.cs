@@ -1,4 +1,5 @@
 using NomadNodes.Errors;
+using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.State;
 
@@ -24,18 +25,25 @@ internal sealed class ServiceReads(StateStore store, BlockingQuery blocking)
             state => ServiceIndexes.ByJob.Group(state.Services, job),
             page,
             options,
-            aborted);
+            aborted,
+            new ServiceOwner(state => state.Jobs.Find(job) is not null, JobErrors.NotFound));
 
     public ValueTask<Outcome<ListResult>> ListOfAllocationAsync(
-        string id, InstancePage page, ReadOptions options, CancellationToken aborted) =>
-        ListAsync(
+        string id, InstancePage page, ReadOptions options, CancellationToken aborted)
+    {
+        if (!UuidKey.TryParse(id, out var parsed, out var reason))
+        {
+            return new(ServiceErrors.AllocationLookupFailed(reason));
+        }
+
+        return parsed is not { } key ? new(ServiceErrors.AllocationNotFound) : ListAsync(
             WatchKey.Whole(StateTable.Services),
-            state => UuidKey.OfOrNull(id) is { } key ? ServiceIndexes.ByAllocation.Group(state.Services, key) : [],
+            state => ServiceIndexes.ByAllocation.Group(state.Services, key),
             page,
             options,
-            aborted);
-
-    public bool HasJob(JobKey job) => store.Current.Jobs.Find(job) is not null;
+            aborted,
+            new ServiceOwner(state => state.Allocs.Find(key) is not null, ServiceErrors.AllocationNotFound));
+    }
 
     /// <summary>Gets the namespace of an allocation, or null if it does not exist.</summary>
     public string? NamespaceOfAllocation(string id) =>
@@ -46,12 +54,20 @@ internal sealed class ServiceReads(StateStore store, BlockingQuery blocking)
         Func<Snapshot, IEnumerable<ServiceRegistration>> select,
         InstancePage page,
         ReadOptions options,
-        CancellationToken aborted) =>
-        RowFilter<ServiceRegistration>.Create(page.Filter, () => ServiceRegistrationFilterType.Instance)
+        CancellationToken aborted,
+        ServiceOwner? owner = null)
+    {
+        var missing = owner?.Exists(store.Current) == false ? owner : null;
+        return RowFilter<ServiceRegistration>.Create(page.Filter, () => ServiceRegistrationFilterType.Instance)
             .Succeeded(out var filter, out var error)
-            ? blocking.RunAsync(new ServiceInstancesQuery(store, watch, select, filter, page), options.Index, options.Wait, aborted)
-            : new(error);
+            ? blocking.RunAsync(
+                new ServiceInstancesQuery(store, watch, select, filter, page, missing), options.Index, options.Wait, aborted)
+            : new(missing?.NotFound ?? error);
+    }
 }
+
+/// <summary>The job or the allocation whose instances are listed.</summary>
+internal sealed record ServiceOwner(Func<Snapshot, bool> Exists, ApiError NotFound);
 
 /// <summary>The filter and the page of a list of service instances.</summary>
 internal readonly record struct InstancePage(string Filter, ListOptions Options, ServiceChoice? Choice = null);
@@ -98,12 +114,14 @@ internal sealed class ServiceNamesQuery(StateStore store, Func<string, bool> isW
 /// <summary>Lists the instances of one service, one job or one allocation, by ID.</summary>
 /// <param name="watch">The key of the changes that wake the reader.</param>
 /// <param name="select">Selects the instances in a snapshot.</param>
+/// <param name="missing">The owner, if it did not exist when the request arrived. Nomad: the index is then 0, so a query waits.</param>
 internal sealed class ServiceInstancesQuery(
     StateStore store,
     WatchKey watch,
     Func<Snapshot, IEnumerable<ServiceRegistration>> select,
     RowFilter<ServiceRegistration> filter,
-    InstancePage page)
+    InstancePage page,
+    ServiceOwner? missing)
     : IBlockingQuery<Outcome<ListResult>>
 {
     public void Watch(ref WatchSet keys) => keys.Add(watch);
@@ -111,6 +129,11 @@ internal sealed class ServiceInstancesQuery(
     public Outcome<ListResult> Run()
     {
         var state = store.Current;
+        if (missing?.Exists(state) == false)
+        {
+            return missing.NotFound;
+        }
+
         List<ServiceRegistration> found = [];
         string? next = null;
         foreach (var service in select(state).Where(service => string.CompareOrdinal(service.ID, page.Options.NextToken) >= 0))
@@ -139,5 +162,6 @@ internal sealed class ServiceInstancesQuery(
         return new ListResult(Math.Max(1, state.Services.Index), new ListPage(pieces, next));
     }
 
-    public ulong IndexOf(Outcome<ListResult> response) => response.Succeeded(out var list, out _) ? list.Index : ulong.MaxValue;
+    public ulong IndexOf(Outcome<ListResult> response) =>
+        response.Succeeded(out var list, out var error) ? list.Index : error == missing?.NotFound ? 0 : ulong.MaxValue;
 }
