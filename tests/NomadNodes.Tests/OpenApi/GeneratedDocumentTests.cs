@@ -1,4 +1,7 @@
 using System.Net;
+using Microsoft.AspNetCore.OpenApi;
+using Microsoft.Extensions.DependencyInjection;
+using NomadNodes.Cli.OpenApi;
 using NomadNodes.Tests.Program;
 using NomadNodes.Tests.Support;
 
@@ -26,13 +29,24 @@ public sealed class GeneratedDocumentTests(ProgramHostTests.Factory program) : I
                 + $"(or {Document} of a running program) to {CheckedInDocument.Path}.");
     }
 
-    // Only the generator looks at the name. Without this test, the one above could compare the copy with itself.
+    // Without this test, the one above could compare the copy with itself.
     [Fact]
-    public async Task Program_DoesNotServeTheCopy()
+    public async Task Program_GeneratesTheDocument_Once()
     {
-        using var response = await _client.GetAsync($"{Document}?documentName=other");
+        var runs = 0;
+        await using var counting = program.WithWebHostBuilder(host => host.ConfigureServices(services => services.Configure<OpenApiOptions>(
+            ApiDocument.Name,
+            options => options.AddDocumentTransformer((document, _, _) =>
+            {
+                document.Info.Title = $"run {Interlocked.Increment(ref runs)}";
+                return Task.CompletedTask;
+            }))));
+        using var client = counting.CreateDefaultClient();
 
-        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        var first = await Task.WhenAll(client.GetStringAsync(Document), client.GetStringAsync(Document));
+
+        Assert.All([.. first, await client.GetStringAsync(Document)], json => Assert.Contains("\"run 1\"", json, StringComparison.Ordinal));
+        Assert.Equal(1, runs);
     }
 
     [Theory]
