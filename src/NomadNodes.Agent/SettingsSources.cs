@@ -42,7 +42,7 @@ internal static class SettingsSources
                 .SetBasePath(folder)
                 .AddJsonFile(FileName, optional: true, reloadOnChange: false)
                 .AddInMemoryCollection(nomad?.Defaults)
-                .AddEnvironmentVariables(environmentPrefix)
+                .AddInMemoryCollection(EnvironmentSettings.Read(environmentPrefix))
                 .AddInMemoryCollection(nomad?.Values)
                 .AddCommandLine(args)
                 .Build();

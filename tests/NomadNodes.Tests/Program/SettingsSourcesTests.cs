@@ -24,6 +24,42 @@ public sealed class SettingsSourcesTests : IDisposable
         Assert.Equal(new AgentSettings { Name = "file", Region = "environment", Datacenter = "line" }, settings.Agent);
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("HTTP_")]
+    [InlineData("1_")]
+    public void VariablesOfKubernetesAndDockerLinks_AreNoSettings(string restOfName)
+    {
+        string[] variables =
+        [
+            "SERVICE_HOST=10.0.0.11", "SERVICE_PORT=4646", "SERVICE_PORT_HTTP_API=4646", "PORT=tcp://10.0.0.11:4646",
+            "PORT_4646_TCP=tcp://10.0.0.11:4646", "PORT_4646_TCP_PROTO=tcp", "PORT_4646_TCP_PORT=4646", "PORT_4648_UDP_ADDR=10.0.0.11",
+            "NAME=/tests/nomadnodes", "ENV_TZ=UTC", "ENV_NOMADNODES_Http__Address=0.0.0.0",
+        ];
+        foreach (var variable in variables.Select(variable => variable.Split('=')))
+        {
+            SetVariable(restOfName + variable[0], variable[1]);
+        }
+
+        SetVariable("AGENT__NAME", "/mine");
+
+        var (settings, errors) = Read();
+
+        Assert.Empty(errors);
+        Assert.Equivalent(new ServerSettings { Agent = new() { Name = "/mine" } }, settings, strict: true);
+    }
+
+    [Theory]
+    [InlineData("PORT", "4700")]
+    [InlineData("HTTP_PORT", "4700")]
+    [InlineData("NAME", "mine")]
+    public void MisspelledSetting_IsReported_AlsoWithTheNameOfALink(string name, string value)
+    {
+        SetVariable(name, value);
+
+        Assert.StartsWith($"{name}: is not a setting.", Assert.Single(Read().Errors), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Defaults_AreUsed_IfThereIsNoFile()
     {
