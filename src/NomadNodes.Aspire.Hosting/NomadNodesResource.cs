@@ -1,3 +1,4 @@
+using NomadNodes.Settings;
 using NomadNodes.Testing;
 
 namespace Aspire.Hosting.ApplicationModel;
@@ -18,6 +19,9 @@ public sealed class NomadNodesResource : Resource, IResourceWithEndpoints
     internal Action<NomadServerOptions>? Configure { get; set; }
 
     internal EndpointReference Endpoint { get; }
+
+    /// <summary>Gets or sets the settings of the control API with which the server has started.</summary>
+    internal ControlSettings Control { get; set; } = new();
 
     /// <summary>
     /// Gets the server, which arranges and observes the cluster, for example in a command of your own. The task completes when the server

@@ -30,16 +30,19 @@ public static class NomadNodesResourceBuilderExtensions
         var resource = new NomadNodesResource(name) { Configure = configure };
         if (port is { } wanted && !builder.Configuration.GetValue<bool>(RandomPorts))
         {
-            resource.Configure += options => ListenAt(wanted, options);
+            resource.Configure += options =>
+                options.AdjustAfterwards(settings => settings with { Http = settings.Http with { Port = wanted } });
         }
 
         // The application disposes the server after the services that use it.
         builder.Services.AddKeyedSingleton<ServerInAppHost>(name);
+        var healthCheck = $"{name}_check";
+        builder.Services.AddHealthChecks().AddCheck(healthCheck, new ServerHealthCheck(resource));
         return builder.AddResource(resource)
             .WithInitialState(
                 new CustomResourceSnapshot { ResourceType = "NomadNodes", State = KnownResourceStates.NotStarted, Properties = [] })
             .WithHttpEndpoint(name: NomadNodesResource.EndpointName, isProxied: false)
-            .WithHttpHealthCheck("/_emulator/health")
+            .WithHealthCheck(healthCheck)
             .WithServerCommand(
                 "reset-to-seed",
                 "Reset to seed",
@@ -110,16 +113,6 @@ public static class NomadNodesResourceBuilderExtensions
             // Containers reach the AppHost by another address, which Aspire knows.
             context.EnvironmentVariables["NOMAD_ADDR"] = nomad.Resource.Endpoint;
         });
-    }
-
-    private static void ListenAt(int port, NomadServerOptions options)
-    {
-        var adjust = options.Adjust;
-        options.Adjust = settings =>
-        {
-            var adjusted = adjust?.Invoke(settings) ?? settings;
-            return adjusted with { Http = adjusted.Http with { Port = port } };
-        };
     }
 
     private static IResourceBuilder<NomadNodesResource> WithServerCommand(

@@ -18,6 +18,11 @@ internal sealed partial class ServerInAppHost : IAsyncDisposable
                 options =>
                 {
                     resource.Configure?.Invoke(options);
+                    options.AdjustAfterwards(settings =>
+                    {
+                        resource.Control = settings.Control;
+                        return settings;
+                    });
                     options.Log ??= line => LogLine(start.Logger, line);
                 },
                 cancellationToken);
@@ -26,7 +31,7 @@ internal sealed partial class ServerInAppHost : IAsyncDisposable
             endpoint.TargetHost = _server.Address.Host;
             endpoint.AllocatedEndpoint = new AllocatedEndpoint(endpoint, _server.Address.Host, _server.Address.Port);
             resource.SetStarted(_server);
-            // The health check and the links of the dashboard wait for this event.
+            // The links of the dashboard wait for this event.
             await start.Eventing.PublishAsync(new ResourceEndpointsAllocatedEvent(resource, start.Services), cancellationToken);
             var dashboard = new UrlSnapshot(Name: null, _server.DashboardAddress.AbsoluteUri, IsInternal: false)
             {

@@ -1,8 +1,10 @@
+using System.Net;
 using Aspire.Hosting;
 using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
+using NomadNodes.Settings;
 
 namespace AspireHostingTests;
 
@@ -28,6 +30,9 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
             o.Token = Token;
             o.Region = "eu";
         }).WithSeed("demo").WithNomadVersion("1.9");
+        builder.AddNomadNodes("guarded", configure: o => o.Adjust = s => s with { Control = s.Control with { Token = "secret" } });
+        builder.AddNomadNodes(
+            "closed", configure: o => o.Adjust = s => s with { Control = s.Control with { Access = ControlAccess.Off } });
         _broken = builder.AddNomadNodes("broken").WithSeed("missing.json");
         _client = builder.AddExecutable("client", "true", ".").WithExplicitStart().WithReference(_nomad);
         _app = await builder.BuildAsync(_patience);
@@ -68,6 +73,19 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
         var before = (await server.Clock.GetAsync(_patience)).Now;
         Assert.True((await ExecuteAsync("advance-one-hour")).Success);
         Assert.InRange((await server.Clock.GetAsync(_patience)).Now - before, TimeSpan.FromHours(1), TimeSpan.FromHours(1.1));
+    }
+
+    [Fact]
+    public async Task Server_IsHealthy_IfItsControlApiNeedsATokenOrIsOff()
+    {
+        foreach (var (name, status) in new[] { ("guarded", HttpStatusCode.Forbidden), ("closed", HttpStatusCode.NotFound) })
+        {
+            await _app.ResourceNotifications.WaitForResourceHealthyAsync(name, _patience);
+
+            using var client = _app.CreateHttpClient(name);
+            using var response = await client.GetAsync("/_emulator/health", _patience);
+            Assert.Equal(status, response.StatusCode);
+        }
     }
 
     [Fact]
