@@ -9,9 +9,9 @@ internal sealed class SchemaUpgrade(StateContext context, SqliteConnection conne
 {
     /// <summary>
     /// The value of <see cref="MetaKeys.SchemaVersion"/> after the latest migration. Servers from before the migrations know only this
-    /// number, so each migration after the baseline raises it.
+    /// number, so each migration after the baseline raises it. A change of the stored members needs a migration, too.
     /// </summary>
-    internal const int Version = 6;
+    internal const int Version = 7;
 
     /// <summary>Checks the database, configures the connection for writing, and applies the pending migrations.</summary>
     /// <exception cref="StorageException">The database is foreign, newer, damaged or read-only.</exception>

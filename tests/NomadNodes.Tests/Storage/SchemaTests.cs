@@ -17,8 +17,7 @@ public sealed class SchemaTests : IDisposable
     [Fact]
     public void Model_HasNoChange_WithoutAMigration()
     {
-        using var connection = new SqliteConnection();
-        using var context = new StateContext(connection);
+        using var context = new StateContext.DesignTimeFactory().CreateDbContext([]);
 
         Assert.False(context.Database.HasPendingModelChanges(), "The model has changed. CONTRIBUTING.md says how to add a migration.");
     }
@@ -35,8 +34,7 @@ public sealed class SchemaTests : IDisposable
     public void EachMigration_AfterTheBaseline_RaisesTheVersion()
     {
         const int VersionOfBaseline = 6;
-        using var connection = new SqliteConnection();
-        using var context = new StateContext(connection);
+        using var context = new StateContext.DesignTimeFactory().CreateDbContext([]);
 
         Assert.Equal(SchemaUpgrade.Version, VersionOfBaseline + context.Database.GetMigrations().Count() - 1);
     }
@@ -51,6 +49,19 @@ public sealed class SchemaTests : IDisposable
     public void DatabaseFromBeforeTheMigrations_IsAdopted_WithItsRows(int version)
     {
         StoreVersion(version);
+
+        using var storage = _directory.Open();
+
+        AssertCurrent(storage);
+        Assert.Equal(["a 1 1 {}"], storage.Load().Tables[StateTables.Nodes].Describe());
+    }
+
+    [Fact]
+    public void DatabaseOfTheBaseline_IsMigrated_WithItsRows()
+    {
+        _directory.Store(Batch.Of(1, Batch.Node("a", 1)));
+        Change("DELETE FROM __EFMigrationsHistory WHERE MigrationId NOT LIKE '%Baseline'");
+        Change("UPDATE meta SET Value = '6' WHERE Key = 'schema_version'");
 
         using var storage = _directory.Open();
 
