@@ -37,11 +37,13 @@ restored=$(cd "$scratch/clone" && echo */*/obj | tr ' ' '\n' | cut -d / -f 1 | u
 cp -r build/package-check/* "$scratch"
 # Each service, and what its tests say of a server with a data directory: nothing when it starts, otherwise the package that its message tells them to add.
 declare -A services=(
-    [EntityFramework9]="Microsoft.EntityFrameworkCore.Sqlite, version 9.0.9,"
+    [EntityFramework9]="Microsoft.EntityFrameworkCore.Sqlite.Core, version 9.0.9,"
     [EntityFramework9Sqlite]=""
-    [EntityFramework10]="Microsoft.EntityFrameworkCore.Sqlite, version 10.0.14,"
+    [EntityFramework10]="Microsoft.EntityFrameworkCore.Sqlite.Core, version 10.0.14,"
     [FluentValidation12]=""
     [Serilog8]=""
+    [SqlCipher]=""
+    [SqliteBundle3]=""
     [Swashbuckle9]=""
 )
 for service in "${!services[@]}"; do

@@ -13,6 +13,7 @@ internal sealed partial class Checkpointer : IDisposable
 
     private readonly SqliteConnection _connection;
     private readonly long _threshold;
+    private readonly bool _movesInBackground;
     private readonly ILogger _log;
     private readonly AutoResetEvent _wanted = new(false);
     private readonly Thread _thread;
@@ -21,10 +22,12 @@ internal sealed partial class Checkpointer : IDisposable
     private volatile bool _isMostlyMoved;
     private long _length;
 
-    internal Checkpointer(SqliteConnection connection, long threshold, ILogger log)
+    /// <param name="movesInBackground">Whether the writer can continue during a checkpoint. If not, it moves the log itself.</param>
+    internal Checkpointer(SqliteConnection connection, long threshold, bool movesInBackground, ILogger log)
     {
         _connection = connection;
         _threshold = threshold;
+        _movesInBackground = movesInBackground;
         _log = log;
         _thread = new Thread(Loop) { IsBackground = true, Name = "storage checkpoints" };
         _thread.Start();
@@ -33,7 +36,7 @@ internal sealed partial class Checkpointer : IDisposable
     /// <summary>Adds to the estimated length of the log. The writer calls it after each transaction.</summary>
     internal void Added(long bytes)
     {
-        if (_length < _threshold && _length + bytes >= _threshold)
+        if (_movesInBackground && _length < _threshold && _length + bytes >= _threshold)
         {
             _isMostlyMoved = false;
             _wanted.Set();
@@ -48,9 +51,9 @@ internal sealed partial class Checkpointer : IDisposable
     /// </summary>
     internal void CompleteMove()
     {
-        if (_length >= (_isMostlyMoved ? _threshold : WriterWaitsAt * _threshold))
+        if (_length >= (_isMostlyMoved || !_movesInBackground ? _threshold : WriterWaitsAt * _threshold))
         {
-            Checkpoint("PASSIVE");
+            Checkpoint(CheckpointMode.Passive);
             _length = 0;
         }
     }
@@ -61,7 +64,7 @@ internal sealed partial class Checkpointer : IDisposable
         _stopping = true;
         _wanted.Set();
         _thread.Join();
-        Checkpoint("TRUNCATE");
+        Checkpoint(CheckpointMode.Truncate);
         _connection.Dispose();
         _wanted.Dispose();
     }
@@ -76,19 +79,22 @@ internal sealed partial class Checkpointer : IDisposable
                 return;
             }
 
-            Checkpoint("PASSIVE");
+            Checkpoint(CheckpointMode.Passive);
             _isMostlyMoved = true;
         }
     }
 
-    // An error only makes the log longer, and its content is safe. The next batches cause another attempt.
-    private void Checkpoint(string mode)
+    // An error or a reader only makes the log longer, and its content is safe. The next batches cause another attempt.
+    private void Checkpoint(CheckpointMode mode)
     {
         try
         {
             lock (_moving)
             {
-                _connection.Run($"PRAGMA wal_checkpoint({mode})");
+                if (!_connection.Checkpoint(mode) && mode == CheckpointMode.Truncate)
+                {
+                    LogLeftInLog(_connection.DataSource, WriteAheadLog.Of(_connection.DataSource));
+                }
             }
         }
         catch (SqliteException e)
@@ -99,4 +105,9 @@ internal sealed partial class Checkpointer : IDisposable
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The write-ahead log could not be moved into the database: {Reason}")]
     private partial void LogFailed(string reason, Exception exception);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Another program is reading {File}, so the newest writes stay in {Log}. Keep both files together")]
+    private partial void LogLeftInLog(string file, string log);
 }

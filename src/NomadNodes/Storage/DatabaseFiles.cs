@@ -1,5 +1,3 @@
-using Microsoft.Data.Sqlite;
-using Microsoft.Extensions.Logging;
 using Microsoft.Win32.SafeHandles;
 using NomadNodes.Settings;
 
@@ -16,10 +14,10 @@ internal static class NewDatabase
     {
         if (File.Exists(file))
         {
-            // Servers of earlier versions could end with an empty file and everything in the log.
-            if (new FileInfo(file).Length == 0 && !WriteAheadLog.HasContent(file))
+            // SQLite would take the file for a new database, and delete its log.
+            if (new FileInfo(file).Length is <= 1 and var length)
             {
-                throw StorageFailures.Damaged(file, "it is empty");
+                throw StorageFailures.Damaged(file, length == 0 ? "it is empty" : "it was cut off");
             }
 
             return;
@@ -49,72 +47,6 @@ internal static class NewDatabase
 
         File.Move(draft, file);
     }
-}
-
-/// <summary>The write-ahead log beside a database, which has its newest writes while a server runs and after it was killed.</summary>
-internal static class WriteAheadLog
-{
-    public static string Of(string file) => file + "-wal";
-
-    /// <summary>The index of the log. SQLite creates it from the log if it is missing.</summary>
-    public static string IndexOf(string file) => file + "-shm";
-
-    public static bool HasContent(string file) => new FileInfo(Of(file)) is { Exists: true, Length: > 0 };
-}
-
-/// <summary>
-/// Marks a database with writes in its log, so that a copy without the log can be recognized. SQLite stores the mark (<c>user_version</c>)
-/// in the file's header and does not use it.
-/// </summary>
-internal sealed partial class LogMark(SqliteConnection connection)
-{
-    private const string InUse = "1";
-
-    private bool _isSet = connection.Read("PRAGMA user_version") == InUse;
-
-    /// <param name="file">The database.</param>
-    /// <param name="hadLog">Whether the write-ahead log existed before anything opened the database.</param>
-    /// <param name="log">Gets the warning.</param>
-    public void Check(string file, bool hadLog, ILogger log)
-    {
-        if (_isSet && !hadLog)
-        {
-            LogMissingLog(log, file, WriteAheadLog.Of(file));
-        }
-    }
-
-    /// <summary>Sets the mark, in the file itself.</summary>
-    public void Set()
-    {
-        if (!_isSet)
-        {
-            connection.Run($"PRAGMA user_version = {InUse}; PRAGMA wal_checkpoint(TRUNCATE);");
-            _isSet = true;
-        }
-    }
-
-    /// <summary>Removes the mark. The checkpoint at the end moves this into the file, after all writes.</summary>
-    public void Clear()
-    {
-        try
-        {
-            if (_isSet)
-            {
-                connection.Run("PRAGMA user_version = 0;");
-                _isSet = false;
-            }
-        }
-        catch (SqliteException)
-        {
-            // The mark stays, as after a kill.
-        }
-    }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "{File} was not closed by the server that used it, and its log {Log} is missing. Without it, the newest writes are lost. "
-            + "Copy all files of the data directory")]
-    private static partial void LogMissingLog(ILogger logger, string file, string log);
 }
 
 /// <summary>

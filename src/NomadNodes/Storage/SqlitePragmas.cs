@@ -24,6 +24,7 @@ internal static class SqlitePragmas
     /// </summary>
     internal static SqliteConnection Connect(string file, Durability synchronous)
     {
+        SqliteLibrary.Load();
         var text = new SqliteConnectionStringBuilder
         {
             DataSource = file,
@@ -68,6 +69,18 @@ internal static class SqlitePragmas
         }
     }
 
+    /// <summary>Moves the write-ahead log into the database. Returns false if another connection holds a part back.</summary>
+    internal static bool Checkpoint(this SqliteConnection connection, CheckpointMode mode)
+    {
+        using var command = connection.CreateCommand();
+        command.CommandText = $"PRAGMA wal_checkpoint({mode})";
+        using var row = command.ExecuteReader();
+        row.Read();
+        // SQLite reports this in the row, not as an error. Both numbers are -1 if the checkpoint could not begin.
+        var (frames, moved) = (row.GetInt64(1), row.GetInt64(2));
+        return frames >= 0 && moved == frames;
+    }
+
     internal static void Run(this SqliteConnection connection, string sql)
     {
         using var command = connection.CreateCommand();
@@ -96,4 +109,14 @@ internal static class SqlitePragmas
 
         return values;
     }
+}
+
+/// <summary>The modes of <c>PRAGMA wal_checkpoint</c>, by their names.</summary>
+internal enum CheckpointMode
+{
+    /// <summary>Does not wait for other connections.</summary>
+    Passive,
+
+    /// <summary>Waits for other connections until the busy timeout, and empties the log.</summary>
+    Truncate,
 }

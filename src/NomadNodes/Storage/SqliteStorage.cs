@@ -1,3 +1,4 @@
+using System.Globalization;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore.Storage;
 using Microsoft.Extensions.Logging;
@@ -35,15 +36,24 @@ internal sealed class SqliteStorage : IStateStorage
         {
             Own(DirectoryLock.Take(options.Directory));
             NewDatabase.CreateIfMissing(_file, options.Synchronous);
-            var hadLog = File.Exists(WriteAheadLog.Of(_file));
+            var logState = WriteAheadLog.Inspect(_file);
             _watch = Own(new FileWatch(_file));
             Connection = Own(SqlitePragmas.Connect(_file, options.Synchronous));
+            _mark = new LogMark(Connection, _file, log);
+            _mark.Check(logState);
+            if (logState != LogState.Whole)
+            {
+                CheckLength();
+            }
+
             _context = Own(new StateContext(Connection));
             new SchemaUpgrade(_context, Connection, _file).Run();
             _logWatch = Own(new FileWatch(WriteAheadLog.Of(_file)));
-            _checkpointer = Own(new Checkpointer(SqlitePragmas.Connect(_file, options.Synchronous), options.CheckpointBytes, log));
-            _mark = new LogMark(Connection);
-            _mark.Check(_file, hadLog, log);
+            _checkpointer = Own(new Checkpointer(
+                SqlitePragmas.Connect(_file, options.Synchronous),
+                options.CheckpointBytes,
+                SqliteLibrary.CanWriteDuringCheckpoint(SqliteLibrary.Load()),
+                log));
         }
         catch (SqliteException e)
         {
@@ -69,7 +79,8 @@ internal sealed class SqliteStorage : IStateStorage
     internal static SqliteStorage Open(SqliteStorageOptions options, ILogger log)
     {
         ProviderCheck.Run(options.Directory);
-        return new(options, log);
+        var version = SqliteLibrary.Load();
+        return version >= SqliteLibrary.Lowest ? new(options, log) : throw StorageFailures.OldSqlite(options.Directory, version);
     }
 
     public StoredState Load()
@@ -126,8 +137,7 @@ internal sealed class SqliteStorage : IStateStorage
             // A log that disappears after this is noticed by the next write, which still saves its content.
             if (_logWatch.IsMissing)
             {
-                MoveLostLog();
-                throw StorageFailures.LogGone(_file);
+                throw StorageFailures.LogGone(_file, isMoved: MoveLostLog());
             }
 
             _mark.Set();
@@ -145,10 +155,19 @@ internal sealed class SqliteStorage : IStateStorage
     }
 
     /// <summary>SQLite still has the deleted log open, but the writes in it would be lost if the server was killed.</summary>
-    private void MoveLostLog()
+    private bool MoveLostLog()
     {
         _mark.Clear();
-        Connection.Run("PRAGMA wal_checkpoint(TRUNCATE);");
+        return Connection.Checkpoint(CheckpointMode.Truncate);
+    }
+
+    /// <summary>SQLite fills a last page that is not complete with zeros. Only a log can have the rest, after a kill.</summary>
+    private void CheckLength()
+    {
+        if (new FileInfo(_file).Length % int.Parse(Connection.Read("PRAGMA page_size"), CultureInfo.InvariantCulture) != 0)
+        {
+            throw StorageFailures.Damaged(_file, "it was cut off");
+        }
     }
 
     /// <summary>

@@ -129,6 +129,10 @@ internal sealed class StateContext(SqliteConnection connection) : DbContext
     /// <summary>Creates the context for dotnet-ef.</summary>
     internal sealed class DesignTimeFactory : IDesignTimeDbContextFactory<StateContext>
     {
-        public StateContext CreateDbContext(string[] args) => new(new SqliteConnection());
+        public StateContext CreateDbContext(string[] args)
+        {
+            SqliteLibrary.Load();
+            return new(new SqliteConnection());
+        }
     }
 }

@@ -18,8 +18,12 @@ internal static class StorageFailures
     internal static StorageException OtherProvider(string directory, Version core, Version provider) => new(
         $"The data directory '{directory}' cannot be used: Microsoft.EntityFrameworkCore has version {core.ToString(3)} here, "
         + $"and its SQLite provider {provider.ToString(3)}. "
-        + $"Add the package Microsoft.EntityFrameworkCore.Sqlite, version {core.ToString(3)}, to the project that starts the server, "
+        + $"Add the package Microsoft.EntityFrameworkCore.Sqlite.Core, version {core.ToString(3)}, to the project that starts the server, "
         + "or leave Data:Directory empty to keep the data in memory.");
+
+    internal static StorageException OldSqlite(string directory, Version found) => new(
+        $"The data directory '{directory}' cannot be used: this process has SQLite {found}, and the server needs {SqliteLibrary.Lowest}. "
+        + "Update the SQLite of the project that starts the server, or leave Data:Directory empty to keep the data in memory.");
 
     internal static StorageException CannotWrite(string directory, Exception cause) => new(
         $"The data directory '{directory}' cannot be written: {cause.Message} " +
@@ -72,10 +76,13 @@ internal static class StorageFailures
         Response = isUnknown ? RequestErrors.PerhapsSaved : RequestErrors.DataMoved,
     };
 
-    internal static StorageException LogGone(string file) => new(
+    internal static StorageException LogGone(string file, bool isMoved) => new(
         $"The write-ahead log '{WriteAheadLog.Of(file)}' was deleted or moved while the server uses it. "
         + "The server accepts no writes, as they would be lost. "
-        + "Restart the server; earlier writes are in the database, and nothing of this write was stored.")
+        + (isMoved
+            ? "Restart the server; earlier writes are in the database, and nothing of this write was stored."
+            : "Another program is reading the database, so earlier writes are only in that log. "
+                + "Close that program before you restart the server; nothing of this write was stored."))
     {
         Response = LogMoved,
     };

@@ -62,6 +62,22 @@ public sealed class CheckpointerTests : IDisposable
     }
 
     [Fact]
+    public void Writer_MovesTheLogItself_IfSqliteIsTooOldToDoBothAtOnce()
+    {
+        using var storage = _directory.Open();
+        storage.Save(Batch.Large(1));
+        var before = new FileInfo(_directory.Database).Length;
+        var inBackground = SqliteLibrary.CanWriteDuringCheckpoint(new Version(3, 51, 2));
+        var connection = SqlitePragmas.Connect(_directory.Database, Durability.Off);
+        using var checkpointer = new Checkpointer(connection, 100, inBackground, new ListLogger());
+
+        checkpointer.Added(100);
+        Assert.Equal(before, new FileInfo(_directory.Database).Length);
+        checkpointer.CompleteMove();
+        Assert.True(new FileInfo(_directory.Database).Length > before);
+    }
+
+    [Fact]
     public void Failure_IsLogged_IfTheLogCannotBeMoved()
     {
         _directory.Store(Batch.Of(1, Batch.Node("a", 1)));
@@ -69,7 +85,7 @@ public sealed class CheckpointerTests : IDisposable
         var connection = SqlitePragmas.Connect(_directory.Database, Durability.Off);
         connection.Run("BEGIN IMMEDIATE");
 
-        new Checkpointer(connection, 1 << 20, log).Dispose();
+        new Checkpointer(connection, 1 << 20, movesInBackground: true, log).Dispose();
 
         var (level, text) = Assert.Single(log.Entries);
         Assert.Equal(LogLevel.Error, level);

@@ -1,7 +1,5 @@
 using Microsoft.Data.Sqlite;
-using Microsoft.Extensions.Logging;
 using NomadNodes.Errors;
-using NomadNodes.Settings;
 using NomadNodes.Storage;
 
 namespace NomadNodes.Tests.Storage;
@@ -64,7 +62,7 @@ public sealed class LostFilesTests : IDisposable
             File.Copy(_directory.Database, killed.Database);
         }
 
-        Assert.Empty(WarningsOf(killed));
+        Assert.Empty(killed.WarningsOfStart());
         Assert.Equal(["a 1 1 {}"], killed.Reload().Tables[StateTables.Nodes].Describe());
         Assert.Equal(["a 1 1 {}"], _directory.Reload().Tables[StateTables.Nodes].Describe());
     }
@@ -84,7 +82,7 @@ public sealed class LostFilesTests : IDisposable
             File.Copy(_directory.Database, killed.Database);
         }
 
-        Assert.Contains("-wal is missing", Assert.Single(WarningsOf(killed)), StringComparison.Ordinal);
+        Assert.Contains("-wal is missing", Assert.Single(killed.WarningsOfStart()), StringComparison.Ordinal);
         Assert.Equal(["a 1 1 {}", "b 2 2 {}"], _directory.Reload().Tables[StateTables.Nodes].Describe());
     }
 
@@ -185,11 +183,11 @@ public sealed class LostFilesTests : IDisposable
             File.Copy(_directory.Database + "-wal", whole.Database + "-wal");
         }
 
-        Assert.Contains($"{copy.Database}-wal is missing", Assert.Single(WarningsOf(copy)), StringComparison.Ordinal);
-        Assert.Empty(WarningsOf(whole));
-        Assert.Empty(WarningsOf(_directory));
+        Assert.Contains($"{copy.Database}-wal is missing", Assert.Single(copy.WarningsOfStart()), StringComparison.Ordinal);
+        Assert.Empty(whole.WarningsOfStart());
+        Assert.Empty(_directory.WarningsOfStart());
         // Closed in good order since then.
-        Assert.Empty(WarningsOf(copy));
+        Assert.Empty(copy.WarningsOfStart());
     }
 
     private static void AssertRejected(SqliteStorage storage, string message, ApiError response)
@@ -197,27 +195,5 @@ public sealed class LostFilesTests : IDisposable
         var error = Assert.Throws<StorageException>(() => storage.Save(Batch.Of(9, Batch.Node("x", 9))));
         Assert.Contains(message, error.Message, StringComparison.Ordinal);
         Assert.Equal(response, error.Error);
-    }
-
-    private static List<string> WarningsOf(StorageDirectory directory)
-    {
-        var lines = new Lines();
-        using var storage = SqliteStorage.Open(new SqliteStorageOptions(directory.Path) { Synchronous = Durability.Off }, lines);
-        storage.Load();
-        return lines.Written;
-    }
-
-    private sealed class Lines : ILogger
-    {
-        public List<string> Written { get; } = [];
-
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => true;
-
-        public void Log<TState>(
-            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-            Written.Add(formatter(state, exception));
     }
 }

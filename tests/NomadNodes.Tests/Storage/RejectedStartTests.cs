@@ -139,6 +139,20 @@ public sealed class RejectedStartTests : IDisposable
     }
 
     [Fact]
+    public void FileThatWasCutOff_IsRejected_AtAnyLength()
+    {
+        const int Page = SqlitePragmas.PageSize;
+        _directory.Store(Batch.Of(1, Batch.Node("a", 1)));
+        var whole = _directory.ReadDatabase();
+
+        Assert.All([0, 1, 2, 15, 16, 99, 100, 512, Page - 1, Page, Page + 1, whole.Length - Page, whole.Length - 1], length =>
+        {
+            File.WriteAllBytes(_directory.Database, whole[..length]);
+            AssertRejectedUntouched("away to start with an empty state");
+        });
+    }
+
+    [Fact]
     public void Directory_IsRejected_IfItCannotBeMade()
     {
         var path = Path.Combine(_directory.Path, "file", "data");

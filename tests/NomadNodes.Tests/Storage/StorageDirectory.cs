@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using NomadNodes.Settings;
 using NomadNodes.Storage;
@@ -11,11 +12,11 @@ internal sealed class StorageDirectory : IDisposable
 
     internal string Database => System.IO.Path.Combine(Path, SqliteStorage.DatabaseFile);
 
-    internal SqliteStorage Open(Func<SqliteStorageOptions, SqliteStorageOptions>? change = null)
+    internal SqliteStorage Open(Func<SqliteStorageOptions, SqliteStorageOptions>? change = null, ILogger? log = null)
     {
         // Tests kill no machine: without sync they are as telling and faster.
         var options = new SqliteStorageOptions(Path) { Synchronous = Durability.Off };
-        return SqliteStorage.Open(change is null ? options : change(options), NullLogger.Instance);
+        return SqliteStorage.Open(change is null ? options : change(options), log ?? NullLogger.Instance);
     }
 
     /// <summary>Reads the state as the next start of the server does.</summary>
@@ -24,6 +25,14 @@ internal sealed class StorageDirectory : IDisposable
         using var storage = Open();
         var state = storage.Load();
         return state with { Tables = state.Tables.ToDictionary(table => table.Key, table => table.Value.ToList().AsEnumerable()) };
+    }
+
+    internal List<string> WarningsOfStart()
+    {
+        var log = new WarningLog();
+        using var storage = Open(log: log);
+        storage.Load();
+        return log.Written;
     }
 
     internal void Store(params StorageBatch[] batches)
