@@ -7,17 +7,8 @@ export CORRECTED=$PWD/corrected.txt
 export NO_PROXY=127.0.0.1 no_proxy=127.0.0.1
 scratch=$(mktemp -d)
 trap 'kill $(jobs -p) 2>/dev/null; wait; rm -rf "$scratch"' EXIT
-parts=() pids=()
-
-# start PART COMMAND...: runs a check in the background.
-start() {
-    parts+=("$1")
-    "${@:2}" >"$scratch/$1" 2>&1 &
-    pids+=($!)
-}
 
 # with_server SCRIPT: runs a check against a new server with the default settings.
-# shellcheck disable=SC2329 # start calls it.
 with_server() {
     local folder
     folder=$(mktemp -d -p "$scratch")
@@ -36,19 +27,36 @@ if unshare --map-root-user --net ip link set lo up 2>/dev/null; then
     namespace=(unshare --map-root-user --net sh -c 'ip link set lo up && exec "$@"' sh)
 fi
 
-start "71344ee, settings" "${namespace[@]}" 71344ee/settings.sh "$program"
-for release in */; do
-    release=${release%/}
-    [ "$release" != stored-members ] || continue
-    [ "$release" = 71344ee ] || start "$release, settings" "$release/settings.py" "$program"
-    start "$release, data" "$release/check.py" --program "$program"
-    start "$release, control" with_server "$release/control.py"
-    [ ! -d "$release/api" ] || start "$release, api" "$release/api.py" ../..
-done
+run() {
+    case $1 in
+        */settings.sh) "${namespace[@]}" "$1" "$program" ;;
+        */settings.py) "$1" "$program" ;;
+        */check.py) "$1" --program "$program" ;;
+        */control.py) with_server "$1" ;;
+        */api.py) "$1" ../.. ;;
+    esac
+}
+
+# in_turn SCRIPT...: runs all scripts, and fails if one does.
+in_turn() {
+    local script failed=0
+    for script in "$@"; do
+        run "$script" 2>&1 | sed "s|^|released, ${script#./}: |" || failed=1
+    done
+    return "$failed"
+}
+
+# Three at a time keep two cores busy. With more, the checks that have time limits can fail.
+in_turn ./*/settings.sh >"$scratch/1.txt" &
+pids=($!)
+in_turn ./*/settings.py ./*/api.py >"$scratch/2.txt" &
+pids+=($!)
+in_turn ./*/check.py ./*/control.py >"$scratch/3.txt" &
+pids+=($!)
 
 failed=0
-for i in "${!parts[@]}"; do
-    wait "${pids[i]}" || failed=1
-    sed "s/^/released, ${parts[i]}: /" "$scratch/${parts[i]}"
+for pid in "${pids[@]}"; do
+    wait "$pid" || failed=1
 done
+cat "$scratch"/*.txt
 exit "$failed"
