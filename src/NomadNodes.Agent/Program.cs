@@ -3,6 +3,7 @@ using NomadNodes.Cli.Export;
 using NomadNodes.Cli.Rehearse;
 
 InterruptSignal.Restore();
+StandardOutput.UseUtf8();
 return args switch
 {
     [ProbeCommand.Name, .. var rest] => await ProbeCommand.RunAsync(rest),

@@ -1,0 +1,36 @@
+using System.Text;
+
+namespace NomadNodes.Cli;
+
+/// <summary>Sets the encoding of the program's output. By default, .NET replaces characters that the locale or code page lacks.</summary>
+internal static class StandardOutput
+{
+    private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
+
+    /// <summary>Makes standard output and standard error UTF-8, as those of the <c>nomad</c> command are.</summary>
+    public static void UseUtf8()
+    {
+        if (Console.OutputEncoding.CodePage == Utf8.CodePage)
+        {
+            return;
+        }
+
+        if (!OperatingSystem.IsWindows())
+        {
+            Console.OutputEncoding = Utf8;
+            return;
+        }
+
+        // UTF-8 would change the console's code page, also for the shell. UTF-16 reaches a console without one.
+        Console.OutputEncoding = Encoding.Unicode;
+        if (Console.IsOutputRedirected)
+        {
+            Console.SetOut(new StreamWriter(Console.OpenStandardOutput(), Utf8) { AutoFlush = true });
+        }
+
+        if (Console.IsErrorRedirected)
+        {
+            Console.SetError(new StreamWriter(Console.OpenStandardError(), Utf8) { AutoFlush = true });
+        }
+    }
+}

@@ -1,0 +1,48 @@
+using NomadNodes.Tests.Storage;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Processes;
+
+/// <summary>The output of the program is UTF-8, also with a locale that lacks its characters.</summary>
+public sealed class OutputEncodingTests : IDisposable
+{
+    private const string Text = "Zürich東京";
+
+    private const string Seed = $$"""
+        {"Nodes": [{"Name": "{{Text}}", "Status": "ready"}], "Fill": true,
+         "Jobs": [{"ID": "{{Text}}", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}]}
+        """;
+
+    private readonly AgentDirectory _directory = new() { Environment = { ["LC_ALL"] = "en_US.ISO-8859-1" } };
+
+    [LinuxFact]
+    public async Task Export_WritesUtf8()
+    {
+        await using var server = await TestServer.StartAsync(settings => settings);
+        await server.SendOkAsync("PUT", "/_emulator/state", Seed);
+
+        var (_, output, _) = await AgentProcess.RunAsync(_directory, "export", "--from", server.Address.ToString());
+
+        Assert.Contains(Text, output, StringComparison.Ordinal);
+    }
+
+    [LinuxFact]
+    public async Task Rehearse_WritesUtf8()
+    {
+        await File.WriteAllTextAsync(Path.Combine(_directory.Path, "seed.json"), Seed);
+
+        var (_, output, _) = await AgentProcess.RunAsync(_directory, "rehearse", "--seed", "seed.json", "--drain", "Status == ready");
+
+        Assert.Contains(Text, output, StringComparison.Ordinal);
+    }
+
+    [LinuxFact]
+    public async Task Errors_AreUtf8()
+    {
+        var (_, _, errors) = await AgentProcess.RunAsync(_directory, Text);
+
+        Assert.Contains(Text, errors, StringComparison.Ordinal);
+    }
+
+    public void Dispose() => _directory.Dispose();
+}
