@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Net;
-using System.Net.Security;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 
@@ -141,8 +140,8 @@ internal static class ProbeTarget
     }
 
     /// <summary>
-    /// The server's certificate is for the names by which others know it, so it is not checked. Where clients must have one, it is this
-    /// one, too, with its intermediate certificates.
+    /// The server's certificate is for the names by which others know it, so it is not checked. Where clients must have one, the
+    /// probe uses the server's files.
     /// </summary>
     /// <exception cref="SettingsException">A file cannot be read or has the wrong content.</exception>
     public static SocketsHttpHandler CreateHandler(TlsSettings tls)
@@ -151,12 +150,7 @@ internal static class ProbeTarget
 #pragma warning disable CA5359 // The probe calls its own machine, by address.
         handler.SslOptions.RemoteCertificateValidationCallback = (_, _, _, _) => true;
 #pragma warning restore CA5359
-        if (tls.VerifyClient && TlsSetup.LoadOrNull(tls) is { ServerCertificate: { } certificate } server)
-        {
-            handler.SslOptions.ClientCertificateContext = SslStreamCertificateContext
-                .Create(certificate, server.ServerCertificateChain, offline: true);
-        }
-
+        handler.SslOptions.ClientCertificateContext = TlsSetup.LoadForProbeOrNull(tls);
         return handler;
     }
 }

@@ -11,8 +11,8 @@ internal sealed class ExportCommandLine : Command
         Start a server with it: nomadnodes --Seed FILE
 
         These variables work as with the nomad command: NOMAD_CACERT, NOMAD_CAPATH,
-        NOMAD_CLIENT_CERT, NOMAD_CLIENT_KEY, NOMAD_TLS_SERVER_NAME, NOMAD_SKIP_VERIFY
-        and NOMAD_HTTP_AUTH.
+        NOMAD_CLIENT_CERT, NOMAD_CLIENT_KEY, NOMAD_TLS_SERVER_NAME, NOMAD_SKIP_VERIFY,
+        NOMAD_HTTP_AUTH, HTTP_PROXY, HTTPS_PROXY and NO_PROXY.
         """;
 
     private readonly Option<string> _from =
@@ -45,7 +45,8 @@ internal sealed class ExportCommandLine : Command
         var url = ReadAddress(from is null ? "NOMAD_ADDR" : _from.Name, from ?? environment("NOMAD_ADDR") ?? "");
         return new ExportOptions
         {
-            From = new Uri(url.GetComponents(UriComponents.SchemeAndServer, UriFormat.UriEscaped)),
+            From = url.Scheme == ServerHandler.UnixScheme ? url : ServerHandler.WithoutCredentials(url),
+            Proxies = ProxyRules.Read(environment),
             // Go: the credentials in the address are used if there are no others.
             HttpAuth = environment("NOMAD_HTTP_AUTH") is { Length: > 0 } auth ? auth : Uri.UnescapeDataString(url.UserInfo),
             Token = args.GetValue(_token) ?? environment("NOMAD_TOKEN") ?? "",
@@ -70,15 +71,21 @@ internal sealed class ExportCommandLine : Command
             throw new ExportException("--from or NOMAD_ADDR is required. Run nomadnodes export --help to list the options.");
         }
 
-        if (Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https" && !HasMisplacedCredentials(url))
+        if (Uri.TryCreate(text, UriKind.Absolute, out var url) && (IsWebAddress(url) || IsSocket(url)))
         {
             return url;
         }
 
         throw new ExportException(
-            $"{source}: '{Credentials.HideIn(text)}' is not a valid URL. Use a form such as http://localhost:4646."
+            $"{source}: '{Credentials.HideIn(text)}' is not a valid URL. "
+            + "Use a form such as http://localhost:4646 or unix:///run/api.sock."
             + (text.Contains('@', StringComparison.Ordinal) ? " In a password, write / as %2F, ? as %3F and # as %23." : ""));
     }
+
+    private static bool IsWebAddress(Uri url) => url.Scheme is "http" or "https" && !HasMisplacedCredentials(url);
+
+    private static bool IsSocket(Uri url) =>
+        url is { Scheme: ServerHandler.UnixScheme, Host: "", UserInfo: "", AbsolutePath: ['/', _, ..] };
 
     /// <summary>In <c>http://me:12/34@host</c>, the host is <c>me</c>, and the port a part of the password.</summary>
     private static bool HasMisplacedCredentials(Uri url) => (url.PathAndQuery + url.Fragment).Contains('@', StringComparison.Ordinal);

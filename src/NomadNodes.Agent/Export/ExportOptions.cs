@@ -3,8 +3,10 @@ namespace NomadNodes.Cli.Export;
 /// <summary>The options of an export.</summary>
 internal sealed record ExportOptions
 {
-    /// <summary>Gets the address of the cluster. It contains neither a path nor a password, so messages can contain it.</summary>
+    /// <summary>Gets the address of the cluster, or of its Unix socket. It has no password, so messages can contain it.</summary>
     public required Uri From { get; init; }
+
+    public ProxyRules Proxies { get; init; } = new();
 
     /// <summary>Gets the credentials for a proxy in front of the cluster as <c>user:password</c>, or an empty string.</summary>
     public string HttpAuth { get; init; } = "";
@@ -26,7 +28,7 @@ internal sealed record ExportOptions
     /// <summary>Gets the path of a PEM file, or an empty string for the default of the machine.</summary>
     public string CaFile { get; init; } = "";
 
-    /// <summary>Gets the path of a directory with root certificates, or an empty string.</summary>
+    /// <summary>Gets the path of a directory with trusted certificates, or an empty string.</summary>
     public string CaDirectory { get; init; } = "";
 
     /// <summary>Gets the name in the server's certificate, or an empty string for the host of the address.</summary>

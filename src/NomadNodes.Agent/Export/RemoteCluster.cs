@@ -1,13 +1,7 @@
+using System.Collections.Concurrent;
 using System.Net;
-using System.Net.Http.Headers;
-using System.Net.Security;
-using System.Security.Authentication;
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using NomadNodes.Http;
 
 namespace NomadNodes.Cli.Export;
 
@@ -24,7 +18,11 @@ internal sealed class RemoteCluster : IDisposable
 
     private readonly ExportOptions _options;
     private readonly TimeProvider _time;
-    private readonly HttpClient _client;
+    private readonly ClientTls _tls;
+    private readonly Uri _root;
+
+    // Redirects can lead to other servers.
+    private readonly ConcurrentDictionary<Uri, Lazy<HttpClient>> _clients = new();
 
     /// <param name="time">Measures the pauses before retries.</param>
     /// <exception cref="ExportException">A certificate or the token cannot be used.</exception>
@@ -35,8 +33,9 @@ internal sealed class RemoteCluster : IDisposable
             throw new ExportException("--token: contains characters that an HTTP header cannot have. Use the token's SecretID.");
         }
 
-        (_options, _time) = (options, time);
-        _client = new HttpClient(CreateHandler(options));
+        (_options, _time, _tls) = (options, time, new ClientTls(options));
+        // Nomad: requests through a socket have this host.
+        _root = options.From.Scheme == ServerHandler.UnixScheme ? new Uri("http://127.0.0.1") : options.From;
     }
 
     public Uri Address => _options.From;
@@ -106,38 +105,12 @@ internal sealed class RemoteCluster : IDisposable
         }
     }
 
-    public void Dispose() => _client.Dispose();
-
-    /// <summary>
-    /// Creates the handler of the connections, as Go's HTTP client would: requests to this machine never go through a proxy.
-    /// </summary>
-    internal static SocketsHttpHandler CreateHandler(ExportOptions options)
+    public void Dispose()
     {
-        var handler = new SocketsHttpHandler
+        foreach (var client in _clients.Values)
         {
-            UseProxy = !options.From.IsLoopback,
-            AllowAutoRedirect = false,
-            AutomaticDecompression = DecompressionMethods.GZip,
-        };
-        try
-        {
-            SetCertificates(handler, options);
+            client.Value.Dispose();
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException)
-        {
-            handler.Dispose();
-            throw new ExportException(
-                $"{(options.CaDirectory.Length > 0 ? "NOMAD_CAPATH, " : "")}NOMAD_CACERT, NOMAD_CLIENT_CERT or NOMAD_CLIENT_KEY names a "
-                    + $"file that cannot be read: {error.Message}");
-        }
-
-#pragma warning disable CA5359 // NOMAD_SKIP_VERIFY disables the validation in Nomad's own client, too.
-        if (options.SkipVerify)
-        {
-            handler.SslOptions.RemoteCertificateValidationCallback = static (_, _, _, _) => true;
-        }
-#pragma warning restore CA5359
-        return handler;
     }
 
     private async Task<RemoteResponse> GetAsync(string path)
@@ -147,7 +120,7 @@ internal sealed class RemoteCluster : IDisposable
             : $"{path}{(path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}region={Uri.EscapeDataString(_options.Region)}";
         try
         {
-            using var response = await SendWithRetriesAsync(new Uri(_options.From, url));
+            using var response = await SendWithRetriesAsync(new Uri(_root, url));
             var text = await response.Content.ReadAsStringAsync();
             return response.StatusCode switch
             {
@@ -159,11 +132,12 @@ internal sealed class RemoteCluster : IDisposable
         }
         catch (Exception error) when (error is HttpRequestException or TaskCanceledException)
         {
-            throw new ExportException($"{_options.From} does not respond: {error.GetBaseException().Message}{HintAt(error)}");
+            throw new ExportException(
+                $"{_options.From} does not respond{DescribeProxy()}: {error.GetBaseException().Message}{HintAt(error)}");
         }
         catch (Exception error) when (error is JsonException or InvalidDataException)
         {
-            throw new ExportException($"GET {url} did not return JSON. Is {_options.From} the address of a Nomad server? {error.Message}");
+            throw new ExportException($"GET {url} did not return JSON. Is {_options.From} the address of a Nomad server?");
         }
     }
 
@@ -191,13 +165,13 @@ internal sealed class RemoteCluster : IDisposable
         for (var redirects = 0; ; redirects++)
         {
             using var request = new HttpRequestMessage(HttpMethod.Get, url);
-            if (Uri.Compare(
-                url, _options.From, UriComponents.SchemeAndServer, UriFormat.Unescaped, StringComparison.OrdinalIgnoreCase) == 0)
+            var server = ServerHandler.WithoutCredentials(url);
+            if (server == _root)
             {
                 Authenticate(request);
             }
 
-            var response = await _client.SendAsync(request);
+            var response = await _clients.GetOrAdd(server, key => new(() => CreateClient(key))).Value.SendAsync(request);
             if ((int)response.StatusCode is < 300 or >= 400 || response.Headers.Location is not { } location || redirects == MaxRedirects)
             {
                 return response;
@@ -205,8 +179,15 @@ internal sealed class RemoteCluster : IDisposable
 
             response.Dispose();
             url = new Uri(url, location);
+            if (url.Scheme is not ("http" or "https"))
+            {
+                throw new ExportException($"{_options.From} redirects to an address that is neither HTTP nor HTTPS.");
+            }
         }
     }
+
+    private HttpClient CreateClient(Uri server) =>
+        new(new ServerHandler(server == _root ? _options.From : server, _options.Proxies.Find(server), _tls));
 
     private void Authenticate(HttpRequestMessage request)
     {
@@ -215,18 +196,7 @@ internal sealed class RemoteCluster : IDisposable
             request.Headers.TryAddWithoutValidation("X-Nomad-Token", _options.Token);
         }
 
-        if (_options.HttpAuth.Length > 0)
-        {
-            var credentials = _options.HttpAuth.Contains(':', StringComparison.Ordinal) ? _options.HttpAuth : _options.HttpAuth + ":";
-            request.Headers.Authorization = new AuthenticationHeaderValue(
-                "Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(credentials)));
-        }
-
-        // .NET takes the name that it expects in the certificate from this header.
-        if (_options.TlsServerName.Length > 0 && _options.From.Scheme == Uri.UriSchemeHttps)
-        {
-            request.Headers.Host = _options.TlsServerName;
-        }
+        request.Headers.Authorization = Credentials.Basic(_options.HttpAuth);
     }
 
     private IReadOnlyList<JsonObject> ListOf(RemoteResponse response) => response.Body is JsonArray list
@@ -234,51 +204,13 @@ internal sealed class RemoteCluster : IDisposable
         : throw new ExportException(
             $"GET {response.Path} did not return a list, but {(int)response.Status}. Is {_options.From} the address of a Nomad server?");
 
-    private static string HintAt(Exception error)
-    {
-        if ((error.InnerException as AuthenticationException ?? error.GetBaseException()) is not AuthenticationException tls)
-        {
-            return "";
-        }
+    private string DescribeProxy() =>
+        _options.Proxies.Find(_root) is { } proxy ? $" through the proxy {ServerHandler.WithoutCredentials(proxy)}" : "";
 
-        // The exception has no property for the reason.
-        return tls.Message.EndsWith(nameof(SslPolicyErrors.RemoteCertificateNameMismatch), StringComparison.Ordinal)
-            ? " Set NOMAD_TLS_SERVER_NAME to a name in the server's certificate, such as server.global.nomad."
-            : " Set NOMAD_CACERT to the file of the certificate authority that signed the server's certificate.";
-    }
-
-    /// <summary>Go's clients use the directory only where there is no file.</summary>
-    private static string[] FindRoots(ExportOptions options)
-    {
-        if (options.CaFile.Length > 0)
-        {
-            return [options.CaFile];
-        }
-
-        return options.CaDirectory.Length > 0 ? Directory.GetFiles(options.CaDirectory, "*", SearchOption.AllDirectories) : [];
-    }
-
-    private static void SetCertificates(SocketsHttpHandler handler, ExportOptions options)
-    {
-        if (options.ClientCertFile.Length > 0)
-        {
-            handler.SslOptions.ClientCertificates = [PemCertificate.Load(options.ClientCertFile, options.ClientKeyFile)];
-        }
-
-        var roots = FindRoots(options);
-        if (roots.Length == 0)
-        {
-            return;
-        }
-
-        var policy = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
-        foreach (var file in roots)
-        {
-            policy.CustomTrustStore.ImportFromPemFile(file);
-        }
-
-        handler.SslOptions.CertificateChainPolicy = policy;
-    }
+    // A server that refuses a client's certificate may only close the connection.
+    private string HintAt(Exception error) => _root.Scheme == Uri.UriSchemeHttps && error.InnerException is IOException
+        ? " If the server verifies clients, set NOMAD_CLIENT_CERT and NOMAD_CLIENT_KEY to a client certificate that it trusts."
+        : "";
 }
 
 /// <summary>A response with a status that the export can handle.</summary>

@@ -2,15 +2,28 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace NomadNodes.Http;
 
-/// <summary>Loads a certificate and its private key from PEM files, for use in TLS.</summary>
+/// <summary>Loads certificates and private keys from PEM files, for use in TLS.</summary>
 internal static class PemCertificate
 {
-    public static X509Certificate2 Load(string certificateFile, string keyFile)
+    /// <summary>Loads the first certificate of a file, with its private key.</summary>
+    public static X509Certificate2 Load(string certificateFile, string keyFile) =>
+        ForTls(X509Certificate2.CreateFromPemFile(certificateFile, keyFile));
+
+    /// <summary>Loads all certificates of the files, without keys.</summary>
+    public static X509Certificate2Collection LoadAll(params string[] files)
     {
-        var certificate = X509Certificate2.CreateFromPemFile(certificateFile, keyFile);
-        // The key of a PEM file exists only in memory, and TLS on Windows does not accept such a key.
-        return OperatingSystem.IsWindows() ? ImportKey(certificate) : certificate;
+        var certificates = new X509Certificate2Collection();
+        foreach (var file in files)
+        {
+            certificates.ImportFromPemFile(file);
+        }
+
+        return certificates;
     }
+
+    /// <summary>Prepares a certificate whose key exists only in memory. TLS on Windows does not accept such a key.</summary>
+    public static X509Certificate2 ForTls(X509Certificate2 certificate) =>
+        OperatingSystem.IsWindows() ? ImportKey(certificate) : certificate;
 
     /// <summary>Returns a copy with a key that the operating system has imported, and disposes the certificate.</summary>
     internal static X509Certificate2 ImportKey(X509Certificate2 certificate)

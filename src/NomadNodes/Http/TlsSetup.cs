@@ -1,3 +1,4 @@
+using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
@@ -18,10 +19,16 @@ internal static class TlsSetup
             return null;
         }
 
-        var chain = Read("Http:Tls:CertFile", settings.CertFile, Certificates);
+        var (server, chain) = LoadServer(settings);
+        if (!TrustAnchors.Allows(server, TrustAnchors.ServerUsage))
+        {
+            throw new SettingsException(
+                [$"Http:Tls:CertFile: '{settings.CertFile}' is not for servers. Use one with the extended key usage serverAuth."]);
+        }
+
         var options = new HttpsConnectionAdapterOptions
         {
-            ServerCertificate = Read("Http:Tls:KeyFile", settings.KeyFile, key => PemCertificate.Load(settings.CertFile, key)),
+            ServerCertificate = server,
             ServerCertificateChain = chain,
             SslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
         };
@@ -30,33 +37,43 @@ internal static class TlsSetup
             return options;
         }
 
-        var roots = Read("Http:Tls:CaFile", settings.CaFile, Certificates);
+        var anchors = LoadAnchors(settings);
         options.ClientCertificateMode = ClientCertificateMode.RequireCertificate;
-        options.ClientCertificateValidation = (certificate, sent, _) => LeadsTo(roots, certificate, sent);
+        options.ClientCertificateValidation = (client, sent, _) =>
+            ProbeCertificate.IsOf(server, client) || IsClient(anchors, client, sent?.ChainPolicy.ExtraStore);
         return options;
     }
 
-    // Only the root certificates of the settings are trusted, not those of the machine.
-    private static bool LeadsTo(X509Certificate2Collection roots, X509Certificate2 certificate, X509Chain? sent)
+    /// <summary>Returns a client certificate that a server with these settings accepts, or null if it does not need one.</summary>
+    /// <exception cref="SettingsException">A file cannot be read or has the wrong content.</exception>
+    public static SslStreamCertificateContext? LoadForProbeOrNull(TlsSettings settings)
     {
-        using var chain = new X509Chain();
-        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
-        chain.ChainPolicy.CustomTrustStore.AddRange(roots);
-        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
-        if (sent is not null)
+        if (settings.CertFile.Length == 0 || !settings.VerifyClient)
         {
-            chain.ChainPolicy.ExtraStore.AddRange(sent.ChainPolicy.ExtraStore);
+            return null;
         }
 
-        return chain.Build(certificate);
+        var (server, chain) = LoadServer(settings);
+        var client = IsClient(LoadAnchors(settings), server, chain)
+            ? server
+            : Read("Http:Tls:KeyFile", settings.KeyFile, _ => ProbeCertificate.Create(server));
+        return SslStreamCertificateContext.Create(client, chain, offline: true);
     }
 
-    private static X509Certificate2Collection Certificates(string file)
+    private static bool IsClient(TrustAnchors anchors, X509Certificate2 certificate, X509Certificate2Collection? sent) =>
+        anchors.Validate(certificate, sent, TrustAnchors.ClientUsage) is X509ChainStatusFlags.NoError;
+
+    private static (X509Certificate2 Certificate, X509Certificate2Collection Chain) LoadServer(TlsSettings settings)
     {
-        var certificates = new X509Certificate2Collection();
-        certificates.ImportFromPemFile(file);
-        return certificates.Count > 0 ? certificates : throw new CryptographicException("the file does not contain a certificate");
+        var chain = Read("Http:Tls:CertFile", settings.CertFile, Certificates);
+        return (Read("Http:Tls:KeyFile", settings.KeyFile, key => PemCertificate.Load(settings.CertFile, key)), chain);
     }
+
+    private static TrustAnchors LoadAnchors(TlsSettings settings) => new(Read("Http:Tls:CaFile", settings.CaFile, Certificates));
+
+    private static X509Certificate2Collection Certificates(string file) => PemCertificate.LoadAll(file) is { Count: > 0 } certificates
+        ? certificates
+        : throw new CryptographicException("the file does not contain a certificate");
 
     private static T Read<T>(string key, string file, Func<string, T> read)
     {

@@ -164,15 +164,16 @@ public sealed class ExportHabitsTests : ServerTest
     }
 
     [Theory]
-    [InlineData("http://127.0.0.1:4646", false)]
-    [InlineData("http://localhost:4646", false)]
-    [InlineData("http://[::1]:4646", false)]
-    [InlineData("http://nomad.example:4646", true)]
-    public void ThisMachine_IsNeverReachedThroughAProxy(string from, bool expected)
+    [InlineData("\"Status\": 200, \"Text\": \"<html>\"", "the address of a Nomad server?")]
+    [InlineData("\"Status\": 307, \"Headers\": {\"Location\": \"ftp://127.0.0.1:1\"}", "neither HTTP nor HTTPS.")]
+    public async Task ResponseOfAnotherProgram_IsAnError(string fault, string end)
     {
-        using var handler = RemoteCluster.CreateHandler(new ExportOptions { From = new Uri(from) });
+        await Server.SendOkAsync("PUT", "/_emulator/faults", $$"""{"Path": "/v1/nodes", {{fault}} }""");
 
-        Assert.Equal(expected, handler.UseProxy);
+        var (code, _, errors) = await ExportAsync([], "--from", Address);
+
+        Assert.Equal(1, code);
+        Assert.EndsWith(end, errors, StringComparison.Ordinal);
     }
 
     [Fact]
