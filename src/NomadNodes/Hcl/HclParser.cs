@@ -12,13 +12,14 @@ internal sealed class HclParser
     private const int MaxDepth = 500;
 
     private readonly HclScanner _scanner;
+    private readonly bool _isVersion2;
     private HclToken _token = HclToken.None;
     private bool _isBuffered;
     private bool _isOver;
     private int _depth;
     private string? _error;
 
-    private HclParser(string text) => _scanner = new HclScanner(text);
+    private HclParser(string text, bool isVersion2) => (_scanner, _isVersion2) = (new HclScanner(text, isVersion2), isVersion2);
 
     /// <summary>Parses a text.</summary>
     /// <param name="text">The text. It is JSON if the first character after white space is a brace, and otherwise HCL.</param>
@@ -31,10 +32,21 @@ internal sealed class HclParser
             return HclJson.TryParse(text, out root, out error);
         }
 
-        var parser = new HclParser(text.Replace("\r\n", "\n", StringComparison.Ordinal));
-        var items = parser.ReadItems(isInObject: false);
+        return new HclParser(text.Replace("\r\n", "\n", StringComparison.Ordinal), isVersion2: false).TryRead(out root, out error);
+    }
+
+    /// <summary>
+    /// Parses a text in version 2 of HCL whose values are literals. Strings follow <see cref="HclTemplate"/>, and a value can be a name,
+    /// such as <c>null</c>. The rules for blocks and separators are the more lenient ones of version 1.
+    /// </summary>
+    public static bool TryParseVersion2(string text, [NotNullWhen(true)] out HclObject? root, [NotNullWhen(false)] out string? error) =>
+        new HclParser(text, isVersion2: true).TryRead(out root, out error);
+
+    private bool TryRead([NotNullWhen(true)] out HclObject? root, [NotNullWhen(false)] out string? error)
+    {
+        var items = ReadItems(isInObject: false);
         // HCL: an error of the scanner takes precedence over an error of the parser.
-        error = parser._scanner.Error ?? parser._error;
+        error = _scanner.Error ?? _error;
         root = error is null ? new HclObject(new(1, 1), items) : null;
         return error is null;
     }
@@ -92,6 +104,7 @@ internal sealed class HclParser
             switch (Take().Kind)
             {
                 case HclTokenKind.Ident or HclTokenKind.String:
+                case HclTokenKind.Bool when _isVersion2:
                     keys.Add(_token);
                     continue;
                 case HclTokenKind.Eof:
@@ -127,6 +140,7 @@ internal sealed class HclParser
     {
         HclTokenKind.Number or HclTokenKind.Float or HclTokenKind.Bool or HclTokenKind.String or HclTokenKind.Heredoc =>
             new HclLiteral(_token),
+        HclTokenKind.Ident when _isVersion2 => new HclLiteral(_token),
         HclTokenKind.LBrace => ReadObject(),
         HclTokenKind.LBrack => ReadList(),
         HclTokenKind.Eof => null,

@@ -4,8 +4,9 @@ namespace NomadNodes.Hcl;
 internal sealed class HclScanner
 {
     private readonly HclSource _source;
+    private readonly bool _isVersion2;
 
-    public HclScanner(string text) => _source = new HclSource(text, SetError);
+    public HclScanner(string text, bool isVersion2) => (_source, _isVersion2) = (new HclSource(text, SetError), isVersion2);
 
     /// <summary>Gets the last error with its position, or null.</summary>
     public string? Error { get; private set; }
@@ -47,6 +48,10 @@ internal sealed class HclScanner
         switch (first)
         {
             case HclSource.Eof: return HclTokenKind.Eof;
+            case '"' when _isVersion2:
+                return HclTemplate.ScanString(_source, SetError, out value) ? HclTokenKind.String : HclTokenKind.Illegal;
+            case '<' when _isVersion2:
+                return HclTemplate.ScanHeredoc(_source, SetError, out value) ? HclTokenKind.Heredoc : HclTokenKind.Illegal;
             case '"': return HclString.Scan(_source, SetError, out value) ? HclTokenKind.String : HclTokenKind.Illegal;
             case '#' or '/': return ScanComment(first);
             case '<': return HclHeredoc.Scan(_source, SetError, out value) ? HclTokenKind.Heredoc : HclTokenKind.Illegal;

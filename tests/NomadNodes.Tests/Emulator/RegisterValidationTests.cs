@@ -15,15 +15,15 @@ public sealed class RegisterValidationTests(TestServer server) : IClassFixture<T
         { "", ["The body is empty. Send a node, a list of nodes, or {\"Nodes\": […], \"Fill\": true}."] },
         { "7", ["The body is not a JSON object or list."] },
         { "null", ["The body is not a JSON object or list."] },
-        { "{\"ID\"}", ["The body is not valid JSON: '}' is invalid after a property name. Expected a ':'. (line 1, byte 6)"] },
+        { "{\"ID\"}", ["The body is not valid JSON: A colon is missing after the name (line 1, byte 6)."] },
         {
             new string('[', 70),
-            [
-                "The body is not valid JSON: The maximum configured depth of 64 has been exceeded. "
-                    + "Cannot read next JSON array. (line 1, byte 65)",
-            ]
+            ["The body is not valid JSON: Objects and lists are nested too deeply. The limit is 64 levels (line 1, byte 65)."]
         },
-        { "{\"\\ud800\": {}}", ["The body is not valid JSON: a member's name is half a surrogate pair."] },
+        {
+            "{\"\\ud800\": {}}",
+            ["The body is not valid JSON: A text has a \\u escape that is half a surrogate pair. Add the other half (line 1, byte 2)."]
+        },
         { "{\"Name\": \"\\ud800\"}", [$"Name: {Wrong}"] },
         { "{\"Attributes\": {\"\\ud800\": \"\"}}", [$"Attributes: {Wrong}"] },
 

@@ -82,15 +82,14 @@ public sealed class SavedFormTests(TestServer server) : IClassFixture<TestServer
     }
 
     [Theory]
-    [InlineData("""{"Nodes": [,]}""", "is an invalid start of a value")]
-    [InlineData("""{"Nodes": [{},,]}""", "is an invalid start of a value")]
+    [InlineData("""{"Nodes": [,]}""", "A value is missing")]
+    [InlineData("""{"Nodes": [{},,]}""", "A value is missing")]
     [InlineData("""// a comment {"Nodes": []}""", "-d removes the line ends")]
     public async Task OtherMistakes_AreErrors(string body, string error)
     {
         var errors = await server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", body);
 
         Assert.Contains(error, Assert.Single(errors), StringComparison.Ordinal);
-        Assert.DoesNotContain("reader options", errors[0], StringComparison.Ordinal);
     }
 
     [Theory]

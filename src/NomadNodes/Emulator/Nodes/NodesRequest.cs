@@ -18,7 +18,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
             return null;
         }
 
-        var request = ReadIfFlawless(body) ?? CheckedJson.Parse(body, errors, Read);
+        var request = ReadIfFlawless(body) ?? CheckedJson.Parse(body, errors, Read, join: SeedParts.Join);
         if (request is not null)
         {
             errors.AddRange(NodeValidation.ValidateSent(request.Nodes, request.IsAlone));

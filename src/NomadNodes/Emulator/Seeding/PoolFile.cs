@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -7,12 +8,13 @@ using NomadNodes.Model;
 namespace NomadNodes.Emulator;
 
 /// <summary>
-/// Converts the specification of node pools in HCL to a seed.
+/// Converts the specification of node pools in HCL to a seed. Values mean what they mean to <c>nomad node pool apply</c>.
 /// See https://developer.hashicorp.com/nomad/docs/other-specifications/node-pool.
 /// </summary>
 internal static class PoolFile
 {
     private const string PoolBlock = "node_pool";
+    private const string OnlyLiterals = "Values must be literals, such as \"web\", 3 or true.";
 
     // The names in HCL, and the members of the seed.
     private static readonly Dictionary<string, string> PoolMembers = new(StringComparer.Ordinal)
@@ -35,10 +37,10 @@ internal static class PoolFile
     /// <returns>The seed as JSON, or null if there are errors.</returns>
     public static byte[]? ToSeed(ReadOnlySpan<byte> text, string source, List<string> errors)
     {
-        if (!HclParser.TryParse(Encoding.UTF8.GetString(text), out var root, out var error))
+        if (!HclParser.TryParseVersion2(Encoding.UTF8.GetString(text), out var root, out var error))
         {
             var advice = text.Contains((byte)'\n') ? "" : " Send files with curl's --data-binary: -d removes the line ends.";
-            errors.Add($"{source} is not valid HCL: {error.ReplaceLineEndings(" ").TrimEnd('.')}.{advice}");
+            errors.Add($"{source} cannot be read as HCL: {error.ReplaceLineEndings(" ").TrimEnd('.')}. {OnlyLiterals}{advice}");
             return null;
         }
 
@@ -88,16 +90,44 @@ internal static class PoolFile
             case { Keys.Count: 1, Value: HclObject block } when isBlock:
                 return ReadBlock(block, member == nameof(NodePool.Meta) ? null : SchedulerMembers, errors);
             case { Value: HclLiteral { Token: var token } } when !isBlock:
-                // HCL converts between texts, numbers and booleans.
-                var text = token.Kind is HclTokenKind.String or HclTokenKind.Heredoc ? token.Value : token.Text;
-                return member == nameof(NodePoolSchedulerConfiguration.MemoryOversubscriptionEnabled) && text is "true" or "false"
-                    ? JsonValue.Create(text == "true")
-                    : JsonValue.Create(text);
+                return ReadLiteral(item, token, member, errors);
             default:
                 var wanted = isBlock ? $"a block, such as {item.Keys[0].Value} {{ … }}" : "a text in quotes, such as \"web\"";
                 errors.Add($"{PlaceOf(item)}: has the wrong type. Use {wanted}.");
                 return null;
         }
+    }
+
+    // HCL converts numbers and booleans to texts, and some texts to booleans.
+    private static JsonValue? ReadLiteral(HclItem item, HclToken token, string member, List<string> errors)
+    {
+        var isNumber = token.Kind is HclTokenKind.Number or HclTokenKind.Float;
+        var text = isNumber ? HclDecimal.ToText(token.Text) : token.Value;
+        if (member == nameof(NodePoolSchedulerConfiguration.MemoryOversubscriptionEnabled))
+        {
+            switch (token.Kind, text)
+            {
+                case (HclTokenKind.Ident, "null"):
+                    return null;
+                case (_, "true" or "false" or "1" or "0") when !isNumber:
+                    return JsonValue.Create(text is "true" or "1");
+                default:
+                    errors.Add($"{PlaceOf(item)}: has the wrong type. Use true or false.");
+                    return null;
+            }
+        }
+
+        if (token.Kind is HclTokenKind.Ident || text is null)
+        {
+            var problem = isNumber ? "is not a valid number" : text == "null" ? "is null" : "is a variable, or a text without quotes";
+            errors.Add($"{PlaceOf(item)}: {problem}. {OnlyLiterals}");
+            return null;
+        }
+
+        return member == nameof(NodePool.NodeIdentityTTL) && isNumber
+            && long.TryParse(text, CultureInfo.InvariantCulture, out var nanoseconds)
+            ? JsonValue.Create(nanoseconds)
+            : JsonValue.Create(text);
     }
 
     private static string PlaceOf(HclItem item) => $"{item.Keys[0].Value} (line {item.Position.Line})";

@@ -14,6 +14,9 @@ internal static class SavedOutput
     // Every version prints one of these for a node, and none for another object. So a node can also have members that are not known.
     private static readonly string[] OnlyOfNodes = [nameof(Node.SchedulingEligibility), nameof(Node.NodeClass), nameof(Node.Drain)];
 
+    // The same for a node pool. A seed also has a scheduler configuration, but no name.
+    private static readonly string[] OnlyOfPools = [nameof(NodePool.SchedulerConfiguration), nameof(NodePool.NodeIdentityTTL)];
+
     /// <summary>Gets the list of a seed in which a value belongs, or null if it is neither nodes nor node pools.</summary>
     public static string? ListOf(JsonElement value) => value.ValueKind switch
     {
@@ -75,7 +78,7 @@ internal static class SavedOutput
         }
 
         var canBeNode = names.Overlaps(OnlyOfNodes) || names.All(ModelJson.Default.Node.HasMember);
-        var canBePool = names.All(ModelJson.Default.NodePool.HasMember);
+        var canBePool = (names.Overlaps(OnlyOfPools) && !names.Overlaps(OnlyOfNodes)) || names.All(ModelJson.Default.NodePool.HasMember);
         return canBeNode == canBePool ? null : canBeNode ? Nodes : NodePools;
     }
 }

@@ -6,7 +6,8 @@ namespace NomadNodes.Emulator;
 /// <summary>
 /// Reads and validates a document. A document with an Index is an exported state, which contains everything and is restored unchanged
 /// (<see cref="ExportedState"/>). Any other document is a seed, which contains what clients would send. <see cref="SeededState"/> creates a
-/// state from it. Saved nodes and node pools (<see cref="SavedOutput"/>, <see cref="PoolFile"/>) are seeds, too.
+/// state from it. Saved nodes and node pools (<see cref="SavedOutput"/>, <see cref="PoolFile"/>) are seeds, too, and so are several
+/// documents in one file (<see cref="SeedParts"/>).
 /// </summary>
 internal static class StateDocumentReader
 {
@@ -39,7 +40,7 @@ internal static class StateDocumentReader
             return PoolFile.ToSeed(text.Span, source, errors) is { } seed ? Read(seed, errors, source) : null;
         }
 
-        if (CheckedJson.Parse(json, errors, (root, found) => ReadAnyForm(root, found, source), source) is not { } document)
+        if (CheckedJson.Parse(json, errors, (root, found) => ReadAnyForm(root, found, source), source, SeedParts.Join) is not { } document)
         {
             return null;
         }

@@ -196,10 +196,7 @@ public sealed class StateValidationTests(TestServer server) : IClassFixture<Test
         { "null", [NoSeed] },
         {
             "{\"Nodes\": [",
-            [
-                "The body is not valid JSON: Expected depth to be zero at the end of the JSON payload. "
-                    + "There is an open JSON object or array that should be closed. (line 1, byte 12)",
-            ]
+            ["The body is not valid JSON: It ends before the closing ]. Check that it is complete (line 1, byte 12)."]
         },
         {
             """{"Identity": {}, "TableIndexes": {}}""",

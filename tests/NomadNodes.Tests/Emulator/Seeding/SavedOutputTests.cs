@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using NomadNodes.Cli.Export;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Program.Export;
@@ -61,6 +62,61 @@ public sealed class SavedOutputTests : ServerTest
 
             Assert.Equal(["The body contains node pools, not nodes. Send it to PUT /_emulator/state."], await ErrorsAsync("nodes", saved));
         }
+    }
+
+    [Theory]
+    [InlineData("state", "")]
+    [InlineData("state", "\r\n// The next one.\r\n")]
+    [InlineData("nodes", "\n")]
+    public async Task Nodes_CanFollowEachOther(string call, string separator)
+    {
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");
+        var names = await NamesByAgeAsync();
+        var saved = await Task.WhenAll((await Server.SendOkAsync("GET", "/v1/nodes")).EnumerateArray()
+            .Select(async node => (await Server.SendAsync("GET", $"/v1/node/{Text(node, "ID")}")).Text));
+        await Server.SendOkAsync("PUT", "/_emulator/state", "{}");
+
+        await Server.SendOkAsync("PUT", "/_emulator/" + call, string.Join(separator, saved));
+
+        Assert.Equal(names.Order(), (await NamesByAgeAsync()).Order());
+    }
+
+    [Fact]
+    public async Task DocumentsOfAllKinds_AreOneSeed()
+    {
+        const string Groups = """ "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}] """;
+
+        await Server.SendOkAsync("PUT", "/_emulator/state", $$"""
+            {{Saved("1.11.3", "cli-pools")}}{{Saved("1.11.3", "api-nodes")}}[]
+            {"Job": {"ID": "a", {{Groups}} } }{"Job": {"ID": "b", {{Groups}} } }
+            {"nodes": [{"Name": "mine"}], "Fill": true}{"Fill": true, "Nodes": null}
+            """);
+
+        Assert.Equal(["dev-1", "mine"], await NamesByAgeAsync());
+        Assert.Equal(["a", "b"], (await Server.SendOkAsync("GET", "/v1/jobs")).EnumerateArray().Select(job => Text(job, "ID")));
+        await Server.SendOkAsync("GET", "/v1/node/pool/example");
+    }
+
+    [Theory]
+    [InlineData("api-pools")]
+    [InlineData("cli-pools")]
+    [InlineData("pool.nomad")]
+    [InlineData("api-nodes")]
+    [InlineData("cli-node")]
+    public async Task MemberOfANewerNomad_IsAWarning(string name)
+    {
+        var saved = JsonNode.Parse(Saved("1.11.3", name))!;
+        foreach (var record in saved as JsonArray ?? (IEnumerable<JsonNode?>)[saved])
+        {
+            record!["Newer"] = 1;
+        }
+
+        var response = await Server.SendOkAsync("PUT", "/_emulator/state", saved.ToJsonString());
+
+        Assert.StartsWith(
+            $"{(name.Contains("pool", StringComparison.Ordinal) ? "NodePools" : "Nodes")}[0].Newer: is not a known member and was ignored.",
+            Assert.Single(response.GetProperty("Warnings").EnumerateArray()).GetString(),
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -126,7 +182,7 @@ public sealed class SavedOutputTests : ServerTest
     [InlineData("node_pool \"a\" {\n meta = 1\n}", "meta (line 2): has the wrong type. Use a block, such as meta { … }.")]
     [InlineData("node_pool \"a\" {\n meta {}\n meta {}\n}", "meta (line 3): is a duplicate.")]
     [InlineData("node_pool {\n}", "node_pool (line 1): is not a node pool with a name.")]
-    [InlineData("node_pool \"a\" { # All on one line. }", "The body is not valid HCL: ")]
+    [InlineData("node_pool \"a\" { # All on one line. }", "The body cannot be read as HCL: ")]
     [InlineData("node_pool \"a b\" {\n}", "NodePools[0].Name: 'a b' is not a valid node pool name.")]
     [InlineData("""[{"Name": "default", "Description": "Mine"}]""", "NodePools[0].Name: 'default' is built in and cannot be changed.")]
     [InlineData("""[{"Name": "gpu"}]""", "The body is neither a seed nor a list of nodes or of node pools.")]
@@ -138,8 +194,12 @@ public sealed class SavedOutputTests : ServerTest
     [InlineData("name = \"hush\"\n", "The body is HCL, not JSON.")]
     [InlineData("ID        Node Pool  DC\nhush      default    dc1\n", "The body is a table, not JSON. Run the nomad command with -json.")]
     [InlineData("HTTP/1.1 200 OK\r\n\r\n[]", "The body begins with the headers of a response.")]
+    [InlineData("""{"Nodes": []} {"Name": "hush"}""", "Document 2 of 2: is neither a seed nor the saved output")]
+    [InlineData("""{"Index": 9} {"Nodes": []}""", "Document 1 of 2: is an exported state")]
+    [InlineData("""{"Fill": true} {"fill": false}""", "Document 2 of 2: fill has another value in an earlier document.")]
+    [InlineData("""{"Nodes": []}{"Nodes": []}Permission denied""", "The body is not valid JSON: The error message 'Permission denied'")]
     [InlineData("<html>hush</html>", "The body is XML or HTML, not JSON.")]
-    [InlineData("{\"Fill\": nope,\n\"Nodes\": \"hush\"}", "The body is not valid JSON: 'nope' is an invalid JSON literal.")]
+    [InlineData("{\"Fill\": nope,\n\"Nodes\": \"hush\"}", "The body is not valid JSON: A value is not valid.")]
     public async Task OtherDocuments_GetOneLine_WithoutTheirContent(string body, string start)
     {
         var error = Assert.Single(await ErrorsAsync("state", body));

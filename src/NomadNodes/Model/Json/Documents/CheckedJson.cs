@@ -9,16 +9,19 @@ internal static class CheckedJson
     // If there are more, the document probably has another type, and the user needs only some of them.
     private const int MaxUnknownMembers = 20;
 
-    private const int MaxQuotedCharacters = 10;
-
     /// <summary>Parses a document and passes its root to <paramref name="read"/>, which adds its validation errors to the list.</summary>
     /// <param name="json">The bytes of the document, as it was saved (<see cref="DocumentText"/>).</param>
     /// <param name="errors">Gets the validation errors.</param>
     /// <param name="read">Reads the root.</param>
     /// <param name="source">The name of the document in error messages.</param>
+    /// <param name="join">Makes one document of several that follow each other. Without it, they are an error.</param>
     /// <returns>The result, or null if there are errors.</returns>
     public static T? Parse<T>(
-        ReadOnlyMemory<byte> json, DocumentErrors errors, Func<JsonElement, DocumentErrors, T?> read, string source = DocumentSource.Body)
+        ReadOnlyMemory<byte> json,
+        DocumentErrors errors,
+        Func<JsonElement, DocumentErrors, T?> read,
+        string source = DocumentSource.Body,
+        Func<IReadOnlyList<JsonElement>, DocumentErrors, JsonDocument?>? join = null)
         where T : class
     {
         if (!DocumentText.TryDecode(json, out var text, out var error))
@@ -29,13 +32,13 @@ internal static class CheckedJson
 
         try
         {
-            using var document = ParseTolerantly(text);
-            var value = read(document.RootElement, errors);
+            using var document = ParseTolerantly(text, errors, join);
+            var value = document is null ? null : read(document.RootElement, errors);
             return errors.Count == 0 ? value : null;
         }
-        catch (JsonException wrong)
+        catch (JsonException)
         {
-            errors.Add($"{source} {OtherFormat.Describe(text.Span) ?? $"is not valid JSON: {Describe(wrong)}{AdviceOnLines(text.Span)}"}");
+            errors.Add($"{source} {JsonSyntax.Describe(text.Span, allowsSeveral: join is not null)}");
             return null;
         }
     }
@@ -166,21 +169,31 @@ internal static class CheckedJson
     }
 
     // Extras are removed before the parser sees them, and not skipped by it: parts of the document are read again, by others.
-    private static JsonDocument ParseTolerantly(ReadOnlyMemory<byte> text)
+    private static JsonDocument? ParseTolerantly(
+        ReadOnlyMemory<byte> text, DocumentErrors errors, Func<IReadOnlyList<JsonElement>, DocumentErrors, JsonDocument?>? join)
     {
         try
         {
             return JsonDocument.Parse(text);
         }
-        catch (JsonException) when (DocumentText.RemoveExtras(text.Span) is { } plain)
+        catch (JsonException)
         {
-            return JsonDocument.Parse(plain);
+            var plain = DocumentText.RemoveExtras(text.Span) is { } changed ? changed : text;
+            return join is not null && Split(plain.Span) is { Count: > 1 } documents ? join(documents, errors) : JsonDocument.Parse(plain);
         }
     }
 
-    private static string AdviceOnLines(ReadOnlySpan<byte> text) => text.IndexOf("//"u8) >= 0 && !text.Contains((byte)'\n')
-        ? " If it is a file with // comments, send it with curl's --data-binary: -d removes the line ends."
-        : "";
+    private static List<JsonElement> Split(ReadOnlySpan<byte> text)
+    {
+        var documents = new List<JsonElement>();
+        var reader = new Utf8JsonReader(text, new JsonReaderOptions { AllowMultipleValues = true });
+        while (reader.Read())
+        {
+            documents.Add(JsonElement.ParseValue(ref reader));
+        }
+
+        return documents;
+    }
 
     private static string Advice(string name, IReadOnlyCollection<string> members)
     {
@@ -195,17 +208,4 @@ internal static class CheckedJson
     }
 
     private static string Named(string place, string source) => place.Length == 0 ? source : place;
-
-    private static string Describe(JsonException error)
-    {
-        var end = error.Message.LastIndexOf(" LineNumber:", StringComparison.Ordinal);
-        var text = (end < 0 ? error.Message : error.Message[..end]).Replace(" Change the reader options.", "", StringComparison.Ordinal);
-        if (text.LastIndexOf("' is an invalid JSON literal", StringComparison.Ordinal) is > 0 and var literalEnd)
-        {
-            // The parser quotes the whole rest of the document, which can contain secrets.
-            text = $"'{string.Concat(text[1..literalEnd].TakeWhile(char.IsLetterOrDigit).Take(MaxQuotedCharacters))}{text[literalEnd..]}";
-        }
-
-        return error.LineNumber is { } line ? $"{text} (line {line + 1}, byte {error.BytePositionInLine + 1})" : text;
-    }
 }

@@ -68,6 +68,10 @@ internal static class DocumentText
         return plain;
     }
 
+    /// <summary>Describes a position for error messages.</summary>
+    public static string PlaceOf(ReadOnlySpan<byte> text, int at) =>
+        $"line {text[..at].Count((byte)'\n') + 1}, byte {at - text[..at].LastIndexOf((byte)'\n')}";
+
     // A JSON document begins with an ASCII character. In UTF-16, the other byte of this character is zero.
     private static UnicodeEncoding? FindUtf16(ReadOnlySpan<byte> bytes) => bytes switch
     {
@@ -81,7 +85,7 @@ internal static class DocumentText
     {
         text = default;
         var rest = bytes.StartsWith(encoding.Preamble) ? bytes[encoding.Preamble.Length..] : bytes;
-        if (rest.IsEmpty || rest.Length % sizeof(char) != 0)
+        if (bytes is [0xFE, 0xFF] || rest.Length % sizeof(char) != 0)
         {
             // curl's option -d stops at the first zero byte and sends only the beginning of such a file.
             error = "is UTF-16 and incomplete. Save it as UTF-8, or send it with curl's --data-binary instead of -d.";
@@ -109,8 +113,7 @@ internal static class DocumentText
             at += length;
         }
 
-        var lineStart = text[..at].LastIndexOf((byte)'\n') + 1;
-        return $"line {text[..at].Count((byte)'\n') + 1}, byte {at - lineStart + 1} is 0x{text[at]:X2}";
+        return $"{PlaceOf(text, at)} is 0x{text[at]:X2}";
     }
 
     private static int LengthOfComment(ReadOnlySpan<byte> text)
