@@ -1,4 +1,6 @@
+using System.Text.Json;
 using NomadNodes.Cli.Nomad;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Cli;
@@ -48,6 +50,10 @@ internal static class SettingsSources
                 .Build();
             return SettingsBinder.Bind(configuration);
         }
+        catch (InvalidDataException exception) when (exception.GetBaseException() is JsonException or InvalidOperationException)
+        {
+            return (new ServerSettings(), [DescribeSyntax(Path.Combine(folder, FileName))]);
+        }
         catch (Exception exception)
             when (exception is InvalidDataException or FormatException or IOException or UnauthorizedAccessException)
         {
@@ -56,7 +62,11 @@ internal static class SettingsSources
         }
     }
 
-    // The outer exception names the file, and the inner ones contain the position and the reason.
+    private static string DescribeSyntax(string path) => DocumentText.TryDecode(File.ReadAllBytes(path), out var text, out var error)
+        ? $"{path}: {DocumentSource.File} {JsonSyntax.Describe(text.Span, allowsSeveral: false)}"
+        : $"{path}: {DocumentSource.File} {error}";
+
+    // The outer exception names the file, and the inner ones contain the reason.
     private static string Describe(Exception error) =>
         error.InnerException is { } cause ? $"{error.Message} {Describe(cause)}" : error.Message;
 

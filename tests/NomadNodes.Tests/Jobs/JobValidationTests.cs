@@ -85,7 +85,7 @@ public sealed class JobValidationTests
         },
         {
             "",
-            "\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"../shared/a/../../..\"}]",
+            "\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"../common/a/../../..\"}]",
             "Template 1 validation failed: 1 error occurred:\n\t* destination escapes allocation directory\n\n"
         },
         {

@@ -143,12 +143,15 @@ public sealed class SettingsSourcesTests : IDisposable
         Assert.Contains(Path.Combine(_folder, "appsettings.json"), Assert.Single(errors), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void File_IsAnError_ThatSaysWhere_IfItIsNoJson()
+    [Theory]
+    [InlineData("{\n  \"Seed\": demo\n}", "or true, false or null in lower case (line 2, byte 11).")]
+    [InlineData("{\"Seed\": \"\\ud800\"}", "Add the other half (line 1, byte 10).")]
+    [InlineData("", "appsettings.json: The file is empty. If it is the output of a command, check that the command succeeded.")]
+    public void File_IsAnError_ThatSaysWhere_IfItIsNoJson(string text, string end)
     {
-        WriteFile("{\n  \"Seed\": demo\n}");
+        WriteFile(text);
 
-        Assert.Contains("LineNumber: 1", Assert.Single(Read().Errors), StringComparison.Ordinal);
+        Assert.EndsWith(end, Assert.Single(Read().Errors), StringComparison.Ordinal);
     }
 
     public void Dispose()

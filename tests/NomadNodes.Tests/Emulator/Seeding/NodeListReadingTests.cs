@@ -48,7 +48,7 @@ public sealed class NodeListReadingTests
     [InlineData("""[{"NodeResources": {"Devices": [{"Attributes": {"a": {"Float": .5}}}]}}]""")]
     [InlineData("""[{"NodeResources": {"Devices": [{"Attributes": {"a": {"Float": 5.}}}]}}]""")]
     [InlineData("""[{"Drain": truth}]""")]
-    [InlineData("[{}] []")]
+    [InlineData("[{}] ]")]
     [InlineData("[{} {}]")]
     [InlineData("[{}")]
     [InlineData("""{"Nodes": []""")]
