@@ -77,7 +77,7 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     public void OnReplaced(Replacement replacement)
     {
         var now = clock.GetUtcNow();
-        KeyValuePair<UuidKey, NodeAgentState>[] next = replacement.Kind is ReplacementKind.RestoreAsNomad
+        var next = replacement.Kind is ReplacementKind.RestoreAsNomad
             ? [.. _states.Where(agent => replacement.State.Nodes.Find(agent.Key) is not null)]
             : replacement.Saved.Find<SavedAgents>()?.States ?? [];
         // Unless the clock has returned to the time of the snapshot, a silence begins again.

@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using NomadNodes.Authentication;
 using NomadNodes.Emulator;
 using NomadNodes.Hosting;
+using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
@@ -33,7 +34,7 @@ public sealed class StatefulServiceTests
         // Caches that check at each use which snapshot they belong to.
         typeof(Callers),
         // They are set once, at the start of the cluster.
-        typeof(ClusterOptionsAccessor), typeof(ClusterLifecycle), typeof(StateOpener),
+        typeof(ClusterOptionsAccessor), typeof(ClusterLifecycle), typeof(StateOpener), typeof(ResponseHeaders),
         // It has a cluster of its own, which ends with it.
         typeof(Rehearsal),
     ];
@@ -44,7 +45,8 @@ public sealed class StatefulServiceTests
         await using var server = await TestServer.StartAsync();
         var told = server.Cluster.Services.GetServices<IStatefulService>().Select(service => service.GetType()).ToList();
         var stateful = Registered
-            .Where(service => service is { Lifetime: ServiceLifetime.Scoped, IsKeyedService: false, ServiceType.IsGenericTypeDefinition: false })
+            .Where(service => service is { Lifetime: ServiceLifetime.Scoped, IsKeyedService: false })
+            .Where(service => !service.ServiceType.IsGenericTypeDefinition)
             .SelectMany(service => server.Cluster.Services.GetServices(service.ServiceType))
             .Select(service => service!.GetType())
             .Distinct()

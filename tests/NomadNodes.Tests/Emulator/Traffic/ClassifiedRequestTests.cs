@@ -48,7 +48,8 @@ public sealed partial class ClassifiedRequestTests
         Assert.NotEmpty(paths);
         Assert.All(
             paths.Select(path => path.Groups[1].Value),
-            path => Assert.Contains(routes, route => path.EndsWith('/') ? route.StartsWith(path, StringComparison.Ordinal) : route == path));
+            path => Assert.Contains(
+                routes, route => path.EndsWith('/') ? route.StartsWith(path, StringComparison.Ordinal) : route == path));
     }
 
     [Theory]
