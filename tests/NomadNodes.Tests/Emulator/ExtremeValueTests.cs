@@ -5,32 +5,38 @@ using System.Text.Json.Nodes;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Simulation;
+using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>
-/// An imported state can have any number and any time. None of them may stop the simulation, nor keep it busy for ever, nor break a
-/// response.
+/// An imported state can have any number, text and time. None of them may stop the simulation, nor keep it busy for ever, nor break a
+/// response, nor prevent the next start.
 /// </summary>
-public sealed class ExtremeValueTests : IAsyncLifetime
+public sealed class ExtremeValueTests : IAsyncLifetime, IDisposable
 {
-    private static readonly string[] Numbers = ["9223372036854775807", "-9223372036854775808"];
-    private static readonly string[] Times = ["\"9999-12-31T23:59:59-12:00\"", "\"0001-01-01T00:00:00+12:00\""];
+    private static readonly string[] Numbers = ["9223372036854775807", "-9223372036854775808", "18446744073709551615"];
+    private static readonly string[] Texts = ["\"\"", $"\"\\u0000\\uffff😀{new string('x', 5000)}\""];
+    private static readonly string[] Times =
+        ["\"9999-12-31T23:59:59-23:59\"", "\"0001-01-01T00:00:00+23:59\"", "\"2026-01-01T00:00:00+15:00\""];
 
     private static readonly string[] Reads =
     [
         "/v1/nodes?resources=true", "/v1/jobs", "/v1/allocations?resources=true", "/v1/evaluations",
         "/v1/deployments", "/v1/metrics", "/v1/jobs/statuses", "/_emulator/clock", "/_emulator/state",
+        "/_emulator/health", "/_emulator/history",
     ];
 
     private readonly ConcurrentQueue<string> _log = new();
+    private readonly StorageDirectory _directory = new();
     private readonly TestServer _server;
 
     public ExtremeValueTests() => _server = new TestServer(
         settings => settings with
         {
             Clock = new ClockSettings { Mode = ClockMode.Manual },
+            Data = new DataSettings { Directory = _directory.Path, Synchronous = Durability.Off },
             Simulation = new SimulationSettings { Seed = 7 },
             Log = new LogSettings { Level = LogDetail.Error },
         },
@@ -40,17 +46,45 @@ public sealed class ExtremeValueTests : IAsyncLifetime
 
     public Task DisposeAsync() => _server.DisposeAsync();
 
+    public void Dispose() => _directory.Dispose();
+
+    [Theory]
+    [InlineData("1e308", 1)]
+    [InlineData("-1e-400", 1)]
+    [InlineData("\"\\ud800\"", 1)]
+    [InlineData("1", 50)]
+    [InlineData("1", 58)]
+    [InlineData("1", 64)]
+    [InlineData("1", 900)]
+    [InlineData("1", 9000)]
+    public async Task AcceptedJob_IsThereAfterARestart_WhateverItsConfigIs(string value, int depth)
+    {
+        await _server.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 1}""");
+        var (status, text) = await _server.SendAsync("PUT", "/v1/jobs", $$"""
+            {"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker",
+             "Config": {"a": {{new string('[', depth)}}{{value}}{{new string(']', depth)}} } }]}]} }
+            """);
+        var before = await _server.SendAsync("GET", "/v1/job/web");
+
+        await _server.RestartAsync();
+
+        Assert.True(status is HttpStatusCode.OK or HttpStatusCode.BadRequest, text);
+        Assert.Equal(before, await _server.SendAsync("GET", "/v1/job/web"));
+        await _server.SendOkAsync("GET", "/_emulator/health");
+        Assert.Empty(_log);
+    }
+
     [Fact]
-    public async Task ImportedState_KeepsWorking_WhateverItsNumbersAndTimesAre()
+    public async Task ImportedState_KeepsWorking_WhateverItsValuesAre()
     {
         var state = await CreateStateAsync();
         var found = new List<string>();
         var accepted = 0;
         // Times are few, and broke the most.
-        var (numbers, times) = (VariantsOf(state, Numbers), VariantsOf(state, Times));
-        foreach (var (name, value) in times.Concat(Histories.Some(numbers, usual: 30)))
+        var (numbers, texts, times) = (VariantsOf(state, Numbers), VariantsOf(state, Texts), VariantsOf(state, Times));
+        foreach (var (name, value) in times.Concat(Histories.Some(numbers, usual: 30)).Concat(Histories.Some(texts, usual: 10)))
         {
-            accepted += await TryAsync(Replace(state, name, value), $"{name}: {value}", found) ? 1 : 0;
+            accepted += await TryAsync(Replace(state, name, value), $"{name}: {value[..Math.Min(value.Length, 40)]}", found) ? 1 : 0;
         }
 
         Assert.Empty(found);
@@ -113,6 +147,8 @@ public sealed class ExtremeValueTests : IAsyncLifetime
         }
 
         Expect("import", status, text);
+        await _server.RestartAsync();
+        Assert.False(_server.App.Stopping.IsCancellationRequested, $"{variant}: the restart has failed");
         foreach (var by in new[] { "0s", "20m" })
         {
             var (advanced, error) = await _server.SendAsync("POST", "/_emulator/clock/advance", $$"""{"By":"{{by}}"}""");
@@ -148,6 +184,7 @@ public sealed class ExtremeValueTests : IAsyncLifetime
     {
         JsonValueKind.Number => Numbers,
         JsonValueKind.String when Timestamp.TryParse(value.GetValue<string>(), out _) => Times,
+        JsonValueKind.String => Texts,
         _ => null,
     };
 
@@ -155,7 +192,7 @@ public sealed class ExtremeValueTests : IAsyncLifetime
     private static string Replace(string state, string name, string value)
     {
         var root = JsonNode.Parse(state)!;
-        Visit(root, (member, old) => member == name && ValuesFor(old) is not null ? JsonNode.Parse(value) : null);
+        Visit(root, (member, old) => member == name && ValuesFor(old)?.Contains(value) is true ? JsonNode.Parse(value) : null);
         return root.ToJsonString();
     }
 

@@ -5,20 +5,25 @@ using NomadNodes.Model;
 namespace NomadNodes.Tests.Support;
 
 /// <summary>Records with a value in every property that can be set, so that a test notices a property that is left out.</summary>
-internal static class FilledRecord
+internal sealed class FilledRecord(Func<Type, object?> given)
 {
-    public static object Of(Type type)
-    {
-        var number = 0;
-        return Make(type, ref number);
-    }
+    private int _number;
 
-    private static object Make(Type type, ref int number)
+    /// <param name="type">The type of the record.</param>
+    /// <param name="given">Returns the value for all members of a type, or null for a different one in each.</param>
+    public static object Of(Type type, Func<Type, object?>? given = null) => new FilledRecord(given ?? (_ => null)).Make(type);
+
+    private object Make(Type type)
     {
-        number++;
+        var number = ++_number;
+        if (given(type) is { } extreme)
+        {
+            return extreme;
+        }
+
         if (Nullable.GetUnderlyingType(type) is { } value)
         {
-            return Make(value, ref number);
+            return Make(value);
         }
 
         if (type == typeof(string)
@@ -42,37 +47,37 @@ internal static class FilledRecord
         var arguments = type.GetGenericArguments();
         return arguments.Length switch
         {
-            1 => MakeList(arguments[0], ref number),
-            2 => MakeMap(arguments[1], ref number),
-            _ => MakeRecord(type, ref number),
+            1 => MakeList(arguments[0]),
+            2 => MakeMap(arguments[1]),
+            _ => MakeRecord(type),
         };
     }
 
     private static bool IsWritten(PropertyInfo property) =>
         property.SetMethod is { } set && (set.IsPublic || property.IsDefined(typeof(JsonIncludeAttribute)));
 
-    private static Array MakeList(Type element, ref int number)
+    private Array MakeList(Type element)
     {
         var list = Array.CreateInstance(element, 2);
-        list.SetValue(Make(element, ref number), 0);
-        list.SetValue(Make(element, ref number), 1);
+        list.SetValue(Make(element), 0);
+        list.SetValue(Make(element), 1);
         return list;
     }
 
-    private static object MakeMap(Type element, ref int number)
+    private object MakeMap(Type element)
     {
         var map = (System.Collections.IDictionary)Activator.CreateInstance(typeof(Dictionary<,>).MakeGenericType(typeof(string), element))!;
-        map["first"] = Make(element, ref number);
-        map["second"] = Make(element, ref number);
+        map["first"] = Make(element);
+        map["second"] = Make(element);
         return map;
     }
 
-    private static object MakeRecord(Type type, ref int number)
+    private object MakeRecord(Type type)
     {
         var record = Activator.CreateInstance(type)!;
         foreach (var property in type.GetProperties(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance).Where(IsWritten))
         {
-            property.SetValue(record, Make(property.PropertyType, ref number));
+            property.SetValue(record, Make(property.PropertyType));
         }
 
         return record;

@@ -158,7 +158,21 @@ public sealed class StoredReaderTests
         AssertAsSerializer(Rearranged(JsonNode.Parse(document))!.ToJsonString(new() { WriteIndented = true }), schema.ReadStored);
         AssertAsSerializer(Write(Activator.CreateInstance<T>()), schema.ReadStored);
         AssertAsSerializer("{}", schema.ReadStored);
+        foreach (var end in new[] { "MinValue", "MaxValue" })
+        {
+            var extreme = Write(FilledRecord.Of(typeof(T), type => ExtremeOf(type, end)));
+            Assert.Equal(extreme, Write(Read(extreme, schema.ReadStored)));
+        }
     }
+
+    private static object? ExtremeOf(Type type, string end) =>
+        type == typeof(string) ? end == "MinValue" ? "" : "\0\u001f\"\\\u2028\uffff😀" + new string('x', 300)
+        : type == typeof(Timestamp)
+            ? Timestamp.TryParse(end == "MinValue" ? "0001-01-01T00:00:00+23:59" : "9999-12-31T23:59:59.999999999-23:59", out var time)
+                ? time
+                : throw new FormatException()
+        : type.IsPrimitive ? type.GetField(end)?.GetValue(null)
+        : null;
 
     /// <summary>Reverses the members of each object, and writes their names in upper case.</summary>
     private static JsonNode? Rearranged(JsonNode? node) => node switch
