@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
 using NomadNodes.Hosting;
 using NomadNodes.Settings;
 
@@ -45,6 +46,9 @@ public sealed class TestServer : IAsyncLifetime
         Log = new LogSettings { Level = LogDetail.Off },
     };
 
+    /// <summary>Gets what adds services to the server, also after a restart.</summary>
+    internal Action<IServiceCollection, ServerOptions>? AddServices { get; init; }
+
     internal ServerApp App => _app!;
 
     internal Cluster Cluster => App.Cluster;
@@ -75,7 +79,13 @@ public sealed class TestServer : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        _app = await ServerApp.StartAsync(_options, _log);
+        _app = await (AddServices is null ? ServerApp.StartAsync(_options, _log) : ServerApp.HostAsync(_options, host =>
+        {
+            var builder = NomadHost.CreateBuilder().AddNomad(host);
+            builder.Logging.AddLines(host.Settings.Log, _log ?? Console.WriteLine);
+            AddServices(builder.Services, host);
+            return SharedPipeline.BuildAsync(builder);
+        }));
         _client = ClientOf(_app.Address);
     }
 
