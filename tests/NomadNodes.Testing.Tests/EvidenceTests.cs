@@ -21,7 +21,7 @@ public sealed class EvidenceTests
         [
             () => nomad.Requests.ShouldHaveAsync("POST", "/v1/node/*/purge", count: 0),
             () => nomad.Requests.ShouldHaveAsync("POST", "/v1/node/*/purge"),
-            () => nomad.Requests.ShouldHaveAsync("GET", "/v1/nodes", count: 2),
+            () => nomad.Requests.ShouldHaveAsync("POST", "/v1/*", count: 0),
             () => nomad.Requests.CountAsync(),
         ];
 
@@ -30,6 +30,8 @@ public sealed class EvidenceTests
             Assert.Contains("Journal:Capacity is 2", (await Assert.ThrowsAsync<NomadAssertionException>(assertion)).Message);
         }
 
+        // The dropped request was a POST, so it cannot change these.
+        Assert.Equal(2, (await nomad.Requests.ShouldHaveAsync("GET", "/v1/nodes", count: 2)).Count);
         Assert.Equal(2, (await nomad.Requests.ShouldHaveAsync("GET", "/v1/nodes")).Count);
         Assert.Equal(2, await nomad.Requests.CountAsync(new RequestFilter { After = 1 }));
         await nomad.Requests.ClearAsync();
