@@ -16,6 +16,8 @@ internal static class ClientTasks
     // Nomad: this is the default of a client's max_kill_timeout.
     private const long MaxKillTimeout = 30_000_000_000;
 
+    private const int SigKill = 9;
+
     private static readonly Dictionary<string, string> NoDetails = [];
 
     /// <summary>Gets the states of an allocation that has completed its start.</summary>
@@ -27,6 +29,7 @@ internal static class ClientTasks
         (alloc.TaskStates?.GetValueOrDefault(task.Name) ?? Settled(task, now)) switch
         {
             { State: Dead } known => known,
+            { State: Pending, KillingSince: not null } known => known.EndKill(task, now),
             { State: Pending } known => known.Start(now).Exit(0, now),
             var known when task.IsSidecar || (alloc.IsServerTerminal && exitCode == 0) => known.BeginKill(task, now).EndKill(task, now),
             var known => known.Exit(exitCode, now),
@@ -47,6 +50,9 @@ internal static class ClientTasks
         AllocClientStatus.Failed => "Failed tasks",
         _ => "",
     };
+
+    /// <summary>Gets the nanoseconds that a client waits for a task after its kill signal.</summary>
+    public static long KillTimeoutOf(JobTask task) => Math.Min(task.KillTimeout, MaxKillTimeout);
 
     public static TaskEvent Event(string type, string message, Timestamp now) =>
         new() { Type = type, DisplayMessage = message, Details = NoDetails, Time = now.ToUnixNanoseconds() };
@@ -77,16 +83,21 @@ internal static class ClientTasks
             state.State == Pending ? state.Add(Killing(task, now)) with { State = Dead, FinishedAt = now } : state.Add(Killing(task, now));
 
         /// <summary>Ends the task like a process that does not handle its kill signal.</summary>
-        public TaskState EndKill(JobTask task, Timestamp now) =>
-            (state with { State = Dead, FinishedAt = now })
-                .Add(Terminated(128 + SignalOf(task), SignalOf(task), now), Event("Killed", "Task successfully killed", now));
+        public TaskState EndKill(JobTask task, Timestamp now) => Killed(state, SignalOf(task), now);
+
+        /// <summary>Ends a task that has used up its kill_timeout.</summary>
+        public TaskState ForceKill(Timestamp now) => Killed(state, SigKill, now);
     }
+
+    private static TaskState Killed(TaskState state, int signal, Timestamp now) =>
+        (state with { State = Dead, FinishedAt = now })
+            .Add(Terminated(128 + signal, signal, now), Event("Killed", "Task successfully killed", now));
 
     private static int SignalOf(JobTask task) => task.KillSignal switch
     {
         "SIGHUP" => 1,
         "SIGQUIT" => 3,
-        "SIGKILL" => 9,
+        "SIGKILL" => SigKill,
         "SIGUSR1" => 10,
         "SIGUSR2" => 12,
         "SIGTERM" => 15,
@@ -95,7 +106,7 @@ internal static class ClientTasks
 
     private static TaskEvent Killing(JobTask task, Timestamp now)
     {
-        var timeout = Math.Min(task.KillTimeout, MaxKillTimeout);
+        var timeout = KillTimeoutOf(task);
         var text = GoDuration.Format(timeout);
         return Event(KillingType, $"Sent interrupt. Waiting {text} before force killing", now) with
         {

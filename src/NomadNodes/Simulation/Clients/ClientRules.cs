@@ -163,21 +163,23 @@ internal sealed class ClientRules
     private PlannedReport Planned(TimeSpan after, bool? healthy = null)
     {
         var status = _tasks.Status;
-        return new PlannedReport(after, Report(status, status != AllocClientStatus.Running && AwaitsHealth ? false : healthy));
+        return new PlannedReport(after, Report(status, IsFinal(status) && AwaitsHealth ? false : healthy));
     }
 
     // A lost allocation stays lost until its tasks have ended, because its resources may be in use again.
     private ClientUpdate Report(string status, bool? healthy = null)
     {
-        var shown = status == AllocClientStatus.Running && _alloc.ClientStatus == AllocClientStatus.Lost ? AllocClientStatus.Lost : status;
+        var shown = !IsFinal(status) && _alloc.ClientStatus == AllocClientStatus.Lost ? AllocClientStatus.Lost : status;
         return new(_alloc.ID, shown, healthy, _tasks.States)
         {
-            Description = ClientTasks.DescriptionOf(shown),
+            Description = shown == AllocClientStatus.Pending ? "No tasks have started" : ClientTasks.DescriptionOf(shown),
             Time = _now,
             NetworkStatus = shown == AllocClientStatus.Running ? HostNetwork : null,
             RemovesServices = _alloc.IsServerTerminal,
         };
     }
+
+    private static bool IsFinal(string status) => status is AllocClientStatus.Complete or AllocClientStatus.Failed;
 
     private static Timestamp Later(Timestamp one, Timestamp other) => one > other ? one : other;
 }

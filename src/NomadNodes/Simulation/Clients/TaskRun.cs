@@ -26,7 +26,9 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
 
     /// <summary>Gets the status of the allocation that the states of its tasks result in.</summary>
     public string Status =>
-        _tasks.Any(task => !IsDead(task)) || (_tasks.Count == 0 && !alloc.IsServerTerminal) ? AllocClientStatus.Running
+        _tasks.Any(task => StateOf(task).State == ClientTasks.Running) || (_tasks.Count == 0 && !alloc.IsServerTerminal)
+            ? AllocClientStatus.Running
+        : _tasks.Any(task => !IsDead(task)) ? AllocClientStatus.Pending
         : _tasks.Any(task => StateOf(task).Failed) ? AllocClientStatus.Failed
         : AllocClientStatus.Complete;
 
@@ -163,10 +165,20 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
         return
         [
             .. from task in turns.MinBy(turn => turn.Key)!
-               select StateOf(task).KillingSince is { } since && StateOf(task).State != ClientTasks.Pending
-                   ? new TaskChange(task, DueTime.Left(since, ShutdownDelayOf(task), now), state => state.EndKill(task, now))
+               select StateOf(task).KillingSince is { } since
+                   ? EndKill(task, since)
                    : new TaskChange(task, TimeSpan.Zero, state => BeginKill(task, state, ReasonFor(task, failed, hasLeader))),
         ];
+    }
+
+    private TaskChange EndKill(JobTask task, Timestamp since)
+    {
+        var (needed, timeout) = (TaskConfig.KillAfter(task) ?? TimeSpan.Zero, DueTime.Delay(ClientTasks.KillTimeoutOf(task)));
+        var isForced = needed > timeout;
+        return new(
+            task,
+            DueTime.Left(since, ShutdownDelayOf(task) + (isForced ? timeout : needed), now),
+            state => isForced ? state.ForceKill(now) : state.EndKill(task, now));
     }
 
     private TaskEvent? ReasonFor(JobTask task, JobTask? failed, bool hasLeader)
@@ -193,8 +205,10 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
             return killing;
         }
 
+        // Nomad: in an allocation that should stop, the task is pending from here until its end, although its process still runs.
+        var waiting = alloc.IsServerTerminal ? killing with { State = ClientTasks.Pending } : killing;
         var verb = alloc.DesiredTransition.NoShutdownDelay == true ? "Skipping" : "Waiting for";
-        return killing.Add(ClientTasks.Event(
+        return waiting.Add(ClientTasks.Event(
             $"{verb} shutdown delay", $"{verb} shutdown_delay of {GoDuration.Format(task.ShutdownDelay)} before killing the task.", now));
     }
 
@@ -230,13 +244,10 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
 internal static class TaskConfig
 {
     /// <summary>Gets the value of <c>run_for</c>, a Go duration, or null.</summary>
-    public static TimeSpan? RunFor(JobTask task) => task.Config?.Member("run_for") switch
-    {
-        string text when GoDuration.TryParse(text, out var nanoseconds, out _) && nanoseconds >= 0 => DueTime.Delay(nanoseconds),
-        double nanoseconds and >= 0 and < long.MaxValue => DueTime.Delay((long)nanoseconds),
-        long nanoseconds and >= 0 => DueTime.Delay(nanoseconds),
-        _ => null,
-    };
+    public static TimeSpan? RunFor(JobTask task) => Duration(task, "run_for");
+
+    /// <summary>Gets the value of <c>kill_after</c>, the time that the task needs to end after its kill signal, or null.</summary>
+    public static TimeSpan? KillAfter(JobTask task) => Duration(task, "kill_after");
 
     /// <summary>Gets the value of <c>exit_code</c>, or 0. A number that was read from storage is a <see cref="long"/>.</summary>
     public static int ExitCode(JobTask task) => task.Config?.Member("exit_code") switch
@@ -244,5 +255,13 @@ internal static class TaskConfig
         double code and >= 0 and <= 255 => (int)code,
         long code and >= 0 and <= 255 => (int)code,
         _ => 0,
+    };
+
+    private static TimeSpan? Duration(JobTask task, string name) => task.Config?.Member(name) switch
+    {
+        string text when GoDuration.TryParse(text, out var nanoseconds, out _) && nanoseconds >= 0 => DueTime.Delay(nanoseconds),
+        double nanoseconds and >= 0 and < long.MaxValue => DueTime.Delay((long)nanoseconds),
+        long nanoseconds and >= 0 => DueTime.Delay(nanoseconds),
+        _ => null,
     };
 }

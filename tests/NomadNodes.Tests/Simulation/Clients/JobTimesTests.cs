@@ -120,9 +120,9 @@ public sealed class JobTimesTests
     }
 
     [Theory]
-    [InlineData("\"ShutdownDelay\": 10000000000,", "")]
-    [InlineData("", "\"ShutdownDelay\": 10000000000,")]
-    public async Task Services_AreRemoved_BeforeTheShutdownDelay(string group, string task)
+    [InlineData("\"ShutdownDelay\": 10000000000,", "", "running")]
+    [InlineData("", "\"ShutdownDelay\": 10000000000,", "pending")]
+    public async Task Services_AreRemoved_BeforeTheShutdownDelay(string group, string task, string status)
     {
         await using var server =
             await StartAsync(useJobTimes: true, group + """ "Services": [{"Name": "web", "Provider": "nomad"}],""", task);
@@ -133,7 +133,7 @@ public sealed class JobTimesTests
         await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1s"}""");
 
         Assert.Equal(0, (await server.SendOkAsync("GET", "/v1/service/web")).GetArrayLength());
-        Assert.Equal("running", (await server.SendOkAsync("GET", "/v1/allocations"))[0].GetProperty("ClientStatus").GetString());
+        Assert.Equal(status, (await server.SendOkAsync("GET", "/v1/allocations"))[0].GetProperty("ClientStatus").GetString());
     }
 
     [Fact]
