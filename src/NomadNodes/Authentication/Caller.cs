@@ -17,6 +17,8 @@ internal sealed record Caller(Permissions Permissions, string Identity, ACLToken
 
     public bool IsManagement => Permissions.IsManagement;
 
+    public bool IsAnonymous => ReferenceEquals(Token, ACLToken.Anonymous);
+
     /// <summary>Gets the accessor ID of the token, which jobs store. It is empty if the request has no stored token.</summary>
     public string TokenId => Token is { SecretID.Length: > 0 } token ? token.AccessorID : "";
 

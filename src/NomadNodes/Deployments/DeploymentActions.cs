@@ -13,13 +13,15 @@ internal sealed class DeploymentActions(StateStore store, Func<Guid> newId)
     public Task<Outcome<DeploymentUpdateResponse>> PromoteAsync(string id, IReadOnlyList<string>? groups) =>
         WriteAsync(id, "promote", (write, deployment, _) =>
         {
-            var errors = deployment.TaskGroups!
-                .Where(group =>
-                    IsSelected(group.Key)
-                    && DeploymentRules.AwaitsPromotion(group.Value)
-                    && group.Value.HealthyAllocs < group.Value.DesiredCanaries)
-                .Select(group => DeploymentErrors.GroupNotHealthy(group.Key, group.Value.HealthyAllocs, group.Value.DesiredCanaries))
-                .ToList();
+            List<Allocation> allocs = [.. write.AllocsOfJob(new JobKey(deployment.Namespace, deployment.JobID))];
+            List<string> errors =
+            [
+                .. from entry in deployment.TaskGroups!
+                   where IsSelected(entry.Key) && DeploymentRules.AwaitsPromotion(entry.Value)
+                   let healthy = DeploymentRules.HealthyCanaries(deployment, entry.Key, allocs)
+                   where healthy < entry.Value.DesiredCanaries
+                   select DeploymentErrors.GroupNotHealthy(entry.Key, healthy, entry.Value.DesiredCanaries),
+            ];
             if (errors.Count > 0)
             {
                 return DeploymentErrors.NotHealthy(errors);

@@ -8,16 +8,17 @@ internal static class DeploymentRules
     /// <summary>Gets the next step of a deployment. A deployment of an older job version waits, because the scheduler cancels it.</summary>
     /// <param name="deployment">The current deployment.</param>
     /// <param name="job">The current job.</param>
+    /// <param name="allocs">The allocations of the job.</param>
     /// <param name="hasProgressed">Whether the number of healthy allocations has increased since the last step.</param>
     /// <param name="now">The current time.</param>
-    public static DeploymentStep Next(Deployment deployment, Job? job, bool hasProgressed, Timestamp now)
+    public static DeploymentStep Next(Deployment deployment, Job? job, IEnumerable<Allocation> allocs, bool hasProgressed, Timestamp now)
     {
         if (deployment.Status != DeploymentStatus.Running || job is null || !IsOf(deployment, job))
         {
             return DeploymentStep.None;
         }
 
-        if (PromotesItself(deployment))
+        if (PromotesItself(deployment, allocs))
         {
             return DeploymentStep.Promote;
         }
@@ -76,11 +77,19 @@ internal static class DeploymentRules
 
     public static bool AwaitsPromotion(DeploymentState state) => state is { DesiredCanaries: > 0, Promoted: false };
 
+    /// <summary>Nomad: a canary that has ended does not count for a promotion, although HealthyAllocs still includes it.</summary>
+    public static long HealthyCanaries(Deployment deployment, string group, IEnumerable<Allocation> allocs) => allocs.Count(alloc =>
+        alloc is { IsTerminal: false, DeploymentStatus.Healthy: true } && alloc.DeploymentID == deployment.ID && alloc.TaskGroup == group);
+
     // Nomad: all groups with canaries must be ready for promotion.
-    private static bool PromotesItself(Deployment deployment)
+    private static bool PromotesItself(Deployment deployment, IEnumerable<Allocation> allocs)
     {
-        List<DeploymentState> waiting = [.. (deployment.TaskGroups?.Values ?? []).Where(AwaitsPromotion)];
-        return waiting.Count > 0 && waiting.TrueForAll(state => state.AutoPromote && !IsShort(state));
+        var waiting = deployment.TaskGroups?.Where(group => AwaitsPromotion(group.Value)).ToList() ?? [];
+        return waiting.Count > 0
+            && waiting.TrueForAll(group =>
+                group.Value.AutoPromote
+                && !IsShort(group.Value)
+                && HealthyCanaries(deployment, group.Key, allocs) >= group.Value.DesiredCanaries);
     }
 
     private static bool IsShort(DeploymentState state) =>

@@ -22,7 +22,8 @@ internal sealed class DeploymentWrites(StateStore store, Func<Guid> newId)
 
         var key = new JobKey(deployment.Namespace, deployment.JobID);
         var job = write.Jobs.Find(key);
-        if (job is null || DeploymentRules.Next(deployment, job, hasProgressed: step == DeploymentStep.Continue, write.Now) != step)
+        var hasProgressed = step == DeploymentStep.Continue;
+        if (job is null || DeploymentRules.Next(deployment, job, write.AllocsOfJob(key), hasProgressed, write.Now) != step)
         {
             return 0ul;
         }

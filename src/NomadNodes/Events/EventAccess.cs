@@ -16,10 +16,16 @@ internal sealed class EventAccess(Callers callers, EventStreamRequest request, I
     private object? _version;
     private Caller? _caller;
 
-    /// <summary>Gets whether the stream may continue. Nomad: the client needs the permission for every topic of the request.</summary>
+    /// <summary>Gets whether the token of the client has expired.</summary>
+    public bool HasExpired => callers.Identify(request.Token).Error == AclErrors.TokenExpired;
+
+    /// <summary>
+    /// Gets whether the stream may continue. Nomad: the client needs the permission for every topic of the request. A client without a
+    /// token is checked only once.
+    /// </summary>
     public bool IsAuthorized()
     {
-        if (!callers.IsEnabled)
+        if (!callers.IsEnabled || (_version is not null && _caller is { IsAnonymous: true }))
         {
             return true;
         }

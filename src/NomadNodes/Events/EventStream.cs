@@ -1,3 +1,6 @@
+using System.Text;
+using NomadNodes.Authentication;
+using NomadNodes.Model;
 using NomadNodes.State;
 
 namespace NomadNodes.Events;
@@ -6,21 +9,25 @@ namespace NomadNodes.Events;
 /// <param name="follower">The position of the stream in the events.</param>
 /// <param name="filter">Selects the events. If it is null, the stream sends no events and does not end.</param>
 /// <param name="access">Authorizes the client again before each line.</param>
-internal sealed class EventStream(EventFollower follower, EventFilter? filter, EventAccess access) : IDisposable
+/// <param name="version">Decides what happens when the client loses its permission.</param>
+internal sealed class EventStream(EventFollower follower, EventFilter? filter, EventAccess access, ApiVersion version) : IDisposable
 {
+    private EventFilter? _filter = filter;
+
     /// <summary>Gets whether the stream never sends an event.</summary>
-    public bool IsSilent => filter is null;
+    public bool IsSilent => _filter is null;
 
     /// <summary>
-    /// Sends lines until the stream ends because the server is stopping, the state was reset, the client has closed the connection or reads
-    /// too slowly, or it has lost its permission. The first line is sent at once.
+    /// Sends lines until the stream ends because the server is stopping, the state was reset, or the client has closed the connection or
+    /// reads too slowly. The first line is sent at once. Nomad: a stream that loses its permission stays open and is silent from then on.
+    /// Older versions end it with a text that is not JSON and has no newline.
     /// </summary>
     /// <param name="write">Writes a line with its newline. It returns false if the client has closed the connection.</param>
     public async Task SendAsync(Func<ReadOnlyMemory<byte>, ValueTask<bool>> write)
     {
         while (await follower.NextAsync() is { } batch)
         {
-            if (filter is null)
+            if (_filter is null)
             {
                 continue;
             }
@@ -28,10 +35,18 @@ internal sealed class EventStream(EventFollower follower, EventFilter? filter, E
             await StreamTurns.Next;
             if (!access.IsAuthorized())
             {
-                return;
+                if (version.Has(VersionRules.RevokedStreamEndsWithText))
+                {
+                    var reason = access.HasExpired ? AclErrors.TokenExpired.Text : EventErrors.Closed;
+                    await ReportIfBlocked(write(Encoding.UTF8.GetBytes(reason)));
+                    return;
+                }
+
+                _filter = null;
+                continue;
             }
 
-            var line = filter.LineOf(batch);
+            var line = _filter.LineOf(batch);
             if (!line.IsEmpty && !await ReportIfBlocked(write(line)))
             {
                 return;

@@ -29,7 +29,9 @@ internal sealed class EventStreams(StateStore store, Callers callers, CurrentMod
             return error;
         }
 
-        if (AccessOf(request).IsAuthorized() && !(caller.Node is not null && version.Has(VersionRules.StreamRefusesNodeSecret)))
+        if (AccessOf(request).IsAuthorized()
+            && !(caller.Node is not null && version.Has(VersionRules.StreamRefusesNodeSecret))
+            && !(caller.IsAnonymous && version.Has(VersionRules.StreamNeedsToken)))
         {
             return null;
         }
@@ -44,14 +46,15 @@ internal sealed class EventStreams(StateStore store, Callers callers, CurrentMod
     /// <param name="cutOff">Closes the connection of a client that no longer reads. It is called at most once, from any thread.</param>
     public EventStream Open(EventStreamRequest request, Action cutOff)
     {
-        var access = AccessOf(request);
+        var (access, version) = (AccessOf(request), mode.ApiVersion);
         if (!request.IsRegionKnown || !access.IsAuthorized())
         {
-            return new EventStream(store.Events.Follow(request.Index, cutOff, StreamSelector.None), filter: null, access);
+            return new EventStream(store.Events.Follow(request.Index, cutOff, StreamSelector.None), filter: null, access, version);
         }
 
-        var filter = new EventFilter(request.Topics, request.Namespace, access.CanSee, mode.ApiVersion);
-        return new EventStream(store.Events.Follow(request.Index, cutOff, new StreamSelector(filter, callers.IsEnabled)), filter, access);
+        var filter = new EventFilter(request.Topics, request.Namespace, access.CanSee, version);
+        var follower = store.Events.Follow(request.Index, cutOff, new StreamSelector(filter, callers.IsEnabled));
+        return new EventStream(follower, filter, access, version);
     }
 
     private EventAccess AccessOf(EventStreamRequest request) =>

@@ -82,7 +82,7 @@ internal static class JobRegistrationEndpoints
         }
 
         var ns = JobTarget.NamespaceOf(body, request.Query.Get("namespace"));
-        var registration = JobRegistrationRequest.Of(body, region.Own, ns, jobs.DefaultPriority);
+        var registration = JobRegistrationRequest.Of(body, region.Own, ns, jobs.DefaultPriority, request.Version);
         if (jobs.IsForOtherRegions(registration.Job))
         {
             return counters.Refuse(request.Context, SeveralRegions);
@@ -137,7 +137,8 @@ internal static class JobRegistrationEndpoints
         }
 
         // Nomad: the job is validated for its own namespace. The query and the region are ignored.
-        var registration = JobRegistrationRequest.Of(body, region.Own, JobTarget.NamespaceOf(body, query: ""), jobs.DefaultPriority);
+        var ns = JobTarget.NamespaceOf(body, query: "");
+        var registration = JobRegistrationRequest.Of(body, region.Own, ns, jobs.DefaultPriority, request.Version);
         return ExposedChecks.Check(registration.Job) ?? Response.Json(WireBytes.Of(await jobs.ValidateAsync(registration), WriteResult));
     }
 
@@ -171,7 +172,7 @@ internal static class JobRegistrationEndpoints
         }
 
         var ns = JobTarget.NamespaceOf(body.Registration, request.Query.Get("namespace"));
-        var registration = JobRegistrationRequest.Of(body.Registration, region.Own, ns, jobs.DefaultPriority) with
+        var registration = JobRegistrationRequest.Of(body.Registration, region.Own, ns, jobs.DefaultPriority, request.Version) with
         {
             IsAuthorized = request.Allows(Permission.OneInNamespace(ns, NamespaceCapability.SubmitJob | NamespaceCapability.PlanJob)),
         };

@@ -41,7 +41,7 @@ internal sealed class DrainSpecRequest
 /// <param name="Spec">The settings of the drain, or null to cancel it.</param>
 /// <param name="MarkEligible">Whether a node without a drain becomes eligible again.</param>
 /// <param name="Meta">The metadata for the node's LastDrain.</param>
-/// <param name="AccessorId">The accessor ID of the caller for the node's LastDrain.</param>
+/// <param name="AccessorId">The caller for the node's LastDrain. If it is empty, a drain in progress keeps its caller.</param>
 internal sealed record DrainChange(DrainSpec? Spec, bool MarkEligible, IReadOnlyDictionary<string, string>? Meta, string AccessorId);
 
 /// <summary>The effects of starting, changing, cancelling and completing a drain on a node.</summary>
@@ -105,7 +105,7 @@ internal static class NodeDrainRules
             StartedAt = old?.StartedAt ?? at,
             UpdatedAt = at,
             Status = request.Spec is null ? DrainStatus.Canceled : DrainStatus.Draining,
-            AccessorID = request.AccessorId,
+            AccessorID = old is not null && request.AccessorId.Length == 0 ? old.AccessorID : request.AccessorId,
             Meta = old is not null && request.Meta is null or { Count: 0 } ? old.Meta : request.Meta,
         };
     }

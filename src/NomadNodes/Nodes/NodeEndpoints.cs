@@ -117,8 +117,9 @@ internal static class NodeEndpoints
             return error;
         }
 
-        // Nomad: a caller without a token is identified by the name in the TLS certificate, which is empty here, and the IP address.
-        var identity = caller.Identity.Length > 0 ? caller.Identity : $":{request.Context.Connection.RemoteIpAddress}";
+        var identity = caller.Identity.Length > 0 || request.Version.Has(VersionRules.DrainAccessorIsBare)
+            ? caller.Identity
+            : DrainMetadata.AccessorWithoutToken;
         var spec = body.DrainSpec is { } sent ? new DrainSpec(sent.Deadline, sent.IgnoreSystemJobs) : null;
         return Response.Written(
             await writes.DrainAsync(id, new DrainChange(spec, body.MarkEligible, body.Meta, identity)),

@@ -7,6 +7,7 @@ internal static class Descriptions
     internal const string AllocMigrating = "alloc is being migrated";
     internal const string AllocUpdating = "alloc is being updated due to job update";
     internal const string AllocLost = "alloc is lost since its node is down";
+    internal const string AllocRescheduled = "alloc was rescheduled because it failed";
     internal const string AllocReconnected = "alloc not needed due to disconnected client reconnect";
     internal const string AllocNodeTainted = "alloc not needed as node is tainted";
     internal const string AllocUnknown = "alloc is unknown since its node is disconnected";

@@ -61,7 +61,7 @@ internal static class GenericScheduler
 
     private static GroupReconciler Reconcile(EvaluationRun run, Job job, TaskGroup group, DeploymentPlan deployments, GroupPlacers placers)
     {
-        var classifier = new AllocClassifier(job, run.Eval.ID, run.FindNode, run.Now);
+        var classifier = new AllocClassifier(job, run.Eval.ID, run.FindNode, run.Now, run.Inputs.Version);
         var own = run.Allocs.Where(alloc => alloc.TaskGroup == group.Name).ToList();
         var reconciler = new GroupReconciler(
             run, group, new GroupAllocs(own, group, classifier), deployments, alloc => MayStay(run, group, alloc, placers));
@@ -82,7 +82,10 @@ internal static class SystemScheduler
     internal static void Run(EvaluationRun run, Job job, DeploymentPlan deployments)
     {
         var placers = new GroupPlacers(run);
-        var groups = (job.TaskGroups ?? []).Select(group => new SystemGroup(run, job, group, placers.Of(group), deployments)).ToList();
+        var staggered = StaggeredUpdate.Of(run, job, deployments);
+        var groups = (job.TaskGroups ?? [])
+            .Select(group => new SystemGroup(run, job, group, placers.Of(group), deployments, staggered))
+            .ToList();
         foreach (var group in groups)
         {
             group.Reconcile();
@@ -105,7 +108,8 @@ internal static class SystemScheduler
 /// <param name="NewId">Generates the IDs of allocations, evaluations and deployments.</param>
 /// <param name="Random">Shuffles the nodes, which decides between equal ones, and selects dynamic ports.</param>
 /// <param name="SigningKeyId">The ID of the key that signs the identities of new allocations.</param>
-internal sealed record SchedulerInputs(Func<Guid> NewId, Random Random, string SigningKeyId)
+/// <param name="Version">The version of Nomad whose rules apply.</param>
+internal sealed record SchedulerInputs(Func<Guid> NewId, Random Random, string SigningKeyId, ApiVersion Version)
 {
     /// <summary>Gets whether the decision is only shown, as the plan of a job.</summary>
     internal bool IsDryRun { get; init; }
@@ -116,8 +120,8 @@ internal sealed record SchedulerInputs(Func<Guid> NewId, Random Random, string S
     /// <summary>
     /// Creates inputs that depend only on the evaluation and the state, so that the same requests always have the same results.
     /// </summary>
-    internal static SchedulerInputs Of(Snapshot state, UuidKey eval, SeededRandom random) =>
-        new(random.NewId, new Random((int)(random.Fraction(eval, (long)state.Index) * int.MaxValue)), state.Identity.SigningKeyId);
+    internal static SchedulerInputs Of(Snapshot state, UuidKey eval, SeededRandom random, ApiVersion version) => new(
+        random.NewId, new Random((int)(random.Fraction(eval, (long)state.Index) * int.MaxValue)), state.Identity.SigningKeyId, version);
 
     internal string NewIdText() => NewId().ToString("D");
 }

@@ -112,7 +112,7 @@ internal sealed class DeploymentWatcher(DeploymentWrites writes) : ISimulationCo
         !context.Snapshot.Scheduling.PauseEvalBroker
         && context.Snapshot.Deployments.Find(id)?.Record is { } deployment
         && context.Snapshot.EvalsOfJob(new JobKey(deployment.Namespace, deployment.JobID))
-            .Any(eval => eval is { Status: EvalStatus.Pending, WaitUntil.IsZero: true });
+            .Any(eval => eval is { Status: EvalStatus.Pending, DelayedUntil: null });
 
     private DeploymentStep NextOf(SimulationContext context, UuidKey id, Deployment deployment)
     {
@@ -120,6 +120,7 @@ internal sealed class DeploymentWatcher(DeploymentWrites writes) : ISimulationCo
         return DeploymentRules.Next(
             deployment,
             context.Snapshot.Jobs.Find(job)?.Record,
+            context.Snapshot.AllocsOfJob(job),
             DeploymentRules.Healthy(deployment) > _healthy.GetValueOrDefault(id),
             Timestamp.FromDateTimeOffset(context.Now));
     }

@@ -80,6 +80,9 @@ internal readonly record struct SimulationContext(
     /// <summary>Gets whether clients obey the times in jobs.</summary>
     public bool UseJobTimes { get; init; }
 
+    /// <summary>Gets the version of Nomad whose rules apply.</summary>
+    public required ApiVersion Version { get; init; }
+
     /// <summary>Gets a token that cancels a long step, which is then repeated.</summary>
     public CancellationToken Cancellation { get; init; }
 }

@@ -202,6 +202,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
             var context = new SimulationContext(_store.Current, time.Now, time.StandsStill, _mode.Value.Simulation, _random)
             {
                 UseJobTimes = _mode.Value.UseJobTimes,
+                Version = _mode.ApiVersion,
                 Cancellation = cancellation,
             };
             var result = _isLeaderless ? StepResult.Idle : await runner.Component.StepAsync(context);

@@ -47,7 +47,7 @@ public sealed class AclNodeSecretTests : IAsyncLifetime
 
         Assert.Equal("client:" + AclServer.NodeId, await DrainAsync(AclServer.NodeSecret));
         Assert.Equal("token:" + accessor, await DrainAsync(token));
-        Assert.Equal(":127.0.0.1", await DrainAsync(null));
+        Assert.Equal(":<nil>", await DrainAsync(null));
     }
 
     private async Task<string?> DrainAsync(string? token)

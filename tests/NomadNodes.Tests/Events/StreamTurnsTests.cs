@@ -39,7 +39,8 @@ public sealed class StreamTurnsTests
         using var stream = new EventStream(
             log.Follow(0, static () => { }),
             new EventFilter(topics, "default", _ => true, ApiVersion.Default),
-            new EventAccess(callers, new EventStreamRequest(true, 0, topics, "default"), []));
+            new EventAccess(callers, new EventStreamRequest(true, 0, topics, "default"), []),
+            ApiVersion.Default);
 
         await Task.Run(() => stream.SendAsync(_ =>
         {

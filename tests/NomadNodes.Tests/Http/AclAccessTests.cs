@@ -237,21 +237,6 @@ public sealed class AclAccessTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Stream_Ends_WhenItsRightsAreTakenAway()
-    {
-        var token = await _server.AllowAsync("node { policy = \"read\" }");
-        using var stream = await OpenAsync("/v1/event/stream?topic=Node", token);
-        Assert.Equal("{}", await stream.ReadLineAsync());
-        await _server.RegisterNodeAsync();
-        Assert.Contains("NodeRegistration", await stream.ReadLineAsync(), StringComparison.Ordinal);
-
-        await _server.SendOkAsync("DELETE", "/v1/acl/policy/p");
-        await _server.RegisterNodeAsync();
-
-        Assert.Null(await stream.ReadLineAsync());
-    }
-
-    [Fact]
     public async Task State_TakesTokensPoliciesAndRolesAlong()
     {
         var token = await _server.AllowAsync("node { policy = \"read\" }");

@@ -54,7 +54,7 @@ public sealed class JobAdmissionTests
     {
         var admitted = Admitted("", """ "Services": [{"Name": "db", "Checks": [{"Type": "tcp", "TaskName": "other"}]}]""");
 
-        var task = JobAdmission.Admit(admitted).TaskGroups![0].Tasks![0];
+        var task = JobAdmission.Admit(admitted, ApiVersion.Default).TaskGroups![0].Tasks![0];
         Assert.Equal(("t", "t"), (task.Services![0].TaskName, task.Services[0].Checks![0].TaskName));
         Assert.Equal("${attr.consul.version}", Assert.Single(task.Constraints!).LTarget);
     }
@@ -93,7 +93,7 @@ public sealed class JobAdmissionTests
             $$"""{"Paths":[{"Path":"/a","Protocol":"","LocalPathPort":{{localPort}},"ListenerPort":"{{label}}"},"""
                 + $$"""{"Path":"/b","Protocol":"","LocalPathPort":{{localPort}},"ListenerPort":"static"}]}""",
             Encoding.UTF8.GetString(WireBytes.Of(group.Services[0].Connect!.Map("SidecarService")!.Map("Proxy")!.Map("Expose")!)));
-        Assert.Equal(WireBytes.Of(admitted), WireBytes.Of(JobAdmission.Admit(admitted)));
+        Assert.Equal(WireBytes.Of(admitted), WireBytes.Of(JobAdmission.Admit(admitted, ApiVersion.Default)));
     }
 
     [Fact]
@@ -137,11 +137,12 @@ public sealed class JobAdmissionTests
         var job = JobAdmission.Admit(
             SentJobs.Canonical(
                 """{"ID":"web","TaskGroups":[{"Name":"g","Networks":[{}],"""
-                    + """ "Services":[{"Name":"in","Connect":{"Gateway":{"Mesh":{}}}}]}]}"""));
+                    + """ "Services":[{"Name":"in","Connect":{"Gateway":{"Mesh":{}}}}]}]}"""),
+            ApiVersion.Default);
 
         Assert.Equal("connect-mesh:in", Assert.Single(job.TaskGroups![0].Tasks!).Kind);
         Assert.Empty(JobValidation.Validate(job, SentJobs.AllFeatures));
-        Assert.Equal(Written.Of(job), Written.Of(JobAdmission.Admit(SentJobs.Canonical(Written.Of(job)))));
+        Assert.Equal(Written.Of(job), Written.Of(JobAdmission.Admit(SentJobs.Canonical(Written.Of(job)), ApiVersion.Default)));
     }
 
     /// <summary>Tools read a job, change a member, and send all of it back.</summary>
@@ -154,7 +155,7 @@ public sealed class JobAdmissionTests
                 "\"KillSignal\":\"SIGINT\",\"Vault\":{},\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"a\"}],"
                 + "\"Artifacts\":[{\"GetterSource\":\"x\"}]"));
 
-        Assert.Equal(first, Written.Of(JobAdmission.Admit(SentJobs.Canonical(first))));
+        Assert.Equal(first, Written.Of(JobAdmission.Admit(SentJobs.Canonical(first), ApiVersion.Default)));
     }
 
     [Fact]
@@ -176,5 +177,5 @@ public sealed class JobAdmissionTests
     }
 
     private static Job Admitted(string group, string task = "") =>
-        JobAdmission.Admit(SentJobs.Canonical(SentJobs.OfGroup(group, task: task)));
+        JobAdmission.Admit(SentJobs.Canonical(SentJobs.OfGroup(group, task: task)), ApiVersion.Default);
 }

@@ -16,7 +16,7 @@ internal sealed class World : ISchedulerState
     public World(int seed = 1)
     {
         _random = new Random(seed);
-        Inputs = new SchedulerInputs(NewId, _random, "key");
+        Inputs = new SchedulerInputs(NewId, _random, "key", ApiVersion.Default);
     }
 
     public Timestamp Now { get; set; } = Timestamp.FromUnixSeconds(1_800_000_000);

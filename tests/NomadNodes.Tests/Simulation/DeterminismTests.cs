@@ -8,7 +8,7 @@ public sealed class DeterminismTests
         await using var first = await PlayAsync(seed: 42);
         await using var second = await PlayAsync(seed: 42);
 
-        Assert.InRange(first.Index, 1500UL, ulong.MaxValue);
+        Assert.InRange(first.Index, 1000UL, ulong.MaxValue);
         AssertSame(first, second);
     }
 

@@ -26,12 +26,17 @@ public sealed class InvariantTests
     public async Task RandomHistory_GivesNoPortDeviceOrCoreTwice_IfAllJobsPreempt(int seed) =>
         Assert.InRange((await PlayAsync(seed, competes: true)).Preemptions, 1, int.MaxValue);
 
-    private static async Task<Auditor> PlayAsync(int seed, bool competes)
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public async Task RandomHistory_KeepsToTheRules_InAnOlderVersion(int seed) =>
+        Assert.InRange((await PlayAsync(seed, competes: false, version: "1.9")).Placements, 50, int.MaxValue);
+
+    private static async Task<Auditor> PlayAsync(int seed, bool competes, string version = "2.0")
     {
         var simulation = new SimulationSettings { Seed = seed, Jitter = 0.5 };
         var auditor = new Auditor();
         var drains = new DrainAuditor();
-        var bench = SimulationBench.WithAll(new ServerSettings { Simulation = simulation }, auditor, drains);
+        var bench = SimulationBench.WithAll(new ServerSettings { Simulation = simulation, NomadVersion = version }, auditor, drains);
         await bench.InitializeAsync();
         var history = new History(bench.Store, bench.Services, bench.Driver, seed) { HasExclusiveResources = competes };
         if (competes)

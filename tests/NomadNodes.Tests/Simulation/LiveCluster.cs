@@ -13,8 +13,8 @@ internal sealed class LiveCluster : IAsyncDisposable
 {
     private readonly SimulationBench _bench;
 
-    private LiveCluster(SimulationSettings simulation) =>
-        _bench = SimulationBench.WithAll(new ServerSettings { Simulation = simulation with { Seed = 1 } });
+    private LiveCluster(SimulationSettings simulation, string version) =>
+        _bench = SimulationBench.WithAll(new ServerSettings { Simulation = simulation with { Seed = 1 }, NomadVersion = version });
 
     public SimulationBench Bench => _bench;
 
@@ -28,9 +28,9 @@ internal sealed class LiveCluster : IAsyncDisposable
 
     public IReadOnlyList<Evaluation> Evals => [.. Tables.RecordsOf(State.Evals).OrderBy(eval => eval.CreateIndex)];
 
-    public static async Task<LiveCluster> StartAsync(int nodes = 0, SimulationSettings? simulation = null)
+    public static async Task<LiveCluster> StartAsync(int nodes = 0, SimulationSettings? simulation = null, string version = "2.0")
     {
-        var cluster = new LiveCluster(simulation ?? new());
+        var cluster = new LiveCluster(simulation ?? new(), version);
         await cluster._bench.InitializeAsync();
         for (var i = 1; i <= nodes; i++)
         {

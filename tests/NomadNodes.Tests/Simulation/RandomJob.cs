@@ -87,6 +87,7 @@ internal static class RandomJob
         0 when type is JobType.Batch or JobType.Sysbatch =>
             string.Create(CultureInfo.InvariantCulture, $"{{\"run_for\":\"{random.Next(1, 4000)}s\"}}"),
         1 => string.Create(CultureInfo.InvariantCulture, $"{{\"run_for\":\"{random.Next(1, 200)}s\",\"exit_code\":1}}"),
+        2 => string.Create(CultureInfo.InvariantCulture, $"{{\"kill_after\":\"{random.Next(0, 10)}s\"}}"),
         _ => "{}",
     };
 }

@@ -42,7 +42,7 @@ internal static class SettledState
         var evals = Tables.RecordsOf(state.Evals).ToList();
         Assert.DoesNotContain(
             evals,
-            eval => eval.Status == EvalStatus.Pending && (eval.WaitUntil.IsZero || eval.WaitUntil.ToDateTimeOffset() <= now));
+            eval => eval.Status == EvalStatus.Pending && !(eval.DelayedUntil?.ToDateTimeOffset() > now));
         var blocked = evals.Where(eval => eval.Status == EvalStatus.Blocked).ToList();
         Assert.Distinct(blocked.Select(eval => (eval.Namespace, eval.JobID, eval.NodeID)));
         Assert.DoesNotContain(blocked, eval => state.Jobs.Find(new JobKey(eval.Namespace, eval.JobID)) is null or { Record.Stop: true });

@@ -54,7 +54,7 @@ internal static class ServerMetrics
                 continue;
             }
 
-            if (eval.WaitUntil.IsZero)
+            if (eval.DelayedUntil is null)
             {
                 ready++;
             }

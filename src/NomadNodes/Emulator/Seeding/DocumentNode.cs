@@ -149,6 +149,7 @@ internal static class LegacyResources
 
     private static NodeReservedResources ToReservedResources(this Resources sent) => new()
     {
+        IsDerived = true,
         Cpu = new NodeReservedCpuResources { CpuShares = sent.CPU },
         Memory = new NodeMemoryResources { MemoryMB = sent.MemoryMB },
         Disk = new NodeDiskResources { DiskMB = sent.DiskMB },

@@ -3,19 +3,19 @@ using NomadNodes.Model;
 namespace NomadNodes.Jobs;
 
 /// <summary>
-/// Changes a canonical job as a real server does before it stores the job: removes obsolete members, adds Consul Connect's proxies, and
-/// adds the constraints that its blocks imply. This applies to jobs that are sent to /v1, but not to the jobs of seeds.
+/// Changes a canonical job as a real server does before it stores the job: removes members that its version lacks, adds Consul Connect's
+/// proxies, and adds the constraints that its blocks imply. This applies to jobs that are sent to /v1, but not to the jobs of seeds.
 /// </summary>
 internal static class JobAdmission
 {
-    public static Job Admit(Job job) => job with
+    public static Job Admit(Job job, ApiVersion version) => job with
     {
-        TaskGroups = job.TaskGroups?.Select(group => Admit(group, job)).ToList(),
+        TaskGroups = job.TaskGroups?.Select(group => Admit(WithoutUnused(group, version), job)).ToList(),
     };
 
     private static TaskGroup Admit(TaskGroup group, Job job)
     {
-        var admitted = ExposedChecks.AddTo(ConnectTasks.AddTo(WithoutUnused(group), job));
+        var admitted = ExposedChecks.AddTo(ConnectTasks.AddTo(group, job));
         return admitted with { Constraints = ImpliedConstraints.AddTo(admitted), Tasks = admitted.Tasks?.Select(Admit).ToList() };
     }
 
@@ -33,11 +33,12 @@ internal static class JobAdmission
         ],
     };
 
-    private static TaskGroup WithoutUnused(TaskGroup group) => group with
+    private static TaskGroup WithoutUnused(TaskGroup group, ApiVersion version) => group with
     {
-        StopAfterClientDisconnect = null,
-        MaxClientDisconnect = null,
-        PreventRescheduleOnLost = false,
+        Disconnect = version.Has(VersionRules.GroupsHaveNoDisconnectBlock) ? null : group.Disconnect,
+        StopAfterClientDisconnect = version.Has(VersionRules.GroupsHaveClientDisconnectMembers) ? group.StopAfterClientDisconnect : null,
+        MaxClientDisconnect = version.Has(VersionRules.GroupsHaveClientDisconnectMembers) ? group.MaxClientDisconnect : null,
+        PreventRescheduleOnLost = version.Has(VersionRules.GroupsHavePreventRescheduleOnLost) && group.PreventRescheduleOnLost,
         Tasks = group.Tasks?.Select(task => task with { Resources = task.Resources! with { DiskMB = 0 } }).ToList(),
     };
 }

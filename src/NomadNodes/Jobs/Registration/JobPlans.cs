@@ -2,6 +2,7 @@ using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Scheduling;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Jobs;
@@ -11,7 +12,12 @@ namespace NomadNodes.Jobs;
 /// <param name="random">Generates the IDs of evaluations and decides between equal nodes.</param>
 /// <param name="capabilities">The features of the cluster that jobs can use.</param>
 internal sealed class JobPlans(
-    StateStore store, [ClusterTime] TimeProvider clock, SeededRandom random, ServerCapabilities capabilities, ClusterLifetime lifetime)
+    StateStore store,
+    [ClusterTime] TimeProvider clock,
+    SeededRandom random,
+    ServerCapabilities capabilities,
+    ClusterLifetime lifetime,
+    CurrentMode mode)
 {
     /// <param name="registration">The registration.</param>
     /// <param name="withDiff">Whether to compare the job with the stored one.</param>
@@ -41,7 +47,11 @@ internal sealed class JobPlans(
         };
         var state = write.ToSnapshot();
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(aborted, lifetime.Stopping);
-        var inputs = SchedulerInputs.Of(state, UuidKey.Of(eval.ID), random) with { IsDryRun = true, Cancellation = cancellation.Token };
+        var inputs = SchedulerInputs.Of(state, UuidKey.Of(eval.ID), random, mode.ApiVersion) with
+        {
+            IsDryRun = true,
+            Cancellation = cancellation.Token,
+        };
         SchedulingDecision decision;
         try
         {

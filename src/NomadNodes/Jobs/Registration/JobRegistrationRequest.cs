@@ -41,11 +41,10 @@ internal sealed record JobRegistrationRequest(Job Job, ulong? EnforcedIndex = nu
     /// <param name="region">The region of the job.</param>
     /// <param name="ns">The namespace of the job.</param>
     /// <param name="defaultPriority">The priority of a job without one. Nomad: 0 counts as missing.</param>
-    public static JobRegistrationRequest Of(JobRegisterRequest body, string region, string ns, long defaultPriority) => new(
-        JobAdmission.Admit(
-            JobCanonical.Of(body.Job!, region, ns) is var job && body.Job!.Priority is null or 0
-                ? job with { Priority = defaultPriority }
-                : job),
+    /// <param name="version">The version of the cluster.</param>
+    public static JobRegistrationRequest Of(
+        JobRegisterRequest body, string region, string ns, long defaultPriority, ApiVersion version) => new(
+        JobAdmission.Admit(WithClusterDefaults(JobCanonical.Of(body.Job!, region, ns), body.Job!, defaultPriority, version), version),
         body.EnforceIndex ? body.JobModifyIndex : null,
         body.PreserveCounts,
         body.EvalPriority)
@@ -74,4 +73,13 @@ internal sealed record JobRegistrationRequest(Job Job, ulong? EnforcedIndex = nu
         var bytes = (ulong)texts.Sum(text => (long)Encoding.UTF8.GetByteCount(text));
         return bytes <= maxBytes ? this : this with { Submission = null, SubmissionWarning = JobWarnings.OfLargeSource(bytes, maxBytes) };
     }
+
+    // Nomad: without deployments, a system job has no default for its update block, and all its allocations are updated at once.
+    private static Job WithClusterDefaults(Job job, JobRequest sent, long defaultPriority, ApiVersion version) => job with
+    {
+        Priority = sent.Priority is null or 0 ? defaultPriority : job.Priority,
+        Update = sent is { Type: JobType.System, Update: null } && version.Has(VersionRules.SystemJobsHaveNoDeployments)
+            ? UpdateStrategy.Empty
+            : job.Update,
+    };
 }

@@ -47,6 +47,10 @@ internal static class JobValidation
         {
             errors.AddRange(JobStructure.NameErrors(names, group));
             errors.AddIf(group.ShutdownDelay < 0, "ShutdownDelay must be a positive value");
+            errors.AddIf(group.StopAfterClientDisconnect < 0, "stop_after_client_disconnect must be a positive value");
+            errors.AddIf(
+                group.StopAfterClientDisconnect > 0 && job.Type is not (JobType.Service or JobType.Batch),
+                "stop_after_client_disconnect can only be set in batch and service jobs");
             errors.AddIf(
                 job.Type == JobType.System && group.Count > 1,
                 $"Job task group {group.Name} has count {group.Count}. Count cannot exceed 1 with system scheduler");

@@ -17,6 +17,7 @@ internal static class TaskGroupValidation
         errors.AddIf(group.Name.Length == 0, "Missing task group name");
         errors.AddIf(group.Count < 0, "Task group count can't be negative");
         errors.AddIf(group.Tasks is null, "Missing tasks for task group");
+        AddClientDisconnect(errors, group);
         PlacementValidation.AddConstraints(errors, group.Constraints);
         PlacementValidation.AddAffinities(errors, group.Affinities, type);
         PolicyValidation.AddRestart(errors, group.RestartPolicy!);
@@ -40,6 +41,21 @@ internal static class TaskGroupValidation
         }
 
         return errors;
+    }
+
+    // Only older versions keep these members.
+    private static void AddClientDisconnect(ValidationErrors errors, TaskGroup group)
+    {
+        errors.AddIf(
+            group is { MaxClientDisconnect: not null, StopAfterClientDisconnect: not null },
+            "Task group cannot be configured with both max_client_disconnect and stop_after_client_disconnect");
+        errors.AddIf(group.MaxClientDisconnect < 0, "max_client_disconnect cannot be negative");
+        errors.AddIf(
+            group is { MaxClientDisconnect: not null, Disconnect: not null },
+            "using both lost_after and max_client_disconnect is not allowed");
+        errors.AddIf(
+            group is { StopAfterClientDisconnect: not null, Disconnect.StopOnClientAfter: not null },
+            "using both stop_after_client_disconnect and stop_on_client_after is not allowed");
     }
 
     private static void AddTaskRoles(ValidationErrors errors, TaskGroup group)

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace NomadNodes.Model;
 
 [NomadRecord("structs.NodeReservedResources")]
@@ -13,6 +15,10 @@ internal sealed partial record NodeReservedResources
 
     public NodeReservedNetworkResources Networks { get; init => field = value ?? NodeReservedNetworkResources.Empty; } =
         NodeReservedNetworkResources.Empty;
+
+    /// <summary>Gets whether the agent sent only the older form, Reserved. It is stored for versions that then show null.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool IsDerived { get; init; }
 }
 
 [NomadRecord("structs.NodeReservedCpuResources")]

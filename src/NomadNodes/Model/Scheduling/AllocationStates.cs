@@ -78,5 +78,11 @@ internal static class AllocationStates
     extension(Evaluation eval)
     {
         internal bool IsTerminal => eval.Status is EvalStatus.Complete or EvalStatus.Failed or EvalStatus.Canceled;
+
+        /// <summary>Gets the time before which the evaluation is not processed, or null.</summary>
+        internal Timestamp? DelayedUntil =>
+            !eval.WaitUntil.IsZero ? eval.WaitUntil
+            : eval.Wait > 0 ? Timestamp.FromUnixNanoseconds(eval.CreateTime).AddNanoseconds(eval.Wait)
+            : null;
     }
 }

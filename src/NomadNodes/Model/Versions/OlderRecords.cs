@@ -11,9 +11,11 @@ internal static class OlderRecords
         Resources = node.Resources ?? (version.Has(VersionRules.AgentsFillResources) ? SumsOf(node.NodeResources) : Resources.Empty),
         Reserved = node.Reserved ?? (version.Has(VersionRules.AgentsFillResources) ? SumsOf(node.ReservedResources) : Resources.Empty),
         NodeResources = node.NodeResources?.In(version),
-        LastDrain = node.LastDrain is { AccessorID: DrainMetadata.AccessorWithoutAcls } drain
-            && version.Has(VersionRules.DrainWithoutAclsHasNoAccessor)
-            ? drain with { AccessorID = "" }
+        ReservedResources = node.ReservedResources is { IsDerived: true } && version.Has(VersionRules.ReservedResourcesStayAsSent)
+            ? null
+            : node.ReservedResources,
+        LastDrain = node.LastDrain is { } drain && version.Has(VersionRules.DrainAccessorIsBare)
+            ? drain with { AccessorID = Bare(drain.AccessorID) }
             : node.LastDrain,
     };
 
@@ -29,6 +31,10 @@ internal static class OlderRecords
             ? NodeProcessorResources.Empty
             : resources.Processors,
     };
+
+    private static string Bare(string identity) => identity is DrainMetadata.AccessorWithoutAcls or DrainMetadata.AccessorWithoutToken
+        ? ""
+        : identity[(identity.IndexOf(':', StringComparison.Ordinal) + 1)..];
 
     private static Resources SumsOf(NodeResources? resources) => resources is null ? Resources.Empty : new()
     {

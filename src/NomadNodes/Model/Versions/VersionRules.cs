@@ -17,8 +17,8 @@ internal enum ApiVersion : byte
 }
 
 /// <summary>
-/// How older versions differ on nodes and node pools. Each rule lists the versions for which it holds. A member that only some versions
-/// have says so itself, with <see cref="SinceAttribute"/> or <see cref="UntilAttribute"/>.
+/// How older versions differ on nodes, their allocations and node pools. Each rule lists the versions for which it holds. A member that
+/// only some versions have says so itself, with <see cref="SinceAttribute"/> or <see cref="UntilAttribute"/>.
 /// </summary>
 internal static class VersionRules
 {
@@ -31,6 +31,8 @@ internal static class VersionRules
     public const ApiVersion StreamWithoutPermissionIsRefused = V1_6 | V1_7 | V1_9;
     public const ApiVersion StreamRefusalIsServerErrorDeclaredAsJson = V1_6 | V1_7;
     public const ApiVersion StreamRefusesNodeSecret = V1_6 | V1_7;
+    public const ApiVersion StreamNeedsToken = V1_6 | V1_7;
+    public const ApiVersion RevokedStreamEndsWithText = V1_6 | V1_7 | V1_9;
     public const ApiVersion StreamKeepsConnectionAndIsCompressed = V1_6 | V1_7 | V1_9;
     public const ApiVersion StreamHasNoChunks = V1_11;
 
@@ -48,7 +50,8 @@ internal static class VersionRules
     public const ApiVersion EmptyTopologyIsNull = V1_7 | V1_9;
     public const ApiVersion TopologyHasNodeIds = V1_7;
     public const ApiVersion NetworksHaveEmptyMembers = V1_6 | V1_7;
-    public const ApiVersion DrainWithoutAclsHasNoAccessor = V1_6;
+    public const ApiVersion DrainAccessorIsBare = V1_6;
+    public const ApiVersion ReservedResourcesStayAsSent = V1_6;
     public const ApiVersion NodeUpdateHasNoSignedIdentity = V1_6 | V1_7 | V1_9;
     public const ApiVersion PoolsIgnoreIdentityTtl = V1_6 | V1_7 | V1_9;
 
@@ -73,4 +76,14 @@ internal static class VersionRules
     public const ApiVersion EndedJobsAreEvaluated = V1_6 | V1_7 | V1_9;
     public const ApiVersion SysbatchJobsAreEvaluated = V1_6 | V1_7;
     public const ApiVersion NodeEvaluationsHaveNoPlanDetails = V1_6 | V1_7 | V1_9;
+
+    // The allocations of a node.
+    public const ApiVersion DrainedBatchIsReplaced = V1_6 | V1_7 | V1_9;
+    public const ApiVersion DrainMovesUnknownAllocations = V1_6 | V1_7 | V1_9;
+    public const ApiVersion RescheduledAllocationsHaveDescription = V1_6 | V1_7 | V1_9;
+    public const ApiVersion SystemJobsHaveNoDeployments = V1_6 | V1_7 | V1_9;
+    public const ApiVersion GroupsHaveClientDisconnectMembers = V1_6 | V1_7 | V1_9;
+    public const ApiVersion GroupsHavePreventRescheduleOnLost = V1_7 | V1_9;
+    public const ApiVersion GroupsHaveNoDisconnectBlock = V1_6 | V1_7;
+    public const ApiVersion DisconnectBlockReplacesAtOnce = V1_9;
 }

@@ -40,8 +40,9 @@ internal sealed class Placements(EvaluationRun run, GroupPlacers placers, Deploy
         {
             if (request is { IsReschedule: true, Previous: { IsClientTerminal: true } failed })
             {
-                // Nomad: the stopped allocation has no description.
-                run.Stop(failed, "");
+                // Nomad: the stopped allocation has no description, except in older versions.
+                var hasDescription = run.Inputs.Version.Has(VersionRules.RescheduledAllocationsHaveDescription);
+                run.Stop(failed, hasDescription ? Descriptions.AllocRescheduled : "");
             }
 
             var alloc = AllocationMaker.Make(run, request, placer.Resources, selection);

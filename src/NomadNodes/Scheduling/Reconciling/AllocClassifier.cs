@@ -6,7 +6,7 @@ namespace NomadNodes.Scheduling;
 /// <remarks>
 /// <paramref name="evalId"/>: the ID of the evaluation. Allocations that wait for it as their follow-up evaluation are processed now.
 /// </remarks>
-internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?> findNode, Timestamp now)
+internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?> findNode, Timestamp now, ApiVersion version)
 {
     /// <summary>Nomad: replacements that are due within one second are created at once.</summary>
     internal const long RescheduleWindow = 1_000_000_000;
@@ -39,7 +39,8 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
         // Nomad: if a node is down, only allocations that are not replaced in the meantime wait for it.
         if (node.Status == NodeStatus.Disconnected || (node.Status == NodeStatus.Down && !group.ReplacesDisconnected))
         {
-            return group.LostAfter > 0 && alloc.ClientStatus == AllocClientStatus.Running ? AllocAction.Disconnect : AllocAction.Lost;
+            var canWait = group.LostAfter > 0 || group.PreventRescheduleOnLost;
+            return canWait && alloc.ClientStatus == AllocClientStatus.Running ? AllocAction.Disconnect : AllocAction.Lost;
         }
 
         if (node.Status == NodeStatus.Down)
@@ -58,14 +59,9 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
 
     private AllocAction Stopped(Allocation alloc, Node? node)
     {
-        if (!alloc.IsClientTerminal && IsGone(node))
+        if (!alloc.IsClientTerminal && !alloc.StaysUnknown && IsGone(node))
         {
             return IsNeverReplaced(alloc) ? AllocAction.FulfilledAndLost : AllocAction.LostWhileStopping;
-        }
-
-        if (WaitsForReplacement(alloc))
-        {
-            return AllocAction.Delayed;
         }
 
         var done = alloc.ClientStatus == AllocClientStatus.Complete
@@ -82,15 +78,6 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
     /// <summary>Nomad: allocations of a batch job that the deadline of a drain has stopped are never replaced.</summary>
     private bool IsNeverReplaced(Allocation alloc) =>
         _isBatch && alloc.DesiredTransition.MigrateDisablePlacement == true && IsCurrent(alloc, job);
-
-    /// <summary>Gets whether the client can still run the allocation. A later evaluation replaces it.</summary>
-    private bool WaitsForReplacement(Allocation alloc) =>
-        alloc.ClientStatus == AllocClientStatus.Lost
-        && alloc.NextAllocation.Length == 0
-        && alloc.FollowupEvalID.Length > 0
-        && alloc.FollowupEvalID != evalId
-        && alloc.Group is { StopsAfter: > 0 } group
-        && !IsSoon(Timestamp.FromUnixNanoseconds(alloc.ModifyTime).AddNanoseconds(group.StopsAfter));
 
     private AllocAction Finished(Allocation alloc, TaskGroup group)
     {
@@ -146,7 +133,9 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
             return AllocAction.Lost;
         }
 
-        if (alloc.IsMigrating)
+        // Nomad: a drain moves the allocation only when its node is back.
+        var isAway = node.Status is NodeStatus.Disconnected or NodeStatus.Down;
+        if (alloc.IsMigrating && (!isAway || version.Has(VersionRules.DrainMovesUnknownAllocations)))
         {
             return AllocAction.Migrate;
         }
@@ -161,9 +150,14 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
             return AllocAction.Superseded;
         }
 
-        if (!group.ReplacesDisconnected || node.Status is not (NodeStatus.Disconnected or NodeStatus.Down))
+        if (!group.ReplacesDisconnected || !isAway)
         {
             return AllocAction.Kept;
+        }
+
+        if (group.ReplacesAtOnce(version))
+        {
+            return AllocAction.RescheduleNow;
         }
 
         var action = Reschedule(alloc, group, alloc.UnknownSince?.ToUnixNanoseconds() ?? alloc.ModifyTime);
@@ -185,9 +179,6 @@ internal enum AllocAction
 
     /// <summary>Like <see cref="Fulfilled"/>, but the node became unavailable before its client had stopped the allocation.</summary>
     FulfilledAndLost,
-
-    /// <summary>The allocation is lost. It is not replaced until its client can no longer run it.</summary>
-    Delayed,
 
     Kept,
     Migrate,

@@ -50,6 +50,9 @@ internal sealed class DeploymentPlan
     /// <summary>Gets the state of a group, or null if the deployment does not contain it.</summary>
     internal DeploymentState? StateOf(string group) => _groups.GetValueOrDefault(group) ?? _existing?.TaskGroups?.GetValueOrDefault(group);
 
+    /// <summary>Gets whether the group has a deployment with canaries that are not promoted.</summary>
+    internal bool AwaitsPromotion(string group) => StateOf(group) is { DesiredCanaries: > 0, Promoted: false };
+
     internal string? CurrentId => _existing?.ID;
 
     /// <summary>Nomad: batch jobs and groups that update all allocations at once have no deployment.</summary>

@@ -15,11 +15,10 @@ internal static class Disconnections
         var timeouts = run.FollowUps!.Add(
             EvalTrigger.MaxDisconnectTimeout,
             Descriptions.EvalDisconnectTimeout,
-            allocs.Disconnecting.Select(alloc => (alloc.ID, run.Now.AddNanoseconds(group.LostAfter))));
+            group.LostAfter > 0 ? allocs.Disconnecting.Select(alloc => (alloc.ID, run.Now.AddNanoseconds(group.LostAfter))) : []);
 
         var later = allocs.RescheduleLater.Select(alloc => (alloc.ID, Due(alloc, group, Rescheduling.FailedAt(alloc))))
-            .Concat(
-                group.ReplacesDisconnected ? allocs.Disconnecting.Select(alloc => (alloc.ID, Due(alloc, group, run.NowNanoseconds))) : []);
+            .Concat(allocs.Disconnecting.Select(alloc => (alloc.ID, ReplacementDue(run, alloc, group))));
         var reschedules = run.FollowUps.Add(
             EvalTrigger.AllocReschedule,
             Descriptions.EvalReschedule,
@@ -32,7 +31,8 @@ internal static class Disconnections
 
         foreach (var alloc in allocs.Disconnecting)
         {
-            run.Plan.Update(Unknown(run, alloc, reschedules.GetValueOrDefault(alloc.ID) ?? timeouts[alloc.ID]), UpdateReason.Unknown);
+            var followUp = reschedules.GetValueOrDefault(alloc.ID) ?? timeouts.GetValueOrDefault(alloc.ID, "");
+            run.Plan.Update(Unknown(run, alloc, followUp), UpdateReason.Unknown);
         }
 
         changes.RescheduleLater += reschedules.Count;
@@ -48,6 +48,9 @@ internal static class Disconnections
         FollowupEvalID = followUp,
     };
 
+    private static Timestamp? ReplacementDue(EvaluationRun run, Allocation alloc, TaskGroup group) =>
+        !group.ReplacesDisconnected ? null : group.ReplacesAtOnce(run.Inputs.Version) ? run.Now : Due(alloc, group, run.NowNanoseconds);
+
     private static Timestamp? Due(Allocation alloc, TaskGroup group, long failedAt) =>
         Rescheduling.Next(alloc, alloc.Group?.ReschedulePolicy ?? group.ReschedulePolicy, failedAt);
 }
@@ -58,32 +61,47 @@ internal static class Disconnection
     /// <summary>The value of AllocState.Field for the client status.</summary>
     private const ulong ClientStatusField = 0;
 
+    private const long DefaultKillTimeout = 5_000_000_000;
+
     extension(TaskGroup group)
     {
         /// <summary>Gets the nanoseconds until the allocation is lost. With 0, it is lost at once.</summary>
         internal long LostAfter => group.Disconnect?.LostAfter ?? group.MaxClientDisconnect ?? 0;
 
-        /// <summary>
-        /// Gets the nanoseconds until a disconnected client stops the allocation, or 0 if it does not. Nomad: a lost allocation is replaced
-        /// after this time.
-        /// </summary>
+        /// <summary>Gets the nanoseconds until a disconnected client stops the allocation, or 0 if it does not.</summary>
         internal long StopsAfter => group.Disconnect?.StopOnClientAfter ?? group.StopAfterClientDisconnect ?? 0;
 
-        internal bool ReplacesDisconnected => group.Disconnect?.Replace ?? true;
+        internal bool ReplacesDisconnected => group.Disconnect?.Replace ?? !group.PreventRescheduleOnLost;
 
         internal string Reconciles => group.Disconnect?.Reconcile is { Length: > 0 } strategy ? strategy : "best_score";
+
+        /// <summary>Gets whether an unknown allocation is replaced regardless of the reschedule block.</summary>
+        internal bool ReplacesAtOnce(ApiVersion version) =>
+            group.Disconnect is not null && version.Has(VersionRules.DisconnectBlockReplacesAtOnce);
+
+        /// <summary>
+        /// Gets the time at which a client that is lost now has stopped the allocation. Nomad: this includes the longest kill_timeout, at
+        /// least its default, but no shutdown_delay.
+        /// </summary>
+        internal Timestamp StoppedOnClient(Timestamp now) => now
+            .AddNanoseconds(group.StopsAfter)
+            .AddNanoseconds((group.Tasks ?? []).Select(task => task.KillTimeout).Append(DefaultKillTimeout).Max());
     }
 
     extension(Allocation alloc)
     {
         /// <summary>Gets whether the allocation has been unknown for longer than its group allows.</summary>
         internal bool IsUnknownForTooLong(TaskGroup group, Timestamp now) =>
-            now >= (alloc.UnknownSince ?? Timestamp.FromUnixNanoseconds(alloc.ModifyTime)).AddNanoseconds(group.LostAfter);
+            !group.PreventRescheduleOnLost
+            && now >= (alloc.UnknownSince ?? Timestamp.FromUnixNanoseconds(alloc.ModifyTime)).AddNanoseconds(group.LostAfter);
 
         /// <summary>Gets whether the allocation runs on a node that has come back, and this is not recorded yet.</summary>
         internal bool IsBack =>
             alloc.ClientStatus == AllocClientStatus.Running
             && (alloc.AllocStates ?? []).LastOrDefault(state => state.Field == ClientStatusField) is { Value: AllocClientStatus.Unknown };
+
+        /// <summary>Nomad: an unknown allocation that should stop is never lost. Only its client can end it.</summary>
+        internal bool StaysUnknown => alloc is { IsServerTerminal: true, ClientStatus: AllocClientStatus.Unknown };
 
         internal bool WasUnknown =>
             (alloc.AllocStates ?? []).Any(state => state is { Field: ClientStatusField, Value: AllocClientStatus.Unknown });

@@ -23,7 +23,8 @@ internal sealed class FollowUps(Evaluation eval, Job job, ulong snapshotIndex, S
         {
             if (current is null || time > first.AddNanoseconds(Window))
             {
-                current = Create(trigger, description, time);
+                current = Create(trigger) with { StatusDescription = description, WaitUntil = time };
+                _created.Add(current);
                 first = time;
             }
 
@@ -36,24 +37,21 @@ internal sealed class FollowUps(Evaluation eval, Job job, ulong snapshotIndex, S
     /// <summary>Creates the evaluations again for another attempt. Nomad: those of earlier attempts are kept.</summary>
     internal IReadOnlyList<Evaluation> Repeat() => [.. _created.Select(eval => eval with { ID = inputs.NewIdText() })];
 
-    private Evaluation Create(string trigger, string description, Timestamp time)
+    /// <summary>Creates the evaluation that continues the update of a system job after the given nanoseconds.</summary>
+    internal void AddRollingUpdate(long wait) =>
+        _created.Add(Create(EvalTrigger.RollingUpdate) with { Wait = wait, JobModifyIndex = eval.JobModifyIndex });
+
+    private Evaluation Create(string trigger) => new()
     {
-        var created = new Evaluation
-        {
-            ID = inputs.NewIdText(),
-            Namespace = eval.Namespace,
-            Priority = eval.Priority,
-            Type = eval.Type,
-            TriggeredBy = trigger,
-            JobID = eval.JobID,
-            JobModifyIndex = job.ModifyIndex,
-            Status = EvalStatus.Pending,
-            StatusDescription = description,
-            WaitUntil = time,
-            PreviousEval = eval.ID,
-            SnapshotIndex = snapshotIndex,
-        };
-        _created.Add(created);
-        return created;
-    }
+        ID = inputs.NewIdText(),
+        Namespace = eval.Namespace,
+        Priority = eval.Priority,
+        Type = eval.Type,
+        TriggeredBy = trigger,
+        JobID = eval.JobID,
+        JobModifyIndex = job.ModifyIndex,
+        Status = EvalStatus.Pending,
+        PreviousEval = eval.ID,
+        SnapshotIndex = snapshotIndex,
+    };
 }

@@ -29,8 +29,7 @@ internal sealed class GroupAllocs
     internal List<Allocation> RescheduleLater => Of(AllocAction.RescheduleLater);
 
     /// <summary>Gets the allocations that are not running, but are not replaced now.</summary>
-    internal IEnumerable<Allocation> Unreplaced =>
-        [.. Of(AllocAction.Fulfilled), .. Of(AllocAction.FulfilledAndLost), .. Of(AllocAction.Delayed)];
+    internal IEnumerable<Allocation> Unreplaced => [.. Of(AllocAction.Fulfilled), .. Of(AllocAction.FulfilledAndLost)];
 
     /// <summary>Gets all allocations that count towards the group, including those that will be replaced.</summary>
     internal IEnumerable<Allocation> Counted => [.. Unreplaced, .. Stoppable, .. Migrating];

@@ -36,6 +36,13 @@ internal sealed class GroupReconciler(
     /// <summary>Gets the allocations to place, in this order.</summary>
     internal IReadOnlyList<PlacementRequest> Requests => _requests;
 
+    /// <summary>Gets whether only canaries get the new version. Nomad: this lasts until the promotion, even if nothing runs.</summary>
+    private bool IsInCanaryPhase =>
+        (_outdated.Count > 0 || deployments.AwaitsPromotion(group.Name))
+        && group.Update is { Canary: > 0 }
+        && DeploymentPlan.HasRollingUpdate(_job, group)
+        && deployments.StateOf(group.Name) is not { Promoted: true };
+
     /// <param name="isFirstOfVersion">Whether the group has no allocation of the job's version yet.</param>
     internal void Reconcile(bool isFirstOfVersion)
     {
@@ -47,10 +54,11 @@ internal sealed class GroupReconciler(
         }
 
         StopStaleCanaries();
+        StopLeavingCanaries();
         StopReconnected();
         StopSurplus();
         var canaries = TakeCanaries();
-        var filled = allocs.Counted.Count();
+        var filled = allocs.Counted.Except(canaries).Count();
         var names = new NameIndex(_job.ID, group.Name);
         foreach (var alloc in allocs.Counted)
         {
@@ -62,7 +70,7 @@ internal sealed class GroupReconciler(
         var missing = Math.Max(0, Bounded(group.Count) - filled);
         var placed = allocs.RescheduleNow.Count + (deployments.IsHalted ? Math.Min(missing, allocs.Lost.Count) : missing);
         Update(canaries, names, isFirstOfVersion, placed);
-        Replace(filled, names, IsInCanaryPhase(canaries));
+        Replace(filled, names);
     }
 
     private void StopStaleCanaries()
@@ -75,6 +83,24 @@ internal sealed class GroupReconciler(
             }
 
             Stop(alloc);
+        }
+    }
+
+    /// <summary>Nomad: a canary that is lost or drained has no replacement. A new one is placed if there is an old allocation.</summary>
+    private void StopLeavingCanaries()
+    {
+        foreach (var canary in CanaryRules.Of(allocs.Lost, deployments, group))
+        {
+            allocs.Remove(canary);
+            run.Stop(canary, Descriptions.AllocLost, UpdateReason.Lost);
+            _changes.Stop++;
+        }
+
+        foreach (var canary in CanaryRules.Of(allocs.Migrating, deployments, group))
+        {
+            allocs.Remove(canary);
+            run.Stop(canary, Descriptions.AllocMigrating, UpdateReason.Migrate);
+            _changes.Stop++;
         }
     }
 
@@ -98,7 +124,7 @@ internal sealed class GroupReconciler(
 
     private void StopSurplus()
     {
-        var canaries = CanaryRules.Of(allocs.Kept, deployments, group);
+        var canaries = CanaryRules.Of(allocs.Stoppable, deployments, group);
         var surplus = allocs.Counted.Count() - canaries.Count - Bounded(group.Count);
         foreach (var alloc in Surplus.Choose(_job, allocs.Migrating, allocs.Stoppable.Except(canaries), surplus))
         {
@@ -113,16 +139,23 @@ internal sealed class GroupReconciler(
         _changes.Stop++;
     }
 
-    /// <summary>Canaries that wait for their promotion are added to the count of the group.</summary>
+    /// <summary>
+    /// Canaries that wait for their promotion are added to the count of the group. Nomad: a failed canary is replaced only if it was never
+    /// healthy, and if its deployment has not failed.
+    /// </summary>
     private List<Allocation> TakeCanaries()
     {
-        var canaries = CanaryRules.Of(allocs.Kept, deployments, group);
+        var canaries = CanaryRules.Of(allocs.Stoppable, deployments, group);
         foreach (var canary in canaries)
         {
-            allocs.Remove(canary);
+            var staysFailed = canary.IsClientTerminal && (canary.DeploymentStatus!.Healthy == true || deployments.HasFailed);
+            if (staysFailed || allocs.Kept.Contains(canary))
+            {
+                allocs.Remove(canary);
+                _changes.Ignore++;
+            }
         }
 
-        _changes.Ignore += canaries.Count;
         return canaries;
     }
 
@@ -146,10 +179,10 @@ internal sealed class GroupReconciler(
         }
 
         // A failed allocation cannot be updated in place. If a new version replaces it, the replacement does not wait for the reschedule
-        // delay.
+        // delay. Before a promotion, the new version does not replace it.
         foreach (var alloc in allocs.RescheduleLater.ToList())
         {
-            if (AllocClassifier.IsCurrent(alloc, _job) || CanUpdateInPlace(alloc))
+            if (AllocClassifier.IsCurrent(alloc, _job) || CanUpdateInPlace(alloc) || deployments.AwaitsPromotion(group.Name))
             {
                 _changes.Ignore++;
                 continue;
@@ -179,20 +212,16 @@ internal sealed class GroupReconciler(
     private bool CanUpdateInPlace(Allocation alloc) =>
         alloc.Job is { } old && !SpecChanges.NeedReplacement(old, _job, group.Name) && mayStay(alloc);
 
-    private bool IsInCanaryPhase(List<Allocation> canaries) =>
-        (_outdated.Count > 0 || canaries.Count > 0) && group.Update is { Canary: > 0 } && DeploymentPlan.HasRollingUpdate(_job, group)
-        && deployments.StateOf(group.Name) is not { Promoted: true };
-
     private void Update(List<Allocation> canaries, NameIndex names, bool isFirstOfVersion, int placed)
     {
-        var inCanaryPhase = IsInCanaryPhase(canaries);
+        var inCanaryPhase = IsInCanaryPhase;
         if (DeploymentPlan.HasRollingUpdate(_job, group) && (isFirstOfVersion || _outdated.Count > 0 || InPlace.Count > 0))
         {
             deployments.AddGroup(group, group.Count, inCanaryPhase ? group.Update!.Canary : 0);
         }
 
         var replaced = inCanaryPhase ? 0 : Math.Min(_outdated.Count, Math.Max(0, RollingLimit() - placed));
-        if (inCanaryPhase)
+        if (inCanaryPhase && _outdated.Count > 0)
         {
             RequestCanaries(canaries.Count, names);
         }
@@ -259,7 +288,7 @@ internal sealed class GroupReconciler(
         return Math.Max(0, limit);
     }
 
-    private void Replace(int filled, NameIndex names, bool isInCanaryPhase)
+    private void Replace(int filled, NameIndex names)
     {
         var requests = new List<PlacementRequest>();
         foreach (var alloc in allocs.RescheduleNow)
@@ -267,11 +296,12 @@ internal sealed class GroupReconciler(
             requests.Add(Reschedule(alloc));
         }
 
+        // Nomad: only this evaluation leaves the place empty. Any later one fills it, even before the follow-up evaluation is due.
         var delays = group.StopsAfter > 0
             ? run.FollowUps!.Add(
                 EvalTrigger.AllocFailure,
                 Descriptions.EvalReschedule,
-                allocs.Lost.Select(alloc => (alloc.ID, run.Now.AddNanoseconds(group.StopsAfter))))
+                allocs.Lost.Select(alloc => (alloc.ID, group.StoppedOnClient(run.Now))))
             : [];
         foreach (var alloc in allocs.Lost)
         {
@@ -292,7 +322,7 @@ internal sealed class GroupReconciler(
                 continue;
             }
 
-            requests.Add(ReplacementOf(alloc, isInCanaryPhase));
+            requests.Add(ReplacementOf(alloc));
             _changes.Place++;
         }
 
@@ -302,12 +332,12 @@ internal sealed class GroupReconciler(
             _changes.Migrate++;
             if (alloc.DesiredTransition.MigrateDisablePlacement != true)
             {
-                requests.Add(ReplacementOf(alloc, isInCanaryPhase));
+                requests.Add(ReplacementOf(alloc));
             }
         }
 
         // Nomad: while canaries wait for their promotion, a higher count places nothing but canaries.
-        for (; filled < Bounded(group.Count) && !deployments.IsHalted && !isInCanaryPhase; filled++)
+        for (; filled < Bounded(group.Count) && !deployments.IsHalted && !IsInCanaryPhase; filled++)
         {
             requests.Add(new PlacementRequest(names.TakeFree(), group));
             _changes.Place++;
@@ -318,9 +348,9 @@ internal sealed class GroupReconciler(
 
     private static int Bounded(long number) => (int)Math.Clamp(number, 0, MaxPlacements);
 
-    private PlacementRequest ReplacementOf(Allocation previous, bool withOldJob)
+    private PlacementRequest ReplacementOf(Allocation previous)
     {
-        var old = withOldJob && !AllocClassifier.IsCurrent(previous, _job) ? previous.Job : null;
+        var old = IsInCanaryPhase && !AllocClassifier.IsCurrent(previous, _job) ? previous.Job : null;
         return new PlacementRequest(previous.Name, old?.FindGroup(group.Name) ?? group) { Previous = previous, OldJob = old };
     }
 
@@ -337,7 +367,7 @@ internal sealed class GroupReconciler(
             _changes.Stop++;
         }
 
-        return new PlacementRequest(alloc.Name, group) { Previous = alloc, IsReschedule = true };
+        return ReplacementOf(alloc) with { IsReschedule = true, IsCanary = CanaryRules.Of([alloc], deployments, group).Count > 0 };
     }
 }
 
@@ -346,7 +376,7 @@ internal static class CanaryRules
     /// <summary>Gets the canaries of the current deployment that wait for their promotion.</summary>
     internal static List<Allocation> Of(IEnumerable<Allocation> allocs, DeploymentPlan deployments, TaskGroup group)
     {
-        if (deployments.CurrentId is not { } current || deployments.StateOf(group.Name) is not { Promoted: false, DesiredCanaries: > 0 })
+        if (deployments.CurrentId is not { } current || !deployments.AwaitsPromotion(group.Name))
         {
             return [];
         }

@@ -25,7 +25,7 @@ internal static class JobStop
     {
         foreach (var alloc in allocs)
         {
-            if (alloc.IsClientTerminal)
+            if (alloc.IsClientTerminal || alloc.StaysUnknown)
             {
                 continue;
             }

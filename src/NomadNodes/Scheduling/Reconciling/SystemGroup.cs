@@ -3,7 +3,9 @@ using NomadNodes.Model;
 namespace NomadNodes.Scheduling;
 
 /// <summary>Schedules a group of a system or sysbatch job.</summary>
-internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, GroupPlacer placer, DeploymentPlan deployments)
+/// <remarks><paramref name="staggered"/>: paces the update of all groups, or is null if a deployment does that.</remarks>
+internal sealed class SystemGroup(
+    EvaluationRun run, Job job, TaskGroup group, GroupPlacer placer, DeploymentPlan deployments, StaggeredUpdate? staggered)
 {
     private readonly string _name = NameIndex.Name(job.ID, group.Name, 0);
     private readonly List<Allocation> _inPlace = [];
@@ -28,6 +30,8 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
 
     private bool IsSysbatch => job.Type == JobType.Sysbatch;
 
+    private bool HasDeployment => staggered is null && DeploymentPlan.HasRollingUpdate(job, group);
+
     internal void Reconcile()
     {
         var perNode = run.Allocs.Where(alloc => alloc.TaskGroup == group.Name).ToLookup(alloc => alloc.NodeID);
@@ -46,7 +50,7 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
         }
 
         var desiredCanaries = PlaceCanaries();
-        if (DeploymentPlan.HasRollingUpdate(job, group) && (IsRolledOut() || IsNowhere()))
+        if (HasDeployment && (IsRolledOut() || IsNowhere()))
         {
             deployments.AddGroup(group, Total, desiredCanaries);
         }
@@ -110,7 +114,7 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
     {
         foreach (var alloc in allocs)
         {
-            if (alloc.IsClientTerminal)
+            if (alloc.IsClientTerminal || alloc.StaysUnknown)
             {
                 continue;
             }
@@ -123,7 +127,7 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
             {
                 continue;
             }
-            else if (node.Status == NodeStatus.Disconnected)
+            else if (node.Status == NodeStatus.Disconnected && !alloc.IsMigrating)
             {
                 Disconnect(alloc);
             }
@@ -287,9 +291,7 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
             Changes.InPlaceUpdate++;
             Changes.Place += IsSysbatch ? 0 : 1;
         }
-        else if (DeploymentPlan.HasRollingUpdate(job, group)
-            && group.Update!.Canary > 0
-            && deployments.StateOf(group.Name) is not { Promoted: true })
+        else if (HasDeployment && group.Update!.Canary > 0 && deployments.StateOf(group.Name) is not { Promoted: true })
         {
             _awaitingCanaries.Add((node, alloc));
         }
@@ -297,7 +299,7 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
         {
             Ignore();
         }
-        else if ((_rollingLeft ??= RollingLimit()) <= 0)
+        else if ((_rollingLeft ??= RollingLimit()) <= 0 || staggered?.TryReplace() == false)
         {
             // Nomad: allocations that must wait for their turn are counted, too.
             Changes.DestructiveUpdate++;
@@ -311,7 +313,7 @@ internal sealed class SystemGroup(EvaluationRun run, Job job, TaskGroup group, G
     }
 
     /// <summary>Nomad: allocations of the deployment that are not healthy yet are subtracted from the limit.</summary>
-    private long RollingLimit() => DeploymentPlan.HasRollingUpdate(job, group)
+    private long RollingLimit() => HasDeployment
         ? group.Update!.MaxParallel
             - run.Allocs.Count(alloc =>
                 alloc.TaskGroup == group.Name

@@ -7,16 +7,16 @@ internal static class DrainPlanner
 {
     /// <summary>
     /// Nomad: at the deadline, all live allocations are moved, including those of system jobs unless they are ignored. Batch allocations
-    /// are not replaced.
+    /// are not replaced, except in older versions.
     /// </summary>
-    public static IReadOnlyList<DrainMark> Forced(Node node, IEnumerable<Allocation> allocs)
+    public static IReadOnlyList<DrainMark> Forced(Node node, IEnumerable<Allocation> allocs, ApiVersion version)
     {
         List<DrainMark> marks = [];
         foreach (var alloc in allocs)
         {
             if (!alloc.IsTerminal && !IsIgnored(node, alloc))
             {
-                marks.Add(Final(alloc));
+                marks.Add(Final(alloc, version));
             }
         }
 
@@ -47,14 +47,14 @@ internal static class DrainPlanner
             || job.TaskGroups?.Any(static group => group.Tasks?.Any(static task => task.CSIPluginConfig is not null) == true) == true);
 
     /// <summary>Gets the allocations that are stopped when all others have ended.</summary>
-    public static IReadOnlyList<DrainMark> Last(Node node, IEnumerable<Allocation> allocs)
+    public static IReadOnlyList<DrainMark> Last(Node node, IEnumerable<Allocation> allocs, ApiVersion version)
     {
         List<DrainMark> marks = [];
         foreach (var alloc in allocs)
         {
             if (!alloc.IsTerminal && !alloc.IsMigrating && StopsLast(alloc.Job) && !IsIgnored(node, alloc))
             {
-                marks.Add(Final(alloc));
+                marks.Add(Final(alloc, version));
             }
         }
 
@@ -90,7 +90,8 @@ internal static class DrainPlanner
         return marks;
     }
 
-    private static DrainMark Final(Allocation alloc) => new(UuidKey.Of(alloc.ID), alloc.Job?.Type == JobType.Batch);
+    private static DrainMark Final(Allocation alloc, ApiVersion version) =>
+        new(UuidKey.Of(alloc.ID), alloc.Job?.Type == JobType.Batch && !version.Has(VersionRules.DrainedBatchIsReplaced));
 
     private static bool IsIgnored(Node node, Allocation alloc) =>
         alloc.Job?.Type == JobType.System && node.DrainStrategy?.IgnoreSystemJobs == true;

@@ -52,7 +52,9 @@ internal sealed class DrainWaits(Snapshot state)
         var stopping = allocs.Count(alloc => alloc.IsServerTerminal || alloc.IsMigrating);
         var parallel = group?.Migrate?.MaxParallel ?? 1;
         var (reason, isStuck) =
-            stopping == allocs.Count ? ($"{Allocations(stopping)} stopping", false)
+            allocs.TrueForAll(alloc => alloc.ClientStatus == AllocClientStatus.Unknown)
+                ? ($"{Allocations(allocs.Count)} unknown, and the node does not respond", allocs.Exists(alloc => alloc.IsServerTerminal))
+            : stopping == allocs.Count ? ($"{Allocations(stopping)} stopping", false)
             : job?.Type != JobType.Service ? ($"{Allocations(allocs.Count)} running a batch job, until its end or the deadline", false)
             : parallel == 0 ? ("migrate has max_parallel 0, so nothing moves before the deadline", true)
             : FailureOf(key, allocs[0].TaskGroup) is { } failure ? ($"{NoNode}, {PlacementFailure.Reasons(failure)}", true)

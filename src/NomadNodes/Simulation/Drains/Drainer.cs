@@ -223,7 +223,7 @@ internal sealed class Drainer(DrainWrites writes, SimulationSettings settings) :
             }
             else if (context.Snapshot.Nodes.Find(id)?.Record is { } node)
             {
-                _moves.Force(id, DrainPlanner.Forced(node, context.Snapshot.AllocsOnNode(id)), context.Now);
+                _moves.Force(id, DrainPlanner.Forced(node, context.Snapshot.AllocsOnNode(id), context.Version), context.Now);
             }
         }
     }
@@ -240,7 +240,7 @@ internal sealed class Drainer(DrainWrites writes, SimulationSettings settings) :
         var allocs = context.Snapshot.AllocsOnNode(id);
         if (context.Snapshot.Nodes.Find(id)?.Record is { } node && DrainPlanner.IsDone(allocs))
         {
-            await writes.WriteAsync(DrainPlanner.Last(node, allocs), [DrainEnd.WhenDone(id, _draining[id])]);
+            await writes.WriteAsync(DrainPlanner.Last(node, allocs, context.Version), [DrainEnd.WhenDone(id, _draining[id])]);
 
             // The write has no effect if the drain was cancelled in the meantime. An equal drain may have begun since.
             Forget(id);

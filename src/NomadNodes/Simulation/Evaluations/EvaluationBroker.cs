@@ -202,13 +202,13 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
         {
             _ready.Remove(id);
         }
-        else if (eval.WaitUntil.IsZero)
+        else if (eval.DelayedUntil is { } due)
         {
-            SetReady(id, eval);
+            _delayed.Set(id, due.ToDateTimeOffset());
         }
         else
         {
-            _delayed.Set(id, eval.WaitUntil.ToDateTimeOffset());
+            SetReady(id, eval);
         }
     }
 
@@ -222,7 +222,10 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
             return;
         }
 
-        var inputs = SchedulerInputs.Of(context.Snapshot, id, context.SeededRandom) with { Cancellation = context.Cancellation };
+        var inputs = SchedulerInputs.Of(context.Snapshot, id, context.SeededRandom, context.Version) with
+        {
+            Cancellation = context.Cancellation,
+        };
         var now = Timestamp.FromDateTimeOffset(context.Now);
         var decided = Decide(context.Snapshot, eval);
         if (decided.ChangesState)
@@ -243,7 +246,7 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
     }
 
     private ulong? TakenAt(Evaluation eval) =>
-        eval is { Status: EvalStatus.Pending, WaitUntil.IsZero: true } && _takenAt is not null ? eval.ModifyIndex : _takenAt;
+        eval is { Status: EvalStatus.Pending, DelayedUntil: null } && _takenAt is not null ? eval.ModifyIndex : _takenAt;
 }
 
 /// <summary>

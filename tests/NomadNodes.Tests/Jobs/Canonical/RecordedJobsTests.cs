@@ -37,7 +37,8 @@ public sealed class RecordedJobsTests
     {
         var request = Bodies.Read(JobRegisterRequest.Form, sent).Job!;
 
-        var job = WithServersMembers(JobAdmission.Admit(JobCanonical.Of(request, "global", request.Namespace ?? "default")), shown);
+        var canonical = JobCanonical.Of(request, "global", request.Namespace ?? "default");
+        var job = WithServersMembers(JobAdmission.Admit(canonical, ApiVersion.Default), shown);
 
         Assert.True(recording.Length > 0);
         Assert.Equal(shown, Encoding.UTF8.GetString(WireBytes.Of(job)));

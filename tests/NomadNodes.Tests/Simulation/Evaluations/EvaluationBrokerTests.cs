@@ -169,7 +169,10 @@ public sealed class EvaluationBrokerTests
         var broker = new EvaluationBroker(bench.Get<EvaluationWrites>(), new SimulationSettings { SchedulingDelay = TimeSpan.Zero });
         broker.OnReplaced(bench.Store.Current);
         var context = new SimulationContext(
-            bench.Store.Current, bench.Clock.GetUtcNow(), TimeStandsStill: true, SimulationMode.Auto, new SeededRandom(1));
+            bench.Store.Current, bench.Clock.GetUtcNow(), TimeStandsStill: true, SimulationMode.Auto, new SeededRandom(1))
+        {
+            Version = ApiVersion.Default,
+        };
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(async () =>
             await broker.StepAsync(context with { Cancellation = new CancellationToken(canceled: true) }));
