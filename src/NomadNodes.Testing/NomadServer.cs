@@ -29,6 +29,7 @@ public sealed class NomadServer : IAsyncDisposable
         Condition = new ConditionHandle(link);
         Requests = new RequestsHandle(link);
         History = new HistoryHandle(link);
+        Warnings = new WarningsHandle(link);
         Snapshots = new SnapshotsHandle(link, after);
         State = new StateHandle(link, after);
         Clusters = new ClustersHandle(link);
@@ -90,6 +91,9 @@ public sealed class NomadServer : IAsyncDisposable
 
     /// <summary>Gets a handle that checks what has happened over time.</summary>
     public HistoryHandle History { get; }
+
+    /// <summary>Gets a handle that reads the mistakes of clients that a real Nomad accepts silently.</summary>
+    public WarningsHandle Warnings { get; }
 
     /// <summary>Gets a handle that manages named snapshots of the state.</summary>
     public SnapshotsHandle Snapshots { get; }

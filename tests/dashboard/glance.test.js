@@ -100,3 +100,13 @@ withPage("nodes fill the first screen of a phone", async page => {
   await page.getByRole("link", { name: "webapp.webapp[0]" }).waitFor();
   assert.ok(await page.locator("html").evaluate(root => root.scrollWidth <= root.clientWidth), "an open job");
 });
+
+withPage("a mistake of a client appears as a warning, until the history begins again", async (page, server) => {
+  await tab(page, "Warnings");
+  await main(page).getByText("No warnings").waitFor();
+  await server.send("GET", "/v1/nodes?per-page=1");
+  await page.getByRole("link", { name: "1 warning", exact: true }).waitFor();
+  await main(page).getByText("Did you mean per_page?").waitFor();
+  await server.send("DELETE", "/_emulator/history");
+  await main(page).getByText("No warnings").waitFor();
+});

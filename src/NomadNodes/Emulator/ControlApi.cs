@@ -22,6 +22,7 @@ internal static class ControlApi
         control.MapClock();
         control.MapStep();
         control.MapHistory();
+        control.MapWarnings();
         control.MapRestart();
         control.MapClients();
         control.MapPlacements();

@@ -21,6 +21,11 @@ internal static class EmulatorSetup
         .AddScoped<RunHistory>()
         .AddScoped<OpenRequests>()
         .AddScoped<ServiceWait>()
+        .AddScoped<ClusterWarnings>()
+        .AddScoped<LoopWarnings>()
+        .AddScoped<ParameterWarnings>()
+        .AddScoped<BodyWarnings>()
+        .AddScoped<DrainWarnings>()
         .AddScoped<StartPage>()
         .AddScoped<TrafficMiddleware>()
         .AddScoped<ControlGuard>();

@@ -21,6 +21,9 @@ internal sealed record ServerOptions(ServerSettings Settings)
 
     public ServerRestarts Restarts { get; init; } = new();
 
+    /// <summary>Gets the warnings of all clusters since the first start, which outlive resets, restarts and removed clusters.</summary>
+    public WarningList Warnings { get; } = new();
+
     /// <summary>Gets whether the container validates its services and their scopes. Tests of the server use this.</summary>
     public bool ValidatesServices { get; init; }
 }

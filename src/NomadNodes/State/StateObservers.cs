@@ -1,9 +1,16 @@
 namespace NomadNodes.State;
 
 /// <summary>Notifies the observers of a store in their order. The exception of one reaches neither the writer nor the others.</summary>
-internal sealed class StateObservers(FailedParts failed, IWriteObserver writes, params IReadOnlyList<ICommitObserver> commits)
+internal sealed class StateObservers(
+    FailedParts failed, IReadOnlyList<IWriteObserver> writes, params IReadOnlyList<ICommitObserver> commits)
 {
-    public void OnWritten(WriteRecord write) => failed.Notify(writes, write, static (observer, write) => observer.OnWritten(write));
+    public void OnWritten(WriteRecord write)
+    {
+        foreach (var observer in writes)
+        {
+            failed.Notify(observer, write, static (observer, write) => observer.OnWritten(write));
+        }
+    }
 
     public void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes)
     {

@@ -17,7 +17,7 @@ public sealed class HealthTests : ServerTest
     public async Task FailingObserver_DoesNotStopWrites_AndIsReportedUntilAReset()
     {
         var (store, failed, failing) = (Server.Cluster.Store, Server.Cluster.Get<FailedParts>(), new FailingObserver());
-        store.Observe(new StateObservers(failed, failing, failing, Server.Cluster.Get<SimulationLoop>()));
+        store.Observe(new StateObservers(failed, [failing], failing, Server.Cluster.Get<SimulationLoop>()));
 
         failing.IsFailing = true;
         await Server.RegisterAsync();

@@ -27,6 +27,7 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
         .. ((string[])
         [
             "", "/health", "/history", "/restart", "/condition", "/requests", "/requests/count", "/requests/check", "/feed", "/drains",
+            "/warnings", "/warnings/check",
             "/seeds", "/schema/seed.json", "/docs", "/docs/{name}", "/snapshots", "/snapshots/{name}", "/node/{id}", "/clock", "/faults",
             "/faults/check", "/clusters",
         ]).Select(path => ($"GET {path}", 1, (Func<string?>)None)),

@@ -37,6 +37,9 @@ internal sealed record FeedLine
     /// <summary>The paths under /v1 that clients requested and the server does not have, with the number of requests.</summary>
     public IReadOnlyDictionary<string, long>? UnknownRequests { get; init; }
 
+    /// <summary>All warnings, as GET /_emulator/warnings returns them.</summary>
+    public IReadOnlyList<Warning>? Warnings { get; init; }
+
     /// <summary>All fault rules, as GET /_emulator/faults returns them.</summary>
     public IReadOnlyList<FaultView>? Faults { get; init; }
 

@@ -21,9 +21,10 @@ internal static class HistoryControl
             ? new ControlError([reason], StatusCodes.Status500InternalServerError)
             : history.Read();
 
-    private static async Task<ControlResult<HistoryView>> ClearAsync(RunHistory history, FailedParts failed)
+    private static async Task<ControlResult<HistoryView>> ClearAsync(RunHistory history, ClusterWarnings warnings, FailedParts failed)
     {
         await history.ClearAsync();
+        warnings.Clear();
         return Read(history, failed);
     }
 }

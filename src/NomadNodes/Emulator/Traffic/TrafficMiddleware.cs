@@ -7,14 +7,17 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>
-/// Records requests to Nomad's API in the journal, and applies fault rules and the condition of the server to them. Requests to emulator
-/// paths and requests of the fixture are excluded, because they do not belong to the system under test.
+/// Records requests to Nomad's API in the journal, checks them for mistakes, and applies fault rules and the condition of the server.
+/// Requests to emulator paths and requests of the fixture are excluded, because they do not belong to the system under test.
 /// </summary>
 internal sealed class TrafficMiddleware(
     RequestRecorder recorder,
     FaultRules faults,
     ClientCalls calls,
     OpenRequests open,
+    LoopWarnings loops,
+    ParameterWarnings parameters,
+    BodyWarnings bodies,
     StateStore store,
     SimulatedClock clock,
     ServerSettings settings) : IMiddleware
@@ -75,7 +78,7 @@ internal sealed class TrafficMiddleware(
 
     private async Task ReadBodyAndRunAsync(HttpContext context, ClassifiedRequest request, ArrivedRequest sent, RequestDelegate next)
     {
-        var body = new SentBody(entry: null);
+        var body = new SentBody(context, entry: null, warnings: null);
         await UnreadBody.TakeAsync(context, body);
         await RunAsync(context, request, sent.Token, faults.Match(request, sent, JournalBody.Of(body.Bytes)), next);
     }
@@ -83,18 +86,20 @@ internal sealed class TrafficMiddleware(
     private Task RunAsync(HttpContext context, ClassifiedRequest request, string token, AppliedFault? fault, RequestDelegate next)
     {
         var begun = open.Begin();
+        var arrived = loops.Now;
+        parameters.Check(context, request);
         var call = calls.Begin(context, request, fault);
         var entry = recorder.Begin(context, request, token, fault);
         call?.Entry = entry;
         fault?.Entry = entry;
-        var body = request.CanHaveBody ? new SentBody(entry) : null;
+        var body = request.CanHaveBody ? new SentBody(context, entry, bodies) : null;
         if (body is not null)
         {
             context.Features.Set<IBodyRecorder>(body);
         }
 
         recorder.SetCause(context, request, entry);
-        var exchange = new Exchange(context, request, entry, fault, body, begun);
+        var exchange = new Exchange(context, request, entry, fault, body, begun, arrived, call);
         var response = call is not null ? calls.RunAsync(call, next)
             : fault is not null ? FaultResponse.SendAsync(context, fault, next)
             : next(context);
@@ -132,7 +137,7 @@ internal sealed class TrafficMiddleware(
 
     private void End(in Exchange exchange, bool isLost)
     {
-        var (context, request, entry, fault, body, begun) = exchange;
+        var (context, request, entry, fault, body, begun, arrived, call) = exchange;
         try
         {
             if (entry is not null && !isLost)
@@ -143,21 +148,37 @@ internal sealed class TrafficMiddleware(
         finally
         {
             entry?.End();
+            var isInjected = fault is { Rule.MakesRequestFail: true, IsWithdrawn: false };
+            var end = isInjected || call?.IsClosed is true ? RequestEnd.Broken : isLost ? RequestEnd.ClientLeft : RequestEnd.Answered;
+            loops.End(context, request, arrived, body is { Bytes.IsEmpty: false } ? body.Bytes : entry?.Body?.Bytes ?? default, end);
             // A repetition after an injected failure is a retry that needs no time to pass.
-            open.End(context, request, body?.Bytes ?? default, fault is { Rule.MakesRequestFail: true, IsWithdrawn: false } ? null : begun);
+            open.End(context, request, body?.Bytes ?? default, isInjected ? null : begun);
         }
     }
 
     private readonly record struct Exchange(
-        HttpContext Context, ClassifiedRequest Request, JournalEntry? Entry, AppliedFault? Fault, SentBody? Body, Moment? Begun);
+        HttpContext Context,
+        ClassifiedRequest Request,
+        JournalEntry? Entry,
+        AppliedFault? Fault,
+        SentBody? Body,
+        Moment? Begun,
+        Instant Arrived,
+        ClientCall? Call);
 
     /// <summary>Keeps the body until the request ends, also if the journal is disabled.</summary>
-    private sealed class SentBody(JournalEntry? entry) : IBodyRecorder
+    /// <param name="warnings">Checks the body once, also if a held request reads it again.</param>
+    private sealed class SentBody(HttpContext context, JournalEntry? entry, BodyWarnings? warnings) : IBodyRecorder
     {
         public ReadOnlyMemory<byte> Bytes { get; private set; }
 
         public void Take(ReadOnlyMemory<byte> body)
         {
+            if (Bytes.IsEmpty)
+            {
+                warnings?.Check(context, body);
+            }
+
             Bytes = body;
             entry?.Take(body);
         }

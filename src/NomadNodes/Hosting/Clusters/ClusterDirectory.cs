@@ -64,7 +64,7 @@ internal sealed class ClusterDirectory(
             ClockMode.Manual,
             Start: start);
         var settings = options.ApplyTo(server.Settings) with { Client = server.Settings.Client with { Enabled = false } };
-        await using var cluster = await Cluster.OpenAsync(scopes, new ClusterOptions("", settings, Followed: null));
+        await using var cluster = await Cluster.OpenAsync(scopes, new ClusterOptions("", settings, Followed: null) { IsRehearsal = true });
         return await run(cluster.Get<Rehearsal>());
     }
 

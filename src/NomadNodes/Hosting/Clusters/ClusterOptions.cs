@@ -8,7 +8,11 @@ namespace NomadNodes.Hosting;
 /// <param name="Settings">The validated settings.</param>
 /// <param name="Followed">The provider of the cluster's time, or null to use the clock of the settings.</param>
 /// <param name="Handover">What the cluster takes over in a restart, or null.</param>
-internal sealed record ClusterOptions(string Name, ServerSettings Settings, TimeProvider? Followed, SavedParts? Handover = null);
+internal sealed record ClusterOptions(string Name, ServerSettings Settings, TimeProvider? Followed, SavedParts? Handover = null)
+{
+    /// <summary>Gets whether the cluster is a copy for a rehearsal, in which nothing is the mistake of a client.</summary>
+    public bool IsRehearsal { get; init; }
+}
 
 /// <summary>Passes the options of a cluster into its scope.</summary>
 internal sealed class ClusterOptionsAccessor

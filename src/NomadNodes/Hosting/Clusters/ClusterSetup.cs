@@ -18,6 +18,7 @@ internal static class ClusterSetup
     public static IServiceCollection AddClusters(this IServiceCollection services, ServerOptions server) => services
         .AddSingleton(server)
         .AddSingleton(server.Restarts)
+        .AddSingleton(server.Warnings)
         .AddSingleton(new SeedCatalog(server.Settings))
         .AddSingleton<ClusterSelection, SelectionByName>()
         .AddSingleton<ClusterDirectory>()
@@ -50,6 +51,9 @@ internal static class ClusterSetup
         .AddStateful<OpenRequests>()
         .AddStateful<ServiceWait>()
         .AddStateful<RunHistory>()
+        .AddStateful<ClusterWarnings>()
+        .AddStateful<LoopWarnings>()
+        .AddStateful<DrainWarnings>()
         .AddStateful<NamedSnapshots>();
 
     private static IServiceCollection AddStateful<T>(this IServiceCollection services)

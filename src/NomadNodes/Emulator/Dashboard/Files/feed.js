@@ -10,6 +10,7 @@ import { request } from "./api.js";
 /** @typedef {{Sequence: number, Time: string, Method: string, Target: string, Status?: number, Duration?: number, Fault: string, Condition: string, Error: string}} Request */
 /** @typedef {{Mode: string, Scale: number, Now: string, Next?: string}} Clock */
 /** @typedef {{Name: string, Method?: string, Path?: string, Status?: number, Matched: number, Applied: number}} Fault */
+/** @typedef {{Kind: string, Count: number, Text: string, Time: string}} Warning */
 
 export const model = {
   isConnected: false,
@@ -23,13 +24,14 @@ export const model = {
   /** @type {Map<string, Job>} */ jobs: new Map(),
   /** @type {Map<number, Request>} */ requests: new Map(),
   /** @type {Record<string, number>} */ unknown: {},
+  /** @type {Warning[]} */ warnings: [],
   /** @type {Fault[]} */ faults: [],
   /** The condition of the server in a few words. */ condition: "",
   /** @type {{Name: string, Index: number}[]} */ snapshots: [],
   /** @type {string[]} */ clusters: [],
 };
 
-/** @typedef {"connection" | "index" | "clock" | "pools" | "nodes" | "drains" | "jobs" | "requests" | "faults" | "state"} Section */
+/** @typedef {"connection" | "index" | "clock" | "pools" | "nodes" | "drains" | "jobs" | "requests" | "warnings" | "faults" | "state"} Section */
 
 /** @type {Map<Section, Set<(changed: Set<string>) => void>>} */
 const listeners = new Map();
@@ -90,6 +92,7 @@ function apply(line) {
   }
   for (const entry of line.Requests ?? []) { model.requests.set(entry.Sequence, entry); changed("requests"); }
   if (line.UnknownRequests) { model.unknown = line.UnknownRequests; changed("requests"); }
+  if (line.Warnings) { model.warnings = line.Warnings; changed("warnings"); }
   if (line.Faults) { model.faults = line.Faults; changed("faults"); }
   if (line.Condition !== undefined) { model.condition = line.Condition; changed("state"); }
   if (line.Snapshots) { model.snapshots = line.Snapshots; changed("state"); }

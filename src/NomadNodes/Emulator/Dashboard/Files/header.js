@@ -16,7 +16,8 @@ customElements.define("nn-header", class extends HTMLElement {
   connectedCallback() {
     this.innerHTML = `<header><h1><a href="#fleet"><img src="icon.svg" alt="" width="18" height="18"> NomadNodes</a></h1>
       <div class="summary"><span class="cluster"></span><output class="counts" aria-label="Nodes by state"></output>
-        <output class="condition" aria-label="Condition of the server"></output><output class="faults"></output></div>
+        <output class="condition" aria-label="Condition of the server"></output><output class="faults"></output>
+        <output class="warnings"></output></div>
       <div class="clock" role="group" aria-label="Clock of the cluster"></div>
       <span class="help"><a href="/_emulator/docs" target="_blank">Manual</a><a href="/swagger/index.html" target="_blank">Swagger</a></span></header>`;
     if (cluster) this.#part("a[href^='/swagger']").setAttribute("href", `/swagger/index.html?cluster=${encodeURIComponent(cluster)}`);
@@ -24,6 +25,8 @@ customElements.define("nn-header", class extends HTMLElement {
     on(["state"], () => this.#showCluster());
     on(["state"], () => this.#showCondition());
     on(["faults"], () => render(this.#part(".faults"), html`${model.faults.length > 0 && html`<a href="#faults" class="badge">${plural(model.faults.length, "fault rule")} active</a>`}`));
+    on(["warnings"], () => render(this.#part(".warnings"), html`${model.warnings.length > 0 && html`
+      <a href="#warnings" class="badge error">${plural(model.warnings.length, "warning")}</a>`}`));
     on(["clock"], () => this.#showClock());
     setInterval(() => this.#tick(), 250);
     this.addEventListener("click", async ({ target }) => {
@@ -92,6 +95,7 @@ const panels = /** @type {Record<string, {text: string, count?: () => number}>} 
   jobs: { text: "Jobs", count: () => model.jobs.size },
   history: { text: "History" },
   requests: { text: "Requests", count: () => model.requests.size },
+  warnings: { text: "Warnings", count: () => model.warnings.length },
   faults: { text: "Faults", count: () => model.faults.length },
   state: { text: "State" },
 });
@@ -148,7 +152,7 @@ customElements.define("nn-tabs", class extends HTMLElement {
       this.#show();
       for (const element of document.querySelectorAll("[data-panel]")) /** @type {HTMLElement} */ (element).hidden = element.getAttribute("data-panel") !== panel();
     });
-    on(["pools", "drains", "requests", "faults", "jobs"], () => this.#show());
+    on(["pools", "drains", "requests", "warnings", "faults", "jobs"], () => this.#show());
   }
 
   #show() {

@@ -7,6 +7,7 @@ import "./glance.js";
 import "./node.js";
 import "./drains.js";
 import "./requests.js";
+import "./warnings.js";
 import "./faults.js";
 import "./jobs.js";
 import "./state.js";

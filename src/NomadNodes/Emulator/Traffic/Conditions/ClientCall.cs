@@ -109,11 +109,15 @@ internal sealed class ClientCall(
     /// <summary>Decides what the endpoint finds when it runs again.</summary>
     public void EndHold(bool hasLeader) => (_hasGivenUp, Phase) = (!hasLeader, hasLeader ? LeaderPhase.Serving : null);
 
+    /// <summary>Gets whether the server has closed the connection.</summary>
+    public bool IsClosed { get; private set; }
+
     /// <summary>Closes the connection of an open watch without a response.</summary>
     public void Close(string? reason)
     {
         Entry?.Condition = reason;
         Entry?.RecordNoResponse();
+        IsClosed = true;
         context.Abort();
         EndWait(failure: null);
     }

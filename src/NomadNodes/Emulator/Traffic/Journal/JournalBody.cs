@@ -23,6 +23,8 @@ internal sealed class JournalBody
 
     public bool IsCut { get; }
 
+    public ReadOnlyMemory<byte> Bytes => _bytes;
+
     public string Text => Encoding.UTF8.GetString(_bytes.Span);
 
     /// <summary>Creates the body.</summary>

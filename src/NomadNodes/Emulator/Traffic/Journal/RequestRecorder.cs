@@ -8,7 +8,7 @@ namespace NomadNodes.Emulator;
 
 /// <summary>Passes requests to the journal and the history, without their secrets.</summary>
 internal sealed class RequestRecorder(
-    RequestJournal journal, ConditionChanges condition, StateStore store, Callers callers, UrlSecrets secrets)
+    RequestJournal journal, ConditionChanges condition, StateStore store, Callers callers, UrlSecrets secrets, LoopWarnings loops)
 {
     private const int LongestCause = 512;
 
@@ -39,6 +39,7 @@ internal sealed class RequestRecorder(
         var entry = Begin(context, ClassifiedRequest.Of(context), TokenOf(context.Request), fault: null);
         entry?.Condition = "connection limit";
         entry?.End();
+        loops.End(context, ClassifiedRequest.Of(context), loops.Now, body: default, RequestEnd.Broken);
     }
 
     /// <summary>Gets the accessor ID of a request's token. It is empty if there is no token or if it is unknown.</summary>

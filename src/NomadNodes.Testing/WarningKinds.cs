@@ -1,0 +1,28 @@
+using NomadNodes.Emulator;
+
+namespace NomadNodes.Testing;
+
+/// <summary>The kinds of the mistakes that <see cref="NomadServer.Warnings"/> reports.</summary>
+public static class WarningKinds
+{
+    /// <summary>The service repeats a read without blocking and without a pause.</summary>
+    public const string BusyLoop = WarningKind.BusyLoop;
+
+    /// <summary>The service repeats a failed request at once, again and again.</summary>
+    public const string RetryWithoutPause = WarningKind.RetryWithoutPause;
+
+    /// <summary>A body for a node or a node pool has a member that Nomad ignores.</summary>
+    public const string IgnoredMember = WarningKind.IgnoredMember;
+
+    /// <summary>A request for nodes or node pools has a parameter that Nomad ignores.</summary>
+    public const string IgnoredParameter = WarningKind.IgnoredParameter;
+
+    /// <summary>The deadline of a drain is positive and below one second. Its unit is nanoseconds.</summary>
+    public const string ShortDeadline = WarningKind.ShortDeadline;
+
+    /// <summary>A deadline has stopped allocations of services, and the service had not asked for force.</summary>
+    public const string ForcedDrain = WarningKind.ForcedDrain;
+
+    /// <summary>The service has purged a node that ran services or batch jobs, or a node went down during its drain.</summary>
+    public const string RemovedWhileRunning = WarningKind.RemovedWhileRunning;
+}

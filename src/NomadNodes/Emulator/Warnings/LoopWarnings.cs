@@ -1,0 +1,106 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using NomadNodes.Http;
+using NomadNodes.Model;
+using NomadNodes.Settings;
+using NomadNodes.Simulation;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Warns of clients that repeat a read or a failed request without a pause. This type is thread-safe.</summary>
+internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, SimulatedClock clock, UrlSecrets secrets) : IStatefulService
+{
+    // Far more than a right client sends in a burst, and a fraction of a second for a loop.
+    public const int ReadLimit = 200;
+    public const int RetryLimit = 50;
+
+    private const int LongestSubject = 200;
+
+    private readonly RepeatCounter _repeats = new();
+    private readonly long _start = clock.Real.GetTimestamp();
+    private volatile int _replacements;
+
+    /// <summary>Gets the moment that <see cref="End"/> needs of the beginning of a request.</summary>
+    public Instant Now => new(clock.Real.GetElapsedTime(_start), TimeSpan.FromTicks(clock.GetCaughtUpTimestamp()));
+
+    /// <summary>Another state can have the same index.</summary>
+    public void OnReplaced(Replacement replacement) => _replacements++;
+
+    /// <summary>Follows a request of a client that has ended.</summary>
+    /// <param name="body">Its body, as far as it was read.</param>
+    public void End(HttpContext context, ClassifiedRequest request, Instant begun, ReadOnlyMemory<byte> body, RequestEnd end)
+    {
+        var hasFailed = end is RequestEnd.Broken || context.Response.StatusCode >= StatusCodes.Status400BadRequest;
+        var isRead = request is { IsRead: true, IsStream: false };
+        // Requests that were rejected before their bodies were read can all be different.
+        var isUnknown = end is RequestEnd.Broken
+            && body.IsEmpty
+            && context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody is true;
+        if (end is RequestEnd.ClientLeft || isUnknown || !(hasFailed || isRead) || HasWaited(context, request, end))
+        {
+            _repeats.NoteProgress();
+            return;
+        }
+
+        var hash = default(HashCode);
+        hash.Add(HashCode.Combine(context.Request.Method, request.Target, RequestToken.Of(context.Request), hasFailed));
+        hash.AddBytes(body.Span);
+        var now = Now;
+        // Every advance of a manual clock can be the end of a pause.
+        var state = (store.Current.Index, clock.Mode is ClockMode.Manual ? now.Cluster.Ticks : 0, _replacements);
+        var count = _repeats.Follow(new EndedRequest(hash.ToHashCode(), state, begun, now), hasFailed ? RetryLimit : ReadLimit);
+        if (count > 0)
+        {
+            warnings.Report(
+                hasFailed ? WarningKind.RetryWithoutPause : WarningKind.BusyLoop,
+                request.Target[..Math.Min(RawTarget.Path(request.Target).Length, LongestSubject)],
+                (context, secrets),
+                hasFailed ? static seen => Retry(seen.context, seen.secrets) : static seen => BusyLoop(seen.context, seen.secrets),
+                count);
+        }
+    }
+
+    // A blocking query returns an index that is not above the sent one only at the end of its wait.
+    private static bool HasWaited(HttpContext context, ClassifiedRequest request, RequestEnd end) =>
+        request.IsWatch && end is RequestEnd.Answered && IndexOf(context.Response) <= request.Index;
+
+    private static ulong? IndexOf(HttpResponse response) =>
+        GoInt.TryParseUint(response.Headers["X-Nomad-Index"].ToString(), out var index, out _) ? index : null;
+
+    private static Mistake BusyLoop(HttpContext context, UrlSecrets secrets)
+    {
+        var request = ClassifiedRequest.Of(context);
+        var query = GoQuery.Parse(request.Target);
+        const string Watch = "Send the X-Nomad-Index of the last response as the parameter index, or pause between the reads.";
+        return new Mistake(
+            $"A read was repeated {ReadLimit} times without blocking and without a pause, while nothing changed.",
+            RequestText.Of(context, secrets),
+            request.Responder is Responder.Agent || IndexOf(context.Response) is not { } index
+                ? "This path has no blocking queries, so pause between the reads."
+                : query.Has("index") ? $"Its index never advances: it stays {request.Index}, and the response has {index}. {Watch}"
+                : Watch);
+    }
+
+    private static Mistake Retry(HttpContext context, UrlSecrets secrets)
+    {
+        var status = context.Response.StatusCode;
+        var error = ErrorText.Of(context.Response) is { Length: > 0 } text ? $" ({RequestText.Of(text, secrets)})" : "";
+        var failure = status < StatusCodes.Status400BadRequest ? "a broken connection" : $"the status {status}{error}";
+        return new Mistake(
+            $"A request that failed with {failure} was repeated {RetryLimit} times without a pause.",
+            RequestText.Of(context, secrets),
+            "Pause before each retry, longer each time, and do not retry an error that cannot go away.");
+    }
+}
+
+internal enum RequestEnd
+{
+    /// <summary>The client has received a response of any status.</summary>
+    Answered,
+
+    /// <summary>A fault rule, the condition or the limit for connections has made the request fail.</summary>
+    Broken,
+
+    ClientLeft,
+}

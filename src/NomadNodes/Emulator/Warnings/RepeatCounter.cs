@@ -1,0 +1,115 @@
+namespace NomadNodes.Emulator;
+
+/// <summary>
+/// Counts how often requests are repeated in a loop: one after another, without a pause, and with nothing new to find. It has a fixed size
+/// and never waits. A request that it misses only delays a warning. This type is thread-safe.
+/// </summary>
+internal sealed class RepeatCounter
+{
+    /// <summary>A client needs up to this time to read a response and send the next request.</summary>
+    public static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(3);
+
+    // A shorter pause takes back only its part of the count, because a busy machine also stops a loop for some milliseconds.
+    private static readonly TimeSpan FullPause = TimeSpan.FromMilliseconds(30);
+
+    private readonly Bucket?[] _buckets = new Bucket?[64];
+    private volatile int _progress;
+
+    /// <summary>Notes a request that is not a repetition.</summary>
+    public void NoteProgress() => Interlocked.Increment(ref _progress);
+
+    /// <summary>Follows a request that has ended. Returns how many requests of a loop are to be reported with it, usually 0.</summary>
+    /// <param name="limit">The number of repetitions that show a loop.</param>
+    public int Follow(in EndedRequest request, int limit)
+    {
+        var bucket = LazyInitializer.EnsureInitialized(ref _buckets[(uint)request.Hash % _buckets.Length], static () => new Bucket());
+        if (!bucket.Lock.TryEnter())
+        {
+            return 0;
+        }
+
+        try
+        {
+            return Follow(ref bucket.RunOf(request.Hash), request, limit);
+        }
+        finally
+        {
+            bucket.Lock.Exit();
+        }
+    }
+
+    private int Follow(ref Run run, in EndedRequest request, int limit)
+    {
+        var (last, progress) = (run.Last, run.Progress);
+        var pause = request.Begun.Since(last.Ended);
+        var reported = 0;
+        // Requests that overlap come from several clients or workers, each of which may pause.
+        if (last.Hash != request.Hash || last.State != request.State || request.Begun.Real < last.Ended.Real || pause >= FullPause)
+        {
+            run = default;
+            NoteProgress();
+        }
+        else if (pause >= ShortestPause)
+        {
+            run.Repeats = (int)(run.Repeats * (1 - (pause / FullPause)));
+            NoteProgress();
+        }
+        // A client that reads the same node pool for each of its nodes has other requests in between.
+        else if (progress == _progress)
+        {
+            run.Repeats = Math.Min(run.Repeats + 1, limit);
+            reported = run.Repeats < limit ? 0 : run.IsReported ? 1 : limit;
+            run.IsReported |= reported > 0;
+        }
+
+        (run.Last, run.Progress) = (request, _progress);
+        return reported;
+    }
+
+    private struct Run
+    {
+        public EndedRequest Last;
+        public int Progress;
+        public int Repeats;
+        public bool IsReported;
+    }
+
+    private sealed class Bucket
+    {
+        private readonly Run[] _runs = new Run[4];
+
+        public Lock Lock { get; } = new();
+
+        /// <summary>Gets the run of a request, or else the one that was not used for the longest time.</summary>
+        public ref Run RunOf(int hash)
+        {
+            ref var oldest = ref _runs[0];
+            foreach (ref var run in _runs.AsSpan())
+            {
+                if (run.Last.Hash == hash)
+                {
+                    return ref run;
+                }
+
+                if (run.Last.Ended.Real < oldest.Last.Ended.Real)
+                {
+                    oldest = ref run;
+                }
+            }
+
+            return ref oldest;
+        }
+    }
+}
+
+/// <param name="Hash">It is equal for requests that are the same and have the same outcome.</param>
+/// <param name="State">It is equal as long as the cluster has nothing new to show.</param>
+internal readonly record struct EndedRequest(int Hash, (ulong Index, long Time, int Replacements) State, Instant Begun, Instant Ended);
+
+/// <summary>A moment in real time and on the cluster's clock.</summary>
+internal readonly record struct Instant(TimeSpan Real, TimeSpan Cluster)
+{
+    /// <summary>Gets the longer one of the two times that have passed.</summary>
+    public TimeSpan Since(Instant earlier) =>
+        TimeSpan.FromTicks(Math.Max((Real - earlier.Real).Ticks, (Cluster - earlier.Cluster).Ticks));
+}

@@ -1,0 +1,21 @@
+using Microsoft.AspNetCore.Http;
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Shows the parts of a request in a warning: short, and without secrets.</summary>
+internal static class RequestText
+{
+    private const int LongestTarget = 300;
+
+    /// <summary>Gets the method and the target.</summary>
+    public static string Of(HttpContext context, UrlSecrets secrets)
+    {
+        var target = RawTarget.Of(context);
+        var shown = SecretQuery.Redact(secrets.Hide(target[..Math.Min(target.Length, RequestJournal.LongestTarget)]));
+        return $"{NamedCondition.Shorten(context.Request.Method)} {(shown.Length > LongestTarget ? shown[..LongestTarget] + "…" : shown)}";
+    }
+
+    /// <summary>Gets a name or an error text that can repeat what the client has sent.</summary>
+    public static string Of(string text, UrlSecrets secrets) => NamedCondition.Shorten(secrets.Hide(text));
+}

@@ -1,0 +1,45 @@
+using System.Net.Http.Json;
+using Microsoft.Extensions.Time.Testing;
+
+namespace NomadNodes.Testing.Tests.Handles;
+
+public sealed class WarningsTests
+{
+    [Fact]
+    public async Task Mistake_FailsTheCheck_UnlessItIsAllowed()
+    {
+        await using var nomad = await NomadServer.StartAsync();
+        var nodes = await nomad.Nodes.AddAsync(1);
+        await nomad.Warnings.ShouldBeEmptyAsync();
+        using var http = nomad.CreateClient();
+
+        using var response = await http.PutAsJsonAsync($"/v1/node/{nodes[0].ID}/drain", new { DrainSpec = new { Deadline = 3600 } });
+
+        var warning = Assert.Single(await nomad.Warnings.ListAsync());
+        Assert.Equal((WarningKinds.ShortDeadline, 1, $"PUT /v1/node/{nodes[0].ID}/drain"), (warning.Kind, warning.Count, warning.Request));
+        var failure = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Warnings.ShouldBeEmptyAsync([WarningKinds.BusyLoop]));
+        Assert.Contains($"short-deadline: {warning.Text}", failure.Message, StringComparison.Ordinal);
+        await nomad.Warnings.ShouldBeEmptyAsync(allow: [WarningKinds.ForcedDrain, WarningKinds.ShortDeadline]);
+        await Assert.ThrowsAsync<NomadControlException>(() => nomad.Warnings.ShouldBeEmptyAsync(["short"]));
+    }
+
+    [Fact]
+    public async Task PausesOnASharedClock_Count_AlsoIfAFaultAnswers()
+    {
+        var time = new FakeTimeProvider();
+        await using var nomad = await NomadServer.StartAsync(o => o.TimeProvider = time);
+        await nomad.Faults.AddAsync(new FaultRule { Path = "/v1/jobs", Status = 500 });
+        using var http = nomad.CreateClient();
+
+        foreach (var path in (string[])["/v1/nodes", "/v1/jobs"])
+        {
+            for (var i = 0; i < 500; i++)
+            {
+                using var response = await http.GetAsync(new Uri(path, UriKind.Relative));
+                time.Advance(TimeSpan.FromMilliseconds(1));
+            }
+        }
+
+        Assert.Empty(await nomad.Warnings.ListAsync());
+    }
+}

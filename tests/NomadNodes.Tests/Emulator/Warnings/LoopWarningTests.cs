@@ -1,0 +1,201 @@
+using NomadNodes.Emulator;
+using static NomadNodes.Emulator.LoopWarnings;
+
+namespace NomadNodes.Tests.Emulator;
+
+public sealed class LoopWarningTests : WarningTest
+{
+    private const int Many = 2 * ReadLimit;
+
+    [Theory]
+    [InlineData("/v1/nodes", "Send the X-Nomad-Index of the last response as the parameter index")]
+    [InlineData("/v1/nodes?index=0&wait=60s", "Its index never advances: it stays 0, and the response has ")]
+    [InlineData("/v1/nodes?index=1&wait=60s", "Its index never advances: it stays 1, and the response has ")]
+    [InlineData("/v1/agent/members", "This path has no blocking queries")]
+    public async Task ReadInALoop_IsABusyLoop(string target, string advice)
+    {
+        await RepeatAsync(1, "/v1/node/pools");
+        await AdvanceAsync("1ms");
+        await RepeatAsync(ReadLimit, target);
+        Assert.Empty(await WarningsAsync());
+
+        await RepeatAsync(11, target);
+
+        var warning = await SingleAsync("busy-loop");
+        Assert.Equal((ReadLimit + 10, $"GET {target}"), (warning.Count, warning.Request));
+        Assert.Contains($"First request: GET {target}. {advice}", warning.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task TwoLoops_AreFound_BesideAPollerAndOnABusyMachine()
+    {
+        for (var round = 0; round < 6; round++)
+        {
+            for (var i = 0; i < 70; i++)
+            {
+                await RepeatAsync(1, "/v1/nodes");
+                await RepeatAsync(1, "/v1/evaluations");
+            }
+
+            await RepeatAsync(1, "/v1/jobs");
+            await PauseAsync(TimeSpan.FromMilliseconds(4));
+        }
+
+        Assert.Equal(["GET /v1/nodes", "GET /v1/evaluations"], (await WarningsAsync()).Select(warning => warning.Request));
+    }
+
+    [Theory]
+    [InlineData("/v1/nodes", 1, 3)]
+    [InlineData("/v1/nodes", 20, 10)]
+    [InlineData("/v1/nodes", 150, 100)]
+    [InlineData("/v1/node/pool/missing", 1, 3)]
+    [InlineData("/v1/node/pool/missing", 5, 10)]
+    public async Task PauseInRealTime_IsNoLoop(string target, int burst, int milliseconds)
+    {
+        for (var sent = 0; sent < Many; sent += burst)
+        {
+            await RepeatAsync(burst, target);
+            await PauseAsync(TimeSpan.FromMilliseconds(milliseconds));
+        }
+
+        Assert.Empty(await WarningsAsync());
+    }
+
+    [Theory]
+    [InlineData("/v1/nodes")]
+    [InlineData("/v1/node/pool/missing")]
+    public async Task PauseOnAManualClock_IsNoLoop(string target)
+    {
+        for (var sent = 0; sent < Many; sent += 20)
+        {
+            await RepeatAsync(20, target);
+            await AdvanceAsync("1ms");
+        }
+
+        Assert.Empty(await WarningsAsync());
+    }
+
+    [Fact]
+    public async Task PauseOnAScaledClock_IsNoLoop()
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/clock", """{"Mode": "scaled", "Scale": 100}""");
+
+        for (var sent = 0; sent < Many; sent += 4)
+        {
+            await RepeatAsync(4, "/v1/nodes");
+            await PauseAsync(TimeSpan.FromMilliseconds(0.2));
+        }
+
+        Assert.Empty(await WarningsAsync());
+    }
+
+    [Fact]
+    public async Task ReadsAfterEachChange_AreNoLoop()
+    {
+        for (var sent = 0; sent < Many; sent += 20)
+        {
+            await Server.SendOkAsync("PUT", "/_emulator/nodes", $$"""{"Name": "n{{sent}}"}""");
+            await RepeatAsync(20, "/v1/nodes");
+        }
+
+        Assert.Empty(await WarningsAsync());
+    }
+
+    [Fact]
+    public async Task SameReadForEachOfManyObjects_IsNoLoop()
+    {
+        for (var i = 0; i < Many; i++)
+        {
+            await RepeatAsync(1, $"/v1/nodes?prefix={i:x4}");
+            await RepeatAsync(1, "/v1/node/pool/default");
+        }
+
+        Assert.Empty(await WarningsAsync());
+    }
+
+    [Fact]
+    public async Task CallsOfTheFixture_AreNoLoop()
+    {
+        Server.Client.DefaultRequestHeaders.Add("X-Emulator-Unseen", "true");
+
+        await RepeatAsync(Many, "/v1/nodes?status=ready");
+
+        Assert.Empty(await WarningsAsync());
+    }
+
+    [Fact]
+    public void OverlappingRequests_AreNoLoop()
+    {
+        static Instant At(int microseconds) => new(TimeSpan.FromMicroseconds(microseconds), default);
+        int Reported(int duration)
+        {
+            var counter = new RepeatCounter();
+            return Enumerable.Range(1, Many).Sum(i => counter.Follow(new(Hash: 7, default, At(100 * i), At((100 * i) + duration)), ReadLimit));
+        }
+
+        Assert.Equal((Many - 1, 0), (Reported(duration: 90), Reported(duration: 110)));
+    }
+
+    [Theory]
+    [InlineData("""{"Status": 503}""", "GET", "/v1/nodes?index=9999", null, "the status 503 (Service Unavailable)")]
+    [InlineData("""{"Status": 500}""", "PUT", "/v1/node/pools", """{"Name": "a"}""", "the status 500")]
+    [InlineData("""{"Path": "/other", "Status": 500}""", "PUT", "/v1/node/x/purge", "null", "the status 500 (node lookup failed")]
+    [InlineData("""{"Path": "/other", "Status": 500}""", "GET", "/v1/node/pool/missing", null, "the status 404 (node pool not found)")]
+    public async Task FailedRequestInALoop_IsARetryWithoutPause(string fault, string method, string target, string? body, string failure)
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/faults", fault);
+
+        for (var i = 0; i <= RetryLimit; i++)
+        {
+            await Server.SendAsync(method, target, body);
+        }
+
+        var warning = await SingleAsync("retry-without-pause");
+        Assert.Equal($"{method} {target}", warning.Request);
+        Assert.StartsWith($"A request that failed with {failure}", warning.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("PUT", "/_emulator/faults", """{"Drop": true}""")]
+    [InlineData("POST", "/_emulator/election", null)]
+    public async Task ClosedWatchInALoop_IsARetryWithoutPause(string method, string call, string? body)
+    {
+        await Server.SendOkAsync(method, call, body);
+
+        // A request ends on the server after the client has seen its connection close, so the number of them is not exact.
+        for (var i = 0; i < 20 * RetryLimit && (await WarningsAsync()).Length == 0; i++)
+        {
+            await Assert.ThrowsAsync<HttpRequestException>(() => Server.SendAsync("GET", "/v1/nodes?stale&index=9999"));
+        }
+
+        Assert.Contains("failed with a broken connection", (await SingleAsync("retry-without-pause")).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task DifferentWritesThatFail_AreNoRetries()
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/faults", """{"Status": 500}""");
+
+        for (var i = 0; i < 2 * RetryLimit; i++)
+        {
+            await Server.SendAsync("PUT", "/v1/node/pools", $$"""{"Name": "p{{i}}"}""");
+        }
+
+        Assert.Empty(await WarningsAsync());
+    }
+
+    private async Task RepeatAsync(int times, string target)
+    {
+        for (var i = 0; i < times; i++)
+        {
+            await Server.SendAsync("GET", target);
+        }
+    }
+
+    private async Task PauseAsync(TimeSpan time)
+    {
+        // When the next request on the connection has its response, the last one has ended.
+        await Server.SendOkAsync("GET", "/_emulator/clock");
+        RealTime.Advance(time);
+    }
+}

@@ -1,0 +1,48 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Emulator;
+
+/// <summary>A test with three nodes. Both the real time and the cluster's clock stand still until the test advances them.</summary>
+public abstract class WarningTest : IAsyncLifetime
+{
+    protected WarningTest() => Server = new TestServer(
+        settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual }, Log = new LogSettings { Level = LogDetail.Warn } },
+        RealTime,
+        Log.Enqueue);
+
+    internal TestServer Server { get; }
+
+    internal ManualTimeProvider RealTime { get; } = new();
+
+    internal ConcurrentQueue<string> Log { get; } = new();
+
+    internal string[] Nodes { get; private set; } = [];
+
+    public async Task InitializeAsync()
+    {
+        await Server.InitializeAsync();
+        await Server.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 3}""");
+        Nodes = [.. (await Server.SendOkAsync("GET", "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("ID").GetString()!)];
+    }
+
+    public Task DisposeAsync() => Server.DisposeAsync();
+
+    internal static async Task<Seen[]> WarningsOfAsync(TestServer server) =>
+        (await server.SendOkAsync("GET", "/_emulator/warnings")).GetProperty("Warnings").Deserialize<Seen[]>()!;
+
+    internal Task<Seen[]> WarningsAsync() => WarningsOfAsync(Server);
+
+    internal async Task<Seen> SingleAsync(string kind)
+    {
+        var warning = Assert.Single(await WarningsAsync());
+        Assert.Equal(kind, warning.Kind);
+        return warning;
+    }
+
+    internal Task AdvanceAsync(string by) => Server.SendOkAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
+
+    internal sealed record Seen(string Kind, long Count, string Text, string? Request);
+}
