@@ -4,7 +4,7 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Cli;
 
-/// <summary>Parses and runs the commands that Nomad does not have: export, rehearse and probe.</summary>
+/// <summary>Parses and runs the commands that Nomad does not have: exec, export, rehearse and probe.</summary>
 internal static class CommandLine
 {
     private const string ProgramName = "nomadnodes";

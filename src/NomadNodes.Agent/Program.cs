@@ -1,11 +1,13 @@
 using NomadNodes.Cli;
+using NomadNodes.Cli.Exec;
 using NomadNodes.Cli.Export;
 using NomadNodes.Cli.Rehearse;
 
-InterruptSignal.Restore();
+UnixSignals.RestoreInterrupt();
 StandardOutput.UseUtf8();
 return args switch
 {
+    [ExecCommand.Name, .. var rest] => await ExecCommand.RunAsync(rest),
     [ProbeCommand.Name, .. var rest] => await ProbeCommand.RunAsync(rest),
     [ExportCommand.Name, .. var rest] => await ExportCommand.RunAsync(rest),
     [RehearseCommand.Name, .. var rest] => await RehearseCommand.RunAsync(rest),

@@ -11,8 +11,11 @@ internal static class ProgramHost
 {
     private static readonly string[] HostKeys = [HostDefaults.ApplicationKey, HostDefaults.EnvironmentKey, HostDefaults.ContentRootKey];
 
-    public static Task<ServerApp> StartAsync(ServerSettings settings) =>
-        ServerApp.HostAsync(new ServerOptions(settings), options => Task.FromResult(Build(options)));
+    public static Task<ServerApp> StartAsync(ServerSettings settings) => StartAsync(new ServerOptions(settings), logsToErrors: false);
+
+    /// <param name="logsToErrors">Whether the log goes to standard error in place of standard output.</param>
+    public static Task<ServerApp> StartAsync(ServerOptions server, bool logsToErrors) =>
+        ServerApp.HostAsync(server, options => Task.FromResult(Build(options, logsToErrors)));
 
     /// <summary>
     /// Removes the arguments that a test host, such as WebApplicationFactory, adds: its own keys, and an empty value for each section.
@@ -26,11 +29,11 @@ internal static class ProgramHost
         return Has($"--{HostDefaults.ApplicationKey}=") ? Array.FindAll(args, argument => !IsOfHost(argument)) : args;
     }
 
-    private static WebApplication Build(ServerOptions options)
+    private static WebApplication Build(ServerOptions options, bool logsToErrors)
     {
         var builder = NomadHost.CreateBuilder();
         builder.AddNomad(options);
-        builder.Logging.AddSerilogOutput(options.Settings.Log);
+        builder.Logging.AddSerilogOutput(options.Settings.Log, logsToErrors);
         builder.Services.AddGeneratedApiDocument();
 
         var app = builder.Build();

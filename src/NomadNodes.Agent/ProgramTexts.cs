@@ -1,3 +1,4 @@
+using NomadNodes.Cli.Exec;
 using NomadNodes.Cli.Export;
 using NomadNodes.Cli.Rehearse;
 using NomadNodes.Model;
@@ -11,13 +12,14 @@ internal static class ProgramTexts
     private const int NoSuchCommand = 127;
 
     private static readonly string[] Commands =
-        [AgentCommand.Name, ProbeCommand.Name, ExportCommand.Name, RehearseCommand.Name, "version", "help"];
+        [AgentCommand.Name, ExecCommand.Name, ProbeCommand.Name, ExportCommand.Name, RehearseCommand.Name, "version", "help"];
 
     private static readonly string Usage = $"""
         NomadNodes {ProductVersion.Text}, a server that responds like Nomad v{NomadVersion.Text}
 
         Usage: nomadnodes [--Key value]...        start a server; --Http:Port 4700 sets the port, for example
                nomadnodes agent [flags]           start it as `nomad agent`, with Nomad's flags (nomadnodes agent -help)
+               nomadnodes exec -- COMMAND...      run a command with a server of its own, and print the mistakes of its requests
                nomadnodes probe [URL]             check that a server responds: exit code 0
                nomadnodes export --from URL       save the nodes, node pools and jobs of a cluster as a seed, without secrets
                nomadnodes rehearse --seed FILE --drain FILTER

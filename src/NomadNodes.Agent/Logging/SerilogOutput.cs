@@ -3,18 +3,21 @@ using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 using Serilog;
+using Serilog.Events;
 using Serilog.Extensions.Logging;
 
 namespace NomadNodes.Cli.Logging;
 
-/// <summary>Writes the program's log to standard output through Serilog.</summary>
+/// <summary>Writes the program's log to the console through Serilog.</summary>
 internal static class SerilogOutput
 {
     internal const string LineTemplate = "{UtcTimestamp:yyyy-MM-ddTHH:mm:ss.fffZ} [{Level:u4}] " + EscapingEnricher.MessageAndException;
 
     /// <summary>Adds Serilog beside the provider for /v1/agent/monitor, whose clients choose their own levels.</summary>
-    public static void AddSerilogOutput(this ILoggingBuilder logging, LogSettings settings)
+    /// <param name="toErrors">Whether the log goes to standard error in place of standard output.</param>
+    public static void AddSerilogOutput(this ILoggingBuilder logging, LogSettings settings, bool toErrors)
     {
+        LogEventLevel? fromLevel = toErrors ? LogEventLevel.Verbose : null;
         // Kestrel logs every exception that it receives. A CutOffException is not an error, because a fault rule throws it to close the
         // connection.
         var logger = new LoggerConfiguration()
@@ -22,10 +25,12 @@ internal static class SerilogOutput
             .Filter.ByExcluding(static line => line.Exception is CutOffException);
         logger = settings switch
         {
-            { Json: true } => logger.WriteTo.Console(new JsonLogFormatter()),
-            { Form: LogForm.Nomad } => logger.Enrich.With<EscapingEnricher>().WriteTo.Console(new NomadLogFormatter()),
+            { Json: true } => logger.WriteTo.Console(new JsonLogFormatter(), standardErrorFromLevel: fromLevel),
+            { Form: LogForm.Nomad } => logger.Enrich.With<EscapingEnricher>()
+                .WriteTo.Console(new NomadLogFormatter(), standardErrorFromLevel: fromLevel),
             _ => logger.Enrich.With<EscapingEnricher>()
-                .WriteTo.Console(outputTemplate: LineTemplate, formatProvider: CultureInfo.InvariantCulture),
+                .WriteTo.Console(
+                    outputTemplate: LineTemplate, formatProvider: CultureInfo.InvariantCulture, standardErrorFromLevel: fromLevel),
         };
         logging.AddSerilog(logger.CreateLogger(), dispose: true).SetLevel<SerilogLoggerProvider>(settings.Level);
     }

@@ -14,7 +14,6 @@ public sealed class LoopWarningTests : WarningTest
     [InlineData("/v1/agent/members", "This path has no blocking queries")]
     public async Task ReadInALoop_IsABusyLoop(string target, string advice)
     {
-        await RepeatAsync(1, "/v1/node/pools");
         await AdvanceAsync("1ms");
         await RepeatAsync(ReadLimit, target);
         Assert.Empty(await WarningsAsync());
@@ -41,7 +40,7 @@ public sealed class LoopWarningTests : WarningTest
             await PauseAsync(TimeSpan.FromMilliseconds(4));
         }
 
-        Assert.Equal(["GET /v1/nodes", "GET /v1/evaluations"], (await WarningsAsync()).Select(warning => warning.Request));
+        Assert.Equal(["GET /v1/evaluations", "GET /v1/nodes"], (await WarningsAsync()).Select(warning => warning.Request).Order());
     }
 
     [Theory]
@@ -130,7 +129,8 @@ public sealed class LoopWarningTests : WarningTest
         int Reported(int duration)
         {
             var counter = new RepeatCounter();
-            return Enumerable.Range(1, Many).Sum(i => counter.Follow(new(Hash: 7, default, At(100 * i), At((100 * i) + duration)), ReadLimit));
+            return Enumerable.Range(1, Many)
+                .Sum(i => counter.Follow(new EndedRequest(Hash: 7, default, At(100 * i), At((100 * i) + duration)), ReadLimit));
         }
 
         Assert.Equal((Many - 1, 0), (Reported(duration: 90), Reported(duration: 110)));

@@ -23,7 +23,8 @@ public sealed class NameWarningTests : WarningTest
 
         var warning = await SingleAsync("ignored-parameter");
         Assert.Equal(2, warning.Count);
-        Assert.StartsWith($"Nomad ignores the parameter '{name}'. First request: GET {target}. {advice}", warning.Text, StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"Nomad ignores the parameter '{name}'. First request: GET {target}. {advice}", warning.Text, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -34,7 +34,8 @@ public sealed class WarningControlTests : WarningTest
         var directory = Directory.CreateTempSubdirectory("nomadnodes-test-");
         try
         {
-            await using var server = await TestServer.StartAsync(s => s with { Data = new DataSettings { Directory = directory.FullName } });
+            await using var server = await TestServer.StartAsync(
+                settings => settings with { Data = new DataSettings { Directory = directory.FullName } });
             await server.SendOkAsync("GET", Mistake);
 
             await server.RestartAsync();
@@ -72,7 +73,8 @@ public sealed class WarningControlTests : WarningTest
         Assert.Equal(
             [
                 "Expected no warnings, but found 1:",
-                $"ignored-parameter (2 times): Nomad ignores the parameter 'per-page'. First request: GET {Mistake}. Did you mean per_page?",
+                "ignored-parameter (2 times): Nomad ignores the parameter 'per-page'. "
+                    + $"First request: GET {Mistake}. Did you mean per_page?",
             ],
             await Server.ErrorsAsync(HttpStatusCode.ExpectationFailed, "GET", $"{Check}?allow=busy-loop"));
         await Server.SendOkAsync("GET", $"{Check}?allow=busy-loop,ignored-parameter");

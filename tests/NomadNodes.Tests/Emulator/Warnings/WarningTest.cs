@@ -9,7 +9,11 @@ namespace NomadNodes.Tests.Emulator;
 public abstract class WarningTest : IAsyncLifetime
 {
     protected WarningTest() => Server = new TestServer(
-        settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual }, Log = new LogSettings { Level = LogDetail.Warn } },
+        settings => settings with
+        {
+            Clock = new ClockSettings { Mode = ClockMode.Manual },
+            Log = new LogSettings { Level = LogDetail.Warn },
+        },
         RealTime,
         Log.Enqueue);
 

@@ -1,0 +1,118 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+
+namespace NomadNodes.Cli.Exec;
+
+/// <summary>Runs a command as a shell does: with the streams of this process, with its signals, and with a shell's exit codes.</summary>
+internal sealed class ChildCommand : IDisposable
+{
+    private const int CannotRun = 126;
+    private const int NotFound = 127;
+    private const int Signalled = 128;
+
+    private static readonly (PosixSignal Signal, int Number)[] Forwarded =
+    [
+        (PosixSignal.SIGHUP, UnixSignals.HangUp), (PosixSignal.SIGINT, UnixSignals.Interrupt),
+        (PosixSignal.SIGQUIT, UnixSignals.Quit), (PosixSignal.SIGTERM, UnixSignals.Terminate),
+    ];
+
+    private readonly Lock _lock = new();
+    private readonly string[] _words;
+    private readonly TextWriter _errors;
+    private readonly List<PosixSignalRegistration> _registrations;
+    private Process? _process;
+    private int? _firstSignal;
+
+    /// <summary>Begins to receive signals. After one, the command does not start.</summary>
+    /// <param name="words">The program and its arguments.</param>
+    /// <param name="errors">Receives the reason if the command cannot start.</param>
+    public ChildCommand(string[] words, TextWriter errors)
+    {
+        (_words, _errors) = (words, errors);
+        _registrations = [.. Forwarded.Select(one => PosixSignalRegistration.Create(one.Signal, context => Forward(context, one.Number)))];
+    }
+
+    /// <summary>Returns the exit code, which is 128 plus the number of the signal if a signal has ended the command.</summary>
+    /// <param name="variables">Changes of the environment. Null removes a variable.</param>
+    public async Task<int> RunAsync(IReadOnlyDictionary<string, string?> variables)
+    {
+        if (ProgramPath.Find(_words[0]) is not { } program)
+        {
+            await _errors.WriteEscapedLineAsync($"The command '{Credentials.HideIn(_words[0])}' was not found. Check its name and PATH.");
+            return NotFound;
+        }
+
+        var start = new ProcessStartInfo(program, _words[1..]);
+        foreach (var (name, value) in variables)
+        {
+            start.Environment.Remove(name);
+            if (value is not null)
+            {
+                start.Environment[name] = value;
+            }
+        }
+
+        await using var orphans = new Orphans();
+        try
+        {
+            if (Start(start) is not { } process)
+            {
+                return Signalled + _firstSignal!.Value;
+            }
+
+            orphans.CollectBeside(process.Id);
+            await process.WaitForExitAsync();
+            return process.ExitCode;
+        }
+        catch (Win32Exception error)
+        {
+            await _errors.WriteEscapedLineAsync(
+                $"The command '{_words[0]}' cannot run: {Marshal.GetPInvokeErrorMessage(error.NativeErrorCode).TrimEnd('.')}. "
+                + "A script must be executable, and its first line must name an interpreter that exists, as in #!/bin/sh.");
+            return CannotRun;
+        }
+    }
+
+    public void Dispose()
+    {
+        _registrations.ForEach(registration => registration.Dispose());
+        lock (_lock)
+        {
+            _process?.Dispose();
+            _process = null;
+        }
+    }
+
+    private Process? Start(ProcessStartInfo start)
+    {
+        lock (_lock)
+        {
+            return _process = _firstSignal is not null ? null
+                : OperatingSystem.IsWindows() ? Process.Start(start)
+                : UnixSignals.WithBrokenPipes(() => Process.Start(start));
+        }
+    }
+
+    // The server goes on until the command has ended, because the command may need it to clean up.
+    private void Forward(PosixSignalContext context, int number)
+    {
+        context.Cancel = true;
+        lock (_lock)
+        {
+            var isFirst = _firstSignal is null;
+            _firstSignal ??= number;
+            // Windows sends the events of a console to all of its processes.
+            if (_process is not { HasExited: false } process || OperatingSystem.IsWindows())
+            {
+                return;
+            }
+
+            // A terminal has sent Ctrl+C to the command, too, and many programs skip their cleanup after a second one.
+            if (!(isFirst && number is UnixSignals.Interrupt or UnixSignals.Quit && UnixSignals.IsInForeground))
+            {
+                UnixSignals.Send(process.Id, number);
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+using System.CommandLine;
+using NomadNodes.Acl;
+using NomadNodes.Emulator;
+using NomadNodes.Hosting;
+using NomadNodes.Model;
+using NomadNodes.Settings;
+using NomadNodes.State;
+
+namespace NomadNodes.Cli.Exec;
+
+/// <summary>
+/// <c>nomadnodes exec [SETTINGS] -- COMMAND…</c>: runs a command with a server of its own, prints the warnings of the whole run, and ends
+/// with the command's exit code. Standard input and output belong to the command alone.
+/// </summary>
+internal static class ExecCommand
+{
+    public const string Name = "exec";
+
+    private const int Failure = 1;
+
+    private const string About = """
+        Starts a server in memory on a free port, and runs the command after -- with NOMAD_ADDR (and NOMAD_TOKEN, if ACLs are enabled).
+        Prints the warnings of the whole run, and ends with the exit code of the command. Example: nomadnodes exec --Seed empty -- pytest
+        """;
+
+    // The environment can describe a permanent server, as that of the container image does. Only the command line overrides the values.
+    private static readonly NomadSettings OwnSettings = new(
+        Defaults: new Dictionary<string, string?> { ["Log:Level"] = "off" },
+        Values: new Dictionary<string, string?> { ["Http:Address"] = "127.0.0.1", ["Http:Port"] = "0", ["Data:Directory"] = "" });
+
+    /// <param name="args">The arguments after the name of the command.</param>
+    public static Task<int> RunAsync(string[] args)
+    {
+        var end = Array.IndexOf(args, "--");
+        var (own, words) = end < 0 ? (args, []) : (args[..end], args[(end + 1)..]);
+        var strict = CommandLine.Switch("--strict", "End with the exit code 1 if the command succeeds, but there is a warning");
+        var allow = new Option<string[]>("--allow") { HelpName = "KIND,…", Description = "Leave out the warnings of these kinds" };
+        // The names of settings are not options of the parser, because it would split them at the colon.
+        var settings = new Argument<string[]>("--Key value... -- COMMAND") { Description = "Settings of the server, and the command" };
+        var command = new Command(Name, About) { strict, allow, settings };
+        command.SetAction((parsed, _) => RunAsync(
+            parsed.GetValue(settings) ?? [],
+            words,
+            parsed.GetValue(strict),
+            [.. (parsed.GetValue(allow) ?? []).SelectMany(kinds => kinds.Split(','))]));
+        return CommandLine.RunAsync(command, own, Console.Out, Console.Error);
+    }
+
+    private static async Task<int> RunAsync(string[] arguments, string[] words, bool isStrict, string[] allowed)
+    {
+        var mistake = words.Length == 0
+            ? "The command is missing. Write it after two hyphens, as in nomadnodes exec -- pytest."
+            : allowed.Except(WarningKind.All).Select(kind => Suggestion.NotOneOf("--allow", kind, WarningKind.All)).FirstOrDefault();
+        if (mistake is not null)
+        {
+            await Console.Error.WriteEscapedLineAsync(mistake);
+            return Failure;
+        }
+
+        try
+        {
+            var (settings, errors) = SettingsSources.Read(arguments, OwnSettings);
+            var options = errors.Count == 0 ? new ServerOptions(settings) : throw new SettingsException(errors);
+            var code = await RunWithServerAsync(options, words);
+            var hasWarned = await PrintAsync(options.Warnings, allowed);
+            return code == 0 && isStrict && hasWarned ? Failure : code;
+        }
+        catch (Exception error) when (ServeCommand.IsUserError(error))
+        {
+            await Console.Error.WriteLineAsync(ServeCommand.Describe(error));
+            return Failure;
+        }
+    }
+
+    private static async Task<int> RunWithServerAsync(ServerOptions options, string[] words)
+    {
+        // It receives the signals from before the start, so that none of them ends the process while the server runs.
+        using var command = new ChildCommand(words, Console.Error);
+        await using var server = await ProgramHost.StartAsync(options, logsToErrors: true);
+        return await command.RunAsync(new Dictionary<string, string?>
+        {
+            ["NOMAD_ADDR"] = server.Cluster.Get<ServerAddress>().For("127.0.0.1").GetLeftPart(UriPartial.Authority),
+            // An inherited token belongs to another cluster.
+            ["NOMAD_TOKEN"] = options.Settings.Acl.Enabled ? await FindTokenAsync(server.Cluster) : null,
+        });
+    }
+
+    /// <summary>Gets the secret of a management token of the seed, or else that of a bootstrap. Returns null if there is neither.</summary>
+    private static async Task<string?> FindTokenAsync(Cluster cluster)
+    {
+        var token = Tables.RecordsOf(cluster.Store.Current.Acl.Tokens)
+            .FirstOrDefault(token => token is { IsManagement: true, ExpirationTime.IsZero: true });
+        return token is not null || (await cluster.Get<AclBootstrap>().RunAsync(secret: "")).Succeeded(out token, out _)
+            ? token.SecretID
+            : null;
+    }
+
+    /// <summary>Returns whether there is a warning that is not allowed.</summary>
+    private static async Task<bool> PrintAsync(WarningList warnings, string[] allowed)
+    {
+        var shown = warnings.Read().Where(warning => !allowed.Contains(warning.Kind)).ToList();
+        foreach (var warning in shown)
+        {
+            await Console.Error.WriteLineAsync($"nomadnodes: warning: {warning.Line}");
+        }
+
+        if (shown.CountBy(warning => warning.Kind).Any(kind => kind.Value == WarningList.MaxOfKind) && warnings.Dropped > 0)
+        {
+            await Console.Error.WriteLineAsync($"nomadnodes: Only the first {WarningList.MaxOfKind} warnings of each kind are shown.");
+        }
+
+        return shown.Count > 0;
+    }
+}

@@ -1,0 +1,137 @@
+using System.Globalization;
+using System.Net.Sockets;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Processes;
+
+public sealed class ExecTests : IDisposable
+{
+    private const string Call = "call() { path=$1; shift; curl -fsS --noproxy '*' -o /dev/null \"$NOMAD_ADDR$path\" \"$@\"; }; ";
+
+    private readonly AgentDirectory _directory = new();
+
+    // With a terminal as its input, the program would leave the first SIGINT to that terminal.
+    public ExecTests() => _directory.Program = ["sh", "-c", "exec \"$@\" </dev/null", "sh", .. _directory.Program];
+
+    public void Dispose() => _directory.Dispose();
+
+    [ToolsFact("sh", "curl")]
+    public async Task Command_HasAServerAndTheStreams_AndLeavesNothingBehind()
+    {
+        _directory.Environment["NOMAD_TOKEN"] = "of another cluster";
+        _directory.Environment["NOMADNODES_Data__Directory"] = "permanent";
+        _directory.Environment["NOMADNODES_Http__Port"] = "1";
+        const string Script = """call /v1/nodes; echo "$NOMAD_ADDR ${NOMAD_TOKEN-none} $*"; yes | head -1 >&2; exit 7""";
+
+        var (code, output, errors) = await ExecAsync("--", "sh", "-c", Call + Script, "sh", "--", "-h");
+
+        Assert.Equal((7, "y\n"), (code, errors));
+        Assert.Matches(@"\Ahttp://127\.0\.0\.1:\d{4,5} none -- -h\n\z", output);
+        Assert.Empty(Directory.EnumerateFileSystemEntries(_directory.Path));
+        using var client = new TcpClient();
+        await Assert.ThrowsAsync<SocketException>(() => client.ConnectAsync("127.0.0.1", new Uri(output.Split(' ')[0]).Port));
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task Acls_GiveAManagementToken_AndTheLogStaysOutOfTheOutput()
+    {
+        const string Script = "call /v1/acl/tokens -H \"X-Nomad-Token: $NOMAD_TOKEN\"";
+
+        var (code, output, errors) = await ExecAsync("--Acl:Enabled", "true", "--Log:Level=debug", "--", "sh", "-c", Call + Script);
+
+        Assert.Equal((0, ""), (code, output));
+        Assert.Contains("/v1/acl/tokens", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task Warnings_OutliveResetsRestartsAndClusters()
+    {
+        const string Script = """
+            set -e
+            call '/v1/nodes?per-page=1'
+            call /_emulator/reset -X POST
+            call /_emulator/clusters/other -X POST
+            call /v1/node/pools -H 'Host: other.localhost' -d '{"Name": "a", "Descripton": "b"}'
+            call /_emulator/clusters/other -X DELETE
+            call /_emulator/restart -X POST
+            until curl -s --noproxy '*' "$NOMAD_ADDR/_emulator/restart" | grep -q '"Restarts":1'; do sleep 0.05; done
+            call '/v1/nodes?per-page=2'
+            """;
+
+        var (code, output, errors) = await ExecAsync("--Data:Directory", "data", "--", "sh", "-c", Call + Script);
+
+        Assert.Equal((0, ""), (code, output));
+        Assert.Equal(
+            """
+            nomadnodes: warning: ignored-parameter (2 times): Nomad ignores the parameter 'per-page'. First request: GET /v1/nodes?per-page=1. Did you mean per_page?
+            nomadnodes: warning: ignored-member: In the cluster other: Nomad ignores the member 'Descripton'. First request: POST /v1/node/pools. Did you mean Description?
+
+            """,
+            errors);
+    }
+
+    [ToolsTheory("sh", "curl")]
+    [InlineData("busy-loop", 0, 1)]
+    [InlineData("busy-loop", 3, 3)]
+    [InlineData("busy-loop,ignored-parameter", 0, 0)]
+    public async Task Strict_FailsForAWarningThatIsNotAllowed(string allow, int commandCode, int expected)
+    {
+        var (code, _, errors) = await ExecAsync(
+            "--strict", "--allow", allow, "--Seed", "empty", "--", "sh", "-c", $"{Call} call /v1/nodes?status=x; exit {commandCode}");
+
+        Assert.Equal((expected, expected == 0), (code, errors.Length == 0));
+    }
+
+    [ToolsTheory("sh", "curl")]
+    [InlineData("TERM")]
+    [InlineData("INT")]
+    [InlineData("HUP")]
+    public async Task Signal_ReachesTheCommand_WhichStillHasItsServer(string signal)
+    {
+        var script = $"{Call} trap 'call /v1/nodes && exit 9' {signal}; echo ready; while :; do sleep 0.05; done";
+        using var exec = await AgentProcess.StartUntilAsync(_directory, "ready", "exec", "--", "sh", "-c", script);
+
+        exec.Signal(signal);
+
+        Assert.Equal((9, "ready\n", ""), await exec.EndAsync());
+    }
+
+    [ToolsFact("sh", "setsid")]
+    public async Task CommandThatASignalEnds_HasItsExitCode_AndLeavesNoProcess()
+    {
+        // The first orphan must disappear when it ends. The second one leaves the process group and ignores SIGTERM.
+        const string Script = """
+            ended=$(sleep 0.01 >/dev/null & echo $!)
+            while kill -0 "$ended" 2>/dev/null; do sleep 0.01; done
+            trap '' TERM; setsid sleep 600 & echo $!
+            trap - TERM; sleep 600 & echo $!
+            echo ready; wait
+            """;
+        using var exec = await AgentProcess.StartUntilAsync(_directory, "ready", "exec", "--", "sh", "-c", Script);
+
+        exec.Terminate();
+
+        var (code, output, _) = await exec.EndAsync();
+        Assert.Equal(128 + 15, code);
+        Assert.All(output.Split('\n')[..2], id => Assert.False(Directory.Exists($"/proc/{int.Parse(id, CultureInfo.InvariantCulture)}")));
+    }
+
+    [ToolsTheory("sh")]
+    [InlineData(127, "The command 'local.sh' was not found.", "--", "local.sh")]
+    [InlineData(126, "The command './local.sh' cannot run: Permission denied.", "--", "./local.sh")]
+    [InlineData(1, "The command is missing.", "pytest")]
+    [InlineData(1, "Did you mean forced-drain?", "--allow", "busy-loop", "--allow", "force-drain", "--", "true")]
+    [InlineData(1, "Did you mean Seed?", "--Sead", "empty", "--", "true")]
+    public async Task CommandThatCannotStart_SaysWhy(int expected, string error, params string[] args)
+    {
+        await File.WriteAllTextAsync(Path.Combine(_directory.Path, "local.sh"), "#!/bin/sh\n");
+
+        var (code, output, errors) = await ExecAsync(args);
+
+        Assert.Equal((expected, ""), (code, output));
+        Assert.Contains(error, errors, StringComparison.Ordinal);
+    }
+
+    private Task<(int Code, string Output, string Errors)> ExecAsync(params string[] args) =>
+        AgentProcess.RunAsync(_directory, ["exec", .. args]);
+}
