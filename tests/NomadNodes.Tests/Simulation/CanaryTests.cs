@@ -1,6 +1,5 @@
 using NomadNodes.Deployments;
 using NomadNodes.Model;
-using NomadNodes.Nodes;
 
 namespace NomadNodes.Tests.Simulation;
 

@@ -1,5 +1,4 @@
 using NomadNodes.Model;
-using NomadNodes.Nodes;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
