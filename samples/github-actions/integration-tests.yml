@@ -42,7 +42,7 @@ jobs:
       # The file is there as soon as the server answers.
       - name: Start the server
         run: |
-          server/nomadnodes -ready-file ready --Http:Address 127.0.0.1 --Http:Port 4646 --Data:Directory "" > server.log 2>&1 &
+          server/nomadnodes -ready-file ready --Http:Address 127.0.0.1 --Http:Port 4646 --Data:Directory= > server.log 2>&1 &
           echo $! > server.pid
           timeout 60 sh -c 'until [ -f ready ]; do sleep 0.1; done'
 
