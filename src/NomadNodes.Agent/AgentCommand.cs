@@ -21,6 +21,7 @@ internal static partial class AgentCommand
 
     public static async Task<int> RunAsync(string[] args)
     {
+        StandardOutput.UseLineFeeds();
         var line = AgentCommandLine.Parse(args);
         if (line.WantsHelp || line.Error is not null)
         {

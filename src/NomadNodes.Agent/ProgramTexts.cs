@@ -33,6 +33,7 @@ internal static class ProgramTexts
     /// <summary>Test suites check this output and the exit code before they start an agent.</summary>
     public static int PrintNomadVersion()
     {
+        StandardOutput.UseLineFeeds();
         Console.Out.WriteLine($"Nomad v{NomadVersion.Text}");
         return 0;
     }

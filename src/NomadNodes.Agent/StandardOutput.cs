@@ -2,10 +2,15 @@ using System.Text;
 
 namespace NomadNodes.Cli;
 
-/// <summary>Sets the encoding of the program's output. By default, .NET replaces characters that the locale or code page lacks.</summary>
+/// <summary>
+/// Sets the encoding and the line ends of the program's output. By default, .NET replaces characters that the locale or code page lacks.
+/// </summary>
 internal static class StandardOutput
 {
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
+
+    /// <summary>Ends lines with a line feed on Windows, too. Scripts compare the output of <c>nomad</c>, which has no CRLF.</summary>
+    public static void UseLineFeeds() => Console.Out.NewLine = Console.Error.NewLine = "\n";
 
     /// <summary>Makes standard output and standard error UTF-8, as those of the <c>nomad</c> command are.</summary>
     public static void UseUtf8()

@@ -13,8 +13,14 @@ internal sealed class StopSignal : IDisposable
     /// <param name="hangUp">Runs after SIGHUP. Null means that SIGHUP ends the process.</param>
     public StopSignal(Action? hangUp = null)
     {
-        Register(PosixSignal.SIGINT);
-        Register(PosixSignal.SIGTERM);
+        Register(PosixSignal.SIGINT, PosixSignal.SIGINT);
+        Register(PosixSignal.SIGTERM, PosixSignal.SIGTERM);
+        if (OperatingSystem.IsWindows())
+        {
+            // This is Ctrl+Break, the only event that a parent can send to one child. For Go programs, it is an interrupt.
+            Register(PosixSignal.SIGQUIT, PosixSignal.SIGINT);
+        }
+
         if (hangUp is not null)
         {
             Register(hangUp);
@@ -26,10 +32,10 @@ internal sealed class StopSignal : IDisposable
 
     public void Dispose() => _registrations.ForEach(registration => registration.Dispose());
 
-    private void Register(PosixSignal signal) => _registrations.Add(PosixSignalRegistration.Create(signal, context =>
+    private void Register(PosixSignal signal, PosixSignal meaning) => _registrations.Add(PosixSignalRegistration.Create(signal, context =>
     {
         // A second signal ends the process at once, in case the server does not stop in time.
-        context.Cancel = _received.TrySetResult(context.Signal);
+        context.Cancel = _received.TrySetResult(meaning);
     }));
 
     private void Register(Action hangUp) => _registrations.Add(PosixSignalRegistration.Create(PosixSignal.SIGHUP, context =>

@@ -1,6 +1,6 @@
 using System.Net;
-using System.Net.Sockets;
 using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Testing.Tests;
 
@@ -15,10 +15,8 @@ public sealed class ConnectTests
     [Fact]
     public async Task Handle_ReportsThatNoServerResponds()
     {
-        // The port is reserved, so that no other server uses it, but nothing listens on it.
-        using var taken = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        taken.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        var address = new Uri($"http://{taken.LocalEndPoint}");
+        using var closed = new ClosedPort();
+        var address = closed.Address;
         await using var nomad = NomadServer.Connect(address);
 
         var error = await Assert.ThrowsAsync<NomadControlException>(() => nomad.Nodes.AddAsync());

@@ -95,7 +95,8 @@ internal sealed class ServerHandler : DelegatingHandler
         catch (Exception error)
         {
             socket.Dispose();
-            if (error is SocketException { SocketErrorCode: SocketError.AddressNotAvailable })
+            // Each system has its own error for a missing socket.
+            if (error is SocketException { SocketErrorCode: not SocketError.AccessDenied } && !Path.Exists(path))
             {
                 throw new FileNotFoundException("The socket does not exist.");
             }

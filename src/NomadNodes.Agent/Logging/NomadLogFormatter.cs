@@ -19,7 +19,10 @@ internal sealed class NomadLogFormatter : ITextFormatter
     {
         output.Write("    ");
         NomadLogLine.WriteHead(output, logEvent.Timestamp, ToLogLevel(logEvent.Level), SourceOf(logEvent));
-        Rest.Format(logEvent, output);
+        // Serilog and stack traces have the line ends of the system.
+        using var rest = new StringWriter(CultureInfo.InvariantCulture);
+        Rest.Format(logEvent, rest);
+        output.Write(rest.ToString().ReplaceLineEndings("\n"));
     }
 
     private static string? SourceOf(LogEvent logEvent) =>

@@ -77,8 +77,10 @@ internal sealed class RunningHost : IAsyncDisposable
                 throw;
             }
 
+            // The messages of Windows end with a period.
+            var reason = socket.Message.TrimEnd('.');
             throw new IOException(
-                $"The server cannot listen on {options.Settings.Http.Address}, port {options.Settings.Http.Port}: {socket.Message}. "
+                $"The server cannot listen on {options.Settings.Http.Address}, port {options.Settings.Http.Port}: {reason}. "
                 + "Stop what uses them, or set Http:Address and Http:Port to others (port 0 takes a free one).",
                 error);
         }

@@ -33,7 +33,7 @@ public sealed class FailedCallTests : IDisposable
         await server.DisposeAsync();
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.MovingOpenFiles)]
     public async Task Health_ReportsFailingWrites_UntilTheCauseIsGone()
     {
         var (data, aside) = (Path.Combine(_directory.Path, "data"), Path.Combine(_directory.Path, "aside"));

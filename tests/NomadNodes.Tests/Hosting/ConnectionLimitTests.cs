@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using NomadNodes.Hosting;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Http;
-using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Hosting;
@@ -40,7 +39,7 @@ public sealed class ConnectionLimitTests
         Assert.Contains(lines, line => line.Contains("Raise Http:Limits:MaxConnections", StringComparison.Ordinal));
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.ProcFiles)]
     public void LowerLimitOfTheProcess_IsUsed_AndLogged()
     {
         using var log = new ListLogger();

@@ -20,7 +20,6 @@ public sealed class ClosingClientTests
     [Theory]
     [InlineData(Ending.Close, 0)]
     [InlineData(Ending.CloseSendingSide, 0)]
-    [InlineData(Ending.Reset, 0)]
     [InlineData(Ending.Close, 20_000)]
     public async Task Write_IsApplied(Ending ending, int padding)
     {
@@ -41,7 +40,19 @@ public sealed class ClosingClientTests
             Ending.Close,
             number => Head("PUT /v1/node/pools", "Transfer-Encoding: chunked") + $"e\r\n{{\"Name\":\"p{number:00}\"}}\r\n0\r\n\r\n");
         await Timeouts.WaitUntilAsync(() => PoolsOf(server) == Writes);
-        await SendAllAsync(server, Ending.Reset, number => Head($"DELETE /v1/node/pool/p{number:00}", "Accept: */*"));
+        await SendAllAsync(server, Ending.Close, DeletePool);
+
+        await Timeouts.WaitUntilAsync(() => PoolsOf(server) == 0);
+    }
+
+    [SystemFact(Needs.DataAfterReset)]
+    public async Task Writes_AreApplied_IfTheirConnectionsAreReset()
+    {
+        await using var server = await TestServer.StartAsync();
+
+        await SendAllAsync(server, Ending.Reset, number => PutPool(number, padding: 0));
+        await Timeouts.WaitUntilAsync(() => PoolsOf(server) == Writes);
+        await SendAllAsync(server, Ending.Reset, DeletePool);
 
         await Timeouts.WaitUntilAsync(() => PoolsOf(server) == 0);
     }
@@ -86,9 +97,11 @@ public sealed class ClosingClientTests
 
     private static string Head(string line, string header) => $"{line} HTTP/1.1\r\nHost: localhost\r\n{header}\r\n\r\n";
 
+    private static string DeletePool(int number) => Head($"DELETE /v1/node/pool/p{number:00}", "Accept: */*");
+
     private static string PutPool(int number, int padding)
     {
-        var body = $$"""{"Name": "p{{number}}"{{new string(' ', padding)}}}""";
+        var body = $$"""{"Name": "p{{number:00}}"{{new string(' ', padding)}}}""";
         return Head("PUT /v1/node/pools", $"Content-Length: {body.Length}") + body;
     }
 

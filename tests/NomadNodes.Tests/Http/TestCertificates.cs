@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using NomadNodes.Http;
 
 namespace NomadNodes.Tests.Http;
 
@@ -22,7 +23,7 @@ internal sealed class TestCertificates : IDisposable
         names.AddIpAddress(IPAddress.Loopback);
         request.CertificateExtensions.Add(names.Build());
         using var certificate = request.Create(Root, from, until, RandomNumberGenerator.GetBytes(8));
-        Leaf = certificate.CopyWithPrivateKey(key);
+        Leaf = PemCertificate.ForTls(certificate.CopyWithPrivateKey(key));
 
         File.WriteAllText(RootFile, Root.ExportCertificatePem());
         File.WriteAllText(PathOf("root.key"), rootKey.ExportPkcs8PrivateKeyPem());

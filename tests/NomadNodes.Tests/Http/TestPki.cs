@@ -26,6 +26,9 @@ public sealed class TestPki : IDisposable
         Issue("client", "middle", usage: TrustAnchors.ClientUsage);
         Issue("any", "middle", usage: "2.5.29.37.0");
         Issue("expired", "middle", isExpired: true);
+        // Windows keeps the intermediate certificates that a process has sent, and finds them for later chains. No test sends this one.
+        Issue("unsent", "root", isAuthority: true);
+        Issue("of-unsent", "unsent");
         Issue("of-sibling", "sibling");
         Issue("of-lower", "lower");
         Issue("of-for-servers", "for-servers");

@@ -70,48 +70,24 @@ public sealed class TlsTests : IDisposable
         Assert.StartsWith("Http:Tls:KeyFile: ", Assert.Single(error.Faults), StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData(SslProtocols.Tls12)]
-    [InlineData(SslProtocols.Tls13)]
-    public async Task BlockingQuery_Ends_WhenItsClientLeaves(SslProtocols protocol)
-    {
-        await using var app = await StartAsync(Tls);
-        var blocking = app.Cluster.Get<BlockingQuery>();
-        await using (var connection = await ConnectAsync(app, protocol))
-        {
-            await connection.WriteAsync("GET /v1/nodes?index=999999 HTTP/1.1\r\nHost: localhost\r\n\r\n"u8.ToArray());
-            await Timeouts.WaitUntilAsync(() => blocking.Waiting == 1);
-            await connection.ShutdownAsync();
-        }
+    [Fact]
+    public Task BlockingQuery_Ends_WhenItsClientLeaves_Tls12() => LeaveBlockingQueryAsync(SslProtocols.Tls12);
 
-        await Timeouts.WaitUntilAsync(() => blocking.Waiting == 0);
-    }
+    [SystemFact(Needs.Tls13)]
+    public Task BlockingQuery_Ends_WhenItsClientLeaves_Tls13() => LeaveBlockingQueryAsync(SslProtocols.Tls13);
 
-    [Theory]
-    [InlineData(SslProtocols.Tls12)]
-    [InlineData(SslProtocols.Tls13)]
-    public async Task Write_IsApplied_IfItsClientClosesAtOnce(SslProtocols protocol)
-    {
-        const int Writes = 20;
-        await using var app = await StartAsync(Tls);
-        var before = app.Cluster.Store.Current.NodePools.Count;
+    [Fact]
+    public Task Write_IsApplied_IfItsClientClosesAtOnce_Tls12() => WriteAndCloseAsync(SslProtocols.Tls12);
 
-        for (var number = 0; number < Writes; number++)
-        {
-            await using var connection = await ConnectAsync(app, protocol);
-            await connection.WriteAsync(Encoding.ASCII.GetBytes(
-                $"PUT /v1/node/pools HTTP/1.1\r\nHost: localhost\r\nContent-Length: 14\r\n\r\n{{\"Name\":\"p{number:00}\"}}"));
-            await connection.ShutdownAsync();
-        }
-
-        await Timeouts.WaitUntilAsync(() => app.Cluster.Store.Current.NodePools.Count == before + Writes);
-    }
+    // The client has not read the session tickets that follow this handshake, so its close is a reset.
+    [SystemFact(Needs.Tls13, Needs.DataAfterReset)]
+    public Task Write_IsApplied_IfItsClientClosesAtOnce_Tls13() => WriteAndCloseAsync(SslProtocols.Tls13);
 
     [Fact]
     public async Task ExcessConnection_IsRejectedAfterTheHandshake()
     {
         await using var app = await StartAsync(Tls, maxConnectionsPerClient: 1);
-        await using var first = await ConnectAsync(app, SslProtocols.Tls13);
+        await using var first = await ConnectAsync(app, SslProtocols.None);
         using var client = ClientOf(app);
 
         Assert.Equal(HttpStatusCode.TooManyRequests, (await client.GetAsync(new Uri("/v1/nodes", UriKind.Relative))).StatusCode);
@@ -127,6 +103,37 @@ public sealed class TlsTests : IDisposable
         Data = new DataSettings { Directory = "" },
         Log = new LogSettings { Level = LogDetail.Off },
     });
+
+    private async Task LeaveBlockingQueryAsync(SslProtocols protocol)
+    {
+        await using var app = await StartAsync(Tls);
+        var blocking = app.Cluster.Get<BlockingQuery>();
+        await using (var connection = await ConnectAsync(app, protocol))
+        {
+            await connection.WriteAsync("GET /v1/nodes?index=999999 HTTP/1.1\r\nHost: localhost\r\n\r\n"u8.ToArray());
+            await Timeouts.WaitUntilAsync(() => blocking.Waiting == 1);
+            await connection.ShutdownAsync();
+        }
+
+        await Timeouts.WaitUntilAsync(() => blocking.Waiting == 0);
+    }
+
+    private async Task WriteAndCloseAsync(SslProtocols protocol)
+    {
+        const int Writes = 20;
+        await using var app = await StartAsync(Tls);
+        var before = app.Cluster.Store.Current.NodePools.Count;
+
+        for (var number = 0; number < Writes; number++)
+        {
+            await using var connection = await ConnectAsync(app, protocol);
+            await connection.WriteAsync(Encoding.ASCII.GetBytes(
+                $"PUT /v1/node/pools HTTP/1.1\r\nHost: localhost\r\nContent-Length: 14\r\n\r\n{{\"Name\":\"p{number:00}\"}}"));
+            await connection.ShutdownAsync();
+        }
+
+        await Timeouts.WaitUntilAsync(() => app.Cluster.Store.Current.NodePools.Count == before + Writes);
+    }
 
     private async Task<SslStream> ConnectAsync(ServerApp app, SslProtocols protocol)
     {

@@ -1,6 +1,5 @@
 using NomadNodes.Jobs;
 using NomadNodes.Model;
-using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Jobs;
@@ -30,7 +29,7 @@ public sealed class TimeZonesTests
     [InlineData("Europe/Nowhere")]
     public void OtherName_IsNotValid(string name) => Assert.False(TimeZones.IsValid(name));
 
-    [LinuxFact]
+    [SystemFact(Needs.CaseSensitiveTimeZones)]
     public void LetterCase_Matters_AlsoAfterTheNameWasFound()
     {
         Assert.True(TimeZones.IsValid("Europe/Berlin"));

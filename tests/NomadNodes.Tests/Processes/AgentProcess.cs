@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Globalization;
+using System.Runtime.InteropServices;
 using System.Text;
 using NomadNodes.Tests.Simulation;
 
@@ -7,31 +9,34 @@ namespace NomadNodes.Tests.Processes;
 /// <summary>The program as a separate process with a separate working directory.</summary>
 internal sealed class AgentProcess : IDisposable
 {
+    private const int CtrlBreak = 1;
+
+    // As the shell of a script starts a command in the background: SIGINT is ignored, and has to stop the agent all the same.
+    private static readonly string[] InBackground = ["env", "--ignore-signal=INT", "--default-signal=HUP"];
+
     // Far more than it takes: only a process that hangs meets it.
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(60);
 
     private readonly Process _process;
     private readonly StringBuilder _output = new();
     private readonly Task<string> _errors;
+    private bool _isKilled;
 
     private AgentProcess(AgentDirectory directory, string[] args)
     {
-        // As the shell of a script starts a command in the background: SIGINT is ignored, and has to stop the agent all the same.
-        var start = new ProcessStartInfo("env")
+        string[] command = [.. OperatingSystem.IsLinux() ? InBackground : [], .. directory.Program, .. args];
+        var start = new ProcessStartInfo(command[0], command[1..])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            StandardOutputEncoding = Encoding.UTF8,
+            StandardErrorEncoding = Encoding.UTF8,
             WorkingDirectory = directory.Path,
         };
-        if (OperatingSystem.IsLinux())
+        if (OperatingSystem.IsWindows())
         {
-            start.ArgumentList.Add("--ignore-signal=INT");
-            start.ArgumentList.Add("--default-signal=HUP");
-        }
-
-        foreach (var argument in directory.Program.Concat(args))
-        {
-            start.ArgumentList.Add(argument);
+            // Ctrl+Break goes to a whole group.
+            start.CreateNewProcessGroup = true;
         }
 
         // They are for the tests, and not settings of the server.
@@ -63,7 +68,7 @@ internal sealed class AgentProcess : IDisposable
         if (line?.IndexOf(Before, StringComparison.Ordinal) is not { } at || at < 0)
         {
             // It may be running: its errors would have no end.
-            agent._process.Kill();
+            agent.Kill();
             throw new InvalidOperationException($"No banner: {line}{await agent._errors}");
         }
 
@@ -103,18 +108,48 @@ internal sealed class AgentProcess : IDisposable
 
     internal HttpClient CreateClient() => new() { BaseAddress = Address };
 
-    /// <summary>Asks it to stop, as a service manager does.</summary>
-    internal void Terminate() => Signal("TERM");
+    /// <summary>Asks it to stop, as a service manager does. Windows has only the interrupt for that.</summary>
+    internal void Terminate()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            Interrupt();
+        }
+        else
+        {
+            Signal("TERM");
+        }
+    }
+
+    /// <summary>Sends SIGINT, or Ctrl+Break on Windows.</summary>
+    internal void Interrupt()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            Assert.True(GenerateConsoleCtrlEvent(CtrlBreak, _process.Id), Marshal.GetLastPInvokeErrorMessage());
+        }
+        else
+        {
+            Signal("INT");
+        }
+    }
 
     /// <param name="name">Without SIG.</param>
     internal void Signal(string name)
     {
-        using var kill = Process.Start("kill", [$"-{name}", _process.Id.ToString(System.Globalization.CultureInfo.InvariantCulture)]);
+        using var kill = Process.Start("kill", [$"-{name}", _process.Id.ToString(CultureInfo.InvariantCulture)]);
         kill.WaitForExit();
     }
 
     /// <summary>Ends it at once (SIGKILL).</summary>
-    internal void Kill() => _process.Kill();
+    internal void Kill()
+    {
+        // Windows can deny access to a process that is already ending.
+        if (!Interlocked.Exchange(ref _isKilled, true))
+        {
+            _process.Kill();
+        }
+    }
 
     /// <summary>Waits for its end; the output is all of it, since the start.</summary>
     internal async Task<(int Code, string Output, string Errors)> EndAsync()
@@ -133,16 +168,20 @@ internal sealed class AgentProcess : IDisposable
 
     public void Dispose()
     {
-        _process.Kill();
+        Kill();
         _process.WaitForExit();
         _process.Dispose();
     }
+
+    [DllImport("kernel32", SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    private static extern bool GenerateConsoleCtrlEvent(int controlEvent, int processGroup);
 
     private async Task<string?> ReadLineAsync()
     {
         using var timeout = new CancellationTokenSource(MaxWait);
         var line = await _process.StandardOutput.ReadLineAsync(timeout.Token);
-        _output.AppendLine(line);
+        _output.Append(line).Append('\n');
         return line;
     }
 }

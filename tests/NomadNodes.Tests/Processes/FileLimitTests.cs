@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text.Json;
-using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
@@ -10,7 +9,7 @@ public sealed class FileLimitTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();
 
-    [LinuxFact]
+    [SystemFact(Needs.ProcFiles)]
     public async Task Server_LivesOn_IfMoreClientsConnectThanItCanOpenFiles()
     {
         _directory.Program = ["prlimit", "--nofile=512", .. _directory.Program];

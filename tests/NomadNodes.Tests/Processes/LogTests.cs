@@ -1,7 +1,5 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using NomadNodes.Tests.Storage;
-using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
@@ -12,7 +10,7 @@ public sealed class LogTests : IDisposable
 
     private readonly AgentDirectory _directory = new();
 
-    [LinuxFact]
+    [Fact]
     public async Task Debug_GivesOneLineARequest_AndNothingOfTheFramework()
     {
         var lines = await LinesAsync("--Log:Level", "debug");
@@ -23,10 +21,10 @@ public sealed class LogTests : IDisposable
             line => Assert.Matches(RequestLine("/nowhere", "404", ""), line));
     }
 
-    [LinuxFact]
+    [Fact]
     public async Task Info_GivesNothing() => Assert.Empty(await LinesAsync());
 
-    [LinuxFact]
+    [Fact]
     public async Task Json_GivesOneObjectALine()
     {
         var lines = await LinesAsync("--Log:Level", "debug", "--Log:Json", "true");
@@ -40,10 +38,10 @@ public sealed class LogTests : IDisposable
         Assert.Equal(200, properties.GetProperty("Status").GetInt32());
     }
 
-    [LinuxFact]
+    [Fact]
     public async Task ResponseThatARuleCutsOff_IsNoFailure() => Assert.Empty(await LinesAsync([], CutAsync));
 
-    [ToolsTheory("env", "kill")]
+    [Theory]
     [InlineData("--Log:Form", "plain")]
     [InlineData("--Log:Form", "nomad")]
     [InlineData("--Log:Json", "true")]
@@ -58,7 +56,7 @@ public sealed class LogTests : IDisposable
         Assert.Contains(@"a\nforged\u001b\u009b", Assert.Single(lines), StringComparison.OrdinalIgnoreCase);
     }
 
-    [ToolsTheory("env", "kill")]
+    [Theory]
     [InlineData("a\nforged\u001b")]
     [InlineData("--Seed", "a\nforged\u001b")]
     [InlineData("-ready-file", "a\nforged\u001b/ready")]
@@ -103,7 +101,7 @@ public sealed class LogTests : IDisposable
         }
 
         var (_, output, _) = await agent.StopAsync();
-        var lines = output.Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
+        var lines = output.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries);
         Assert.Equal("Stopping.", lines[^1]);
         return lines[BannerLines..^1];
     }

@@ -3,7 +3,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text.Json;
-using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
@@ -17,7 +16,7 @@ public sealed class NomadAgentTests : IDisposable
 
     public NomadAgentTests() => _directory.Environment.Remove("NOMADNODES_Http__Port");
 
-    [LinuxFact]
+    [Fact]
     public async Task TestSuite_StartsUsesAndStopsAnAgent()
     {
         var before = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
@@ -30,9 +29,7 @@ public sealed class NomadAgentTests : IDisposable
         var id = node.GetProperty("ID").GetString();
         using var details = JsonDocument.Parse(await client.GetStringAsync($"/v1/node/{id}"));
         using var drain = await client.PutAsJsonAsync($"/v1/node/{id}/eligibility", new { Eligibility = "ineligible" });
-        agent.Signal("HUP");
-        await agent.ReadUntilAsync("==> Reloading configuration...");
-        agent.Signal("INT");
+        agent.Interrupt();
         var (code, output, errors) = await agent.EndAsync();
 
         Assert.Equal(
@@ -51,12 +48,26 @@ public sealed class NomadAgentTests : IDisposable
             "\n                Client: true\n             Log Level: ERROR\n               Node Id: ",
             output,
             StringComparison.Ordinal);
-        Assert.Contains("==> Reloading configuration...\n", output, StringComparison.Ordinal);
         Assert.EndsWith("==> Caught signal: interrupt\n", output, StringComparison.Ordinal);
         Assert.Empty(Directory.EnumerateFileSystemEntries(Path.Combine(_directory.Path, "nomad-data")));
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.Signals)]
+    public async Task HangUp_DoesNotStopTheAgent()
+    {
+        var (config, _) = SuiteConfig.Write(_directory);
+        using var agent = await AgentProcess.StartUntilAsync(_directory, Started, "agent", "-config", config, "-dev");
+
+        agent.Signal("HUP");
+        await agent.ReadUntilAsync("==> Reloading configuration...");
+        agent.Interrupt();
+        var (code, output, errors) = await agent.EndAsync();
+
+        Assert.Equal((1, ""), (code, errors));
+        Assert.EndsWith("==> Reloading configuration...\n==> Caught signal: interrupt\n", output, StringComparison.Ordinal);
+    }
+
+    [SystemFact(Needs.Signals)]
     public async Task Server_HasNoNode_KeepsItsData_AndLeavesInGoodOrderIfConfiguredSo()
     {
         var (config, address) = SuiteConfig.Write(_directory, """{"leave_on_terminate": true}""");
@@ -72,7 +83,7 @@ public sealed class NomadAgentTests : IDisposable
         Assert.True(File.Exists(Path.Combine(_directory.Path, "nomad-data", "nomadnodes.db")));
     }
 
-    [LinuxFact]
+    [Fact]
     public async Task Streams_End_WhenTheAgentStops()
     {
         var (config, address) = SuiteConfig.Write(_directory);
@@ -82,14 +93,14 @@ public sealed class NomadAgentTests : IDisposable
         using var stream = new StreamReader(await client.GetStreamAsync("/v1/event/stream?topic=Node&index=1"));
         await stream.ReadLineAsync();
 
-        agent.Signal("INT");
+        agent.Interrupt();
         await stream.ReadToEndAsync().WaitAsync(Timeouts.Long);
         var (code, _, errors) = await agent.EndAsync();
 
         Assert.Equal((1, ""), (code, errors));
     }
 
-    [LinuxFact]
+    [Fact]
     public async Task ReadyFile_SaysTheAddress_OfAnyFreePort()
     {
         var path = Path.Combine(_directory.Path, "ready");
@@ -103,7 +114,7 @@ public sealed class NomadAgentTests : IDisposable
         Assert.False(File.Exists(path));
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.SymbolicLinks)]
     public async Task LinkCalledNomad_IsFoundOnThePath()
     {
         var folder = Directory.CreateDirectory(Path.Combine(_directory.Path, "bin")).FullName;

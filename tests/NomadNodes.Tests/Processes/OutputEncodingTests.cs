@@ -1,4 +1,3 @@
-using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
@@ -15,7 +14,7 @@ public sealed class OutputEncodingTests : IDisposable
 
     private readonly AgentDirectory _directory = new() { Environment = { ["LC_ALL"] = "en_US.ISO-8859-1" } };
 
-    [LinuxFact]
+    [Fact]
     public async Task Export_WritesUtf8()
     {
         await using var server = await TestServer.StartAsync(settings => settings);
@@ -26,7 +25,7 @@ public sealed class OutputEncodingTests : IDisposable
         Assert.Contains(Text, output, StringComparison.Ordinal);
     }
 
-    [LinuxFact]
+    [Fact]
     public async Task Rehearse_WritesUtf8()
     {
         await File.WriteAllTextAsync(Path.Combine(_directory.Path, "seed.json"), Seed);
@@ -36,7 +35,7 @@ public sealed class OutputEncodingTests : IDisposable
         Assert.Contains(Text, output, StringComparison.Ordinal);
     }
 
-    [LinuxFact]
+    [Fact]
     public async Task Errors_AreUtf8()
     {
         var (_, _, errors) = await AgentProcess.RunAsync(_directory, Text);

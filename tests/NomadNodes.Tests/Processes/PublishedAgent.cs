@@ -5,8 +5,8 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>
-/// The published program in artifacts/published, with a link named <c>nomad</c> in a separate folder. It uses the libraries that were built
-/// for the tests, so that nothing large is compiled again.
+/// The published program in artifacts/published, also under the name <c>nomad</c>. It uses the libraries that were built for the tests, so
+/// that nothing large is compiled again.
 /// </summary>
 public sealed class PublishedAgent : IAsyncLifetime
 {
@@ -36,7 +36,15 @@ public sealed class PublishedAgent : IAsyncLifetime
         var output = await publish.StandardOutput.ReadToEndAsync();
         await publish.WaitForExitAsync();
         Assert.True(publish.ExitCode == 0, $"dotnet publish failed:\n{output}");
-        File.CreateSymbolicLink(Path.Combine(_links.FullName, "nomad"), Path.Combine(Folder, "nomadnodes"));
+        var program = Path.Combine(Folder, Executable.FileName("nomadnodes"));
+        if (OperatingSystem.IsWindows())
+        {
+            File.Copy(program, Nomad, overwrite: true);
+        }
+        else
+        {
+            File.CreateSymbolicLink(Nomad, program);
+        }
     }
 
     public Task DisposeAsync()
@@ -45,12 +53,11 @@ public sealed class PublishedAgent : IAsyncLifetime
         return Task.CompletedTask;
     }
 
-    /// <summary>A directory whose processes find the link first on their PATH, and no other configuration than Nomad's.</summary>
+    /// <summary>A directory whose processes are started as <c>nomad</c>, with no other configuration than Nomad's.</summary>
     internal AgentDirectory CreateDirectory()
     {
-        var directory = new AgentDirectory { Program = ["nomad"] };
+        var directory = new AgentDirectory { Program = [Nomad] };
         directory.Environment.Remove("NOMADNODES_Http__Port");
-        directory.Environment["PATH"] = $"{_links.FullName}:{Environment.GetEnvironmentVariable("PATH")}";
         foreach (var (name, value) in RuntimeEnvironment)
         {
             directory.Environment[name] = value;
@@ -58,6 +65,9 @@ public sealed class PublishedAgent : IAsyncLifetime
 
         return directory;
     }
+
+    // Ordinary users of Windows cannot create links, and a copy finds the libraries only beside it.
+    private string Nomad => Path.Combine(OperatingSystem.IsWindows() ? Folder : _links.FullName, Executable.FileName("nomad"));
 
     private static string Dotnet => Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
 

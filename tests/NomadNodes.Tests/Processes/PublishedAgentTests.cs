@@ -2,14 +2,12 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Reflection.PortableExecutable;
 using System.Text.Json;
-using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>
-/// The published program under the name of Nomad's own, found on PATH, started, waited for, used and stopped by test suites that know
-/// nothing of it.
+/// The published program under the name of Nomad's own, started, waited for, used and stopped by test suites that know nothing of it.
 /// </summary>
 [Collection(PublishedAgent.Collection)]
 public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
@@ -18,7 +16,7 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
 
     private readonly AgentDirectory _directory = published.CreateDirectory();
 
-    [LinuxFact]
+    [Fact]
     public async Task TestSuite_StartsProbesUsesAndStopsIt()
     {
         var before = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
@@ -34,7 +32,7 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
         await DrainAsync(client, id);
         using var stream = await OpenStreamAsync(client);
         var drain = await DrainStatusesAsync(stream);
-        agent.Signal("INT");
+        agent.Interrupt();
         await stream.ReadToEndAsync().WaitAsync(Timeouts.Long);
         var (code, output, errors) = await agent.EndAsync();
 
@@ -45,10 +43,10 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
         Assert.EndsWith("==> Caught signal: interrupt\n", output, StringComparison.Ordinal);
     }
 
-    [LinuxFact]
+    [Fact]
     public async Task Script_WaitsForTheLine_AndFindsALeader()
     {
-        var (config, address) = SuiteConfig.Write(_directory, """{"leave_on_terminate": true}""");
+        var (config, address) = SuiteConfig.Write(_directory, """{"leave_on_terminate": true, "leave_on_interrupt": true}""");
         using var agent = await AgentProcess.StartUntilAsync(_directory, Started, "agent", "-dev", $"-config={config}");
         using var client = new HttpClient { BaseAddress = address };
 
@@ -61,7 +59,7 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
         Assert.Equal((0, ""), (code, errors));
     }
 
-    [LinuxFact]
+    [Fact]
     public async Task Suites_RunSideBySide()
     {
         var directories = Enumerable.Range(0, 3).Select(_ => published.CreateDirectory()).ToList();
@@ -91,7 +89,7 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
         using var client = new HttpClient { BaseAddress = address };
         await client.WaitAsSuitesDoAsync();
         var node = await client.FirstReadyNodeAsync();
-        agent.Signal("INT");
+        agent.Interrupt();
         await agent.EndAsync();
         return node.GetProperty("ID").GetString();
     }

@@ -30,10 +30,11 @@ public sealed class RejectedStartTests : IDisposable
         using var other = new TcpListener(IPAddress.Loopback, 0);
         other.Start();
         var port = ((IPEndPoint)other.LocalEndpoint).Port;
+        var reason = new SocketException((int)SocketError.AddressAlreadyInUse).Message.TrimEnd('.');
 
         await AssertRejectedAsync(
             ["--Http:Port", $"{port}"],
-            $"The server cannot listen on 127.0.0.1, port {port}: Address already in use.",
+            $"The server cannot listen on 127.0.0.1, port {port}: {reason}. Stop",
             "set Http:Address and Http:Port");
     }
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using NomadNodes.Tests.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
@@ -7,7 +7,7 @@ public sealed class StartTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();
 
-    [LinuxFact]
+    [Fact]
     public async Task Server_ReturnsTheDemoNodes_AndStopsOnASignal()
     {
         using var agent = await AgentProcess.StartAsync(_directory);
@@ -24,7 +24,7 @@ public sealed class StartTests : IDisposable
         Assert.False(File.Exists(Path.Combine(_directory.Data, "nomadnodes.db-wal")));
     }
 
-    [LinuxFact]
+    [Fact]
     public async Task Memory_WritesNoFile()
     {
         using var agent = await AgentProcess.StartAsync(_directory, "--Data:Directory", "");
@@ -39,7 +39,7 @@ public sealed class StartTests : IDisposable
         Assert.Empty(Directory.EnumerateFileSystemEntries(_directory.Path));
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.ProcFiles)]
     public async Task EntityFramework_IsLoaded_OnlyForADataDirectory()
     {
         Assert.DoesNotMatch("(?i)EntityFramework|Sqlite", await ReadMappedFilesAsync("--Data:Directory", ""));
@@ -55,7 +55,7 @@ public sealed class StartTests : IDisposable
         }
     }
 
-    [LinuxFact]
+    [Fact]
     public async Task State_IsTheSame_AfterARestart()
     {
         string before;

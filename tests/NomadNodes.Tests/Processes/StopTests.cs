@@ -1,4 +1,3 @@
-using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
@@ -9,7 +8,7 @@ public sealed class StopTests : IDisposable
 
     private readonly AgentDirectory _directory = new();
 
-    [LinuxFact]
+    [Fact]
     public async Task BlockedReaders_GetResponses_AndTheServerStops()
     {
         using var agent = await AgentProcess.StartAsync(_directory);

@@ -42,10 +42,10 @@ public sealed class NomadLogFormatterTests
             properties.Add(new LogEventProperty(Constants.SourceContextPropertyName, new ScalarValue(source)));
         }
 
-        using var writer = new StringWriter { NewLine = "\n" };
+        using var writer = new StringWriter();
         var entry = new LogEvent(Time, level, error, new MessageTemplateParser().Parse("took {Method}"), properties);
         new EscapingEnricher().Enrich(entry, propertyFactory: null!);
         new NomadLogFormatter().Format(entry, writer);
-        return writer.ToString().ReplaceLineEndings("\n");
+        return writer.ToString();
     }
 }

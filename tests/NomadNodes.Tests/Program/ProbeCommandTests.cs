@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using NomadNodes.Cli;
 using NomadNodes.Emulator;
 using NomadNodes.Settings;
@@ -144,15 +142,12 @@ public sealed class ProbeCommandTests : IAsyncLifetime
     [Fact]
     public async Task Probe_Fails_IfNoServerListens()
     {
-        // The port stays bound, so no other test can listen on it.
-        using var taken = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        taken.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        var port = ((IPEndPoint)taken.LocalEndPoint!).Port;
+        using var closed = new ClosedPort();
 
-        var (code, errors) = await ProbeAsync(null, $"http://127.0.0.1:{port}/");
+        var (code, errors) = await ProbeAsync(null, closed.Address.ToString());
 
         Assert.Equal(1, code);
-        Assert.StartsWith($"http://127.0.0.1:{port}/ does not respond: ", errors);
+        Assert.StartsWith($"{closed.Address} does not respond: ", errors);
     }
 
     [Theory]
@@ -160,7 +155,8 @@ public sealed class ProbeCommandTests : IAsyncLifetime
     [InlineData("")]
     public async Task Probe_DoesNotPrintThePassword(string path)
     {
-        var address = path.Length == 0 ? "http://127.0.0.1:1/" : _server.App.Address.ToString();
+        using var closed = new ClosedPort();
+        var address = (path.Length == 0 ? closed.Address : _server.App.Address).ToString();
 
         var (code, errors) = await ProbeAsync(null, address.Replace("http://", "http://me:hunter@", StringComparison.Ordinal) + path);
 

@@ -12,7 +12,7 @@ public sealed class PackageAuditTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("nomadnodes-audit-");
 
-    [ToolsTheory("sh", "dotnet")]
+    [ToolsTheory("dotnet")]
     [InlineData("index.json", false, "warning NU1903", 0)]
     [InlineData("index.json", true, "error NU1903", 1)]
     [InlineData("missing.json", true, "warning NU1900", 0)]

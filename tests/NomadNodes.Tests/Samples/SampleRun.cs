@@ -12,11 +12,13 @@ internal static class SampleRun
     internal static async Task<(int Code, string Output)> RunAsync(
         string folder, IEnumerable<KeyValuePair<string, string>> environment, params string[] command)
     {
-        // One stream, in the order in which things were said.
-        var start = new ProcessStartInfo("sh", ["-c", "exec \"$@\" 2>&1", "sh", .. command])
+        // A shell makes one stream, in the order in which things were said. Without one, the errors come last.
+        string[] line = OperatingSystem.IsWindows() ? command : ["sh", "-c", "exec \"$@\" 2>&1", "sh", .. command];
+        var start = new ProcessStartInfo(line[0], line[1..])
         {
             WorkingDirectory = folder,
             RedirectStandardOutput = true,
+            RedirectStandardError = true,
         };
         foreach (var (name, value) in environment)
         {
@@ -26,8 +28,9 @@ internal static class SampleRun
         start.Environment["NO_PROXY"] = start.Environment["no_proxy"] = "127.0.0.1";
         using var process = Process.Start(start)!;
         using var timeout = new CancellationTokenSource(Timeouts.Long);
-        var output = await process.StandardOutput.ReadToEndAsync(timeout.Token);
+        var streams = await Task.WhenAll(
+            process.StandardOutput.ReadToEndAsync(timeout.Token), process.StandardError.ReadToEndAsync(timeout.Token));
         await process.WaitForExitAsync(timeout.Token);
-        return (process.ExitCode, output);
+        return (process.ExitCode, string.Concat(streams));
     }
 }

@@ -1,16 +1,17 @@
 using System.Runtime.Versioning;
 using NomadNodes.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Storage;
 
-[SupportedOSPlatform("linux")]
+[UnsupportedOSPlatform("windows")]
 public sealed class FileModeTests : IDisposable
 {
     private const UnixFileMode ReadWrite = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     private readonly StorageDirectory _directory = new();
 
-    [LinuxFact]
+    [SystemFact(Needs.FileModes)]
     public void NewDirectory_AndAllItsFiles_AreForTheOwnerOnly()
     {
         var path = Path.Combine(_directory.Path, "data");
@@ -24,7 +25,7 @@ public sealed class FileModeTests : IDisposable
         Assert.All(files, file => Assert.Equal(ReadWrite, file.UnixFileMode));
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.FileModes)]
     public void ExistingDirectoryAndDatabase_KeepTheirModes()
     {
         const UnixFileMode Shared = ReadWrite | UnixFileMode.GroupRead;

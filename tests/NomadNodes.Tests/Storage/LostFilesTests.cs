@@ -1,6 +1,7 @@
 using Microsoft.Data.Sqlite;
 using NomadNodes.Errors;
 using NomadNodes.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Storage;
 
@@ -14,7 +15,7 @@ public sealed class LostFilesTests : IDisposable
 
     public void Dispose() => _directory.Dispose();
 
-    [LinuxFact]
+    [SystemFact(Needs.ProcFiles)]
     public void Save_IsRejected_WhileTheDirectoryIsNotInItsPlace()
     {
         var aside = _directory.Path + "-aside";
@@ -36,7 +37,7 @@ public sealed class LostFilesTests : IDisposable
         Assert.Equal(["a 1 1 {}", "b 2 2 {}"], _directory.Reload().Tables[StateTables.Nodes].Describe());
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.MovingOpenFiles)]
     public void Save_IsRejected_IfTheDirectoryIsDeleted()
     {
         using (var storage = _directory.Open())
@@ -48,7 +49,7 @@ public sealed class LostFilesTests : IDisposable
         Directory.CreateDirectory(_directory.Path);
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.MovingOpenFiles)]
     public void Save_IsRejected_IfOnlyTheLogIsDeleted_AndEarlierWritesAreKept()
     {
         using var killed = new StorageDirectory();
@@ -67,7 +68,7 @@ public sealed class LostFilesTests : IDisposable
         Assert.Equal(["a 1 1 {}"], _directory.Reload().Tables[StateTables.Nodes].Describe());
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.MovingOpenFiles)]
     public void Save_IsRejected_WhileTheLogIsNotInItsPlace()
     {
         var log = _directory.Database + "-wal";

@@ -7,7 +7,7 @@ namespace NomadNodes.Tests.Storage;
 /// Runs code on a thread whose access to files is an ordinary user's, so that file modes count even where the tests run as root (in
 /// containers).
 /// </summary>
-[SupportedOSPlatform("linux")]
+[UnsupportedOSPlatform("windows")]
 internal static class OrdinaryUser
 {
     private const uint Nobody = 65534;
@@ -18,7 +18,7 @@ internal static class OrdinaryUser
         var thread = new Thread(() =>
         {
             // Concerns this thread alone, which ends with the action.
-            if (Environment.IsPrivilegedProcess)
+            if (OperatingSystem.IsLinux() && Environment.IsPrivilegedProcess)
             {
                 _ = SetFileSystemUser(Nobody);
             }

@@ -1,6 +1,7 @@
 using Microsoft.Data.Sqlite;
 using NomadNodes.Settings;
 using NomadNodes.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Storage;
 
@@ -47,7 +48,7 @@ public sealed class OtherReaderTests : IDisposable
         Assert.Contains("-wal is missing", Assert.Single(_copy.WarningsOfStart()), StringComparison.Ordinal);
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.MovingOpenFiles)]
     public void DeletedLog_IsNotReportedAsMoved_UntilTheReaderEnds()
     {
         using var storage = _directory.Open();

@@ -1,9 +1,10 @@
 using System.Runtime.Versioning;
 using NomadNodes.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Storage;
 
-[SupportedOSPlatform("linux")]
+[UnsupportedOSPlatform("windows")]
 public sealed class ReadOnlyTests : IDisposable
 {
     private const UnixFileMode Read = UnixFileMode.UserRead | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
@@ -12,7 +13,7 @@ public sealed class ReadOnlyTests : IDisposable
 
     private readonly StorageDirectory _directory = new();
 
-    [LinuxFact]
+    [SystemFact(Needs.FileModes)]
     public void Start_Succeeds_IfTheModesAllowIt()
     {
         Allow(directory: Read | Write | Enter, files: Read | Write);
@@ -20,7 +21,7 @@ public sealed class ReadOnlyTests : IDisposable
         Assert.Null(OrdinaryUser.Run(() => _directory.Store(Batch.Of(2, Batch.Node("a", 2)))));
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.FileModes)]
     public void Start_IsRejected_IfTheDirectoryIsReadOnly()
     {
         Allow(directory: Read | Enter, files: Read);
@@ -28,7 +29,7 @@ public sealed class ReadOnlyTests : IDisposable
         AssertRejected($"The data directory '{_directory.Path}' cannot be written", "give the server's user the right to write there");
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.FileModes)]
     public void Start_IsRejected_IfTheDatabaseIsReadOnly()
     {
         Allow(directory: Read | Write | Enter, files: Read | Write);

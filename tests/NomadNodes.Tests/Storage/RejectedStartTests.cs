@@ -2,6 +2,7 @@ using System.Globalization;
 using Microsoft.Extensions.Logging.Abstractions;
 using NomadNodes.Settings;
 using NomadNodes.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Storage;
 
@@ -171,7 +172,7 @@ public sealed class RejectedStartTests : IDisposable
         Assert.True(File.Exists(Path.Combine(path, SqliteStorage.DatabaseFile)));
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.DevFull)]
     public void FullDisk_IsReported_AtStart()
     {
         _directory.Store(Batch.Large(1));

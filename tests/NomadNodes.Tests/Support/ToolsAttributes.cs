@@ -23,8 +23,17 @@ internal static class MissingTools
 {
     public static string? Describe(string[] tools)
     {
+        // The bash of Git or WSL runs the tools of Windows with other paths and line ends, or those of another machine.
+        if (OperatingSystem.IsWindows() && tools.Any(tool => tool is "sh" or "bash"))
+        {
+            return "Windows has no POSIX shell.";
+        }
+
         var folders = Environment.GetEnvironmentVariable("PATH")?.Split(Path.PathSeparator) ?? [];
-        var missing = tools.Where(tool => !folders.Any(folder => File.Exists(Path.Combine(folder, tool)))).ToList();
+        var missing = tools.Where(tool => !folders.Any(folder => IsProgram(Path.Combine(folder, Executable.FileName(tool))))).ToList();
         return missing.Count > 0 ? $"Not installed: {string.Join(", ", missing)}." : null;
     }
+
+    // Without Python, Windows has an empty python3.exe that opens its store.
+    private static bool IsProgram(string path) => new FileInfo(path) is { Exists: true, Length: > 0 };
 }

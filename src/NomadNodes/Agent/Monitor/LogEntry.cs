@@ -30,7 +30,7 @@ internal sealed record LogEntry(
         line.WriteLine(PrintableText.Escape(Message));
         if (Error is not null)
         {
-            line.WriteLine(PrintableText.Of(Error));
+            line.WriteLine(PrintableText.Of(Error).ReplaceLineEndings("\n"));
         }
 
         return line.ToString();

@@ -136,8 +136,7 @@ public sealed partial class LogTapTests : IDisposable
     private static async Task<string> NextAsync(LogListener listener)
     {
         using var timeout = new CancellationTokenSource(Timeouts.Long);
-        return Encoding.UTF8.GetString((await listener.NextAsync(timeout.Token))!)
-            .Replace(Environment.NewLine, "\n", StringComparison.Ordinal);
+        return Encoding.UTF8.GetString((await listener.NextAsync(timeout.Token))!);
     }
 
     [LoggerMessage(Message = "number {Number}")]

@@ -11,14 +11,13 @@ public sealed class CommandTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("nomadnodes-commands-");
 
-    public CommandTests() => Directory.CreateSymbolicLink(Path.Combine(_folder.FullName, "samples"), Repository.PathOf("samples"));
-
     public static TheoryData<string> Pages => [.. CommandPage.All.Where(page => page.Calls.Any()).Select(page => page.Name)];
 
     [ToolsTheory("bash", "curl", "jq")]
     [MemberData(nameof(Pages))]
     public async Task Commands_PrintWhatThePageShows(string name)
     {
+        Directory.CreateSymbolicLink(Path.Combine(_folder.FullName, "samples"), Repository.PathOf("samples"));
         var page = CommandPage.All.Single(page => page.Name == name);
         await using var server = await TestServer.StartAsync(_ => SettingsOf(page));
 

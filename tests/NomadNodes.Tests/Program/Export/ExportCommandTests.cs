@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using NomadNodes.Cli.Export;
@@ -155,10 +153,8 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Export_Fails_IfNoServerResponds()
     {
-        using var taken = new TcpListener(IPAddress.Loopback, 0);
-        taken.Start();
-        var address = $"http://127.0.0.1:{((IPEndPoint)taken.LocalEndpoint).Port}/";
-        taken.Stop();
+        using var closed = new ClosedPort();
+        var address = closed.Address.ToString();
 
         var (code, _, errors) = await ExportAsync("--from", address);
 

@@ -5,7 +5,7 @@ using System.Text;
 using NomadNodes.Cli.Export;
 using NomadNodes.Http;
 using NomadNodes.Tests.Http;
-using NomadNodes.Tests.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Program.Export;
 
@@ -70,11 +70,12 @@ public sealed class ServerHandlerTests(TestPki pki) : IClassFixture<TestPki>
         Assert.Equal("The proxy refused the connection with 407.", error.GetBaseException().Message);
     }
 
-    [LinuxFact]
+    [SystemFact(Needs.UnixSockets)]
     public async Task Export_ReadsFromAUnixSocket()
     {
         var path = pki.File("root") + " api.sock";
-        var environment = new Dictionary<string, string> { ["NOMAD_ADDR"] = "unix://" + path, ["NOMAD_TOKEN"] = "t" };
+        var address = "unix:///" + path.Replace('\\', '/').TrimStart('/');
+        var environment = new Dictionary<string, string> { ["NOMAD_ADDR"] = address, ["NOMAD_TOKEN"] = "t" };
         using var errors = new StringWriter();
         Task<int> ExportAsync() =>
             ExportCommand.RunAsync(["--nodes-only"], environment.GetValueOrDefault, new InstantTimers(), TextWriter.Null, errors);

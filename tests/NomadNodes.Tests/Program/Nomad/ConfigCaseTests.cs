@@ -24,7 +24,8 @@ public sealed partial class ConfigCaseTests : IDisposable
         string[] names = ["PORT_HTTP", "PORT_RPC", "PORT_SERF"];
         _words =
         [
-            ("FILES", Path.Combine(_folder, "files")),
+            // In HCL and JSON, a backslash begins an escape.
+            ("FILES", Path.Combine(_folder, "files").Replace('\\', '/')),
             .. names.Zip(FreePorts.Take(3).Select(port => port.ToString(CultureInfo.InvariantCulture))),
         ];
     }
@@ -36,7 +37,7 @@ public sealed partial class ConfigCaseTests : IDisposable
     public async Task Agent_DoesWhatARealOneDid(string name)
     {
         var recorded = ConfigCase.All[name];
-        using var errors = new StringWriter();
+        using var errors = new StringWriter { NewLine = "\n" };
         try
         {
             var (_, settings) = AgentCommand.Prepare(AgentCommandLine.Parse([.. Arguments(recorded)]), errors);

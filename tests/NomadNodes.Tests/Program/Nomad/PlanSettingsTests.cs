@@ -203,7 +203,8 @@ public sealed class PlanSettingsTests : IDisposable
     private (ServerSettings Settings, IReadOnlyList<string> Errors) Read(string flags, string file)
     {
         var path = Path.Combine(_folder, "agent");
-        File.WriteAllText(path, file.Replace("FILE", path, StringComparison.Ordinal));
+        // In HCL, a backslash begins an escape.
+        File.WriteAllText(path, file.Replace("FILE", path.Replace('\\', '/'), StringComparison.Ordinal));
         var line = AgentCommandLine.Parse(["-config", path, .. flags.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
         Assert.Null(line.Error);
         return SettingsSources.Read([.. line.Settings], _folder, _prefix, PlanSettings.Of(AgentPlan.Make(line), "host-1"));
