@@ -24,14 +24,16 @@ internal sealed class ServerUnderTest(Uri address, IAsyncDisposable? owned = nul
 
     public ValueTask DisposeAsync() => owned?.DisposeAsync() ?? ValueTask.CompletedTask;
 
-    public static async Task<ServerUnderTest> StartInProcessAsync()
+    public static Task<ServerUnderTest> StartInProcessAsync() => StartInProcessAsync(new SimulationSettings());
+
+    public static async Task<ServerUnderTest> StartInProcessAsync(SimulationSettings simulation)
     {
         var settings = new ServerSettings
         {
             Http = new HttpSettings { Port = 0 },
             Data = new DataSettings { Directory = "" },
             Seed = "empty",
-            Simulation = new SimulationSettings { Mode = SimulationMode.Manual },
+            Simulation = simulation with { Mode = SimulationMode.Manual },
             Agent = new AgentSettings { Name = "server-1" },
             // The recorded server had neither.
             Integrations = new IntegrationSettings { Vault = false, Consul = false },

@@ -138,7 +138,9 @@ public sealed class RecordedFormsTests
         using var document = JsonDocument.Parse(File.ReadAllBytes(file));
         foreach (var step in document.RootElement.GetProperty("steps").EnumerateArray())
         {
-            if (step.GetProperty("do").GetString() != "http" || !step.GetProperty("answer").TryGetProperty("body", out var body))
+            if (step.GetProperty("do").GetString() != "http"
+                || !step.TryGetProperty("answer", out var response)
+                || !response.TryGetProperty("body", out var body))
             {
                 continue;
             }

@@ -107,7 +107,7 @@ internal sealed class TapeServer : IAsyncDisposable
         var request = await NextAsync();
         var asRecorded = request.Method == step.Method && (step.Path.Contains('{', StringComparison.Ordinal) || request.Path == step.Path);
         await request.RespondAsync(
-            asRecorded ? step.Response! : Done with { Status = 599, Body = $"{request.Method} {request.Path}" },
+            asRecorded ? step.Response ?? Done : Done with { Status = 599, Body = $"{request.Method} {request.Path}" },
             _stop.Token);
     }
 

@@ -79,7 +79,9 @@ public sealed class RecordedJobsTests
     }
 
     private static bool HasRecordedResponse(JsonElement step) =>
-        step.GetProperty("do").GetString() == "http" && step.GetProperty("answer").GetProperty("status").GetInt32() == 200;
+        step.GetProperty("do").GetString() == "http"
+        && step.TryGetProperty("answer", out var response)
+        && response.GetProperty("status").GetInt32() == 200;
 
     // Values from earlier responses, such as {a.json:/JobModifyIndex}, do not matter here.
     private static string? BodyText(JsonElement body) =>
