@@ -27,7 +27,7 @@ internal static class StatusControl
     }
 
     private static ControlResult<ServerStatus> Show(
-        StateStore store, CurrentMode current, SimulatedClock clock, ClusterLifetime lifetime, RequestCounters counters)
+        StateStore store, CurrentMode current, SimulatedClock clock, WaitTime waits, ClusterLifetime lifetime, RequestCounters counters)
     {
         var (state, mode) = (store.Current, current.Value);
         return new ServerStatus(
@@ -38,7 +38,7 @@ internal static class StatusControl
             mode.Acl,
             state.Index,
             new StateCounts(state.Nodes.Count, state.NodePools.Count),
-            ClockView.Of(clock),
+            ClockView.Of(clock, waits),
             $"{(clock.GetUtcNow() - lifetime.StartedAt).TotalSeconds:0.0}s",
             new RequestCounts(counters.Requests, counters.Unknown.ToDictionary()),
             Links);

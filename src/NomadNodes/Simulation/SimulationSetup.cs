@@ -8,6 +8,8 @@ internal static class SimulationSetup
         .AddScoped<StepGate>()
         .AddScoped<SimulationLoop>()
         .AddScoped<ClockDriver>()
+        .AddScoped<ReleasedRequests>()
+        .AddScoped<WaitTime>()
         .AddScoped<DrainWrites>()
         .AddScoped<GarbageWrites>()
         .AddScoped<GarbageRequests>()

@@ -59,7 +59,7 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
         ("POST /rehearse", 1, () => $$"""{"Nodes": ["{{Node()}}"], "Longest": "2m"}"""),
         ("POST /spelling", 1, () => """{"Job": {"Priorty": 1}}"""),
         // A clock that runs would give another run each time.
-        ("PUT /clock", 1, () => $$"""{"Mode": "manual", "Scale": {{random.Next(1, 9)}}}"""),
+        ("PUT /clock", 1, () => $$"""{"Mode": "manual", "Scale": {{random.Next(1, 9)}}, "Waits": "{{Pick("real", "virtual")}}"}"""),
         ("POST /clock/advance", 60, () => $$"""{"By": "{{Pick("300ms", "1s", "3s", "20s", "1m", "1m", "6m")}}"}"""),
         ("POST /clock/step", 4, () => """{"Timeout": "0s", "Pause": "0s", "By": "1m"}"""),
         ("PUT /faults", 3, Fault),

@@ -69,12 +69,10 @@ internal sealed class MixedRun : IAsyncDisposable
         await ControlAsync(_calls.ControlCall("POST /nodes/scale"));
         for (var step = 0; step < steps; step++)
         {
-            // An advance does not wait for a write that an election has held, so its place among other writes can differ.
-            var isElecting = (await _server.SendOkAsync("GET", "/_emulator/condition")).GetProperty("Election").GetBoolean();
             await (_random.Next(10) switch
             {
                 < 5 => ControlAsync(_calls.NextControlCall()),
-                < 9 when !isElecting => RequestAsync(_calls.NextWrite()),
+                < 9 => RequestAsync(_calls.NextWrite()),
                 _ => RequestAsync(_calls.NextRead()),
             });
             _extremes.Check(await _server.SendOkAsync("GET", "/_emulator/history"));

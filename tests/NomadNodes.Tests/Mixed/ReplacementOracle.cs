@@ -38,7 +38,7 @@ internal static class ReplacementOracle
         return
         [
             .. Options.Select(option => $"{option}: {status[option]}"),
-            $"{clock["Mode"]} {clock["Scale"]} {clock["Now"]}",
+            $"{clock["Mode"]} {clock["Scale"]} {clock["Now"]} {clock["Waits"]}",
             $"dropped: {journal["Dropped"]}",
             .. journal["Requests"]!.AsArray().Select(entry => $"{entry!["Sequence"]} {entry["Path"]} {entry["Status"]} {entry["Body"]}"),
         ];

@@ -11,7 +11,9 @@ internal static class ClockDocs
         "Show the cluster's clock",
         "Mode is real, scaled or manual, or provider if the clock follows the TimeProvider of a .NET test.",
         null,
-        ControlDocs.Response("The clock.", """{"Mode": "manual", "Scale": 1, "Now": "2026-01-01T00:00:00+00:00"}"""));
+        ControlDocs.Response(
+            "The clock. Next is the next due time. Elapsed never goes back.",
+            """{"Mode": "manual", "Scale": 1, "Now": "2026-01-01T00:00:00+00:00", "Next": null, "Elapsed": "0s", "Waits": "real"}"""));
 
     public static readonly EndpointDoc Change = ControlDocs.Call(
         "Set the clock",

@@ -15,6 +15,11 @@ internal sealed class ClockRequest : IControlRequest<ClockRequest>
 
     public string? Now { get; set; }
 
+    /// <summary>The time that ends blocking queries: real, or virtual for the cluster's clock.</summary>
+    public string? Waits { get; set; }
+
+    public ClockWaits? ParsedWaits => Waits is null ? null : (ClockWaits?)ChoiceNames.Parse(typeof(ClockWaits), Waits);
+
     public ClockMode? ParsedMode => Mode is null ? null : (ClockMode?)ChoiceNames.Parse(typeof(ClockMode), Mode);
 
     public DateTimeOffset? ParsedNow => Now is not null && Timestamp.TryParse(Now, out var time) ? time.ToDateTimeOffset() : null;
@@ -26,6 +31,7 @@ internal sealed class ClockRequest : IControlRequest<ClockRequest>
         public Validator()
         {
             RuleFor(request => request.Mode).MustBeChoice(typeof(ClockMode), nameof(Mode));
+            RuleFor(request => request.Waits).MustBeChoice(typeof(ClockWaits), nameof(Waits));
             RuleFor(request => request.Scale).Must(scale => scale is null || SettingsCheck.IsScale(scale.Value))
                 .WithMessage($"Scale: {{PropertyValue}} is not {SettingsCheck.ScaleRange}.");
             RuleFor(request => request.Now).Must(now => now is null || Timestamp.TryParse(now, out _))

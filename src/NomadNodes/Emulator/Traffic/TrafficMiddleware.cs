@@ -20,6 +20,7 @@ internal sealed class TrafficMiddleware(
     BodyWarnings bodies,
     StateStore store,
     SimulatedClock clock,
+    WaitTime waits,
     ServerSettings settings) : IMiddleware
 {
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
@@ -53,7 +54,7 @@ internal sealed class TrafficMiddleware(
         }
 
         // A test can advance the clock as soon as the journal shows the request, so the wait counts from before that.
-        if (settings.Clock.Waits is ClockWaits.Virtual && clock is { Mode: ClockMode.Manual, IsFollowing: false })
+        if (waits.Waits is ClockWaits.Virtual && clock is { Mode: ClockMode.Manual, IsFollowing: false })
         {
             context.Features.Set(new Arrival(clock.GetTimestamp()));
         }

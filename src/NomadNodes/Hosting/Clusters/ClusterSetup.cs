@@ -37,6 +37,7 @@ internal static class ClusterSetup
     private static IServiceCollection AddStatefulServices(this IServiceCollection services) => services
         .AddStateful<FailedParts>()
         .AddStateful<SimulatedClock>()
+        .AddStateful<WaitTime>()
         .AddStateful<ModeKeeper>()
         .AddStateful<ClusterLifetime>()
         .AddStateful<IdSequence>()
@@ -82,10 +83,8 @@ internal static class ClusterSetup
         .AddScoped<FailedParts>()
         .AddScoped<StateOpener>()
         .AddScoped(static cluster => cluster.Get<StateOpener>().Open())
-        .AddScoped(cluster => new BlockingQuery(
-            cluster.Get<StateStore>().Watches,
-            cluster.Settings().Clock.Waits is ClockWaits.Virtual ? cluster.Get<SimulatedClock>() : server.Time,
-            cluster.Get<SeededRandom>().NewRandom()));
+        .AddScoped(static cluster =>
+            new BlockingQuery(cluster.Get<StateStore>().Watches, cluster.Get<WaitTime>(), cluster.Get<SeededRandom>().NewRandom()));
 
     private static IServiceCollection AddTraffic(this IServiceCollection services, ServerOptions server) => services
         .AddScoped(cluster => new RequestJournal(cluster.Settings().Journal.Capacity, server.Time) { Secrets = cluster.Get<UrlSecrets>() })

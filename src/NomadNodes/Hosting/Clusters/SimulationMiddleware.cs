@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http;
 using NomadNodes.Emulator;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
+using NomadNodes.State;
 
 namespace NomadNodes.Hosting;
 
@@ -10,7 +11,7 @@ namespace NomadNodes.Hosting;
 /// manual clock, the response to a write waits until the simulation has nothing left to do, so the next request always finds the same
 /// state and the same generated IDs.
 /// </summary>
-internal sealed class SimulationMiddleware(ClusterLifecycle cluster, SimulatedClock clock) : IMiddleware
+internal sealed class SimulationMiddleware(ClusterLifecycle cluster, SimulatedClock clock, ReleasedRequests released) : IMiddleware
 {
     public Task InvokeAsync(HttpContext context, RequestDelegate next) =>
         cluster is { Started.IsCompleted: true, Follower: null } ? RunAsync(context, next) : CatchUpAndRunAsync(context, next);
@@ -18,7 +19,8 @@ internal sealed class SimulationMiddleware(ClusterLifecycle cluster, SimulatedCl
     private async Task CatchUpAndRunAsync(HttpContext context, RequestDelegate next)
     {
         await cluster.Started;
-        if (cluster.Follower is { } follower)
+        // A clock that is catching up waits for the requests that it has released.
+        if (cluster.Follower is { } follower && ServerCall.Current is not ClientCall { Turn: not null })
         {
             // A write is applied even if its client has left.
             await follower.CatchUpAsync(CancellationToken.None);
@@ -27,13 +29,28 @@ internal sealed class SimulationMiddleware(ClusterLifecycle cluster, SimulatedCl
         await RunAsync(context, next);
     }
 
-    private Task RunAsync(HttpContext context, RequestDelegate next)
+    private Task RunAsync(HttpContext context, RequestDelegate next) =>
+        clock.Mode is ClockMode.Manual && !ClassifiedRequest.Of(context).IsRead ? WriteAndSettleAsync(context, next) : next(context);
+
+    private async Task WriteAndSettleAsync(HttpContext context, RequestDelegate next)
     {
-        if (clock.Mode is ClockMode.Manual && !ClassifiedRequest.Of(context).IsRead)
+        context.Response.OnStarting(() => SettleAsync(context));
+        await next(context);
+        // A fault rule can close the connection without a response.
+        if (!context.Response.HasStarted)
         {
-            context.Response.OnStarting(() => cluster.SettleAsync(context.RequestAborted));
+            await SettleAsync(context);
+        }
+    }
+
+    // A client that has left does not end the wait, because a test can wait for the end of its request.
+    private async Task SettleAsync(HttpContext context)
+    {
+        if (!ClassifiedRequest.Of(context).IsOfClient)
+        {
+            await released.Done;
         }
 
-        return next(context);
+        await cluster.SettleAsync(CancellationToken.None);
     }
 }

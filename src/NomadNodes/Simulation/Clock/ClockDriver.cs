@@ -1,10 +1,12 @@
 using NomadNodes.Errors;
 using NomadNodes.Settings;
+using NomadNodes.State;
 
 namespace NomadNodes.Simulation;
 
 /// <summary>Changes the cluster's clock for the control API. Only one change runs at a time.</summary>
-internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop) : IDisposable
+internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop, ReleasedRequests released, BlockingQuery blocking)
+    : IDisposable
 {
     private readonly SemaphoreSlim _turn = new(1, 1);
 
@@ -99,7 +101,6 @@ internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop) : I
         }
     }
 
-    /// <summary>Also disposes the clock, whose timer would otherwise continue.</summary>
     public void Dispose() => _turn.Dispose();
 
     private static ApiError? ErrorFor(DateTimeOffset now, TimeSpan by) =>
@@ -112,14 +113,11 @@ internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop) : I
         try
         {
             // The work that is due now comes first, because it can cause more work on the way.
-            await loop.SettleAsync(cancellation);
+            await SettleAsync(cancellation);
             while (clock.RunNext(target, epoch))
             {
-                await loop.SettleAsync(cancellation);
-                if (toNext)
-                {
-                    break;
-                }
+                await SettleAsync(cancellation);
+                target = toNext ? clock.GetTimestamp() : target;
             }
 
             return clock.GetUtcNow();
@@ -132,5 +130,13 @@ internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop) : I
         {
             clock.Release();
         }
+    }
+
+    // The requests that continue at this time must not see, or write at, a later one.
+    private async Task SettleAsync(CancellationToken cancellation)
+    {
+        await released.Done.WaitAsync(cancellation);
+        await loop.SettleAsync(cancellation);
+        await blocking.WaitForWokenReadersAsync(cancellation);
     }
 }

@@ -22,6 +22,7 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
     private readonly ITimer _alarm;
     private volatile ClockRate _rate;
     private long _alarmedFor = long.MaxValue;
+    private TimeSpan _beforeRestart;
 
     /// <param name="settings">The validated settings, which a reset restores.</param>
     /// <param name="real">The source of real time.</param>
@@ -89,6 +90,9 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
             }
         }
     }
+
+    /// <summary>Gets the time that has passed on this clock. A reset or a restore changes only the date.</summary>
+    public TimeSpan Elapsed => _beforeRestart + TimeSpan.FromTicks(Ticks);
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
@@ -175,7 +179,7 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
         }
     }
 
-    public object? SaveFor(ReplacementKind kind) => IsFollowing ? null : new SavedClock(Mode, Scale, _real.GetUtcNow());
+    public object? SaveFor(ReplacementKind kind) => IsFollowing ? null : new SavedClock(Mode, Scale, Elapsed, _real.GetUtcNow());
 
     /// <summary>A restore sets a manual clock back to the time of a manual clock. After a restart, every clock continues.</summary>
     public void OnReplaced(Replacement replacement)
@@ -189,7 +193,9 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
                 JumpTo(time, Mode, Scale);
                 break;
             case (ReplacementKind.Restart, { } saved, { } time):
-                JumpTo(time + saved.PassedUntil(_real.GetUtcNow()), saved.Mode, saved.Scale);
+                var downtime = saved.PassedUntil(_real.GetUtcNow());
+                _beforeRestart = saved.Elapsed + downtime - TimeSpan.FromTicks(Ticks);
+                JumpTo(time + downtime, saved.Mode, saved.Scale);
                 break;
         }
     }
@@ -358,7 +364,8 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
 
     private TimeSpan SleepUntil(long due, long realTicks)
     {
-        if (due <= _rate.TicksAt(realTicks))
+        // An advance runs the entries itself. It would not wait for one that the alarm runs.
+        if (due <= _rate.TicksAt(realTicks) && !_rate.IsHeld)
         {
             return TimeSpan.Zero;
         }
@@ -373,7 +380,7 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
         return sleep > LongestSleep ? LongestSleep : TimeSpan.FromMilliseconds(Math.Ceiling(sleep.TotalMilliseconds));
     }
 
-    private sealed record SavedClock(ClockMode Mode, double Scale, DateTimeOffset RealTime)
+    private sealed record SavedClock(ClockMode Mode, double Scale, TimeSpan Elapsed, DateTimeOffset RealTime)
     {
         public TimeSpan PassedUntil(DateTimeOffset realTime) =>
             Mode is ClockMode.Manual || realTime < RealTime ? TimeSpan.Zero

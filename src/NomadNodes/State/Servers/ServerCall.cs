@@ -67,7 +67,7 @@ internal abstract class ServerCall
         Interlocked.Exchange(ref _waiter, null)?.Complete(WaitOutcome.Stopped);
     }
 
-    public void BeginWait(Waiter waiter)
+    public virtual void BeginWait(Waiter waiter)
     {
         Interlocked.Exchange(ref _waiter, waiter);
         if (_isEnded)

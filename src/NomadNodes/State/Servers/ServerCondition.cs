@@ -31,6 +31,9 @@ internal sealed record ServerCondition
     /// <summary>Gets whether new writes do not reach the server's own copy of the state.</summary>
     public bool IsBehind => LaggingSince is not null || Loss is not null;
 
+    /// <summary>Gets the times at which the <see cref="LeaderPhase"/> changes.</summary>
+    public TimeSpan[] PhaseChanges => Loss is not null ? [Loss.Noticed] : Election is not null ? [Election.Noticed, Election.Over] : [];
+
     public bool IsElectingAt(TimeSpan now) => Loss is null && now < Election?.Over;
 
     /// <summary>Gets whether this server is the leader that has just ended.</summary>

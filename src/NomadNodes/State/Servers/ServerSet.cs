@@ -19,6 +19,16 @@ internal sealed class ServerSet(StateStore store, CurrentCondition current, Serv
     /// <summary>Nomad: a server that is alone finds the other two failed one after the other.</summary>
     private static readonly TimeSpan UntilSecondFailed = TimeSpan.FromSeconds(60);
 
+    /// <summary>Gets the times at which the health or the status of a server can change.</summary>
+    public static IEnumerable<TimeSpan> ChangesOf(ServerCondition condition) => new[]
+    {
+        condition.Election?.Surveyed,
+        condition.Election?.Start + UntilFailed,
+        condition.Election?.Start + UntilRemoved,
+        condition.Loss?.Start + UntilFailed,
+        condition.Loss?.Start + UntilSecondFailed,
+    }.OfType<TimeSpan>();
+
     public ServersView Describe()
     {
         var (condition, now) = (current.Value, current.Now);

@@ -75,6 +75,25 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
         }
     }
 
+    /// <summary>Waits until each reader that a write or a timer has woken has its result, or waits again.</summary>
+    public async Task WaitForWokenReadersAsync(CancellationToken cancellation)
+    {
+        while (watches.IsWaking)
+        {
+            await Task.Delay(CrowdPause, cancellation);
+        }
+
+        List<Waiter> woken = [.. Waiters().Where(static waiter => !waiter.IsResting)];
+        while (woken.Count > 0)
+        {
+            await Task.Delay(CrowdPause, cancellation);
+            lock (_waitersLock)
+            {
+                woken.RemoveAll(waiter => waiter.IsResting || !_waiters.Contains(waiter));
+            }
+        }
+    }
+
     /// <summary>Counts the readers with a target that have seen every change and wait for the next one.</summary>
     public int CountResting() => Waiters().Count(static waiter => waiter is { IsResting: true, Target: not null });
 
@@ -129,7 +148,17 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
 
     private TimeSpan WaitLeft(TimeSpan wait, long? arrival)
     {
-        var left = Jittered(wait) - (arrival is { } since ? time.GetElapsedTime(since) : TimeSpan.Zero);
+        if (arrival is not { } since)
+        {
+            lock (_jitterLock)
+            {
+                return Jittered(wait, jitter);
+            }
+        }
+
+        // The number and the order of queries vary between equal runs, so the extension depends only on the time of the arrival.
+        var passed = time.GetElapsedTime(since);
+        var left = Jittered(wait, new Random((time.GetUtcNow() - passed).UtcTicks.GetHashCode())) - passed;
         return left > TimeSpan.Zero ? left : TimeSpan.Zero;
     }
 
@@ -238,15 +267,12 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
         return true;
     }
 
-    private TimeSpan Jittered(TimeSpan wait)
+    private static TimeSpan Jittered(TimeSpan wait, Random random)
     {
         var limited = wait <= TimeSpan.Zero || wait > LongestWait ? LongestWait : wait;
-        lock (_jitterLock)
-        {
-            // Timers drop what is less than a millisecond, and would end the wait early.
-            return TimeSpan.FromMilliseconds(
-                Math.Ceiling((limited + TimeSpan.FromTicks(jitter.NextInt64(Math.Max(1, limited.Ticks / 16)))).TotalMilliseconds));
-        }
+        // Timers drop what is less than a millisecond, and would end the wait early.
+        return TimeSpan.FromMilliseconds(
+            Math.Ceiling((limited + TimeSpan.FromTicks(random.NextInt64(Math.Max(1, limited.Ticks / 16)))).TotalMilliseconds));
     }
 }
 

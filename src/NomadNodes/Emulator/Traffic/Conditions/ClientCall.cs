@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Errors;
+using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
@@ -30,6 +31,9 @@ internal sealed class ClientCall(
 
     /// <summary>Gets the response of a request that must wait for a leader, or null.</summary>
     public WithheldResponse? Withheld { get; private set; }
+
+    /// <summary>Gets the turn of a request that continues after a wait for a leader, or null.</summary>
+    public RequestTurn? Turn { get; private set; }
 
     /// <summary>Gets whether an open watch waits for a change.</summary>
     public bool IsWaiting => request.Responder is Responder.EventStream || !context.Response.HasStarted;
@@ -107,7 +111,14 @@ internal sealed class ClientCall(
     }
 
     /// <summary>Decides what the endpoint finds when it runs again.</summary>
-    public void EndHold(bool hasLeader) => (_hasGivenUp, Phase) = (!hasLeader, hasLeader ? LeaderPhase.Serving : null);
+    public void EndHold(HoldEnd release) =>
+        (_hasGivenUp, Phase, Turn) = (!release.HasLeader, release.HasLeader ? LeaderPhase.Serving : null, release.Turn);
+
+    public override void BeginWait(Waiter waiter)
+    {
+        base.BeginWait(waiter);
+        Turn?.Dispose();
+    }
 
     /// <summary>Gets whether the server has closed the connection.</summary>
     public bool IsClosed { get; private set; }

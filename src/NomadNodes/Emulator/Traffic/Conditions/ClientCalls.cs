@@ -101,7 +101,15 @@ internal sealed class ClientCalls(
         await response.DiscardAsync();
         // A write is applied even if its client has left.
         var gone = call.Request.IsRead ? call.Context.RequestAborted : default;
-        call.EndHold(hasLeader: await held.WaitForLeaderAsync(call.Arrival + LongestHold, gone));
+        var release = await held.WaitForLeaderAsync(call.Arrival + LongestHold, gone);
+        using var turn = release.Turn;
+        // The clock does not wait for a client that reads slowly.
+        call.Context.Response.OnStarting(() =>
+        {
+            turn.Dispose();
+            return Task.CompletedTask;
+        });
+        call.EndHold(release);
         body?.Rewind();
         counters.Uncount();
         await next(call.Context);
@@ -112,7 +120,7 @@ internal sealed class ClientCalls(
     private async Task LoseLeadershipAsync(HttpContext context, WithheldResponse response, ulong index)
     {
         var hasWritten = context.Response.StatusCode == StatusCodes.Status200OK && store.Current.Index != index;
-        if (!hasWritten || condition.Value.Loss is not { } loss || await held.WaitForLeaderAsync(loss.Noticed, context.RequestAborted))
+        if (!hasWritten || condition.Value.Loss is not { } loss || await QuorumReturnsAsync(loss, context.RequestAborted))
         {
             await response.SendAsync();
             return;
@@ -121,6 +129,13 @@ internal sealed class ClientCalls(
         await response.DiscardAsync();
         ResponseWriter.Prepare(context.Response);
         await ResponseWriter.WriteErrorAsync(context, ConditionErrors.LeadershipLost);
+    }
+
+    private async Task<bool> QuorumReturnsAsync(QuorumLoss loss, CancellationToken gone)
+    {
+        var release = await held.WaitForLeaderAsync(loss.Noticed, gone);
+        release.Turn.Dispose();
+        return release.HasLeader;
     }
 
     private void Leave(ClientCall call)

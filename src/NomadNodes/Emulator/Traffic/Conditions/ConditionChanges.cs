@@ -97,7 +97,7 @@ internal sealed class ConditionChanges(
         store.Frozen.Thaw(next);
 
         // Each phase is an event of the clock, so that an advance to the next event stops there.
-        TimeSpan[] ends = next.Loss is { } loss ? [loss.Noticed] : next.Election is { } election ? [election.Noticed, election.Over] : [];
+        TimeSpan[] ends = [.. next.PhaseChanges, .. ServerSet.ChangesOf(next)];
         var now = current.Now;
         Array.ForEach(_phases, phase => phase.Dispose());
         _phases = [.. ends.Where(end => end > now).Select(end => clock.ScheduleAt(end.Ticks, FollowPhase))];

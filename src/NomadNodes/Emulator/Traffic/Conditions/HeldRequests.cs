@@ -4,10 +4,10 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>The requests that wait for a leader, on the cluster's clock. This type is thread-safe.</summary>
-internal sealed class HeldRequests(SimulatedClock clock, CurrentCondition condition)
+internal sealed class HeldRequests(SimulatedClock clock, CurrentCondition condition, ReleasedRequests released)
 {
     private readonly Lock _lock = new();
-    private readonly HashSet<TaskCompletionSource<bool>> _held = [];
+    private readonly LinkedList<TaskCompletionSource<HoldEnd>> _held = [];
     private bool _isEnded;
 
     /// <summary>Gets the number of waiting requests.</summary>
@@ -17,36 +17,35 @@ internal sealed class HeldRequests(SimulatedClock clock, CurrentCondition condit
         {
             lock (_lock)
             {
-                return _held.Count(outcome => !outcome.Task.IsCompleted);
+                return _held.Count;
             }
         }
     }
 
-    /// <summary>Returns true when a leader responds, and false if the time has come or the client has left before.</summary>
+    /// <summary>Waits until a leader responds, the time has come or the client has left, and then for the turn of the request.</summary>
     /// <param name="until">The timestamp at which the wait ends.</param>
-    public async Task<bool> WaitForLeaderAsync(TimeSpan until, CancellationToken gone)
+    public async Task<HoldEnd> WaitForLeaderAsync(TimeSpan until, CancellationToken gone)
     {
-        // The first event sets the result, so it is the same however far one advance moves the clock.
-        var outcome = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var timer = clock.ScheduleAt(until.Ticks, () => outcome.TrySetResult(false));
+        var request = new LinkedListNode<TaskCompletionSource<HoldEnd>>(new(TaskCreationOptions.RunContinuationsAsynchronously));
+        DueEntry timer;
         lock (_lock)
         {
+            _held.AddLast(request);
+            // The first event decides, so the result is the same however far one advance moves the clock.
+            timer = clock.ScheduleAt(until.Ticks, () => Complete(request, hasLeader: false));
             if (_isEnded || condition.Phase is LeaderPhase.Serving)
             {
-                return !_isEnded;
+                Complete(request, hasLeader: !_isEnded);
             }
-
-            _held.Add(outcome);
         }
 
-        await using var left = gone.Register(() => outcome.TrySetResult(false));
-        var hasLeader = await outcome.Task;
-        lock (_lock)
+        using (timer)
         {
-            _held.Remove(outcome);
+            await using var left = gone.Register(() => Complete(request, hasLeader: false));
+            var release = await request.Value.Task;
+            await release.Turn.Begun;
+            return release;
         }
-
-        return hasLeader;
     }
 
     /// <summary>Lets all requests continue, because a leader responds.</summary>
@@ -69,10 +68,26 @@ internal sealed class HeldRequests(SimulatedClock clock, CurrentCondition condit
     {
         lock (_lock)
         {
-            foreach (var outcome in _held)
+            while (_held.First is { } oldest)
             {
-                outcome.TrySetResult(hasLeader);
+                Complete(oldest, hasLeader);
+            }
+        }
+    }
+
+    private void Complete(LinkedListNode<TaskCompletionSource<HoldEnd>> request, bool hasLeader)
+    {
+        lock (_lock)
+        {
+            if (request.List is not null)
+            {
+                _held.Remove(request);
+                request.Value.SetResult(new HoldEnd(hasLeader, released.Add()));
             }
         }
     }
 }
+
+/// <summary>The end of a wait for a leader.</summary>
+/// <param name="Turn">The turn of the request, which it must dispose.</param>
+internal sealed record HoldEnd(bool HasLeader, RequestTurn Turn);

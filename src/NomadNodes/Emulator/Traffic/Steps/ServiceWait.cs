@@ -41,7 +41,7 @@ internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking,
             var reason = Judge(look, isStable ? (int)(begun - ended) - look.Waiting : 1, step);
             if (reason is null || _real.GetElapsedTime(start) >= step.ParsedTimeout)
             {
-                return new ServiceState(reason);
+                return new ServiceState(reason, look.Activity, look.Waiting, requests.IsPolling);
             }
 
             await rested.WaitAsync(LookInterval, _real, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -116,8 +116,10 @@ internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking,
     private sealed record Look(Moment Moment, long Requests, int Blocked, int Streams, long Events)
     {
         public int Waiting => Blocked + Streams;
+
+        public long Activity => Requests + (Streams > 0 ? Events : 0);
     }
 }
 
 /// <param name="Reason">Why the service does not count as waiting, or null if it does.</param>
-internal sealed record ServiceState(string? Reason);
+internal sealed record ServiceState(string? Reason, long Activity, int Watchers, bool IsPolling);

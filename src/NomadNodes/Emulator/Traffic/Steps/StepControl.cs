@@ -36,7 +36,15 @@ internal static class StepControl
         }
 
         return new StepResponse(
-            state.Reason is null, state.Reason ?? "", requests.Now.Index, clock.GetUtcNow(), clock.NextDue, requests.Begun);
+            state.Reason is null,
+            state.Reason ?? "",
+            requests.Now.Index,
+            clock.GetUtcNow(),
+            clock.NextDue,
+            requests.Begun,
+            state.Activity,
+            state.Watchers,
+            state.IsPolling);
     }
 }
 
@@ -47,4 +55,16 @@ internal static class StepControl
 /// <param name="Now">The cluster's time.</param>
 /// <param name="Next">The time at which something is due next; null if nothing is.</param>
 /// <param name="Requests">The number of requests that the service has sent since the start.</param>
-internal sealed record StepResponse(bool Waiting, string Reason, ulong Index, DateTimeOffset Now, DateTimeOffset? Next, long Requests);
+/// <param name="Activity">A number that changes when a request of the service begins or ends, or when its stream has an event.</param>
+/// <param name="Watchers">The number of its blocked requests and event streams before the advance.</param>
+/// <param name="Polling">Whether it had repeated a request without an effect.</param>
+internal sealed record StepResponse(
+    bool Waiting,
+    string Reason,
+    ulong Index,
+    DateTimeOffset Now,
+    DateTimeOffset? Next,
+    long Requests,
+    long Activity,
+    int Watchers,
+    bool Polling);

@@ -14,7 +14,10 @@ internal static class StepDocs
             new Example("""{"By": "24h", "Timeout": "100ms", "Pause": "50ms", "Silence": "1s"}""", typeof(StepRequest)),
             Required: false),
         ControlDocs.Response("The clock after the step.", new Example(
-            """{"Waiting": true, "Reason": "", "Index": 22, "Now": "2026-01-01T00:00:01+00:00", "Next": "2026-01-01T00:00:02+00:00", "Requests": 3}""",
+            """
+            {"Waiting": true, "Reason": "", "Index": 22, "Now": "2026-01-01T00:00:01+00:00", "Next": "2026-01-01T00:00:02+00:00",
+             "Requests": 3, "Activity": 5, "Watchers": 1, "Polling": false}
+            """,
             typeof(StepResponse))),
         "Pause: 'short' is not a valid duration. Use 0s to 1h, such as 500ms.");
 }
