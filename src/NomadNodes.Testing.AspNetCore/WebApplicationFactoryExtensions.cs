@@ -16,10 +16,20 @@ public static class WebApplicationFactoryExtensions
     /// <param name="token">The secret of the token that the service uses, or null to use <see cref="NomadServer.Token"/>.</param>
     public static WebApplicationFactory<TEntryPoint> WithNomad<TEntryPoint>(
         this WebApplicationFactory<TEntryPoint> factory, NomadServer nomad, string? token = null)
+        where TEntryPoint : class => factory.WithNomad(nomad, useClock: false, token);
+
+    /// <summary>Creates a factory whose service uses a Nomad server, and optionally its clock.</summary>
+    /// <param name="factory">The factory of the service.</param>
+    /// <param name="nomad">The server.</param>
+    /// <param name="useClock">Whether the service gets <see cref="Handles.ClockHandle.Provider"/> as its time provider.</param>
+    /// <param name="token">The secret of the token that the service uses, or null to use <see cref="NomadServer.Token"/>.</param>
+    public static WebApplicationFactory<TEntryPoint> WithNomad<TEntryPoint>(
+        this WebApplicationFactory<TEntryPoint> factory, NomadServer nomad, bool useClock, string? token = null)
         where TEntryPoint : class
     {
         ArgumentNullException.ThrowIfNull(factory);
         ArgumentNullException.ThrowIfNull(nomad);
+        var time = useClock ? nomad.Clock.Provider : nomad.TimeProvider;
         return factory.WithWebHostBuilder(builder =>
         {
             foreach (var (name, value) in nomad.EnvironmentVariables)
@@ -32,7 +42,7 @@ public static class WebApplicationFactoryExtensions
                 builder.UseSetting("NOMAD_TOKEN", token);
             }
 
-            if (nomad.TimeProvider is { } time)
+            if (time is not null)
             {
                 builder.ConfigureTestServices(services => services.AddSingleton(time));
             }

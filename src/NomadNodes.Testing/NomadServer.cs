@@ -58,7 +58,8 @@ public sealed class NomadServer : IAsyncDisposable
     public IReadOnlyDictionary<string, string> EnvironmentVariables => NomadEnvironment.Of(Address, Token, Region);
 
     /// <summary>
-    /// Gets the provider that decides the cluster's time (<see cref="NomadServerOptions.TimeProvider"/>), or null if there is none.
+    /// Gets the provider that decides the cluster's time (<see cref="NomadServerOptions.TimeProvider"/>), or null if there is none. The
+    /// provider that follows the cluster's time is <see cref="ClockHandle.Provider"/>.
     /// </summary>
     public TimeProvider? TimeProvider => _link.TimeProvider;
 
@@ -175,7 +176,7 @@ public sealed class NomadServer : IAsyncDisposable
     /// <exception cref="NomadControlException">The server has no <see cref="NomadServerOptions.DataDirectory"/>.</exception>
     /// <exception cref="NomadTimeoutException">The server has not come back in time.</exception>
     public Task RestartAsync(TimeSpan? downtime = null, CancellationToken cancellationToken = default) =>
-        Restarting.RunAsync(_link, downtime ?? TimeSpan.Zero, cancellationToken);
+        _link.Clock.DuringRestartAsync(() => Restarting.RunAsync(_link, downtime ?? TimeSpan.Zero, cancellationToken));
 
     /// <summary>Ends all waits. If <see cref="StartAsync"/> started the server, the server stops.</summary>
     public async ValueTask DisposeAsync()

@@ -30,7 +30,8 @@ public sealed class NomadServerOptions
 
     /// <summary>
     /// Gets or sets the provider that decides the cluster's time, such as the FakeTimeProvider that the tested service uses. Advance it to
-    /// advance the cluster. Timeouts of waits and injected delays always use real time. By default, <see cref="Clock"/> decides the time.
+    /// advance the cluster. Its timers are not visible, so prefer a manual <see cref="Clock"/> and <c>Clock.Provider</c>. Timeouts of waits
+    /// and injected delays always use real time. By default, <see cref="Clock"/> decides the time.
     /// </summary>
     public TimeProvider? TimeProvider { get; set; }
 

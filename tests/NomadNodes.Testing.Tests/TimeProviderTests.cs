@@ -62,11 +62,26 @@ public sealed class TimeProviderTests
     }
 
     [Fact]
+    public async Task AdvanceAsync_AdvancesIt()
+    {
+        await using var nomad = await StartAsync();
+        var node = await nomad.Nodes.AddAsync();
+        await nomad.Nodes.SilenceAsync(node.ID);
+
+        var clock = await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
+
+        Assert.Equal((Start.AddMinutes(1), Start.AddMinutes(1)), (clock.Now, _time.GetUtcNow()));
+        Assert.Equal("down", (await nomad.Nodes.GetAsync(node.ID)).Status);
+        Assert.Same(_time, nomad.Clock.Provider);
+    }
+
+    [Fact]
     public async Task Clock_CannotBeSetByOthers()
     {
         await using var nomad = await StartAsync();
+        await using var other = NomadServer.Connect(nomad.Address);
 
-        var advance = await Assert.ThrowsAsync<NomadControlException>(() => nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1)));
+        var advance = await Assert.ThrowsAsync<NomadControlException>(() => other.Clock.AdvanceAsync(TimeSpan.FromMinutes(1)));
         var change = await Assert.ThrowsAsync<NomadControlException>(() => nomad.Clock.SetAsync(ClockMode.Real));
 
         Assert.Equal(HttpStatusCode.Conflict, advance.StatusCode);

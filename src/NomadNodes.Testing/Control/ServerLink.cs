@@ -17,6 +17,8 @@ internal sealed class ServerLink : IDisposable
     private readonly CancellationTokenSource _end = new();
     private readonly CancellationToken _ended;
     private readonly LinkTarget _target;
+    private ServiceClock? _clock;
+    private int _calls;
 
     public ServerLink(LinkTarget target)
     {
@@ -41,6 +43,12 @@ internal sealed class ServerLink : IDisposable
 
     /// <summary>Gets the provider that decides the cluster's time, or null if the cluster uses its own clock.</summary>
     public TimeProvider? TimeProvider { get; init; }
+
+    /// <summary>Gets what the tested service shares with the cluster's clock.</summary>
+    public ServiceClock Clock => LazyInitializer.EnsureInitialized(ref _clock, () => new ServiceClock(this));
+
+    /// <summary>Gets whether a call is in progress that does not wait for something to happen.</summary>
+    public bool IsCalling => Volatile.Read(ref _calls) > 0;
 
     /// <summary>Gets whether the connection was disposed.</summary>
     public bool IsEnded => _ended.IsCancellationRequested;
@@ -106,6 +114,8 @@ internal sealed class ServerLink : IDisposable
     {
         ThrowIfEnded();
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _ended);
+        var counted = path.Contains("&wait=", StringComparison.Ordinal) || path.Contains("&timeout=", StringComparison.Ordinal) ? 0 : 1;
+        Interlocked.Add(ref _calls, counted);
         try
         {
             using var request = CreateRequest(method, path, body);
@@ -120,6 +130,10 @@ internal sealed class ServerLink : IDisposable
         catch (HttpRequestException error)
         {
             throw NomadControlException.Unanswered(method, path, _target.Address, error);
+        }
+        finally
+        {
+            Interlocked.Add(ref _calls, -counted);
         }
     }
 

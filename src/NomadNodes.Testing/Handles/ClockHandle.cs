@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Control;
@@ -8,25 +9,61 @@ namespace NomadNodes.Testing.Handles;
 /// <summary>Controls the cluster's clock. Everything in the cluster that takes time uses this clock, in every mode.</summary>
 public sealed class ClockHandle
 {
-    private const string Path = "/_emulator/clock";
-
     private readonly ServerLink _link;
 
     internal ClockHandle(ServerLink link) => _link = link;
 
+    /// <summary>
+    /// Gets the cluster's time as a provider for the tested service. Its timers are events of the clock: each method that advances the
+    /// clock stops at a timer, fires it after the cluster's events of that time, and lets the service react. With a running clock, the
+    /// timers fire by themselves.
+    /// </summary>
+    /// <remarks>
+    /// A reset or a restore changes the date, but timers keep their remaining time, and timestamps never go back. From the first use on,
+    /// the <c>wait</c> of blocking queries follows the cluster's clock, too. If the cluster follows a provider of the test, this is that
+    /// provider.
+    /// </remarks>
+    /// <exception cref="NomadControlException">The server does not respond to the first use.</exception>
+    public TimeProvider Provider
+    {
+        get
+        {
+            var provider = _link.TimeProvider ?? _link.Clock.GetProvider();
+            // The test is about to start the service, which inherits the mark.
+            _link.Clock.Threads.Mark();
+            return provider;
+        }
+    }
+
     /// <summary>Gets the time and the mode of the clock.</summary>
-    public Task<NomadClock> GetAsync(CancellationToken cancellationToken = default) => _link.GetAsync<NomadClock>(Path, cancellationToken);
+    public Task<NomadClock> GetAsync(CancellationToken cancellationToken = default) =>
+        _link.GetAsync<NomadClock>(ClockReading.Path, cancellationToken);
+
+    /// <summary>
+    /// Keeps the methods of this handle from advancing the clock until the result is disposed. Use it around work that the server cannot
+    /// see, such as a call to a cloud or a database. A hold that stays ends the advance with a timeout that names the calling line.
+    /// </summary>
+    /// <param name="file">The file of the caller, which the compiler passes.</param>
+    /// <param name="line">The line of the caller, which the compiler passes.</param>
+    public IDisposable Hold([CallerFilePath] string file = "", [CallerLineNumber] int line = 0)
+    {
+        _link.Clock.Threads.Mark();
+        return _link.Clock.Gate.Hold($"{file}:line {line}");
+    }
 
     /// <summary>
     /// Advances the clock, in any mode. When the task completes, everything that was due by the new time is done, including its
-    /// consequences. A running clock continues from the new time.
+    /// consequences and the timers of <see cref="Provider"/>. A running clock continues from the new time. If the cluster follows a
+    /// provider with a method <c>Advance</c>, such as FakeTimeProvider, that provider is advanced.
     /// </summary>
     /// <param name="by">The time to advance. Zero completes the work that is due now.</param>
     /// <param name="cancellationToken">A token that cancels the call. The clock stays at the time that it has reached.</param>
     public Task<NomadClock> AdvanceAsync(TimeSpan by, CancellationToken cancellationToken = default)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(by, TimeSpan.Zero);
-        return _link.PostAsync<NomadClock>(Path + "/advance", new JsonObject { ["By"] = GoDurationText.Of(by) }, cancellationToken);
+        return by > TimeSpan.Zero && (_link.Clock.IsInUse || _link.TimeProvider is not null)
+            ? AdvanceInStepsAsync(new ServiceRun(_link, RunKind.Advance, by) { What = "the end of the advance" }, cancellationToken)
+            : _link.PostAsync<NomadClock>(ClockSteps.AdvancePath, new JsonObject { ["By"] = GoDurationText.Of(by) }, cancellationToken);
     }
 
     /// <summary>Completes the work that is due now. When the task completes, the consequences of earlier calls are visible.</summary>
@@ -34,8 +71,8 @@ public sealed class ClockHandle
 
     /// <summary>
     /// Lets time pass until the task of a service has ended. The clock advances to the next event only while the service waits: its
-    /// requests are answered or blocked, and its watchers have seen the last change. The clock must be manual, or follow a provider with a
-    /// method <c>Advance</c>, such as FakeTimeProvider.
+    /// requests are answered or blocked, it watches, polls or has a timer of <see cref="Provider"/>, and it has seen the last change. The
+    /// clock must be manual, or follow a provider with a method <c>Advance</c>, such as FakeTimeProvider.
     /// </summary>
     /// <param name="service">The running work of the service.</param>
     /// <param name="atMost">The longest advance, or null for one day.</param>
@@ -48,24 +85,18 @@ public sealed class ClockHandle
     public async Task RunAsync(Task service, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(service);
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var steps = new ServiceRun(_link, "the service", Longest(atMost), pause)
-            .RunAsync(() => Task.FromResult(service.IsCompleted), ending.Token);
-        await Task.WhenAny(service, steps);
-        await ending.CancelAsync();
-        await steps.ConfigureAwait(service.IsCompleted ? ConfigureAwaitOptions.SuppressThrowing : ConfigureAwaitOptions.None);
-        if (service.Exception?.InnerException is { } failure)
+        var run = new ServiceRun(_link, RunKind.Foreground, Longest(atMost), pause)
         {
-            var request = await DescribeLastErrorAsync(cancellationToken);
-            throw new NomadAssertionException($"The service has failed: {failure.Message}{request}", failure);
-        }
-
+            What = "the service",
+            IsDone = () => Task.FromResult(service.IsCompleted),
+        };
+        await SupervisedRun.RunAsync(_link, service, run, endsWithService: true, cancellationToken);
         await service;
     }
 
     /// <summary>
     /// Lets time pass in the same way as <see cref="RunAsync"/> until a condition is met, for a service that runs in the background. A
-    /// service that neither watches nor polls counts as waiting when it has sent no request for a second.
+    /// service that has no timer, and neither watches nor polls, counts as waiting when it has sent no request for a second.
     /// </summary>
     /// <param name="condition">The condition, which is checked before each step.</param>
     /// <param name="atMost">The longest advance, or null for one day.</param>
@@ -75,16 +106,61 @@ public sealed class ClockHandle
     /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
     /// <exception cref="NomadTimeoutException">The condition is not met after the longest advance.</exception>
     public Task RunUntilAsync(
-        Func<Task<bool>> condition, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default)
+        Func<Task<bool>> condition, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default) =>
+        Until(condition, atMost, pause).RunAsync(cancellationToken);
+
+    /// <summary>Lets time pass until a condition is met, and fails at once if the service does.</summary>
+    /// <param name="service">The running work of the service, such as <c>BackgroundService.ExecuteTask</c>.</param>
+    /// <param name="condition">The condition, which is checked before each step.</param>
+    /// <param name="atMost">The longest advance, or null for one day.</param>
+    /// <param name="pause">
+    /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
+    /// </param>
+    /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
+    /// <exception cref="NomadAssertionException">The task has failed or was cancelled. Its exception is the inner exception.</exception>
+    /// <exception cref="NomadTimeoutException">The condition is not met after the longest advance.</exception>
+    public Task RunUntilAsync(
+        Task service,
+        Func<Task<bool>> condition,
+        TimeSpan? atMost = null,
+        TimeSpan? pause = null,
+        CancellationToken cancellationToken = default)
     {
-        ArgumentNullException.ThrowIfNull(condition);
-        return new ServiceRun(_link, "the condition", Longest(atMost), pause) { Silence = TimeSpan.FromSeconds(1) }
-            .RunAsync(condition, cancellationToken);
+        ArgumentNullException.ThrowIfNull(service);
+        return SupervisedRun.RunAsync(_link, service, Until(condition, atMost, pause), endsWithService: false, cancellationToken);
+    }
+
+    /// <summary>
+    /// Lets a span of time pass in the same way as <see cref="RunAsync"/>, for a service that runs in the background. When the task
+    /// completes, the service has reacted to everything that was due, also at the end of the span.
+    /// </summary>
+    /// <param name="span">The time to advance. Zero only waits for the service.</param>
+    /// <param name="pause">
+    /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
+    /// </param>
+    /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
+    /// <exception cref="NomadTimeoutException">The service does not wait.</exception>
+    public Task RunForAsync(TimeSpan span, TimeSpan? pause = null, CancellationToken cancellationToken = default) =>
+        For(span, pause).RunAsync(cancellationToken);
+
+    /// <summary>Lets a span of time pass, and fails at once if the service does.</summary>
+    /// <param name="service">The running work of the service, such as <c>BackgroundService.ExecuteTask</c>.</param>
+    /// <param name="span">The time to advance. Zero only waits for the service.</param>
+    /// <param name="pause">
+    /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
+    /// </param>
+    /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
+    /// <exception cref="NomadAssertionException">The task has failed or was cancelled. Its exception is the inner exception.</exception>
+    /// <exception cref="NomadTimeoutException">The service does not wait.</exception>
+    public Task RunForAsync(Task service, TimeSpan span, TimeSpan? pause = null, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(service);
+        return SupervisedRun.RunAsync(_link, service, For(span, pause), endsWithService: false, cancellationToken);
     }
 
     /// <summary>
     /// Advances the clock from one event to the next until a condition is met, as fast as possible. If the condition depends on a running
-    /// service, use <see cref="RunUntilAsync"/>.
+    /// service, use <c>RunUntilAsync</c>.
     /// </summary>
     /// <param name="condition">The condition, which is checked at the present time and after each event.</param>
     /// <param name="atMost">The longest advance, or null for one day.</param>
@@ -94,22 +170,8 @@ public sealed class ClockHandle
         Func<Task<bool>> condition, TimeSpan? atMost = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(condition);
-        var longest = Longest(atMost);
-        var clock = await SettleAsync(cancellationToken);
-        var end = clock.Now + longest;
-        while (!await condition())
-        {
-            if (clock.Now >= end)
-            {
-                var hint = await TimeoutHints.FindAsync(_link, cancellationToken, isAdvancing: true);
-                throw new NomadTimeoutException(
-                    "the condition", $"{longest} of the cluster's time", "", $"The clock is at {clock.Now:O}.", hint);
-            }
-
-            clock = await AdvanceToNextAsync(clock, end, cancellationToken);
-        }
-
-        return clock;
+        var run = new ServiceRun(_link, RunKind.Advance, Longest(atMost)) { What = "the condition", IsDone = condition };
+        return await AdvanceInStepsAsync(run, cancellationToken);
     }
 
     /// <summary>Changes how time passes. A parameter that is null changes nothing.</summary>
@@ -117,9 +179,15 @@ public sealed class ClockHandle
     /// <param name="scale">The speed of a scaled clock as a multiple of real time.</param>
     /// <param name="now">A later time to which the clock is advanced.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
-    public Task<NomadClock> SetAsync(
+    public async Task<NomadClock> SetAsync(
         ClockMode? mode = null, double? scale = null, DateTimeOffset? now = null, CancellationToken cancellationToken = default)
     {
+        if (_link.Clock.IsInUse && now > (await GetAsync(cancellationToken)).Now)
+        {
+            var by = now.Value - (await SetAsync(mode, scale, now: null, cancellationToken)).Now;
+            return await AdvanceAsync(by > TimeSpan.Zero ? by : TimeSpan.Zero, cancellationToken);
+        }
+
         var change = new JsonObject();
         if (mode is not null)
         {
@@ -136,7 +204,9 @@ public sealed class ClockHandle
             change["Now"] = LinkJson.TextOf(time);
         }
 
-        return _link.PutAsync<NomadClock>(Path, change, cancellationToken);
+        NomadClock? clock = null;
+        await _link.Clock.SetAsync(async () => clock = await _link.PutAsync<NomadClock>(ClockReading.Path, change, cancellationToken));
+        return clock!;
     }
 
     private static TimeSpan Longest(TimeSpan? atMost)
@@ -146,34 +216,21 @@ public sealed class ClockHandle
         return longest;
     }
 
-    private async Task<NomadClock> AdvanceToNextAsync(NomadClock clock, DateTimeOffset end, CancellationToken cancellationToken)
+    private ServiceRun Until(Func<Task<bool>> condition, TimeSpan? atMost, TimeSpan? pause)
     {
-        if (clock.Mode != "provider" || SharedTime.AdvanceOf(_link.TimeProvider) is not { } advance)
-        {
-            var body = new JsonObject { ["By"] = GoDurationText.Of(end - clock.Now), ["To"] = "next" };
-            return await _link.PostAsync<NomadClock>(Path + "/advance", body, cancellationToken);
-        }
-
-        var due = await _link.GetAsync<Due>(Path, cancellationToken);
-        var target = due.Next < end ? due.Next.Value : end;
-        advance(target > due.Now ? target - due.Now : TimeSpan.Zero);
-        return await SettleAsync(cancellationToken);
+        ArgumentNullException.ThrowIfNull(condition);
+        return new ServiceRun(_link, RunKind.Background, Longest(atMost), pause) { What = "the condition", IsDone = condition };
     }
 
-    private async Task<string> DescribeLastErrorAsync(CancellationToken cancellationToken)
+    private ServiceRun For(TimeSpan span, TimeSpan? pause)
     {
-        try
-        {
-            return await new RequestsHandle(_link).ListAsync(null, cancellationToken) is [.., { Status: 0 or >= 400 } last]
-                ? $"{Environment.NewLine}It gave up after the request {last}"
-                : "";
-        }
-        catch (NomadControlException)
-        {
-            // The journal is off. The failure of the service is reported without the request.
-            return "";
-        }
+        ArgumentOutOfRangeException.ThrowIfLessThan(span, TimeSpan.Zero);
+        return new ServiceRun(_link, RunKind.Background, span, pause) { What = "the end of the run" };
     }
 
-    private sealed record Due(DateTimeOffset Now, DateTimeOffset? Next);
+    private async Task<NomadClock> AdvanceInStepsAsync(ServiceRun run, CancellationToken cancellationToken)
+    {
+        await run.RunAsync(cancellationToken);
+        return await GetAsync(cancellationToken);
+    }
 }

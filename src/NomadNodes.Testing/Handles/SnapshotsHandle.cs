@@ -26,7 +26,7 @@ public sealed class SnapshotsHandle
     /// <exception cref="NomadControlException">The snapshot does not exist.</exception>
     public async Task RestoreAsync(string name, CancellationToken cancellationToken = default)
     {
-        await _link.SendAsync(HttpMethod.Post, PathOf(name) + "/restore", null, cancellationToken);
+        await _link.Clock.SetAsync(() => _link.SendAsync(HttpMethod.Post, PathOf(name) + "/restore", null, cancellationToken));
         await _reseeding.EnsureTokenAsync(_link, cancellationToken);
     }
 

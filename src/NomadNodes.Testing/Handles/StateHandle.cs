@@ -58,7 +58,7 @@ public sealed class StateHandle
             body["NomadVersion"] = options.NomadVersion;
         }
 
-        await _link.SendAsync(HttpMethod.Post, "/_emulator/reset", body, cancellationToken);
+        await _link.Clock.SetAsync(() => _link.SendAsync(HttpMethod.Post, "/_emulator/reset", body, cancellationToken));
         if (options.Seed is null)
         {
             await _reseeding.SeedAsync(_link, cancellationToken);

@@ -1,0 +1,76 @@
+namespace NomadNodes.Testing.Control;
+
+/// <summary>What the tested service shares with the cluster's clock: a provider and holds. This type is thread-safe.</summary>
+internal sealed class ServiceClock(ServerLink link)
+{
+    private readonly Lock _lock = new();
+    private volatile ClusterTimeProvider? _provider;
+    private int _restarts;
+
+    public ClockGate Gate { get; } = new(link.Patience);
+
+    public ServiceThreads Threads { get; } = new();
+
+    /// <summary>Gets the provider, or null if the test has not asked for it.</summary>
+    public ClusterTimeProvider? Provider => _provider;
+
+    /// <summary>Gets whether the fixture knows more of the service than the server does.</summary>
+    public bool IsInUse => _provider is not null || Gate.WasHeld;
+
+    public bool IsRestarting => Volatile.Read(ref _restarts) > 0;
+
+    public ClusterTimeProvider GetProvider()
+    {
+        lock (_lock)
+        {
+            // A TimeProvider is synchronous, so it needs its first reading here. Its background work belongs to no flow of the test.
+            using (ExecutionContext.SuppressFlow())
+            {
+                return _provider ??= Task.Run(CreateAsync).GetAwaiter().GetResult();
+            }
+        }
+
+        async Task<ClusterTimeProvider> CreateAsync() => new(link, Gate, Threads, await ClockReading.TakeForServiceAsync(link));
+    }
+
+    /// <summary>Makes a call that can set the clock, such as a reset.</summary>
+    public async Task SetAsync(Func<Task> call)
+    {
+        await Gate.TryChangeAsync(() => CallAndRenewAsync(call), obeysHolds: false);
+        _provider?.FireDue();
+    }
+
+    /// <summary>Makes a call that advances the clock, unless the clock is held. The timers do not fire yet.</summary>
+    public Task<bool> TryAdvanceAsync(Func<Task> call) => Gate.TryChangeAsync(() => CallAndRenewAsync(call), obeysHolds: true);
+
+    /// <summary>Reads the clock, which others may have changed. The timers do not fire yet.</summary>
+    public Task RenewAsync() =>
+        _provider is { } provider ? Gate.TryChangeAsync(provider.RenewAsync, obeysHolds: false) : Task.CompletedTask;
+
+    /// <summary>Lets runs wait for the server for as long as a restart takes.</summary>
+    public async Task DuringRestartAsync(Func<Task> restart)
+    {
+        Interlocked.Increment(ref _restarts);
+        try
+        {
+            await restart();
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _restarts);
+        }
+    }
+
+    private async Task CallAndRenewAsync(Func<Task> call)
+    {
+        try
+        {
+            await call();
+        }
+        finally
+        {
+            // A call that was cancelled has reached some time, too.
+            await (_provider?.RenewAsync() ?? Task.CompletedTask);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+namespace NomadNodes.Testing.Control;
+
+/// <summary>The response to a step: whether the service waits, and the clock afterwards.</summary>
+internal sealed record ServiceStep(bool Waiting, string Reason, DateTimeOffset Now, DateTimeOffset? Next)
+{
+    public const string Path = ClockReading.Path + "/step";
+
+    /// <summary>Gets the number of requests that the service has sent.</summary>
+    public long Requests { get; init; }
+
+    /// <summary>Gets a number that changes when a request of the service begins or ends, or when its stream has an event.</summary>
+    public long Activity { get; init; }
+
+    /// <summary>Gets the number of its blocked requests and event streams.</summary>
+    public int Watchers { get; init; }
+
+    public bool Polling { get; init; }
+
+    /// <summary>Gets whether no change of the cluster can wake the service.</summary>
+    public bool IsSilent => Watchers == 0 && !Polling;
+
+    public static ServiceStep Of(ClockReading clock) => new(Waiting: true, "", clock.Now, clock.Next);
+
+    public ServiceStep NotWaiting(string reason) => this with { Waiting = false, Reason = reason };
+}

@@ -1,0 +1,34 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+
+namespace NomadNodes.Testing.Control;
+
+/// <summary>
+/// Knows whether a thread runs code of the service. Compiling, or a busy machine, can stretch a few statements beyond any pause. The code
+/// of the service is each asynchronous flow that has used the clock, and what that flow has started. This type is thread-safe.
+/// </summary>
+internal sealed class ServiceThreads
+{
+    // A thread that waits in a call of the operating system looks like one that runs.
+    private static readonly TimeSpan LongestRun = TimeSpan.FromSeconds(5);
+
+    private static readonly AsyncLocal<ServiceThreads?> Flow = new(static change =>
+    {
+        change.PreviousValue?._entered.TryRemove(Thread.CurrentThread, out _);
+        change.CurrentValue?._entered[Thread.CurrentThread] = Stopwatch.GetTimestamp();
+    });
+
+    private readonly ConcurrentDictionary<Thread, long> _entered = new();
+
+    /// <summary>Gets whether another thread runs code of the service.</summary>
+    public bool IsAnyRunning => _entered.Any(static entry =>
+        entry.Key != Thread.CurrentThread
+        && (entry.Key.ThreadState & (System.Threading.ThreadState.WaitSleepJoin | System.Threading.ThreadState.Stopped)) == 0
+        && Stopwatch.GetElapsedTime(entry.Value) < LongestRun);
+
+    /// <summary>Stops counting the rest of the calling asynchronous method as code of a service.</summary>
+    public static void Unmark() => Flow.Value = null;
+
+    /// <summary>Counts the rest of the calling asynchronous method as code of the service.</summary>
+    public void Mark() => Flow.Value = this;
+}

@@ -1,0 +1,114 @@
+namespace NomadNodes.Testing.Control;
+
+/// <summary>
+/// The timers of the service. They fire one after another on the thread pool, ordered by time and then by the order in which they were
+/// set. Their times are those of <see cref="ClockReading.Elapsed"/>. This type is thread-safe.
+/// </summary>
+internal sealed class ServiceTimers
+{
+    private readonly Lock _lock = new();
+    private readonly SortedDictionary<(TimeSpan Due, long Order), Entry> _due = [];
+    private TimeSpan _reached;
+    private long _order;
+    private volatile int _fired;
+    private volatile bool _isFiring;
+    private Exception? _failure;
+
+    /// <summary>Gets the number of callbacks that have begun.</summary>
+    public int Fired => _fired;
+
+    public bool IsFiring => _isFiring;
+
+    /// <summary>Gets the time of the first timer, or null if none is set.</summary>
+    public TimeSpan? Next
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _due.Count == 0 ? null : _due.Keys.First().Due;
+            }
+        }
+    }
+
+    /// <summary>Returns, once, the first exception that a callback has thrown.</summary>
+    public Exception? TakeFailure() => Interlocked.Exchange(ref _failure, null);
+
+    /// <param name="timer">The timer, whose earlier time is forgotten.</param>
+    /// <param name="due">The new time, or null to stop the timer.</param>
+    /// <param name="period">The time between two calls, or zero or less for one call.</param>
+    public void Set(Entry timer, TimeSpan? due, TimeSpan period)
+    {
+        lock (_lock)
+        {
+            _due.Remove(timer.Key);
+            if (due is { } time)
+            {
+                (timer.Key, timer.Period) = ((time, ++_order), period);
+                _due.Add(timer.Key, timer);
+                FireUntil(_reached);
+            }
+        }
+    }
+
+    /// <summary>Lets the timers fire that are due by a time. Returns whether there are any.</summary>
+    public bool FireUntil(TimeSpan now)
+    {
+        lock (_lock)
+        {
+            _reached = now > _reached ? now : _reached;
+            var isAnyDue = Next <= _reached;
+            if (isAnyDue && !_isFiring)
+            {
+                _isFiring = true;
+                ThreadPool.UnsafeQueueUserWorkItem(static timers => timers.Fire(), this, preferLocal: false);
+            }
+
+            return isAnyDue;
+        }
+    }
+
+    private void Fire()
+    {
+        while (TakeDue() is { } timer)
+        {
+            try
+            {
+                timer.Callback();
+            }
+            catch (Exception error)
+            {
+                // It fails the test that advances the clock. Unhandled, it would end all tests.
+                Interlocked.CompareExchange(ref _failure, error, null);
+            }
+        }
+    }
+
+    private Entry? TakeDue()
+    {
+        lock (_lock)
+        {
+            if (!(Next <= _reached))
+            {
+                _isFiring = false;
+                return null;
+            }
+
+            var ((due, _), timer) = _due.First();
+            // Like a timer of the system, a late one does not make up for the periods that it has missed.
+            var period = timer.Period.Ticks;
+            Set(timer, period > 0 ? due + TimeSpan.FromTicks(period * (1 + ((_reached - due).Ticks / period))) : null, timer.Period);
+            _fired++;
+            return timer;
+        }
+    }
+
+    internal sealed class Entry(Action callback)
+    {
+        public Action Callback => callback;
+
+        public (TimeSpan Due, long Order) Key { get; set; }
+
+        public TimeSpan Period { get; set; }
+    }
+}

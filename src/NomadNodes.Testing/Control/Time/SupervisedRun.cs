@@ -1,0 +1,55 @@
+using NomadNodes.Testing.Handles;
+
+namespace NomadNodes.Testing.Control;
+
+/// <summary>Lets time pass, and ends at once if the task of the service fails.</summary>
+internal static class SupervisedRun
+{
+    /// <param name="link">The connection to the server.</param>
+    /// <param name="service">The running work of the service.</param>
+    /// <param name="run">The run.</param>
+    /// <param name="endsWithService">Whether the end of the task is the goal of the run. Otherwise, a cancelled task has failed.</param>
+    /// <param name="cancellationToken">A token that cancels the run.</param>
+    /// <exception cref="NomadAssertionException">The task has failed.</exception>
+    public static async Task RunAsync(
+        ServerLink link, Task service, ServiceRun run, bool endsWithService, CancellationToken cancellationToken)
+    {
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var steps = run.RunAsync(ending.Token);
+        await Task.WhenAny(service, steps);
+        var isOver = service.IsCompleted && (endsWithService || !service.IsCompletedSuccessfully);
+        if (isOver)
+        {
+            await ending.CancelAsync();
+        }
+
+        await steps.ConfigureAwait(isOver ? ConfigureAwaitOptions.SuppressThrowing : ConfigureAwaitOptions.None);
+        if (service.IsFaulted || (service.IsCanceled && !endsWithService))
+        {
+            try
+            {
+                await service;
+            }
+            catch (Exception failure)
+            {
+                var request = await DescribeLastErrorAsync(link, cancellationToken);
+                throw new NomadAssertionException($"The service has failed: {failure.Message}{request}", failure);
+            }
+        }
+    }
+
+    private static async Task<string> DescribeLastErrorAsync(ServerLink link, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await new RequestsHandle(link).ListAsync(null, cancellationToken) is [.., { Status: 0 or >= 400 } last]
+                ? $"{Environment.NewLine}It gave up after the request {last}"
+                : "";
+        }
+        catch (NomadControlException)
+        {
+            // The journal is off. The failure of the service is reported without the request.
+            return "";
+        }
+    }
+}

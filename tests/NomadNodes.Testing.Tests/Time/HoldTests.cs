@@ -1,0 +1,44 @@
+using Microsoft.Extensions.Time.Testing;
+using NomadNodes.Settings;
+using NomadNodes.Testing.Tests.Support;
+
+namespace NomadNodes.Testing.Tests.Time;
+
+public sealed class HoldTests
+{
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Clock_StandsStill_UntilTheHoldEnds(bool hasOwnProvider)
+    {
+        await using var nomad = await NomadServer.StartAsync(o =>
+            (o.Clock, o.TimeProvider) = hasOwnProvider ? (ClockMode.Real, new FakeTimeProvider()) : (ClockMode.Manual, null));
+        var time = nomad.Clock.Provider;
+        var start = time.GetUtcNow();
+        var (timeout, hold) = (Task.Delay(TimeSpan.FromSeconds(30), time), nomad.Clock.Hold());
+        // A run checks its condition now and then while it cannot advance.
+        var looked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var run = nomad.Clock.RunUntilAsync(() => Task.FromResult(!looked.TrySetResult() && timeout.IsCompleted));
+
+        await looked.Task;
+
+        Assert.Equal(start, time.GetUtcNow());
+        hold.Dispose();
+        hold.Dispose();
+        await run;
+    }
+
+    [Theory]
+    [InlineData(ClockMode.Manual)]
+    [InlineData(ClockMode.Real)]
+    public async Task Hold_ThatIsNeverReleased_IsNamedByItsLine(ClockMode mode)
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.Patience) = (mode, Timeouts.Short));
+        using var hold = nomad.Clock.Hold();
+        await nomad.Clock.SettleAsync();
+
+        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Clock.AdvanceAsync(TimeSpan.FromHours(1)));
+
+        Assert.Matches(@"It is held by Clock\.Hold\(\) at .*HoldTests\.cs:line \d+\. Dispose the hold\.", error.Message);
+    }
+}
