@@ -16,10 +16,7 @@ internal sealed class ServerLibrary
 
     internal ServerLibrary(string folder, params string[] settings)
     {
-        var context = new AssemblyLoadContext(folder);
-        context.Resolving += (_, name) =>
-            Path.Combine(folder, $"{name.Name}.dll") is var path && File.Exists(path) ? context.LoadFromAssemblyPath(path) : null;
-        var library = context.LoadFromAssemblyPath(Path.Combine(folder, "NomadNodes.Server.dll"));
+        var library = new FolderContext(folder).LoadFromAssemblyPath(Path.Combine(folder, "NomadNodes.Server.dll"));
 
         var bind = library.GetType("NomadNodes.Settings.SettingsBinder")!.GetMethod("Bind", [typeof(IConfiguration)])!;
         _settings = ((ITuple)bind.Invoke(null, [new ConfigurationBuilder().AddCommandLine(settings).Build()])!)[0]!;
@@ -31,5 +28,12 @@ internal sealed class ServerLibrary
     {
         var server = await (dynamic)_start.Invoke(null, [_settings, null, null])!;
         return ((IAsyncDisposable)server, (Uri)server.Address);
+    }
+
+    /// <summary>Prefers the assemblies of the folder to those of the benchmark.</summary>
+    private sealed class FolderContext(string folder) : AssemblyLoadContext(folder)
+    {
+        protected override Assembly? Load(AssemblyName assemblyName) =>
+            Path.Combine(Name!, $"{assemblyName.Name}.dll") is var path && File.Exists(path) ? LoadFromAssemblyPath(path) : null;
     }
 }
