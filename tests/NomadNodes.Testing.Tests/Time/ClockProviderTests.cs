@@ -132,6 +132,33 @@ public sealed class ClockProviderTests
     }
 
     [Fact]
+    public async Task Timers_OfOneTime_FireAfterTheReactionToEachOther_UpToALimit()
+    {
+        await using var nomad = await NomadServer.StartAsync(Manual);
+        var time = nomad.Clock.Provider;
+        var adding = AddLaterAsync();
+        var counting = CountLaterAsync();
+        var crowd = Task.WhenAll(Enumerable.Range(0, 2000).Select(_ => Task.Delay(Tick, time)));
+
+        await nomad.Clock.RunAsync(Task.WhenAll(adding, counting, crowd));
+
+        Assert.Equal(3, await counting);
+
+        async Task AddLaterAsync()
+        {
+            await Task.Delay(Tick, time);
+            await nomad.Nodes.AddAsync();
+            await nomad.Nodes.AddAsync(2);
+        }
+
+        async Task<int> CountLaterAsync()
+        {
+            await Task.Delay(Tick, time);
+            return (await nomad.Nodes.ListAsync()).Count;
+        }
+    }
+
+    [Fact]
     public async Task BlockingQuery_EndsBeforeTheTimeoutOfTheService()
     {
         await using var nomad = await NomadServer.StartAsync(Manual);

@@ -50,10 +50,10 @@ internal sealed class ClusterTimeProvider : TimeProvider
         return timer;
     }
 
-    /// <summary>Lets the timers fire that are due. Returns whether there are any.</summary>
-    public bool FireDue()
+    /// <summary>Lets the timers fire that are due, or only the first of them. Returns whether there are any.</summary>
+    public bool FireDue(bool onlyFirst = false)
     {
-        var isAnyDue = Timers.FireUntil(Read().Elapsed);
+        var isAnyDue = Timers.FireUntil(Read().Elapsed, onlyFirst);
         SetAlarm();
         return isAnyDue;
     }

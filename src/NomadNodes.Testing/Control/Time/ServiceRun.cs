@@ -10,6 +10,9 @@ namespace NomadNodes.Testing.Control;
 /// <param name="pause">The real time that the service gets in unclear cases, or null for the default.</param>
 internal sealed class ServiceRun(ServerLink link, RunKind kind, TimeSpan span, TimeSpan? pause = null)
 {
+    // Each costs a pause, so further timers of the same time fire together.
+    private const int MostTimersInTurn = 20;
+
     private static readonly TimeSpan UsualPause = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan BackgroundSilence = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(10);
@@ -18,6 +21,7 @@ internal sealed class ServiceRun(ServerLink link, RunKind kind, TimeSpan span, T
     private readonly Stopwatch _sinceAdvance = Stopwatch.StartNew();
     private Parts? _parts;
     private bool _knowsTime;
+    private int _turnsAtThisTime;
     private DateTimeOffset _now;
     private TimeSpan _passed;
 
@@ -103,8 +107,8 @@ internal sealed class ServiceRun(ServerLink link, RunKind kind, TimeSpan span, T
             throw new NomadAssertionException($"The callback of a timer has failed: {failure.Message}", failure);
         }
 
-        // The timers of a time fire when the service has reacted to the cluster's events of that time.
-        if (step.Waiting && _clock.Provider?.FireDue() is true)
+        // A timer fires when the service has reacted to the cluster's events, and to the earlier timers, of its time.
+        if (step.Waiting && _clock.Provider?.FireDue(onlyFirst: ++_turnsAtThisTime < MostTimersInTurn) is true)
         {
             step = step.NotWaiting("A timer of the service is due again and again.");
         }
@@ -189,6 +193,7 @@ internal sealed class ServiceRun(ServerLink link, RunKind kind, TimeSpan span, T
         if (step.Waiting && step.Now != _now)
         {
             (_passed, _now) = (step.Now > _now ? _passed + (step.Now - _now) : _passed, step.Now);
+            _turnsAtThisTime = 0;
             _sinceAdvance.Restart();
         }
     }

@@ -8,7 +8,8 @@ internal sealed class ServiceTimers
 {
     private readonly Lock _lock = new();
     private readonly SortedDictionary<(TimeSpan Due, long Order), Entry> _due = [];
-    private TimeSpan _reached;
+    // The timers up to this place in the order can fire.
+    private (TimeSpan Due, long Order) _reached;
     private long _order;
     private volatile int _fired;
     private volatile bool _isFiring;
@@ -31,6 +32,8 @@ internal sealed class ServiceTimers
         }
     }
 
+    private bool IsAnyReleased => _due.Count > 0 && _due.Keys.First().CompareTo(_reached) <= 0;
+
     /// <summary>Returns, once, the first exception that a callback has thrown.</summary>
     public Exception? TakeFailure() => Interlocked.Exchange(ref _failure, null);
 
@@ -46,25 +49,32 @@ internal sealed class ServiceTimers
             {
                 (timer.Key, timer.Period) = ((time, ++_order), period);
                 _due.Add(timer.Key, timer);
-                FireUntil(_reached);
+                BeginFiring();
             }
         }
     }
 
     /// <summary>Lets the timers fire that are due by a time. Returns whether there are any.</summary>
-    public bool FireUntil(TimeSpan now)
+    /// <param name="now">The time.</param>
+    /// <param name="onlyFirst">Whether further ones wait for the next call.</param>
+    public bool FireUntil(TimeSpan now, bool onlyFirst)
     {
         lock (_lock)
         {
-            _reached = now > _reached ? now : _reached;
-            var isAnyDue = Next <= _reached;
-            if (isAnyDue && !_isFiring)
-            {
-                _isFiring = true;
-                ThreadPool.UnsafeQueueUserWorkItem(static timers => timers.Fire(), this, preferLocal: false);
-            }
+            var isSecondDue = onlyFirst && _due.Keys.Skip(1).Take(1).Any(key => key.Due <= now);
+            var reached = isSecondDue ? _due.Keys.First() : (now, long.MaxValue);
+            _reached = reached.CompareTo(_reached) > 0 ? reached : _reached;
+            BeginFiring();
+            return IsAnyReleased;
+        }
+    }
 
-            return isAnyDue;
+    private void BeginFiring()
+    {
+        if (IsAnyReleased && !_isFiring)
+        {
+            _isFiring = true;
+            ThreadPool.UnsafeQueueUserWorkItem(static timers => timers.Fire(), this, preferLocal: false);
         }
     }
 
@@ -88,7 +98,7 @@ internal sealed class ServiceTimers
     {
         lock (_lock)
         {
-            if (!(Next <= _reached))
+            if (!IsAnyReleased)
             {
                 _isFiring = false;
                 return null;
@@ -97,7 +107,7 @@ internal sealed class ServiceTimers
             var ((due, _), timer) = _due.First();
             // Like a timer of the system, a late one does not make up for the periods that it has missed.
             var period = timer.Period.Ticks;
-            Set(timer, period > 0 ? due + TimeSpan.FromTicks(period * (1 + ((_reached - due).Ticks / period))) : null, timer.Period);
+            Set(timer, period > 0 ? due + TimeSpan.FromTicks(period * (1 + ((_reached.Due - due).Ticks / period))) : null, timer.Period);
             _fired++;
             return timer;
         }

@@ -9,10 +9,12 @@ namespace NomadNodes.Hosting;
 /// <summary>
 /// Makes requests independent of the speed of the simulation. A clock that follows another provider catches up before a request. With a
 /// manual clock, the response to a write waits until the simulation has nothing left to do, so the next request always finds the same
-/// state and the same generated IDs.
+/// state and the same generated IDs. So do the requests of a service that the write has woken.
 /// </summary>
 internal sealed class SimulationMiddleware(ClusterLifecycle cluster, SimulatedClock clock, ReleasedRequests released) : IMiddleware
 {
+    private int _writes;
+
     public Task InvokeAsync(HttpContext context, RequestDelegate next) =>
         cluster is { Started.IsCompleted: true, Follower: null } ? RunAsync(context, next) : CatchUpAndRunAsync(context, next);
 
@@ -30,16 +32,34 @@ internal sealed class SimulationMiddleware(ClusterLifecycle cluster, SimulatedCl
     }
 
     private Task RunAsync(HttpContext context, RequestDelegate next) =>
-        clock.Mode is ClockMode.Manual && !ClassifiedRequest.Of(context).IsRead ? WriteAndSettleAsync(context, next) : next(context);
+        clock.Mode is ClockMode.Manual ? RunInOrderAsync(context, ClassifiedRequest.Of(context), next) : next(context);
+
+    private async Task RunInOrderAsync(HttpContext context, ClassifiedRequest request, RequestDelegate next)
+    {
+        if (request.IsOfClient && Volatile.Read(ref _writes) > 0)
+        {
+            await cluster.SettleAsync(CancellationToken.None);
+        }
+
+        await (request.IsRead ? next(context) : WriteAndSettleAsync(context, next));
+    }
 
     private async Task WriteAndSettleAsync(HttpContext context, RequestDelegate next)
     {
-        context.Response.OnStarting(() => SettleAsync(context));
-        await next(context);
-        // A fault rule can close the connection without a response.
-        if (!context.Response.HasStarted)
+        Interlocked.Increment(ref _writes);
+        try
         {
-            await SettleAsync(context);
+            context.Response.OnStarting(() => SettleAsync(context));
+            await next(context);
+            // A fault rule can close the connection without a response.
+            if (!context.Response.HasStarted)
+            {
+                await SettleAsync(context);
+            }
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _writes);
         }
     }
 

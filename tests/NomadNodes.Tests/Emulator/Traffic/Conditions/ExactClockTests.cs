@@ -6,6 +6,11 @@ namespace NomadNodes.Tests.Emulator;
 /// <summary>With a manual clock, nothing that a request causes happens at a time that depends on the machine.</summary>
 public sealed class ExactClockTests : IAsyncLifetime
 {
+    private const string Job = """
+        {"Job": {"ID": "web", "Datacenters": ["*"], "TaskGroups": [{"Name": "g", "Count": 500,
+          "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}, "Resources": {"CPU": 20, "MemoryMB": 10}}]}]}}
+        """;
+
     private TroubledServer _server = null!;
 
     public async Task InitializeAsync() => _server = await TroubledServer.StartAsync();
@@ -67,16 +72,26 @@ public sealed class ExactClockTests : IAsyncLifetime
     {
         await _server.Control.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 50}""");
         await _server.Control.SendOkAsync("PUT", "/_emulator/faults", """{"AfterWrite": true, "Drop": true, "Count": 1}""");
-        const string Job = """
-            {"Job": {"ID": "web", "Datacenters": ["*"], "TaskGroups": [{"Name": "g", "Count": 500,
-              "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "x"}, "Resources": {"CPU": 20, "MemoryMB": 10}}]}]}}
-            """;
         using var connection = new RawHttp(_server.Port);
 
         connection.SendText($"PUT /v1/jobs HTTP/1.1\r\nHost: localhost\r\nContent-Length: {Job.Length}\r\n\r\n{Job}");
         await TroubledServer.AssertClosedAsync(connection);
 
         Assert.Equal(500, _server.Control.Cluster.Store.Current.Allocs.Count);
+    }
+
+    [Fact]
+    public async Task Service_ThatAWriteWakes_FindsItsConsequences()
+    {
+        await _server.SetStatusAsync("down");
+        await _server.Control.SendOkAsync("PUT", "/v1/jobs", Job);
+        var watch = await _server.WatchAsync();
+
+        var write = _server.Control.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 50}""");
+        await watch;
+
+        Assert.Equal(500, (await _server.GetAsync("/v1/job/web/allocations")).Json.GetArrayLength());
+        await write;
     }
 
     [Theory]
