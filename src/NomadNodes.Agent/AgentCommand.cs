@@ -77,7 +77,7 @@ internal static partial class AgentCommand
         Print(AgentOutput.AfterTheStart(plan, app));
         var log = app.CreateLog("nomad");
         LogLeadership(log);
-        ready.Write(app.Address);
+        ready.Write(app.ClientAddress);
         // The server stops by itself only if a restart fails. Disposing it then throws the reason.
         var signal = await stop.Received.WaitAsync(app.Stopping);
         ready.Dispose();

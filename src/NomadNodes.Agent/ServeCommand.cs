@@ -29,7 +29,7 @@ internal static class ServeCommand
             await using var app = await ProgramHost.StartAsync(settings);
             using var memory = new IdleMemory(TimeProvider.System);
             Console.WriteLine(StartBanner.Of(app));
-            ready.Write(app.Address);
+            ready.Write(app.ClientAddress);
             await ((Task)stop.Received).WaitAsync(app.Stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             ready.Dispose();
             Console.WriteLine("Stopping.");

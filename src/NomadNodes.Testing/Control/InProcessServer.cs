@@ -12,7 +12,7 @@ internal static class InProcessServer
             () => ServerApp.StartAsync(new ServerAppOptions { Settings = settings, ClusterTime = options.TimeProvider, Log = options.Log }),
             CancellationToken.None);
         var controlToken = settings.Control.Token.Length == 0 ? null : settings.Control.Token;
-        var link = new ServerLink(new LinkTarget(app.Address, ControlToken: controlToken) { IsInProcess = true })
+        var link = new ServerLink(new LinkTarget(app.ClientAddress, ControlToken: controlToken) { IsInProcess = true })
         {
             Patience = options.Patience,
             TimeProvider = options.TimeProvider,

@@ -20,7 +20,10 @@ public sealed class ServerApp : IAsyncDisposable
         _host = host;
         _stop = new Lazy<Task>(() => host.DisposeAsync().AsTask());
         Settings = settings;
-        Address = host.Services.GetRequiredService<ServerAddress>().Value;
+        var address = host.Services.GetRequiredService<ServerAddress>();
+        Address = address.Value;
+        // A server that listens on [::] also accepts IPv4, and containers often have no IPv6.
+        ClientAddress = address.For("127.0.0.1");
         IsFromSeed = Cluster.Get<StateOpener>().IsFromSeed;
     }
 
@@ -28,6 +31,12 @@ public sealed class ServerApp : IAsyncDisposable
 
     /// <summary>Gets the address on which the server listens, including the actual port.</summary>
     public Uri Address { get; }
+
+    /// <summary>
+    /// Gets the address for clients on this machine. It is <see cref="Address"/>, with 127.0.0.1 in place of 0.0.0.0 and [::], to which
+    /// many clients cannot connect.
+    /// </summary>
+    public Uri ClientAddress { get; }
 
     /// <summary>Gets the current number of nodes.</summary>
     public int NodeCount => Cluster.Store.Current.Nodes.Count;

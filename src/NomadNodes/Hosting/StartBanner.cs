@@ -11,15 +11,20 @@ public static class StartBanner
         var settings = app.Settings;
         var lines = new List<string>
         {
-            $"NomadNodes {ProductVersion.Text} answers at {app.Address.ToString().TrimEnd('/')}",
+            $"NomadNodes {ProductVersion.Text} answers at {app.ClientAddress.ToString().TrimEnd('/')}",
             $"  data     {DescribeData(app)}",
-            $"  nodes    {app.Address}v1/nodes",
+            $"  nodes    {app.ClientAddress}v1/nodes",
             $"  control  {DescribeControl(app)}",
             settings.Control.Access is not ControlAccess.Off
-                ? $"  browser  {app.Address}_emulator/ui/ shows the cluster"
-                : $"  browser  {app.Address} has a link to the API description",
+                ? $"  browser  {app.ClientAddress}_emulator/ui/ shows the cluster"
+                : $"  browser  {app.ClientAddress} has a link to the API description",
             $"  edition  {settings.Edition.ToString().ToLowerInvariant()}, ACLs {(settings.Acl.Enabled ? "on" : "off")}",
         };
+        if (app.Address != app.ClientAddress)
+        {
+            lines.Add($"  listens  on all addresses of this machine ({app.Address.Host})");
+        }
+
         if (EmulatedVersion.Parse(settings.NomadVersion) is { Api: not ApiVersion.Default } older)
         {
             lines.Add($"  version  nodes and node pools respond as Nomad {older.Label}, everything else as {EmulatedVersion.DefaultText}");
@@ -72,11 +77,12 @@ public static class StartBanner
     {
         var control = app.Settings.Control;
         var token = control.Token.Length > 0 ? ", with X-Emulator-Token" : "";
+        var reached = app.Address == app.ClientAddress ? "this address" : "this port";
         return control.Access switch
         {
             ControlAccess.Off => "off",
-            ControlAccess.Any => $"{app.Address}_emulator (open to ANY machine that reaches this address{token})",
-            _ => $"{app.Address}_emulator (for this machine only{token})",
+            ControlAccess.Any => $"{app.ClientAddress}_emulator (open to ANY machine that reaches {reached}{token})",
+            _ => $"{app.ClientAddress}_emulator (for this machine only{token})",
         };
     }
 }

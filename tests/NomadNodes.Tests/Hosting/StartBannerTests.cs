@@ -34,6 +34,32 @@ public sealed class StartBannerTests
     }
 
     [Theory]
+    [InlineData("0.0.0.0", "0.0.0.0")]
+    [InlineData("::", "[::]")]
+    public async Task Links_Work_IfTheServerListensOnAllAddresses(string address, string shown)
+    {
+        await using var app = await ServerApp.StartAsync(InMemory with
+        {
+            Http = InMemory.Http with { Address = address },
+            Control = new ControlSettings { Access = ControlAccess.Any },
+        });
+        using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+
+        var links = StartBanner.Of(app).Split().Where(word => word.StartsWith("http:", StringComparison.Ordinal)).ToList();
+
+        Assert.Equal(4, links.Count);
+        foreach (var link in links.Select(link => new Uri(link)))
+        {
+            Assert.Equal("127.0.0.1", link.Host);
+            using var response = await client.GetAsync(link);
+            Assert.True(response.IsSuccessStatusCode, $"{link}: {response.StatusCode}");
+        }
+
+        Assert.Contains($"  listens  on all addresses of this machine ({shown})", Lines(app));
+        Assert.Contains("open to ANY machine that reaches this port", StartBanner.Of(app), StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData(ControlAccess.Any, "", "/_emulator (open to ANY machine that reaches this address)")]
     [InlineData(ControlAccess.Any, "secret", "/_emulator (open to ANY machine that reaches this address, with X-Emulator-Token)")]
     [InlineData(ControlAccess.Loopback, "secret", "/_emulator (for this machine only, with X-Emulator-Token)")]

@@ -1,0 +1,23 @@
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Processes;
+
+public sealed class AllAddressesTests : IDisposable
+{
+    private readonly AgentDirectory _directory = new();
+
+    [Theory]
+    [InlineData("--Data:Directory=")]
+    [InlineData("agent", "-dev")]
+    public async Task ReadyFile_HasAnAddressForClients_IfTheServerListensOnAllAddresses(params string[] command)
+    {
+        var path = Path.Combine(_directory.Path, "ready");
+        using var agent = AgentProcess.Launch(_directory, [.. command, "-ready-file", path, "--Http:Address=0.0.0.0", "--Http:Port=0"]);
+
+        await Timeouts.WaitUntilAsync(() => File.Exists(path));
+
+        Assert.StartsWith("http://127.0.0.1:", await File.ReadAllTextAsync(path), StringComparison.Ordinal);
+    }
+
+    public void Dispose() => _directory.Dispose();
+}
