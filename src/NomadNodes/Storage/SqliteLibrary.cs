@@ -17,6 +17,23 @@ internal static class SqliteLibrary
     /// <summary>Loads the library, if necessary, and returns its version.</summary>
     internal static Version Load() => Loaded.Value;
 
+    /// <summary>Loads the library for a data directory.</summary>
+    /// <exception cref="StorageException">The library cannot be loaded, or it is too old.</exception>
+    internal static void Require(string directory)
+    {
+        try
+        {
+            if (Load() < Lowest)
+            {
+                throw StorageFailures.OldSqlite(directory, Load());
+            }
+        }
+        catch (Exception e) when (e.GetBaseException() is DllNotFoundException cause)
+        {
+            throw StorageFailures.NoSqlite(directory, cause);
+        }
+    }
+
     /// <summary>Earlier versions can lose writes that are made during a checkpoint: https://sqlite.org/wal.html#walresetbug.</summary>
     internal static bool CanWriteDuringCheckpoint(Version version) => version >= new Version(3, 51, 3);
 

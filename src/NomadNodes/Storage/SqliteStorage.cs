@@ -79,8 +79,8 @@ internal sealed class SqliteStorage : IStateStorage
     internal static SqliteStorage Open(SqliteStorageOptions options, ILogger log)
     {
         ProviderCheck.Run(options.Directory);
-        var version = SqliteLibrary.Load();
-        return version >= SqliteLibrary.Lowest ? new(options, log) : throw StorageFailures.OldSqlite(options.Directory, version);
+        SqliteLibrary.Require(options.Directory);
+        return new(options, log);
     }
 
     public StoredState Load()

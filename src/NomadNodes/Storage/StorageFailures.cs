@@ -25,6 +25,15 @@ internal static class StorageFailures
         $"The data directory '{directory}' cannot be used: this process has SQLite {found}, and the server needs {SqliteLibrary.Lowest}. "
         + "Update the SQLite of the project that starts the server, or leave Data:Directory empty to keep the data in memory.");
 
+    /// <summary>On Linux, the message of the cause has a line for each place that was searched, with the reason of the loader.</summary>
+    internal static StorageException NoSqlite(string directory, DllNotFoundException cause) => new(
+        $"The data directory '{directory}' cannot be used: "
+        + (cause.Message.Contains("GLIBC_", StringComparison.Ordinal)
+            ? "SQLite needs glibc 2.34 or later, and this system has an older one. Use a newer system or the container image, "
+            : $"SQLite cannot be loaded ({cause.Message.ReplaceLineEndings(" ").Trim()}). Install the server again, ")
+        + "or leave Data:Directory empty (--Data:Directory=) to keep the data in memory.",
+        cause);
+
     internal static StorageException CannotWrite(string directory, Exception cause) => new(
         $"The data directory '{directory}' cannot be written: {cause.Message} " +
         "Make room or give the server's user the right to write there, then start it again; nothing was changed.",
