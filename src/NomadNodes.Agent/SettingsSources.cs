@@ -87,7 +87,11 @@ internal static class SettingsSources
 
             if (++i == args.Length || IsSetting(args[i]))
             {
-                return $"{args[i - 1]}: the value is missing. Write {args[i - 1]} VALUE.";
+                // Windows PowerShell drops an empty argument.
+                var empty = NameOf(args[i - 1]).Equals("Data:Directory", StringComparison.OrdinalIgnoreCase)
+                    ? $", or {args[i - 1]}= to keep the data in memory"
+                    : "";
+                return $"{args[i - 1]}: the value is missing. Write {args[i - 1]} VALUE{empty}.";
             }
         }
 

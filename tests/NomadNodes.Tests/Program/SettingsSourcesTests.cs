@@ -121,6 +121,9 @@ public sealed class SettingsSourcesTests : IDisposable
     [InlineData("serve: is not a setting. Write --Key value, as in --Http:Port 4700.", "serve")]
     [InlineData("4700: is not a setting. Write --Key value, as in --Http:Port 4700.", "--Http:Port", "1", "4700")]
     [InlineData("--Http:Port: the value is missing. Write --Http:Port VALUE.", "--Http:Port")]
+    [InlineData(
+        "--Data:Directory: the value is missing. Write --Data:Directory VALUE, or --Data:Directory= to keep the data in memory.",
+        "--Data:Directory")]
     [InlineData("--Seed: the value is missing. Write --Seed VALUE.", "--Http:Port=1", "--Seed")]
     [InlineData("--Acl:Enabled: the value is missing. Write --Acl:Enabled VALUE.", "--Acl:Enabled", "--Http:Port", "1")]
     public void WrongArgument_IsAnError_ThatSaysWhatToWrite(string error, params string[] args)

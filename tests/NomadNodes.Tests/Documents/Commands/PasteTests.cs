@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace NomadNodes.Tests.Documents.Commands;
 
-/// <summary>Every block of commands can be pasted into bash and zsh as it stands.</summary>
+/// <summary>Every block of commands can be pasted into bash and zsh as it stands, and avoids what PowerShell reads otherwise.</summary>
 public sealed partial class PasteTests
 {
     public static TheoryData<string> Pages => [.. CommandPage.All.Where(page => page.Blocks.Count > 0).Select(page => page.Name)];
@@ -20,8 +20,10 @@ public sealed partial class PasteTests
     [InlineData("curl http://localhost:4646/v1/nodes?pretty")]
     [InlineData("curl \"http://localhost:4646/v1/nodes\"   # the nodes")]
     [InlineData("# the nodes")]
+    [InlineData("nomadnodes --Data:Directory \"\"")]
     [InlineData("echo \"stop!\"")]
-    [InlineData("curl -X PUT \"http://localhost:4646/_emulator/state\" -d @state.json")]
+    [InlineData("curl -X PUT \"http://localhost:4646/_emulator/state\" -d \"@state.json\"")]
+    [InlineData("curl -X PUT \"http://localhost:4646/_emulator/state\" --data-binary @state.json")]
     [InlineData("curl -N --max-time 60 \"http://localhost:4646/v1/event/stream\"")]
     [InlineData("curl \"http://localhost:4646/v1/nodes?index=21\"")]
     [InlineData("dotnet run --project src/NomadNodes.Agent\ncurl \"http://localhost:4646/v1/nodes\"")]
@@ -42,7 +44,17 @@ public sealed partial class PasteTests
                 yield return $"{line}: has an exclamation mark in double quotes, which an interactive shell expands.";
             }
 
-            if (line.Contains("-d @", StringComparison.Ordinal))
+            if (Quoted().Matches(line).Any(match => match.Length == 2 && line[..match.Index].EndsWith(' ')))
+            {
+                yield return $"{line}: has an empty argument, which Windows PowerShell drops. Write --Key= for an empty value.";
+            }
+
+            if (Quoted().Replace(line, "q").Contains(" @", StringComparison.Ordinal))
+            {
+                yield return $"{line}: has an @ outside quotes, which is an operator in PowerShell.";
+            }
+
+            if (line.Replace("\"", "", StringComparison.Ordinal).Contains("-d @", StringComparison.Ordinal))
             {
                 yield return $"{line}: changes the file. Use --data-binary.";
             }
