@@ -89,6 +89,9 @@ public static class NomadNodesResourceBuilderExtensions
     /// Sets the environment variables with which Nomad's clients find the server: NOMAD_ADDR, and NOMAD_TOKEN and NOMAD_REGION if they have
     /// a value. They are not set in a deployment, where the service uses a real cluster.
     /// </summary>
+    /// <remarks>
+    /// Use it for services that run on the machine of the AppHost. It is not tested with containers, which may not reach the server.
+    /// </remarks>
     /// <param name="builder">The service that uses the server.</param>
     /// <param name="nomad">The server.</param>
     public static IResourceBuilder<TDestination> WithReference<TDestination>(
@@ -110,7 +113,7 @@ public static class NomadNodesResourceBuilderExtensions
                 context.EnvironmentVariables[name] = value;
             }
 
-            // Containers reach the AppHost by another address, which Aspire knows.
+            // A reference to the endpoint, which Aspire resolves for each service.
             context.EnvironmentVariables["NOMAD_ADDR"] = nomad.Resource.Endpoint;
         });
     }
