@@ -12,6 +12,7 @@ permissions:
 env:
   DOTNET_CLI_TELEMETRY_OPTOUT: 1
   DOTNET_NOLOGO: 1
+  StrictBuild: true
 
 jobs:
   linux:
@@ -58,3 +59,22 @@ jobs:
           name: test-results-${{ matrix.os }}
           path: artifacts/test-results
           if-no-files-found: ignore
+
+  container:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Start the server, and wait until it is healthy
+        run: docker compose up --build --wait --wait-timeout 60
+      - name: Ask for the nodes of the demo cluster
+        run: curl --fail --silent --show-error --max-time 30 http://localhost:4646/v1/nodes | jq --exit-status --slurp '.[0] | length == 12'
+      - if: failure()
+        run: docker compose logs
+      - if: always()
+        run: docker compose down --volumes
+      - name: Run the compose sample
+        working-directory: samples/compose
+        run: docker compose up --build --exit-code-from check

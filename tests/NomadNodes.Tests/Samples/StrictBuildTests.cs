@@ -1,0 +1,37 @@
+using System.Text.Json.Nodes;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Samples;
+
+/// <summary>Our CI runs the analyzers and fails on a warning. The builds of users do neither.</summary>
+public sealed class StrictBuildTests
+{
+    private static readonly string[] Switches = ["RunAnalyzersDuringBuild", "TreatWarningsAsErrors"];
+
+    [ToolsTheory("sh", "dotnet")]
+    [InlineData("", "", true, "false")]
+    [InlineData("true", "", true, "true")]
+    [InlineData("true", "", false, "false")]
+    [InlineData("true", "false", true, "false")]
+    [InlineData("", "true", false, "true")]
+    public async Task Build_IsStrict_InOurCiOrOnRequest(string ci, string strictBuild, bool startsInRepository, string expected)
+    {
+        var (code, output) = await SampleRun.RunAsync(
+            startsInRepository ? Repository.Root : Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Repository.Root))!,
+            new Dictionary<string, string> { ["CI"] = ci, ["StrictBuild"] = strictBuild },
+            "dotnet",
+            "msbuild",
+            Repository.PathOf("src", "NomadNodes.Filtering"),
+            $"-getProperty:{string.Join(',', Switches)}");
+
+        Assert.True(code == 0, output);
+        Assert.All(Switches, name => Assert.Equal(expected, (string?)JsonNode.Parse(output)!["Properties"]![name]));
+    }
+
+    [Fact]
+    public void Ci_IsStrict()
+    {
+        Assert.Contains("export CI=true", File.ReadLines(Repository.PathOf(".ci", "run")));
+        Assert.Contains("  StrictBuild: true", File.ReadLines(Repository.PathOf(".github", "workflows", "ci.yml")));
+    }
+}
