@@ -17,12 +17,13 @@ public sealed class WorkflowSampleTests : IDisposable
     private static readonly IReadOnlyDictionary<string, string> Steps = WorkflowSteps.Read(Workflow);
 
     private readonly DirectoryInfo _workspace = Directory.CreateTempSubdirectory("nomadnodes-workflow-");
+    private readonly DirectoryInfo _temp = Directory.CreateTempSubdirectory("nomadnodes-runner-");
     private readonly int _port = FreePorts.Take(1)[0];
 
     public WorkflowSampleTests()
     {
         Directory.CreateSymbolicLink(Path.Combine(_workspace.FullName, "nomadnodes"), Repository.Root);
-        Directory.CreateSymbolicLink(Path.Combine(_workspace.FullName, "server"), PublishedAgent.Folder);
+        Directory.CreateSymbolicLink(Path.Combine(_temp.FullName, "nomadnodes-server"), PublishedAgent.Folder);
     }
 
     [ToolsFact("bash", "curl", "timeout")]
@@ -48,6 +49,7 @@ public sealed class WorkflowSampleTests : IDisposable
             outcome => outcome.Output.Contains(
                 string.Create(CultureInfo.InvariantCulture, $"answers at http://127.0.0.1:{_port}\n"),
                 StringComparison.Ordinal));
+        Assert.Empty(_workspace.EnumerateFileSystemInfos());
     }
 
     /// <summary>The fixture has already executed this step.</summary>
@@ -56,12 +58,17 @@ public sealed class WorkflowSampleTests : IDisposable
     {
         var workflow = File.ReadAllText(Workflow);
 
-        Assert.Equal("dotnet publish src/NomadNodes.Agent -c Release -o ../server", Steps[Build]);
-        Assert.Matches($@"- name: {Build}\s+working-directory: nomadnodes\s", workflow);
+        Assert.Equal("dotnet publish src/NomadNodes.Agent -c Release -p:StrictBuild=false -o ../nomadnodes-server", Steps[Build]);
+        Assert.Matches(Build + @"\s+working-directory: \$\{\{ runner.temp }}/nomadnodes\s", workflow);
+        Assert.Contains("path: ${{ runner.temp }}/nomadnodes-server", workflow, StringComparison.Ordinal);
         Assert.Contains("global-json-file: nomadnodes/global.json", workflow, StringComparison.Ordinal);
     }
 
-    public void Dispose() => _workspace.Delete(recursive: true);
+    public void Dispose()
+    {
+        _workspace.Delete(recursive: true);
+        _temp.Delete(recursive: true);
+    }
 
     /// <summary>Uses a free port, because other tests run on the same machine.</summary>
     private async Task<(string Step, int Code, string Output)> RunAsync(string step)
@@ -69,6 +76,7 @@ public sealed class WorkflowSampleTests : IDisposable
         var environment = new Dictionary<string, string>(PublishedAgent.RuntimeEnvironment)
         {
             ["NOMAD_ADDR"] = OnTestPort("http://127.0.0.1:4646"),
+            ["RUNNER_TEMP"] = _temp.FullName,
         };
         var (code, output) = await SampleRun.RunAsync(
             _workspace.FullName, environment, "bash", "-e", "-o", "pipefail", "-c", OnTestPort(Steps[step]));
