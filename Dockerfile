@@ -1,16 +1,32 @@
-# Needs Docker 25 or later, for --start-interval.
-# The image's own steps are in build/image-steps.sh, which CI runs too, where no container engine is.
-FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+# The SDK runs on the machine that builds, and compiles for the processor of the image.
+FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+ARG TARGETARCH
+ENV DOTNET_CLI_TELEMETRY_OPTOUT=1
+# The compilers end before profiling can make them faster.
+ENV DOTNET_TieredPGO=0
 WORKDIR /source
-COPY . .
-RUN build/image-steps.sh /image
 
-# It has no shell and no package manager: the program checks its own health (nomadnodes probe), and folders with an owner come from the build stage. The user 1654 has no privileges.
+# The packages have a separate layer, which is built again only when one of these files changes.
+COPY global.json Directory.Build.props Directory.Build.targets Directory.Packages.props ./
+COPY src/Package.props src/
+COPY src/NomadNodes/*.csproj src/NomadNodes/
+COPY src/NomadNodes.Agent/*.csproj src/NomadNodes.Agent/
+COPY src/NomadNodes.Filtering/*.csproj src/NomadNodes.Filtering/
+COPY src/NomadNodes.Records/*.csproj src/NomadNodes.Records/
+RUN dotnet restore src/NomadNodes.Agent -a $TARGETARCH
+
+# .dockerignore selects the files. The image's user must be able to read them, whatever the umask of the clone is.
+COPY . .
+RUN dotnet publish src/NomadNodes.Agent -c Release -a $TARGETARCH --no-restore -o image/app \
+    && mkdir image/data image/seeds \
+    && chmod -R a+rX,go-w image
+
+# This image has no shell, so the program checks its own health, and the folders come from the build stage.
 # Only the variant "extra" has the time zones, which periodic jobs need.
 FROM mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled-extra
-COPY --from=build /image/app /app
-COPY --from=build --chown=1654:1654 /image/data /data
-COPY --from=build /image/seeds /seeds
+COPY --from=build /source/image/app /app
+COPY --from=build --chown=1654:1654 /source/image/data /data
+COPY --from=build /source/image/seeds /seeds
 ENV NOMADNODES_Http__Address=0.0.0.0
 ENV NOMADNODES_Http__Port=4646
 ENV NOMADNODES_Data__Directory=/data
@@ -20,6 +36,6 @@ USER 1654
 WORKDIR /app
 VOLUME /data
 EXPOSE 4646
-HEALTHCHECK --interval=10s --timeout=6s --start-period=10s --start-interval=250ms --retries=3 \
+HEALTHCHECK --interval=10s --timeout=6s --start-period=10s --retries=3 \
     CMD ["/app/nomadnodes", "probe"]
 ENTRYPOINT ["/app/nomadnodes"]

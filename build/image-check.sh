@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Runs what the image runs, without a container engine: its steps into a scratch folder, then the server from there with the image's environment,
-# as a user without rights, over a data folder of its own; asks it whether it is well as the image's health check does, and stops it.
+# Follows the Dockerfile without a container engine, in a scratch folder. Then runs the server from there with the image's environment,
+# as a user without rights, checks its health as the image does, and stops it.
 set -euo pipefail
+shopt -s extglob
 cd "$(dirname "$0")/.."
 readonly nobody=65534
 scratch=$(mktemp -d)
@@ -19,8 +20,42 @@ cleanup() {
 }
 trap cleanup EXIT
 chmod 755 "$scratch"
+mkdir -m 755 "$scratch"/{context,build,image}
 
-build/image-steps.sh "$scratch/image" >"$scratch/log" || fail "the steps failed"
+# The files that .dockerignore lets through, as in a clone that only its owner can read.
+mapfile -t included < <(sed -n 's/^!//p' .dockerignore)
+mapfile -t excluded < <(sed -n 's|^\*\*/|--exclude=|p' .dockerignore)
+tar -c "${excluded[@]}" --mode=go= "${included[@]}" | tar -x -C "$scratch/context"
+
+architecture=amd64
+[ "$(uname -m)" != aarch64 ] || architecture=arm64
+stage=0 folder=$scratch/build environment=()
+
+# copy SOURCE... FOLDER: the sources are patterns in the context.
+copy() {
+    mkdir -p "$folder/${*: -1}"
+    # shellcheck disable=SC2068 # The patterns must be expanded.
+    (cd "$scratch/context" && cp -a ${@:1:$#-1} "$folder/${*: -1}")
+}
+
+# The instructions without comments, each on one line.
+mapfile -t instructions < <(sed -e '/^#/d' -e '/^$/d' -e ':join' -e '/\\$/ { N; s/\\\n//; b join }' Dockerfile)
+for instruction in "${instructions[@]}"; do
+    read -ra words <<<"$instruction"
+    case "$stage $instruction" in
+        ?" FROM "*) stage=$((stage + 1)) environment=() ;;
+        ?" ENV "*) environment+=("${words[@]:1}") ;;
+        "1 ARG TARGETARCH") environment+=("TARGETARCH=$architecture") ;;
+        "1 WORKDIR "*) folder=$scratch/build${words[1]} ;;
+        "1 COPY "*) copy "${words[@]:1}" ;;
+        # A container does not get the variable CI, which makes a build strict.
+        "1 RUN "*) env -C "$folder" -u CI "${environment[@]}" sh -c "${instruction#RUN }" >"$scratch/log" 2>&1 || fail "$instruction" ;;
+        "2 COPY --from=build "*) cp -a "$scratch/build${words[-2]}" "$scratch/image${words[-1]}" ;;
+        "2 "@(USER|WORKDIR|VOLUME|EXPOSE|HEALTHCHECK|ENTRYPOINT)" "*) ;;
+        *) fail "this script cannot follow: $instruction" ;;
+    esac
+done
+[ "${#environment[@]}" -ge 4 ] || fail "the Dockerfile sets no environment"
 
 as_user=()
 user=$(id -u)
@@ -31,28 +66,28 @@ if [ "$user" -eq 0 ]; then
 fi
 
 # The image's own environment, but for the folders that only the image has, and a free port.
-mapfile -t environment < <(sed -n 's/^ENV //p' Dockerfile)
-[ "${#environment[@]}" -ge 4 ] || fail "the Dockerfile sets no environment"
+folders=(--Data:Directory "$scratch/image/data" --Seeds:Directory "$scratch/image/seeds")
 (
     cd "$scratch/image/app"
-    exec env "${environment[@]}" HOME=/nonexistent "${as_user[@]}" ./nomadnodes --Http:Port 0 --Data:Directory "$scratch/image/data" --Seeds:Directory "$scratch/image/seeds"
+    exec env "${environment[@]}" HOME=/nonexistent "${as_user[@]}" ./nomadnodes --Http:Port 0 "${folders[@]}"
 ) >"$scratch/log" 2>&1 &
 server=$!
 
 url=
 for _ in $(seq 600); do
     kill -0 "$server" 2>/dev/null || fail "the server ended"
-    url=$(sed -n 's/^NomadNodes .* answers at http:\/\/0\.0\.0\.0:\([0-9]*\)$/http:\/\/127.0.0.1:\1/p' "$scratch/log")
+    url=$(sed -n 's/^NomadNodes .* answers at //p' "$scratch/log")
     [ -z "$url" ] || break
     sleep 0.1
 done
 [ -n "$url" ] || fail "the server did not start in 60 seconds"
 
 probe=("$scratch/image/app/nomadnodes" probe)
-env "${environment[@]}" "${as_user[@]}" "${probe[@]}" --Http:Port "${url##*:}" --Data:Directory "$scratch/image/data" --Seeds:Directory "$scratch/image/seeds" || fail "the container's health check fails"
+env "${environment[@]}" "${as_user[@]}" "${probe[@]}" --Http:Port "${url##*:}" "${folders[@]}" || fail "the container's health check fails"
 "${as_user[@]}" "${probe[@]}" "$url/_emulator/health" || fail "the server is not well"
 "${as_user[@]}" "${probe[@]}" "$url/v1/nodes" || fail "the server answers no nodes"
 ! "${as_user[@]}" "${probe[@]}" "$url/v1/nope" 2>/dev/null || fail "the probe takes a 404 for health"
+grep -qF 'on all addresses of this machine (0.0.0.0)' "$scratch/log" || fail "a published port would not reach the server"
 [ "$(stat -c %u "/proc/$server")" -eq "$user" ] || fail "the server runs as another user than $user"
 find "$scratch/image/data" -type f -size +0 -user "$user" | grep -q . || fail "the server wrote nothing into its data folder"
 

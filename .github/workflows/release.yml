@@ -56,22 +56,27 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - name: Build the image
-        run: docker build --tag nomadnodes --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
+      # Docker's default builder makes an image for only one processor.
+      - name: Build the image for x64
+        run: |
+          docker buildx create --use
+          docker buildx build --platform linux/amd64 --tag nomadnodes --load .
       - name: Wait until a container is healthy
         run: |
           docker run --detach --name check nomadnodes
           timeout 60 sh -c 'until docker inspect --format "{{.State.Health.Status}}" check | grep -qx healthy; do sleep 1; done' ||
             { docker logs check; exit 1; }
-      - name: Push the image
+      # The layers for x64 come from the builder's cache. Those for Arm need no emulator, because the SDK compiles them on x64.
+      - name: Push the image for x64 and Arm
         env:
           TOKEN: ${{ github.token }}
         run: |
           image=ghcr.io/${GITHUB_REPOSITORY,,}
-          docker tag nomadnodes "$image:${GITHUB_REF_NAME#v}"
-          [[ $GITHUB_REF_NAME == *-* ]] || docker tag nomadnodes "$image:latest"
+          tags=(--tag "$image:${GITHUB_REF_NAME#v}")
+          [[ $GITHUB_REF_NAME == *-* ]] || tags+=(--tag "$image:latest")
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
-          docker push --all-tags "$image"
+          docker buildx build --platform linux/amd64,linux/arm64 "${tags[@]}" --push \
+            --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
 
   release:
     needs: image

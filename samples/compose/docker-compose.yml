@@ -15,6 +15,10 @@ services:
       - ./seeds:/seeds:ro
     ports:
       - "127.0.0.1:4646:4646"
+    # The image's health check, but more often during the start. This needs Docker 25 or later.
+    healthcheck:
+      start_period: 10s
+      start_interval: 250ms
 
   # In the place of your own service or its tests.
   check:

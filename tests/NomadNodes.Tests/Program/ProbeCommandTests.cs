@@ -23,13 +23,13 @@ public sealed class ProbeCommandTests : IAsyncLifetime
         Assert.Equal((0, ""), await ProbeAsync(null, $"{_server.App.Address}v1/nodes"));
 
     [Fact]
-    public async Task Container_ProbesItsOwnServer_FromTheFirstSecond()
+    public async Task Container_ProbesItsOwnServer()
     {
         var dockerfile = await File.ReadAllTextAsync(Repository.PathOf("Dockerfile"));
 
         Assert.Contains("""CMD ["/app/nomadnodes", "probe"]""", dockerfile, StringComparison.Ordinal);
-        Assert.Matches("HEALTHCHECK .*--start-interval=[0-9]+ms", dockerfile);
-        Assert.Contains("Docker 25 or later", dockerfile, StringComparison.Ordinal);
+        // buildah 1.28 and Podman 4.3 reject this option.
+        Assert.DoesNotContain("--start-interval", dockerfile, StringComparison.Ordinal);
     }
 
     [Theory]
