@@ -8,7 +8,7 @@ public sealed class DeterminismTests
         await using var first = await PlayAsync(seed: 42);
         await using var second = await PlayAsync(seed: 42);
 
-        Assert.InRange(first.Index, 1000UL, ulong.MaxValue);
+        Assert.InRange(first.Index, 1500UL, ulong.MaxValue);
         AssertSame(first, second);
     }
 
@@ -38,7 +38,7 @@ public sealed class DeterminismTests
         AssertSame(atOnce, bit);
     }
 
-    private static async Task<RecordedCluster> PlayAsync(long seed, int calls = 300)
+    private static async Task<RecordedCluster> PlayAsync(long seed, int calls = 500)
     {
         var cluster = await RecordedCluster.OpenAsync(seed, calls: 11);
         await cluster.History.PlayAsync(calls);

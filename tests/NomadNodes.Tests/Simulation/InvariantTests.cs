@@ -29,11 +29,16 @@ public sealed class InvariantTests
     [Theory]
     [MemberData(nameof(Seeds))]
     public async Task RandomHistory_KeepsToTheRules_InAnOlderVersion(int seed) =>
-        Assert.InRange((await PlayAsync(seed, competes: false, version: "1.9")).Placements, 50, int.MaxValue);
+        Assert.InRange((await PlayAsync(seed, competes: false, version: seed % 2 == 0 ? "1.7" : "1.9")).Placements, 50, int.MaxValue);
 
-    private static async Task<Auditor> PlayAsync(int seed, bool competes, string version = "2.0")
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public async Task RandomHistory_KeepsToTheRules_WithTheTimesOfJobs(int seed) =>
+        Assert.InRange((await PlayAsync(seed, competes: false, useJobTimes: true)).Placements, 50, int.MaxValue);
+
+    private static async Task<Auditor> PlayAsync(int seed, bool competes, string version = "2.0", bool useJobTimes = false)
     {
-        var simulation = new SimulationSettings { Seed = seed, Jitter = 0.5 };
+        var simulation = new SimulationSettings { Seed = seed, Jitter = 0.5, UseJobTimes = useJobTimes };
         var auditor = new Auditor();
         var drains = new DrainAuditor();
         var bench = SimulationBench.WithAll(new ServerSettings { Simulation = simulation, NomadVersion = version }, auditor, drains);

@@ -23,7 +23,15 @@ internal static class RandomJob
     ];
 
     private static readonly string[] Disconnects =
-        ["", "", "", "{\"LostAfter\":600000000000}", "{\"LostAfter\":600000000000,\"Replace\":false}"];
+    [
+        "\"Disconnect\":{\"LostAfter\":600000000000},",
+        "\"Disconnect\":{\"LostAfter\":600000000000,\"Replace\":false},",
+        "\"Disconnect\":{\"LostAfter\":600000000000,\"Reconcile\":\"keep_replacement\"},",
+        "\"Disconnect\":{\"Replace\":false},",
+        "\"Disconnect\":{\"StopOnClientAfter\":60000000000},",
+        "\"MaxClientDisconnect\":600000000000,",
+        "\"PreventRescheduleOnLost\":true,",
+    ];
 
     private static readonly string[] Constraints =
     [
@@ -45,7 +53,8 @@ internal static class RandomJob
         var type = Types[number % Types.Length];
         var group = $$"""
             {"Name":"g","Count":{{(IsForAllNodes(type) ? 1 : random.Next(0, 6))}},{{Update(random, type)}}{{Disconnect(random, type)}}
-             "Tasks":[{"Name":"t","Driver":"mock_driver","Config":{{Config(random, type)}},"Resources":{"CPU":{{random.Next(1, 16) * 100}},"MemoryMB":{{random.Next(1, 8) * 64}} } }]}
+             "Tasks":[{"Name":"t","Driver":"mock_driver","Config":{{Config(random, type)}},"ShutdownDelay":{{Pick(random, 0, 0, 5 * Make.Second)}},
+              "Resources":{"CPU":{{random.Next(1, 16) * 100}},"MemoryMB":{{random.Next(1, 8) * 64}} } }]}
             """;
         return $$"""
             {"ID":"job-{{number}}","Type":"{{type}}","Priority":{{random.Next(1, 100)}},"NodePool":"{{Pick(random, "default", "default", "all", "gpu")}}",
@@ -80,7 +89,7 @@ internal static class RandomJob
         type is JobType.Service or JobType.System ? $"\"Update\":{Pick(random, type == JobType.System ? Updates[..4] : Updates)}," : "";
 
     private static string Disconnect(Random random, string type) =>
-        type is JobType.Service && Pick(random, Disconnects) is { Length: > 0 } text ? $"\"Disconnect\":{text}," : "";
+        !IsForAllNodes(type) && random.Next(2) == 0 ? Pick(random, Disconnects) : "";
 
     private static string Config(Random random, string type) => random.Next(4) switch
     {
