@@ -18,6 +18,9 @@ internal static class ClientTasks
 
     private const int SigKill = 9;
 
+    // Nomad: a task keeps only its latest events.
+    private const int MaxEvents = 10;
+
     private static readonly Dictionary<string, string> NoDetails = [];
 
     /// <summary>Gets the states of an allocation that has completed its start.</summary>
@@ -69,7 +72,8 @@ internal static class ClientTasks
                 ? Timestamp.FromUnixNanoseconds(killing.Time)
                 : null;
 
-        public TaskState Add(params TaskEvent[] events) => state with { Events = [.. state.Events ?? [], .. events] };
+        public TaskState Add(params TaskEvent[] events) =>
+            state with { Events = [.. (state.Events ?? []).Concat(events).TakeLast(MaxEvents)] };
 
         public TaskState Start(Timestamp now) =>
             (state with { State = Running, StartedAt = now })

@@ -21,7 +21,10 @@ internal static class ClientUpdateRule
             ModifyIndex = index,
             ModifyTime = now.ToUnixNanoseconds(),
         };
-        return alloc.ClientStatus == AllocClientStatus.Unknown && update.ClientStatus != AllocClientStatus.Unknown
+
+        // Nomad: an allocation that is replaced or should stop keeps its follow-up evaluation, unless the scheduler reconnects it.
+        return alloc is { ClientStatus: AllocClientStatus.Unknown, NextAllocation: "", IsServerTerminal: false }
+            && update.ClientStatus != AllocClientStatus.Unknown
             ? changed with { FollowupEvalID = "" }
             : changed;
     }

@@ -52,7 +52,7 @@ internal sealed class JobWrites(StateStore store, Func<Guid> newId, ServerCapabi
         store.WriteAsync<(IReadOnlyList<string>, string)>(write =>
         {
             var job = registration.WithDefaultPool(write).Job;
-            return (JobRegistrationRules.Validate(write, job, capabilities), JobWarnings.Of(write, job));
+            return (JobRegistrationRules.Validate(write, job, capabilities), JobWarnings.Of(write, job, registration.NomadVersion));
         });
 
     /// <summary>Stops or purges a job. Nomad: if the job does not exist, the request succeeds and nothing is written.</summary>

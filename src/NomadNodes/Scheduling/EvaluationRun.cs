@@ -112,7 +112,9 @@ internal sealed class EvaluationRun
 
     internal void Stop(Allocation alloc, string description, UpdateReason reason = UpdateReason.Stop)
     {
-        Plan.Stop(alloc, description, reason);
+        // Nomad: if a plan stops an allocation, the record of its disconnection is removed, except in older versions.
+        var keepsStates = Inputs.Version.Has(VersionRules.StoppedAllocationsKeepStates);
+        Plan.Stop(keepsStates || alloc.AllocStates is null ? alloc : alloc with { AllocStates = null }, description, reason);
         if (!alloc.IsTerminal)
         {
             _presence.Remove(alloc.TaskGroup, alloc.NodeID);

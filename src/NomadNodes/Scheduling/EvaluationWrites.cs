@@ -169,6 +169,7 @@ internal sealed class DecisionWriter(WriteTransaction write)
             CreateIndex = index,
             ModifyIndex = index,
             AllocModifyIndex = index,
+            DeploymentStatus = alloc.DeploymentStatus is { } status ? status with { ModifyIndex = index } : null,
             CreateTime = _now,
             ModifyTime = _now,
         };

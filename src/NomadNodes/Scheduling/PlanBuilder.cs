@@ -26,8 +26,6 @@ internal sealed class PlanBuilder
             DesiredStatus = AllocDesiredStatus.Stop,
             DesiredDescription = description,
             ClientStatus = reason == UpdateReason.Lost ? AllocClientStatus.Lost : alloc.ClientStatus,
-            // Nomad: if a plan stops an allocation, the record of its disconnection is removed.
-            AllocStates = null,
         },
         reason);
 

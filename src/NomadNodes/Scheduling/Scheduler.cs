@@ -65,7 +65,11 @@ internal static class GenericScheduler
         var own = run.Allocs.Where(alloc => alloc.TaskGroup == group.Name).ToList();
         var reconciler = new GroupReconciler(
             run, group, new GroupAllocs(own, group, classifier), deployments, alloc => MayStay(run, group, alloc, placers));
-        reconciler.Reconcile(isFirstOfVersion: !own.Exists(alloc => AllocClassifier.IsCurrent(alloc, job)));
+
+        // Nomad: a version whose allocations were all stopped, lost or drained gets another deployment, except in older versions.
+        var countsStopped = run.Inputs.Version.Has(VersionRules.JobVersionIsDeployedOnce);
+        reconciler.Reconcile(
+            isFirstOfVersion: !own.Exists(alloc => AllocClassifier.IsCurrent(alloc, job) && (countsStopped || !alloc.IsServerTerminal)));
         return reconciler;
     }
 

@@ -1,3 +1,4 @@
+using NomadNodes.Allocations;
 using NomadNodes.Deployments;
 using NomadNodes.Model;
 
@@ -48,6 +49,24 @@ public sealed class CanaryTests
 
         Assert.Equal([0UL, 0UL, 0UL], cluster.Live.Where(alloc => !alloc.DeploymentStatus!.Canary).Select(alloc => alloc.Job!.Version));
         Assert.InRange(cluster.Live.Count, 3, 4);
+    }
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(4)]
+    public async Task CanaryThatIsStopped_IsReplacedByOneOfItsName(int canaries)
+    {
+        await using var cluster = await StartAsync($$""" "Update": {"Canary": {{canaries}} } """);
+        var names = Canaries().Select(alloc => alloc.Name).ToList();
+
+        await cluster.Bench.Get<AllocationStops>().StopAsync(Canaries().First().ID, noShutdownDelay: false);
+        await cluster.AdvanceAsync(60);
+
+        Assert.Equal(canaries, names.Distinct().Count());
+        Assert.Equal(names, Canaries().Select(alloc => alloc.Name));
+
+        IEnumerable<Allocation> Canaries() =>
+            cluster.Live.Where(alloc => alloc.DeploymentStatus!.Canary).OrderBy(alloc => alloc.Name, StringComparer.Ordinal);
     }
 
     [Fact]

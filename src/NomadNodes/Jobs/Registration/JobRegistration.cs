@@ -23,7 +23,7 @@ internal static class JobRegistration
         }
 
         sent = ScalingPolicies.Complete(write, sent);
-        var warnings = JobWarnings.Of(write, sent, registration.SubmissionWarning);
+        var warnings = JobWarnings.Of(write, sent, registration.NomadVersion, registration.SubmissionWarning);
         return known is not null && JobChange.IsNone(known, sent)
             ? Evaluate(write, known, registration.EvalPriority, evalId, warnings)
             : Store(write, sent, known, registration, evalId, warnings);

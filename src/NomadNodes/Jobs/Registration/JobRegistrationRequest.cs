@@ -33,6 +33,9 @@ internal sealed record JobRegistrationRequest(Job Job, ulong? EnforcedIndex = nu
     /// <summary>Gets whether the caller may register the job. Nomad: validation errors take precedence over a missing permission.</summary>
     public bool IsAuthorized { get; init; } = true;
 
+    /// <summary>Gets the version of Nomad whose warnings the response has.</summary>
+    public ApiVersion NomadVersion { get; private init; } = ApiVersion.Default;
+
     /// <summary>Gets whether the client left the node pool to the namespace.</summary>
     private bool LacksNodePool { get; init; }
 
@@ -52,6 +55,7 @@ internal sealed record JobRegistrationRequest(Job Job, ulong? EnforcedIndex = nu
         PreserveResources = body.PreserveResources,
         Submission = body.Submission?.ToRecord(),
         Version = body.Job!.Version,
+        NomadVersion = version,
         LacksNodePool = string.IsNullOrEmpty(body.Job.NodePool),
     };
 

@@ -21,10 +21,11 @@ internal static class JobWarnings
 
     /// <summary>Returns all warnings as one text; empty if there are none.</summary>
     /// <param name="submissionWarning">The warning about the source text of the job, or null.</param>
-    public static string Of(WriteTransaction write, Job job, string? submissionWarning = null)
+    public static string Of(WriteTransaction write, Job job, ApiVersion version, string? submissionWarning = null)
     {
         var groups = job.TaskGroups ?? [];
-        List<string> warnings = [.. groups.Select(OfGroup).OfType<string>(), .. groups.SelectMany(ShutdownDelays)];
+        List<string> warnings =
+            [.. groups.Select(group => OfGroup(group, version)).OfType<string>(), .. groups.SelectMany(ShutdownDelays)];
         var promotes = groups.Select(group => group.Update).OfType<UpdateStrategy>().Select(update => update.AutoPromote).ToList();
         if (promotes.Contains(true) && promotes.Contains(false))
         {
@@ -56,13 +57,18 @@ internal static class JobWarnings
     public static string OfLargeSource(ulong bytes, ulong maxBytes) =>
         $"job source size of {GoByteSize.Format(bytes)} exceeds maximum of {GoByteSize.Format(maxBytes)} and will be discarded";
 
-    private static string? OfGroup(TaskGroup group)
+    private static string? OfGroup(TaskGroup group, ApiVersion version)
     {
         var warnings = new List<string>();
         if (group.Count > 1 && group.Update?.MaxParallel > group.Count)
         {
             warnings.Add($"Update max parallel count is greater than task group count ({group.Update.MaxParallel} > {group.Count}). "
                 + "A destructive change would result in the simultaneous replacement of all allocations.");
+        }
+
+        if (version.Has(VersionRules.ClientDisconnectMembersAreDeprecated))
+        {
+            warnings.AddRange(ClientDisconnectMembers(group));
         }
 
         warnings.AddRange((group.Networks ?? []).Where(network => network.MBits > 0).Select(_ => MbitsAreOld));
@@ -80,6 +86,24 @@ internal static class JobWarnings
         }
 
         return warnings.Count == 0 ? null : $"Group {GoText.Quote(group.Name)} has warnings: {MultiError.Text(warnings)}".TrimEnd();
+    }
+
+    private static IEnumerable<string> ClientDisconnectMembers(TaskGroup group)
+    {
+        if (group.MaxClientDisconnect is not null)
+        {
+            yield return "MaxClientDisconnect will be deprecated favor of Disconnect.LostAfter";
+        }
+
+        if (group.StopAfterClientDisconnect is not null)
+        {
+            yield return "StopAfterClientDisconnect will be deprecated favor of Disconnect.StopOnClientAfter";
+        }
+
+        if (group.PreventRescheduleOnLost)
+        {
+            yield return "PreventRescheduleOnLost will be deprecated favor of Disconnect.Replace";
+        }
     }
 
     /// <summary>Clients need time to notice that a service is gone before its tasks stop.</summary>

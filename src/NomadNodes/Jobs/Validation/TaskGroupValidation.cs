@@ -50,12 +50,17 @@ internal static class TaskGroupValidation
             group is { MaxClientDisconnect: not null, StopAfterClientDisconnect: not null },
             "Task group cannot be configured with both max_client_disconnect and stop_after_client_disconnect");
         errors.AddIf(group.MaxClientDisconnect < 0, "max_client_disconnect cannot be negative");
-        errors.AddIf(
-            group is { MaxClientDisconnect: not null, Disconnect: not null },
-            "using both lost_after and max_client_disconnect is not allowed");
-        errors.AddIf(
-            group is { StopAfterClientDisconnect: not null, Disconnect.StopOnClientAfter: not null },
-            "using both stop_after_client_disconnect and stop_on_client_after is not allowed");
+
+        // Nomad: each of them conflicts with any disconnect block, and only the first conflict is reported.
+        var conflict = group switch
+        {
+            { Disconnect: null } => null,
+            { MaxClientDisconnect: not null } => "lost_after and max_client_disconnect",
+            { StopAfterClientDisconnect: not null } => "stop_after_client_disconnect and stop_on_client_after",
+            { PreventRescheduleOnLost: true } => "prevent_reschedule_on_lost and replace",
+            _ => null,
+        };
+        errors.AddIf(conflict is not null, $"using both {conflict} is not allowed");
     }
 
     private static void AddTaskRoles(ValidationErrors errors, TaskGroup group)

@@ -81,9 +81,14 @@ internal static class VersionRules
     public const ApiVersion DrainedBatchIsReplaced = V1_6 | V1_7 | V1_9;
     public const ApiVersion DrainMovesUnknownAllocations = V1_6 | V1_7 | V1_9;
     public const ApiVersion RescheduledAllocationsHaveDescription = V1_6 | V1_7 | V1_9;
+    public const ApiVersion StoppedAllocationsKeepStates = V1_6 | V1_7 | V1_9;
+    public const ApiVersion UnknownAllocationsRecordNoAttempt = V1_6 | V1_7 | V1_9;
+    public const ApiVersion JobVersionIsDeployedOnce = V1_6 | V1_7 | V1_9;
     public const ApiVersion SystemJobsHaveNoDeployments = V1_6 | V1_7 | V1_9;
     public const ApiVersion GroupsHaveClientDisconnectMembers = V1_6 | V1_7 | V1_9;
     public const ApiVersion GroupsHavePreventRescheduleOnLost = V1_7 | V1_9;
     public const ApiVersion GroupsHaveNoDisconnectBlock = V1_6 | V1_7;
+    public const ApiVersion ClientDisconnectMembersAreDeprecated = V1_9;
     public const ApiVersion DisconnectBlockReplacesAtOnce = V1_9;
+    public const ApiVersion NoReplaceWithoutLostAfterAbandons = V1_9;
 }

@@ -56,8 +56,7 @@ internal sealed class Placements(EvaluationRun run, GroupPlacers placers, Deploy
             run.UndoStop(kept);
         }
 
-        if (request is { IsReschedule: true, Previous: { } waiting }
-            && (waiting.IsClientTerminal || waiting.RescheduleTracker?.LastReschedule != NoPlacement))
+        if (request is { IsReschedule: true, Previous: { } waiting } && RecordsAttempt(waiting))
         {
             // Nomad: the allocation does not change, but the attempt is recorded.
             var tracker = waiting.RescheduleTracker ?? new RescheduleTracker { Events = [] };
@@ -67,6 +66,11 @@ internal sealed class Placements(EvaluationRun run, GroupPlacers placers, Deploy
         run.Failures[group] = selection.Metrics;
         run.Queued[group]++;
     }
+
+    private bool RecordsAttempt(Allocation waiting) =>
+        waiting.IsClientTerminal
+        || (waiting.RescheduleTracker?.LastReschedule != NoPlacement
+            && !run.Inputs.Version.Has(VersionRules.UnknownAllocationsRecordNoAttempt));
 
     private static HashSet<string> Avoided(PlacementRequest request)
     {

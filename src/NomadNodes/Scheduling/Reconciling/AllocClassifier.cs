@@ -39,8 +39,10 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
         // Nomad: if a node is down, only allocations that are not replaced in the meantime wait for it.
         if (node.Status == NodeStatus.Disconnected || (node.Status == NodeStatus.Down && !group.ReplacesDisconnected))
         {
-            var canWait = group.LostAfter > 0 || group.PreventRescheduleOnLost;
-            return canWait && alloc.ClientStatus == AllocClientStatus.Running ? AllocAction.Disconnect : AllocAction.Lost;
+            var canWait = group.LostAfter > 0 || group.PreventRescheduleOnLost || node.Status == NodeStatus.Down;
+            return !canWait || alloc.ClientStatus != AllocClientStatus.Running ? AllocAction.Lost
+                : group.Abandons(version) ? AllocAction.Abandon
+                : AllocAction.Disconnect;
         }
 
         if (node.Status == NodeStatus.Down)
@@ -128,7 +130,8 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
 
     private AllocAction Unknown(Allocation alloc, TaskGroup group, Node? node)
     {
-        if (node is null || alloc.IsUnknownForTooLong(group, now))
+        var isAbandoned = group.Abandons(version);
+        if (node is null || (!isAbandoned && alloc.IsUnknownForTooLong(group, now)))
         {
             return AllocAction.Lost;
         }
@@ -145,7 +148,7 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
             return AllocAction.Lost;
         }
 
-        if (alloc.NextAllocation.Length > 0)
+        if (alloc.NextAllocation.Length > 0 || isAbandoned)
         {
             return AllocAction.Superseded;
         }
@@ -188,6 +191,10 @@ internal enum AllocAction
     LostWhileStopping,
 
     Disconnect,
+
+    /// <summary>The allocation becomes unknown, and does not count for its group until its client reports it again.</summary>
+    Abandon,
+
     RescheduleNow,
     RescheduleLater,
 }

@@ -7,15 +7,22 @@ internal static class Disconnections
 {
     internal static void Handle(EvaluationRun run, TaskGroup group, GroupAllocs allocs, ChangeCounts changes)
     {
+        foreach (var alloc in allocs.Of(AllocAction.Abandon))
+        {
+            run.Plan.Update(Unknown(run, alloc, followUp: ""), UpdateReason.Unknown);
+            changes.Disconnect++;
+        }
+
         if (allocs.Disconnecting.Count == 0 && allocs.RescheduleLater.Count == 0)
         {
             return;
         }
 
+        var hasTimeout = group.LostAfter > 0 || !group.PreventRescheduleOnLost;
         var timeouts = run.FollowUps!.Add(
             EvalTrigger.MaxDisconnectTimeout,
             Descriptions.EvalDisconnectTimeout,
-            group.LostAfter > 0 ? allocs.Disconnecting.Select(alloc => (alloc.ID, run.Now.AddNanoseconds(group.LostAfter))) : []);
+            hasTimeout ? allocs.Disconnecting.Select(alloc => (alloc.ID, run.Now.AddNanoseconds(group.LostAfter))) : []);
 
         var later = allocs.RescheduleLater.Select(alloc => (alloc.ID, Due(alloc, group, Rescheduling.FailedAt(alloc))))
             .Concat(allocs.Disconnecting.Select(alloc => (alloc.ID, ReplacementDue(run, alloc, group))));
@@ -79,6 +86,10 @@ internal static class Disconnection
         internal bool ReplacesAtOnce(ApiVersion version) =>
             group.Disconnect is not null && version.Has(VersionRules.DisconnectBlockReplacesAtOnce);
 
+        /// <summary>Gets whether an allocation on a node that is down stays unknown, while a new one takes its place.</summary>
+        internal bool Abandons(ApiVersion version) =>
+            group is { Disconnect.Replace: false, LostAfter: 0 } && version.Has(VersionRules.NoReplaceWithoutLostAfterAbandons);
+
         /// <summary>
         /// Gets the time at which a client that is lost now has stopped the allocation. Nomad: this includes the longest kill_timeout, at
         /// least its default, but no shutdown_delay.
@@ -113,9 +124,9 @@ internal static class Disconnection
 /// </summary>
 internal static class Reconnection
 {
-    internal static List<Allocation> ToStop(TaskGroup group, IReadOnlyList<Allocation> remaining)
+    internal static List<(Allocation Alloc, string Description)> ToStop(TaskGroup group, IReadOnlyList<Allocation> remaining)
     {
-        var losers = new List<Allocation>();
+        var losers = new List<(Allocation, string)>();
         foreach (var original in remaining)
         {
             if (!original.WasUnknown || original.ClientStatus == AllocClientStatus.Unknown)
@@ -128,7 +139,10 @@ internal static class Reconnection
                 continue;
             }
 
-            losers.Add(KeepsOriginal(group.Reconciles, original, replacement) ? replacement : original);
+            losers.Add(
+                KeepsOriginal(group.Reconciles, original, replacement)
+                    ? (replacement, Descriptions.AllocReconnected)
+                    : (original, Descriptions.AllocNotNeeded));
         }
 
         return losers;

@@ -106,9 +106,9 @@ internal sealed class GroupReconciler(
 
     private void StopReconnected()
     {
-        foreach (var alloc in Reconnection.ToStop(group, allocs.Kept))
+        foreach (var (alloc, description) in Reconnection.ToStop(group, allocs.Kept))
         {
-            Stop(alloc, Descriptions.AllocReconnected);
+            Stop(alloc, description);
         }
 
         // Nomad: an allocation of an older version is not updated when its node comes back. It stops, even if nothing can replace it.
@@ -203,9 +203,8 @@ internal sealed class GroupReconciler(
             return;
         }
 
-        run.Plan.Update(
-            alloc with { AllocStates = [.. alloc.AllocStates ?? [], new AllocState { Value = alloc.ClientStatus, Time = run.Now }] },
-            UpdateReason.Reconnected);
+        var state = new AllocState { Value = alloc.ClientStatus, Time = run.Now };
+        run.Plan.Update(alloc with { AllocStates = [.. alloc.AllocStates ?? [], state], FollowupEvalID = "" }, UpdateReason.Reconnected);
         _changes.Reconnect++;
     }
 
@@ -223,7 +222,7 @@ internal sealed class GroupReconciler(
         var replaced = inCanaryPhase ? 0 : Math.Min(_outdated.Count, Math.Max(0, RollingLimit() - placed));
         if (inCanaryPhase && _outdated.Count > 0)
         {
-            RequestCanaries(canaries.Count, names);
+            RequestCanaries(canaries, names);
         }
 
         foreach (var alloc in _outdated.Take(replaced))
@@ -235,16 +234,19 @@ internal sealed class GroupReconciler(
         _changes.Ignore += _outdated.Count - replaced;
     }
 
-    private void RequestCanaries(int placed, NameIndex names)
+    private void RequestCanaries(List<Allocation> placed, NameIndex names)
     {
         if (deployments.IsHalted)
         {
             return;
         }
 
-        for (var i = placed; i < Bounded(group.Update!.Canary); i++)
+        // Nomad: a canary has the name of an old allocation that has no canary yet.
+        placed.ForEach(canary => names.Use(canary.Name));
+        var oldNames = new Queue<string>(_outdated.Select(alloc => alloc.Name).Except(placed.Select(canary => canary.Name)));
+        for (var i = placed.Count; i < Bounded(group.Update!.Canary); i++)
         {
-            var name = i < _outdated.Count ? _outdated[i].Name : names.TakeFree();
+            var name = oldNames.TryDequeue(out var old) ? old : names.TakeFree();
             _requests.Add(new PlacementRequest(name, group) { IsCanary = true });
             _changes.Canary++;
         }
@@ -328,7 +330,9 @@ internal sealed class GroupReconciler(
 
         foreach (var alloc in allocs.Migrating)
         {
-            run.Stop(alloc, Descriptions.AllocMigrating, UpdateReason.Migrate);
+            // Nomad: the versions that move an allocation whose node is away give another reason.
+            var isAway = alloc.ClientStatus == AllocClientStatus.Unknown && !IsReturning(alloc);
+            run.Stop(alloc, isAway ? Descriptions.AllocNotNeeded : Descriptions.AllocMigrating, UpdateReason.Migrate);
             _changes.Migrate++;
             if (alloc.DesiredTransition.MigrateDisablePlacement != true)
             {

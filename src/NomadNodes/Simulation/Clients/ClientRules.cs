@@ -51,7 +51,7 @@ internal sealed class ClientRules
         return alloc.IsServerTerminal ? rules.Stop() : alloc.ClientStatus switch
         {
             AllocClientStatus.Pending => rules.Start(),
-            AllocClientStatus.Unknown => new PlannedReport(TimeSpan.Zero, rules.Report(AllocClientStatus.Running)),
+            AllocClientStatus.Unknown => rules.Reconnect(),
             AllocClientStatus.Running when AwaitsReport(node) => new PlannedReport(TimeSpan.Zero, rules.Report(AllocClientStatus.Running)),
             AllocClientStatus.Running => rules.Run(),
             _ => null,
@@ -87,6 +87,12 @@ internal sealed class ClientRules
         _tasks.Begin();
         var isHealthy = AwaitsHealth && !_context.UseJobTimes && _settings.HealthyDelay == TimeSpan.Zero && _tasks.HasStarted;
         return Planned(_settings.StartDelay, isHealthy ? true : null);
+    }
+
+    private PlannedReport Reconnect()
+    {
+        _tasks.Reconnect();
+        return new PlannedReport(TimeSpan.Zero, Report(AllocClientStatus.Running));
     }
 
     private PlannedReport? Run()

@@ -71,6 +71,16 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
         }
     }
 
+    /// <summary>Nomad: every task gets an event when its client is back, also a task that has ended.</summary>
+    public void Reconnect()
+    {
+        _changed ??= Copy();
+        foreach (var task in _tasks)
+        {
+            _changed[task.Name] = StateOf(task).Add(ClientTasks.Event("Reconnected", "Client reconnected", now));
+        }
+    }
+
     // Most allocations are services that just run. A start checks all of them, so this case is decided early.
     private bool IsSteady()
     {
