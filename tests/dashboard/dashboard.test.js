@@ -304,6 +304,17 @@ withPage("the fleet grows, is silenced, goes down, and shrinks", async (page) =>
   await page.getByText("0 nodes match").waitFor();
 });
 
+withPage("machines boot, and one is removed before it joins", async (page, server) => {
+  await click(page, "Add nodes…");
+  await submitDialog(page, { Count: "2", Name: "late", NodeClass: "slow", JoinAfter: "1h" }, "Add");
+  await page.getByRole("heading", { name: "2 machines are booting" }).waitFor();
+  await click(page, "Remove late-2");
+  await page.getByRole("heading", { name: "1 machine is booting" }).waitFor();
+  await server.send("POST", "/_emulator/clock/advance", { By: "1h" });
+  await page.getByRole("group", { name: "Class" }).getByRole("button", { name: "slow 1" }).waitFor();
+  await page.getByRole("region", { name: "Booting machines" }).waitFor({ state: "detached" });
+});
+
 withPage("all tabs fit on a phone", async (page, server) => {
   await page.setViewportSize({ width: 390, height: 800 });
   await fetch(`${server.address}/v1/nodes`);

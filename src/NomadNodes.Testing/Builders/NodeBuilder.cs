@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using NomadNodes.Testing.Control;
 
 namespace NomadNodes.Testing.Builders;
 
@@ -38,6 +39,16 @@ public sealed class NodeBuilder
     /// <summary>Makes the node ineligible for new allocations.</summary>
     public NodeBuilder Ineligible() => Set("SchedulingEligibility", "ineligible");
 
+    /// <summary>
+    /// Lets the machine boot: its node joins after this time on the cluster's clock. Until then, only the methods for agents know it.
+    /// </summary>
+    /// <exception cref="ArgumentOutOfRangeException">The time is negative.</exception>
+    public NodeBuilder JoinsAfter(TimeSpan time) => SetTime("JoinAfter", time);
+
+    /// <summary>Keeps the node <c>initializing</c> for this time on the cluster's clock after it has joined.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The time is negative.</exception>
+    public NodeBuilder ReadyAfter(TimeSpan time) => SetTime("ReadyAfter", time);
+
     /// <summary>Adds an entry to the metadata of the node.</summary>
     public NodeBuilder WithMeta(string key, string value) => WithEntry("Meta", key, value);
 
@@ -75,6 +86,12 @@ public sealed class NodeBuilder
 
         entries[key] = value;
         return this;
+    }
+
+    private NodeBuilder SetTime(string member, TimeSpan time)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.Zero);
+        return Set(member, GoDurationText.Of(time));
     }
 
     private NodeBuilder Set(string member, JsonNode? value)

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using NomadNodes.Testing.Builders;
 using NomadNodes.Testing.Control;
@@ -15,7 +16,9 @@ public sealed class NodesHandle
 
     internal NodesHandle(ServerLink link) => _link = link;
 
-    /// <summary>Registers a node. By default, it is ready and has plausible hardware.</summary>
+    /// <summary>
+    /// Registers a node. By default, it is ready and has plausible hardware. For a machine that boots, the method returns at once.
+    /// </summary>
     public async Task<NomadNode> AddAsync(Action<NodeBuilder>? build = null, CancellationToken cancellationToken = default) =>
         (await AddAsync(1, (node, _) => build?.Invoke(node), cancellationToken))[0];
 
@@ -46,7 +49,7 @@ public sealed class NodesHandle
     {
         ArgumentNullException.ThrowIfNull(nodes);
         var response = await _link.PutAsync<Registered>("/_emulator/nodes", nodes, cancellationToken);
-        return await ParallelReads.RunAsync(response.Nodes, (node, stop) => GetAsync(node.ID, stop), cancellationToken);
+        return await ParallelReads.RunAsync(response.Nodes, (node, stop) => GetAddedAsync(node.ID, stop), cancellationToken);
     }
 
     /// <summary>Sets the size of the generated fleet. Nodes that were registered in another way are not affected.</summary>
@@ -146,7 +149,15 @@ public sealed class NodesHandle
             new JsonObject { ["Cpu"] = cpu, ["Memory"] = memory, ["Disk"] = disk },
             cancellationToken);
 
-    /// <summary>Removes the node.</summary>
+    /// <summary>
+    /// Ends the machine, as a cloud does. A node that has joined stays: it is silent and unreachable, and goes down when its heartbeat TTL
+    /// expires. A machine that still boots never joins, and neither does one whose node was purged.
+    /// </summary>
+    /// <returns>False if the cluster has no such machine, for example after a purge of its node.</returns>
+    public Task<bool> TerminateAsync(string id, CancellationToken cancellationToken = default) =>
+        SendIfKnownAsync(HttpMethod.Put, ControlPathOf(id) + "/terminate", cancellationToken);
+
+    /// <summary>Removes the node at once. A machine that still boots never joins.</summary>
     public Task<ulong> RemoveAsync(string id, CancellationToken cancellationToken = default) =>
         _link.WriteAsync(HttpMethod.Delete, ControlPathOf(id), null, cancellationToken);
 
@@ -182,7 +193,7 @@ public sealed class NodesHandle
             new JsonObject { ["Eligibility"] = eligible ? "eligible" : "ineligible" },
             cancellationToken);
 
-    /// <summary>Waits until a node meets a condition.</summary>
+    /// <summary>Waits until a node meets a condition. The node of a machine that boots must join first.</summary>
     /// <param name="id">The node's ID.</param>
     /// <param name="isIt">The condition. It is evaluated at once and after each change of the node.</param>
     /// <param name="timeout">The timeout in real time, or null to use <see cref="NomadServerOptions.Patience"/> (30 s by default).</param>
@@ -193,9 +204,23 @@ public sealed class NodesHandle
         string id, Func<NomadNode, bool> isIt, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(isIt);
-        var node = await _link.WaitAsync<NomadNode>(
-            PathOf(id), node => node is null || isIt(node), $"node {id}", timeout, cancellationToken, node: id);
+        var hasJoined = true;
+        var node = await WaitAsync();
+        if (node is null && await SendIfKnownAsync(HttpMethod.Get, ControlPathOf(id), cancellationToken))
+        {
+            hasJoined = false;
+            node = await WaitAsync();
+        }
+
         return node ?? await GetAsync(id, cancellationToken);
+
+        Task<NomadNode?> WaitAsync() => _link.WaitAsync<NomadNode>(PathOf(id), IsOver, $"node {id}", timeout, cancellationToken, node: id);
+
+        bool IsOver(NomadNode? seen)
+        {
+            hasJoined |= seen is not null;
+            return seen is null ? hasJoined : isIt(seen);
+        }
     }
 
     /// <summary>Waits until a node no longer exists.</summary>
@@ -219,6 +244,27 @@ public sealed class NodesHandle
 
     private Task<ulong> ActAsync(string id, string call, JsonNode? body, CancellationToken cancellationToken) =>
         _link.WriteAsync(HttpMethod.Put, $"{ControlPathOf(id)}/{call}", body, cancellationToken);
+
+    private async Task<bool> SendIfKnownAsync(HttpMethod method, string path, CancellationToken cancellationToken)
+    {
+        var response = await _link.ExchangeAsync(method, path, null, cancellationToken);
+        // A call that the server does not have gets 404, too.
+        if (response.Status == HttpStatusCode.NotFound && response.Errors().Contains("node not found"))
+        {
+            return false;
+        }
+
+        response.Checked();
+        return true;
+    }
+
+    // A machine can join between two of these reads.
+    private async Task<NomadNode> GetAddedAsync(string id, CancellationToken cancellationToken) =>
+        await FindOrNullAsync(id, cancellationToken)
+        ?? (await _link.GetAsync<Machine>(ControlPathOf(id), cancellationToken)).Node
+        ?? await GetAsync(id, cancellationToken);
+
+    private sealed record Machine(NomadNode? Node);
 
     private sealed record DrainList(IReadOnlyList<NomadDrain> Drains);
 

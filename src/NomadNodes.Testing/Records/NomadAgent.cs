@@ -9,7 +9,7 @@ public sealed record NomadAgent
     /// <summary>Gets the name of the node.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>Gets the status of the node.</summary>
+    /// <summary>Gets the status of the node, or <c>booting</c> before it has joined.</summary>
     public string Status { get; init; } = "";
 
     /// <summary>Gets whether the agent has stopped sending heartbeats.</summary>
@@ -20,4 +20,10 @@ public sealed record NomadAgent
 
     /// <summary>Gets the time of the last heartbeat, or null before the first one.</summary>
     public DateTimeOffset? LastHeartbeat { get; init; }
+
+    /// <summary>Gets the time at which the node of a booting machine joins, or null if it has joined.</summary>
+    public DateTimeOffset? JoinsAt { get; init; }
+
+    /// <summary>Gets the time at which the node of a booting machine is ready, or null if the boot has ended.</summary>
+    public DateTimeOffset? ReadyAt { get; init; }
 }

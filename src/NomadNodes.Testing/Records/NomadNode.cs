@@ -20,7 +20,10 @@ public sealed record NomadNode : NomadRecord
     /// <summary>Gets the node class, a free text that constraints of jobs can refer to, or an empty string.</summary>
     public string NodeClass { get; init; } = "";
 
-    /// <summary>Gets the status: <c>initializing</c>, <c>ready</c>, <c>down</c> or <c>disconnected</c>.</summary>
+    /// <summary>
+    /// Gets the status: <c>initializing</c>, <c>ready</c>, <c>down</c> or <c>disconnected</c>. A node that was just added and has not
+    /// joined yet has <c>booting</c>.
+    /// </summary>
     public string Status { get; init; } = "";
 
     /// <summary>Gets the scheduling eligibility: <c>eligible</c> or <c>ineligible</c>.</summary>

@@ -39,9 +39,15 @@ internal static class NodeAgentErrors
     /// <summary>A silent agent cannot send a heartbeat. A real server does not have this text.</summary>
     public static readonly ApiError NodeSilent = new(409, "The node is silent: its agent sends no heartbeats until {\"Silent\": false}.");
 
+    public static readonly ApiError NodeBooting =
+        new(409, "The machine is booting, and its node has not joined. Advance the clock to the JoinsAt of GET /_emulator/node/:id.");
+
     public static readonly ApiError NodeInAllPool = new(400, "node is not allowed to register in node pool \"all\"");
 
     public static readonly ApiError SecretMismatch = new(400, "node secret ID does not match. Not registering node.");
+
+    public static ApiError HasJoined(Node node) =>
+        new(409, $"The node {node.ID} has already joined. Leave out JoinAfter and ReadyAfter, or remove the node first.");
 
     public static ApiError MayNotUpdateAllocs(string nodeId, string status) =>
         new(400, $"node {nodeId} is not allowed to update allocs while in status {status}");

@@ -139,7 +139,7 @@ internal sealed record HeartbeatPlan(NodeAgentState Agent, bool IsReturn, DateTi
 
     /// <summary>Returns null unless the agent of a removed node will join again.</summary>
     public static HeartbeatPlan? ForPurged(NodeAgentState agent) =>
-        agent is { Silent: false, Purged: { } purged } ? new HeartbeatPlan(agent, true, purged.At) : null;
+        agent is { Silent: false, Phase: AgentPhase.Purged purged } ? new HeartbeatPlan(agent, true, purged.At) : null;
 
     /// <param name="now">The current time.</param>
     /// <param name="ttl">The time until the agent sends its next heartbeat.</param>

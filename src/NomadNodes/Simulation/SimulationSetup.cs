@@ -16,6 +16,7 @@ internal static class SimulationSetup
         // The components run in this order. Nomad: a drain is completed before the scheduler has processed its evaluations.
         .AddScoped<ISimulationComponent, Drainer>()
         .AddScoped<ISimulationComponent, EvaluationBroker>()
+        .AddScoped<ISimulationComponent, AgentSteps>()
         .AddScoped<ISimulationComponent, Heartbeats>()
         .AddScoped<ISimulationComponent, DeploymentWatcher>()
         .AddScoped<ISimulationComponent, PeriodicLauncher>()

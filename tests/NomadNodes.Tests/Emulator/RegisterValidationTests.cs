@@ -123,7 +123,7 @@ public sealed class RegisterValidationTests(TestServer server) : IClassFixture<T
         { """{"Nodes": [], "Fil": true}""", ["Fil: is not a known member. Did you mean Fill?"] },
         {
             """{"Nodes": null, "Fill": "yes", "Count": 3}""",
-            ["Count: is not a known member. The members are Nodes, Fill.", "Fill: is not true or false.", NoList]
+            ["Count: is not a known member. The members are Nodes, Fill, JoinAfter, ReadyAfter.", "Fill: is not true or false.", NoList]
         },
     };
 

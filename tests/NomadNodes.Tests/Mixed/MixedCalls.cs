@@ -46,6 +46,7 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
         ("PUT /nodes", 10, () => $$"""{"Fill": true, "Nodes": [{{Pick(GpuNode, """{"Status": "ready", "NodePool": "other"}""")}}]}"""),
         ("POST /nodes/scale", 16, () => $$"""{"Count": {{random.Next(1, 5)}}}"""),
         ("DELETE /node/{id}", 2, None),
+        ("PUT /node/{id}/terminate", 2, None),
         ("PUT /node/{id}/status", 4, () => $$"""{"Status": "{{Pick("ready", "ready", "down", "initializing", "disconnected")}}"}"""),
         ("PUT /node/{id}/events", 1, () => """[{"Message": "disk full"}]"""),
         ("PUT /node/{id}/heartbeat", 2, None),

@@ -52,6 +52,7 @@ internal sealed class ClusterFeed(
             Clock = ReadClock(),
             Nodes = OrNull(nodes.Take(RowsInLine)),
             RemovedNodes = OrNull(removedNodes),
+            Booting = IfChanged("booting", _nodes.ReadBooting()),
             Pools = _nodes.ReadPools(state) is { } pools ? IfChanged("pools", pools) : null,
             Drains = IfChanged("drains", DrainFeed.Describe(state, _nodes.Draining).ToList()),
             Jobs = OrNull(jobs.Take(RowsInLine)),

@@ -16,6 +16,9 @@ internal sealed record FeedLine
     /// <summary>The IDs of nodes that no longer exist.</summary>
     public IReadOnlyList<string>? RemovedNodes { get; init; }
 
+    /// <summary>The machines whose nodes have not joined yet.</summary>
+    public FeedBooting? Booting { get; init; }
+
     /// <summary>All node pools.</summary>
     public IReadOnlyList<FeedPool>? Pools { get; init; }
 
@@ -75,6 +78,19 @@ internal sealed record FeedClock(string Mode, double Scale, DateTimeOffset Now, 
 /// <param name="Load">The larger part of its CPU and memory that these allocations reserve, 0 to 1.</param>
 internal sealed record FeedNode(
     string ID, string Name, string NodePool, string Datacenter, string NodeClass, string State, bool Silent, int Allocs, double Load);
+
+/// <summary>The machines that boot.</summary>
+/// <param name="Count">Their number.</param>
+/// <param name="Next">The first 20 that will join.</param>
+internal sealed record FeedBooting(int Count, IReadOnlyList<FeedMachine> Next);
+
+/// <summary>A machine that boots.</summary>
+/// <param name="ID">The ID of its node.</param>
+/// <param name="Name">The name of its node.</param>
+/// <param name="NodePool">The node pool.</param>
+/// <param name="JoinsAt">The time at which its node joins.</param>
+/// <param name="Silent">Whether its client is silent, so that it does not join.</param>
+internal sealed record FeedMachine(string ID, string Name, string NodePool, DateTimeOffset JoinsAt, bool Silent);
 
 /// <summary>A node pool.</summary>
 /// <param name="Name">The pool's name.</param>

@@ -8,6 +8,8 @@ namespace NomadNodes.Emulator;
 /// <summary>Finds the nodes that have changed since the last call of one feed, also by their allocations or their heartbeats.</summary>
 internal sealed class NodeFeed(NodeAgentStates agents)
 {
+    private const int MaxMachines = 20;
+
     private readonly SortedSet<UuidKey> _draining = [];
     private readonly PoolFeed _pools = new();
     private HashSet<UuidKey> _silent = [];
@@ -19,6 +21,16 @@ internal sealed class NodeFeed(NodeAgentStates agents)
 
     /// <summary>Returns the pools with the sums of the last <see cref="Read"/>, or null if none can have changed.</summary>
     public List<FeedPool>? ReadPools(Snapshot state) => _pools.Read(state);
+
+    public FeedBooting ReadBooting()
+    {
+        var machines = agents.ToDictionary().Values
+            .Select(agent => (agent.Silent, Boot: agent.Phase as AgentPhase.Booting))
+            .Where(machine => machine.Boot is not null)
+            .ToList();
+        var next = machines.OrderBy(machine => (machine.Boot!.JoinsAt, machine.Boot.Order)).Take(MaxMachines);
+        return new FeedBooting(machines.Count, [.. next.Select(machine => Describe(machine.Boot!, machine.Silent))]);
+    }
 
     public (List<FeedNode> Changed, List<string> Removed) Read(Snapshot state)
     {
@@ -78,6 +90,9 @@ internal sealed class NodeFeed(NodeAgentStates agents)
         return new FeedNode(
             node.ID, node.Name, node.NodePool, node.Datacenter, node.NodeClass, StateOf(node), _silent.Contains(key), count, load);
     }
+
+    private static FeedMachine Describe(AgentPhase.Booting boot, bool silent) =>
+        new(boot.Node.ID, boot.Node.Name, boot.Node.NodePool.Length > 0 ? boot.Node.NodePool : NodePool.Default, boot.JoinsAt, silent);
 
     private static double Share(long used, long room) => room <= 0 ? 0 : Math.Round(Math.Clamp((double)used / room, 0, 1), 2);
 

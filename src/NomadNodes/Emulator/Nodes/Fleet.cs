@@ -9,67 +9,71 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>Changes the number of nodes in a generated fleet.</summary>
-internal sealed class Fleet(StateStore store, NodeEvaluations evaluations, SeededRandom random, CurrentMode mode)
+internal sealed class Fleet(StateStore store, NodeAgentStates agents, NodeEvaluations evaluations, SeededRandom random, CurrentMode mode)
 {
     /// <summary>The maximum number of nodes.</summary>
     public const int MaxNodes = 100_000;
 
     /// <summary>
     /// Adds the missing nodes in one write, each at a separate index, or removes the nodes with the highest numbers at one index. Existing
-    /// nodes of the fleet and all other nodes do not change.
+    /// nodes of the fleet and all other nodes do not change. Machines that boot count as nodes.
     /// </summary>
     public async Task<Outcome<FleetChange>> ScaleAsync(FleetPlan plan)
     {
-        var existing = NumbersOf(store.Current);
+        // The agents are read first, so that a node that joins in the meantime is not missed.
+        var absent = NumbersOf(agents.AbsentNodes);
+        var existing = NumbersOf(Tables.RecordsOf(store.Current.Nodes));
         var newNodes = Enumerable.Range(1, plan.Count)
-            .Where(number => !existing.Contains(number))
+            .Where(number => !existing.Contains(number) && !(absent.Contains(number) && IsBooting(FleetNames.IdOf(number))))
             .Select(number => Create(plan, number, random.NewId()))
             .ToList();
-        var surplus = existing.Where(number => number > plan.Count).Order().Select(FleetNames.IdOf).ToList();
-        return await store.WriteAsync(write => Change(write, plan.Count, newNodes, surplus));
+        var surplus = existing.Union(absent).Where(number => number > plan.Count).Order().Select(FleetNames.IdOf).ToList();
+        return await store.WriteAsync(write => Change(write, plan, newNodes, surplus));
     }
 
-    private static HashSet<int> NumbersOf(Snapshot snapshot)
+    private static HashSet<int> NumbersOf(IEnumerable<Node> nodes) =>
+        [.. nodes.Select(node => FleetNames.NumberOf(UuidKey.Of(node.ID), node)).Where(number => number > 0)];
+
+    private bool IsBooting(UuidKey id) => agents.Of(id).Phase is AgentPhase.Booting;
+
+    private Outcome<FleetChange> Change(WriteTransaction write, FleetPlan plan, List<PreparedNode> newNodes, List<UuidKey> surplus)
     {
-        var numbers = new HashSet<int>();
-        foreach (var (key, row) in snapshot.Nodes.Rows)
+        // Another request can have added a node in the meantime.
+        var added = newNodes.FindAll(prepared => write.Nodes.Find(prepared.Key) is null && !IsBooting(prepared.Key));
+        if (added.Select(prepared => NodeRegistration.Check(write, prepared.Node)).FirstOrDefault(error => error is not null) is { } first)
         {
-            if (FleetNames.NumberOf(key, row.Record) is var number and > 0)
-            {
-                numbers.Add(number);
-            }
+            return first;
         }
 
-        return numbers;
+        foreach (var prepared in added)
+        {
+            Add(write, prepared, plan.Boot);
+        }
+
+        var removed = RemoveAbsent(write, surplus) + Remove(write, surplus);
+        return new FleetChange(write.Index, plan.Count, added.Count, removed);
     }
 
-    private Outcome<FleetChange> Change(WriteTransaction write, int count, List<PreparedNode> newNodes, List<UuidKey> surplus)
+    private void Add(WriteTransaction write, PreparedNode prepared, BootTimes? boot)
     {
-        var added = 0;
-        foreach (var prepared in newNodes)
+        if (boot is not { IsAbsentAtFirst: true } && NodeRegistration.Register(write, prepared) is { } toEvaluate)
         {
-            // Another request has added the node in the meantime.
-            if (write.Nodes.Find(prepared.Key) is not null)
-            {
-                continue;
-            }
-
-            if (NodeRegistration.Check(write, prepared.Node) is { } error)
-            {
-                write.Rollback();
-                return error;
-            }
-
-            if (NodeRegistration.Register(write, prepared) is { } toEvaluate)
-            {
-                evaluations.Create(write, toEvaluate, toEvaluate.ModifyIndex);
-            }
-
-            added++;
+            evaluations.Create(write, toEvaluate, toEvaluate.ModifyIndex);
         }
 
-        var removed = Remove(write, surplus);
-        return new FleetChange(write.Index, count, added, removed);
+        if (boot is not null)
+        {
+            agents.Boot(prepared.Sent, boot, write.Now.ToDateTimeOffset());
+        }
+    }
+
+    /// <summary>Ends the agents that would register a node. Returns the number of those that were booting.</summary>
+    private int RemoveAbsent(WriteTransaction write, List<UuidKey> ids)
+    {
+        var absent = ids.FindAll(id => agents.Of(id).AbsentNode is not null);
+        var booting = absent.Count(id => IsBooting(id) && write.Nodes.Find(id) is null);
+        absent.ForEach(agents.Remove);
+        return booting;
     }
 
     // Nomad: nodes that are removed together have one index and no events.
@@ -100,7 +104,8 @@ internal sealed class Fleet(StateStore store, NodeEvaluations evaluations, Seede
         var pool = plan.Pools.Count == 0 ? plan.Template.NodePool : ChoosePool(plan.Pools, random.Fraction(FleetNames.IdOf(number), 0));
         var template = plan.Template with { NodePool = pool };
         var settings = mode.Settings;
-        return new(FleetNames.Create(number, template, () => secret, settings.Agent.Release, settings.Integrations));
+        var node = FleetNames.Create(number, template, () => secret, settings.Agent.Release, settings.Integrations);
+        return new(plan.Boot?.Joining(node) ?? node);
     }
 
     private static string ChoosePool(IReadOnlyList<KeyValuePair<string, double>> pools, double fraction)
@@ -162,7 +167,8 @@ internal static class FleetNames
 /// <param name="Pools">
 /// The weights of node pools by name. No weight is zero. If the list is empty, the node pool of the template is used.
 /// </param>
-internal sealed record FleetPlan(int Count, Node Template, IReadOnlyList<KeyValuePair<string, double>> Pools);
+/// <param name="Boot">The times of new machines, or null if their nodes register at once.</param>
+internal sealed record FleetPlan(int Count, Node Template, IReadOnlyList<KeyValuePair<string, double>> Pools, BootTimes? Boot);
 
 /// <summary>The result of a change to the size of the fleet.</summary>
 internal sealed record FleetChange(ulong Index, int Count, int Added, int Removed);

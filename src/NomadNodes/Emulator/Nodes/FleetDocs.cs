@@ -8,7 +8,8 @@ internal static class FleetDocs
     public static readonly EndpointDoc Scale = ControlDocs.Call(
         "Set the size of the fleet",
         "Adds or removes numbered nodes until the fleet has Count of them. New nodes follow Template; "
-            + "nodes with the highest numbers are removed first. Other nodes do not change.",
+            + "nodes with the highest numbers are removed first. Other nodes do not change. "
+            + "With JoinAfter and ReadyAfter, such as 90s, new nodes are absent, then initializing, and then ready.",
         new BodyDoc(
             "The size, a template for new nodes, and their node pools by weight.",
             new Example("""{"Count": 100, "Template": {"Datacenter": "dc2"}, "Pools": {"default": 3, "gpu": 1}}""", typeof(FleetPlan))),

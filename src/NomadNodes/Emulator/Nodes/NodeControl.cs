@@ -1,6 +1,9 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
+using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Simulation;
 
@@ -22,11 +25,12 @@ internal static class NodeControl
         node.MapPut("/silence", SetSilentAsync).Describe(() => NodeControlDocs.Silence);
         node.MapPut("/reachable", SetReachableAsync).Describe(() => NodeControlDocs.Reachable);
         node.MapPut("/usage", SetUsageAsync).Describe(() => NodeControlDocs.Usage);
+        node.MapPut("/terminate", TerminateAsync).Describe(() => NodeControlDocs.Terminate);
         node.MapDelete("", RemoveAsync).Describe(() => NodeControlDocs.Remove);
     }
 
     private static async Task<ControlResult<RegistrationResponse>> RegisterAsync(ControlBody<NodesRequest> body, NodeAgents agents) =>
-        (await agents.RegisterAsync(body.Value.Nodes, body.Value.Fill)).ToResult(registered =>
+        (await agents.RegisterAsync(body.Value.Nodes, body.Value.Fill, body.Value.Boots)).ToResult(registered =>
             new RegistrationResponse(registered.Index, registered.Nodes.Select(node => new RegisteredNode(node.ID, node.SecretID))));
 
     private static async Task<ControlResult<NodeAgentResponse>> ShowAsync(NodeId node, NodeAgents agents) =>
@@ -64,6 +68,9 @@ internal static class NodeControl
     private static async Task<ControlResult<HostUsage>> SetUsageAsync(ControlBody<UsageRequest> body, NodeId node, NodeAgents agents) =>
         (await agents.SetUsageAsync(node.Key, body.Value.ToUsage())).ToResult(view => view.Agent.Usage);
 
+    private static async Task<ControlResult<IndexResponse>> TerminateAsync(ControlBody<NoRequest> _, NodeId node, NodeAgents agents) =>
+        (await agents.TerminateAsync(node.Key)).ToResult();
+
     private static async Task<ControlResult<IndexResponse>> RemoveAsync(NodeId node, NodeAgents agents) =>
         (await agents.RemoveAsync(node.Key)).ToResult();
 }
@@ -75,6 +82,34 @@ internal sealed record RegisteredNode(string ID, string SecretID);
 /// <summary>A node with the state of its agent.</summary>
 internal sealed record NodeAgentResponse(string ID, string Name, string Status, bool Silent, bool Reachable, DateTimeOffset? LastHeartbeat)
 {
-    public static NodeAgentResponse Of(NodeAgentView view) =>
-        new(view.Node.ID, view.Node.Name, view.Node.Status, view.Agent.Silent, view.Agent.Reachable, view.Agent.LastHeartbeat);
+    private const string Booting = "booting";
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? JoinsAt { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? ReadyAt { get; init; }
+
+    /// <summary>Gets the node that a booting machine will register, which no other endpoint has.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public JsonElement? Node { get; init; }
+
+    public static NodeAgentResponse Of(NodeAgentView view)
+    {
+        var (node, agent) = view;
+        var response = new NodeAgentResponse(node.ID, node.Name, node.Status, agent.Silent, agent.Reachable, agent.LastHeartbeat);
+        return agent.Phase switch
+        {
+            AgentPhase.Booting booting => response with
+            {
+                Status = Booting,
+                JoinsAt = booting.JoinsAt,
+                ReadyAt = booting.JoinsAt + booting.ReadyAfter,
+                Node = JsonSerializer.SerializeToElement(
+                    NodeCanonical.Registered(booting.Node) with { Status = Booting, SecretID = "" }, ModelJson.Default.Node),
+            },
+            AgentPhase.Starting starting => response with { ReadyAt = starting.ReadyAt },
+            _ => response,
+        };
+    }
 }

@@ -7,12 +7,16 @@ namespace NomadNodes.Emulator;
 /// <summary>The API document of the endpoints that act as the client of a node.</summary>
 internal static class NodeControlDocs
 {
+    // Another node of the demo cluster, so that the other examples still work afterwards.
+    private const string SpareNode = "787796f7-c28d-76f4-f9e4-ee3488a175a2";
+
     private const string View =
         """{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "Status": "ready", "Silent": false, "Reachable": true, "LastHeartbeat": null}""";
 
     public static readonly EndpointDoc Show = ControlDocs.Node(
         "Show how a node's client behaves",
-        "Whether it is silent, whether the server can reach it, and when it sent its last heartbeat.",
+        "Whether it is silent, whether the server can reach it, and when it sent its last heartbeat. A machine that has not joined has "
+            + "the Status booting, JoinsAt and its Node. ReadyAt is there until the boot ends.",
         null,
         ControlDocs.Response("The client.", View));
 
@@ -60,17 +64,26 @@ internal static class NodeControlDocs
         new BodyDoc("Shares from 0 to 1.", new Example("""{"Cpu": 0.9, "Memory": 0.5, "Disk": 0.25}""", typeof(UsageRequest))),
         ControlDocs.Response("The usage.", new Example("""{"Cpu": 0.9, "Memory": 0.5, "Disk": 0.25}""", typeof(HostUsage))));
 
-    public static readonly EndpointDoc Remove = ControlDocs.Node(
-        "Remove a node", "Its client does not register again.", null, ControlDocs.Index("Done.")) with
+    public static readonly EndpointDoc Terminate = ControlDocs.Node(
+        "End a node's machine",
+        "A node that has joined becomes silent and unreachable, and goes down when its TTL is over. A machine that boots never joins.",
+        new BodyDoc("An empty object or no body.", "{}", Required: false),
+        ControlDocs.Index("Done.")) with
     {
-        // Another node of the demo cluster, so that the other examples still work afterwards.
-        Parameters = [ControlDocs.NodeId with { Example = "787796f7-c28d-76f4-f9e4-ee3488a175a2" }],
+        Parameters = [ControlDocs.NodeId with { Example = SpareNode }],
+    };
+
+    public static readonly EndpointDoc Remove = ControlDocs.Node(
+        "Remove a node", "Its client does not register again. A machine that boots never joins.", null, ControlDocs.Index("Done.")) with
+    {
+        Parameters = [ControlDocs.NodeId with { Example = SpareNode }],
     };
 
     public static readonly EndpointDoc Register = new("Register nodes, as their clients would")
     {
         Description = "One node, a list, or an object with Nodes and Fill. Either all nodes register or none. ID, Name, Datacenter and "
-            + "SecretID are generated if they are left out. With Fill, so are the attributes and resources of a typical machine.",
+            + "SecretID are generated if they are left out. With Fill, so are the attributes and resources of a typical machine. With "
+            + "JoinAfter and ReadyAfter, such as 90s, a new node is absent, then initializing, and then ready.",
         Body = new BodyDoc(
             "The nodes.",
             new Example("""{"Nodes": [{"Name": "web-1", "NodePool": "gpu", "Status": "ready"}], "Fill": true}""", typeof(NodesRequest))),

@@ -5,7 +5,9 @@ using NomadNodes.Nodes;
 namespace NomadNodes.Emulator;
 
 /// <summary>The body of PUT /_emulator/nodes: one node, a list of nodes, or <c>{"Nodes": […], "Fill": true}</c>.</summary>
-internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool IsAlone = false) : IControlRequest<NodesRequest>
+/// <param name="Boots">The times of the machines that boot, by the position of their nodes.</param>
+internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool IsAlone = false, IReadOnlyList<BootTimes?>? Boots = null)
+    : IControlRequest<NodesRequest>
 {
     private static readonly string[] Members = [nameof(Nodes), nameof(Fill)];
     private static readonly StoredMembers StoredMembers = new(Members);
@@ -67,22 +69,39 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
         switch (root.ValueKind)
         {
             case JsonValueKind.Array:
-                return new NodesRequest(DocumentNode.ReadList(root, errors), false);
+                return ReadList(root, fill: false, default, errors);
             case JsonValueKind.Object when CheckedJson.FindMember(root, nameof(Nodes)) is { } nodes:
                 return ReadWrapped(root, nodes, errors);
             case JsonValueKind.Object:
-                return CheckedJson.Read(root, ModelJson.Default.Node, "", errors) is { } node
-                    ? new NodesRequest([DocumentNode.Complete(node, root, "", errors)], false, IsAlone: true)
-                    : null;
+                return ReadAlone(root, errors);
             default:
                 errors.Add("The body is not a JSON object or list.");
                 return null;
         }
     }
 
+    private static NodesRequest? ReadAlone(JsonElement root, DocumentErrors errors)
+    {
+        var boot = BootMembers.Read(root, "", errors);
+        var element = BootMembers.Without(root);
+        return CheckedJson.Read(element, ModelJson.Default.Node, "", errors) is { } node
+            ? new([DocumentNode.Complete(node, element, "", errors)], false, IsAlone: true, [boot.TimesOf(node, default, "", errors)])
+            : null;
+    }
+
+    private static NodesRequest ReadList(JsonElement list, bool fill, BootMembers ofRequest, DocumentErrors errors)
+    {
+        var nodes = DocumentNode.ReadList(BootMembers.Without(list), errors);
+        // If a node could not be read, the positions of the others are not known.
+        var boots = nodes.Count < list.GetArrayLength() ? null : list.EnumerateArray()
+            .Select((element, i) => BootMembers.Read(element, $"Nodes[{i}].", errors).TimesOf(nodes[i], ofRequest, $"Nodes[{i}].", errors))
+            .ToList();
+        return new NodesRequest(nodes, fill, Boots: boots);
+    }
+
     private static NodesRequest ReadWrapped(JsonElement root, JsonElement nodes, DocumentErrors errors)
     {
-        CheckedJson.RejectOthers(root, Members, errors);
+        CheckedJson.RejectOthers(root, [.. Members, .. BootMembers.Names], errors);
         var fill = CheckedJson.FindMember(root, nameof(Fill))?.ValueKind;
         if (fill is not (null or JsonValueKind.True or JsonValueKind.False))
         {
@@ -91,7 +110,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
 
         if (nodes.ValueKind == JsonValueKind.Array)
         {
-            return new NodesRequest(DocumentNode.ReadList(nodes, errors), fill == JsonValueKind.True);
+            return ReadList(nodes, fill == JsonValueKind.True, BootMembers.Read(root, "", errors), errors);
         }
 
         errors.Add("Nodes: is not a list. Use a list, such as [{\"Name\": \"web\"}].");

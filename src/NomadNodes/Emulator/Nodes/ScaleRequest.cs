@@ -7,7 +7,8 @@ namespace NomadNodes.Emulator;
 /// <summary>The body of POST /_emulator/nodes/scale: <c>{"Count": 5000, "Template": {…}, "Pools": {"gpu": 1, "default": 3}}</c>.</summary>
 internal sealed record ScaleRequest(FleetPlan Plan) : IControlRequest<ScaleRequest>
 {
-    private static readonly string[] Members = [nameof(FleetPlan.Count), nameof(FleetPlan.Template), nameof(FleetPlan.Pools)];
+    private static readonly string[] Members =
+        [nameof(FleetPlan.Count), nameof(FleetPlan.Template), nameof(FleetPlan.Pools), .. BootMembers.Names];
 
     private static readonly string[] SeedMembers = [nameof(SeedFleet.Count), nameof(SeedFleet.NodePool), nameof(SeedFleet.Template)];
 
@@ -28,7 +29,7 @@ internal sealed record ScaleRequest(FleetPlan Plan) : IControlRequest<ScaleReque
         var found = new DocumentErrors();
         CheckedJson.RejectOthers(fleet, SeedMembers, found);
         ReadCount(fleet, found);
-        var template = ReadTemplate(fleet, found);
+        var template = ReadTemplate(FindTemplate(fleet), found);
         if (CheckedJson.FindMember(fleet, nameof(SeedFleet.NodePool)) is { ValueKind: JsonValueKind.String } element
             && element.GetString() is { Length: > 0 } pool)
         {
@@ -55,8 +56,10 @@ internal sealed record ScaleRequest(FleetPlan Plan) : IControlRequest<ScaleReque
 
         CheckedJson.RejectOthers(root, Members, errors);
         var count = ReadCount(root, errors);
-        var template = ReadTemplate(root, errors);
-        return new ScaleRequest(new FleetPlan(count, template, ReadPools(root, template, errors)));
+        var sent = FindTemplate(root);
+        var template = ReadTemplate(BootMembers.Without(sent), errors);
+        var boot = BootMembers.Read(sent, "Template.", errors).TimesOf(template, BootMembers.Read(root, "", errors), "Template.", errors);
+        return new ScaleRequest(new FleetPlan(count, template, ReadPools(root, template, errors), boot));
     }
 
     private static int ReadCount(JsonElement root, DocumentErrors errors)
@@ -76,9 +79,11 @@ internal sealed record ScaleRequest(FleetPlan Plan) : IControlRequest<ScaleReque
         return 0;
     }
 
-    private static Node ReadTemplate(JsonElement root, DocumentErrors errors)
+    private static JsonElement FindTemplate(JsonElement root) => CheckedJson.FindMember(root, nameof(FleetPlan.Template)) ?? default;
+
+    private static Node ReadTemplate(JsonElement element, DocumentErrors errors)
     {
-        if (CheckedJson.FindMember(root, nameof(FleetPlan.Template)) is not { ValueKind: not JsonValueKind.Null } element)
+        if (element.ValueKind is JsonValueKind.Undefined or JsonValueKind.Null)
         {
             return new Node();
         }

@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
@@ -7,7 +8,7 @@ namespace NomadNodes.Emulator;
 /// Keeps the generated IDs in step with the state. With a seed, the same calls on the same state give the same IDs, and never one that
 /// exists.
 /// </summary>
-internal sealed class IdSequence(SeededRandom random, StateStore store) : IStatefulService
+internal sealed class IdSequence(SeededRandom random, StateStore store, NodeAgentStates agents) : IStatefulService
 {
     /// <summary>Begins the sequence of a start or a reset, which does not depend on any earlier state.</summary>
     public static void BeginForSeed(SeededRandom random, StateDocument seed)
@@ -79,6 +80,7 @@ internal sealed class IdSequence(SeededRandom random, StateStore store) : IState
         string[] others = !random.IsSeeded ? [] :
         [
             .. Tables.RecordsOf(replaced.Nodes).Select(node => node.SecretID),
+            .. agents.AbsentNodes.SelectMany(node => new[] { node.ID, node.SecretID }),
             .. Tables.RecordsOf(replaced.Acl.Tokens).Select(token => token.SecretID),
             .. Tables.RecordsOf(replaced.Acl.Roles).Select(role => role.ID),
             .. Tables.RecordsOf(replaced.Acl.BindingRules).Select(rule => rule.ID),

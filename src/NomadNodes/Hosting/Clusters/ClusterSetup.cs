@@ -33,15 +33,15 @@ internal static class ClusterSetup
         .AddTraffic(server)
         .AddStatefulServices();
 
-    // They are told of a replacement in this order. The clock and the mode come early, because others read them.
+    // They are told of a replacement in this order. The clock, the mode and the agents come early, because others read them.
     private static IServiceCollection AddStatefulServices(this IServiceCollection services) => services
         .AddStateful<FailedParts>()
         .AddStateful<SimulatedClock>()
         .AddStateful<WaitTime>()
         .AddStateful<ModeKeeper>()
         .AddStateful<ClusterLifetime>()
-        .AddStateful<IdSequence>()
         .AddStateful<NodeAgentStates>()
+        .AddStateful<IdSequence>()
         .AddStateful<SigningKey>()
         .AddStateful<AgentSelf>()
         .AddStateful<AgentSchedulers>()

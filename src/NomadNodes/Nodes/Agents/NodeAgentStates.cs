@@ -6,12 +6,13 @@ namespace NomadNodes.Nodes;
 
 /// <summary>
 /// The states of the agents of this cluster's nodes. They are kept until a reset, an import or the removal of a node that will not join
-/// again, and are part of snapshots. A restart discards them. They change only inside writes, so that no change comes after the removal
-/// of the node. Reads are thread-safe.
+/// again, and are part of snapshots. Only the writer changes them, so that no change comes after the removal of the node. Reads are
+/// thread-safe.
 /// </summary>
 internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommitObserver, IStatefulService
 {
     private readonly ConcurrentDictionary<UuidKey, NodeAgentState> _states = new();
+    private long _boots;
 
     /// <summary>Gets or sets a callback that the writer runs after each change.</summary>
     public Action<UuidKey>? Changed { get; set; }
@@ -21,6 +22,9 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
 
     /// <summary>Gets the nodes whose agent state differs from the default, in the order of their IDs.</summary>
     public IEnumerable<UuidKey> Ids => _states.Keys.Order();
+
+    /// <summary>Gets the nodes that agents will register, in no order.</summary>
+    public IEnumerable<Node> AbsentNodes => _states.Select(agent => agent.Value.AbsentNode).OfType<Node>();
 
     public NodeAgentState Of(UuidKey id) => _states.GetValueOrDefault(id, NodeAgentState.Default);
 
@@ -36,16 +40,27 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
 
     public void SetMetadata(UuidKey id, ClientMetadata metadata) => Change(id, state => state with { Metadata = metadata });
 
-    /// <summary>Sets the node with which the agent will join again, or null if it will not.</summary>
-    public void SetPurged(UuidKey id, Node? node) =>
-        Change(id, state => state with { Purged = node is null ? null : new PurgedNode(node, clock.GetUtcNow()) });
+    public void SetPhase(UuidKey id, AgentPhase phase) => Change(id, state => state with { Phase = phase });
 
-    /// <summary>Discards the state of an agent whose node was removed earlier.</summary>
-    public void Remove(UuidKey id)
+    /// <summary>Starts a new machine. If it has no time to join, the same write must register its node.</summary>
+    public void Boot(Node node, BootTimes times, DateTimeOffset now)
     {
-        _states.TryRemove(id, out _);
-        Changed?.Invoke(id);
+        var phase = times.IsAbsentAtFirst
+            ? new AgentPhase.Booting(node, now + times.JoinAfter, times.ReadyAfter, ++_boots)
+            : AfterJoin(times.ReadyAfter, ++_boots, now);
+        Change(UuidKey.Of(node.ID), _ => NodeAgentState.Default with { Phase = phase });
     }
+
+    /// <summary>Records a registration that the agent had not planned for this time.</summary>
+    public void RecordRegistration(UuidKey id) =>
+        Change(id, state => state.AbsentNode is null ? state : state with { Phase = AgentPhase.Running });
+
+    /// <summary>Records a status report, which takes the place of the one that ends the agent's start.</summary>
+    public void RecordStatus(UuidKey id) =>
+        Change(id, state => state.Phase is AgentPhase.Starting ? state with { Phase = AgentPhase.Running } : state);
+
+    /// <summary>Discards the state of an agent that has no node.</summary>
+    public void Remove(UuidKey id) => Change(id, _ => NodeAgentState.Default);
 
     /// <summary>Records a heartbeat.</summary>
     public void RecordHeartbeat(UuidKey id)
@@ -71,21 +86,25 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     /// <summary>Gets a copy of the states that differ from the default.</summary>
     public IReadOnlyDictionary<UuidKey, NodeAgentState> ToDictionary() => new Dictionary<UuidKey, NodeAgentState>(_states);
 
-    public object? SaveFor(ReplacementKind kind) => kind is ReplacementKind.Restore ? new SavedAgents([.. _states]) : null;
+    public object? SaveFor(ReplacementKind kind) => new SavedAgents(
+        kind is ReplacementKind.Restore
+            ? [.. _states]
+            : [.. _states.Select(agent => KeyValuePair.Create(agent.Key, Unfinished(agent.Value)))],
+        _boots);
 
     /// <summary>The agents go on after a restore as Nomad, because they are not part of the servers' state.</summary>
     public void OnReplaced(Replacement replacement)
     {
         var now = clock.GetUtcNow();
-        var next = replacement.Kind is ReplacementKind.RestoreAsNomad
-            ? [.. _states.Where(agent => replacement.State.Nodes.Find(agent.Key) is not null)]
-            : replacement.Saved.Find<SavedAgents>()?.States ?? [];
-        // Unless the clock has returned to the time of the snapshot, a silence begins again.
-        var hasJumped = replacement.Kind is ReplacementKind.Restore && replacement.Saved.Time != now;
+        (var next, _boots) = replacement.Kind is ReplacementKind.RestoreAsNomad
+            ? new SavedAgents([.. _states.Where(agent => Fits(agent.Key, agent.Value, replacement.State))], _boots)
+            : replacement.Saved.Find<SavedAgents>() ?? new SavedAgents([], 0);
+        // Only a manual clock returns to the time of the snapshot.
+        var jump = replacement is { Kind: ReplacementKind.Restore, Saved.Time: { } saved } ? now - saved : TimeSpan.Zero;
         _states.Clear();
-        foreach (var (id, state) in next)
+        foreach (var (id, state) in next.Where(agent => agent.Value != NodeAgentState.Default))
         {
-            _states[id] = hasJumped && state.Silent ? state with { Since = now } : state;
+            _states[id] = jump == TimeSpan.Zero ? state : state.After(jump, now);
         }
     }
 
@@ -104,10 +123,39 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
             }
 
             var id = UuidKey.FromHex(hex);
-            if (snapshot.Nodes.Find(id) is null && Of(id).Purged is null)
+            if (snapshot.Nodes.Find(id) is { } row)
+            {
+                Follow(id, row.Record);
+            }
+            else if (Of(id).AbsentNode is null)
             {
                 _states.TryRemove(id, out _);
             }
+        }
+    }
+
+    private static AgentPhase AfterJoin(TimeSpan readyAfter, long order, DateTimeOffset now) =>
+        readyAfter > TimeSpan.Zero ? new AgentPhase.Starting(now + readyAfter, order) : AgentPhase.Running;
+
+    // A restart of the server ends what a test has set, but the machines do not restart with it.
+    private static NodeAgentState Unfinished(NodeAgentState state) =>
+        new() { Phase = state.Phase is AgentPhase.Purged ? AgentPhase.Running : state.Phase };
+
+    private static bool Fits(UuidKey id, NodeAgentState state, Snapshot restored) =>
+        state.Phase is AgentPhase.Booting ? restored.Nodes.Find(id) is null : restored.Nodes.Find(id) is not null;
+
+    // An agent goes on only after its write was saved, so that it repeats one that has failed.
+    private void Follow(UuidKey id, Node node)
+    {
+        switch (Of(id).Phase)
+        {
+            case AgentPhase.Booting booting:
+                SetPhase(id, AfterJoin(booting.ReadyAfter, booting.Order, clock.GetUtcNow()));
+                break;
+            case AgentPhase.Starting when node.Status != NodeStatus.Initializing:
+            case AgentPhase.Purged:
+                SetPhase(id, AgentPhase.Running);
+                break;
         }
     }
 
@@ -120,9 +168,17 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
             return;
         }
 
-        _states[id] = after;
+        if (after == NodeAgentState.Default)
+        {
+            _states.TryRemove(id, out _);
+        }
+        else
+        {
+            _states[id] = after;
+        }
+
         Changed?.Invoke(id);
     }
 
-    private sealed record SavedAgents(KeyValuePair<UuidKey, NodeAgentState>[] States);
+    private sealed record SavedAgents(KeyValuePair<UuidKey, NodeAgentState>[] States, long Boots);
 }

@@ -21,47 +21,71 @@ internal sealed class NodeAgents(
     /// Registers either all nodes or none in one write. Each node has a separate index (<see cref="RequestedNode.OldestFirst"/>). Required
     /// values that are missing are generated. If <paramref name="fill"/> is true, so are the other properties of a plausible machine.
     /// </summary>
-    public Task<Outcome<RegisteredNodes>> RegisterAsync(IReadOnlyList<Node> nodes, bool fill = false) =>
+    /// <param name="boots">The times of the machines that boot, by the position of their nodes.</param>
+    public Task<Outcome<RegisteredNodes>> RegisterAsync(
+        IReadOnlyList<Node> nodes, bool fill = false, IReadOnlyList<BootTimes?>? boots = null) =>
         store.WriteAsync<Outcome<RegisteredNodes>>(write =>
         {
             var (integrations, release) = (mode.Settings.Integrations, mode.Settings.Agent.Release);
             var localClient = LocalClients.IdOf(write.Identity.ServerId);
             var registered = new Node[nodes.Count];
-            foreach (var at in RequestedNode.OldestFirst(nodes))
+            var metadata = new ClientMetadata?[nodes.Count];
+            var order = RequestedNode.OldestFirst(nodes);
+            foreach (var at in order)
             {
                 // The nodes are processed one after another, because the list can contain a node twice. The second entry updates the first
                 // one.
-                var node = RequestedNode.Complete(write, nodes[at], newId, fill, integrations, release);
-                var key = UuidKey.Of(node.ID);
-                ClientMetadata? metadata = null;
+                var node = RequestedNode.Complete(write, WithSecretOfBoot(nodes[at]), newId, fill, integrations, release);
+                var (key, boot) = (UuidKey.Of(node.ID), boots?[at]);
+                var known = write.Nodes.Find(key);
                 if (key == localClient)
                 {
-                    (node, metadata) = NodeMetadata.Restore(node, write.Nodes.Find(key));
+                    (node, metadata[at]) = NodeMetadata.Restore(node, known);
                 }
 
-                if (NodeRegistration.Check(write, node) is { } error)
+                if ((boot is not null && known is not null ? NodeAgentErrors.HasJoined(known) : NodeRegistration.Check(write, node))
+                    is { } error)
                 {
                     write.Rollback();
                     return error;
                 }
 
-                if (NodeRegistration.RegisterDescribed(write, node) is { } toEvaluate)
+                registered[at] = boot?.Joining(node) ?? node;
+                if (boot is not { IsAbsentAtFirst: true })
                 {
-                    evaluations.Create(write, toEvaluate, toEvaluate.ModifyIndex);
+                    Register(write, registered[at]);
                 }
+            }
 
-                if (metadata is not null)
-                {
-                    states.SetMetadata(key, metadata);
-                }
-
-                states.SetPurged(key, null);
-                states.RecordContact(key);
-                registered[at] = node;
+            // A rollback does not undo changes of the agents, so they come after the last check.
+            foreach (var at in order)
+            {
+                RecordRegistration(registered[at], boots?[at], metadata[at], write.Now);
             }
 
             return new RegisteredNodes(write.Index, registered);
         });
+
+    /// <summary>Lets agents do what is due for them. An agent that has changed since then does nothing.</summary>
+    public Task TakeStepsAsync(IReadOnlyList<(UuidKey Id, NodeAgentState DecidedOn)> agents) => store.WriteAsync(write =>
+    {
+        foreach (var (id, agent) in agents.Where(agent => states.Of(agent.Id) == agent.DecidedOn))
+        {
+            if (agent.Phase is AgentPhase.Booting booting)
+            {
+                Register(write, booting.Node);
+            }
+            else if (write.Nodes.Find(id) is not { Status: NodeStatus.Initializing }
+                || !Report(write, id, NodeStatus.Ready).Succeeded(out var index, out _)
+                || index == 0)
+            {
+                // No commit follows that would end the start.
+                states.RecordStatus(id);
+            }
+        }
+
+        return write.Index;
+    });
 
     /// <summary>Reports a status. Returns the index of the write, or 0 if nothing changed.</summary>
     public Task<Outcome<ulong>> ReportStatusAsync(UuidKey id, string status) => store.WriteAsync<Outcome<ulong>>(write =>
@@ -69,6 +93,7 @@ internal sealed class NodeAgents(
         var outcome = Report(write, id, status);
         if (outcome.Error is null)
         {
+            states.RecordStatus(id);
             states.RecordContact(id);
         }
 
@@ -91,6 +116,7 @@ internal sealed class NodeAgents(
         var outcome = Report(write, id, NodeStatus.Ready);
         if (outcome.Error is null)
         {
+            states.RecordStatus(id);
             states.RecordHeartbeat(id);
         }
 
@@ -139,7 +165,28 @@ internal sealed class NodeAgents(
         ChangeAgentAsync(id, () => states.SetUsage(id, usage));
 
     public Task<Outcome<NodeAgentView>> FindAsync(UuidKey id) => Task.FromResult<Outcome<NodeAgentView>>(
-        store.Current.Nodes.Find(id) is { } row ? new NodeAgentView(row.Record, states.Of(id)) : NodeAgentErrors.NodeNotFound);
+        // The agent is read first: it leaves its boot only after its node is visible.
+        (states.Of(id), store.Current.Nodes.Find(id)) switch
+        {
+            (var agent, { } row) => new NodeAgentView(row.Record, agent),
+            ({ Phase: AgentPhase.Booting booting } agent, null) => new NodeAgentView(booting.Node, agent),
+            _ => NodeAgentErrors.NodeNotFound,
+        });
+
+    /// <summary>
+    /// Ends a machine. A node that has joined stays, and misses its heartbeats. A node that the servers do not know never joins.
+    /// </summary>
+    public Task<Outcome<ulong>> TerminateAsync(UuidKey id) => store.WriteAsync(write =>
+    {
+        if (write.Nodes.Find(id) is null)
+        {
+            return RemoveAbsent(id);
+        }
+
+        states.SetSilent(id, true);
+        states.SetReachable(id, false);
+        return 0ul;
+    });
 
     /// <summary>
     /// Adds events that the agent reports. Nomad: this changes the index of the nodes table, but not the ModifyIndex of the node.
@@ -148,7 +195,7 @@ internal sealed class NodeAgents(
     {
         if (write.Nodes.Find(id) is not { } node)
         {
-            return NodeAgentErrors.NodeNotFound;
+            return Missing(id);
         }
 
         var index = write.NextIndex();
@@ -158,30 +205,71 @@ internal sealed class NodeAgents(
         return index;
     });
 
-    /// <summary>Removes a node whose agent has left permanently. Returns 0 for a purged node that would have joined again.</summary>
+    /// <summary>Removes a node whose agent has left permanently. Returns 0 for a node that was still to join.</summary>
     public Task<Outcome<ulong>> RemoveAsync(UuidKey id) => store.WriteAsync<Outcome<ulong>>(write =>
     {
         if (write.Nodes.Find(id) is not { } node)
         {
-            if (states.Of(id).Purged is null)
-            {
-                return NodeAgentErrors.NodeNotFound;
-            }
-
-            states.Remove(id);
-            return 0ul;
+            return RemoveAbsent(id);
         }
 
         var index = write.NextIndex();
         write.Nodes.Remove(id, index);
+        // The node can have joined in the same batch.
+        states.RecordRegistration(id);
         evaluations.Create(write, node, index);
         return index;
     });
 
+    private Node WithSecretOfBoot(Node sent) =>
+        sent is { ID.Length: > 0, SecretID.Length: 0 } && states.Of(UuidKey.Of(sent.ID)).Phase is AgentPhase.Booting booting
+            ? sent with { SecretID = booting.Node.SecretID }
+            : sent;
+
+    private void Register(WriteTransaction write, Node node)
+    {
+        if (NodeRegistration.RegisterDescribed(write, node) is { } toEvaluate)
+        {
+            evaluations.Create(write, toEvaluate, toEvaluate.ModifyIndex);
+        }
+    }
+
+    private void RecordRegistration(Node node, BootTimes? boot, ClientMetadata? metadata, Timestamp now)
+    {
+        if (boot is not null)
+        {
+            states.Boot(node, boot, now.ToDateTimeOffset());
+            return;
+        }
+
+        var id = UuidKey.Of(node.ID);
+        if (metadata is not null)
+        {
+            states.SetMetadata(id, metadata);
+        }
+
+        states.RecordRegistration(id);
+        states.RecordContact(id);
+    }
+
+    private Outcome<ulong> RemoveAbsent(UuidKey id)
+    {
+        if (states.Of(id).AbsentNode is null)
+        {
+            return NodeAgentErrors.NodeNotFound;
+        }
+
+        states.Remove(id);
+        return 0ul;
+    }
+
+    private ApiError Missing(UuidKey id) =>
+        states.Of(id).Phase is AgentPhase.Booting ? NodeAgentErrors.NodeBooting : NodeAgentErrors.NodeNotFound;
+
     // This does not write anything. It runs as a write so that it cannot come after the removal of the node.
     private Task<Outcome<NodeAgentView>> ChangeAgentAsync(UuidKey id, Action change) => store.WriteAsync<Outcome<NodeAgentView>>(write =>
     {
-        if ((write.Nodes.Find(id) ?? states.Of(id).Purged?.Node) is not { } node)
+        if ((write.Nodes.Find(id) ?? states.Of(id).AbsentNode) is not { } node)
         {
             return NodeAgentErrors.NodeNotFound;
         }
@@ -194,7 +282,7 @@ internal sealed class NodeAgents(
     {
         if (write.Nodes.Find(id) is not { } node)
         {
-            return NodeAgentErrors.NodeNotFound;
+            return Missing(id);
         }
 
         var index = write.Index + 1;
@@ -210,7 +298,7 @@ internal sealed class NodeAgents(
     {
         if (write.Nodes.Find(id) is not { } node)
         {
-            return NodeAgentErrors.NodeNotFound;
+            return Missing(id);
         }
 
         if (NodeStatusRules.IsDownAgain(node, status))

@@ -114,6 +114,8 @@ internal sealed class PreparedNode(Node sent)
 {
     public UuidKey Key { get; } = UuidKey.Of(sent.ID);
 
+    public Node Sent { get; } = sent;
+
     public Node Node { get; } = NodeCanonical.Registered(sent);
 
     public bool HasIdentity { get; } = NodeIdentity.HasIdentity(sent);

@@ -18,7 +18,7 @@ internal static class PurgedAgents
         var hasExited = node.Status == NodeStatus.Down && NodeStatusRules.MissedHeartbeatAt(node) is null;
         if (settings.RejoinAfterPurge && !hasExited && id != LocalClients.IdOf(write.Identity.ServerId))
         {
-            states.SetPurged(id, node);
+            states.SetPhase(id, new AgentPhase.Purged(node, write.Now.ToDateTimeOffset()));
         }
     }
 
@@ -28,7 +28,7 @@ internal static class PurgedAgents
     /// </summary>
     public static ulong? Rejoin(WriteTransaction write, UuidKey id, NodeAgentStates states, NodeEvaluations evaluations)
     {
-        if (states.Of(id) is not { Silent: false, Purged: { } purged } || write.Nodes.Find(id) is not null)
+        if (states.Of(id) is not { Silent: false, Phase: AgentPhase.Purged purged } || write.Nodes.Find(id) is not null)
         {
             return null;
         }
@@ -40,7 +40,6 @@ internal static class PurgedAgents
             evaluations.Create(write, changed, index);
         }
 
-        states.SetPurged(id, null);
         states.RecordHeartbeat(id);
         return index;
     }

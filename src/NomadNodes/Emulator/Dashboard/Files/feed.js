@@ -3,6 +3,7 @@
 import { request } from "./api.js";
 
 /** @typedef {{ID: string, Name: string, NodePool: string, Datacenter: string, NodeClass: string, State: string, Silent: boolean, Allocs: number, Load: number}} FeedNode */
+/** @typedef {{ID: string, Name: string, NodePool: string, JoinsAt: string, Silent: boolean}} Machine */
 /** @typedef {{ID: string, Name: string, Moved: number, Remaining: number, Started: string, Deadline?: string, WaitsFor: string[], Replaced: number, Stuck: boolean}} Drain */
 /** @typedef {{Cpu: number, MemoryMB: number, DiskMB: number}} Resources */
 /** @typedef {{Name: string, Description: string, Meta?: Record<string, string>, SchedulerAlgorithm: string, MemoryOversubscriptionEnabled?: boolean, Capacity: Resources, Used: Resources}} Pool */
@@ -19,6 +20,7 @@ export const model = {
   /** @type {Clock | null} */ clock: null,
   /** When the clock was read, in the page's own time. */ clockReadAt: 0,
   /** @type {Map<string, FeedNode>} */ nodes: new Map(),
+  /** @type {{Count: number, Next: Machine[]}} */ booting: { Count: 0, Next: [] },
   /** @type {Pool[]} */ pools: [],
   /** @type {Drain[]} */ drains: [],
   /** @type {Map<string, Job>} */ jobs: new Map(),
@@ -31,7 +33,7 @@ export const model = {
   /** @type {string[]} */ clusters: [],
 };
 
-/** @typedef {"connection" | "index" | "clock" | "pools" | "nodes" | "drains" | "jobs" | "requests" | "warnings" | "faults" | "state"} Section */
+/** @typedef {"connection" | "index" | "clock" | "pools" | "nodes" | "booting" | "drains" | "jobs" | "requests" | "warnings" | "faults" | "state"} Section */
 
 /** @type {Map<Section, Set<(changed: Set<string>) => void>>} */
 const listeners = new Map();
@@ -83,6 +85,7 @@ function apply(line) {
   if (line.Clock) { model.clock = line.Clock; model.clockReadAt = performance.now(); changed("clock"); }
   for (const id of line.RemovedNodes ?? []) { model.nodes.delete(id); changed("nodes", id); }
   for (const node of line.Nodes ?? []) { model.nodes.set(node.ID, node); changed("nodes", node.ID); }
+  if (line.Booting) { model.booting = line.Booting; changed("booting"); }
   if (line.Drains) { model.drains = line.Drains.sort((/** @type {Drain} */ a, /** @type {Drain} */ b) => Number(b.Stuck) - Number(a.Stuck) || b.Remaining - a.Remaining); changed("drains"); }
   for (const job of line.RemovedJobs ?? []) { model.jobs.delete(jobKey(job)); changed("jobs", jobKey(job)); }
   for (const job of line.Jobs ?? []) { model.jobs.set(jobKey(job), job); changed("jobs", jobKey(job)); }

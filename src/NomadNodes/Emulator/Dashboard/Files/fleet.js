@@ -87,6 +87,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
       <div class="facets"></div>
       <p class="found-pools"></p>
       <p class="expression"></p>
+      <nn-booting></nn-booting>
       <div class="groups"></div>
       <div class="list"></div>
       <div class="selection" role="toolbar" aria-label="Selected nodes"></div>

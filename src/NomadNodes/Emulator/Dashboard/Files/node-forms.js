@@ -12,22 +12,30 @@ import { plural } from "./text.js";
 export async function addNodes(pool) {
   const pools = model.pools.filter(({ Name }) => Name !== "all").map(({ Name }) => html`<option value="${Name}"></option>`);
   await ask("Add nodes", html`
-    <p>Registers new nodes that are ready. The nodes of the cluster stay as they are.</p>
+    <p>Registers new nodes that are ready, at once or after a boot. The nodes of the cluster stay as they are.</p>
     <label>Number <input name="Count" type="number" min="1" max="10000" value="1" required autofocus></label>
     <label>Name; several nodes get a number after it <input name="Name" placeholder="node-1, node-2, …"></label>
     <label>Pool <input name="NodePool" value="${pool}" list="pool-names" required></label><datalist id="pool-names">${pools}</datalist>
     <label>Datacenter <input name="Datacenter" value="dc1" required></label>
-    <label>Class <input name="NodeClass"></label>`, "Add", ({ Count, Name, ...others }) =>
+    <label>Class <input name="NodeClass"></label>
+    <label>Join after ${durationInput("JoinAfter")}</label>
+    <label>Ready after ${durationInput("ReadyAfter")}</label>`, "Add", ({ Count, Name, JoinAfter, ReadyAfter, ...others }) =>
     act("PUT", "/_emulator/nodes", {
       Nodes: namesFor(Name.trim(), Number(Count)).map(name => ({ Name: name, ...others, Status: "ready" })),
       Fill: true,
+      JoinAfter: JoinAfter || undefined,
+      ReadyAfter: ReadyAfter || undefined,
     }));
 }
+
+/** @param {string} name */
+const durationInput = name =>
+  html`<input name="${name}" pattern="(\\d+(\\.\\d+)?(ms|h|m|s))*" placeholder="at once" title="A duration such as 90s or 2m">`;
 
 /** @param {string} name @param {number} count @returns {string[]} */
 function namesFor(name, count) {
   if (name && count === 1) return [name];
-  const taken = new Set([...model.nodes.values()].map(node => node.Name));
+  const taken = new Set([...model.nodes.values(), ...model.booting.Next].map(node => node.Name));
   const names = [];
   for (let number = 1; names.length < count; number++) {
     const next = `${name || "node"}-${number}`;

@@ -142,6 +142,7 @@ function view(node, allocations, agent) {
     <dl>
       ${drain && html`<dt>${drain.Stuck ? "Stuck" : "Waits for"}</dt><dd class="${drain.Stuck && "failed"}">${drain.WaitsFor.map(reason => html`<div>${reason}</div>`)}</dd>`}
       ${node.DrainStrategy?.Deadline > 0 && html`<dt>Deadline</dt><dd>${durationText(node.DrainStrategy.Deadline / 1e9)} after the start of the drain</dd>`}
+      ${agent.ReadyAt && html`<dt>Ready at</dt><dd>${dateText(new Date(agent.ReadyAt))}</dd>`}
       <dt>Address</dt><dd>${node.HTTPAddr || "none"}</dd><dt>Version</dt><dd>${node.Attributes?.["nomad.version"] ?? "unknown"}</dd>
       <dt>Pool</dt><dd><a href="#pools?find=${encodeURIComponent(node.NodePool)}">${node.NodePool}</a></dd><dt>Datacenter</dt><dd>${node.Datacenter}</dd>${node.NodeClass && html`<dt>Class</dt><dd>${node.NodeClass}</dd>`}
       <dt>Load</dt><dd class="measure"><progress class="load" value="${load}" aria-label="Load"></progress><span>${Math.round(load * 100)} %</span></dd>

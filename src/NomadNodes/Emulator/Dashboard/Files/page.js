@@ -1,6 +1,7 @@
 // @ts-check
 import "./header.js";
 import "./fleet.js";
+import "./booting.js";
 import "./pools.js";
 import "./history.js";
 import "./glance.js";

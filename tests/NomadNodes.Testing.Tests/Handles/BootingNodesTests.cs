@@ -1,0 +1,62 @@
+using NomadNodes.Settings;
+
+namespace NomadNodes.Testing.Tests.Handles;
+
+public sealed class BootingNodesTests
+{
+    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+
+    [Fact]
+    public async Task Add_ReturnsAtOnce_AndEachNodeJoinsAtItsTime()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+
+        var nodes = await nomad.Nodes.AddAsync(3, (n, i) => n.Named($"web-{i}").InPool("gpu").JoinsAfter(i * Minute).ReadyAfter(Minute));
+
+        Assert.Equal(["initializing", "booting", "booting"], nodes.Select(node => node.Status));
+        Assert.Equal(("web-2", "gpu", "linux"), (nodes[2].Name, nodes[2].NodePool, nodes[2].Attributes["kernel.name"]));
+        var agent = await nomad.Nodes.AgentAsync(nodes[2].ID);
+        Assert.Equal(Minute, agent.ReadyAt - agent.JoinsAt);
+        await nomad.Clock.AdvanceAsync(Minute);
+        Assert.Equal(["ready", "initializing"], (await nomad.Nodes.ListAsync()).OrderBy(node => node.Name).Select(node => node.Status));
+    }
+
+    [Fact]
+    public async Task Wait_LastsThroughTheBoot()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        var node = await nomad.Nodes.AddAsync(n => n.JoinsAfter(Minute).ReadyAfter(Minute));
+        await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Nodes.WaitForAsync(node.ID, _ => true, TimeSpan.FromMilliseconds(50)));
+
+        var ready = nomad.Nodes.WaitForAsync(node.ID, n => n.Status == "ready");
+        await nomad.Clock.AdvanceAsync(2 * Minute);
+
+        Assert.Equal("ready", (await ready).Status);
+    }
+
+    [Fact]
+    public async Task Terminate_EndsAMachine_WhetherOrNotItHasJoined()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        var nodes = await nomad.Nodes.AddAsync(2, (n, i) => n.JoinsAfter(i * Minute));
+
+        Assert.True(await nomad.Nodes.TerminateAsync(nodes[0].ID));
+        Assert.True(await nomad.Nodes.TerminateAsync(nodes[1].ID));
+        Assert.False(await nomad.Nodes.TerminateAsync(nodes[1].ID));
+
+        await nomad.Clock.AdvanceAsync(5 * Minute);
+        Assert.Equal([(nodes[0].ID, "down")], (await nomad.Nodes.ListAsync()).Select(node => (node.ID, node.Status)));
+    }
+
+    [Fact]
+    public async Task Fleet_BootsByItsTemplate()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+
+        Assert.Equal(2, (await nomad.Nodes.ScaleAsync(2, n => n.JoinsAfter(Minute))).Added);
+
+        Assert.Empty(await nomad.Nodes.ListAsync());
+        await nomad.Clock.AdvanceAsync(Minute);
+        Assert.Equal(2, (await nomad.Nodes.ListAsync()).Count);
+    }
+}
