@@ -1,88 +1,80 @@
-using System.Globalization;
-using System.Net.Http.Json;
-using Microsoft.AspNetCore.Mvc.Testing;
-using Microsoft.AspNetCore.TestHost;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Time.Testing;
+using NomadNodes.Settings;
 using NomadNodes.Testing;
 
 namespace FleetKeeper.Tests;
 
-/// <summary>The service and the cluster have one clock, which only the test advances.</summary>
-public sealed class KeeperTests : IAsyncLifetime
+/// <summary>The service, its cloud and the cluster have one clock, which advances only while the service waits.</summary>
+public sealed class KeeperTests
 {
-    private readonly FakeTimeProvider _time = new(new DateTimeOffset(2026, 3, 1, 8, 0, 0, TimeSpan.Zero));
-    private NomadServer _nomad = null!;
-    private WebApplicationFactory<Program> _service = null!;
-    private HttpClient _client = null!;
+    private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
-    public async Task InitializeAsync()
+    [Fact]
+    public async Task OldMachines_AreReplacedOneAtATime_EvenIfAResponseIsLost()
     {
-        _nomad = await NomadServer.StartAsync(o => o.TimeProvider = _time);
-        _service = new WebApplicationFactory<Program>().WithNomad(_nomad).WithWebHostBuilder(builder =>
-            builder.ConfigureTestServices(services => services.AddSingleton<IMachines>(new TestMachines(_nomad))));
-        _client = _service.CreateClient();
-        await _nomad.Requests.WaitForWatchersAsync("/v1/nodes");
-    }
+        await using var nomad = await StartNomadAsync();
+        await using var fleet = new TestFleet(nomad);
+        await fleet.LaunchAsync("v1");
+        await fleet.LaunchAsync("v1");
+        await nomad.Jobs.RunAsync("web", count: 4, j => j.WithResources(900, 64));
+        await nomad.Faults.AddAsync(new FaultRule { Path = "/v1/node/*/drain", AfterWrite = true, Status = 500, Count = 1 });
 
-    public async Task DisposeAsync()
-    {
-        _client.Dispose();
-        await _service.DisposeAsync();
-        await _nomad.DisposeAsync();
+        var keeper = fleet.StartKeeper();
+        await nomad.Clock.RunUntilAsync(keeper, async () => (await nomad.Nodes.ListAsync("Meta.image == v1")).Count == 0, Hour);
+
+        Assert.Equal(["v2", "v2"], (await fleet.ListAsync()).Select(machine => machine.Image));
+        await nomad.History.ShouldHaveDrainedAtMostAsync(1);
+        await nomad.History.ShouldHaveRunAtLeastAsync("web", 3);
+        await nomad.History.ShouldHaveDrainedBeforeRemovalAsync();
+        await nomad.Faults.ShouldHaveAppliedAsync();
+        await nomad.Warnings.ShouldBeEmptyAsync();
     }
 
     [Fact]
-    public async Task Pool_HasItsSizeAgain_AfterANodeIsLost()
+    public async Task Pool_Grows_ByWhatAJobLacks()
     {
-        await _nomad.Nodes.WaitForAllAsync(nodes => nodes.Count == 3);
-        var lost = (await _nomad.Nodes.ListAsync())[0];
-        await _nomad.Nodes.SilenceAsync(lost.ID);
+        await using var nomad = await StartNomadAsync();
+        await using var fleet = new TestFleet(nomad);
+        await nomad.Jobs.RegisterAsync("web", j => j.WithCount(6).WithResources(900, 64));
 
-        _time.Advance(TimeSpan.FromMinutes(1));
-        await _nomad.Nodes.WaitForAllAsync(nodes => nodes.Count == 4);
-        await _nomad.Requests.WaitForWatchersAsync("/v1/nodes");
+        await nomad.Clock.RunForAsync(fleet.StartKeeper(), TimeSpan.FromMinutes(10));
 
-        var usable = (await _client.GetFromJsonAsync<List<string>>(new Uri("/fleet", UriKind.Relative)))!;
-        Assert.Equal(3, usable.Count);
-        Assert.DoesNotContain(lost.Name, usable);
+        Assert.Equal(3, (await fleet.ListAsync()).Length);
+        Assert.Equal(6, (await nomad.Jobs.AllocationsAsync("web")).Count(allocation => allocation.ClientStatus == "running"));
+        await nomad.Warnings.ShouldBeEmptyAsync();
     }
 
     [Fact]
-    public async Task Node_IsEmpty_WhenItsMaintenanceBegins()
+    public async Task Machine_ThatDoesNotBoot_GetsTenMinutes()
     {
-        var nodes = await _nomad.Nodes.WaitForAllAsync(nodes => nodes.Count == 3);
-        await _nomad.Jobs.RegisterAsync("web", j => j.WithCount(3));
-        _time.Advance(TimeSpan.FromMinutes(1));
-        await _nomad.Faults.AddAsync(new FaultRule { Path = "/v1/node/*/drain", NoLeader = true, Count = 1 });
-        var at = _time.GetUtcNow().AddDays(1).ToString("O", CultureInfo.InvariantCulture);
-        await _client.PutAsync(new Uri($"/maintenance/{nodes[0].ID}?at={Uri.EscapeDataString(at)}", UriKind.Relative), null);
+        await using var nomad = await StartNomadAsync();
+        await using var fleet = new TestFleet(nomad) { BootTime = Hour };
+        await fleet.LaunchAsync("v2");
+        var stuck = (await fleet.ListAsync())[0];
+        fleet.BootTime = TimeSpan.FromMinutes(2);
+        var keeper = fleet.StartKeeper();
 
-        _time.Advance(TimeSpan.FromHours(22));
-        await _nomad.Requests.ShouldHaveAsync("PUT", "/v1/node/*/drain", count: 0);
+        await nomad.Clock.RunForAsync(keeper, TimeSpan.FromMinutes(10));
+        Assert.Contains(stuck, await fleet.ListAsync());
 
-        // The first request fails. The service repeats it after a pause on the same clock.
-        _time.Advance(TimeSpan.FromHours(1));
-        await _nomad.Requests.WaitForAsync(new RequestFilter { Path = "/v1/node/*/drain", Status = 500 });
-        await AdvanceUntilAsync(async () => (await _nomad.Nodes.GetAsync(nodes[0].ID)).LastDrain?.Status == "complete");
-
-        Assert.DoesNotContain(await _nomad.Allocations.OnNodeAsync(nodes[0].ID), one => one.ClientStatus == "running");
-        await _nomad.Requests.ShouldHaveAsync("PUT", $"/v1/node/{nodes[0].ID}/drain", count: 2);
+        await nomad.Clock.RunForAsync(keeper, TimeSpan.FromSeconds(30));
+        Assert.DoesNotContain(stuck, await fleet.ListAsync());
     }
 
-    private async Task AdvanceUntilAsync(Func<Task<bool>> condition)
+    [Fact]
+    public async Task LostNode_IsReplacedAndPurged()
     {
-        for (var seconds = 0; !await condition(); seconds++)
-        {
-            Assert.True(seconds < 3600, "The node is not empty an hour later.");
-            _time.Advance(TimeSpan.FromSeconds(1));
-        }
+        await using var nomad = await StartNomadAsync();
+        await using var fleet = new TestFleet(nomad);
+        var keeper = fleet.StartKeeper();
+        await nomad.Clock.RunUntilAsync(keeper, async () => (await nomad.Nodes.ListAsync()).Count == 2, Hour);
+        var lost = (await nomad.Nodes.ListAsync())[0];
+
+        await nomad.Nodes.SilenceAsync(lost.ID);
+        await nomad.Clock.RunForAsync(keeper, TimeSpan.FromMinutes(5));
+
+        Assert.Equal(["ready", "ready"], (await nomad.Nodes.ListAsync()).Select(node => node.Status));
+        Assert.Null(await nomad.Nodes.FindOrNullAsync(lost.ID));
     }
 
-    /// <summary>A cloud whose machines join the cluster at once.</summary>
-    private sealed class TestMachines(NomadServer nomad) : IMachines
-    {
-        public async Task<string> OrderAsync(string pool, CancellationToken cancellationToken) =>
-            (await nomad.Nodes.AddAsync(n => n.InPool(pool), cancellationToken)).Name;
-    }
+    private static Task<NomadServer> StartNomadAsync() => NomadServer.StartAsync(o => (o.Clock, o.UseJobTimes) = (ClockMode.Manual, true));
 }

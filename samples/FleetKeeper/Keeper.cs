@@ -1,95 +1,80 @@
-using System.Globalization;
-
 namespace FleetKeeper;
 
-/// <summary>Keeps a node pool at its size, and drains nodes before their maintenance.</summary>
-internal sealed partial class Keeper(
-    IHttpClientFactory clients, IMachines machines, TimeProvider time, IConfiguration settings, ILogger<Keeper> log)
+/// <summary>
+/// Keeps a node pool at its minimum size, grows it while jobs wait, and replaces machines with an old image one at a time. Each round
+/// decides on what Nomad and the cloud report, so a failed round needs no repair.
+/// </summary>
+internal sealed partial class Keeper(NomadClient nomad, ICloud cloud, TimeProvider time, IConfiguration settings, ILogger<Keeper> log)
     : BackgroundService
 {
-    private static readonly TimeSpan DrainTime = TimeSpan.FromHours(1);
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan BootTimeout = TimeSpan.FromMinutes(10);
 
-    private readonly HttpClient _nomad = clients.CreateClient("nomad");
     private readonly string _pool = settings["Pool"] ?? "default";
-    private readonly int _size = settings.GetValue("Size", 3);
-    private readonly HashSet<string> _ordered = [];
-    private readonly CancellationTokenSource _stop = new();
-
-    /// <summary>Gets the nodes of the pool that can run jobs.</summary>
-    public IReadOnlyList<Node> Usable { get; private set; } = [];
-
-    /// <summary>Drains a node in time for its maintenance.</summary>
-    public void ScheduleMaintenance(string node, DateTimeOffset at) => _ = DrainAsync(node, at - DrainTime, _stop.Token);
-
-    public override void Dispose()
-    {
-        _stop.Cancel();
-        base.Dispose();
-    }
+    private readonly string _image = settings["Image"] ?? "v2";
+    private readonly int _minimum = settings.GetValue("Minimum", 2);
+    private readonly int _maximum = settings.GetValue("Maximum", 10);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var index = 0UL;
-        while (true)
+        using var timer = new PeriodicTimer(Interval, time);
+        do
         {
             try
             {
-                index = await FollowAsync(index, stoppingToken);
+                await ReconcileAsync(stoppingToken);
             }
             catch (HttpRequestException error)
             {
-                LogUnreachable(log, error.Message);
-                await Task.Delay(RetryDelay, time, stoppingToken);
+                LogFailed(log, error.Message);
             }
         }
+        while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
-    /// <summary>Waits until the nodes have changed since the index, and acts on the change.</summary>
-    private async Task<ulong> FollowAsync(ulong index, CancellationToken stop)
+    private async Task ReconcileAsync(CancellationToken stop)
     {
-        using var response = await _nomad.GetAsync(new Uri($"/v1/nodes?index={index}", UriKind.Relative), stop);
-        response.EnsureSuccessStatusCode();
-        var nodes = (await response.Content.ReadFromJsonAsync<List<Node>>(stop))!.Where(node => node.NodePool == _pool).ToList();
-        Usable = [.. nodes.Where(node => node is { Status: "ready", SchedulingEligibility: "eligible" })];
-        _ordered.ExceptWith(nodes.Select(node => node.Name));
-        while (Usable.Count + _ordered.Count < _size)
+        var nodes = await nomad.ListNodesAsync(_pool, stop);
+        var machines = await cloud.ListAsync(stop);
+        Node? NodeOf(Machine machine) => nodes.FirstOrDefault(node => node.Name == machine.Name);
+        bool IsBooting(Machine machine) => NodeOf(machine)?.Status is null or "initializing";
+        bool IsBroken(Machine machine) =>
+            NodeOf(machine)?.Status == "down" || (IsBooting(machine) && time.GetUtcNow() - machine.Launched > BootTimeout);
+
+        // A node whose agent still runs would register again, so the machine ends first.
+        foreach (var node in nodes.Where(node => node.Status == "down" && machines.All(machine => machine.Name != node.Name)))
         {
-            _ordered.Add(await machines.OrderAsync(_pool, stop));
+            await nomad.PurgeAsync(node, stop);
         }
 
-        // The index of an empty table is 0, which would not wait.
-        return Math.Max(1, ulong.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture));
-    }
-
-    private async Task DrainAsync(string node, DateTimeOffset at, CancellationToken stop)
-    {
-        var wait = at - time.GetUtcNow();
-        await Task.Delay(wait > TimeSpan.Zero ? wait : TimeSpan.Zero, time, stop);
-        while (!await TryDrainAsync(node, stop))
+        if (machines.FirstOrDefault(IsBroken) is { } broken)
         {
-            await Task.Delay(RetryDelay, time, stop);
+            await cloud.TerminateAsync(broken, stop);
         }
-    }
-
-    private async Task<bool> TryDrainAsync(string node, CancellationToken stop)
-    {
-        try
+        else if (machines.Length < _minimum)
         {
-            var request = new { DrainSpec = new { Deadline = DrainTime.Ticks * TimeSpan.NanosecondsPerTick } };
-            using var response = await _nomad.PutAsJsonAsync(new Uri($"/v1/node/{node}/drain", UriKind.Relative), request, stop);
-            return (int)response.StatusCode < 500;
+            await cloud.LaunchAsync(_image, replaces: null, stop);
         }
-        catch (HttpRequestException error)
+        else if (machines.Any(IsBooting))
         {
-            LogUnreachable(log, error.Message);
-            return false;
+            // Its capacity is on the way.
+        }
+        else if (machines.Length < _maximum && await nomad.HasBlockedJobAsync(_pool, stop))
+        {
+            await cloud.LaunchAsync(_image, replaces: null, stop);
+        }
+        else if (machines.Where(machine => machine.Image != _image).MinBy(machine => machine.Name, StringComparer.Ordinal) is { } old)
+        {
+            await ReplaceAsync(old, NodeOf(old)!, hasReplacement: machines.Any(machine => machine.Replaces == old.Name), stop);
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Nomad cannot be reached: {Reason}")]
-    private static partial void LogUnreachable(ILogger logger, string reason);
+    private Task ReplaceAsync(Machine old, Node node, bool hasReplacement, CancellationToken stop) =>
+        !hasReplacement ? cloud.LaunchAsync(_image, old.Name, stop)
+        : node.IsDrained ? cloud.TerminateAsync(old, stop)
+        : node.Drain ? Task.CompletedTask
+        : nomad.DrainAsync(node, stop);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A request to Nomad has failed: {Reason}")]
+    private static partial void LogFailed(ILogger logger, string reason);
 }
-
-/// <summary>A node, as far as the service needs it.</summary>
-internal sealed record Node(string ID, string Name, string NodePool, string Status, string SchedulingEligibility);

@@ -1,0 +1,31 @@
+using System.Collections.Concurrent;
+using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.AspNetCore.TestHost;
+using Microsoft.Extensions.DependencyInjection;
+using NomadNodes.Testing;
+
+namespace FleetKeeper.Tests;
+
+/// <summary>The whole set-up: a cloud whose machines boot on the cluster's clock, and the service with that cloud and that clock.</summary>
+internal sealed class TestFleet(NomadServer nomad) : WebApplicationFactory<Program>, ICloud
+{
+    private readonly ConcurrentDictionary<Machine, string> _nodeIds = new();
+
+    public TimeSpan BootTime { get; set; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>Starts the service, and returns its task.</summary>
+    public Task StartKeeper() => this.WithNomad(nomad, useClock: true)
+        .WithWebHostBuilder(builder => builder.ConfigureTestServices(services => services.AddSingleton<ICloud>(this)))
+        .Services.GetRequiredService<Keeper>().ExecuteTask!;
+
+    public Task<Machine[]> ListAsync(CancellationToken stop = default) => Task.FromResult(_nodeIds.Keys.ToArray());
+
+    public async Task LaunchAsync(string image, string? replaces = null, CancellationToken stop = default)
+    {
+        var node = await nomad.Nodes.AddAsync(n => n.WithMeta("image", image).WithResources(2000, 4096, 10_000).JoinsAfter(BootTime), stop);
+        _nodeIds[new Machine(node.Name, image, replaces, nomad.Clock.Provider.GetUtcNow())] = node.ID;
+    }
+
+    public Task TerminateAsync(Machine machine, CancellationToken stop) =>
+        _nodeIds.TryRemove(machine, out var id) ? nomad.Nodes.TerminateAsync(id, stop) : Task.CompletedTask;
+}
