@@ -1,9 +1,10 @@
-// Tests watch.js against a NomadNodes server: NOMAD_ADDR=http://127.0.0.1:4646 npm test
+// Tests watch.js against a NomadNodes server, which `npm test` starts with nomadnodes exec.
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import { countByStatus, watchNodes } from './watch.js';
 
-const address = process.env.NOMAD_ADDR ?? 'http://127.0.0.1:4646';
+const address = process.env.NOMAD_ADDR;
+assert.ok(address, 'NOMAD_ADDR is not set. Run npm test.');
 
 async function control(method, path, body) {
     const answer = await fetch(`${address}/_emulator${path}`, { method, body: JSON.stringify(body), signal: AbortSignal.timeout(30_000) });

@@ -24,6 +24,17 @@ public sealed class WarningsTests
     }
 
     [Fact]
+    public async Task Kinds_AreThoseOfTheServer()
+    {
+        await using var nomad = await NomadServer.StartAsync();
+        var kinds = typeof(WarningKinds).GetFields().Select(field => (string)field.GetRawConstantValue()!);
+
+        var error = await Assert.ThrowsAsync<NomadControlException>(() => nomad.Warnings.ShouldBeEmptyAsync(["x"]));
+
+        Assert.Contains($"'x' is not one of {string.Join(", ", kinds)}.", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task PausesOnASharedClock_Count_AlsoIfAFaultAnswers()
     {
         var time = new FakeTimeProvider();

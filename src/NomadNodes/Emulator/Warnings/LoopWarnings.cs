@@ -17,6 +17,12 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
 
     private const int LongestSubject = 200;
 
+    private static readonly LoopRule Reads = new(ReadLimit, TimeSpan.FromMilliseconds(3));
+    private static readonly LoopRule Retries = Reads with { Repeats = RetryLimit };
+
+    // A client that asks to block and never does is not a poller. So its loop can be as slow as a script that starts curl for each turn.
+    private static readonly LoopRule Watches = Reads with { ShortestPause = TimeSpan.FromMilliseconds(50) };
+
     private readonly RepeatCounter _repeats = new();
     private readonly long _start = clock.Real.GetTimestamp();
     private volatile int _replacements;
@@ -49,7 +55,8 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
         var now = Now;
         // Every advance of a manual clock can be the end of a pause.
         var state = (store.Current.Index, clock.Mode is ClockMode.Manual ? now.Cluster.Ticks : 0, _replacements);
-        var count = _repeats.Follow(new EndedRequest(hash.ToHashCode(), state, begun, now), hasFailed ? RetryLimit : ReadLimit);
+        var rule = hasFailed ? Retries : AsksToBlock(request) ? Watches : Reads;
+        var count = _repeats.Follow(new EndedRequest(hash.ToHashCode(), state, begun, now), rule);
         if (count > 0)
         {
             warnings.Report(
@@ -60,6 +67,14 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
                 count);
         }
     }
+
+    // The client of a poller can send index=0 or a wait by default, but hardly both.
+    private static bool AsksToBlock(ClassifiedRequest request) =>
+        request.IsWatch
+        || (request.Responder is not Responder.Agent
+            && RawTarget.Query(request.Target) is var query
+            && query.Contains("index=", StringComparison.Ordinal)
+            && query.Contains("wait=", StringComparison.Ordinal));
 
     // A blocking query returns an index that is not above the sent one only at the end of its wait.
     private static bool HasWaited(HttpContext context, ClassifiedRequest request, RequestEnd end) =>

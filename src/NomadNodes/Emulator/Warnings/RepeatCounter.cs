@@ -6,12 +6,6 @@ namespace NomadNodes.Emulator;
 /// </summary>
 internal sealed class RepeatCounter
 {
-    /// <summary>A client needs up to this time to read a response and send the next request.</summary>
-    public static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(3);
-
-    // A shorter pause takes back only its part of the count, because a busy machine also stops a loop for some milliseconds.
-    private static readonly TimeSpan FullPause = TimeSpan.FromMilliseconds(30);
-
     private readonly Bucket?[] _buckets = new Bucket?[64];
     private volatile int _progress;
 
@@ -19,8 +13,7 @@ internal sealed class RepeatCounter
     public void NoteProgress() => Interlocked.Increment(ref _progress);
 
     /// <summary>Follows a request that has ended. Returns how many requests of a loop are to be reported with it, usually 0.</summary>
-    /// <param name="limit">The number of repetitions that show a loop.</param>
-    public int Follow(in EndedRequest request, int limit)
+    public int Follow(in EndedRequest request, LoopRule rule)
     {
         var bucket = LazyInitializer.EnsureInitialized(ref _buckets[(uint)request.Hash % _buckets.Length], static () => new Bucket());
         if (!bucket.Lock.TryEnter())
@@ -30,7 +23,7 @@ internal sealed class RepeatCounter
 
         try
         {
-            return Follow(ref bucket.RunOf(request.Hash), request, limit);
+            return Follow(ref bucket.RunOf(request.Hash), request, rule);
         }
         finally
         {
@@ -38,27 +31,27 @@ internal sealed class RepeatCounter
         }
     }
 
-    private int Follow(ref Run run, in EndedRequest request, int limit)
+    private int Follow(ref Run run, in EndedRequest request, LoopRule rule)
     {
         var (last, progress) = (run.Last, run.Progress);
         var pause = request.Begun.Since(last.Ended);
         var reported = 0;
         // Requests that overlap come from several clients or workers, each of which may pause.
-        if (last.Hash != request.Hash || last.State != request.State || request.Begun.Real < last.Ended.Real || pause >= FullPause)
+        if (last.Hash != request.Hash || last.State != request.State || request.Begun.Real < last.Ended.Real || pause >= rule.FullPause)
         {
             run = default;
             NoteProgress();
         }
-        else if (pause >= ShortestPause)
+        else if (pause >= rule.ShortestPause)
         {
-            run.Repeats = (int)(run.Repeats * (1 - (pause / FullPause)));
+            run.Repeats = (int)(run.Repeats * (1 - (pause / rule.FullPause)));
             NoteProgress();
         }
         // A client that reads the same node pool for each of its nodes has other requests in between.
         else if (progress == _progress)
         {
-            run.Repeats = Math.Min(run.Repeats + 1, limit);
-            reported = run.Repeats < limit ? 0 : run.IsReported ? 1 : limit;
+            run.Repeats = Math.Min(run.Repeats + 1, rule.Repeats);
+            reported = run.Repeats < rule.Repeats ? 0 : run.IsReported ? 1 : rule.Repeats;
             run.IsReported |= reported > 0;
         }
 
@@ -100,6 +93,16 @@ internal sealed class RepeatCounter
             return ref oldest;
         }
     }
+}
+
+/// <param name="Repeats">The number of repetitions that show a loop.</param>
+/// <param name="ShortestPause">A client can need up to this time to read a response and send the next request.</param>
+internal sealed record LoopRule(int Repeats, TimeSpan ShortestPause)
+{
+    /// <summary>
+    /// Gets the pause after which the count begins again. A shorter one takes back only its part, because a busy machine also stops a loop.
+    /// </summary>
+    public TimeSpan FullPause => 10 * ShortestPause;
 }
 
 /// <param name="Hash">It is equal for requests that are the same and have the same outcome.</param>

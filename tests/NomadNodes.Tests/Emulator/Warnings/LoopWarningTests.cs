@@ -1,4 +1,5 @@
 using NomadNodes.Emulator;
+using NomadNodes.Tests.Support;
 using static NomadNodes.Emulator.LoopWarnings;
 
 namespace NomadNodes.Tests.Emulator;
@@ -44,7 +45,37 @@ public sealed class LoopWarningTests : WarningTest
     }
 
     [Theory]
+    [InlineData("/v1/nodes?index=1")]
+    [InlineData("/v1/nodes?index=0&wait=60s")]
+    public async Task WatchThatNeverBlocks_IsABusyLoop_AlsoOfASlowClient(string target)
+    {
+        for (var sent = 0; sent < Many; sent++)
+        {
+            await RepeatAsync(1, target);
+            await PauseAsync(TimeSpan.FromMilliseconds(20));
+        }
+
+        await SingleAsync("busy-loop");
+    }
+
+    [Fact]
+    public async Task WatchThatWaitsBriefly_IsNoLoop()
+    {
+        await using var server = await TestServer.StartAsync();
+
+        for (var sent = 0; sent <= ReadLimit; sent++)
+        {
+            await server.SendOkAsync("GET", "/v1/nodes?index=9999&wait=1us");
+        }
+
+        Assert.Empty(await WarningsOfAsync(server));
+    }
+
+    [Theory]
     [InlineData("/v1/nodes", 1, 3)]
+    [InlineData("/v1/nodes?index=0", 1, 3)]
+    [InlineData("/v1/nodes?wait=60s", 1, 3)]
+    [InlineData("/v1/nodes?index=0&wait=60s", 1, 50)]
     [InlineData("/v1/nodes", 20, 10)]
     [InlineData("/v1/nodes", 150, 100)]
     [InlineData("/v1/node/pool/missing", 1, 3)]
@@ -128,9 +159,9 @@ public sealed class LoopWarningTests : WarningTest
         static Instant At(int microseconds) => new(TimeSpan.FromMicroseconds(microseconds), default);
         int Reported(int duration)
         {
-            var counter = new RepeatCounter();
+            var (counter, rule) = (new RepeatCounter(), new LoopRule(ReadLimit, TimeSpan.FromMilliseconds(3)));
             return Enumerable.Range(1, Many)
-                .Sum(i => counter.Follow(new EndedRequest(Hash: 7, default, At(100 * i), At((100 * i) + duration)), ReadLimit));
+                .Sum(i => counter.Follow(new EndedRequest(Hash: 7, default, At(100 * i), At((100 * i) + duration)), rule));
         }
 
         Assert.Equal((Many - 1, 0), (Reported(duration: 90), Reported(duration: 110)));
