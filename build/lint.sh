@@ -4,13 +4,14 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-if ! command -v ruff mypy shellcheck actionlint | sed -n 4p | grep -q .; then
-    if [ ! -x artifacts/lint/bin/actionlint ]; then
+# mypy reads the types of pytest, which samples/python/conftest.py imports.
+if ! command -v ruff mypy pytest shellcheck actionlint | sed -n 5p | grep -q .; then
+    if [ ! -x artifacts/lint/bin/pytest ]; then
         installer=$(command -v micromamba || command -v conda) ||
-            { echo "lint: install micromamba or conda, or else ruff, mypy, shellcheck and actionlint" >&2; exit 1; }
+            { echo "lint: install micromamba or conda, or else ruff, mypy, pytest, shellcheck and actionlint" >&2; exit 1; }
         rm -rf artifacts/lint
         "$installer" create -q -y -p "$PWD/artifacts/lint" -c conda-forge --override-channels \
-            ruff=0.16 mypy=2.3 shellcheck=0.11 actionlint=1.7 >/dev/null
+            ruff=0.16 mypy=2.3 pytest shellcheck=0.11 actionlint=1.7 >/dev/null
     fi
     PATH=$PWD/artifacts/lint/bin:$PATH
 fi

@@ -2,7 +2,8 @@
 # Sees to programs that checks need and a machine may lack, from Debian's packages where it may: build/tools.sh node npm python3 curl jq
 set -euo pipefail
 # Either form of Chromium will do. The headless one is smaller, and the tests take a quarter less time with it.
-declare -A packages=([node]=nodejs [npm]=npm [python3]=python3 [curl]=curl [openssl]=openssl [jq]=jq [chromium]=chromium-headless-shell)
+declare -A packages=([node]=nodejs [npm]=npm [python3]=python3 [pytest]=python3-pytest [curl]=curl
+    [openssl]=openssl [jq]=jq [chromium]=chromium-headless-shell)
 missing=()
 for tool in "$@"; do
     command -v "$tool" "${tool/chromium/chromium-headless-shell}" >/dev/null || missing+=("${packages[$tool]}")

@@ -1,62 +1,28 @@
-"""Tests rolling_drain.py against a NomadNodes server: NOMAD_ADDR=http://127.0.0.1:4646 python3 -m unittest"""
+"""Tests rolling_drain.py: nomadnodes exec -- pytest"""
 
-import threading
-import time
-import unittest
-from concurrent.futures import Future
-
-from rolling_drain import call, retire_all_at_once, retire_one_by_one
-
-TASK = {"Name": "t", "Driver": "docker", "Config": {"image": "nginx"}, "Resources": {"CPU": 100, "MemoryMB": 64}}
-WEB = {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 4, "Tasks": [TASK]}]}
+import pytest
+from maintenance import Nomad
+from rolling_drain import retire_all_at_once, retire_one_by_one
 
 
-def add_nodes(node_class, count):
-    nodes = [{"Name": f"{node_class}-{i}", "NodeClass": node_class, "Status": "ready"} for i in range(count)]
-    call("PUT", "/_emulator/nodes", {"Nodes": nodes, "Fill": True})
+@pytest.fixture(autouse=True)
+def fleet(nomad):
+    nomad.add_nodes(*(f"old-{i}" for i in range(5)), NodeClass="old")
+    nomad.run_job("web", 4)
+    nomad.add_nodes("new-0", "new-1", NodeClass="new")
 
 
-def run(worker):
-    """Lets time pass only while the worker waits for the cluster, until it has ended."""
-    result = Future()
-
-    def work():
-        try:
-            result.set_result(worker("old"))
-        except OSError as error:
-            result.set_exception(error)
-
-    threading.Thread(target=work, daemon=True).start()
-    deadline = time.monotonic() + 60
-    while not result.done() and time.monotonic() < deadline:
-        call("POST", "/_emulator/clock/step")
-    result.result(timeout=0)
+def test_the_right_worker_passes(nomad):
+    nomad.run(lambda: retire_one_by_one(Nomad(nomad.address), "old"))
+    nomad.check("drained-at-most", count=1)
+    nomad.check("run-at-least", job="web", count=3)
+    nomad.check("below-at-most", job="web", time="1m")
+    nomad.check("drained-without-force")
+    nomad.check("drained-before-removal")
+    nomad.call("GET", "/_emulator/warnings/check")
 
 
-class RollingDrainTests(unittest.TestCase):
-    def setUp(self):
-        call("POST", "/_emulator/reset", {"Seed": "empty"})
-        call("PUT", "/_emulator/clock", {"Mode": "manual"})
-        add_nodes("old", 5)
-        call("PUT", "/v1/jobs", {"Job": WEB})
-        call("POST", "/_emulator/clock/advance", {"By": "1m"})
-        add_nodes("new", 2)
-
-    def check(self, worker):
-        run(worker)
-        history, _ = call("GET", "/_emulator/history")
-        self.assertEqual(1, history["MostDraining"], "More than one node drained at a time.")
-        self.assertGreaterEqual(history["Groups"][0]["Lowest"], 3, "web ran fewer than 3 allocations.")
-        steps = [change["Change"] for change in history["Changes"] if change["Name"] == "old-0"]
-        self.assertEqual(["drain-completed", "removed"], steps[-2:])
-
-    def test_the_right_worker_passes(self):
-        self.check(retire_one_by_one)
-
-    def test_the_wrong_worker_is_caught(self):
-        with self.assertRaisesRegex(AssertionError, "More than one node drained at a time"):
-            self.check(retire_all_at_once)
-
-
-if __name__ == "__main__":
-    unittest.main()
+def test_the_wrong_worker_is_caught(nomad):
+    nomad.run(lambda: retire_all_at_once(Nomad(nomad.address), "old"))
+    with pytest.raises(AssertionError, match=r"but \d drained at once"):
+        nomad.check("drained-at-most", count=1)

@@ -1,15 +1,18 @@
 namespace NomadNodes.Testing;
 
 /// <summary>
-/// The exception that is thrown when a condition is not met in time. The message contains the last state and the probable reason.
+/// The exception that is thrown when a condition is not met in time. The message contains the last state and the server's explanation:
+/// failed and open requests, the jobs and drains that wait, and the warnings.
 /// </summary>
 public sealed class NomadTimeoutException : TimeoutException
 {
+    internal NomadTimeoutException(string message, string? lastSeen, string? explanation)
+        : base(explanation is null ? message : $"{message}{Environment.NewLine}{explanation}") => LastSeen = lastSeen;
+
     internal NomadTimeoutException(string what, string time, string? lastSeen, string? state, string? hint)
-        : base(
-            $"Waited {time} for {what}. "
-                + $"{(lastSeen is null ? "The server did not respond." : state)}{(hint is null ? "" : $"{Environment.NewLine}{hint}")}") =>
-        LastSeen = lastSeen;
+        : this($"Waited {time} for {what}. {(lastSeen is null ? "The server did not respond." : state)}", lastSeen, hint)
+    {
+    }
 
     internal NomadTimeoutException(string what, TimeSpan timeout, string? lastSeen, string? state, string? hint)
         : this(what, $"{timeout.TotalSeconds:0.###} s", lastSeen, state, hint)

@@ -89,7 +89,7 @@ public sealed class ExplanationTests
 
         var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Nodes.WaitForAsync(node, n => !n.Drain, Timeouts.Short));
 
-        Assert.EndsWith("The drain of old waits for web: no node for the replacement, exhausted: cpu (1).", error.Message);
+        Assert.Matches(@"The drain of old is stuck .* waits for web: no node for the replacement, exhausted: cpu \(1\)\.", error.Message);
     }
 
     [Theory]

@@ -93,6 +93,13 @@ withPage("failing a job names its namesakes, and stopping all drains asks", asyn
   await main(page).getByText("No node is draining").waitFor();
 });
 
+withPage("a job says why it waits", async (page, server) => {
+  await runWeb(server);
+  await server.send("PUT", "/v1/jobs", { Job: { ...web, ID: "far", Datacenters: ["dc9"] } });
+  await page.goto(`${server.address}/_emulator/ui/#jobs`);
+  await main(page).getByText("far: 0 of 2 placed; no eligible node in the node pool default").waitFor();
+});
+
 withPage("the tabs stay in the chosen cluster", async (page, server) => {
   await server.send("POST", "/_emulator/clusters/other", { Seed: "empty" });
   await page.goto(`${server.address}/_emulator/ui/?cluster=other`);

@@ -19,7 +19,8 @@ internal static class Restarting
         {
             if (waited.Elapsed > downtime + link.Patience)
             {
-                throw new NomadTimeoutException("the restart", waited.Elapsed, null, null, "Disposing the server throws the reason.");
+                var message = $"Waited {waited.Elapsed.TotalSeconds:0.###} s for the restart. Disposing the server throws the reason.";
+                throw await link.TimeoutAsync(message, cancellationToken, lastSeen: null);
             }
 
             await Task.Delay(PollInterval, cancellationToken);

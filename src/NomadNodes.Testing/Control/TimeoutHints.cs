@@ -1,20 +1,26 @@
-using NomadNodes.Testing.Handles;
-using NomadNodes.Testing.Records;
-
 namespace NomadNodes.Testing.Control;
 
-/// <summary>Finds the probable reasons for a timeout, such as a job that does not fit, a stuck drain or a manual clock.</summary>
+/// <summary>Adds the server's explanation to timeouts.</summary>
 internal static class TimeoutHints
 {
-    private const int MaxDrains = 5;
-
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
+    /// <summary>Creates the exception for a timeout. If the server cannot be asked, it has only the message.</summary>
     /// <param name="link">The connection to the server.</param>
+    /// <param name="message">What was waited for, for how long, and the last state.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
-    /// <param name="explain">Finds a reason that belongs to the object of the wait, or returns null if there is none.</param>
-    /// <param name="node">The ID of the only node whose drain can be the reason, or null for all nodes.</param>
-    /// <param name="isAdvancing">Whether the wait has advanced the clock itself.</param>
+    /// <param name="lastSeen">The last response of the server, or null if there was none.</param>
+    /// <param name="about">The ID of the job or node that was waited for, or null.</param>
+    /// <param name="isAdvancing">Whether the wait has advanced the clock itself. Otherwise the message says how to advance it.</param>
+    public static async Task<NomadTimeoutException> TimeoutAsync(
+        this ServerLink link,
+        string message,
+        CancellationToken cancellationToken,
+        string? lastSeen = "",
+        string? about = null,
+        bool isAdvancing = true) =>
+        new(message, lastSeen, await FindAsync(link, cancellationToken, node: about, isAdvancing: isAdvancing));
+
     public static async Task<string?> FindAsync(
         ServerLink link,
         CancellationToken cancellationToken,
@@ -27,34 +33,29 @@ internal static class TimeoutHints
         try
         {
             var reason = explain is null ? null : await explain(brief.Token);
-            var drains = (await new NodesHandle(link).DrainsAsync(brief.Token))
-                .Where(drain => node is null || drain.ID.Equals(node, StringComparison.OrdinalIgnoreCase))
-                .OrderByDescending(drain => drain.Stuck)
-                .Take(MaxDrains)
-                .ToList();
-            var isExplained = reason is not null || drains is [{ Stuck: true }, ..];
-            var mode = isExplained ? null : OfMode(await link.GetAsync<ServerStatus>("/_emulator", brief.Token), isAdvancing);
-            string?[] hints = [reason, .. drains.Select(drain => drain.ToString()), mode];
-            return string.Join(Environment.NewLine, hints.OfType<string>()) is { Length: > 0 } text ? text : null;
+            var server = await link.GetAsync<Explanation>(LinkPath.WithQuery("/_emulator/explanation", ("about", node)), brief.Token);
+            string?[] lines = [reason, server.Text.ReplaceLineEndings(), AdviceFor(server, isAdvancing)];
+            return string.Join(Environment.NewLine, lines.OfType<string>());
         }
-        catch (Exception error) when (error is NomadControlException or OperationCanceledException)
+        catch (Exception error) when (error is NomadControlException or OperationCanceledException or ObjectDisposedException)
         {
-            // The hint is optional. The caller reports the timeout without it.
+            // The explanation is optional. The caller reports the timeout without it.
             return null;
         }
     }
 
-    private static string? OfMode(ServerStatus status, bool isAdvancing) => status switch
+    // The server does not know the methods of the fixture.
+    private static string? AdviceFor(Explanation server, bool isAdvancing) => server switch
     {
-        { Clock.Mode: "manual" } when !isAdvancing =>
-            $"The cluster has a manual clock, which is at {status.Clock.Now:O}. Advance it with Clock.AdvanceAsync, "
+        { ClockMode: "manual" } when !isAdvancing =>
+            $"The cluster has a manual clock, which is at {server.Now:O}. Advance it with Clock.AdvanceAsync, "
             + "or with Clock.RunAsync while a service runs.",
-        { Clock.Mode: "provider" } when !isAdvancing =>
-            $"The cluster's clock follows the TimeProvider of the test, which is at {status.Clock.Now:O}. "
+        { ClockMode: "provider" } when !isAdvancing =>
+            $"The cluster's clock follows the TimeProvider of the test, which is at {server.Now:O}. "
             + "Advance it, for example with FakeTimeProvider.Advance.",
-        { Simulation: "manual" } =>
-            "The simulation is in manual mode, so nodes and clients do nothing by themselves. "
-            + "Call Allocations.RunAsync or Nodes.ExpireAsync, for example.",
+        { Simulation: "manual" } => "To act for nodes and clients, call Allocations.RunAsync or Nodes.ExpireAsync, for example.",
         _ => null,
     };
+
+    private sealed record Explanation(string Text, DateTimeOffset Now, string ClockMode, string Simulation);
 }

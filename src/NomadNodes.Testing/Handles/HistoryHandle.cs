@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Net;
 using NomadNodes.Testing.Control;
 using NomadNodes.Testing.Records;
 
@@ -10,13 +12,6 @@ namespace NomadNodes.Testing.Handles;
 public sealed class HistoryHandle
 {
     private const string Path = "/_emulator/history";
-    private const int MaxListed = 20;
-
-    private static readonly string[] NodeChanges =
-    [
-        "registered", "removed", "drain-started", "drain-updated", "drain-completed", "drain-canceled", "eligible", "ineligible",
-        "initializing", "ready", "down", "disconnected", "updated",
-    ];
 
     private readonly ServerLink _link;
 
@@ -45,26 +40,7 @@ public sealed class HistoryHandle
             throw new ArgumentException("Set either the pool or the datacenter.", nameof(datacenter));
         }
 
-        static bool Selects(string? wanted, string? place) => wanted == "*" ? place is not null : wanted == place;
-        var peaks = (await GetAsync(cancellationToken)).Peaks
-            .Where(peak => Selects(pool, peak.NodePool) && Selects(datacenter, peak.Datacenter))
-            .ToList();
-        if (peaks.Find(peak => peak.Count > count) is { } broken)
-        {
-            var place = (broken.NodePool ?? broken.Datacenter) is { } name ? $" in {name}" : "";
-            throw Failure(
-                $"Expected at most {count} node(s){place} to drain at a time, but {broken.Count} drained at once at index {broken.Index}:",
-                broken.Drains);
-        }
-
-        // With a misspelled name, the check would pass whatever has happened.
-        if (peaks.Count == 0
-            && (pool ?? datacenter) is { } wanted and not "*"
-            && !(await new NodesHandle(_link).ListAsync(cancellationToken: cancellationToken))
-                .Any(node => (pool is null ? node.Datacenter : node.NodePool) == wanted))
-        {
-            throw new NomadAssertionException($"No node is in the {(pool is null ? "datacenter" : "node pool")} '{wanted}'.");
-        }
+        await CheckAsync("drained-at-most", [("count", TextOf(count)), ("pool", pool), ("datacenter", datacenter)], cancellationToken);
     }
 
     /// <summary>Checks that a job never ran fewer than a number of allocations, from when it first ran complete.</summary>
@@ -78,31 +54,28 @@ public sealed class HistoryHandle
         string job, int count, string? group = null, string @namespace = "default", CancellationToken cancellationToken = default)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(job);
-        var all = (await GetAsync(cancellationToken)).Groups;
-        var groups = all
-            .Where(one => one.Namespace == @namespace && one.JobID == job && (group ?? one.TaskGroup) == one.TaskGroup)
-            .ToList();
-        if (groups.Count == 0)
-        {
-            throw Failure(
-                $"The history has no job '{job}'{(group is null ? "" : $" with a group '{group}'")} in the namespace {@namespace}. It has:",
-                all.Select(one => $"{one.Namespace}/{one.JobID}.{one.TaskGroup}"));
-        }
+        await CheckAsync(
+            "run-at-least",
+            [("job", job), ("count", TextOf(Math.Max(count, 0))), ("group", group), ("namespace", @namespace)],
+            cancellationToken);
+    }
 
-        // Lowest does not follow a group that a restore has put back to its start, until it is complete again.
-        if (groups.Find(one => !(one.Lowest >= count) || (one.Count > 0 && one.Running < count)) is not { } broken)
-        {
-            return;
-        }
-
-        var expected = $"Expected {job}.{broken.TaskGroup} never to run fewer than {count} allocation(s), but ";
-        var incomplete = broken.Lowest is null ? "it has never run complete" : "it has not run complete since the restore";
-        throw broken.LowestAt is not { } lowest || broken.Lowest >= count
-            ? new NomadAssertionException($"{expected}{incomplete}: {broken.Running} of {broken.Count} run.")
-            : Failure(
-                $"{expected}{broken.Lowest} ran at index {lowest.Index}, {lowest.Time:HH:mm:ss.fff}"
-                    + $"{(lowest.Node.Length == 0 ? "" : $", when one stopped on {lowest.Node}")}. These drains were open:",
-                lowest.Drains);
+    /// <summary>Checks for how long a job ran fewer allocations than its count, from when it first ran complete.</summary>
+    /// <param name="job">The ID of the job.</param>
+    /// <param name="time">The longest time on the cluster's clock that is allowed for each group, in total.</param>
+    /// <param name="group">The name of one task group, or null for all groups.</param>
+    /// <param name="namespace">The namespace of the job.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <exception cref="NomadAssertionException">Allocations were missing for longer, or the job has never run complete.</exception>
+    public async Task ShouldHaveBeenBelowAtMostAsync(
+        string job, TimeSpan time, string? group = null, string @namespace = "default", CancellationToken cancellationToken = default)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(job);
+        ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.Zero);
+        await CheckAsync(
+            "below-at-most",
+            [("job", job), ("time", GoDurationText.Of(time)), ("group", group), ("namespace", @namespace)],
+            cancellationToken);
     }
 
     /// <summary>Checks that nodes were removed, and that their last drain was complete before.</summary>
@@ -111,26 +84,17 @@ public sealed class HistoryHandle
     /// <exception cref="NomadAssertionException">
     /// A node was removed too early, none was removed, or the history has dropped changes that could change the result.
     /// </exception>
-    public async Task ShouldHaveDrainedBeforeRemovalAsync(string? id = null, CancellationToken cancellationToken = default)
-    {
-        var history = await GetAsync(cancellationToken);
-        var removed = ChangesOfNodes(history, id).Where(node => node.Any(change => change.Change == "removed")).ToList();
-        var early = removed.Find(node => node.Any(change => change is { Change: "removed", Drained: not true }));
-        if (early is null && (id is null || removed.Count == 0))
-        {
-            ThrowIfIncomplete(history);
-        }
+    public Task ShouldHaveDrainedBeforeRemovalAsync(string? id = null, CancellationToken cancellationToken = default) =>
+        CheckAsync("drained-before-removal", [("node", id)], cancellationToken);
 
-        if (removed.Count == 0)
-        {
-            throw new NomadAssertionException($"Expected {id ?? "a node"} to be drained and removed, but it was not removed.");
-        }
-
-        if (early is not null)
-        {
-            throw Failure($"The node {early.First().Name} was removed before a drain of it was complete:", early.TakeLast(MaxListed));
-        }
-    }
+    /// <summary>Checks that drains were completed, and that no deadline and no force ended one of them.</summary>
+    /// <param name="id">The ID of one node, or null for all nodes.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <exception cref="NomadAssertionException">
+    /// A deadline or force ended a drain, no drain has completed, or the history has dropped changes that could change the result.
+    /// </exception>
+    public Task ShouldHaveDrainedWithoutForceAsync(string? id = null, CancellationToken cancellationToken = default) =>
+        CheckAsync("drained-without-force", [("node", id)], cancellationToken);
 
     /// <summary>Checks that a node had some changes in an order, each in a later write. Other changes can come in between.</summary>
     /// <param name="id">The ID of the node.</param>
@@ -141,46 +105,18 @@ public sealed class HistoryHandle
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(id);
         ArgumentNullException.ThrowIfNull(changes);
-        if (changes.Count == 0 || changes.Except(NodeChanges).Any())
+        try
         {
-            throw new ArgumentException($"Use one or more of {string.Join(", ", NodeChanges)}.", nameof(changes));
+            await CheckAsync("in-order", [("node", id), ("changes", string.Join(',', changes))], cancellationToken);
         }
-
-        var history = await GetAsync(cancellationToken);
-        var own = ChangesOfNodes(history, id).SelectMany(node => node).ToList();
-        var (found, lastIndex) = (0, (ulong?)null);
-        foreach (var change in own)
+        catch (NomadControlException error) when (error.StatusCode is HttpStatusCode.BadRequest)
         {
-            if (found < changes.Count && change.Change == changes[found] && change.Index != lastIndex)
-            {
-                (found, lastIndex) = (found + 1, change.Index);
-            }
-        }
-
-        if (found < changes.Count)
-        {
-            ThrowIfIncomplete(history);
-            throw Failure(
-                $"Expected the changes {string.Join(", ", changes)} of the node {id}, but there is no {changes[found]}"
-                    + $"{(found == 0 ? "" : $" after {changes[found - 1]}")}:",
-                own.TakeLast(MaxListed));
+            throw new ArgumentException(string.Join(' ', error.Errors), nameof(changes), error);
         }
     }
 
-    private static IEnumerable<IGrouping<string, HistoryChange>> ChangesOfNodes(NomadHistory history, string? id) => history.Changes
-        .Where(change => change.Kind == "node" && (id is null || change.ID.Equals(id, StringComparison.OrdinalIgnoreCase)))
-        .GroupBy(change => change.ID);
+    private static string TextOf(int count) => count.ToString(CultureInfo.InvariantCulture);
 
-    private static void ThrowIfIncomplete(NomadHistory history)
-    {
-        if (history.Dropped > 0)
-        {
-            throw new NomadAssertionException(
-                $"The result is not known, because the history has dropped {history.Dropped} change(s). "
-                + "Raise History:Capacity, or clear the history after the test has arranged the cluster.");
-        }
-    }
-
-    private static NomadAssertionException Failure(string result, IEnumerable<object> lines) =>
-        new(result + string.Concat(lines.Take(MaxListed).DefaultIfEmpty("none").Select(line => $"{Environment.NewLine}  {line}")));
+    private Task<LinkResponse> CheckAsync(string rule, (string, string?)[] parameters, CancellationToken cancellationToken) =>
+        _link.CheckAsync(LinkPath.WithQuery($"{Path}/check/{rule}", parameters), cancellationToken);
 }

@@ -67,7 +67,7 @@ public sealed class JobsHandle
             $"the deployment of job {id}",
             timeout,
             cancellationToken,
-            Explain(id, job.Namespace));
+            node: id);
         return running;
     }
 
@@ -126,7 +126,7 @@ public sealed class JobsHandle
     {
         ArgumentNullException.ThrowIfNull(isIt);
         var job = await _link.WaitAsync<NomadJob>(
-            PathOf(id, "", @namespace), job => job is null || isIt(job), $"job {id}", timeout, cancellationToken, Explain(id, @namespace));
+            PathOf(id, "", @namespace), job => job is null || isIt(job), $"job {id}", timeout, cancellationToken, node: id);
         return job ?? await GetAsync(id, @namespace, cancellationToken);
     }
 
@@ -142,7 +142,7 @@ public sealed class JobsHandle
         ArgumentNullException.ThrowIfNull(isIt);
         var path = PathOf(id, "/allocations", @namespace);
         return (await _link.WaitAsync<IReadOnlyList<NomadAllocation>>(
-            path, allocations => isIt(allocations!), $"the allocations of job {id}", timeout, cancellationToken, Explain(id, @namespace)))!;
+            path, allocations => isIt(allocations!), $"the allocations of job {id}", timeout, cancellationToken, node: id))!;
     }
 
     /// <summary>
@@ -168,14 +168,9 @@ public sealed class JobsHandle
         }
         catch (NomadTimeoutException error)
         {
-            var reason = await TimeoutHints.FindAsync(_link, cancellationToken, Explain(job.ID, job.Namespace), isAdvancing: true);
             var allocations = await AllocationsAsync(job.ID, job.Namespace, cancellationToken);
-            throw new NomadTimeoutException(
-                $"job {job.ID}",
-                $"{LongestStart.TotalMinutes:0} min of the cluster's time",
-                error.LastSeen,
-                $"Last state: {ShortText.Of(allocations)}.",
-                reason);
+            var waited = $"Waited {LongestStart.TotalMinutes:0} min of the cluster's time for job {job.ID}.";
+            throw await _link.TimeoutAsync($"{waited} Last state: {ShortText.Of(allocations)}.", cancellationToken, error.LastSeen, job.ID);
         }
 
         async Task<bool> IsHealthyAsync() =>
@@ -183,9 +178,6 @@ public sealed class JobsHandle
             && AreSuccessful(
                 await _link.GetAsync<IReadOnlyList<Deployment>>(PathOf(job.ID, "/deployments", job.Namespace), cancellationToken));
     }
-
-    private Func<CancellationToken, Task<string?>> Explain(string id, string @namespace) =>
-        cancellationToken => PlacementFailure.ExplainAsync(_link, part => PathOf(id, part, @namespace), cancellationToken);
 
     private static bool AreSuccessful(IReadOnlyList<Deployment> deployments) =>
         deployments.All(one => one.Status is "successful" or "cancelled");

@@ -48,7 +48,7 @@ public sealed class RequestsHandle
             HttpMethod.Get, LinkPath.WithQuery(Path + "/wait", [.. Parameters(filter), .. terms]), null, cancellationToken);
         if (response.Status is HttpStatusCode.RequestTimeout)
         {
-            throw new NomadTimeoutException(Describe(filter, count), patience, response.Text, response.ErrorLines, hint: null);
+            throw await TimeoutAsync(Describe(filter, count), patience, response, cancellationToken);
         }
 
         return response.Checked().Read<Journal>().Requests;
@@ -75,8 +75,7 @@ public sealed class RequestsHandle
             HttpMethod.Get, LinkPath.WithQuery(Path + "/watchers", parameters), null, cancellationToken);
         if (response.Status is HttpStatusCode.RequestTimeout)
         {
-            throw new NomadTimeoutException(
-                $"{count} client(s) that watch {path}", patience, response.Text, response.ErrorLines, hint: null);
+            throw await TimeoutAsync($"{count} client(s) that watch {path}", patience, response, cancellationToken);
         }
 
         response.Checked();
@@ -136,6 +135,10 @@ public sealed class RequestsHandle
         ("after", filter.After?.ToString(CultureInfo.InvariantCulture)),
         ("pending", filter.Pending is { } pending ? (pending ? "true" : "false") : null),
     ];
+
+    private Task<NomadTimeoutException> TimeoutAsync(string what, TimeSpan time, LinkResponse response, CancellationToken cancellation) =>
+        _link.TimeoutAsync(
+            $"Waited {time.TotalSeconds:0.###} s for {what}. {response.ErrorLines}", cancellation, response.Text, isAdvancing: false);
 
     private static string Describe(RequestFilter filter, int count) => $"{count} request(s) {NameOf(filter)}";
 

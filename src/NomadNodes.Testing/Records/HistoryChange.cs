@@ -29,7 +29,18 @@ public sealed record HistoryChange
     /// </summary>
     public bool? Drained { get; init; }
 
+    /// <summary>
+    /// Gets, for <c>drain-completed</c>, what has ended the drain: <c>itself</c>, <c>deadline</c> or <c>force</c>. Otherwise it is null.
+    /// </summary>
+    public string? EndedBy { get; init; }
+
+    /// <summary>Gets, for a drain that its deadline has ended, the deadline as it was requested. Otherwise it is null.</summary>
+    public TimeSpan? Deadline { get; init; }
+
     /// <summary>Returns the change and its cause in one line.</summary>
-    public override string ToString() =>
-        $"index {Index}, {Time:HH:mm:ss.fff}: {Kind} {Name}: {Change}{(Request is null ? "" : $", by {Request}")}";
+    public override string ToString()
+    {
+        var end = EndedBy switch { "deadline" => ", by its deadline", "force" => ", by force", _ => "" };
+        return $"index {Index}, {Time:HH:mm:ss.fff}: {Kind} {Name}: {Change}{end}{(Request is null ? "" : $", by {Request}")}";
+    }
 }

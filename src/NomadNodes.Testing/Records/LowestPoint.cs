@@ -14,4 +14,7 @@ public sealed record LowestPoint
 
     /// <summary>Gets the starts of up to 20 drains that were open.</summary>
     public IReadOnlyList<HistoryChange> Drains { get; init; } = [];
+
+    /// <summary>Gets up to 20 changes that stopped the missing allocations: starts and ends of drains, and losses of nodes.</summary>
+    public IReadOnlyList<HistoryChange> Causes { get; init; } = [];
 }

@@ -22,7 +22,9 @@ internal static class ControlApi
         control.MapClock();
         control.MapStep();
         control.MapHistory();
+        control.MapHistoryChecks();
         control.MapWarnings();
+        control.MapExplanation();
         control.MapRestart();
         control.MapClients();
         control.MapPlacements();

@@ -19,6 +19,7 @@ internal static class EmulatorSetup
         .AddScoped<ClientCalls>()
         .AddScoped<RequestRecorder>()
         .AddScoped<RunHistory>()
+        .AddScoped<Explainer>()
         .AddScoped<OpenRequests>()
         .AddScoped<ServiceWait>()
         .AddScoped<ClusterWarnings>()

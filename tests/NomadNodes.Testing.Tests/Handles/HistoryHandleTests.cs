@@ -96,7 +96,7 @@ public sealed class HistoryHandleTests
         var web = Assert.Single((await nomad.History.GetAsync()).Groups);
         Assert.Equal((3, 2, recovered.Now - web.LowestAt!.Time), (web.Count, web.Lowest, web.TimeBelow));
         Assert.Matches(
-            @"fewer than 3 .* but 2 ran at .* when one stopped on old. These drains were open:\s+index .* node old: drain-started",
+            @"fewer than 3 .* but 2 ran at .* when one stopped on old. These .* caused it:\s+index .* node old: drain-started",
             await FailureAsync(nomad.History.ShouldHaveRunAtLeastAsync("web", 3)));
         Assert.Contains("no job 'wbe'", await FailureAsync(nomad.History.ShouldHaveRunAtLeastAsync("wbe", 1)));
     }

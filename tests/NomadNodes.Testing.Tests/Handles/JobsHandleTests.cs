@@ -77,13 +77,13 @@ public sealed class JobsHandleTests
             nomad.Jobs.RunAsync("batch", 1, j => j.InPool("default").InDatacenters("dc9"), Timeouts.Short));
 
         Assert.Contains("Last state: none.", large.Message, StringComparison.Ordinal);
-        Assert.EndsWith("web: 0 of 3 placed; 1 node evaluated, exhausted: cpu", large.Message, StringComparison.Ordinal);
-        Assert.EndsWith(
-            "train: 0 of 1 placed; 1 node evaluated, filtered by: ${node.class} = a100",
+        Assert.Contains("web: 0 of 3 placed; 1 node evaluated, exhausted: cpu (1)", large.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "train: 0 of 1 placed; 1 node evaluated, excluded: ${node.class} = a100 (1)",
             other.Message,
             StringComparison.Ordinal);
-        Assert.EndsWith(
-            "batch: 0 of 1 placed; no node is ready and eligible in the node pool default",
+        Assert.Contains(
+            "batch: 0 of 1 placed; no eligible node in the node pool default and the job's datacenters",
             nowhere.Message,
             StringComparison.Ordinal);
     }

@@ -25,7 +25,7 @@ public sealed class ExtremeValueTests : IAsyncLifetime, IDisposable
     [
         "/v1/nodes?resources=true", "/v1/jobs", "/v1/allocations?resources=true", "/v1/evaluations",
         "/v1/deployments", "/v1/metrics", "/v1/jobs/statuses", "/_emulator/clock", "/_emulator/state",
-        "/_emulator/health", "/_emulator/history",
+        "/_emulator/health", "/_emulator/history", "/_emulator/explanation",
     ];
 
     private readonly ConcurrentQueue<string> _log = new();

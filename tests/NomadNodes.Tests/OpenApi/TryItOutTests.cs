@@ -16,6 +16,9 @@ public sealed class TryItOutTests
         ["PUT /v1/agent/servers"] = 501,
         ["PUT /v1/agent/join"] = 400,
         ["GET /_emulator/requests/watchers"] = 408,
+        ["GET /_emulator/history/check/drained-before-removal"] = 417,
+        ["GET /_emulator/history/check/drained-without-force"] = 417,
+        ["GET /_emulator/history/check/in-order"] = 417,
         ["POST /_emulator/restart"] = 409,
     };
 

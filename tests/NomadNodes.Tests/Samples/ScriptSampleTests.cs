@@ -8,8 +8,8 @@ public sealed class ScriptSampleTests
     [ToolsFact("sh", "curl")]
     public Task Shell_Passes() => PassesAsync("shell", "ok: a node that is not there is an error", "./test.sh");
 
-    [ToolsFact("python3")]
-    public Task Python_Passes() => PassesAsync("python", "Ran 5 tests", "python3", "-m", "unittest");
+    [ToolsFact("pytest")]
+    public Task Python_Passes() => PassesAsync("python", "6 passed", "pytest", "-p", "no:cacheprovider");
 
     [ToolsFact("node")]
     public Task JavaScript_Passes() => PassesAsync("javascript", "# pass 2", "node", "--test", "--test-reporter=tap");

@@ -149,6 +149,7 @@ internal sealed record FeedJobName(string Namespace, string ID);
 /// <param name="Failed">Allocations that failed or were lost.</param>
 /// <param name="NodePool">The node pool.</param>
 /// <param name="Missing">The number of allocations that should run and do not.</param>
+/// <param name="WaitsFor">Why the job does not run as it should: one reason for each task group, or one for its deployment.</param>
 internal sealed record FeedJob(
     string Namespace,
     string ID,
@@ -161,7 +162,8 @@ internal sealed record FeedJob(
     long Queued,
     long Failed,
     string NodePool,
-    long Missing);
+    long Missing,
+    IReadOnlyList<string> WaitsFor);
 
 /// <summary>A request of the journal, without headers and body: GET /_emulator/requests has them.</summary>
 /// <param name="Sequence">The number of the request.</param>

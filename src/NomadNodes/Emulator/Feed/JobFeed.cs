@@ -1,13 +1,18 @@
 using NomadNodes.Model;
+using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Finds the jobs that have changed since the last call of one feed, also by their summaries.</summary>
+/// <summary>Finds the jobs that have changed since the last call of one feed, also by their summaries and their reasons to wait.</summary>
 internal sealed class JobFeed
 {
+    private readonly Dictionary<JobKey, IReadOnlyList<string>> _waiting = [];
     private SortedTree<JobKey, Row<Job>> _jobs = SortedTree<JobKey, Row<Job>>.Empty;
     private SortedTree<JobKey, Row<JobSummary>> _summaries = SortedTree<JobKey, Row<JobSummary>>.Empty;
+    private SortedTree<UuidKey, Row<Evaluation>> _evals = SortedTree<UuidKey, Row<Evaluation>>.Empty;
+    private SortedTree<UuidKey, Row<Deployment>> _deployments = SortedTree<UuidKey, Row<Deployment>>.Empty;
+    private int _nodes;
 
     public (List<FeedJob> Changed, List<FeedJobName> Removed) Read(Snapshot state)
     {
@@ -18,6 +23,7 @@ internal sealed class JobFeed
             if (change.After is null)
             {
                 removed.Add(new FeedJobName(change.Key.Namespace, change.Key.ID));
+                _waiting.Remove(change.Key);
             }
             else
             {
@@ -26,11 +32,45 @@ internal sealed class JobFeed
         }
 
         keys.UnionWith(TreeChanges.Between(_summaries, state.JobSummaries.Rows).Select(change => change.Key));
-        (_jobs, _summaries) = (state.Jobs.Rows, state.JobSummaries.Rows);
-        return ([.. keys.Select(key => state.Jobs.Find(key)?.Record).OfType<Job>().Select(job => Describe(state, job))], removed);
+        var (waits, changed) = (new JobWaits(state), new List<FeedJob>());
+        foreach (var key in keys.Union(WithOtherReasons(state)).ToList())
+        {
+            if (state.Jobs.Find(key)?.Record is not { } job)
+            {
+                continue;
+            }
+
+            List<string> reasons = [.. waits.Of(job).Select(wait => wait.Text)];
+            _waiting.Remove(key, out var sent);
+            if (reasons.Count > 0)
+            {
+                _waiting[key] = reasons;
+            }
+
+            if (keys.Contains(key) || !reasons.SequenceEqual(sent ?? []))
+            {
+                changed.Add(Describe(state, job, reasons));
+            }
+        }
+
+        (_jobs, _summaries, _evals, _deployments, _nodes) =
+            (state.Jobs.Rows, state.JobSummaries.Rows, state.Evals.Rows, state.Deployments.Rows, state.Nodes.Count);
+        return (changed, removed);
     }
 
-    private static FeedJob Describe(Snapshot state, Job job)
+    /// <summary>Gets the jobs whose reasons to wait may have changed.</summary>
+    private IEnumerable<JobKey> WithOtherReasons(Snapshot state) =>
+    [
+        .. from change in TreeChanges.Between(_evals, state.Evals.Rows)
+           let eval = (change.After ?? change.Before)!.Record
+           select new JobKey(eval.Namespace, eval.JobID),
+        .. from change in TreeChanges.Between(_deployments, state.Deployments.Rows)
+           let deployment = (change.After ?? change.Before)!.Record
+           select new JobKey(deployment.Namespace, deployment.JobID),
+        .. _waiting.Keys.Where(_ => state.Nodes.Count != _nodes),
+    ];
+
+    private static FeedJob Describe(Snapshot state, Job job, IReadOnlyList<string> waitsFor)
     {
         var summary = state.JobSummaries.Find(new JobKey(job.Namespace, job.ID))?.Record.Summary;
         var groups = summary?.Values.ToList() ?? [];
@@ -52,6 +92,7 @@ internal sealed class JobFeed
             groups.Sum(group => group.Queued),
             groups.Sum(group => group.Failed + group.Lost),
             job.NodePool,
-            missing);
+            missing,
+            waitsFor);
     }
 }

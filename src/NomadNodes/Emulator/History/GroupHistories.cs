@@ -4,7 +4,7 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>The histories of all task groups.</summary>
-internal sealed class GroupHistories(DrainPeaks drains)
+internal sealed class GroupHistories(DrainPeaks drains, NodeTroubles troubles)
 {
     // Periodic and dispatched jobs come and go for as long as a server runs.
     private const int MaxRemoved = 10_000;
@@ -25,7 +25,8 @@ internal sealed class GroupHistories(DrainPeaks drains)
     /// <summary>Gets or sets a callback that receives each group that a write may have changed.</summary>
     public Action<GroupHistory, DateTimeOffset>? Observed { get; set; }
 
-    public void Follow(WriteRecord write)
+    /// <param name="state">The state before the write.</param>
+    public void Follow(WriteRecord write, Snapshot state)
     {
         foreach (var (before, after, _) in write.Jobs)
         {
@@ -37,7 +38,7 @@ internal sealed class GroupHistories(DrainPeaks drains)
             Follow(before, after);
         }
 
-        Observe(write.Index, write.Time);
+        Observe(write.Index, write.Time, state);
     }
 
     /// <summary>Counts a whole state in place of the earlier one.</summary>
@@ -69,7 +70,7 @@ internal sealed class GroupHistories(DrainPeaks drains)
             }
         }
 
-        Observe(state.Index, now);
+        Observe(state.Index, now, state);
     }
 
     private static bool IsServing(Allocation? alloc) => alloc is { ClientStatus: AllocClientStatus.Running, IsServerTerminal: false };
@@ -100,12 +101,23 @@ internal sealed class GroupHistories(DrainPeaks drains)
             if (IsServing(before) && !IsServing(after))
             {
                 history.LastNode = before.NodeName;
+                history.Shortages.Lose(before, troubles.CausesOf(before));
             }
         }
 
         if (after is { IsClientTerminal: false })
         {
-            Changing(GroupKey.Of(after)).Add(after, 1);
+            var history = Changing(GroupKey.Of(after));
+            history.Add(after, 1);
+            if (IsServing(after) && !IsServing(before))
+            {
+                history.Shortages.Gain(after);
+            }
+
+            if (before is null)
+            {
+                history.Shortages.PlacedOn = after.NodeID;
+            }
         }
     }
 
@@ -120,11 +132,11 @@ internal sealed class GroupHistories(DrainPeaks drains)
         return group;
     }
 
-    private void Observe(ulong index, DateTimeOffset time)
+    private void Observe(ulong index, DateTimeOffset time, Snapshot state)
     {
         foreach (var group in _changed)
         {
-            group.Observe(index, time, drains);
+            group.Observe(index, time, drains, state);
             Observed?.Invoke(group, time);
             if (group.IsUnused && group.Removal is null)
             {

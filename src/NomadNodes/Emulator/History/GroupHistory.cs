@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -14,6 +15,8 @@ internal sealed class GroupHistory(GroupKey key)
     private int? _lowest;
 
     public GroupKey Key => key;
+
+    public GroupShortages Shortages { get; } = new(key);
 
     /// <summary>
     /// Gets the number of running allocations. One that was told to stop does not count, because it takes no more work. Rehearsals count it
@@ -53,7 +56,8 @@ internal sealed class GroupHistory(GroupKey key)
     }
 
     /// <summary>Records the numbers after a whole write.</summary>
-    public void Observe(ulong index, DateTimeOffset time, DrainPeaks drains)
+    /// <param name="before">The state before the write.</param>
+    public void Observe(ulong index, DateTimeOffset time, DrainPeaks drains, Snapshot before)
     {
         IsWatched |= Count > 0 && Running >= Count;
         if (!IsWatched)
@@ -65,8 +69,21 @@ internal sealed class GroupHistory(GroupKey key)
         _belowSince = Running < Count ? time : null;
         if (_lowest is null || Running < _lowest)
         {
-            _lowestAt = new LowestPoint(index, time, _lowest is null ? "" : LastNode, drains.OpenDrains());
+            _lowestAt = new LowestPoint(index, time, _lowest is null ? "" : LastNode, drains.OpenDrains(), Shortages.Causes);
             _lowest = Running;
+        }
+
+        if (Running < Count)
+        {
+            Shortages.Continue(index, time, before);
+            return;
+        }
+
+        Shortages.End(time);
+        // The count of other jobs falls with each allocation that ends.
+        if (Desired is not null)
+        {
+            Shortages.ForgetMissing();
         }
     }
 
@@ -82,10 +99,17 @@ internal sealed class GroupHistory(GroupKey key)
     {
         (_timeBelow, _belowSince, _running, _stopping, _live) = (TimeBelow(now), null, 0, 0, 0);
         (IsWatched, IsInJob, Desired, LastNode) = (false, false, null, "");
+        Shortages.End(now);
+        Shortages.ForgetMissing();
     }
 
-    public GroupView ToView(DateTimeOffset now) =>
-        new(key.Namespace, key.JobID, key.TaskGroup, Count, Running, _lowest, _lowestAt, DurationText.Of(TimeBelow(now)));
+    public GroupView ToView(DateTimeOffset now, Snapshot state) =>
+        new(key.Namespace, key.JobID, key.TaskGroup, Count, Running, _lowest, _lowestAt, DurationText.Of(TimeBelow(now)))
+        {
+            Below = TimeBelow(now),
+            IsWatched = IsWatched,
+            Shortages = Shortages.Longest(now, state),
+        };
 
     // A restore can set a manual clock back.
     private TimeSpan TimeBelow(DateTimeOffset now) => _timeBelow + (now > _belowSince ? now - _belowSince.Value : TimeSpan.Zero);
@@ -106,11 +130,20 @@ internal sealed record GroupKey(string Namespace, string JobID, string TaskGroup
 /// <param name="LowestAt">The first time at which so few ran.</param>
 /// <param name="TimeBelow">For how long fewer ran than should, since the group first ran complete.</param>
 internal sealed record GroupView(
-    string Namespace, string JobID, string TaskGroup, int Count, int Running, int? Lowest, LowestPoint? LowestAt, string TimeBelow);
+    string Namespace, string JobID, string TaskGroup, int Count, int Running, int? Lowest, LowestPoint? LowestAt, string TimeBelow)
+{
+    internal TimeSpan Below { get; init; }
+
+    internal bool IsWatched { get; init; }
+
+    internal IReadOnlyList<Shortage> Shortages { get; init; } = [];
+}
 
 /// <summary>The first time at which the fewest allocations of a group ran.</summary>
 /// <param name="Index">The index of the write.</param>
 /// <param name="Time">The time of the write.</param>
 /// <param name="Node">The name of the node on which an allocation stopped with it; empty if the number never fell.</param>
 /// <param name="Drains">The starts of up to 20 drains that were open.</param>
-internal sealed record LowestPoint(ulong Index, DateTimeOffset Time, string Node, IReadOnlyList<HistoryChange> Drains);
+/// <param name="Causes">Up to 20 changes that stopped the missing allocations: starts and ends of drains, and losses of nodes.</param>
+internal sealed record LowestPoint(
+    ulong Index, DateTimeOffset Time, string Node, IReadOnlyList<HistoryChange> Drains, IReadOnlyList<HistoryChange> Causes);

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Serialization;
 using NomadNodes.Model;
 using NomadNodes.State;
@@ -17,16 +18,43 @@ internal sealed record HistoryChange(
 {
     public const string DrainStarted = "drain-started";
     public const string DrainCompleted = "drain-completed";
+    public const string DrainCanceled = "drain-canceled";
+    public const string Registered = "registered";
     public const string Removed = "removed";
+
+    public static IReadOnlyList<string> OfNodes { get; } =
+    [
+        Registered, Removed, DrainStarted, "drain-updated", DrainCompleted, DrainCanceled, NodeEligibility.Eligible,
+        NodeEligibility.Ineligible, NodeStatus.Initializing, NodeStatus.Ready, NodeStatus.Down, NodeStatus.Disconnected, "updated",
+    ];
 
     /// <summary>For the removal of a node, whether its last drain was complete and it has not been eligible since.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? Drained { get; init; }
 
-    public static HistoryChange Of(WriteRecord write, RowEdit<Node> edit, string change)
+    /// <summary>For drain-completed, what has ended the drain: itself, deadline or force.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? EndedBy { get; init; }
+
+    /// <summary>For a drain that its deadline has ended, the deadline as it was requested.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Deadline { get; init; }
+
+    /// <summary>Gets whether the node was lost while it drained.</summary>
+    internal bool IsLossInDrain { get; private init; }
+
+    /// <summary>Gets whether the cluster loses the allocations of the node with this change.</summary>
+    internal bool IsLoss => Change is NodeStatus.Down or NodeStatus.Disconnected or Removed;
+
+    public static HistoryChange Of(WriteRecord write, RowEdit<Node> edit, string name)
     {
-        var node = (edit.After ?? edit.Before)!;
-        return new(edit.Index == 0 ? write.Index : edit.Index, write.Time, "node", node.ID, node.Name, change, write.Request);
+        var (node, drain) = ((edit.After ?? edit.Before)!, edit.Before?.DrainStrategy);
+        var change =
+            new HistoryChange(edit.Index == 0 ? write.Index : edit.Index, write.Time, "node", node.ID, node.Name, name, write.Request);
+        return name is not DrainCompleted ? change with { IsLossInDrain = change.IsLoss && drain is not null }
+            : node.Events is not [.., var last] || !NodeEvents.IsDeadlineReached(last) ? change with { EndedBy = DrainEnder.Itself }
+            : drain!.Deadline < 0 ? change with { EndedBy = DrainEnder.Force }
+            : change with { EndedBy = DrainEnder.Deadline, Deadline = drain.Deadline > 0 ? GoDuration.Format(drain.Deadline) : null };
     }
 
     public static HistoryChange Of(WriteRecord write, RowEdit<NodePool> edit)
@@ -45,7 +73,7 @@ internal sealed record HistoryChange(
     {
         if (edit is not { Before: { } before, After: { } after })
         {
-            return edit.After is null ? [Removed] : edit.After.DrainStrategy is null ? ["registered"] : ["registered", DrainStarted];
+            return edit.After is null ? [Removed] : edit.After.DrainStrategy is null ? [Registered] : [Registered, DrainStarted];
         }
 
         string?[] names =
@@ -57,6 +85,23 @@ internal sealed record HistoryChange(
         return names is [null, null, null] && !IsBookkeeping(before, after) ? ["updated"] : names.OfType<string>();
     }
 
+    /// <summary>Describes the change and its cause in one line.</summary>
+    public string Describe()
+    {
+        var detail = EndedBy switch
+        {
+            DrainEnder.Deadline => $", by its deadline{(Deadline is null ? "" : $" of {Deadline}")}",
+            DrainEnder.Force => ", by force",
+            _ => IsLossInDrain ? ", during its drain" : "",
+        };
+        var sequence = Request?.Sequence is { } number ? $"request {number}: " : "";
+        var cause = Request is null ? "" : $", by {sequence}{Request.Method} {Request.Path}";
+        return $"{Moment(Index, Time)}: {Kind} {Name}: {Change}{detail}{cause}";
+    }
+
+    public static string Moment(ulong index, DateTimeOffset time) =>
+        string.Create(CultureInfo.InvariantCulture, $"index {index}, {time:HH:mm:ss.fff}");
+
     // Each report of a client about its allocations does this to its node.
     private static bool IsBookkeeping(Node before, Node after) =>
         after == before with { ModifyIndex = after.ModifyIndex, LastAllocUpdateIndex = after.LastAllocUpdateIndex };
@@ -64,7 +109,15 @@ internal sealed record HistoryChange(
     private static string? DrainChange(Node before, Node after) => (before.DrainStrategy, after.DrainStrategy) switch
     {
         (null, not null) => DrainStarted,
-        (not null, null) => after.LastDrain?.Status == DrainStatus.Canceled ? "drain-canceled" : DrainCompleted,
+        (not null, null) => after.LastDrain?.Status == DrainStatus.Canceled ? DrainCanceled : DrainCompleted,
         var (one, other) => one == other ? null : "drain-updated",
     };
+}
+
+/// <summary>The values of <see cref="HistoryChange.EndedBy"/>.</summary>
+internal static class DrainEnder
+{
+    public const string Itself = "itself";
+    public const string Deadline = "deadline";
+    public const string Force = "force";
 }

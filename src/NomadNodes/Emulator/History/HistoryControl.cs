@@ -15,11 +15,12 @@ internal static class HistoryControl
         control.MapDelete("/history", ClearAsync).Describe(() => HistoryDocs.Clear);
     }
 
-    // A verdict must not rest on a history that has missed a change.
+    /// <summary>A verdict must not rest on a history that has missed a change.</summary>
+    public static ControlError? ErrorOf(RunHistory history, FailedParts failed) =>
+        failed.ReasonOf(history) is { } reason ? new ControlError([reason], StatusCodes.Status500InternalServerError) : null;
+
     private static ControlResult<HistoryView> Read(RunHistory history, FailedParts failed) =>
-        failed.ReasonOf(history) is { } reason
-            ? new ControlError([reason], StatusCodes.Status500InternalServerError)
-            : history.Read();
+        ErrorOf(history, failed) is { } error ? error : history.Read();
 
     private static async Task<ControlResult<HistoryView>> ClearAsync(RunHistory history, ClusterWarnings warnings, FailedParts failed)
     {

@@ -31,6 +31,8 @@ internal sealed record HistoryView(
     [JsonPropertyOrder(-1)]
     public IReadOnlyDictionary<string, int> MostDrainingByDatacenter => CountsBy(peak => peak.Datacenter);
 
+    internal DrainEnds DrainEnds { get; init; } = DrainEnds.None;
+
     private Dictionary<string, int> CountsBy(Func<DrainPeak, string?> place) =>
         Peaks.Where(peak => place(peak) is not null).ToDictionary(peak => place(peak)!, peak => peak.Count);
 }

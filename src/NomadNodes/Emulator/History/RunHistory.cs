@@ -25,12 +25,15 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
                 [.. _run.Drains.All],
                 [
                     .. _run.Groups.All
-                        .Select(group => group.ToView(now))
+                        .Select(group => group.ToView(now, store.Current))
                         .OrderBy(group => $"{group.Namespace} {group.JobID} {group.TaskGroup}", StringComparer.Ordinal),
                 ],
                 _run.Groups.Dropped,
                 [.. _run.Changes],
-                _run.Dropped);
+                _run.Dropped)
+            {
+                DrainEnds = _run.DrainEnds,
+            };
         }
     }
 
@@ -41,7 +44,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
         lock (_lock)
         {
             var watched = _run.Groups.Watched;
-            _run = new Run(store.Current.Index, clock.GetUtcNow()) { Drained = _run.Drained };
+            _run = new Run(store.Current.Index, clock.GetUtcNow()) { Drained = _run.Drained, Troubles = _run.Troubles };
             Load(store.Current, clock.GetUtcNow(), watched);
         }
 
@@ -78,7 +81,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
                 Follow(write, edit);
             }
 
-            _run.Groups.Follow(write);
+            _run.Groups.Follow(write, store.Current);
         }
     }
 
@@ -116,6 +119,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
             }
 
             _run.Drained.Load(state);
+            _run.Troubles.Load(state);
             Load(state, replacement.Before, replacement.Saved.Find<WatchedGroups>()?.Keys ?? StillWatchedIn(state));
         }
     }
@@ -154,7 +158,16 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
     {
         List<HistoryChange> changes =
             [.. HistoryChange.NamesOf(edit).Select(name => _run.Drained.Follow(HistoryChange.Of(write, edit, name)))];
-        changes.ForEach(Add);
+        foreach (var change in changes)
+        {
+            Add(change);
+            _run.Troubles.Follow(change);
+            if (change.EndedBy is not null)
+            {
+                _run.DrainEnds = _run.DrainEnds.With(_run.Troubles.DrainStartOf(change.ID), change);
+            }
+        }
+
         if (changes.Count > 0)
         {
             _run.Drains.Follow(edit.Before, edit.After, changes.Find(change => change.Change == HistoryChange.DrainStarted) ?? changes[0]);
@@ -177,7 +190,11 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
 
         public DrainedNodes Drained { get; init; } = new();
 
-        public GroupHistories Groups => field ??= new GroupHistories(Drains);
+        public NodeTroubles Troubles { get; init; } = new();
+
+        public DrainEnds DrainEnds { get; set; } = DrainEnds.None;
+
+        public GroupHistories Groups => field ??= new GroupHistories(Drains, Troubles);
 
         public Queue<HistoryChange> Changes { get; } = new();
 

@@ -87,7 +87,6 @@ internal sealed class Rehearsal(
 
     private RehearsalReport Report(IReadOnlyList<Node> nodes)
     {
-        var waits = new DrainWaits(store.Current);
         var jobs = history.Read().Groups
             .Where(group => _groups.Contains(new GroupKey(group.Namespace, group.JobID, group.TaskGroup)))
             .Select(group => new RehearsalJob(
@@ -98,7 +97,7 @@ internal sealed class Rehearsal(
                 group.Lowest!.Value,
                 After: group.Running,
                 group.TimeBelow,
-                waits.FailureOf(new JobKey(group.Namespace, group.JobID), group.TaskGroup) is { } failure
+                JobWaits.FailureOf(store.Current, new JobKey(group.Namespace, group.JobID), group.TaskGroup) is { } failure
                     ? PlacementFailure.Describe(failure)
                     : ""));
         var rehearsed = nodes.Select(node => node.ID).ToHashSet();

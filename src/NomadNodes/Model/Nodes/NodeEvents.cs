@@ -43,6 +43,9 @@ internal static class NodeEvents
         return deadlineReached ? complete with { Details = DeadlineReached } : complete;
     }
 
+    /// <summary>Gets whether the event is the end of a drain whose remaining allocations were stopped.</summary>
+    internal static bool IsDeadlineReached(NodeEvent one) => DeadlineReached.All(detail => one.Details?.Contains(detail) == true);
+
     internal static IReadOnlyList<NodeEvent> Append(IReadOnlyList<NodeEvent>? events, params ReadOnlySpan<NodeEvent> added)
     {
         var old = events?.Count ?? 0;

@@ -27,15 +27,11 @@ internal sealed class DrainWaits(Snapshot state)
         return waits.Count > 0 ? waits : [new DrainWait("no allocation is left to move; the drainer has not ended the drain", false)];
     }
 
-    /// <summary>Gets why the scheduler has found no node for allocations of a group, or null if all have one.</summary>
-    public AllocMetric? FailureOf(JobKey job, string group)
+    private AllocMetric? FailureOf(JobKey job, string group)
     {
         if (!_failures.TryGetValue((job, group), out var failure))
         {
-            _failures[(job, group)] = failure = state.EvalsOfJob(job)
-                .Where(eval => eval.Status == EvalStatus.Blocked)
-                .Select(eval => eval.FailedTGAllocs?.GetValueOrDefault(group))
-                .FirstOrDefault(metric => metric is not null);
+            _failures[(job, group)] = failure = JobWaits.FailureOf(state, job, group);
         }
 
         return failure;
@@ -46,9 +42,7 @@ internal sealed class DrainWaits(Snapshot state)
         var key = new JobKey(allocs[0].Namespace, allocs[0].JobID);
         var job = state.Jobs.Find(key)?.Record ?? allocs[0].Job;
         var group = job?.TaskGroups?.FirstOrDefault(one => one.Name == allocs[0].TaskGroup);
-        var name = (key.Namespace == "default" ? "" : $"{key.Namespace}/")
-            + key.ID
-            + (job?.TaskGroups?.Count == 1 ? "" : $".{allocs[0].TaskGroup}");
+        var name = JobWaits.NameOf(key, job, allocs[0].TaskGroup);
         var stopping = allocs.Count(alloc => alloc.IsServerTerminal || alloc.IsMigrating);
         var parallel = group?.Migrate?.MaxParallel ?? 1;
         var (reason, isStuck) =

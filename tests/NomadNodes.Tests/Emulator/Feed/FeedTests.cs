@@ -129,6 +129,23 @@ public sealed class FeedTests : ServerTest
     }
 
     [Fact]
+    public async Task Job_HasTheReasonOfTheExplanation_UntilItRuns()
+    {
+        await AddNodeAsync(TestServer.NodeId);
+        await RunJobAsync("web", "service", count: 10);
+        using var feed = await FeedReader.OpenAsync(Server.Client);
+        var blocked = Row(await feed.ReadAsync(_ => true), "Jobs", "ID", "web").GetProperty("WaitsFor");
+        var explained = Row(await Server.SendOkAsync("GET", "/_emulator/explanation"), "Jobs", "ID", "web").GetProperty("WaitsFor");
+
+        await AddNodeAsync(TestServer.OtherId);
+        await AdvanceAsync("1m");
+
+        Assert.Equal("web: 8 of 10 placed; 1 node evaluated, exhausted: memory (1)", Assert.Single(blocked.EnumerateArray()).GetString());
+        Assert.Equal(explained.GetRawText(), blocked.GetRawText());
+        await feed.ReadAsync(line => line.TryGetProperty("Jobs", out var jobs) && jobs[0].GetProperty("WaitsFor").GetArrayLength() == 0);
+    }
+
+    [Fact]
     public async Task BatchJob_DoesNotMissWhatHasCompleted()
     {
         await AddNodeAsync(TestServer.NodeId);

@@ -103,7 +103,7 @@ customElements.define("nn-jobs", class extends HTMLElement {
     const key = jobKey(job);
     const isOpen = get("job") === key;
     return html`<tr data-key="${key}" class="${job.Missing > 0 && "error"}">
-      <td class="wide"><button class="link" data-do="open" value="${key}" aria-expanded="${isOpen}">${job.ID}</button></td>
+      <td class="wide"><button class="link" data-do="open" value="${key}" aria-expanded="${isOpen}">${job.ID}</button>${job.WaitsFor.map(reason => html`<div class="hint">${reason}</div>`)}</td>
       <td data-label="namespace">${job.Namespace}</td><td data-label="pool"><a href="#pools?find=${encodeURIComponent(job.NodePool)}">${job.NodePool}</a></td><td>${job.Type}</td><td>${statusOf(job)}</td>
       <td><span class="measure">${runningOf(job)}</span></td>
       <td class="number" data-label="waiting">${job.Starting + job.Queued || ""}</td><td class="number ${job.Failed > 0 && "failed"}" data-label="failed">${job.Failed || ""}</td>

@@ -28,6 +28,9 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
 
     public ArrivedRequest Request => request;
 
+    /// <summary>Gets the time of the arrival on the cluster's clock.</summary>
+    public DateTimeOffset ClusterTime { get; init; }
+
     /// <summary>Gets or sets the name of the fault rule that applies, or null.</summary>
     public string? Fault { get; set; }
 

@@ -36,7 +36,8 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
     /// <param name="target">The raw request target.</param>
     /// <param name="token">The accessor ID of the token, or an empty string.</param>
     /// <param name="fault">The name of the fault rule that applies, or null.</param>
-    public JournalEntry? Begin(HttpContext context, string target, string token, string? fault = null)
+    /// <param name="clusterTime">The time on the cluster's clock.</param>
+    public JournalEntry? Begin(HttpContext context, string target, string token, string? fault = null, DateTimeOffset clusterTime = default)
     {
         if (capacity == 0)
         {
@@ -46,7 +47,7 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
         var shown = SecretQuery.Redact(target.Length > LongestTarget ? target[..LongestTarget] : target);
         var request = new ArrivedRequest(
             time.GetTimestamp(), context.Request.Method, shown, RequestHeaders.Copy(context.Request.Headers, token), token);
-        var entry = new JournalEntry(this, request, context.Response) { Fault = fault };
+        var entry = new JournalEntry(this, request, context.Response) { Fault = fault, ClusterTime = clusterTime };
         context.Response.OnStarting(
             static entry =>
             {

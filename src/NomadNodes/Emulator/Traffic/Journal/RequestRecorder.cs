@@ -8,14 +8,22 @@ namespace NomadNodes.Emulator;
 
 /// <summary>Passes requests to the journal and the history, without their secrets.</summary>
 internal sealed class RequestRecorder(
-    RequestJournal journal, ConditionChanges condition, StateStore store, Callers callers, UrlSecrets secrets, LoopWarnings loops)
+    RequestJournal journal,
+    ConditionChanges condition,
+    StateStore store,
+    Callers callers,
+    UrlSecrets secrets,
+    LoopWarnings loops,
+    [ClusterTime] TimeProvider clock)
 {
     private const int LongestCause = 512;
 
     /// <summary>Adds a client's request to the journal. Returns null if the journal is disabled.</summary>
     public JournalEntry? Begin(HttpContext context, ClassifiedRequest request, string token, AppliedFault? fault)
     {
-        var entry = journal.Capacity == 0 ? null : journal.Begin(context, secrets.Hide(request.Target), token, fault?.Rule.Name);
+        var entry = journal.Capacity == 0
+            ? null
+            : journal.Begin(context, secrets.Hide(request.Target), token, fault?.Rule.Name, clock.GetUtcNow());
         entry?.Condition = condition.Label;
         return entry;
     }

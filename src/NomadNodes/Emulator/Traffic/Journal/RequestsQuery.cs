@@ -1,7 +1,5 @@
-using System.Globalization;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Primitives;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
@@ -21,12 +19,12 @@ internal sealed class RequestsQuery
     private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan LongestWait = TimeSpan.FromHours(1);
 
-    private readonly IQueryCollection _query;
+    private readonly ControlQuery _query;
     private readonly List<string> _errors;
 
     private RequestsQuery(IQueryCollection query, List<string> errors)
     {
-        _query = query;
+        _query = new ControlQuery(query, errors, Emptiable);
         _errors = errors;
     }
 
@@ -34,7 +32,7 @@ internal sealed class RequestsQuery
     public static JournalQuery Read(IQueryCollection query, List<string> errors)
     {
         var reader = new RequestsQuery(query, errors);
-        reader.RejectOthers(Filters);
+        reader._query.RejectOthers(Filters);
         return reader.ReadFilters();
     }
 
@@ -45,7 +43,7 @@ internal sealed class RequestsQuery
     public static (JournalQuery Query, int Count, TimeSpan Timeout) ReadWait(IQueryCollection query, int most, List<string> errors)
     {
         var reader = new RequestsQuery(query, errors);
-        reader.RejectOthers(Waits);
+        reader._query.RejectOthers(Waits);
         return (reader.ReadFilters(), reader.ReadCount(most), reader.ReadTimeout());
     }
 
@@ -53,49 +51,49 @@ internal sealed class RequestsQuery
     public static (JournalQuery Query, long? Count) ReadCheck(IQueryCollection query, List<string> errors)
     {
         var reader = new RequestsQuery(query, errors);
-        reader.RejectOthers([.. Filters, "count"]);
-        if (reader.Text("method") is { } method
+        reader._query.RejectOthers([.. Filters, "count"]);
+        if (reader._query.Text("method") is { } method
             && !Methods.Contains(method, StringComparer.OrdinalIgnoreCase)
             && Suggestion.Sentence(method, Methods) is { Length: > 0 } suggestion)
         {
             errors.Add($"method: '{method}' is not a known method.{suggestion}");
         }
 
-        return (reader.ReadFilters(), reader.Number("count", 0, int.MaxValue));
+        return (reader.ReadFilters(), reader._query.Number("count", 0, int.MaxValue));
     }
 
     /// <summary>Reads which watchers are waited for, how many and how long.</summary>
     public static (PathPattern? Path, int Count, TimeSpan Timeout) ReadWatchers(IQueryCollection query, List<string> errors)
     {
         var reader = new RequestsQuery(query, errors);
-        reader.RejectOthers(Watchers);
+        reader._query.RejectOthers(Watchers);
         return (reader.ReadPath(), reader.ReadCount(MaxWatchers), reader.ReadTimeout());
     }
 
     private JournalQuery ReadFilters()
     {
-        var pointer = Text("pointer");
-        if (pointer is null && Text("equals") is not null)
+        var pointer = _query.Text("pointer");
+        if (pointer is null && _query.Text("equals") is not null)
         {
             _errors.Add("equals: needs a pointer. Add pointer=/Some/Member.");
         }
 
         return new JournalQuery
         {
-            Method = Text("method"),
+            Method = _query.Text("method"),
             Path = ReadPath(),
             Query = ReadConditions("query", """{"index": "*"}"""),
             Headers = ReadConditions("headers", """{"User-Agent": "*"}"""),
-            Status = (int?)Number("status", 0, 599),
-            Token = Text("token"),
-            After = Number("after", 0, long.MaxValue) ?? 0,
+            Status = (int?)_query.Number("status", 0, 599),
+            Token = _query.Text("token"),
+            After = _query.Number("after", 0, long.MaxValue) ?? 0,
             IsPending = ReadPending(),
             Pointer = pointer is null
                 ? null
                 : JsonPointer.Parse(pointer)
                     ?? Reject<JsonPointer>(
                         $"pointer: '{pointer}' is not a valid JSON pointer. Use a form such as /Node/ID or /Nodes/0/Name."),
-            Value = Text("equals"),
+            Value = _query.Text("equals"),
         };
     }
 
@@ -104,7 +102,7 @@ internal sealed class RequestsQuery
         try
         {
             var conditions =
-                Text(name) is { } json ? JsonSerializer.Deserialize<Dictionary<string, string?>>(json, ControlJson.Options) : null;
+                _query.Text(name) is { } json ? JsonSerializer.Deserialize<Dictionary<string, string?>>(json, ControlJson.Options) : null;
             _errors.AddRange(NamedCondition.ErrorsOf(conditions, name));
             return NamedCondition.ListOf(conditions);
         }
@@ -117,7 +115,7 @@ internal sealed class RequestsQuery
 
     private PathPattern? ReadPath()
     {
-        if (Text("path") is not { } path)
+        if (_query.Text("path") is not { } path)
         {
             return null;
         }
@@ -130,7 +128,7 @@ internal sealed class RequestsQuery
 
     private bool? ReadPending()
     {
-        if (Text("pending") is not { } text)
+        if (_query.Text("pending") is not { } text)
         {
             return null;
         }
@@ -144,11 +142,11 @@ internal sealed class RequestsQuery
         return null;
     }
 
-    private int ReadCount(int most) => (int)(Number("count", 1, most) ?? 1);
+    private int ReadCount(int most) => (int)(_query.Number("count", 1, most) ?? 1);
 
     private TimeSpan ReadTimeout()
     {
-        if (Text("timeout") is not { } text)
+        if (_query.Text("timeout") is not { } text)
         {
             return DefaultWait;
         }
@@ -162,51 +160,10 @@ internal sealed class RequestsQuery
         return default;
     }
 
-    private long? Number(string name, long least, long most)
-    {
-        if (Text(name) is not { } text)
-        {
-            return null;
-        }
-
-        if (long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most)
-        {
-            return number;
-        }
-
-        _errors.Add($"{name}: '{text}' is not a whole number between {least} and {most}.");
-        return null;
-    }
-
-    // The validation reports all other empty parameters.
-    private string? Text(string name) =>
-        _query.TryGetValue(name, out var values) && (values[0] is { Length: > 0 } || Emptiable.Contains(name)) ? values[0] ?? "" : null;
-
     private T? Reject<T>(string error)
         where T : class
     {
         _errors.Add(error);
         return null;
-    }
-
-    private void RejectOthers(string[] known)
-    {
-        foreach (var (name, values) in _query)
-        {
-            if (!known.Contains(name, StringComparer.OrdinalIgnoreCase))
-            {
-                _errors.Add(
-                    $"{name}: is not a known parameter. "
-                        + $"{(Suggestion.Nearest(name, known) is { } nearest ? $"Did you mean {nearest}?" : $"The parameters are {string.Join(", ", known)}.")}");
-            }
-            else if (StringValues.IsNullOrEmpty(values) && !Emptiable.Contains(name, StringComparer.OrdinalIgnoreCase))
-            {
-                _errors.Add($"{name}: is empty. Give it a value or leave it out.");
-            }
-            else if (values.Count > 1)
-            {
-                _errors.Add($"{name}: occurs {values.Count} times. Send it once.");
-            }
-        }
     }
 }

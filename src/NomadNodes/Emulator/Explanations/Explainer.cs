@@ -1,0 +1,85 @@
+using NomadNodes.Model;
+using NomadNodes.Settings;
+using NomadNodes.Simulation;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Collects what can keep a test waiting.</summary>
+internal sealed class Explainer(
+    StateStore store,
+    SimulatedClock clock,
+    CurrentMode mode,
+    ConditionChanges condition,
+    RequestJournal journal,
+    OpenRequests open,
+    ClusterWarnings warnings,
+    SimulationLoop simulation,
+    FailedParts failed)
+{
+    /// <param name="about">The ID of a job or a node that is listed first, or null.</param>
+    public Explanation Explain(string? about)
+    {
+        var (state, now) = (store.Current, clock.GetUtcNow());
+        var requests = new RequestFindings(journal, now, open.Begun - open.Ended);
+        var waits = new JobWaits(state);
+        var jobs =
+            from job in state.Jobs.Rows.Records()
+            let reasons = waits.Of(job)
+            where reasons.Count > 0
+            let isBlocked = reasons.Any(wait => wait.IsBlocked)
+            orderby job.ID == about descending, isBlocked descending, job.JobModifyIndex descending
+            select new WaitingJob(
+                job.Namespace,
+                job.ID,
+                isBlocked,
+                [.. reasons.Select(wait => wait.Text)],
+                isBlocked ? requests.ListsThatMiss(job.Namespace) : []);
+        var drains = DrainView.AllOf(state)
+            .OrderByDescending(drain => (drain.ID.Equals(about, StringComparison.OrdinalIgnoreCase), drain.Stuck));
+        var explanation = new Explanation(
+            Text: "",
+            now,
+            ClockView.ModeOf(clock),
+            mode.Value.Simulation.ToString().ToLowerInvariant(),
+            condition.View,
+            [.. simulation.Failures, .. failed.Reasons],
+            journal.Capacity == 0 ? null : requests.ToView(),
+            [.. jobs],
+            [.. drains],
+            warnings.Read());
+        return explanation with { Text = ExplanationText.Of(explanation, mode.Value.Version) };
+    }
+}
+
+/// <summary>What can keep a test waiting.</summary>
+/// <param name="Text">The other members as lines for a person. It shows only the first elements of long lists.</param>
+/// <param name="Now">The cluster's time.</param>
+/// <param name="ClockMode">real, scaled, manual or provider.</param>
+/// <param name="Simulation">auto or manual.</param>
+/// <param name="Condition">The condition of the server.</param>
+/// <param name="Errors">The parts of the server that have failed.</param>
+/// <param name="Requests">What the journal shows of the service; null if the journal is off.</param>
+/// <param name="Jobs">The jobs that do not run as they should, blocked ones first.</param>
+/// <param name="Drains">The drains that have not ended, stuck ones first.</param>
+/// <param name="Warnings">The mistakes of clients.</param>
+internal sealed record Explanation(
+    string Text,
+    DateTimeOffset Now,
+    string ClockMode,
+    string Simulation,
+    ConditionView Condition,
+    IReadOnlyList<string> Errors,
+    ServiceRequests? Requests,
+    IReadOnlyList<WaitingJob> Jobs,
+    IReadOnlyList<DrainView> Drains,
+    IReadOnlyList<Warning> Warnings);
+
+/// <summary>A job that does not run as it should.</summary>
+/// <param name="Namespace">The job's namespace.</param>
+/// <param name="ID">The job's ID.</param>
+/// <param name="Blocked">Whether the scheduler has found no node, and waits for room.</param>
+/// <param name="WaitsFor">One reason for each task group, or one for the deployment.</param>
+/// <param name="MissedBy">For a blocked job, the paths of the lists that the service has read only for other namespaces.</param>
+internal sealed record WaitingJob(
+    string Namespace, string ID, bool Blocked, IReadOnlyList<string> WaitsFor, IReadOnlyList<string> MissedBy);

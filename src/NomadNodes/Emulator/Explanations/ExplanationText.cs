@@ -1,0 +1,119 @@
+using System.Globalization;
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Writes an explanation for a person.</summary>
+internal static class ExplanationText
+{
+    private const int MaxListed = 5;
+    private const int LongestPart = 300;
+
+    public static string Of(Explanation explanation, EmulatedVersion version)
+    {
+        string[] lines =
+        [
+            .. explanation.Errors,
+            .. OfServer(explanation),
+            .. explanation.Requests is { } requests
+                ? OfRequests(requests, explanation.Now, version)
+                : ["Nothing is known of the service's requests, because Journal:Capacity is 0."],
+            .. List("These jobs wait:", explanation.Jobs, OfJob),
+            .. List("These drains have not ended:", explanation.Drains, drain => [OfDrain(drain)]),
+            .. List("The server warns of these mistakes:", explanation.Warnings, warning => [warning.Line]),
+        ];
+        return string.Join('\n', lines.Select(PrintableText.Escape));
+    }
+
+    private static IEnumerable<string> OfServer(Explanation explanation)
+    {
+        const string Leaderless = "Requests that need the leader wait or fail, and the scheduler, drains and clients stand still.";
+        var condition = explanation.Condition;
+        (bool Applies, string Text)[] lines =
+        [
+            (condition.NoQuorum, $"The cluster has no quorum. {Leaderless}"),
+            (condition.Election, $"An election is in progress. {Leaderless}"),
+            (condition.Lagging, "The server lags. Reads with stale and event streams see no change since the lag began."),
+            (condition.Follower, "The server is a follower."),
+            (explanation.Simulation == "manual", "The simulation is in manual mode, so nodes and clients do nothing by themselves."),
+        ];
+        return lines.Where(line => line.Applies).Select(line => line.Text);
+    }
+
+    private static IEnumerable<string> OfRequests(ServiceRequests requests, DateTimeOffset now, EmulatedVersion version)
+    {
+        if (requests.Last is not { } last)
+        {
+            return ["The journal has no request of a service."];
+        }
+
+        var extent = requests.Dropped > 0 ? $" (the journal has dropped {requests.Dropped} older requests)" : "";
+        var ago = now > last.Time ? $", {DurationText.Of(Rounded(now - last.Time))} ago" : "";
+        var unlisted = requests.OpenCount - requests.Open.Sum(request => request.Count);
+        string?[] silence =
+        [
+            $"The last request came at {TimeOf(last.Time)} on the cluster's clock{ago}: {NameOf(last)}{ResultOf(last)}",
+            requests.GaveUpAfter is { } failure
+                ? $"The service has no open request, and has not repeated request {failure}. It may have stopped at that error."
+                : requests is { OpenCount: 0, Open: [] } ? "The service has no open request." : null,
+            unlisted > 0 && requests.Dropped > 0 ? $"{unlisted} open request(s) are older than the journal." : null,
+        ];
+        return
+        [
+            .. List($"These requests have failed, with Nomad {version.Text}{extent}:", requests.Failed, request => [OfFailure(request)]),
+            .. List("These reads got old data, because they have the parameter stale:", requests.Stale, request => [Repeated(request)]),
+            .. List("These requests are open:", requests.Open, request => [OfOpen(request)]),
+            .. silence.OfType<string>(),
+        ];
+    }
+
+    private static string OfFailure(RequestSummary request) =>
+        $"{Repeated(request)}{ResultOf(request)}{(request.Recovered ? "; a later one has succeeded" : "")}";
+
+    private static string OfOpen(RequestSummary request) =>
+        $"{Repeated(request)}: {(request.Watch ? "waits for a change" : "in progress")}{CircumstancesOf(request)}";
+
+    private static string Repeated(RequestSummary request) => request.Count == 1
+        ? $"at {TimeOf(request.Time)}: {NameOf(request)}"
+        : $"{request.Count} times from {TimeOf(request.First)} to {TimeOf(request.Time)}, last {NameOf(request)}";
+
+    private static string NameOf(RequestSummary request) =>
+        $"request {request.Sequence}: {request.Method} {Shorten(Uri.UnescapeDataString(request.Target))}";
+
+    private static string ResultOf(RequestSummary request) => request.Status switch
+    {
+        null => "",
+        JournalEntry.NoResponse => $": no response{CircumstancesOf(request)}",
+        var status => $": {status} {Shorten(request.Error)}".TrimEnd() + CircumstancesOf(request),
+    };
+
+    private static string CircumstancesOf(RequestSummary request) =>
+        (request.Fault.Length > 0 ? $" (fault rule {request.Fault})" : "")
+        + (request.Condition.Length > 0 ? $" ({request.Condition})" : "");
+
+    private static IEnumerable<string> OfJob(WaitingJob job) => job.MissedBy.Count == 0 ? job.WaitsFor :
+    [
+        .. job.WaitsFor,
+        $"  The service has read {string.Join(" and ", job.MissedBy)} only for other namespaces. "
+            + $"To see this job there, it needs namespace={job.Namespace} or namespace=*.",
+    ];
+
+    private static string OfDrain(DrainView drain)
+    {
+        var until = drain.Deadline is { } deadline ? $" until its deadline at {TimeOf(deadline)}" : " without a deadline";
+        return $"The drain of {drain.Name} {(drain.Stuck ? $"is stuck{until}. It " : "")}waits for {string.Join("; ", drain.WaitsFor)}.";
+    }
+
+    private static string[] List<T>(string heading, IReadOnlyList<T> items, Func<T, IEnumerable<string>> describe)
+    {
+        string[] rest = items.Count > MaxListed ? [$"and {items.Count - MaxListed} more"] : [];
+        return items.Count == 0 ? [] : [heading, .. items.Take(MaxListed).SelectMany(describe).Concat(rest).Select(line => $"  {line}")];
+    }
+
+    private static string Shorten(string text) =>
+        (text.Length > LongestPart ? text[..LongestPart] + "…" : text).ReplaceLineEndings(" ").Replace('\t', ' ');
+
+    private static string TimeOf(DateTimeOffset time) => time.ToString("HH:mm:ss", CultureInfo.InvariantCulture);
+
+    private static TimeSpan Rounded(TimeSpan time) => TimeSpan.FromMilliseconds(Math.Ceiling(time.TotalMilliseconds));
+}

@@ -1,0 +1,103 @@
+using NomadNodes.Evaluations;
+using NomadNodes.Model;
+using NomadNodes.Simulation;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Why allocations of one task group are missing, and the longest times in which it was below its count.</summary>
+internal sealed class GroupShortages(GroupKey key)
+{
+    private const int MaxCauses = 20;
+    private const int MaxKept = 3;
+
+    private readonly List<(string Name, IReadOnlyList<HistoryChange> Causes)> _missing = [];
+    private IReadOnlyList<Shortage> _longest = [];
+    private Shortage? _open;
+
+    /// <summary>Gets the changes of nodes that have stopped the allocations which have no running replacement.</summary>
+    public IReadOnlyList<HistoryChange> Causes => Merge(_missing.SelectMany(alloc => alloc.Causes));
+
+    /// <summary>Gets or sets the node on which the present write has placed an allocation.</summary>
+    public string? PlacedOn { get; set; }
+
+    public void Lose(Allocation alloc, IReadOnlyList<HistoryChange> causes)
+    {
+        if (causes.Count == 0)
+        {
+            return;
+        }
+
+        if (_missing.Count == MaxCauses)
+        {
+            _missing.RemoveAt(0);
+        }
+
+        _missing.Add((alloc.Name, causes));
+    }
+
+    /// <summary>Follows an allocation that begins to run. A replacement has the name of the allocation before it.</summary>
+    public void Gain(Allocation alloc)
+    {
+        if (_missing.FindIndex(missing => missing.Name == alloc.Name) is >= 0 and var place)
+        {
+            _missing.RemoveAt(place);
+        }
+    }
+
+    /// <summary>Follows a write after which the group is below its count.</summary>
+    /// <param name="before">The state before the write, which still has the evaluation that was blocked.</param>
+    public void Continue(ulong index, DateTimeOffset time, Snapshot before)
+    {
+        if (_open is { Unplaced: null } && PlacedOn is not null && UnplacedIn(before) is { } reason)
+        {
+            var node = before.Nodes.Find(UuidKey.Of(PlacedOn))?.Record;
+            _open = _open with { Unplaced = reason, JoinedNode = node?.CreateIndex > _open.Index ? node.Name : null };
+        }
+
+        _open ??= new Shortage(index, time);
+        if (_missing.Count > 0 && _open.Causes.Count < MaxCauses)
+        {
+            _open = _open with { Causes = Merge(_open.Causes.Concat(Causes)) };
+        }
+
+        PlacedOn = null;
+    }
+
+    /// <summary>Ends the present shortage, if there is one.</summary>
+    public void End(DateTimeOffset time) => (_longest, _open, PlacedOn) = (Longest(time, state: null), null, null);
+
+    public void ForgetMissing() => _missing.Clear();
+
+    /// <summary>Gets the longest shortages, including the present one.</summary>
+    /// <param name="state">The present state, which says why allocations have no node.</param>
+    public IReadOnlyList<Shortage> Longest(DateTimeOffset now, Snapshot? state) => _open is null || now <= _open.Start ? _longest :
+    [
+        .. _longest
+            .Append(_open with { Duration = now - _open.Start, Unplaced = _open.Unplaced ?? (state is null ? null : UnplacedIn(state)) })
+            .OrderByDescending(shortage => shortage.Duration)
+            .Take(MaxKept),
+    ];
+
+    private static List<HistoryChange> Merge(IEnumerable<HistoryChange> causes) =>
+        [.. causes.Distinct().OrderBy(change => change.Index).Take(MaxCauses)];
+
+    private string? UnplacedIn(Snapshot state) => JobWaits.FailureOf(state, new JobKey(key.Namespace, key.JobID), key.TaskGroup) is { } why
+        ? PlacementFailure.Describe(why)
+        : null;
+}
+
+/// <summary>A time in which a group ran fewer allocations than its count.</summary>
+/// <param name="Index">The index of the write with which it began.</param>
+internal sealed record Shortage(ulong Index, DateTimeOffset Start)
+{
+    public TimeSpan Duration { get; init; }
+
+    public IReadOnlyList<HistoryChange> Causes { get; init; } = [];
+
+    /// <summary>Gets why the scheduler found no node, or null if it did.</summary>
+    public string? Unplaced { get; init; }
+
+    /// <summary>Gets the name of the new node that ended the wait for room, or null.</summary>
+    public string? JoinedNode { get; init; }
+}

@@ -1,0 +1,185 @@
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The rules for a run. Each returns the lines that explain a failure, or null if the rule holds.</summary>
+internal static class HistoryRules
+{
+    private const int MaxListed = 20;
+
+    /// <param name="pool">The pool whose nodes count, * for each pool, or null.</param>
+    /// <param name="datacenter">The datacenter whose nodes count, * for each datacenter, or null.</param>
+    public static IReadOnlyList<string>? DrainedAtMost(HistoryView history, Snapshot state, long count, string? pool, string? datacenter)
+    {
+        static bool Selects(string? wanted, string? place) => wanted == "*" ? place is not null : wanted == place;
+        var peaks = history.Peaks.Where(peak => Selects(pool, peak.NodePool) && Selects(datacenter, peak.Datacenter)).ToList();
+        if (peaks.Find(peak => peak.Count > count) is { } broken)
+        {
+            var place = (broken.NodePool ?? broken.Datacenter) is { } name ? $" in {name}" : "";
+            return Failure(
+                $"Expected at most {count} node(s){place} to drain at a time, but {broken.Count} drained at once at index {broken.Index}:",
+                broken.Drains);
+        }
+
+        // With a misspelled name, the check would pass whatever has happened.
+        return peaks.Count == 0
+            && (pool ?? datacenter) is { } wanted and not "*"
+            && !Tables.RecordsOf(state.Nodes).Any(node => (pool is null ? node.Datacenter : node.NodePool) == wanted)
+                ? [$"No node is in the {(pool is null ? "datacenter" : "node pool")} '{wanted}'."]
+                : null;
+    }
+
+    public static IReadOnlyList<string>? RanAtLeast(HistoryView history, GroupSelector selector, long count) =>
+        FirstFailure(history, selector, group =>
+        {
+            var expected = $"Expected {group.JobID}.{group.TaskGroup} never to run fewer than {count} allocation(s), but";
+            if (group.LowestAt is not { } lowest || group.Lowest >= count)
+            {
+                // Lowest does not follow a group that a restore has put back to its start, until it is complete again.
+                return group.Lowest is null || (group.Count > 0 && group.Running < count) ? Incomplete(expected, group) : null;
+            }
+
+            var result = $"{expected} {group.Lowest} ran at {HistoryChange.Moment(lowest.Index, lowest.Time)}"
+                + $"{(lowest.Node.Length == 0 ? "" : $", when one stopped on {lowest.Node}")}.";
+            return lowest.Causes.Count > 0 ? Failure($"{result} These drains and lost nodes caused it:", lowest.Causes)
+                : lowest.Node.Length == 0 ? Failure($"{result} These drains were open:", lowest.Drains)
+                : [$"{result} No drain and no lost node caused it. Look for a failed allocation or a change of the job."];
+        });
+
+    public static IReadOnlyList<string>? BelowAtMost(HistoryView history, GroupSelector selector, TimeSpan time) =>
+        FirstFailure(history, selector, group =>
+        {
+            var expected = $"Expected {group.JobID}.{group.TaskGroup} to be below its count for at most {DurationText.Of(time)}, but";
+            if (group.Below <= time)
+            {
+                return group.Lowest is null || group is { IsWatched: false, Count: > 0 } ? Incomplete(expected, group) : null;
+            }
+
+            return
+            [
+                $"{expected} it was for {group.TimeBelow}. The longest times:",
+                .. group.Shortages.SelectMany(Describe),
+                .. Advice(group.Shortages.SelectMany(shortage => shortage.Causes)),
+            ];
+        });
+
+    /// <param name="node">The ID of one node, or null for all nodes that were removed.</param>
+    public static IReadOnlyList<string>? DrainedBeforeRemoval(HistoryView history, string? node)
+    {
+        var removed = ChangesOf(history, node)
+            .GroupBy(change => change.ID)
+            .Where(changes => changes.Any(change => change.Change == HistoryChange.Removed))
+            .ToList();
+        if (removed.Find(changes => changes.Any(change => change is { Change: HistoryChange.Removed, Drained: not true })) is { } early)
+        {
+            return Failure($"The node {early.First().Name} was removed before a drain of it was complete:", early.TakeLast(MaxListed));
+        }
+
+        return removed.Count == 0
+            ? MissingEvidence(history) ?? [$"Expected {node ?? "a node"} to be drained and removed, but it was not removed."]
+            : node is null ? MissingEvidence(history) : null;
+    }
+
+    /// <param name="node">The ID of one node, or null for all nodes.</param>
+    public static IReadOnlyList<string>? DrainedWithoutForce(HistoryView history, string? node)
+    {
+        const string Expected = "Expected each drain to end by itself, but";
+        var ends = history.DrainEnds;
+        if (node is null)
+        {
+            return ends.Forced > 0
+                ? Failure($"{Expected} a deadline or force ended {ends.Forced} of {ends.Completed}:", ends.FirstForced)
+                : ends.Completed == 0 ? [$"{Expected} no drain has completed."] : null;
+        }
+
+        var own = ends.FirstForced.Where(change => IsOf(change, node)).Union(ChangesOf(history, node)).ToList();
+        if (own.FindIndex(change => change.EndedBy is DrainEnder.Deadline or DrainEnder.Force) is >= 0 and var forced)
+        {
+            return Failure($"{Expected} a deadline or force ended one of {own[forced].Name}:", own.Take(forced + 1).TakeLast(MaxListed));
+        }
+
+        return !own.Exists(change => change.EndedBy is not null)
+            ? MissingEvidence(history) ?? [$"{Expected} no drain of {node} has completed."]
+            : ends.Forced > DrainEnds.MaxKept ? MissingEvidence(history) : null;
+    }
+
+    /// <summary>Each change must come in a later write. Other changes can come in between.</summary>
+    public static IReadOnlyList<string>? InOrder(HistoryView history, string node, IReadOnlyList<string> changes)
+    {
+        var own = ChangesOf(history, node).ToList();
+        var (found, lastIndex) = (0, (ulong?)null);
+        foreach (var change in own)
+        {
+            if (found < changes.Count && change.Change == changes[found] && change.Index != lastIndex)
+            {
+                (found, lastIndex) = (found + 1, change.Index);
+            }
+        }
+
+        return found == changes.Count ? null : MissingEvidence(history) ?? Failure(
+            $"Expected the changes {string.Join(", ", changes)} of the node {node}, but there is no {changes[found]}"
+                + $"{(found == 0 ? "" : $" after {changes[found - 1]}")}:",
+            own.TakeLast(MaxListed));
+    }
+
+    private static IReadOnlyList<string>? FirstFailure(
+        HistoryView history, GroupSelector selector, Func<GroupView, IReadOnlyList<string>?> check)
+    {
+        var groups = history.Groups.Where(selector.Selects).ToList();
+        if (groups.Count > 0)
+        {
+            return groups.Select(check).FirstOrDefault(failure => failure is not null);
+        }
+
+        var group = selector.Group is null ? "" : $" with a group '{selector.Group}'";
+        return
+        [
+            $"The history has no job '{selector.Job}'{group} in the namespace {selector.Namespace}. It has:",
+            .. history.Groups.Take(MaxListed).Select(one => $"{one.Namespace}/{one.JobID}.{one.TaskGroup}").DefaultIfEmpty("none"),
+        ];
+    }
+
+    private static string[] Incomplete(string expected, GroupView group) =>
+    [
+        $"{expected} it has {(group.Lowest is null ? "never run complete" : "not run complete since the restore")}: "
+            + $"{group.Running} of {group.Count} run.",
+    ];
+
+    private static IEnumerable<string> Describe(Shortage shortage)
+    {
+        var until = shortage.JoinedNode is { } node ? $" until {node} joined" : "";
+        var unplaced = shortage.Unplaced is { } reason ? $" No node had room for a replacement{until}: {reason}." : "";
+        var causes = shortage.Causes.Count > 0 ? "Caused by:" : "No drain and no lost node caused it.";
+        var time = $"{DurationText.Of(shortage.Duration)} from {HistoryChange.Moment(shortage.Index, shortage.Start)}.";
+        return shortage.Causes.Select(change => $"  {change.Describe()}").Prepend($"{time}{unplaced} {causes}");
+    }
+
+    private static IEnumerable<HistoryChange> ChangesOf(HistoryView history, string? node) =>
+        history.Changes.Where(change => change.Kind == "node" && (node is null || IsOf(change, node)));
+
+    private static bool IsOf(HistoryChange change, string node) => change.ID.Equals(node, StringComparison.OrdinalIgnoreCase);
+
+    private static IReadOnlyList<string>? MissingEvidence(HistoryView history) => history.Dropped == 0 ? null :
+    [
+        $"The result is not known, because the history has dropped {history.Dropped} change(s). "
+            + "Raise History:Capacity, or clear the history after the test has arranged the cluster.",
+    ];
+
+    private static List<string> Failure(string result, IEnumerable<HistoryChange> changes)
+    {
+        List<HistoryChange> shown = [.. changes.Take(MaxListed)];
+        return [result, .. shown.Select(change => change.Describe()).DefaultIfEmpty("none"), .. Advice(shown)];
+    }
+
+    private static string[] Advice(IEnumerable<HistoryChange> changes) =>
+        changes.Any(change => DurationText.Parse(change.Deadline) < TimeSpan.FromSeconds(1))
+            ? ["The Deadline of a drain is in nanoseconds. One hour is 3600000000000."]
+            : [];
+}
+
+/// <param name="Group">The name of one task group, or null for all groups of the job.</param>
+internal sealed record GroupSelector(string Namespace, string Job, string? Group)
+{
+    public bool Selects(GroupView group) =>
+        group.Namespace == Namespace && group.JobID == Job && (Group is null || Group == group.TaskGroup);
+}

@@ -1,0 +1,102 @@
+using System.Globalization;
+using NomadNodes.Evaluations;
+using NomadNodes.Model;
+using NomadNodes.State;
+
+namespace NomadNodes.Simulation;
+
+/// <summary>Explains why the jobs in one state do not run as they should. Timeouts and the dashboard show it.</summary>
+internal sealed class JobWaits(Snapshot state)
+{
+    /// <summary>Gets the nodes that can take allocations, newest first.</summary>
+    private List<Node> UsableNodes => field ??=
+    [
+        .. state.Nodes.Rows.Records()
+            .Where(node => node is { Status: NodeStatus.Ready, SchedulingEligibility: NodeEligibility.Eligible })
+            .OrderByDescending(node => node.CreateIndex),
+    ];
+
+    /// <summary>Gets why the scheduler has found no node for allocations of a group, or null if all have one.</summary>
+    public static AllocMetric? FailureOf(Snapshot state, JobKey job, string group) =>
+        BlockedEval(state.EvalsOfJob(job), group)?.FailedTGAllocs![group];
+
+    /// <summary>Names a group as briefly as it is clear, such as <c>web</c> or <c>prod/shop.cache</c>.</summary>
+    public static string NameOf(JobKey key, Job? job, string? group) =>
+        (key.Namespace == "default" ? "" : $"{key.Namespace}/")
+        + key.ID
+        + (group is null || job?.TaskGroups?.Count == 1 ? "" : $".{group}");
+
+    /// <summary>Gets one reason for each task group that lacks allocations, or else one for a deployment that has not succeeded.</summary>
+    public IReadOnlyList<JobWait> Of(Job job)
+    {
+        if (job.Stop || job.IsLaunchedLater)
+        {
+            return [];
+        }
+
+        var key = new JobKey(job.Namespace, job.ID);
+        var allocs = state.AllocsOfJob(key).ToLookup(alloc => alloc.TaskGroup);
+        List<Evaluation> evals = [.. state.EvalsOfJob(key).OrderByDescending(eval => eval.ModifyIndex)];
+        List<JobWait> waits = [.. (job.TaskGroups ?? []).Select(group => Explain(job, group, allocs[group.Name], evals)).OfType<JobWait>()];
+        if (waits.Count == 0
+            && state.DeploymentsOfJob(key).MaxBy(deployment => deployment.CreateIndex) is
+            { Status: not (DeploymentStatus.Successful or DeploymentStatus.Cancelled), TaskGroups: { } groups } last)
+        {
+            var health = $"{groups.Values.Sum(group => group.HealthyAllocs)} of {groups.Values.Sum(group => group.DesiredTotal)} healthy";
+            waits.Add(new JobWait($"{NameOf(key, job, null)}: {health}; {last.StatusDescription}", IsBlocked: false));
+        }
+
+        return waits;
+    }
+
+    private static Evaluation? BlockedEval(IEnumerable<Evaluation> evals, string group) =>
+        evals.FirstOrDefault(eval => eval.Status == EvalStatus.Blocked && eval.FailedTGAllocs?.GetValueOrDefault(group) is not null);
+
+    /// <param name="evals">The evaluations of the job, newest first.</param>
+    private JobWait? Explain(Job job, TaskGroup group, IEnumerable<Allocation> allocs, List<Evaluation> evals)
+    {
+        var isOnEveryNode = job.Type is JobType.System or JobType.Sysbatch;
+        var placed = allocs.Count(alloc => !alloc.IsTerminal || HasFinished(job, alloc));
+        var starting = allocs.Count(alloc => alloc is { IsTerminal: false, ClientStatus: AllocClientStatus.Pending });
+        var unknown = allocs.Count(alloc => alloc is { IsTerminal: false, ClientStatus: AllocClientStatus.Unknown });
+        var isShort = placed - unknown < (isOnEveryNode ? 1 : group.Count);
+        var blocked = BlockedEval(evals, group.Name);
+        var reason =
+            blocked is not null ? PlacementFailure.Describe(blocked.FailedTGAllocs![group.Name]) + JoinedSince(job, blocked)
+            : isShort && evals.Find(eval => eval.Status == EvalStatus.Pending) is { } pending ? Describe(pending)
+            : starting > 0 ? $"{starting} not started by the client"
+            : !isShort ? null
+            : unknown > 0 ? $"{unknown} unknown, because the node does not respond"
+            : evals.FirstOrDefault()?.FailedTGAllocs?.GetValueOrDefault(group.Name) is { } failure ? PlacementFailure.Describe(failure)
+            : allocs.Count(alloc => alloc.ClientStatus == AllocClientStatus.Failed) is > 0 and var failed
+                ? $"{failed} failed, and no replacement is planned"
+            : isOnEveryNode ? "no node suits the job"
+            : "no replacement is planned";
+        var name = NameOf(new JobKey(job.Namespace, job.ID), job, group.Name);
+        return reason is null
+            ? null
+            : new JobWait($"{name}: {placed}{(isOnEveryNode ? "" : $" of {group.Count}")} placed; {reason}", blocked is not null);
+    }
+
+    private static bool HasFinished(Job job, Allocation alloc) =>
+        job.Type is JobType.Batch or JobType.Sysbatch && alloc is { ClientStatus: AllocClientStatus.Complete, IsServerTerminal: false };
+
+    private string Describe(Evaluation pending) =>
+        !pending.WaitUntil.IsZero
+            ? string.Create(CultureInfo.InvariantCulture, $"the next attempt is at {pending.WaitUntil.ToDateTimeOffset():u}")
+            : state.Scheduling.PauseEvalBroker ? "the evaluation broker is paused"
+            : "the scheduler has not processed its evaluation";
+
+    // Nomad: a blocked evaluation keeps the reasons of its first attempt.
+    private string JoinedSince(Job job, Evaluation blocked)
+    {
+        var count = UsableNodes
+            .TakeWhile(node => node.CreateIndex > blocked.CreateIndex)
+            .Count(node => job.NodePool == "all" || node.NodePool == job.NodePool);
+        return count == 0 ? "" : $"; that was before {count} more {(count == 1 ? "node" : "nodes")} joined the pool";
+    }
+}
+
+/// <param name="Text">The task group and the reason.</param>
+/// <param name="IsBlocked">Whether the scheduler has found no node, and waits for room.</param>
+internal sealed record JobWait(string Text, bool IsBlocked);
