@@ -8,7 +8,7 @@ public sealed class StrictBuildTests
 {
     private static readonly string[] Switches = ["RunAnalyzersDuringBuild", "TreatWarningsAsErrors"];
 
-    [ToolsTheory("sh", "dotnet")]
+    [ToolsTheory("dotnet")]
     [InlineData("", "", true, "false")]
     [InlineData("true", "", true, "true")]
     [InlineData("true", "", false, "false")]
