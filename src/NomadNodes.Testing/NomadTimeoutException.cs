@@ -9,16 +9,6 @@ public sealed class NomadTimeoutException : TimeoutException
     internal NomadTimeoutException(string message, string? lastSeen, string? explanation)
         : base(explanation is null ? message : $"{message}{Environment.NewLine}{explanation}") => LastSeen = lastSeen;
 
-    internal NomadTimeoutException(string what, string time, string? lastSeen, string? state, string? hint)
-        : this($"Waited {time} for {what}. {(lastSeen is null ? "The server did not respond." : state)}", lastSeen, hint)
-    {
-    }
-
-    internal NomadTimeoutException(string what, TimeSpan timeout, string? lastSeen, string? state, string? hint)
-        : this(what, $"{timeout.TotalSeconds:0.###} s", lastSeen, state, hint)
-    {
-    }
-
     /// <summary>Gets the last response of the server, or null if there was none.</summary>
     public string? LastSeen { get; }
 }

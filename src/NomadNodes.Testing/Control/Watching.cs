@@ -12,8 +12,7 @@ internal static class Watching
     /// <param name="what">A description of the object for the exception message, such as "node X".</param>
     /// <param name="timeout">The timeout in real time, or null to use the default of the link.</param>
     /// <param name="cancellationToken">A token that cancels the wait.</param>
-    /// <param name="explain">Finds the reason for a timeout, or returns null if there is none.</param>
-    /// <param name="node">The ID of the only node whose drain can be the reason, or null for all nodes.</param>
+    /// <param name="about">The ID of the job or node that is waited for, or null.</param>
     /// <exception cref="NomadTimeoutException">The condition was not met in time.</exception>
     public static async Task<T?> WaitAsync<T>(
         this ServerLink link,
@@ -22,8 +21,7 @@ internal static class Watching
         string what,
         TimeSpan? timeout,
         CancellationToken cancellationToken,
-        Func<CancellationToken, Task<string?>>? explain = null,
-        string? node = null)
+        string? about = null)
         where T : class
     {
         var patience = PatienceOf(link, timeout);
@@ -45,8 +43,9 @@ internal static class Watching
         }
         catch (OperationCanceledException) when (deadline.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {
-            var hint = await TimeoutHints.FindAsync(link, cancellationToken, explain, node);
-            throw new NomadTimeoutException(what, patience, seen?.Text, $"Last state: {ShortText.Of(value)}.", hint);
+            var state = seen is null ? "The server did not respond." : $"Last state: {ShortText.Of(value)}.";
+            throw await link.TimeoutAsync(
+                $"Waited {patience.TotalSeconds:0.###} s for {what}. {state}", cancellationToken, seen?.Text, about, isAdvancing: false);
         }
     }
 

@@ -67,7 +67,7 @@ public sealed class JobsHandle
             $"the deployment of job {id}",
             timeout,
             cancellationToken,
-            node: id);
+            about: id);
         return running;
     }
 
@@ -126,7 +126,7 @@ public sealed class JobsHandle
     {
         ArgumentNullException.ThrowIfNull(isIt);
         var job = await _link.WaitAsync<NomadJob>(
-            PathOf(id, "", @namespace), job => job is null || isIt(job), $"job {id}", timeout, cancellationToken, node: id);
+            PathOf(id, "", @namespace), job => job is null || isIt(job), $"job {id}", timeout, cancellationToken, about: id);
         return job ?? await GetAsync(id, @namespace, cancellationToken);
     }
 
@@ -142,7 +142,7 @@ public sealed class JobsHandle
         ArgumentNullException.ThrowIfNull(isIt);
         var path = PathOf(id, "/allocations", @namespace);
         return (await _link.WaitAsync<IReadOnlyList<NomadAllocation>>(
-            path, allocations => isIt(allocations!), $"the allocations of job {id}", timeout, cancellationToken, node: id))!;
+            path, allocations => isIt(allocations!), $"the allocations of job {id}", timeout, cancellationToken, about: id))!;
     }
 
     /// <summary>

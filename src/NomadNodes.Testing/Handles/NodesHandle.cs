@@ -214,7 +214,7 @@ public sealed class NodesHandle
 
         return node ?? await GetAsync(id, cancellationToken);
 
-        Task<NomadNode?> WaitAsync() => _link.WaitAsync<NomadNode>(PathOf(id), IsOver, $"node {id}", timeout, cancellationToken, node: id);
+        Task<NomadNode?> WaitAsync() => _link.WaitAsync<NomadNode>(PathOf(id), IsOver, $"node {id}", timeout, cancellationToken, id);
 
         bool IsOver(NomadNode? seen)
         {

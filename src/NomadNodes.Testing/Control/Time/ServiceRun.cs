@@ -198,8 +198,8 @@ internal sealed class ServiceRun(ServerLink link, RunKind kind, TimeSpan span, T
         }
     }
 
-    private async Task<NomadTimeoutException> TimeoutAsync(string time, string state, CancellationToken cancellationToken) =>
-        new(What, time, "", state, await TimeoutHints.FindAsync(link, cancellationToken, isAdvancing: true));
+    private Task<NomadTimeoutException> TimeoutAsync(string time, string state, CancellationToken cancellationToken) =>
+        link.TimeoutAsync($"Waited {time} for {What}. {state}", cancellationToken);
 
     /// <param name="Pause">Finds the moment at which a service with timers or holds waits.</param>
     /// <param name="Steps">Advances the clock.</param>

@@ -1,7 +1,7 @@
 namespace NomadNodes.Testing.Control;
 
 /// <summary>Adds the server's explanation to timeouts.</summary>
-internal static class TimeoutHints
+internal static class Timeouts
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
@@ -19,22 +19,16 @@ internal static class TimeoutHints
         string? lastSeen = "",
         string? about = null,
         bool isAdvancing = true) =>
-        new(message, lastSeen, await FindAsync(link, cancellationToken, node: about, isAdvancing: isAdvancing));
+        new(message, lastSeen, await ExplainAsync(link, about, isAdvancing, cancellationToken));
 
-    public static async Task<string?> FindAsync(
-        ServerLink link,
-        CancellationToken cancellationToken,
-        Func<CancellationToken, Task<string?>>? explain = null,
-        string? node = null,
-        bool isAdvancing = false)
+    private static async Task<string?> ExplainAsync(ServerLink link, string? about, bool isAdvancing, CancellationToken cancellationToken)
     {
         using var brief = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         brief.CancelAfter(Patience);
         try
         {
-            var reason = explain is null ? null : await explain(brief.Token);
-            var server = await link.GetAsync<Explanation>(LinkPath.WithQuery("/_emulator/explanation", ("about", node)), brief.Token);
-            string?[] lines = [reason, server.Text.ReplaceLineEndings(), AdviceFor(server, isAdvancing)];
+            var server = await link.GetAsync<Explanation>(LinkPath.WithQuery("/_emulator/explanation", ("about", about)), brief.Token);
+            string?[] lines = [server.Text.ReplaceLineEndings(), AdviceFor(server, isAdvancing)];
             return string.Join(Environment.NewLine, lines.OfType<string>());
         }
         catch (Exception error) when (error is NomadControlException or OperationCanceledException or ObjectDisposedException)
