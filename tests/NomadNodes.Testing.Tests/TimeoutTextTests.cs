@@ -112,6 +112,20 @@ public sealed class TimeoutTextTests
     }
 
     [Fact]
+    public async Task BlockedJob_WhoseDeploymentHasFailed_IsNamedWithBoth()
+    {
+        await using var nomad = await StartAsync(o => (o.SeedDocument, o.UseJobTimes) = ("""{"Namespaces": [{"Name": "prod"}]}""", true));
+        using var client = nomad.CreateClient();
+        await nomad.Nodes.AddAsync(n => n.WithResources(2000, 4096, 10_000));
+        await nomad.Jobs.RegisterAsync("web", j => j.InNamespace("prod").WithCount(4).WithResources(900, 64));
+        await client.GetAsync("/v1/evaluations");
+
+        Assert.Matches(
+            @"prod/web: 2 of 4 placed; .*exhausted.*\s+prod/web: 2 of 4 healthy; Failed due to progress deadline\s+The service has read",
+            await TextAsync(nomad, TimeSpan.FromHours(1)));
+    }
+
+    [Fact]
     public async Task StaleReads_OfALaggingServer_AreNamed()
     {
         await using var nomad = await StartAsync();

@@ -98,8 +98,8 @@ public sealed class HistoryCauseTests
         await nomad.Nodes.DrainAsync(old.ID);
         await nomad.Clock.AdvanceAsync(5 * Minute);
 
-        await nomad.Nodes.ExpireAsync(spare.ID);
-        await nomad.Clock.AdvanceAsync(Minute);
+        await nomad.Nodes.SilenceAsync(spare.ID);
+        await nomad.Clock.AdvanceAsync(2 * Minute);
 
         var cause = Assert.Single((await nomad.History.GetAsync()).Groups[0].LowestAt!.Causes);
         Assert.Equal(("spare", "down"), (cause.Name, cause.Change));

@@ -196,6 +196,20 @@ public sealed class ServiceRunTests
     }
 
     [Fact]
+    public async Task FailureOfTheService_NamesAnEarlierRequestThatFailed()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        var service = client.GetStringAsync("/v1/node/pool/a");
+        await Task.WhenAny(service);
+        await client.GetStringAsync("/v1/nodes");
+
+        var error = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Clock.RunAsync(service));
+
+        Assert.EndsWith("The last request that failed was 1: GET /v1/node/pool/a: 404 node pool not found", error.Message);
+    }
+
+    [Fact]
     public async Task RunningClock_IsRejected()
     {
         await using var nomad = await NomadServer.StartAsync();

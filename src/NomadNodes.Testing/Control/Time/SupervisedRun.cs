@@ -42,9 +42,11 @@ internal static class SupervisedRun
     {
         try
         {
-            return await new RequestsHandle(link).ListAsync(null, cancellationToken) is [.., { Status: 0 or >= 400 } last]
-                ? $"{Environment.NewLine}It gave up after the request {last}"
-                : "";
+            var requests = await new RequestsHandle(link).ListAsync(null, cancellationToken);
+            // A blocking query can fail long after later requests have begun.
+            return requests.LastOrDefault(request => request.Status is 0 or >= 400) is not { } failed ? ""
+                : failed == requests[^1] ? $"{Environment.NewLine}It gave up after the request {failed}"
+                : $"{Environment.NewLine}The last request that failed was {failed}";
         }
         catch (NomadControlException)
         {

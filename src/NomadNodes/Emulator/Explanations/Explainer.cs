@@ -34,7 +34,7 @@ internal sealed class Explainer(
                 job.ID,
                 isBlocked,
                 [.. reasons.Select(wait => wait.Text)],
-                isBlocked ? requests.ListsThatMiss(job.Namespace) : []);
+                requests.ListsThatMiss(job.Namespace));
         var drains = DrainView.AllOf(state)
             .OrderByDescending(drain => (drain.ID.Equals(about, StringComparison.OrdinalIgnoreCase), drain.Stuck));
         var explanation = new Explanation(
@@ -80,6 +80,6 @@ internal sealed record Explanation(
 /// <param name="ID">The job's ID.</param>
 /// <param name="Blocked">Whether the scheduler has found no node, and waits for room.</param>
 /// <param name="WaitsFor">One reason for each task group, or one for the deployment.</param>
-/// <param name="MissedBy">For a blocked job, the paths of the lists that the service has read only for other namespaces.</param>
+/// <param name="MissedBy">The paths of the lists that the service has read only for other namespaces.</param>
 internal sealed record WaitingJob(
     string Namespace, string ID, bool Blocked, IReadOnlyList<string> WaitsFor, IReadOnlyList<string> MissedBy);

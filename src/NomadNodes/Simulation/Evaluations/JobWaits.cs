@@ -26,7 +26,7 @@ internal sealed class JobWaits(Snapshot state)
         + key.ID
         + (group is null || job?.TaskGroups?.Count == 1 ? "" : $".{group}");
 
-    /// <summary>Gets one reason for each task group that lacks allocations, or else one for a deployment that has not succeeded.</summary>
+    /// <summary>Gets a reason for each group that lacks allocations, and for a deployment that has failed or is all that is left.</summary>
     public IReadOnlyList<JobWait> Of(Job job)
     {
         if (job.Stop || job.IsLaunchedLater)
@@ -38,9 +38,9 @@ internal sealed class JobWaits(Snapshot state)
         var allocs = state.AllocsOfJob(key).ToLookup(alloc => alloc.TaskGroup);
         List<Evaluation> evals = [.. state.EvalsOfJob(key).OrderByDescending(eval => eval.ModifyIndex)];
         List<JobWait> waits = [.. (job.TaskGroups ?? []).Select(group => Explain(job, group, allocs[group.Name], evals)).OfType<JobWait>()];
-        if (waits.Count == 0
-            && state.DeploymentsOfJob(key).MaxBy(deployment => deployment.CreateIndex) is
-            { Status: not (DeploymentStatus.Successful or DeploymentStatus.Cancelled), TaskGroups: { } groups } last)
+        if (state.DeploymentsOfJob(key).MaxBy(deployment => deployment.CreateIndex) is
+            { Status: not (DeploymentStatus.Successful or DeploymentStatus.Cancelled), TaskGroups: { } groups } last
+            && (waits.Count == 0 || last.Status == DeploymentStatus.Failed))
         {
             var health = $"{groups.Values.Sum(group => group.HealthyAllocs)} of {groups.Values.Sum(group => group.DesiredTotal)} healthy";
             waits.Add(new JobWait($"{NameOf(key, job, null)}: {health}; {last.StatusDescription}", IsBlocked: false));

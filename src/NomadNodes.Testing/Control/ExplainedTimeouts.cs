@@ -1,7 +1,7 @@
 namespace NomadNodes.Testing.Control;
 
 /// <summary>Adds the server's explanation to timeouts.</summary>
-internal static class Timeouts
+internal static class ExplainedTimeouts
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
