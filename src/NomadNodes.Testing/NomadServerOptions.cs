@@ -61,6 +61,21 @@ public sealed class NomadServerOptions
     /// </summary>
     public bool UseJobTimes { get; set; }
 
+    /// <summary>Gets or sets whether a purged node joins again at its next heartbeat, as on a real cluster. The default is false.</summary>
+    public bool RejoinAfterPurge { get; set; }
+
+    /// <summary>
+    /// Gets or sets the time until the servers have a change of a client's metadata. The default is zero, or 7 s with
+    /// <see cref="Realistic"/>.
+    /// </summary>
+    public TimeSpan? MetaDelay { get; set; }
+
+    /// <summary>
+    /// Gets or sets whether nodes behave as on a real cluster: clients obey the times in jobs, a purged node joins again, and metadata
+    /// reaches the servers after a delay. It turns nothing off that another option has turned on.
+    /// </summary>
+    public bool Realistic { get; set; }
+
     /// <summary>Gets or sets the minimum duration of a drain on a node without allocations to move. The default is 500 ms.</summary>
     public TimeSpan? DrainDelay { get; set; }
 
@@ -197,6 +212,9 @@ public sealed class NomadServerOptions
             HealthyDelay = HealthyDelay ?? defaults.HealthyDelay,
             StopDelay = StopDelay ?? defaults.StopDelay,
             UseJobTimes = UseJobTimes,
+            RejoinAfterPurge = RejoinAfterPurge,
+            MetaDelay = MetaDelay,
+            Realistic = Realistic,
             DrainDelay = DrainDelay ?? defaults.DrainDelay,
         };
     }

@@ -14,6 +14,9 @@ public sealed class ResetOptions
     /// <summary>Gets or sets whether clients obey min_healthy_time and shutdown_delay of jobs.</summary>
     public bool? UseJobTimes { get; set; }
 
+    /// <inheritdoc cref="NomadServerOptions.Realistic"/>
+    public bool? Realistic { get; set; }
+
     /// <summary>Gets or sets the edition, which decides whether node pools accept a SchedulerConfiguration.</summary>
     public Edition? Edition { get; set; }
 

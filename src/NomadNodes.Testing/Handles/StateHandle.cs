@@ -48,6 +48,11 @@ public sealed class StateHandle
             body["UseJobTimes"] = options.UseJobTimes;
         }
 
+        if (options.Realistic is not null)
+        {
+            body["Realistic"] = options.Realistic;
+        }
+
         if (options.Edition is not null)
         {
             body["Edition"] = LinkJson.NameOf(options.Edition);

@@ -12,7 +12,7 @@ internal sealed class NodeWrites(
     NodeEvaluations evaluations,
     ServerFacts facts,
     NodeAgentStates agents,
-    SimulationSettings settings,
+    CurrentMode mode,
     ServerSet servers)
 {
     /// <summary>Nomad: if the node already has the value, nothing is written, and the index is 0.</summary>
@@ -96,7 +96,7 @@ internal sealed class NodeWrites(
             var index = write.NextIndex();
             // Nomad: no event.
             write.Nodes.Remove(UuidKey.Of(node.ID), index);
-            PurgedAgents.Remember(write, node, agents, settings);
+            PurgedAgents.Remember(write, node, agents, mode);
             var created = evaluations.Create(write, node, index);
             return new NodeUpdateResponse
             {

@@ -221,6 +221,18 @@ public sealed record SimulationSettings
     /// <summary>Gets whether a purged node registers again at its next heartbeat, unless its agent is silent.</summary>
     public bool RejoinAfterPurge { get; init; }
 
+    /// <summary>
+    /// Gets the time until the servers have a change of a client's metadata. With null, it is 7 seconds if <see cref="Realistic"/> is
+    /// true, and otherwise zero.
+    /// </summary>
+    public TimeSpan? MetaDelay { get; init; }
+
+    /// <summary>
+    /// Gets whether <see cref="UseJobTimes"/>, <see cref="RejoinAfterPurge"/> and a <see cref="MetaDelay"/> apply as on a real cluster.
+    /// It turns none of them off. A reset can override this setting.
+    /// </summary>
+    public bool Realistic { get; init; }
+
     /// <summary>Gets the time for which a node that is down is kept. Nomad: the setting is node_gc_threshold.</summary>
     public TimeSpan NodeGcThreshold { get; init; } = TimeSpan.FromHours(24);
 

@@ -111,6 +111,8 @@ public static class SettingsBinder
         HeartbeatGrace = reader.Duration("Simulation:HeartbeatGrace", defaults.HeartbeatGrace),
         MaxHeartbeatsPerSecond = reader.Fraction("Simulation:MaxHeartbeatsPerSecond", defaults.MaxHeartbeatsPerSecond),
         RejoinAfterPurge = reader.Switch("Simulation:RejoinAfterPurge", defaults.RejoinAfterPurge),
+        MetaDelay = reader.DurationOrNull("Simulation:MetaDelay"),
+        Realistic = reader.Switch("Simulation:Realistic", defaults.Realistic),
         NodeGcThreshold = reader.Duration("Simulation:NodeGcThreshold", defaults.NodeGcThreshold),
         JobGcThreshold = reader.Duration("Simulation:JobGcThreshold", defaults.JobGcThreshold),
         JobGcInterval = reader.Duration("Simulation:JobGcInterval", defaults.JobGcInterval),

@@ -86,6 +86,9 @@ public static class SettingsCheck
         Expect(
             simulation.HeartbeatGrace >= TimeSpan.Zero && simulation.HeartbeatGrace <= MaxHeartbeatTime,
             $"Simulation:HeartbeatGrace: is not between 0s and {MaxHeartbeatTime.TotalHours}h.");
+        Expect(
+            simulation.MetaDelay is not { } metaDelay || (metaDelay >= TimeSpan.Zero && metaDelay <= MaxHeartbeatTime),
+            $"Simulation:MetaDelay: is not between 0s and {MaxHeartbeatTime.TotalHours}h.");
         Expect(simulation.MaxHeartbeatsPerSecond >= MinHeartbeatRate, $"Simulation:MaxHeartbeatsPerSecond: is below {MinHeartbeatRate}.");
         Expect(simulation.JobGcInterval > TimeSpan.Zero, "Simulation:JobGcInterval: is not above 0. Use a time such as 5m.");
         Expect(IsScale(settings.Clock.Scale), $"Clock:Scale: {settings.Clock.Scale} is not {ScaleRange}.");

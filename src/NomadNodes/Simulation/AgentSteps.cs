@@ -5,8 +5,8 @@ using NomadNodes.State;
 namespace NomadNodes.Simulation;
 
 /// <summary>
-/// Simulates what agents do at a time that their state contains: they join, and become ready. A test has asked for these steps, so they
-/// also occur in manual mode. A silent agent takes them when its silence ends.
+/// Simulates what agents do at a time that their state contains: they join, become ready and send metadata. A request has caused these
+/// steps, so they also occur in manual mode. A silent agent takes them when its silence ends.
 /// </summary>
 internal sealed class AgentSteps(NodeAgents agents, NodeAgentStates states) : ISimulationComponent
 {
@@ -49,7 +49,7 @@ internal sealed class AgentSteps(NodeAgents agents, NodeAgentStates states) : IS
             // The next step plans for the agent again, whether or not the write succeeds.
             _due.Remove(id);
             _changed.Add(id);
-            if (states.Of(id) is var agent && NextStepOf(agent)?.At <= context.Now)
+            if (states.Of(id) is var agent && agent.NextStep?.At <= context.Now)
             {
                 due.Add((id, agent));
             }
@@ -64,19 +64,11 @@ internal sealed class AgentSteps(NodeAgents agents, NodeAgentStates states) : IS
         return StepResult.Acted;
     }
 
-    private static (DateTimeOffset At, long Order)? NextStepOf(NodeAgentState agent) => agent switch
-    {
-        { Silent: true } => null,
-        { Phase: AgentPhase.Booting booting } => (booting.JoinsAt, booting.Order),
-        { Phase: AgentPhase.Starting starting } => (starting.ReadyAt, starting.Order),
-        _ => null,
-    };
-
     private void Plan(UuidKey id)
     {
-        if (NextStepOf(states.Of(id)) is { } next)
+        if (states.Of(id).NextStep is { } next)
         {
-            _due.Set(id, next);
+            _due.Set(id, (next.At, next.Order));
         }
         else
         {

@@ -201,7 +201,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
             RunCallbacks();
             var context = new SimulationContext(_store.Current, time.Now, time.StandsStill, _mode.Value.Simulation, _random)
             {
-                UseJobTimes = _mode.Value.UseJobTimes,
+                UseJobTimes = _mode.UseJobTimes,
                 Version = _mode.ApiVersion,
                 Cancellation = cancellation,
             };

@@ -30,7 +30,7 @@ public sealed class NodeWritesTests : IDisposable
         var facts = new ServerFacts("10.0.0.9:4647", "dc7") { SerfAddress = "10.0.0.9:4648" };
         var servers = new ServerSet(_store, new CurrentCondition(TimeProvider.System), settings, facts);
         var evaluations = new NodeEvaluations(Guid.NewGuid, new CurrentMode(settings));
-        _nodes = new NodeWrites(_store, evaluations, facts, new(TimeProvider.System), settings.Simulation, servers);
+        _nodes = new NodeWrites(_store, evaluations, facts, new(TimeProvider.System), new CurrentMode(settings), servers);
     }
 
     /// <summary>The ID and eligibility, whether the node drains, and the error. Only the first error is reported.</summary>

@@ -21,7 +21,7 @@ internal static class ClusterDocs
         new BodyDoc(
             "The cluster's options.",
             new Example(
-                """{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false, "UseJobTimes": false, "Port": 0, "Clock": {"Mode": "manual", "Now": "2026-01-01T00:00:00Z"}}""",
+                """{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false, "UseJobTimes": false, "Realistic": false, "Port": 0, "Clock": {"Mode": "manual", "Now": "2026-01-01T00:00:00Z"}}""",
                 typeof(ClusterRequest)),
             Required: false));
 

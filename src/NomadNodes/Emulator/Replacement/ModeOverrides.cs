@@ -10,10 +10,13 @@ internal sealed record ModeOverrides(string? Seed = null, SimulationMode? Simula
 
     public bool? UseJobTimes { get; init; }
 
+    public bool? Realistic { get; init; }
+
     public ClusterMode ApplyTo(ClusterMode mode) => new(Simulation ?? mode.Simulation, Edition ?? mode.Edition, Acl ?? mode.Acl)
     {
         Version = Version ?? mode.Version,
         UseJobTimes = UseJobTimes ?? mode.UseJobTimes,
+        Realistic = Realistic ?? mode.Realistic,
     };
 }
 
@@ -38,6 +41,7 @@ internal sealed record NewClusterOptions(
         {
             Mode = Mode.Simulation ?? server.Simulation.Mode,
             UseJobTimes = Mode.UseJobTimes ?? server.Simulation.UseJobTimes,
+            Realistic = Mode.Realistic ?? server.Simulation.Realistic,
         },
         Clock = server.Clock with
         {

@@ -19,11 +19,14 @@ internal class ModeRequest
 
     public bool? UseJobTimes { get; set; }
 
+    public bool? Realistic { get; set; }
+
     /// <summary>Creates the options. The request must be valid.</summary>
     public ModeOverrides ToOverrides() => new(Seed, Parse<SimulationMode>(Simulation), Parse<Edition>(Edition), Acl)
     {
         Version = NomadVersion is null ? null : EmulatedVersion.Parse(NomadVersion),
         UseJobTimes = UseJobTimes,
+        Realistic = Realistic,
     };
 
     private static T? Parse<T>(string? text)

@@ -10,7 +10,7 @@ internal static class ResetDocs
         Description = "Blocking queries return the new state at once, and event streams end. "
             + "Members that are left out have the values of the server's settings.",
         Body = new BodyDoc(
-            "Options that apply until the next reset: Seed, Simulation, Edition, Acl, NomadVersion and UseJobTimes.",
+            "Options that apply until the next reset: Seed, Simulation, Edition, Acl, NomadVersion, UseJobTimes and Realistic.",
             new Example("""{"Seed": "demo", "Acl": false}""", typeof(ModeRequest)),
             Required: false),
         Responses = [ControlDocs.Index("Done."), ControlDocs.Invalid("Seed: 'x' is not one of demo, empty."), ControlDocs.Rejected],

@@ -21,11 +21,14 @@ internal sealed record NodeAgentState
     /// </summary>
     public DateTimeOffset? Since { get; init; }
 
-    /// <summary>Gets whether the server can connect to the agent.</summary>
+    /// <summary>Gets whether the network lets the server connect to the agent.</summary>
     public bool Reachable { get; init; } = true;
 
     /// <summary>Gets the metadata, or null if it was never changed.</summary>
     public ClientMetadata? Metadata { get; init; }
+
+    /// <summary>Gets the time at which the agent sends its changed metadata to the servers, or null if they have it.</summary>
+    public DateTimeOffset? MetadataDueAt { get; init; }
 
     /// <summary>Gets the time of the last heartbeat, or null before the first one.</summary>
     public DateTimeOffset? LastHeartbeat { get; init; }
@@ -40,10 +43,29 @@ internal sealed record NodeAgentState
         _ => null,
     };
 
+    /// <summary>Gets what the agent does next at a time that is known, or null. Heartbeats are not such steps.</summary>
+    public AgentStep? NextStep => (Phase, MetadataDueAt) switch
+    {
+        _ when Silent => null,
+        (AgentPhase.Purged, _) => null,
+        (AgentPhase.Booting booting, _) => new(AgentStepKind.Join, booting.JoinsAt, booting.Order),
+        (AgentPhase.Starting starting, var due) when !(due < starting.ReadyAt) =>
+            new(AgentStepKind.BecomeReady, starting.ReadyAt, starting.Order),
+        (_, { } due) => new(AgentStepKind.SendMetadata, due, Order: 0),
+        _ => null,
+    };
+
+    /// <summary>Gets whether the server can forward a request. Nomad: it has no connection to a node that it has lost.</summary>
+    public bool HasPath(Node node) => Reachable && node.Status is not (NodeStatus.Down or NodeStatus.Disconnected);
+
+    /// <summary>Gets the metadata that the client has, which can be newer than that of its stored node.</summary>
+    public ClientMetadata MetadataOf(Node node) => Metadata ?? ClientMetadata.Of(node);
+
     /// <summary>Returns the state with the same waiting times after the clock has jumped. A silence begins again.</summary>
     public NodeAgentState After(TimeSpan jump, DateTimeOffset now) => this with
     {
         Since = Silent ? now : Since,
+        MetadataDueAt = MetadataDueAt + jump,
         Phase = Phase switch
         {
             AgentPhase.Booting booting => booting with { JoinsAt = booting.JoinsAt + jump },
@@ -72,6 +94,16 @@ internal record AgentPhase
 
     /// <summary>The node was purged, and the agent registers it again at its next heartbeat.</summary>
     public sealed record Purged(Node Node, DateTimeOffset At) : AgentPhase;
+}
+
+/// <summary>What an agent does next, and when. Steps with the same time occur in their <paramref name="Order"/>.</summary>
+internal sealed record AgentStep(AgentStepKind Kind, DateTimeOffset At, long Order);
+
+internal enum AgentStepKind
+{
+    Join,
+    BecomeReady,
+    SendMetadata,
 }
 
 /// <summary>The usage that a test has set for a machine, each from 0 to 1. A value that is null is simulated.</summary>

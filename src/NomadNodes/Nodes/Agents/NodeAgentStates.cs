@@ -38,7 +38,13 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
 
     public void SetUsage(UuidKey id, HostUsage usage) => Change(id, state => state with { Usage = usage });
 
-    public void SetMetadata(UuidKey id, ClientMetadata metadata) => Change(id, state => state with { Metadata = metadata });
+    /// <summary>Sets metadata that the same write stores in the node.</summary>
+    public void SetMetadata(UuidKey id, ClientMetadata metadata) =>
+        Change(id, state => state with { Metadata = metadata, MetadataDueAt = null });
+
+    /// <summary>Sets metadata that the agent sends later. Nomad: a client sends all changes together, at the time of the first.</summary>
+    public void SetMetadata(UuidKey id, ClientMetadata metadata, DateTimeOffset dueAt) =>
+        Change(id, state => state with { Metadata = metadata, MetadataDueAt = state.MetadataDueAt ?? dueAt });
 
     public void SetPhase(UuidKey id, AgentPhase phase) => Change(id, state => state with { Phase = phase });
 
@@ -138,8 +144,12 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
         readyAfter > TimeSpan.Zero ? new AgentPhase.Starting(now + readyAfter, order) : AgentPhase.Running;
 
     // A restart of the server ends what a test has set, but the machines do not restart with it.
-    private static NodeAgentState Unfinished(NodeAgentState state) =>
-        new() { Phase = state.Phase is AgentPhase.Purged ? AgentPhase.Running : state.Phase };
+    private static NodeAgentState Unfinished(NodeAgentState state) => state.Phase is AgentPhase.Purged ? NodeAgentState.Default : new()
+    {
+        Phase = state.Phase,
+        Metadata = state.MetadataDueAt is null ? null : state.Metadata,
+        MetadataDueAt = state.MetadataDueAt,
+    };
 
     private static bool Fits(UuidKey id, NodeAgentState state, Snapshot restored) =>
         state.Phase is AgentPhase.Booting ? restored.Nodes.Find(id) is null : restored.Nodes.Find(id) is not null;
@@ -147,6 +157,11 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     // An agent goes on only after its write was saved, so that it repeats one that has failed.
     private void Follow(UuidKey id, Node node)
     {
+        if (Of(id) is { Metadata: { } metadata } agent && agent.MetadataDueAt <= clock.GetUtcNow() && metadata.IsStoredIn(node))
+        {
+            SetMetadata(id, metadata);
+        }
+
         switch (Of(id).Phase)
         {
             case AgentPhase.Booting booting:

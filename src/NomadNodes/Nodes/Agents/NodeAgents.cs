@@ -27,7 +27,6 @@ internal sealed class NodeAgents(
         store.WriteAsync<Outcome<RegisteredNodes>>(write =>
         {
             var (integrations, release) = (mode.Settings.Integrations, mode.Settings.Agent.Release);
-            var localClient = LocalClients.IdOf(write.Identity.ServerId);
             var registered = new Node[nodes.Count];
             var metadata = new ClientMetadata?[nodes.Count];
             var order = RequestedNode.OldestFirst(nodes);
@@ -38,11 +37,8 @@ internal sealed class NodeAgents(
                 var node = RequestedNode.Complete(write, WithSecretOfBoot(nodes[at]), newId, fill, integrations, release);
                 var (key, boot) = (UuidKey.Of(node.ID), boots?[at]);
                 var known = write.Nodes.Find(key);
-                if (key == localClient)
-                {
-                    (node, metadata[at]) = NodeMetadata.Restore(node, known);
-                }
-
+                metadata[at] = NodeMetadata.AtRegistration(node, known ?? states.Of(key).AbsentNode, states.Of(key));
+                node = metadata[at]?.ApplyTo(node) ?? node;
                 if ((boot is not null && known is not null ? NodeAgentErrors.HasJoined(known) : NodeRegistration.Check(write, node))
                     is { } error)
                 {
@@ -71,17 +67,7 @@ internal sealed class NodeAgents(
     {
         foreach (var (id, agent) in agents.Where(agent => states.Of(agent.Id) == agent.DecidedOn))
         {
-            if (agent.Phase is AgentPhase.Booting booting)
-            {
-                Register(write, booting.Node);
-            }
-            else if (write.Nodes.Find(id) is not { Status: NodeStatus.Initializing }
-                || !Report(write, id, NodeStatus.Ready).Succeeded(out var index, out _)
-                || index == 0)
-            {
-                // No commit follows that would end the start.
-                states.RecordStatus(id);
-            }
+            TakeStep(write, id, agent);
         }
 
         return write.Index;
@@ -220,6 +206,32 @@ internal sealed class NodeAgents(
         evaluations.Create(write, node, index);
         return index;
     });
+
+    // The commit of a step changes the state of the agent. A step that has nothing to write must change it here.
+    private void TakeStep(WriteTransaction write, UuidKey id, NodeAgentState agent)
+    {
+        switch (agent.NextStep?.Kind, write.Nodes.Find(id))
+        {
+            case (AgentStepKind.Join, _):
+                Register(write, agent.AbsentNode!);
+                break;
+            case (_, null):
+                states.Remove(id);
+                break;
+            case (AgentStepKind.SendMetadata, { } node):
+                NodeMetadata.Send(write, node, agent.Metadata!, evaluations);
+                break;
+            case (AgentStepKind.BecomeReady, { } node):
+                if (node.Status != NodeStatus.Initializing
+                    || !Report(write, id, NodeStatus.Ready).Succeeded(out var index, out _)
+                    || index == 0)
+                {
+                    states.RecordStatus(id);
+                }
+
+                break;
+        }
+    }
 
     private Node WithSecretOfBoot(Node sent) =>
         sent is { ID.Length: > 0, SecretID.Length: 0 } && states.Of(UuidKey.Of(sent.ID)).Phase is AgentPhase.Booting booting

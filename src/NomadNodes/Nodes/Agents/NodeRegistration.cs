@@ -141,6 +141,7 @@ internal static class NodeDifference
     /// <summary>
     /// Gets whether the registration requires evaluations of jobs. Nomad: this is true for a node that is down, for a new node that is
     /// ready, and for an existing node with a changed datacenter, name, class, attributes, metadata, drivers, host volumes or devices.
+    /// A node changes its pool only in a restart, in which a real agent also reports its drivers anew.
     /// </summary>
     public static bool RequiresEvaluations(Node? known, Node stored)
     {
@@ -155,6 +156,7 @@ internal static class NodeDifference
         }
 
         return known.Datacenter != stored.Datacenter
+            || known.NodePool != stored.NodePool
             || known.Name != stored.Name
             || known.NodeClass != stored.NodeClass
             || !AreSame(known.Attributes, stored.Attributes, string.Equals)

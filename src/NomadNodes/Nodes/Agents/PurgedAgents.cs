@@ -12,11 +12,11 @@ internal static class PurgedAgents
     /// Records that an agent has lost its node. The agent of a node that was reported as down has exited. The local client always joins
     /// again, by itself.
     /// </summary>
-    public static void Remember(WriteTransaction write, Node node, NodeAgentStates states, SimulationSettings settings)
+    public static void Remember(WriteTransaction write, Node node, NodeAgentStates states, CurrentMode mode)
     {
         var id = UuidKey.Of(node.ID);
         var hasExited = node.Status == NodeStatus.Down && NodeStatusRules.MissedHeartbeatAt(node) is null;
-        if (settings.RejoinAfterPurge && !hasExited && id != LocalClients.IdOf(write.Identity.ServerId))
+        if (mode.RejoinAfterPurge && !hasExited && id != LocalClients.IdOf(write.Identity.ServerId))
         {
             states.SetPhase(id, new AgentPhase.Purged(node, write.Now.ToDateTimeOffset()));
         }
@@ -33,7 +33,8 @@ internal static class PurgedAgents
             return null;
         }
 
-        var changed = NodeRegistration.Register(write, purged.Node with { Status = NodeStatus.Ready });
+        var node = states.Of(id).Metadata?.ApplyTo(purged.Node) ?? purged.Node;
+        var changed = NodeRegistration.Register(write, node with { Status = NodeStatus.Ready });
         var index = write.Index;
         if (changed is not null)
         {

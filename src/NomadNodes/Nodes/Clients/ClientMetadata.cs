@@ -45,6 +45,17 @@ internal sealed record ClientMetadata(IReadOnlyDictionary<string, string> Static
         return node with { Meta = Merged, DynamicMeta = new(Dynamic), HiddenMeta = hidden.Count == 0 ? null : hidden };
     }
 
+    /// <summary>Gets whether the node has the values that were set at run time.</summary>
+    public bool IsStoredIn(Node node) => node.DynamicMeta is { } stored
+        && stored.Count == Dynamic.Count
+        && Dynamic.All(pair => stored.TryGetValue(pair.Key, out var value) && value == pair.Value);
+
+    /// <summary>
+    /// Returns the layers after a restart with another configuration. Nomad: a null that no longer hides a value is forgotten.
+    /// </summary>
+    public ClientMetadata Reconfigured(IReadOnlyDictionary<string, string>? configured) =>
+        new ClientMetadata(configured ?? new Dictionary<string, string>(), new Dictionary<string, string?>()).With(Dynamic);
+
     /// <summary>Nomad: null removes a value that was set at run time. The null is stored only if it hides a static value.</summary>
     public ClientMetadata With(IEnumerable<KeyValuePair<string, string?>> changes)
     {

@@ -28,7 +28,7 @@ internal sealed class NodeClientFinder(StateStore store, NodeAgentStates agents,
             return ClientErrors.UnknownNode(unknown, id);
         }
 
-        return node.Status == NodeStatus.Down || !agents.Of(known).Reachable ? ClientErrors.NoPath : node;
+        return agents.Of(known).HasPath(node) ? node : ClientErrors.NoPath;
     }
 
     /// <summary>Finds an allocation whose client the server can connect to.</summary>

@@ -1,16 +1,17 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Nodes;
 
-/// <summary>
-/// Reads and changes the metadata of a node's client. Nomad: a client registers again after a change. Here, that happens at once.
-/// </summary>
-internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents)
+/// <summary>Reads and changes the metadata of a node's client. Nomad: a client registers again after a change.</summary>
+internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents, NodeEvaluations evaluations, CurrentMode mode)
 {
-    public byte[] Of(Node node) => Bytes(LayersOf(node));
+    public byte[] Of(Node node) => Bytes(agents.Of(UuidKey.Of(node.ID)).MetadataOf(node));
 
+    /// <summary>Changes the client's metadata at once, and that of its node after <see cref="CurrentMode.MetaDelay"/>.</summary>
     public Task<Outcome<byte[]>> ApplyAsync(Node node, IReadOnlyDictionary<string, string?> changes) =>
         store.WriteAsync<Outcome<byte[]>>(write =>
         {
@@ -20,29 +21,43 @@ internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents)
                 return ClientErrors.UnknownNode(500, node.ID);
             }
 
-            var layers = LayersOf(known).With(changes);
-            agents.SetMetadata(key, layers);
-            var index = write.NextIndex();
-            var changed = layers.ApplyTo(known) with { ModifyIndex = index };
-            NodeChange.Put(write, changed with { ComputedClass = ComputedClass.Of(changed) }, EventType.NodeRegistration);
+            var layers = agents.Of(key).MetadataOf(known).With(changes);
+            if (mode.MetaDelay > TimeSpan.Zero)
+            {
+                agents.SetMetadata(key, layers, write.Now.ToDateTimeOffset() + mode.MetaDelay);
+            }
+            else
+            {
+                agents.SetMetadata(key, layers);
+                Send(write, known, layers, evaluations);
+            }
+
             return Bytes(layers);
         });
 
-    /// <summary>
-    /// Adds the metadata that was set at run time before a restart to the local client, which registers with its configuration.
-    /// </summary>
-    /// <param name="configured">The node as it registers.</param>
-    /// <param name="known">The stored node.</param>
-    public static (Node Node, ClientMetadata? Layers) Restore(Node configured, Node? known)
+    /// <summary>Stores a client's metadata in its node. Nomad: if no value changes, this is a write without evaluations.</summary>
+    public static void Send(WriteTransaction write, Node known, ClientMetadata layers, NodeEvaluations evaluations)
     {
-        if (known?.DynamicMeta is not { } dynamic)
+        var index = write.NextIndex();
+        var changed = layers.ApplyTo(known) with { ModifyIndex = index };
+        NodeChange.Put(write, changed with { ComputedClass = ComputedClass.Of(changed) }, EventType.NodeRegistration);
+        if (NodeDifference.RequiresEvaluations(known, changed))
         {
-            return (configured, null);
+            evaluations.Create(write, changed, index);
         }
-
-        var layers = new ClientMetadata(configured.Meta ?? new Dictionary<string, string>(), dynamic);
-        return (layers.ApplyTo(configured), layers);
     }
+
+    /// <summary>
+    /// Gets the metadata of an agent that registers, or null if it has only that of its configuration. Nomad: a client keeps what was set
+    /// at run time when it starts again.
+    /// </summary>
+    /// <param name="sent">The node as it registers. If it has both layers, they replace the earlier ones.</param>
+    /// <param name="known">The node as it has registered before, or null.</param>
+    /// <param name="agent">The state of its agent.</param>
+    public static ClientMetadata? AtRegistration(Node sent, Node? known, NodeAgentState agent) =>
+        sent.DynamicMeta is not null ? ClientMetadata.Of(sent)
+        : known is null || (agent.Metadata is null && known.DynamicMeta is null) ? null
+        : agent.MetadataOf(known).Reconfigured(sent.Meta);
 
     /// <summary>Returns null if the changes can be applied.</summary>
     public static ApiError? Validate(IReadOnlyDictionary<string, string?>? changes)
@@ -94,6 +109,4 @@ internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents)
         w.Map("Static"u8, layers.Static);
         w.EndObject();
     });
-
-    private ClientMetadata LayersOf(Node node) => agents.Of(UuidKey.Of(node.ID)).Metadata ?? ClientMetadata.Of(node);
 }
