@@ -23,7 +23,7 @@ internal sealed record ClusterMode(SimulationMode Simulation, Edition Edition, b
 /// <summary>The options of a cluster that are in effect: those of its settings, of its last reset, or of a restored snapshot.</summary>
 internal sealed class CurrentMode(ServerSettings settings)
 {
-    // Nomad: real clients have taken 6 to 8 seconds.
+    // Nomad: real clients take 3 to 9 seconds, and mostly 6 to 8.
     private static readonly TimeSpan RealMetaDelay = TimeSpan.FromSeconds(7);
 
     public ClusterMode Value { get; set; } = ClusterMode.From(settings);

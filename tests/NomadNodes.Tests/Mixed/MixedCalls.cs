@@ -134,7 +134,7 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
     private string ResetOptions() => $$"""
         {"Seed": "{{Pick("empty", "empty", "empty", "demo")}}", "NomadVersion": "{{Pick(MixedRun.Versions)}}",
          "Acl": {{Pick("false", "false", "false", "true")}}, "Edition": "{{Pick("enterprise", "community")}}", "UseJobTimes": {{Flag()}},
-         "Simulation": "{{Pick("auto", "auto", "auto", "auto", "manual")}}"}
+         "Simulation": "{{Pick("auto", "auto", "auto", "auto", "manual")}}", "Realistic": {{Flag()}}}
         """;
 
     private string Condition() => random.Next(2) == 0

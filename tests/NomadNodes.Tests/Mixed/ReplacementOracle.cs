@@ -24,6 +24,7 @@ internal static class ReplacementOracle
             {
                 Mode = Enum.Parse<SimulationMode>(options.GetProperty("Simulation").GetString()!, ignoreCase: true),
                 UseJobTimes = options.GetProperty("UseJobTimes").GetBoolean(),
+                Realistic = options.GetProperty("Realistic").GetBoolean(),
             },
         });
 

@@ -266,20 +266,20 @@ internal sealed class SystemGroup(
 
     private void Keep(PlacementNode node, Allocation alloc)
     {
-        if (!placer.IsFeasible(node.Node))
-        {
-            Stop(alloc);
-            return;
-        }
-
-        Total++;
+        var isFeasible = placer.IsFeasible(node.Node);
+        Total += isFeasible ? 1 : 0;
+        // Nomad: an allocation stays on a node that has stopped meeting the constraints, until the job is updated.
         if (AllocClassifier.IsCurrent(alloc, job))
         {
             Ignore();
         }
-        else
+        else if (isFeasible)
         {
             Follow(node, alloc);
+        }
+        else
+        {
+            Stop(alloc);
         }
     }
 
