@@ -15,6 +15,7 @@ internal sealed class RemoteCluster : IDisposable
 
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ClientTimeout = TimeSpan.FromSeconds(10);
 
     private readonly ExportOptions _options;
     private readonly TimeProvider _time;
@@ -74,6 +75,22 @@ internal sealed class RemoteCluster : IDisposable
         return (response.Body as JsonObject, response.IsAllowed);
     }
 
+    /// <summary>
+    /// Reads a record that the server gets from a client. It is null after any failure. A cluster can have many clients that fail, so the
+    /// request has a short timeout, and is not repeated after 5xx.
+    /// </summary>
+    public async Task<JsonObject?> FindOfClientAsync(string path)
+    {
+        try
+        {
+            return (await GetAsync(path, isForClient: true)).Body as JsonObject;
+        }
+        catch (ExportException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Gets whether ACLs are enabled and the token is not a management token.</summary>
     public async Task<bool> HasLimitedTokenAsync()
     {
@@ -113,14 +130,14 @@ internal sealed class RemoteCluster : IDisposable
         }
     }
 
-    private async Task<RemoteResponse> GetAsync(string path)
+    private async Task<RemoteResponse> GetAsync(string path, bool isForClient = false)
     {
         var url = _options.Region.Length == 0
             ? path
             : $"{path}{(path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}region={Uri.EscapeDataString(_options.Region)}";
         try
         {
-            using var response = await SendWithRetriesAsync(new Uri(_root, url));
+            using var response = await SendWithRetriesAsync(new Uri(_root, url), isForClient);
             var text = await response.Content.ReadAsStringAsync();
             return response.StatusCode switch
             {
@@ -142,12 +159,14 @@ internal sealed class RemoteCluster : IDisposable
     }
 
     /// <summary>Repeats a request after 429 and 5xx. The pause doubles each time, unless the response has a Retry-After.</summary>
-    private async Task<HttpResponseMessage> SendWithRetriesAsync(Uri url)
+    private async Task<HttpResponseMessage> SendWithRetriesAsync(Uri url, bool isForClient)
     {
         for (var retries = 0; ; retries++)
         {
-            var response = await SendAsync(url);
-            if ((int)response.StatusCode is not (429 or >= 500) || retries == MaxRetries)
+            using var timeout = new CancellationTokenSource(isForClient ? ClientTimeout : Timeout.InfiniteTimeSpan);
+            var response = await SendAsync(url, timeout.Token);
+            var isBusy = (int)response.StatusCode == 429 || ((int)response.StatusCode >= 500 && !isForClient);
+            if (!isBusy || retries == MaxRetries)
             {
                 return response;
             }
@@ -155,12 +174,12 @@ internal sealed class RemoteCluster : IDisposable
             var requested = response.Headers.RetryAfter;
             var pause = requested?.Delta ?? (requested?.Date - _time.GetUtcNow()) ?? FirstPause * (1 << retries);
             response.Dispose();
-            await Task.Delay(TimeSpan.FromTicks(Math.Clamp(pause.Ticks, 0, LongestPause.Ticks)), _time);
+            await Task.Delay(TimeSpan.FromTicks(Math.Clamp(pause.Ticks, 0, LongestPause.Ticks)), _time, CancellationToken.None);
         }
     }
 
     /// <summary>Follows redirects. Only the cluster's own address gets the credentials.</summary>
-    private async Task<HttpResponseMessage> SendAsync(Uri url)
+    private async Task<HttpResponseMessage> SendAsync(Uri url, CancellationToken timeout)
     {
         for (var redirects = 0; ; redirects++)
         {
@@ -171,7 +190,7 @@ internal sealed class RemoteCluster : IDisposable
                 Authenticate(request);
             }
 
-            var response = await _clients.GetOrAdd(server, key => new(() => CreateClient(key))).Value.SendAsync(request);
+            var response = await _clients.GetOrAdd(server, key => new(() => CreateClient(key))).Value.SendAsync(request, timeout);
             if ((int)response.StatusCode is < 300 or >= 400 || response.Headers.Location is not { } location || redirects == MaxRedirects)
             {
                 return response;

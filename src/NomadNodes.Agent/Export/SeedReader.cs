@@ -55,6 +55,7 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
     private readonly JobSecrets _secrets = new(options.KeepValues);
     private readonly ConcurrentQueue<string> _forbidden = new();
     private int _leftOut;
+    private int _withoutLayers;
 
     /// <exception cref="ExportException">A required list cannot be read.</exception>
     public async Task<ExportedSeed> ReadAsync()
@@ -63,6 +64,10 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
             await cluster.ReadListAsync("/v1/nodes"),
             stub => $"/v1/node/{Text(stub, "ID")}",
             stub => $"node '{Text(stub, "Name")}'");
+        await Parallel.ForEachAsync(
+            nodes.Where(node => Text(node, "Status") == NodeStatus.Ready),
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce },
+            async (node, _) => await AddMetadataLayersAsync(node));
         var seed = new JsonObject
         {
             ["NodePools"] = ListOf(await ReadNodePoolsAsync(nodes), OfEveryRecord),
@@ -139,6 +144,24 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
         }
 
         return list;
+    }
+
+    /// <summary>Adds which metadata was set at run time, and which static values it hides. Only the node's client knows that.</summary>
+    private async Task AddMetadataLayersAsync(JsonObject node)
+    {
+        var layers = await cluster.FindOfClientAsync($"/v1/client/metadata?node_id={Uri.EscapeDataString(Text(node, "ID"))}");
+        if (layers?["Meta"] is not JsonObject merged)
+        {
+            Interlocked.Increment(ref _withoutLayers);
+        }
+        else if (layers["Dynamic"] is JsonObject { Count: > 0 } dynamic)
+        {
+            var hidden = (layers["Static"] as JsonObject ?? []).Where(pair => dynamic.ContainsKey(pair.Key));
+            // The client can have changes that its node does not have yet.
+            node[nameof(Node.Meta)] = merged.DeepClone();
+            node[nameof(Node.DynamicMeta)] = dynamic.DeepClone();
+            node[nameof(Node.HiddenMeta)] = new JsonObject(hidden.Select(pair => KeyValuePair.Create(pair.Key, pair.Value?.DeepClone())));
+        }
     }
 
     /// <summary>Reads the node pools. Pools that the token may not read are created from the names in the nodes.</summary>
@@ -255,8 +278,11 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
                 + "(--keep-values keeps them)."
             : "";
         var members = unsupported.Count > 0 ? $" Left out because NomadNodes does not support them: {string.Join(", ", unsupported)}." : "";
+        var metadata = _withoutLayers > 0
+            ? $" The clients of {_withoutLayers} ready nodes did not return their metadata, so all of it is static in the seed."
+            : "";
         return $"Exported from {cluster.Address}: {read}. Not included: node secrets, ACL tokens, variables, drains, "
-            + $"history{jobs}.{redacted}{members}{await DescribeForbiddenAsync()}{await RemoteVersion.DescribeAsync(cluster)}"
+            + $"history{jobs}.{redacted}{members}{metadata}{await DescribeForbiddenAsync()}{await RemoteVersion.DescribeAsync(cluster)}"
             + await DescribeRegionAsync(seed);
     }
 

@@ -63,6 +63,40 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Export_KeepsMetadataDynamic()
+    {
+        const string path = $"/v1/client/metadata?node_id={TestServer.NodeId}";
+        await _server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "empty", "Realistic": true}""");
+        await _server.RegisterAsync(more: """, "Status": "ready", "Meta": {"a": "1", "b": "2", "c": "3"}""");
+        await _server.SendOkAsync("POST", path, """{"Meta": {"a": "moved", "b": null, "d": "new"}}""");
+
+        var (_, seed, summary) = await ExportAsync("--from", _server.App.Address.ToString());
+
+        Assert.DoesNotContain("metadata", summary, StringComparison.Ordinal);
+        await using var copy = await TestServer.StartAsync();
+        Assert.False((await copy.SendOkAsync("PUT", "/_emulator/state", seed)).TryGetProperty("Warnings", out _));
+        Assert.True(JsonElement.DeepEquals(await _server.SendOkAsync("GET", path), await copy.SendOkAsync("GET", path)));
+        Assert.Equal("moved", (await copy.ReadNodeAsync()).GetProperty("Meta").GetProperty("a").GetString());
+    }
+
+    [Theory]
+    [InlineData(403)]
+    [InlineData(404)]
+    [InlineData(500)]
+    public async Task Export_AsksAFailingClientOnce_AndKeepsTheMetadataOfItsNode(int status)
+    {
+        await _server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "empty"}""");
+        await _server.RegisterAsync(more: """, "Status": "ready", "Meta": {"a": "1"}""");
+        await _server.SendOkAsync("PUT", "/_emulator/faults", $$"""{"Path": "/v1/client/metadata", "Status": {{status}}, "Count": 1}""");
+
+        var (code, seed, summary) = await ExportAsync("--from", _server.App.Address.ToString());
+
+        Assert.Equal(0, code);
+        Assert.Contains("The clients of 1 ready nodes did not return their metadata", summary, StringComparison.Ordinal);
+        Assert.Equal("1", JsonElement.Parse(seed).GetProperty("Nodes")[0].GetProperty("Meta").GetProperty("a").GetString());
+    }
+
+    [Fact]
     public async Task Export_HoldsNoSecrets()
     {
         await _server.SendOkAsync("PUT", "/v1/jobs", """
