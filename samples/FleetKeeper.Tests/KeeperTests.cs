@@ -76,5 +76,5 @@ public sealed class KeeperTests
         Assert.Null(await nomad.Nodes.FindOrNullAsync(lost.ID));
     }
 
-    private static Task<NomadServer> StartNomadAsync() => NomadServer.StartAsync(o => (o.Clock, o.UseJobTimes) = (ClockMode.Manual, true));
+    private static Task<NomadServer> StartNomadAsync() => NomadServer.StartAsync(o => (o.Clock, o.Realistic) = (ClockMode.Manual, true));
 }

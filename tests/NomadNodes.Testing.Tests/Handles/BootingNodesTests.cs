@@ -49,6 +49,21 @@ public sealed class BootingNodesTests
     }
 
     [Fact]
+    public async Task Machine_BootsOnTheClockOfItsCluster_AlsoInAnOlderVersion()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.NomadVersion) = (ClockMode.Manual, "1.6"));
+        await using var other = await nomad.Clusters.CreateAsync("other");
+        await other.Nodes.AddAsync(n => n.JoinsAfter(Minute).ReadyAfter(Minute));
+
+        await nomad.Clock.AdvanceAsync(5 * Minute);
+        Assert.Empty(await other.Nodes.ListAsync());
+        await other.Clock.AdvanceAsync(2 * Minute);
+
+        Assert.Equal("ready", Assert.Single(await other.Nodes.ListAsync()).Status);
+        Assert.Empty(await nomad.Nodes.ListAsync());
+    }
+
+    [Fact]
     public async Task Fleet_BootsByItsTemplate()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);

@@ -1,0 +1,64 @@
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using NomadNodes.Settings;
+
+namespace NomadNodes.Testing.Tests;
+
+public sealed class RealisticTests
+{
+    private const string All = "job times, metadata delay, rejoin";
+
+    [Fact]
+    public async Task Realistic_IsAnOption_OfTheServerAResetAndACluster()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.Realistic) = (ClockMode.Manual, true));
+        await using var fast = await nomad.Clusters.CreateAsync("fast", o => o.Realistic = false);
+        await using var same = await nomad.Clusters.CreateAsync("same");
+        Assert.Equal((All, "", All), (await ObserveAsync(nomad), await ObserveAsync(fast), await ObserveAsync(same)));
+
+        await nomad.State.ResetAsync(o => o.Realistic = false);
+        await fast.State.ResetAsync(o => (o.Realistic, o.UseJobTimes) = (true, false));
+        Assert.Equal(("", All), (await ObserveAsync(nomad), await ObserveAsync(fast)));
+
+        await nomad.State.ResetAsync();
+        await fast.State.ResetAsync();
+        Assert.Equal((All, ""), (await ObserveAsync(nomad), await ObserveAsync(fast)));
+    }
+
+    [Theory]
+    [InlineData("job times")]
+    [InlineData("metadata delay")]
+    [InlineData("rejoin")]
+    public async Task SingleOption_AppliesAlone_AndRealisticDoesNotTurnItOff(string behaviour)
+    {
+        await using var nomad = await NomadServer.StartAsync(o =>
+        {
+            o.Clock = ClockMode.Manual;
+            o.UseJobTimes = behaviour == "job times";
+            o.MetaDelay = behaviour == "metadata delay" ? TimeSpan.FromSeconds(6) : null;
+            o.RejoinAfterPurge = behaviour == "rejoin";
+        });
+
+        await nomad.State.ResetAsync(o => o.Realistic = false);
+
+        Assert.Equal(behaviour, await ObserveAsync(nomad));
+    }
+
+    private static async Task<string> ObserveAsync(NomadServer nomad)
+    {
+        using var client = new HttpClient { BaseAddress = nomad.Address };
+        var node = await nomad.Nodes.AddAsync();
+        await nomad.Jobs.RegisterAsync("web", j => j.WithInGroup("Update", new JsonObject { ["MaxParallel"] = 1 }));
+        using var applied = await client.PostAsJsonAsync($"/v1/client/metadata?node_id={node.ID}", new { Meta = new { a = "1" } });
+        applied.EnsureSuccessStatusCode();
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromSeconds(5));
+        var isHealthy = Assert.Single(await nomad.Jobs.AllocationsAsync("web")).DeploymentStatus?.Healthy == true;
+        var hasMeta = (await nomad.Nodes.GetAsync(node.ID)).Meta.ContainsKey("a");
+        using var purged = await client.PutAsync($"/v1/node/{node.ID}/purge", null);
+        purged.EnsureSuccessStatusCode();
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
+        var isGone = await nomad.Nodes.FindOrNullAsync(node.ID) is null;
+        string?[] seen = [isHealthy ? null : "job times", hasMeta ? null : "metadata delay", isGone ? null : "rejoin"];
+        return string.Join(", ", seen.OfType<string>());
+    }
+}
