@@ -52,8 +52,13 @@ public sealed class NodeBuilder
     /// <summary>Adds an entry to the metadata of the node.</summary>
     public NodeBuilder WithMeta(string key, string value) => WithEntry("Meta", key, value);
 
-    /// <summary>Adds an attribute. A node for which attributes are set gets no generated attributes.</summary>
+    /// <summary>
+    /// Sets an attribute in place of all generated ones, such as <c>kernel.name</c>. Use <see cref="WithExtraAttribute"/> to keep them.
+    /// </summary>
     public NodeBuilder WithAttribute(string key, string value) => WithEntry("Attributes", key, value);
+
+    /// <summary>Adds an attribute to the generated ones, or changes the value of one of them.</summary>
+    public NodeBuilder WithExtraAttribute(string key, string value) => WithEntry("ExtraAttributes", key, value);
 
     /// <summary>Sets the resources of the node.</summary>
     /// <param name="cpu">The CPU in MHz.</param>

@@ -42,6 +42,16 @@ public sealed class NodesHandleTests
     }
 
     [Fact]
+    public async Task ExtraAttribute_KeepsTheGeneratedOnes()
+    {
+        await using var server = await NomadServer.StartAsync();
+
+        var node = await server.Nodes.AddAsync(n => n.WithExtraAttribute("gpu.count", "8").With("CgroupParent", "own.slice"));
+
+        Assert.Equal(("8", "linux"), (node.Attributes["gpu.count"], node.Attributes["kernel.name"]));
+    }
+
+    [Fact]
     public async Task AddAsync_RegistersMany_InTheirOrder()
     {
         await using var nomad = await NomadServer.StartAsync();

@@ -9,6 +9,7 @@ internal static class FleetDocs
         "Set the size of the fleet",
         "Adds or removes numbered nodes until the fleet has Count of them. New nodes follow Template; "
             + "nodes with the highest numbers are removed first. Other nodes do not change. "
+            + "There is one fleet for all pools; PUT /_emulator/nodes adds nodes without removing any. "
             + "With JoinAfter and ReadyAfter, such as 90s, new nodes are absent, then initializing, and then ready.",
         new BodyDoc(
             "The size, a template for new nodes, and their node pools by weight.",

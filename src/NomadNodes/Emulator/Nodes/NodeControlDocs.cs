@@ -82,7 +82,8 @@ internal static class NodeControlDocs
     public static readonly EndpointDoc Register = new("Register nodes, as their clients would")
     {
         Description = "One node, a list, or an object with Nodes and Fill. Either all nodes register or none. ID, Name, Datacenter and "
-            + "SecretID are generated if they are left out. With Fill, so are the attributes and resources of a typical machine. With "
+            + "SecretID are generated if they are left out. With Fill, so are the attributes and resources of a typical machine. A "
+            + "node's Attributes replace the generated ones, and its ExtraAttributes are added to them. With "
             + "JoinAfter and ReadyAfter, such as 90s, a new node is absent, then initializing, and then ready.",
         Body = new BodyDoc(
             "The nodes.",

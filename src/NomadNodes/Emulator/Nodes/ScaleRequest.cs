@@ -23,13 +23,14 @@ internal sealed record ScaleRequest(FleetPlan Plan) : IControlRequest<ScaleReque
         return null;
     }
 
-    /// <summary>Validates the Fleet of a seed by the rules of the call.</summary>
-    public static void ValidateSeed(JsonElement fleet, DocumentErrors errors)
+    /// <summary>Validates the Fleet of a seed by the rules of the call, and adds the ExtraAttributes of its template.</summary>
+    public static SeedFleet CompleteSeed(SeedFleet read, JsonElement fleet, DocumentErrors errors)
     {
         var found = new DocumentErrors();
         CheckedJson.RejectOthers(fleet, SeedMembers, found);
         ReadCount(fleet, found);
-        var template = ReadTemplate(FindTemplate(fleet), found);
+        var sent = FindTemplate(fleet);
+        var template = ReadTemplate(sent, found);
         if (CheckedJson.FindMember(fleet, nameof(SeedFleet.NodePool)) is { ValueKind: JsonValueKind.String } element
             && element.GetString() is { Length: > 0 } pool)
         {
@@ -44,6 +45,9 @@ internal sealed record ScaleRequest(FleetPlan Plan) : IControlRequest<ScaleReque
         }
 
         errors.AddRange(found.Select(error => $"{nameof(StateDocument.Fleet)}.{error}"));
+        return read.Template is not null && CheckedJson.FindMember(sent, nameof(DocumentNode.ExtraAttributes)) is not null
+            ? read with { Template = read.Template with { Attributes = template.Attributes } }
+            : read;
     }
 
     private static ScaleRequest? Read(JsonElement root, DocumentErrors errors)

@@ -5,11 +5,13 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 
 namespace NomadNodes.Emulator;
 
 /// <summary>
 /// Reads the members of nodes that current nodes do not have. Stubs of /v1/nodes have them, and nodes of Nomad 0.8 and older.
+/// ExtraAttributes is not a member of Nomad.
 /// </summary>
 internal sealed class DocumentNode
 {
@@ -26,6 +28,8 @@ internal sealed class DocumentNode
     public string? Version { get; init; }
 
     public bool? Drain { get; init; }
+
+    public Dictionary<string, string?>? ExtraAttributes { get; init; }
 
     /// <summary>Reads a list of nodes, and adds the values of these members.</summary>
     /// <param name="list">The documents of the nodes.</param>
@@ -114,17 +118,36 @@ internal sealed class DocumentNode
         HTTPAddr = node.HTTPAddr.Length == 0 && Address is { Length: > 0 }
             ? $"{(Address.Contains(':', StringComparison.Ordinal) ? $"[{Address}]" : Address)}:{HttpPort}"
             : node.HTTPAddr,
-        Attributes = Version is { Length: > 0 } version && node.Attributes?.ContainsKey(VersionAttribute) is not true
-            ? new Dictionary<string, string>(node.Attributes ?? new Dictionary<string, string>(), StringComparer.Ordinal)
-            {
-                [VersionAttribute] = version,
-            }
-            : node.Attributes,
+        Attributes = WithExtras(WithVersion(node.Attributes)),
         DrainStrategy = node.DrainStrategy ?? (Drain is true ? new DrainStrategy() : null),
         SchedulingEligibility = node.SchedulingEligibility.Length == 0 && Drain is true
             ? NodeEligibility.Ineligible
             : node.SchedulingEligibility,
     };
+
+    private IReadOnlyDictionary<string, string>? WithVersion(IReadOnlyDictionary<string, string>? attributes) =>
+        Version is { Length: > 0 } version && attributes?.ContainsKey(VersionAttribute) is not true
+            ? new Dictionary<string, string>(attributes ?? new Dictionary<string, string>(), StringComparer.Ordinal)
+            {
+                [VersionAttribute] = version,
+            }
+            : attributes;
+
+    private IReadOnlyDictionary<string, string>? WithExtras(IReadOnlyDictionary<string, string>? attributes)
+    {
+        if (ExtraAttributes is null)
+        {
+            return attributes;
+        }
+
+        var extra = new ExtraAttributes();
+        foreach (var (key, value) in ExtraAttributes)
+        {
+            extra[key] = value ?? "";
+        }
+
+        return attributes is null ? extra : extra.AddTo(attributes);
+    }
 }
 
 /// <summary>Derives the current forms of a node's resources from Resources and Reserved, which are all that Nomad 0.8 has.</summary>

@@ -71,7 +71,8 @@ internal static class StateDocumentReader
 
         if (document.Fleet is not null)
         {
-            ScaleRequest.ValidateSeed(CheckedJson.FindMember(root, nameof(StateDocument.Fleet))!.Value, errors);
+            var fleet = CheckedJson.FindMember(root, nameof(StateDocument.Fleet))!.Value;
+            document = document with { Fleet = ScaleRequest.CompleteSeed(document.Fleet, fleet, errors) };
         }
 
         if (document.Index is not null)

@@ -42,11 +42,12 @@ internal static class NodeFiller
         var id = UuidKey.Of(node.ID);
         var machine = Machines[(uint)id.Low % Machines.Length];
         address ??= LoopbackAddress.Of(id);
+        var generated = machine.AttributesWith(integrations)
+            .With([Hostname, IPAddress, Release, ConsulDatacenter], [node.Name, address, release, node.Datacenter]);
         return node with
         {
             HTTPAddr = node.HTTPAddr.Length == 0 ? $"{address}:4646" : node.HTTPAddr,
-            Attributes = node.Attributes ?? machine.AttributesWith(integrations)
-                .With([Hostname, IPAddress, Release, ConsulDatacenter], [node.Name, address, release, node.Datacenter]),
+            Attributes = node.Attributes is ExtraAttributes extra ? extra.AddTo(generated) : node.Attributes ?? generated,
             Drivers = node.Drivers ?? Drivers,
             NodeResources = node.NodeResources ?? machine.Resources with
             {
@@ -143,4 +144,12 @@ internal static class NodeFiller
             _attributes[(integrations.Consul ? 2 : 0) + (integrations.Vault ? 1 : 0)] ??=
                 CompactMap<string>.Of(Attributes(cores, integrations));
     }
+}
+
+/// <summary>Attributes of a requested node that <see cref="NodeFiller"/> adds to the generated ones. Any others replace those.</summary>
+internal sealed class ExtraAttributes() : Dictionary<string, string>(StringComparer.Ordinal)
+{
+    /// <summary>Returns both sets of attributes. The extra ones take precedence.</summary>
+    public Dictionary<string, string> AddTo(IReadOnlyDictionary<string, string> others) =>
+        others.Where(pair => !ContainsKey(pair.Key)).Concat(this).ToDictionary(StringComparer.Ordinal);
 }
