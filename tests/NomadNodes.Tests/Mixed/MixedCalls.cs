@@ -19,6 +19,8 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
          "Devices": [{"Vendor": "nvidia", "Type": "gpu", "Name": "t4", "Instances": [{"ID": "gpu-0", "Healthy": true}]}]}}
         """;
 
+    private const string Boot = """, "JoinAfter": "20s", "ReadyAfter": "3s" """;
+
     private int _marker;
 
     /// <summary>Gets each route of the control API without its prefix, how often it is called, and what makes its query and body.</summary>
@@ -51,7 +53,7 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
         ("DELETE /snapshots/{name}", 1, None),
         ("POST /snapshots/{name}/restore", 16, () => $$"""{"AsNomad": {{Flag()}}}"""),
         ("PUT /nodes", 10, () => $$"""{"Fill": true, "Nodes": [{{Pick(GpuNode, """{"Status": "ready", "NodePool": "other"}""")}}]}"""),
-        ("POST /nodes/scale", 16, () => $$"""{"Count": {{random.Next(1, 5)}}}"""),
+        ("POST /nodes/scale", 16, () => $$"""{"Count": {{random.Next(1, 5)}}{{Pick("", "", "", Boot)}}}"""),
         ("DELETE /node/{id}", 2, None),
         ("PUT /node/{id}/terminate", 2, None),
         ("PUT /node/{id}/status", 4, () => $$"""{"Status": "{{Pick("ready", "ready", "down", "initializing", "disconnected")}}"}"""),
@@ -98,7 +100,7 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
     public Call NextRead() =>
         new("GET", Pick(Marker, Marker, Marker, Marker + "?stale", "/v1/nodes", "/v1/allocations", $"/v1/node/{Node()}/allocations"));
 
-    public Call NextWrite() => random.Next(20) switch
+    public Call NextWrite() => random.Next(22) switch
     {
         < 9 => new("PUT", "/v1/jobs", $$"""{"Job": {{RandomJobText()}}}"""),
         < 12 => new("PUT", Marker, $$"""{"Name": "marker", "Description": "{{++_marker}}"}"""),
@@ -108,6 +110,7 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
         18 => new("PUT", "/v1/operator/scheduler/configuration", """
             {"PreemptionConfig": {"SystemSchedulerEnabled": true, "ServiceSchedulerEnabled": true, "BatchSchedulerEnabled": true}}
             """),
+        < 21 => new("POST", $"/v1/client/metadata?node_id={Node()}", $$"""{"Meta": {"tag": {{Pick("\"a\"", "\"b\"", "null")}} } }"""),
         _ => new("PUT", Pick($"/v1/node/{Node()}/purge", "/v1/system/gc")),
     };
 
