@@ -122,11 +122,15 @@ internal static class SettledState
         }
     }
 
-    // The client of a purged node reports nothing more.
-    private static bool IsUnsettled(Snapshot state, Allocation alloc) =>
-        alloc.IsServerTerminal
-            ? !alloc.IsClientTerminal && state.Nodes.Find(UuidKey.Of(alloc.NodeID)) is not null
-            : alloc.ClientStatus is AllocClientStatus.Unknown or AllocClientStatus.Pending;
+    // The client of a purged node reports nothing more. Nomad: a purge evaluates no sysbatch jobs, so their allocations are not lost.
+    private static bool IsUnsettled(Snapshot state, Allocation alloc)
+    {
+        var isPurged = state.Nodes.Find(UuidKey.Of(alloc.NodeID)) is null;
+        return alloc.IsServerTerminal
+            ? !alloc.IsClientTerminal && !isPurged
+            : alloc.ClientStatus is AllocClientStatus.Unknown or AllocClientStatus.Pending
+                && !(isPurged && alloc.Job!.Type == JobType.Sysbatch);
+    }
 
     private static void Check(Snapshot state, Job job, Auditor auditor)
     {
