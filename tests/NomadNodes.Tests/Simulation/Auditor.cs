@@ -21,6 +21,9 @@ internal sealed class Auditor : ISimulationComponent
     /// <summary>Gets the number of placements that have evicted other allocations.</summary>
     public int Preemptions { get; private set; }
 
+    /// <summary>Gets the number of allocations that have become unknown on a disconnected node.</summary>
+    public int Disconnections { get; private set; }
+
     public void OnReplaced(Snapshot snapshot) => _before = snapshot;
 
     public void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes)
@@ -94,6 +97,13 @@ internal sealed class Auditor : ISimulationComponent
         else if (before.IsServerTerminal && !alloc.IsServerTerminal)
         {
             Errors.Add($"{id} shall run again");
+        }
+
+        if (before?.ClientStatus != AllocClientStatus.Unknown
+            && alloc.ClientStatus == AllocClientStatus.Unknown
+            && snapshot.Nodes.Find(UuidKey.Of(alloc.NodeID))?.Record.Status == NodeStatus.Disconnected)
+        {
+            Disconnections++;
         }
 
         var job = new JobKey(alloc.Namespace, alloc.JobID);

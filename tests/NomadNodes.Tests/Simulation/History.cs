@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
+using NomadNodes.Scheduling;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 using NomadNodes.Tests.Scheduling;
@@ -19,6 +20,8 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
 
     /// <summary>Gets whether the jobs compete for ports, devices and cores, of which each node has only a few.</summary>
     public bool HasExclusiveResources { get; init; }
+
+    public ExpectedBoots Boots { get; } = new();
 
     /// <summary>A number of calls, each followed by all that it brings about.</summary>
     /// <param name="calls">The number of actions.</param>
@@ -41,9 +44,9 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
     /// <summary>Every agent speaks again, and enough time passes for all that may end.</summary>
     public async Task EndAsync()
     {
-        foreach (var node in Tables.RecordsOf(store.Current.Nodes))
+        for (var i = 0; i < MostNodes; i++)
         {
-            await Get<NodeAgents>().SetSilentAsync(UuidKey.Of(node.ID), silent: false);
+            await Get<NodeAgents>().SetSilentAsync(UuidKey.Of(Make.Node(i).ID), silent: false);
         }
 
         await AdvanceAsync(TimeSpan.FromHours(3));
@@ -55,19 +58,22 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
         Assert.Null(outcome.Error);
     }
 
-    private Task CallAsync() => _random.Next(20) switch
+    private Task CallAsync() => _random.Next(23) switch
     {
         < 4 => RegisterJobAsync(),
         4 => Get<JobWrites>().DeregisterAsync("default", $"job-{_random.Next(MostJobs)}", purge: _random.Next(3) == 0),
         < 7 => RegisterNodeAsync(_random.Next(MostNodes)),
-        7 => OnNodeAsync(id => Get<NodeAgents>().SetSilentAsync(UuidKey.Of(id), silent: true)),
+        7 => OnNodeAsync(SilenceAsync),
         < 10 => OnNodeAsync(id => Get<NodeAgents>().SetSilentAsync(UuidKey.Of(id), silent: false)),
         10 => OnNodeAsync(DrainAsync),
         11 => OnNodeAsync(id => Get<NodeWrites>().DrainAsync(id, new DrainChange(null, MarkEligible: true, null, ""))),
         < 14 => OnNodeAsync(id =>
             Get<NodeWrites>().SetEligibilityAsync(id, _random.Next(3) == 0 ? NodeEligibility.Ineligible : NodeEligibility.Eligible)),
-        14 when _random.Next(3) == 0 => OnNodeAsync(id => Get<NodeWrites>().PurgeAsync(id)),
+        14 when _random.Next(3) == 0 => OnNodeAsync(PurgeAsync),
         15 when _random.Next(6) == 0 => Get<GarbageWrites>().CollectAsync(GarbageThresholds.Forced),
+        16 => BootAsync(),
+        17 when _random.Next(3) == 0 => InterruptBootAsync(),
+        18 => DisconnectAsync(),
         _ => AdvanceAsync(
             RandomJob.Pick(
                 _random,
@@ -96,7 +102,7 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
         Assert.Null(outcome.Error);
     }
 
-    private async Task RegisterNodeAsync(int number)
+    private async Task RegisterNodeAsync(int number, BootTimes? boot = null)
     {
         var node = Make.Node(number, rack: number % 3 == 0 ? "r2" : "r1") with
         {
@@ -104,8 +110,74 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
             NodePool = number % 5 == 0 ? "gpu" : NodePool.Default,
             SecretID = Guid.Empty.ToString(),
         };
-        await Get<NodeAgents>().RegisterAsync([HasExclusiveResources ? WithFewPortsAndDevices(node) : node]);
+        Boots.Forget(node.ID);
+        var outcome = await Get<NodeAgents>().RegisterAsync([HasExclusiveResources ? WithFewPortsAndDevices(node) : node], boots: [boot]);
+        Assert.Null(outcome.Error);
     }
+
+    private async Task BootAsync()
+    {
+        int[] absent = [.. Enumerable.Range(0, MostNodes).Where(number => !HasJoined(Make.Node(number).ID))];
+        if (absent.Length == 0)
+        {
+            return;
+        }
+
+        var number = RandomJob.Pick(_random, absent);
+        var (joinAfter, readyAfter) = RandomJob.Pick(_random, (0, 30), (10, 0), (90, 5), (20, 900), (1800, 120));
+        var times = new BootTimes(TimeSpan.FromSeconds(joinAfter), TimeSpan.FromSeconds(readyAfter));
+        await RegisterNodeAsync(number, times);
+        Boots.Begin(Make.Node(number).ID, times, Get<SimulatedClock>().GetUtcNow());
+    }
+
+    private async Task InterruptBootAsync()
+    {
+        string[] booting = [.. Boots.Ids];
+        if (booting.Length == 0)
+        {
+            return;
+        }
+
+        var id = RandomJob.Pick(_random, booting);
+        if (HasJoined(id) || _random.Next(2) == 0)
+        {
+            await SilenceAsync(id);
+            return;
+        }
+
+        await Get<NodeAgents>().TerminateAsync(UuidKey.Of(id));
+        Boots.Cancel(id);
+    }
+
+    // A node that falls silent by chance seldom has an allocation that lets it be disconnected.
+    private async Task DisconnectAsync()
+    {
+        string[] nodes =
+        [
+            .. from alloc in Tables.RecordsOf(store.Current.Allocs)
+               where alloc is { IsServerTerminal: false, ClientStatus: AllocClientStatus.Running, Group.LostAfter: > 0 }
+               select alloc.NodeID,
+        ];
+        if (nodes.Length > 0)
+        {
+            await SilenceAsync(RandomJob.Pick(_random, nodes));
+            await AdvanceAsync(TimeSpan.FromMinutes(1));
+        }
+    }
+
+    private async Task SilenceAsync(string id)
+    {
+        Boots.Forget(id);
+        await Get<NodeAgents>().SetSilentAsync(UuidKey.Of(id), silent: true);
+    }
+
+    private async Task PurgeAsync(string id)
+    {
+        Boots.Forget(id);
+        await Get<NodeWrites>().PurgeAsync(id);
+    }
+
+    private bool HasJoined(string id) => store.Current.Nodes.Find(UuidKey.Of(id)) is not null;
 
     private static Node WithFewPortsAndDevices(Node node)
     {

@@ -50,17 +50,20 @@ public sealed class InvariantTests
             await bench.Get<OperatorConfigurations>().SetAsync(configuration, expected: null);
         }
 
-        await history.PlayAsync(250, Check);
+        await history.PlayAsync(280, Check);
         await history.EndAsync();
 
         Check();
         SettledState.CheckEnd(bench.Store.Current);
+        Assert.True(history.Boots.Completed > 0, "No machine has booted.");
+        Assert.True(auditor.Disconnections > 0, "No node has been disconnected.");
         await bench.DisposeAsync();
         return auditor;
 
         void Check()
         {
             SettledState.Check(bench.Store.Current, bench.Clock.GetUtcNow(), auditor);
+            history.Boots.Check(bench.Store.Current, bench.Clock.GetUtcNow());
             Assert.Empty(drains.OverdueDrains(bench.Store.Current));
         }
     }
