@@ -109,8 +109,9 @@ public sealed class NomadServerOptions
     public string? Region { get; set; }
 
     /// <summary>
-    /// Gets or sets the version of Nomad as which nodes and node pools respond: one of <see cref="NomadVersions.Names"/>, or a full version
-    /// such as <c>1.9.7</c>. The default is <c>2.0</c>.
+    /// Gets or sets the version of Nomad that nodes, their allocations and node pools follow: one of <see cref="NomadVersions.Names"/>, or
+    /// a full version such as <c>1.9.7</c>. It decides the responses for nodes and node pools, and what happens to a node and its
+    /// allocations. Everything else stays 2.0, which is the default.
     /// </summary>
     public string? NomadVersion { get; set; }
 

@@ -27,7 +27,9 @@ public static class StartBanner
 
         if (EmulatedVersion.Parse(settings.NomadVersion) is { Api: not ApiVersion.Default } older)
         {
-            lines.Add($"  version  nodes and node pools respond as Nomad {older.Label}, everything else as {EmulatedVersion.DefaultText}");
+            lines.Add(
+                $"  version  Nomad {older.Label} for nodes, their allocations and node pools; "
+                + $"{EmulatedVersion.DefaultText} for everything else");
         }
 
         if (FindWarning(settings) is { } warning)

@@ -7,7 +7,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Versions;
 
-/// <summary>A version changes only the responses for nodes and node pools of its own cluster.</summary>
+/// <summary>A version applies only to its own cluster, and changes the form of responses only for nodes and node pools.</summary>
 public sealed class VersionIsolationTests
 {
     private const string Node = "/v1/node/" + TestServer.NodeId;

@@ -14,7 +14,7 @@ internal static class ClusterDocs
         "Create a cluster",
         "It is in memory and has its own state, clock and events. Send requests to its Host, or name it in the header X-Emulator-Cluster. "
             + "With a Port (0 is any free one), it also has an Address that needs neither. "
-            + "Members that are left out have the values of the server's settings.",
+            + "Members that are left out have the values of the server's settings. " + ResetDocs.VersionRule,
         ControlDocs.Response("The cluster is ready.", One),
         "The cluster 'suite-1' exists already.",
         409,

@@ -5,10 +5,13 @@ namespace NomadNodes.Emulator;
 /// <summary>The API document of the reset.</summary>
 internal static class ResetDocs
 {
+    public const string VersionRule =
+        "NomadVersion decides how nodes and node pools respond, and what happens to a node and its allocations. Everything else stays 2.0.";
+
     public static readonly EndpointDoc Reset = new("Reset the cluster to its seed")
     {
         Description = "Blocking queries return the new state at once, and event streams end. "
-            + "Members that are left out have the values of the server's settings.",
+            + "Members that are left out have the values of the server's settings. " + VersionRule,
         Body = new BodyDoc(
             "Options that apply until the next reset: Seed, Simulation, Edition, Acl, NomadVersion, UseJobTimes and Realistic.",
             new Example("""{"Seed": "demo", "Acl": false}""", typeof(ModeRequest)),
