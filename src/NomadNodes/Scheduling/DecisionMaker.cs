@@ -13,7 +13,12 @@ internal static class DecisionMaker
     internal static SchedulingDecision Make(EvaluationRun run)
     {
         var isRefused = run.Plan.RemoveRejected(run.FindNode) && run.Eval.Status != EvalStatus.Blocked;
-        var plan = run.Plan.Build(run.Eval.ID) is { } built ? built with { EvalsOfEvicted = EvalsOfEvicted(run, built) } : null;
+        var plan = run.Plan.Build(run.Eval.ID);
+        if (plan is { Updated.Count: > 0 })
+        {
+            plan = plan with { EvalsOfEvicted = EvalsOfEvicted(run, plan) };
+        }
+
         if (isRefused)
         {
             return GiveUp(run, plan);

@@ -8,7 +8,7 @@ internal sealed class BestScores
     /// <summary>Nomad reports five.</summary>
     internal const int Kept = 5;
 
-    private readonly List<(PlacementNode Node, NodeScore Score, double Norm)> _best = new(Kept + 1);
+    private readonly List<Entry> _best = new(Kept + 1);
 
     internal PlacementNode? Best => _best.Count > 0 ? _best[0].Node : null;
 
@@ -23,7 +23,7 @@ internal sealed class BestScores
             at--;
         }
 
-        _best.Insert(at, (node, score, norm));
+        _best.Insert(at, new Entry(node, score, norm));
         if (_best.Count > Kept)
         {
             _best.RemoveAt(Kept);
@@ -31,4 +31,6 @@ internal sealed class BestScores
     }
 
     internal List<NodeScoreMeta> ToMeta() => _best.ConvertAll(entry => entry.Score.ToMeta(entry.Node.Node.ID));
+
+    private sealed record Entry(PlacementNode Node, NodeScore Score, double Norm);
 }

@@ -92,10 +92,13 @@ internal sealed class MetricsBuilder
     private static Dictionary<string, long>? Sum(IEnumerable<IReadOnlyDictionary<string, long>?> counts)
     {
         Dictionary<string, long>? sum = null;
-        foreach (var (key, count) in counts.SelectMany(one => one ?? new Dictionary<string, long>()))
+        foreach (var one in counts.OfType<IReadOnlyDictionary<string, long>>())
         {
-            sum ??= [];
-            sum[key] = sum.GetValueOrDefault(key) + count;
+            foreach (var (key, count) in one)
+            {
+                sum ??= [];
+                sum[key] = sum.GetValueOrDefault(key) + count;
+            }
         }
 
         return sum;

@@ -39,20 +39,20 @@ internal sealed class NodeOrder
     internal List<RankedNode> Best(int count, IReadOnlySet<PlacementNode> avoided)
     {
         List<RankedNode> best = [];
-        List<(RankedNode, NodeRank)> taken = [];
+        List<RankedNode> taken = [];
         foreach (var heap in _heaps.OfType<PriorityQueue<RankedNode, NodeRank>>())
         {
             var end = best.Count + count;
-            while (best.Count < end && DropRemoved(heap) && heap.TryDequeue(out var node, out var rank))
+            while (best.Count < end && DropRemoved(heap) && heap.TryDequeue(out var node, out _))
             {
-                taken.Add((node, rank));
+                taken.Add(node);
                 if (!avoided.Contains(node.Node))
                 {
                     best.Add(node);
                 }
             }
 
-            heap.EnqueueRange(taken);
+            taken.ForEach(Add);
             taken.Clear();
         }
 

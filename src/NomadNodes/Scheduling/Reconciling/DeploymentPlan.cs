@@ -147,7 +147,7 @@ internal sealed class DeploymentPlan
             return;
         }
 
-        var groups = new SortedDictionary<string, DeploymentState>(StringComparer.Ordinal);
+        var groups = new SortedList<string, DeploymentState>(StringComparer.Ordinal);
         foreach (var (name, state) in deployment.TaskGroups ?? new Dictionary<string, DeploymentState>())
         {
             groups[name] = state;

@@ -18,6 +18,11 @@ internal sealed class PortOffer
     internal static PortOffer Take(GroupResources resources, PlacementNode node, Random random)
     {
         var offer = new PortOffer(node);
+        if (resources.Ports.Count == 0)
+        {
+            return offer;
+        }
+
         var taken = new HashSet<int>(resources.Ports.Where(port => port.IsStatic).Select(port => (int)port.Port.Value));
         foreach (var port in resources.Ports)
         {

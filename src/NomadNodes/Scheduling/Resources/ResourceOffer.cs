@@ -9,7 +9,7 @@ internal sealed record ResourceOffer(AllocatedResources Allocated, Dictionary<st
     {
         var ports = PortOffer.Take(resources, node, random);
         var devices = new HashSet<string>(node.Usage.Devices.Held);
-        var cores = new Queue<ushort>(node.Capacity.Cores.Where(core => !node.Usage.Cores.Contains(core)));
+        var cores = resources.Cores > 0 ? new Queue<ushort>(node.Capacity.Cores.Where(core => !node.Usage.Cores.Contains(core))) : null;
         var allocated = new Dictionary<string, AllocatedTaskResources>();
         var lifecycles = new Dictionary<string, TaskLifecycleConfig?>();
         var perTask = new Dictionary<string, Resources>();
@@ -81,9 +81,9 @@ internal sealed record ResourceOffer(AllocatedResources Allocated, Dictionary<st
         return all.Count > 0 ? all : null;
     }
 
-    private static List<int>? TakeCores(Queue<ushort> free, long count)
+    private static List<int>? TakeCores(Queue<ushort>? free, long count)
     {
-        if (count == 0)
+        if (free is null || count == 0)
         {
             return null;
         }
