@@ -98,9 +98,10 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
             job = known with { TaskGroups = [known.TaskGroups![0] with { Count = job.TaskGroups![0].Count }], Stop = false };
         }
 
-        var outcome = await Get<JobWrites>().RegisterAsync(new JobRegistrationRequest(job));
-        Assert.Null(outcome.Error);
+        await RegisterAsync(job);
     }
+
+    private async Task RegisterAsync(Job job) => Assert.Null((await Get<JobWrites>().RegisterAsync(new JobRegistrationRequest(job))).Error);
 
     private async Task RegisterNodeAsync(int number, BootTimes? boot = null)
     {
@@ -161,8 +162,19 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
         if (nodes.Length > 0)
         {
             await SilenceAsync(RandomJob.Pick(_random, nodes));
-            await AdvanceAsync(TimeSpan.FromMinutes(1));
         }
+        else
+        {
+            await RegisterAsync(RandomJob.Of(_random, number: 0).WithGroup(group => group with
+            {
+                Count = 3,
+                Disconnect = new DisconnectStrategy { LostAfter = 600 * Make.Second, Replace = true },
+                MaxClientDisconnect = null,
+                PreventRescheduleOnLost = false,
+            }));
+        }
+
+        await AdvanceAsync(TimeSpan.FromMinutes(1));
     }
 
     private async Task SilenceAsync(string id)

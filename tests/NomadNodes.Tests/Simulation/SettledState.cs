@@ -52,7 +52,7 @@ internal static class SettledState
                 .Select(alloc => $"{alloc.Name} is {alloc.ClientStatus} on a node that is down"));
         Assert.Empty(
             Tables.RecordsOf(state.Allocs)
-                .Where(alloc => IsAwaitedForTooLong(alloc, Timestamp.FromDateTimeOffset(now)))
+                .Where(alloc => IsAwaitedForTooLong(state, alloc, Timestamp.FromDateTimeOffset(now)))
                 .Select(alloc => $"{alloc.Name} has been unknown since {alloc.UnknownSince}"));
     }
 
@@ -93,7 +93,8 @@ internal static class SettledState
         // Tests can put an allocation on a node that is down. It has no scores, because the scheduler did not place it.
         && (node is null || (node.Record.Status == NodeStatus.Down && alloc.Metrics?.ScoreMetaData is not null));
 
-    private static bool IsAwaitedForTooLong(Allocation alloc, Timestamp now) =>
+    // Nomad: the latest version of a job can keep the unknown allocations of older versions, too.
+    private static bool IsAwaitedForTooLong(Snapshot state, Allocation alloc, Timestamp now) =>
         alloc is
         {
             IsServerTerminal: false,
@@ -101,7 +102,9 @@ internal static class SettledState
             Job.Type: JobType.Service or JobType.Batch,
             Group: { LostAfter: > 0 } group,
         }
-        && alloc.IsUnknownForTooLong(group, now);
+        && alloc.IsUnknownForTooLong(group, now)
+        && state.Jobs.Find(new JobKey(alloc.Namespace, alloc.JobID))?.Record.FindGroup(group.Name)
+            is not { LostAfter: 0, ReplacesDisconnected: false };
 
     // Nomad: allocations that have ended still count when they are forgotten.
     private static void CheckSummary(Snapshot state, Job job)

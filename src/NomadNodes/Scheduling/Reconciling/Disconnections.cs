@@ -101,10 +101,14 @@ internal static class Disconnection
 
     extension(Allocation alloc)
     {
-        /// <summary>Gets whether the allocation has been unknown for longer than its group allows.</summary>
+        /// <summary>
+        /// Gets whether the allocation has been unknown for longer than its group allows. Nomad: it keeps the time of its own version until
+        /// it is updated.
+        /// </summary>
         internal bool IsUnknownForTooLong(TaskGroup group, Timestamp now) =>
             !group.PreventRescheduleOnLost
-            && now >= (alloc.UnknownSince ?? Timestamp.FromUnixNanoseconds(alloc.ModifyTime)).AddNanoseconds(group.LostAfter);
+            && now >= (alloc.UnknownSince ?? Timestamp.FromUnixNanoseconds(alloc.ModifyTime))
+                .AddNanoseconds(alloc.Group is { LostAfter: > 0 } own ? own.LostAfter : group.LostAfter);
 
         /// <summary>Gets whether the allocation runs on a node that has come back, and this is not recorded yet.</summary>
         internal bool IsBack =>

@@ -192,6 +192,13 @@ internal sealed class GroupReconciler(
             _outdated.Add(alloc);
         }
 
+        // Nomad: an unknown allocation is updated in place even if it has been replaced.
+        var replaced = allocs.Of(AllocAction.Superseded).FindAll(alloc =>
+            alloc is { IsServerTerminal: false, ClientStatus: AllocClientStatus.Unknown, NextAllocation.Length: > 0 }
+            && !AllocClassifier.IsCurrent(alloc, _job)
+            && CanUpdateInPlace(alloc));
+        InPlace.AddRange(replaced);
+        _changes.Ignore -= replaced.Count;
         _changes.InPlaceUpdate += InPlace.Count;
     }
 
