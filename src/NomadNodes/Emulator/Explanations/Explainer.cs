@@ -1,4 +1,3 @@
-using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
