@@ -21,7 +21,9 @@ public sealed class ClockHandle
     /// <remarks>
     /// A reset or a restore changes the date, but timers keep their remaining time, and timestamps never go back. From the first use on,
     /// the <c>wait</c> of blocking queries follows the cluster's clock, too. If the cluster follows a provider of the test, this is that
-    /// provider.
+    /// provider. Timers of the same time fire in the order in which they were set, and the service reacts to each of the first 20 before
+    /// the next one. If someone else advances the clock, such as the dashboard, the provider learns of it within 100 ms, and its timers
+    /// fire late.
     /// </remarks>
     /// <exception cref="NomadControlException">The server does not respond to the first use.</exception>
     public TimeProvider Provider

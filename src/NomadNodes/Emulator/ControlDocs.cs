@@ -2,7 +2,7 @@ using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>The parts of the API document that all emulator paths share. docs/control-api.md contains the details.</summary>
+/// <summary>The parts of the API document that all emulator paths share. docs/control-api.md has their common rules.</summary>
 internal static class ControlDocs
 {
     public static readonly ParameterDoc Secrets = ParameterDoc.Switch(

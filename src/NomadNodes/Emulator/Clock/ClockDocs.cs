@@ -23,12 +23,29 @@ internal static class ClockDocs
             "How time passes: real, scaled (Scale times faster) or manual.",
             new Example("""{"Mode": "scaled", "Scale": 60}""", typeof(ClockRequest))),
         ControlDocs.Response("The clock, and the cluster's index.", Changed),
-        "Mode: 'fast' is not one of real, scaled, manual.");
+        "Mode: 'fast' is not one of real, scaled, manual.") with
+    {
+        Details = """
+            * `Waits` says which time ends a blocking query: `real`, or `virtual` for the cluster's clock.
+            * If the clock follows the `TimeProvider` of a .NET test, changes return 409.
+            """,
+    };
 
     public static readonly EndpointDoc Advance = ControlDocs.Call(
         "Advance the clock",
         "Everything that is due until then happens in order and is complete when the call returns. 0s completes what is due now.",
         new BodyDoc("A duration, such as 500ms, 90s or 1h30m.", new Example("""{"By": "90s"}""", typeof(AdvanceRequest))),
         ControlDocs.Response("The clock, and the cluster's index.", Changed),
-        "By: 'soon' is not a valid duration. Use 500ms, 90s or 1h30m.");
+        "By: 'soon' is not a valid duration. Use 500ms, 90s or 1h30m.") with
+    {
+        Details = """
+            * `By` is at most 87840h, and the clock ends in the year 2250. `{"To": "next"}` advances to the next due time, by at most `By`.
+            * The clock goes from one due time to the next, and completes and saves all work there. The phases of an election and of a lost
+              quorum are due times, too.
+            * Blocking queries that wake get their result at that time. Requests that have waited for a leader run in the order of their
+              arrival.
+            * A running clock pauses during the call. Calls run one after another. If the client disconnects, the clock stays at the time
+              that it has reached.
+            """,
+    };
 }

@@ -18,5 +18,13 @@ internal static class ExplanationDocs
             ControlDocs.Invalid("job: is not a known parameter. The parameters are about."),
             ControlDocs.Rejected,
         ],
+        Details = """
+            * The `Text` shows five elements of each list.
+            * `Errors` has the parts of the server that have failed.
+            * `Requests` is null if the journal is off. Repetitions of a request are one element with a `Count`. `Stale` has the stale reads
+              while the server was behind. `GaveUpAfter` is the `Sequence` of a failed request after which the service has become silent.
+            * `Jobs` has the jobs that lack allocations, or whose deployment has not succeeded. `MissedBy` has the lists that the service
+              has read only for other namespaces.
+            """,
     };
 }

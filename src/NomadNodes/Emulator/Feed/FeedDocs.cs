@@ -12,5 +12,16 @@ internal static class FeedDocs
         null,
         ControlDocs.Response("The lines.", new Example(
             """{"Index": 22, "Clock": {"Mode": "real", "Scale": 1, "Now": "2026-11-22T04:11:28+00:00"}, "Nodes": [{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "NodePool": "prod-eng", "Datacenter": "dc1", "NodeClass": "", "State": "draining", "Silent": false, "Allocs": 2, "Load": 0.25}]}""",
-            typeof(FeedLine))));
+            typeof(FeedLine)))) with
+    {
+        Details = """
+            * A node's `State` is its status, or `ineligible` or `draining` for a `ready` node.
+            * `Booting` has the `Count` of the machines that have not joined, and the `Next` 20 of them.
+            * `RemovedNodes` and `RemovedJobs` name removed objects. `Pools`, `Drains`, `Warnings`, `Faults`, `Condition`, `Snapshots` and
+              `Clusters` are always complete.
+            * A drain counts the allocations that have left the node (`Moved`), those of them that run elsewhere (`Replaced`), and the
+              `Remaining` ones.
+            * `WaitsFor` says why a drain or a job waits.
+            """,
+    };
 }

@@ -17,5 +17,16 @@ internal static class RehearseDocs
         ControlDocs.Response("The report.", new Example(
             """{"Nodes": 2, "Finished": true, "Duration": "12.5s", "Jobs": [{"Namespace": "default", "JobID": "web", "TaskGroup": "g", "Before": 3, "Lowest": 2, "After": 3, "TimeBelow": "500ms", "Unplaced": ""}], "Timeline": [{"After": "0s", "Namespace": "default", "JobID": "web", "TaskGroup": "g", "Running": 3}], "Drains": []}""",
             typeof(RehearsalReport))),
-        "Filter: selects no node.");
+        "Filter: selects no node.") with
+    {
+        Details = """
+            * `Filter` selects the nodes as in `GET /v1/nodes`. Alternatively, `Nodes` lists full IDs. The example shows the defaults of the
+              other members.
+            * The clients of the copy obey the times in the jobs. The rehearsal ends when the drains have ended and their allocations run
+              again, or after `Longest` on the copy's clock.
+            * `Before`, `Lowest` and `After` count running allocations, including those that are stopping. `TimeBelow` is the time with
+              fewer of them than before.
+            * `Unplaced` is the reason why allocations found no node. `Drains` has the drains that are still open.
+            """,
+    };
 }

@@ -27,5 +27,8 @@ internal static class RestartDocs
                 new Example($$"""{"Errors": ["{{RestartControl.InMemory.Text}}"]}""", typeof(ErrorsResponse))),
             ControlDocs.Rejected,
         ],
+        Details = """
+            `Downtime` is at most 1h. If the new start fails, the program ends with the reason.
+            """,
     };
 }

@@ -19,7 +19,13 @@ internal static class SnapshotDocs
         "Save the current state as a snapshot",
         "Includes how clients behave, and the time of a manual clock. Replaces a snapshot with the same name. "
             + "Snapshots survive resets, and are lost when the server stops.",
-        ControlDocs.Response("Saved.", """{"Name": "before", "Index": 22}"""));
+        ControlDocs.Response("Saved.", """{"Name": "before", "Index": 22}""")) with
+    {
+        Details = """
+            A name has up to 128 letters, digits, dots, hyphens and underscores. The setting `Control:MaxSnapshots` limits the number of
+            snapshots.
+            """,
+    };
 
     public static readonly EndpointDoc Restore = Named(
         "Restore a snapshot",
@@ -31,6 +37,15 @@ internal static class SnapshotDocs
             "Optional. With AsNomad, the next write gets an index above every earlier one, and the clock and the clients go on.",
             new Example("""{"AsNomad": false}""", typeof(RestoreRequest)),
             Required: false),
+        Details = """
+            * The state returns with its indexes, the behaviour of agents, the options of the cluster, and the time that was left of each
+              boot.
+            * A running clock continues. Silence then counts from the restore, and deadlines can be over.
+            * With `AsNomad`, only the stored state returns, with the indexes of its objects and lists. The next write wakes blocking
+              queries.
+            * A restore does not change which seed a reset uses.
+            * With a `Simulation:Seed`, the same calls after a restore generate the same IDs, and never one that the state already has.
+            """,
     };
 
     public static readonly EndpointDoc Remove = Named(

@@ -17,6 +17,15 @@ internal static class StateDocs
             ControlDocs.Invalid("secrets: is not true or false."),
             ControlDocs.Rejected,
         ],
+        Details = """
+            * Exporting, importing and exporting again gives the same bytes.
+            * Pools are sorted by name, jobs by namespace and ID, and all other objects by ID. Members such as `Variables` and `ACL` are
+              there only if the cluster has such objects.
+            * Without `secrets`, the `SecretID` of nodes and tokens is empty, the `Items` of variables are null, and auth methods have no
+              client secrets. Tokens then do not work on another server, or after a reset.
+            * The document has no one-time tokens, no behaviour of agents, no machines that boot, and no settings, such as whether ACLs are
+              on.
+            """,
     };
 
     public static readonly EndpointDoc Import = new("Replace the whole state")
@@ -28,5 +37,11 @@ internal static class StateDocs
                 """{"NodePools": [{"Name": "gpu"}], "Nodes": [{"ID": "1ac61e33-a465-2ace-f63f-cffa1285e7eb", "Name": "mew", "Datacenter": "dc1", "NodePool": "gpu"}]}""",
                 typeof(StateDocument))),
         Responses = [ControlDocs.Index("Done."), ControlDocs.Invalid("Nodes[0].ID: 'x' is not a valid UUID."), ControlDocs.Rejected],
+        Details = """
+            * Without an `Index`, the document is a seed. `{}` is a fresh server.
+            * With an `Index`, it is an exported state, and is restored exactly. It needs `Identity`, `TableIndexes`, the built-in pools,
+              each node's pool, and everything that a registration would generate. No index can be above that of the object around it.
+            * Blocking queries continue to wait if the new index is not above theirs, as after a restore on a real server.
+            """,
     };
 }

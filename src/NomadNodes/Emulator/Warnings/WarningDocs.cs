@@ -13,7 +13,24 @@ internal static class WarningDocs
         "Show the mistakes of clients",
         $"What a real Nomad accepts silently, for the time that the history covers. The kinds are {string.Join(", ", WarningKind.All)}.",
         null,
-        ControlDocs.Response("The warnings.", Warnings));
+        ControlDocs.Response("The warnings.", Warnings)) with
+    {
+        Details = """
+            `Count` is the number of requests or nodes that have shown the mistake. `Request` and `Time` are those of the first one. A kind
+            has at most ten warnings, one for each path or name; `Dropped` counts the mistakes beyond them.
+
+            * The calls of the .NET handles, of the dashboard, and those with the header `X-Emulator-Unseen` do not count. With
+              `Journal:Capacity` 0, their drains and purges do.
+            * A failure is a status of 400 or more, or a connection that the server has closed.
+            * A pause is 3 ms or more between a response and the next request, in real time or on the cluster's clock. Any advance of a
+              manual clock is a pause. So a slow loop has no warning, such as a script that starts curl.
+            * If a read asks to block, a pause is 50 ms or more. It asks with an `index` above 0, or with `index` and `wait`.
+            * Requests are not a loop if they overlap, if the cluster changes between them, or if the service sends other, new requests
+              between them.
+            * Names are checked under `/v1/nodes` and `/v1/node/`, in bodies of up to 64 KiB. What Nomad's own client sends, members of a
+              response that is sent back, and null values do not count.
+            """,
+    };
 
     public static readonly EndpointDoc Check = new("Check that there are no warnings")
     {

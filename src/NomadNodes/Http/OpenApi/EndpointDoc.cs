@@ -14,6 +14,9 @@ internal sealed record EndpointDoc(string Summary)
     /// <summary>Gets additional text in Markdown.</summary>
     public string Description { get; init; } = "";
 
+    /// <summary>Gets the members, rules and limits that follow the description, in Markdown.</summary>
+    public string Details { get; init; } = "";
+
     public IReadOnlyList<ParameterDoc> Parameters { get; init; } = [];
 
     /// <summary>Gets the description of the body, or null if the endpoint does not read a body.</summary>

@@ -19,7 +19,16 @@ internal static class ConditionDocs
         new BodyDoc(
             "Members that are left out are false.", new Example("""{"Follower": true, "Lagging": true}""", typeof(ConditionRequest))),
         Current,
-        "Gradual: says how the quorum is lost. Set NoQuorum, too.");
+        "Gradual: says how the quorum is lost. Set NoQuorum, too.") with
+    {
+        Details = """
+            * `NoQuorum` means that the two other servers have ended. Without `Follower`, this server was the leader. Requests that need the
+              leader then fail also without a valid token.
+            * A member that is already set continues: `Lagging` keeps its moment, and `Follower` its leader. After an election, a condition
+              without `Follower` makes this server the leader again.
+            * A restore or an import keeps the condition, so `Lagging` still shows the earlier state.
+            """,
+    };
 
     public static readonly EndpointDoc Elect = new("End the leader and elect another one")
     {
@@ -35,5 +44,8 @@ internal static class ConditionDocs
                 new Example($$"""{"Errors": ["{{ConditionErrors.ElectionWithoutQuorum.Text}}"]}""", typeof(ErrorsResponse))),
             ControlDocs.Rejected,
         ],
+        Details = """
+            The call returns 409 without a quorum, and during an election.
+            """,
     };
 }

@@ -8,6 +8,13 @@ internal static class RequestDocs
     private const string Found =
         """{"Requests": [{"Sequence": 1, "Time": "2026-11-22T09:45:00+00:00", "Method": "PUT", "Path": "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Query": "namespace=default", "Headers": {"Host": "localhost:4646"}, "Body": "{\"MarkEligible\": true}", "BodyTruncated": false, "Token": "", "Fault": "", "Condition": "", "Status": 200, "Error": "", "Index": 22, "Duration": "1.2ms"}], "Last": 1, "Dropped": 0}""";
 
+    private const string Evidence = """
+        A request that was redacted or cut off can make the result unknown, too. Raise `Journal:Capacity`, or use `after`.
+
+        The journal keeps a summary of the dropped requests, which rules them out by method, path, token, status, parameters and headers. It
+        does not have their bodies, or values that differ between them. Beyond 2,000 different paths, it knows only their common start.
+        """;
+
     private static readonly ParameterDoc[] Filters =
     [
         ParameterDoc.Text("method", "Requests with this method, in any letter case. WRITE is PUT or POST.", "WRITE"),
@@ -42,6 +49,27 @@ internal static class RequestDocs
             + "Status is null until the response begins, Duration until it ends. Secrets are removed.",
         Parameters = Filters,
         Responses = [ControlDocs.Response("The requests that match all filters.", Found), Wrong, Off, ControlDocs.Rejected],
+        Details = """
+            * `Sequence` counts the requests from 1, also across resets. `Last` is the newest one; send it as `after` to see only new
+              requests. `Dropped` counts the requests that did not fit into the journal.
+            * `Time` and `Duration` are real time.
+            * The journal keeps 8 KB of the request target, and 100 headers of 16 KB in total.
+            * `Body` is the part that the server has read, up to 64 KB. `BodyTruncated` is true if there was more. A `pointer` matches names
+              in any letter case, and finds values in the stored part.
+            * `Token` is the accessor ID of a known token, and `Fault` the name of the applied rule.
+            * `Condition` lists the trouble that the request met: `follower`, `lagging`, `no quorum`, `election`, `interrupted` or
+              `connection limit`. It has `restored` until the first write after a restore with `AsNomad`.
+            * `Status` is set before the client receives it. It is 0 if the connection closed without a response; a write can still have
+              taken effect.
+            * `Error` is the text of a response with status 400 or more, up to 2 KB. `Index` is its `X-Nomad-Index`, as sent.
+
+            `X-Nomad-Token` shows the accessor ID. The text `redacted` replaces:
+
+            * the secret of a token or a node in a URL, also if the URL has only eight or more of its digits;
+            * headers, parameters and JSON members whose names contain `token`, `secret`, `password`, `authorization`, `cookie`,
+              `credential` or `api-key`, except for `next_token` and `idempotency_token`;
+            * a `filter` that refers to such a member, and a body that is not JSON and contains such a word.
+            """,
     };
 
     public static readonly EndpointDoc Wait = new("Wait for requests")
@@ -87,6 +115,7 @@ internal static class RequestDocs
             ControlDocs.Unmet("The number of requests GET /v1/nodes is not known. The journal has dropped 3 requests."),
             ControlDocs.Rejected,
         ],
+        Details = Evidence,
     };
 
     public static readonly EndpointDoc Check = new("Check that requests were sent")
@@ -102,6 +131,7 @@ internal static class RequestDocs
             ControlDocs.Unmet("Expected 1 request(s) WRITE /v1/node/*/drain, but found 0. The journal contains 0 requests."),
             ControlDocs.Rejected,
         ],
+        Details = Evidence,
     };
 
     public static readonly EndpointDoc Interrupt = new("Close blocking queries and event streams")
@@ -109,11 +139,14 @@ internal static class RequestDocs
         Description = "Closes the connections of those that wait and match all filters, without a response, as a proxy or a restart does.",
         Parameters = Filters,
         Responses = [ControlDocs.Response("The number of closed connections.", """{"Interrupted": 2}"""), Wrong, Off, ControlDocs.Rejected],
+        Details = """
+            The call also finds requests that the journal has dropped. The HTTP clients of Go and .NET repeat such a read by themselves.
+            """,
     };
 
     public static readonly EndpointDoc Clear = new("Delete the recorded requests")
     {
-        Description = "Sequence continues from its last value.",
+        Description = "Sequence continues from its last value. Calls that wait for requests continue to wait.",
         Responses =
             [ControlDocs.Response("The empty journal.", """{"Requests": [], "Last": 17, "Dropped": 0}"""), Off, ControlDocs.Rejected],
     };

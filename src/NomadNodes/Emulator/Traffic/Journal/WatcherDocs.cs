@@ -37,5 +37,10 @@ internal static class WatcherDocs
                 new Example("""{"Errors": ["The server is stopping."]}""", typeof(ErrorsResponse))),
             ControlDocs.Rejected,
         ],
+        Details = """
+            * The call also works with the journal off.
+            * A watcher does not count while a condition keeps a change from it.
+            * A query with `index=0` does not block. Clients of an empty cluster must send at least 1, as Nomad's own do.
+            """,
     };
 }
