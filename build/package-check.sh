@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Uses NomadNodes from outside the repository. From packages: the command, a program that references the packages alone, the examples of docs/testing.md, and the tests of
+# Uses NomadNodes from outside the repository. From packages: the command, a program that references the packages alone, the examples of the manual, and the tests of
 # services that use other versions of the packages that the server's library references. From a clone: the server, and a test project.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -50,10 +50,10 @@ for service in "${!services[@]}"; do
     cp -r "$scratch/services/Test" "$scratch/services/$service.Test"
 done
 
-# What docs/testing.md tells its readers to do, and all of its examples.
+# A new test project with the manual's examples of the library.
 dotnet new xunit -o "$scratch/DrainTests" --no-restore --debug:ephemeral-hive >/dev/null
 sed -i 's|</Project>|<ItemGroup><PackageReference Include="NomadNodes.Testing" Version="*-*" /><PackageReference Include="Microsoft.Extensions.TimeProvider.Testing" Version="10.11.1" /></ItemGroup></Project>|' "$scratch/DrainTests/DrainTests.csproj"
-python3 build/package-check/examples.py docs/testing.md "$scratch/DrainTests"
+python3 build/package-check/examples.py "$scratch/DrainTests" docs/{testing,time,inject-faults,checks}.md
 
 # The same tests, for a project that references the clone.
 cp -r "$scratch/DrainTests" "$scratch/CloneTests"

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using System.Text.RegularExpressions;
 using NomadNodes.Filtering;
 using NomadNodes.Filtering.Description;
 using NomadNodes.Settings;
@@ -7,7 +8,7 @@ using NomadNodes.Settings;
 namespace NomadNodes.Testing.Tests;
 
 /// <summary>Runs the first C# example of README files and guides. Each must be in this file line by line.</summary>
-public sealed class ExampleTests
+public sealed partial class ExampleTests
 {
     [Theory]
     [InlineData("README.md")]
@@ -18,17 +19,10 @@ public sealed class ExampleTests
     [InlineData("src/NomadNodes.Testing/README.md")]
     public void Page_HasTheExampleOfThisFile(string page)
     {
-        var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(folder.FullName, "NomadNodes.sln")))
-        {
-            folder = folder.Parent!;
-        }
-
-        var source = File.ReadAllLines(
-            Path.Combine(folder.FullName, "tests", "NomadNodes.Testing.Tests", $"{nameof(ExampleTests)}.cs"))
+        var source = LinesOf($"tests/NomadNodes.Testing.Tests/{nameof(ExampleTests)}.cs")
             .Select(line => line.Trim())
             .ToHashSet();
-        var example = File.ReadAllLines(Path.Combine(folder.FullName, page))
+        var example = LinesOf(page)
             .SkipWhile(line => line != "```csharp")
             .Skip(1)
             .TakeWhile(line => line != "```")
@@ -122,6 +116,24 @@ public sealed class ExampleTests
     }
 
     [Fact]
+    public async Task FailureOfTheReadme_IsReal()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.SimulationSeed) = (ClockMode.Manual, 1));
+        var old = await nomad.Nodes.AddAsync(n => n.Named("old-1"));
+        await nomad.Jobs.RunAsync("web", count: 3);
+        await nomad.Nodes.AddAsync(n => n.Named("new-1").JoinsAfter(TimeSpan.FromSeconds(90)));
+
+        using var http = nomad.CreateClient();
+        await http.PutAsJsonAsync($"/v1/node/{old.ID}/drain", new { DrainSpec = new { Deadline = 3_600_000_000_000 } });
+        await nomad.Nodes.TerminateAsync(old.ID);
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(10));
+
+        var failure = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.History.ShouldHaveRunAtLeastAsync("web", 2));
+        var shown = string.Join(' ', LinesOf("README.md").SkipWhile(line => line != "```text").Skip(1).TakeWhile(line => line != "```"));
+        Assert.True(Incidental().Replace(failure.Message, "") == Incidental().Replace(shown, ""), failure.Message);
+    }
+
+    [Fact]
     public async Task ExampleOfNodePools_Runs()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
@@ -144,6 +156,21 @@ public sealed class ExampleTests
 
         Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
     }
+
+    private static string[] LinesOf(string file)
+    {
+        var folder = new DirectoryInfo(AppContext.BaseDirectory);
+        while (!File.Exists(Path.Combine(folder.FullName, "NomadNodes.sln")))
+        {
+            folder = folder.Parent!;
+        }
+
+        return File.ReadAllLines(Path.Combine(folder.FullName, file));
+    }
+
+    // Line breaks, indexes, times and IDs.
+    [GeneratedRegex(@"index \d+, [\d:.]+|(?<=/v1/node/)[^/]+|\s")]
+    private static partial Regex Incidental();
 
     private sealed record Machine(string Name, ulong Cores, Dictionary<string, string> Meta);
 }

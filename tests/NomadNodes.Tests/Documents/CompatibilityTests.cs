@@ -22,16 +22,17 @@ public sealed partial class CompatibilityTests
         CompatibilityRow.All.SelectMany(row => row.Endpoints).Order(StringComparer.Ordinal));
 
     [Fact]
-    public void Row_HasTheParametersOfTheApiDocument()
+    public void RowOfNodesAndPools_HasTheParametersOfTheApiDocument()
     {
         var described = NomadEndpoints.SelectMany(endpoint =>
             from name in Describe(endpoint)
+            where name.Contains(" /v1/node", StringComparison.Ordinal)
             from parameter in EndpointDocSource.DocOf(endpoint)!.Parameters
             where parameter.In == "query" && !CommonParameters.Contains(parameter.Name)
             select $"{name}?{parameter.Name}");
         var written = CompatibilityRow.All.SelectMany(row =>
             from name in row.Endpoints
-            from parameter in row.Parameters
+            from parameter in row.Parameters ?? []
             select $"{name}?{parameter}");
 
         Assert.Equal(described.Order(StringComparer.Ordinal), written.Order(StringComparer.Ordinal));

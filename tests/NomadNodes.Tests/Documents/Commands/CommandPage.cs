@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Commands;
 
 /// <summary>A page of the documentation: the server that it starts, the commands that a reader pastes, and their output.</summary>
-/// <param name="Name">As in <c>docs/watch-nodes.md</c>.</param>
+/// <param name="Name">As in <c>docs/find-nodes.md</c>.</param>
 /// <param name="ServerArguments">The settings behind its first <c>dotnet run</c>.</param>
 /// <param name="Blocks">Its blocks marked <c>bash</c>, in order.</param>
 internal sealed partial record CommandPage(string Name, string ServerArguments, IReadOnlyList<CommandBlock> Blocks)

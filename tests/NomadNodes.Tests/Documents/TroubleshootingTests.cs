@@ -1,0 +1,38 @@
+using System.Text.RegularExpressions;
+using NomadNodes.Emulator;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Documents;
+
+/// <summary>docs/troubleshooting.md has the warnings and the messages that the program has.</summary>
+public sealed partial class TroubleshootingTests
+{
+    private const string Page = "troubleshooting.md";
+
+    [Fact]
+    public void Page_HasAnEntry_ForEachKindOfWarning() => Assert.Equal(
+        WarningKind.All.Order(StringComparer.Ordinal),
+        ManualTable.RowsOf(Page, "| kind | the service | what to do |").Select(cells => cells[0].Trim('`')).Order(StringComparer.Ordinal));
+
+    [Theory]
+    [InlineData("| the message says | cause | what to do |")]
+    [InlineData("| reason | what to do |")]
+    [InlineData("| message | cause |")]
+    public void QuotedMessages_AreInTheSource(string table)
+    {
+        string[] projects = ["NomadNodes", "NomadNodes.Testing"];
+        var source = string.Concat(
+            projects.SelectMany(project => Directory.GetFiles(Repository.PathOf("src", project), "*.cs", SearchOption.AllDirectories))
+                .Select(File.ReadAllText));
+        var quoted = ManualTable.RowsOf(Page, table)
+            .SelectMany(cells => Code().Matches(cells[0]))
+            .SelectMany(code => code.Groups[1].Value.Split('…', StringSplitOptions.TrimEntries))
+            .ToList();
+
+        Assert.NotEmpty(quoted);
+        Assert.All(quoted, text => Assert.True(source.Contains(text, StringComparison.Ordinal), text));
+    }
+
+    [GeneratedRegex("`([^`]+)`")]
+    private static partial Regex Code();
+}
