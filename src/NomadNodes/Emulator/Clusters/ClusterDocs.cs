@@ -23,7 +23,18 @@ internal static class ClusterDocs
             new Example(
                 """{"Seed": "empty", "Simulation": "manual", "Edition": "community", "Acl": false, "UseJobTimes": false, "Realistic": false, "Port": 0, "Clock": {"Mode": "manual", "Now": "2026-01-01T00:00:00Z"}}""",
                 typeof(ClusterRequest)),
-            Required: false));
+            Required: false)) with
+    {
+        Details = """
+            * A name has up to 63 letters, digits and hyphens. The setting `Control:MaxClusters` limits the number of clusters.
+            * The body has the members of a reset, a `Port`, and a `Clock` whose `Now` is the start of a manual clock. A reset of the
+              cluster returns to these values.
+            * A `Port` that is in use returns 409. Without a `Port`, `Address` is `http://` and the `Host`.
+            * The header takes precedence over the host, and a request that names an unknown cluster gets 404. The host works with or
+              without a port. Every other host is the default cluster, also one of the `Control:Hosts`.
+            * In the log, the `debug` lines of a cluster begin with its name.
+            """,
+    };
 
     public static readonly EndpointDoc Remove = Named(
         "Remove a cluster",

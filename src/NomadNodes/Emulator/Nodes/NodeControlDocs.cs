@@ -18,13 +18,25 @@ internal static class NodeControlDocs
         "Whether it is silent, whether the server can reach it, and when it sent its last heartbeat. A machine that has not joined has "
             + "the Status booting, JoinsAt and its Node. ReadyAt is there until the boot ends.",
         null,
-        ControlDocs.Response("The client.", View));
+        ControlDocs.Response("The client.", View)) with
+    {
+        Details = """
+            The behaviour of an agent is not part of the stored state. The removal of the node clears it, and so does a purge, unless the
+            node joins again.
+            """,
+    };
 
     public static readonly EndpointDoc Status = ControlDocs.Node(
         "Report a node's status",
         "Index is 0 if the node had this status already.",
         new BodyDoc("initializing, ready, down or disconnected.", new Example("""{"Status": "ready"}""", typeof(StatusRequest))),
-        ControlDocs.Index("Done."));
+        ControlDocs.Index("Done.")) with
+    {
+        Details = """
+            Nomad's rules apply. `ready` after `disconnected` becomes `initializing`, and a change from `down` adds the event `Node
+            reregistered by heartbeat`. A node with live allocations stays `initializing` until its client has reported on one of them.
+            """,
+    };
 
     public static readonly EndpointDoc Events = ControlDocs.Node(
         "Report node events",
@@ -32,7 +44,12 @@ internal static class NodeControlDocs
         new BodyDoc(
             "A list of events.",
             new Example("""[{"Message": "disk full", "Subsystem": "Storage", "Details": {"volume": "data"}}]""", typeof(NodeEvent))),
-        ControlDocs.Index("Done."));
+        ControlDocs.Index("Done.")) with
+    {
+        Details = """
+            `Message` is required, and can be empty only beside `Details`. A node keeps its newest ten events.
+            """,
+    };
 
     public static readonly EndpointDoc Heartbeat = ControlDocs.Node(
         "Send a heartbeat",
@@ -44,13 +61,25 @@ internal static class NodeControlDocs
         "Expire a node's heartbeat",
         "The node goes down now, as if no heartbeat had arrived within its TTL.",
         new BodyDoc("An empty object or no body.", "{}", Required: false),
-        ControlDocs.Index("Done."));
+        ControlDocs.Index("Done.")) with
+    {
+        Details = """
+            The node gets the event `Node heartbeat missed` and, if it was in contact, `LastMissedHeartbeatIndex`. The call returns after
+            the scheduler has handled its allocations. For a node that is down, it writes nothing.
+            """,
+    };
 
     public static readonly EndpointDoc Silence = ControlDocs.Node(
         "Stop or resume a node's heartbeats",
         "A silent node goes down when its TTL is over.",
         new BodyDoc("Silent or not.", new Example("""{"Silent": true}""", typeof(SilenceRequest))),
-        ControlDocs.Response("The client.", View));
+        ControlDocs.Response("The client.", View)) with
+    {
+        Details = """
+            The TTL counts from the silence, or from the node's last status report or registration. `Reachable` does not change, and a test
+            can still report a status and events.
+            """,
+    };
 
     public static readonly EndpointDoc Reachable = ControlDocs.Node(
         "Make a node's client reachable or unreachable",
@@ -62,7 +91,12 @@ internal static class NodeControlDocs
         "Set the usage of a node's machine",
         "GET /v1/client/stats and the metrics report it. A member that is left out is simulated.",
         new BodyDoc("Shares from 0 to 1.", new Example("""{"Cpu": 0.9, "Memory": 0.5, "Disk": 0.25}""", typeof(UsageRequest))),
-        ControlDocs.Response("The usage.", new Example("""{"Cpu": 0.9, "Memory": 0.5, "Disk": 0.25}""", typeof(HostUsage))));
+        ControlDocs.Response("The usage.", new Example("""{"Cpu": 0.9, "Memory": 0.5, "Disk": 0.25}""", typeof(HostUsage)))) with
+    {
+        Details = """
+            `{}` undoes the call. The scheduler ignores the usage.
+            """,
+    };
 
     public static readonly EndpointDoc Terminate = ControlDocs.Node(
         "End a node's machine",
@@ -96,5 +130,24 @@ internal static class NodeControlDocs
             ControlDocs.Invalid("Nodes[0].Status: 'up' is not one of initializing, ready, down, disconnected."),
             ControlDocs.Rejected,
         ],
+        Details = """
+            * The body can be the output of the API or of the `nomad` command. Without `Fill`, other missing members stay missing, and
+              `Status` is `initializing`.
+            * Each node gets its own index: first the nodes with a `CreateIndex`, in that order, then the others in the order of the list.
+            * What `Fill` adds depends only on the node's ID. Numbered IDs get different loopback addresses; among thousands of random ones,
+              two can get the same.
+            * A known node keeps its status, eligibility, drain, events, `CreateIndex` and the metadata that was set at run time, as in
+              Nomad. Its `SecretID` cannot change.
+            * The call rejects an ID that is a duplicate or not a UUID, an unknown `Status` or `SchedulingEligibility`, a pool name that is
+              `all` or not valid, and null in a list or map of objects.
+
+            `JoinAfter` and `ReadyAfter` are at most 8760h. Each node can have its own.
+
+            * With them, a node that has already joined gets 409, and a `Status` other than `ready` gets 400.
+            * Before a node has joined, another registration replaces it and its times. Without times, it joins at once. `status`,
+              `heartbeat` and `expire` return 409 until then. Afterwards, their status takes the place of `ready`.
+            * A boot is not part of the stored state. After an import, or a new start of the process, an `initializing` node keeps this
+              status.
+            """,
     };
 }

@@ -17,5 +17,10 @@ internal static class ResetDocs
             new Example("""{"Seed": "demo", "Acl": false}""", typeof(ModeRequest)),
             Required: false),
         Responses = [ControlDocs.Index("Done."), ControlDocs.Invalid("Seed: 'x' is not one of demo, empty."), ControlDocs.Rejected],
+        Details = """
+            * `Seed` is `demo`, `empty`, the name of a file in `Seeds:Directory` without its extension, or the value of the setting `Seed`.
+              No other path is accepted.
+            * A seed file is read again. If it has errors, the call reports all of them, and the state stays.
+            """,
     };
 }
