@@ -15,38 +15,40 @@ internal sealed class SeedSchemaMaker
 {
     public const string Command = "dotnet run --project tools/NomadNodes.SeedSchema -- src/NomadNodes/Seeds/seed.schema.json";
 
+    private const string OnlyExported = " Only an exported state can have this member.";
+
+    private const string OnlySeed = " Only a seed can have this member.";
+
     private static readonly Dictionary<string, string> Members = new()
     {
-        ["Index"] = "Only in an exported state: the index of its last write. With it, the document is whole and put in place as it is; "
-            + "without it, it is a seed.",
-        ["Identity"] = "Only with an Index: what the cluster calls itself.",
-        ["TableIndexes"] = "Only with an Index: the last index that moved each table.",
-        ["NodePools"] = "Node pools. The built-in ones can be left out.",
-        ["Nodes"] = "Nodes, as their agents register them. ID, SecretID, Name and Datacenter are made up where they are left out; "
-            + "Status is initializing.",
-        ["Fill"] = "Only in a seed: true gives Nodes the drivers, resources and attributes of a plausible machine where they are left out, "
-            + "so that jobs can run.",
-        ["Fleet"] = "Only in a seed: Count numbered nodes that are ready and can run jobs, in the NodePool and like the "
-            + "Template if these are given.",
-        ["Jobs"] = "Jobs, as PUT /v1/jobs takes them. One that has Allocs is there as if it had been scheduled long ago; "
-            + "any other is evaluated and placed.",
-        ["JobSummaries"] = "Only with an Index.",
-        ["JobHistories"] = "Only with an Index.",
-        ["JobSubmissions"] = "Only with an Index.",
-        ["ScalingPolicies"] = "Only with an Index.",
-        ["ScalingEvents"] = "Only with an Index.",
-        ["Services"] = "Only with an Index.",
-        ["Allocs"] =
-            "Allocations that are there from the start: NodeID and JobID, and what else is to be other than made up, such as ClientStatus.",
-        ["Evals"] = "Only with an Index.",
-        ["Deployments"] = "Only with an Index.",
-        ["Namespaces"] = "Namespaces besides default.",
-        ["SchedulerConfiguration"] = "Only with an Index.",
-        ["AutopilotConfiguration"] = "Only with an Index.",
-        ["Variables"] = "Variables with their Path, their Items and, outside default, their Namespace.",
-        ["ACL"] = "Policies, roles, tokens, auth methods and binding rules. "
-            + "In a seed AccessorID, SecretID and the IDs of roles and binding rules are made up where they are left out; "
-            + "a role or token names others by their names. It does not switch ACLs on.",
+        ["Index"] = "The index of the last write. Leave it out of a seed. A document with an Index is an exported state: "
+            + "it must be complete, and the server loads it unchanged.",
+        ["Identity"] = "The IDs of the server and of its signing key." + OnlyExported,
+        ["TableIndexes"] = "The index of the last change to each table." + OnlyExported,
+        ["NodePools"] = "The node pools. A seed can leave out the built-in pools, default and all.",
+        ["Nodes"] = "The nodes, as their agents register them. In a seed, the server generates a missing ID, SecretID, Name or Datacenter. "
+            + "The default Status is initializing.",
+        ["Fill"] = "If true, the server adds missing drivers, resources and attributes to the Nodes, so that jobs can run on them."
+            + OnlySeed,
+        ["Fleet"] = "Adds Count numbered nodes that are ready and can run jobs. NodePool sets their pool, and Template sets their other "
+            + "members. Both are optional." + OnlySeed,
+        ["Jobs"] = "The jobs, in the format of PUT /v1/jobs. The scheduler places the jobs of a seed, unless they already have Allocs.",
+        ["JobSummaries"] = "The numbers of allocations of each job, by status." + OnlyExported,
+        ["JobHistories"] = "The earlier versions of the jobs." + OnlyExported,
+        ["JobSubmissions"] = "The source texts of the jobs." + OnlyExported,
+        ["ScalingPolicies"] = "The scaling policies of the jobs." + OnlyExported,
+        ["ScalingEvents"] = "The scaling events of the jobs." + OnlyExported,
+        ["Services"] = "The services that allocations have registered." + OnlyExported,
+        ["Allocs"] = "The allocations that exist from the start. In a seed, each needs a NodeID and a JobID. "
+            + "Other members, such as ClientStatus, are optional.",
+        ["Evals"] = "The evaluations." + OnlyExported,
+        ["Deployments"] = "The deployments." + OnlyExported,
+        ["Namespaces"] = "The namespaces. A seed can leave out the built-in namespace, default.",
+        ["SchedulerConfiguration"] = "The configuration of the scheduler." + OnlyExported,
+        ["AutopilotConfiguration"] = "The configuration of Autopilot." + OnlyExported,
+        ["Variables"] = "The variables. In a seed, each has a Path, Items and an optional Namespace.",
+        ["ACL"] = "The policies, roles, tokens, auth methods and binding rules. In a seed, the server generates missing IDs and secrets, "
+            + "and tokens and roles refer to other objects by name. This member does not enable ACLs; the setting Acl:Enabled does.",
     };
 
     private static readonly Dictionary<(Type, string), string[]> Choices = new()
@@ -71,7 +73,7 @@ internal sealed class SeedSchemaMaker
     {
         var properties = new JsonObject
         {
-            ["$schema"] = new JsonObject { ["type"] = "string", ["description"] = "Where an editor finds this schema." },
+            ["$schema"] = Described(new() { ["type"] = "string" }, "The address of this schema, for editors. The server ignores it."),
         };
         foreach (var member in PropertiesOf(typeof(StateDocument)))
         {
@@ -82,9 +84,9 @@ internal sealed class SeedSchemaMaker
         {
             ["$schema"] = "https://json-schema.org/draft/2020-12/schema",
             ["$comment"] = $"This file is generated. Do not edit it; run: {Command}",
-            ["title"] = "A seed of NomadNodes, or a state that it exported",
-            ["description"] = "What a server, a reset or a cluster starts with. Names are Nomad's; the server reads them in any case, "
-                + "and passes over members of nodes, pools and the like that it does not know.",
+            ["title"] = "A seed or an exported state of NomadNodes",
+            ["description"] = "The initial state of a cluster. The members have Nomad's names, in upper or lower case. "
+                + "The server ignores unknown members inside objects such as nodes and node pools.",
             ["type"] = "object",
             ["properties"] = properties,
             ["additionalProperties"] = false,
@@ -106,7 +108,7 @@ internal sealed class SeedSchemaMaker
     }
 
     private JsonObject Stored(JsonPropertyInfo member) => SavedValues.IsDuration(member)
-        ? Described(new() { ["type"] = new JsonArray("integer", "string", "null") }, "Nanoseconds, or a duration such as 1h30m.")
+        ? Described(new() { ["type"] = new JsonArray("integer", "string", "null") }, "A number of nanoseconds, or a text such as 1h30m.")
         : Stored(member.PropertyType);
 
     /// <summary>A type as the document's own reader sees it.</summary>
@@ -174,8 +176,8 @@ internal sealed class SeedSchemaMaker
             or TypeCode.UInt64 =>
             TypeOf("integer"),
         TypeCode.Single or TypeCode.Double => TypeOf("number"),
-        _ when type == typeof(byte[]) => Described(TypeOf("string"), "Bytes in base64."),
-        _ when type == typeof(Timestamp) => Described(TypeOf("string"), "A time as in RFC 3339."),
+        _ when type == typeof(byte[]) => Described(TypeOf("string"), "Bytes, encoded as Base64."),
+        _ when type == typeof(Timestamp) => Described(TypeOf("string"), "A time in the format of RFC 3339, such as 2026-01-01T00:00:00Z."),
         _ when type == typeof(AnyValue) || type == typeof(object) => [],
         _ => null,
     };
