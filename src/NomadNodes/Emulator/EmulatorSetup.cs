@@ -28,6 +28,7 @@ internal static class EmulatorSetup
         .AddScoped<BodyWarnings>()
         .AddScoped<DrainWarnings>()
         .AddScoped<StartPage>()
+        .AddScoped<UiHint>()
         .AddScoped<TrafficMiddleware>()
         .AddScoped<ControlGuard>();
 }

@@ -41,6 +41,7 @@ internal static class NomadPipeline
         app.UseMiddleware<RequestLog>();
         // Before the journal: a person who opens the address is not a client of the cluster.
         app.UseWhen(StartPage.IsBrowserAtRoot, static root => root.UseMiddleware<StartPage>());
+        app.UseWhen(UiHint.IsBrowserAtUi, static ui => ui.UseMiddleware<UiHint>());
         // Before all code that responds to clients, so that the journal contains what they receive.
         app.UseMiddleware<TrafficMiddleware>();
         app.UseMiddleware<ExceptionHandling>();

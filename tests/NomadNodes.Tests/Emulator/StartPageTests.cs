@@ -5,7 +5,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
-/// <summary>The page at the server's address, for browsers alone.</summary>
+/// <summary>The pages at the server's address and at /ui/, for browsers alone.</summary>
 public sealed partial class StartPageTests : IAsyncLifetime
 {
     private const string Browser = "Accept: text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8";
@@ -97,6 +97,30 @@ public sealed partial class StartPageTests : IAsyncLifetime
 
         Assert.Equal(200, head.Status);
         Assert.Equal(RawHttp.Exchange(server.Address.Port, "GET /", Browser).Header("Content-Length"), head.Header("Content-Length"));
+    }
+
+    [Theory]
+    [InlineData("/ui/")]
+    [InlineData("/ui/clients/f7476465-4d6e-c0de-26d0-e383c49be941")]
+    public void Browser_AtNomadsUi_GetsALinkToTheDashboard(string path)
+    {
+        var page = RawHttp.Exchange(_server.Address.Port, $"GET {path}", Browser);
+
+        Assert.Equal((200, "/_emulator/ui/"), (page.Status, Links().Match(page.Text).Groups[1].Value));
+    }
+
+    [Theory]
+    [InlineData(ControlAccess.Loopback, "GET /ui/")]
+    [InlineData(ControlAccess.Loopback, "GET /ui/", "Accept: */*")]
+    [InlineData(ControlAccess.Loopback, "POST /ui/", Browser)]
+    [InlineData(ControlAccess.Off, "GET /ui/", Browser)]
+    public async Task OtherRequest_AtNomadsUi_GetsThePageOfARealServer(ControlAccess access, string line, params string[] headers)
+    {
+        await using var server = await TestServer.StartAsync(settings => settings with { Control = new() { Access = access } });
+
+        var page = RawHttp.Exchange(server.Address.Port, line, headers);
+
+        Assert.Equal(("<html><p>Nomad UI is disabled</p></html>", "Accept-Encoding"), (page.Text, page.Header("Vary")));
     }
 
     private static Task<TestServer> StartWithoutSendOkAsync() =>

@@ -14,16 +14,16 @@ internal sealed class StartPage(ServerSettings settings, CurrentMode mode) : IMi
 {
     private const string Html = "text/html";
 
-    public static bool IsBrowserAtRoot(HttpContext context) =>
-        context.Request is { Path.Value: "/" } request
-        && (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
-        && AcceptsHtml(request);
+    public static bool IsBrowserAtRoot(HttpContext context) => context.Request is { Path.Value: "/" } request && IsPageRequest(request);
+
+    public static bool IsPageRequest(HttpRequest request) =>
+        (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method)) && AcceptsHtml(request);
 
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         if (settings.Control.Access is ControlAccess.Off)
         {
-            return WriteAsync(context.Response, Encoding.UTF8.GetBytes(Text()));
+            return WriteAsync(context.Response, Text());
         }
 
         context.Response.Headers.Vary = "Accept";
@@ -37,8 +37,9 @@ internal sealed class StartPage(ServerSettings settings, CurrentMode mode) : IMi
         && Html.Equals(type.MediaType, StringComparison.OrdinalIgnoreCase)
         && type.Quality is not 0);
 
-    private static async Task WriteAsync(HttpResponse response, byte[] page)
+    public static async Task WriteAsync(HttpResponse response, string html)
     {
+        var page = Encoding.UTF8.GetBytes(html);
         response.Headers.Vary = "Accept";
         response.ContentType = Html + "; charset=utf-8";
         response.ContentLength = page.Length;
