@@ -16,7 +16,7 @@ env:
 
 jobs:
   linux:
-    # This image has the other programs that .ci/run needs: Chromium, conda, curl, jq, OpenSSL and Python.
+    # This image has the other programs that .ci/run needs: Chromium, conda, curl, Go, jq, OpenSSL and Python.
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:

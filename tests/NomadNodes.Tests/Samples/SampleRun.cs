@@ -9,8 +9,12 @@ internal static class SampleRun
     /// <param name="folder">Where it runs.</param>
     /// <param name="environment">The variables that the user sets. Requests to this machine never use a proxy.</param>
     /// <param name="command">The program, looked for on PATH, and its arguments.</param>
+    internal static Task<(int Code, string Output)> RunAsync(
+        string folder, IEnumerable<KeyValuePair<string, string>> environment, params string[] command) =>
+        RunAsync(Timeouts.Long, folder, environment, command);
+
     internal static async Task<(int Code, string Output)> RunAsync(
-        string folder, IEnumerable<KeyValuePair<string, string>> environment, params string[] command)
+        TimeSpan limit, string folder, IEnumerable<KeyValuePair<string, string>> environment, params string[] command)
     {
         // A shell makes one stream, in the order in which things were said. Without one, the errors come last.
         string[] line = OperatingSystem.IsWindows() ? command : ["sh", "-c", "exec \"$@\" 2>&1", "sh", .. command];
@@ -27,7 +31,7 @@ internal static class SampleRun
 
         start.Environment["NO_PROXY"] = start.Environment["no_proxy"] = "127.0.0.1";
         using var process = Process.Start(start)!;
-        using var timeout = new CancellationTokenSource(Timeouts.Long);
+        using var timeout = new CancellationTokenSource(limit);
         var streams = await Task.WhenAll(
             process.StandardOutput.ReadToEndAsync(timeout.Token), process.StandardError.ReadToEndAsync(timeout.Token));
         await process.WaitForExitAsync(timeout.Token);

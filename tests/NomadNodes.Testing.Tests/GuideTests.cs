@@ -1,0 +1,63 @@
+using System.Reflection;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using NomadNodes.Tests.Documents.Guides;
+
+namespace NomadNodes.Testing.Tests;
+
+/// <summary>Compiles the files of the .NET guides at each "dotnet test", and runs their test.</summary>
+public sealed class GuideTests
+{
+    // As in a project of "dotnet new xunit".
+    private const string ImplicitUsings = """
+        global using System;
+        global using System.Collections.Generic;
+        global using System.IO;
+        global using System.Linq;
+        global using System.Net.Http;
+        global using System.Threading;
+        global using System.Threading.Tasks;
+        global using Xunit;
+        """;
+
+    private static readonly MetadataReference[] References =
+    [
+        .. ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator)
+            .Select(path => MetadataReference.CreateFromFile(path)),
+    ];
+
+    [Theory]
+    [InlineData("first-test.md")]
+    [InlineData("test-an-autoscaler.md")]
+    public async Task Test_FailsAsThePageShows_AndThenPasses(string page)
+    {
+        var runs = Guide.RunsOf(page);
+
+        Assert.True(runs is [{ Failure: not null }, .., { Failure: null }]);
+        foreach (var run in runs)
+        {
+            var test = Compile(run.Files).GetExportedTypes()
+                .SelectMany(type => type.GetMethods())
+                .Single(method => method.IsDefined(typeof(FactAttribute)));
+
+            var error = await Record.ExceptionAsync(() => (Task)test.Invoke(Activator.CreateInstance(test.DeclaringType!), null)!);
+
+            run.ShouldHaveEnded(error is null, error?.Message ?? "");
+        }
+    }
+
+    private static Assembly Compile(IReadOnlyDictionary<string, string> files)
+    {
+        var compilation = CSharpCompilation.Create(
+            $"Guide{Guid.NewGuid():N}",
+            [CSharpSyntaxTree.ParseText(ImplicitUsings), .. files.Select(file => CSharpSyntaxTree.ParseText(file.Value, path: file.Key))],
+            References,
+            new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable));
+        using var image = new MemoryStream();
+
+        // CS1701: a package was built for an earlier .NET. The SDK suppresses it, too.
+        var diagnostics = compilation.Emit(image).Diagnostics;
+        Assert.DoesNotContain(diagnostics, one => one is { Severity: >= DiagnosticSeverity.Warning, Id: not "CS1701" });
+        return Assembly.Load(image.ToArray());
+    }
+}

@@ -1,0 +1,65 @@
+using System.Text.RegularExpressions;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Documents.Guides;
+
+/// <summary>
+/// Reads a guide as its reader follows it. A block after the words "`FILE`:" is that file, or a change to it if it is marked <c>diff</c>.
+/// A block marked <c>text</c> is the failure of the command before it.
+/// </summary>
+internal static partial class Guide
+{
+    /// <summary>Gets the blocks marked <c>bash</c> that follow the first file. Those before it install NomadNodes.</summary>
+    public static List<GuideRun> RunsOf(string page)
+    {
+        Dictionary<string, string> files = [];
+        List<GuideRun> runs = [];
+        foreach (Match block in Block().Matches(File.ReadAllText(Repository.PathOf("docs", page)).ReplaceLineEndings("\n")))
+        {
+            var (file, content) = (block.Groups["file"].Value, block.Groups["content"].Value);
+            switch (block.Groups["language"].Value)
+            {
+                case "bash" when files.Count > 0:
+                    runs.Add(new GuideRun(content.Trim(), new Dictionary<string, string>(files)));
+                    break;
+                case "bash":
+                    break;
+                case "text":
+                    runs[^1] = runs[^1] with { Failure = content };
+                    break;
+                case "diff":
+                    Assert.Contains(LinesOf(content, '-'), files[file], StringComparison.Ordinal);
+                    files[file] = files[file].Replace(LinesOf(content, '-'), LinesOf(content, '+'), StringComparison.Ordinal);
+                    break;
+                default:
+                    Assert.True(file.Length > 0, $"{page} names no file for this code:\n{content}");
+                    files[file] = content;
+                    break;
+            }
+        }
+
+        return runs;
+    }
+
+    private static string LinesOf(string diff, char marker) =>
+        string.Join('\n', diff.Split('\n').Where(line => line.StartsWith(marker)).Select(line => line[1..]));
+
+    [GeneratedRegex(@"(?ms)(`(?<file>[\w.]+)`:\n\n)?^```(?<language>[a-z]+)\n(?<content>.*?)^```$")]
+    private static partial Regex Block();
+}
+
+/// <summary>A command of a guide that runs tests, and the reader's files at that point.</summary>
+/// <param name="Failure">A part of the output, in which <c>…</c> matches any text, or null if the tests pass.</param>
+internal sealed record GuideRun(string Command, IReadOnlyDictionary<string, string> Files, string? Failure = null)
+{
+    /// <summary>Asserts that the run has ended as the guide says. White space is ignored.</summary>
+    public void ShouldHaveEnded(bool passed, string output)
+    {
+        static string Simplify(string text) => string.Concat(text.Where(character => !char.IsWhiteSpace(character)));
+
+        var pattern = string.Join(".*", Simplify(Failure ?? "").Split('…').Select(Regex.Escape));
+        Assert.True(
+            passed == (Failure is null) && Regex.IsMatch(Simplify(output), pattern),
+            $"{Command} {(passed ? "passed" : "failed")} with\n{output}\nThe guide expects\n{Failure ?? "that it passes."}");
+    }
+}
