@@ -162,6 +162,35 @@ test("the manual has tables, pictures, and links to pages and headings", async (
   assert.ok(y > 48 && y < 200, `The heading is at ${y}.`);
 });
 
+test("a button of the manual copies its code, or selects it without a clipboard", async () => {
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  const block = language => page.locator(`.code:has(.language-${language})`).first();
+  async function copy(language, result = "Copied") {
+    await block(language).getByRole("button", { name: "Copy" }).click();
+    await block(language).getByRole("button", { name: result }).waitFor();
+    return page.evaluate(() => globalThis.getSelection().toString() || navigator.clipboard.readText());
+  }
+
+  const response = await page.goto(`${server.address}/_emulator/manual/docs/first-test.md`);
+  assert.match(response.headers()["content-security-policy"], /^default-src 'self'/);
+  assert.equal(await copy("csharp"), (await block("csharp").locator("code").textContent()).trimEnd());
+  assert.match(await copy("diff"), /^ +while [^\n]*DrainStrategy[^\n]*$/);
+
+  await page.goto(`${server.address}/_emulator/manual/CONTRIBUTING.md`);
+  assert.match(await copy("console"), /^\w/);
+  await page.evaluate(() => Object.defineProperty(navigator, "clipboard", { value: undefined }));
+  assert.match(await copy("console", "Selected"), /^\$ \w/);
+});
+
+test("the navigation of the manual has groups, and shows the current page", async () => {
+  await page.setViewportSize({ width: 1400, height: 500 });
+  await page.goto(`${server.address}/_emulator/manual/CONTRIBUTING.md`);
+  const pages = page.getByRole("navigation", { name: "Pages" });
+  assert.ok(await pages.getByRole("heading").count() > 3);
+  const { y } = await pages.locator("[aria-current]").boundingBox();
+  assert.ok(y > 48 && y < 480, `The link is at ${y}.`);
+});
+
 test("the manual follows the colour scheme, and fits a phone", async () => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${server.address}/_emulator/manual/`);

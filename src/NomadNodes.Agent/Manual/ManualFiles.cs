@@ -23,7 +23,11 @@ internal static class ManualFiles
         DocumentationControl.Names().Any(name => PathOf(name) == path)
         || typeof(ManualFiles).Assembly.GetManifestResourceInfo(Prefix + path) is not null;
 
-    /// <summary>Returns the response for a picture or the style sheet, or null if there is no such file.</summary>
+    /// <summary>Returns the path and the fragment that replace the path of a moved page, or null.</summary>
+    public static string? FindMoved(string path) =>
+        path.Split('/') is ["docs", var name] && MovedPages.Find(name) is { } moved ? PathOf(moved.Name) + moved.Fragment : null;
+
+    /// <summary>Returns the response for a picture, the style sheet or the script, or null if there is no such file.</summary>
     public static IResult? FindAsset(string path) =>
         new FileExtensionContentTypeProvider().TryGetContentType(path, out var type)
         && typeof(ManualFiles).Assembly.GetManifestResourceStream(Prefix + path) is { } content

@@ -4,7 +4,7 @@ using static System.Net.WebUtility;
 
 namespace NomadNodes.Cli.Manual;
 
-/// <summary>Creates the HTML documents of the manual: a header, the list of pages, and the content.</summary>
+/// <summary>Creates the HTML documents of the manual: a header, the content, and the groups of pages.</summary>
 internal static class ManualLayout
 {
     public static string Of(ManualPage page) => Document(page.Title, page.Html, page);
@@ -30,6 +30,7 @@ internal static class ManualLayout
         <title>{HtmlEncode(title)} · NomadNodes manual</title>
         <link rel="icon" href="{DashboardControl.Address}icon.svg">
         <link rel="stylesheet" href="{ManualSetup.Address}manual.css">
+        <script type="module" src="{ManualSetup.Address}manual.js"></script>
         </head>
         <body>
         <header>
@@ -40,21 +41,26 @@ internal static class ManualLayout
         <main>
         {content}
         </main>
-        <nav aria-label="Pages"><ul>{string.Concat(ManualContents.Pages.Select(page => Item(page, current)))}</ul></nav>
+        <nav aria-label="Pages">
+        <ul>{Item(ManualContents.Overview, current)}</ul>
+        {string.Join('\n', ManualContents.Groups.Select(group => Group(group, current)))}
+        </nav>
         </body>
         </html>
 
         """;
 
-    private static string Item(ManualPage page, ManualPage? current)
+    private static string Group(ManualContents.Group group, ManualPage? current) =>
+        $"<h2>{HtmlEncode(group.Name)}</h2><ul>{string.Concat(group.Entries.Select(entry => Item(entry, current)))}</ul>";
+
+    private static string Item(ManualContents.Entry entry, ManualPage? current)
     {
+        var (label, page) = entry;
         var sections = page.Sections.Select(section => $"""<li><a href="#{section.Anchor}">{HtmlEncode(section.Title)}</a></li>""");
         return page == current
-            ? $"""<li><a href="{page.Address}" aria-current="page">{TitleOf(page)}</a><ul>{string.Concat(sections)}</ul></li>"""
-            : $"<li>{Link(page)}</li>";
+            ? $"""<li><a href="{page.Address}" aria-current="page">{HtmlEncode(label)}</a><ul>{string.Concat(sections)}</ul></li>"""
+            : $"<li>{Link(entry)}</li>";
     }
 
-    private static string Link(ManualPage page) => $"""<a href="{page.Address}">{TitleOf(page)}</a>""";
-
-    private static string TitleOf(ManualPage page) => page.Path == ManualFiles.Readme ? "Overview" : HtmlEncode(page.Title);
+    private static string Link(ManualContents.Entry entry) => $"""<a href="{entry.Page.Address}">{HtmlEncode(entry.Label)}</a>""";
 }

@@ -29,13 +29,20 @@ internal static class ManualSetup
     });
 
     // A RequestDelegate needs no compiling at the start, and Markdig is loaded by the first request.
-    public static void MapManual(this IEndpointRouteBuilder app) => app
-        .MapGet(Address + "{**path}", context => Find(context.GetRouteValue("path") as string ?? "").ExecuteAsync(context))
-        .WithMetadata(new ControlEndpoint(), new DashboardEndpoint());
+    public static void MapManual(this IEndpointRouteBuilder app) =>
+        app.MapGet(Address + "{**path}", SendAsync).WithMetadata(new ControlEndpoint(), new DashboardEndpoint());
+
+    private static Task SendAsync(HttpContext context)
+    {
+        // The pages have the origin of the control API, so they run only their own script. Markdig aligns table cells with inline styles.
+        context.Response.Headers.ContentSecurityPolicy = "default-src 'self'; style-src 'self' 'unsafe-inline'";
+        return Find(context.GetRouteValue("path") as string ?? "").ExecuteAsync(context);
+    }
 
     private static IResult Find(string path) =>
         path.Length == 0 ? Html(ManualLayout.Start())
         : ManualPage.All.FirstOrDefault(page => page.Path == path) is { } page ? Html(ManualLayout.Of(page))
+        : ManualFiles.FindMoved(path) is { } moved ? TypedResults.Redirect(Address + moved)
         : ManualFiles.FindAsset(path) ?? Html(ManualLayout.NotFound(path), StatusCodes.Status404NotFound);
 
     private static ContentHttpResult Html(string page, int status = StatusCodes.Status200OK) =>

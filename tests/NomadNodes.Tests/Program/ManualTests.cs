@@ -9,6 +9,15 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
 {
     private const string Start = "/_emulator/manual/";
 
+    // The pages of docs/ that a version has served. A name is never removed here: MovedPages keeps its address working.
+    private static readonly string[] Published =
+    [
+        "acls", "architecture", "aspire", "back-up-data", "ci", "clients", "commands", "compatibility", "container", "control-api",
+        "dashboard", "drain-a-node", "filter-language", "find-nodes", "inject-faults", "install", "internals", "logs-and-metrics",
+        "manual-clock", "node-pools", "nomad-agent", "nomad-command", "parallel-suites", "performance", "releasing", "seed-a-cluster",
+        "settings", "testing", "versions", "warnings", "watch-nodes",
+    ];
+
     private readonly HttpClient _client = program.CreateDefaultClient();
 
     [Fact]
@@ -17,6 +26,51 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
         var content = (await _client.GetStringAsync(Start)).Split("<main>")[1].Split("</main>")[0];
 
         Assert.Superset(Pages().ToHashSet(), Links().Matches(content).Select(link => link.Groups[1].Value).ToHashSet());
+    }
+
+    [Fact]
+    public async Task Navigation_HasTheGroupsOfTheReadme_AndEveryPageOnce()
+    {
+        var navigation = (await _client.GetStringAsync(Start)).Split("<nav")[1];
+
+        var rows = File.ReadLines(Repository.PathOf("README.md"))
+            .Select(line => line.Split('|', StringSplitOptions.TrimEntries))
+            .Where(cells => cells is ["", _, var pages, ..] && pages.Contains("](docs/", StringComparison.Ordinal))
+            .ToList();
+        var groups = navigation.Split("<h2>")[1..].Select(group => group.Split("</h2>")).Where(group => group[0] != "More").ToList();
+        Assert.True(groups.Count > 3);
+        foreach (var group in groups)
+        {
+            var row = Assert.Single(rows, row => row[1] == WebUtility.HtmlDecode(group[0]));
+            Assert.Equal(
+                MarkdownLinks().Matches(string.Concat(row)).Select(link => Start + link.Groups[1].Value),
+                Links().Matches(group[1]).Select(link => link.Groups[1].Value));
+        }
+
+        Assert.Equal(Pages().Order(), Links().Matches(navigation).Select(link => link.Groups[1].Value).Order());
+    }
+
+    [Fact]
+    public async Task PublishedAddresses_LeadToAPage()
+    {
+        await using var library = await TestServer.StartAsync();
+        using var markdown = new HttpClient { BaseAddress = library.Address };
+        foreach (var name in Published.Select(name => name + ".md"))
+        {
+            var address = $"{Start}docs/{name}";
+            using var response = await BrowseAsync(_client, address);
+            var target = (response.Headers.Location?.OriginalString ?? address).Split('#');
+
+            Assert.Contains(target[0], Pages());
+            if (target is [var page, var anchor])
+            {
+                Assert.Contains($"id=\"{anchor}\"", await _client.GetStringAsync(page), StringComparison.Ordinal);
+            }
+
+            Assert.Equal(
+                await File.ReadAllTextAsync(Repository.PathOf(target[0][Start.Length..])),
+                await markdown.GetStringAsync($"/_emulator/docs/{name}"));
+        }
     }
 
     [Fact]
@@ -115,8 +169,11 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
         return await client.SendAsync(request);
     }
 
-    [GeneratedRegex("<(?:a|img|link) [^>]*?(?:href|src)=\"([^\"]*)\"")]
+    [GeneratedRegex("<(?:a|img|link|script) [^>]*?(?:href|src)=\"([^\"]*)\"")]
     private static partial Regex Links();
+
+    [GeneratedRegex(@"\]\(((?:docs/)?[\w-]+\.md)\)")]
+    private static partial Regex MarkdownLinks();
 
     [GeneratedRegex("<code class=\"file\"[^>]*>([^<]*)")]
     private static partial Regex Files();

@@ -32,9 +32,15 @@ internal static class DocumentationControl
             "text/html; charset=utf-8");
     }
 
-    private static Results<FileStreamHttpResult, ControlError> Show(string name) => Names() is var names && names.Contains(name)
-        ? TypedResults.Stream(EmbeddedFiles.Open(Prefix + name), "text/plain; charset=utf-8")
-        : new ControlError([Suggestion.NotFound("page", name, names)], StatusCodes.Status404NotFound);
+    // A moved page has no redirect here, because curl would not follow it.
+    private static Results<FileStreamHttpResult, ControlError> Show(string name)
+    {
+        var names = Names();
+        var page = names.Contains(name) ? name : MovedPages.Find(name)?.Name;
+        return page is null
+            ? new ControlError([Suggestion.NotFound("page", name, names)], StatusCodes.Status404NotFound)
+            : TypedResults.Stream(EmbeddedFiles.Open(Prefix + page), "text/plain; charset=utf-8");
+    }
 
     public static List<string> Names() =>
     [
