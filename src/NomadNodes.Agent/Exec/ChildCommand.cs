@@ -67,9 +67,11 @@ internal sealed class ChildCommand : IDisposable
         }
         catch (Win32Exception error)
         {
+            var advice = OperatingSystem.IsWindows()
+                ? "Write the interpreter before a script, as in python test.py."
+                : "A script must be executable, and its first line must name an interpreter that exists, as in #!/bin/sh.";
             await _errors.WriteEscapedLineAsync(
-                $"The command '{_words[0]}' cannot run: {Marshal.GetPInvokeErrorMessage(error.NativeErrorCode).TrimEnd('.')}. "
-                + "A script must be executable, and its first line must name an interpreter that exists, as in #!/bin/sh.");
+                $"The command '{_words[0]}' cannot run: {Marshal.GetPInvokeErrorMessage(error.NativeErrorCode).TrimEnd('.')}. {advice}");
             return CannotRun;
         }
     }

@@ -11,9 +11,11 @@ internal static class ProgramPath
     /// <summary>Returns the full path, or null if there is no such file.</summary>
     public static string? Find(string name)
     {
+        // An empty entry means the working directory on Unix. On Windows, where PATH often ends with a semicolon, it means nothing.
+        var entries = OperatingSystem.IsWindows() ? StringSplitOptions.RemoveEmptyEntries : StringSplitOptions.None;
         var folders = Path.GetFileName(name) != name
             ? [""]
-            : (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator).Select(folder => folder.Trim('"'));
+            : (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator, entries).Select(folder => folder.Trim('"'));
         var files = folders
             .SelectMany(folder => ExtensionsFor(name).Select(extension => Path.Combine(folder, name + extension)))
             .Where(File.Exists)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net.Sockets;
+using System.Text.Json.Nodes;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
@@ -9,9 +10,6 @@ public sealed class ExecTests : IDisposable
     private const string Call = "call() { path=$1; shift; curl -fsS --noproxy '*' -o /dev/null \"$NOMAD_ADDR$path\" \"$@\"; }; ";
 
     private readonly AgentDirectory _directory = new();
-
-    // With a terminal as its input, the program would leave the first SIGINT to that terminal.
-    public ExecTests() => _directory.Program = ["sh", "-c", "exec \"$@\" </dev/null", "sh", .. _directory.Program];
 
     public void Dispose() => _directory.Dispose();
 
@@ -30,6 +28,33 @@ public sealed class ExecTests : IDisposable
         Assert.Empty(Directory.EnumerateFileSystemEntries(_directory.Path));
         using var client = new TcpClient();
         await Assert.ThrowsAsync<SocketException>(() => client.ConnectAsync("127.0.0.1", new Uri(output.Split(' ')[0]).Port));
+    }
+
+    [Fact]
+    public async Task Program_GetsTheAddressAndTheToken()
+    {
+        var (code, output, errors) = await ExecAsync(["--Acl:Enabled", "true", "--", .. _directory.Program, "export"]);
+
+        Assert.True(code == 0, errors);
+        Assert.Equal(12, JsonNode.Parse(output)!["Nodes"]!.AsArray().Count);
+    }
+
+    [Fact]
+    public async Task Script_IsFoundOnThePath_AsNpmIs()
+    {
+        var folder = Directory.CreateDirectory(Path.Combine(_directory.Path, "my tools")).FullName;
+        _directory.Environment["PATH"] = folder + Path.PathSeparator + Environment.GetEnvironmentVariable("PATH");
+        await File.WriteAllTextAsync(Path.Combine(folder, "tool.cmd"), "@echo %1 %NOMAD_ADDR%\r\n@exit /b 7\r\n");
+        await File.WriteAllTextAsync(Path.Combine(folder, "tool"), "#!/bin/sh\necho $1 $NOMAD_ADDR\nexit 7\n");
+        if (!OperatingSystem.IsWindows())
+        {
+            File.SetUnixFileMode(Path.Combine(folder, "tool"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        }
+
+        var (code, output, errors) = await ExecAsync("--", "tool", "test");
+
+        Assert.Equal((7, ""), (code, errors));
+        Assert.StartsWith("test http://127.0.0.1:", output, StringComparison.Ordinal);
     }
 
     [ToolsFact("sh", "curl")]
@@ -88,6 +113,8 @@ public sealed class ExecTests : IDisposable
     [InlineData("HUP")]
     public async Task Signal_ReachesTheCommand_WhichStillHasItsServer(string signal)
     {
+        // With a terminal as its input, the program would leave the first SIGINT to that terminal.
+        _directory.Program = ["sh", "-c", "exec \"$@\" </dev/null", "sh", .. _directory.Program];
         var script = $"{Call} trap 'call /v1/nodes && exit 9' {signal}; echo ready; while :; do sleep 0.05; done";
         using var exec = await AgentProcess.StartUntilAsync(_directory, "ready", "exec", "--", "sh", "-c", script);
 
@@ -116,14 +143,27 @@ public sealed class ExecTests : IDisposable
         Assert.All(output.Split('\n')[..2], id => Assert.False(Directory.Exists($"/proc/{int.Parse(id, CultureInfo.InvariantCulture)}")));
     }
 
-    [ToolsTheory("sh")]
+    [Fact]
+    public async Task ScriptThatCannotRun_GetsTheAdviceOfItsSystem()
+    {
+        await File.WriteAllTextAsync(Path.Combine(_directory.Path, "local.sh"), "#!/bin/sh\n");
+
+        var (code, output, errors) = await ExecAsync("--", "./local.sh");
+
+        Assert.Equal((126, ""), (code, output));
+        Assert.StartsWith("The command './local.sh' cannot run: ", errors, StringComparison.Ordinal);
+        var advice = OperatingSystem.IsWindows() ? "Write the interpreter before" : "Permission denied. A script must be executable";
+        Assert.Contains(advice, errors, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData(127, "The command 'local.sh' was not found.", "--", "local.sh")]
-    [InlineData(126, "The command './local.sh' cannot run: Permission denied.", "--", "./local.sh")]
     [InlineData(1, "The command is missing.", "pytest")]
     [InlineData(1, "Did you mean forced-drain?", "--allow", "busy-loop", "--allow", "force-drain", "--", "true")]
     [InlineData(1, "Did you mean Seed?", "--Sead", "empty", "--", "true")]
     public async Task CommandThatCannotStart_SaysWhy(int expected, string error, params string[] args)
     {
+        _directory.Environment["PATH"] = OperatingSystem.IsWindows() ? $"{Environment.SystemDirectory};" : "/usr/bin:/bin";
         await File.WriteAllTextAsync(Path.Combine(_directory.Path, "local.sh"), "#!/bin/sh\n");
 
         var (code, output, errors) = await ExecAsync(args);
