@@ -84,6 +84,7 @@ public sealed partial class ConfigCaseTests : IDisposable
 
     private string[] Messages(string errors) =>
         _words.Aggregate(errors, (messages, word) => messages.Replace(word.Value, word.Word, StringComparison.Ordinal))
+            .Replace($"FILES{Path.DirectorySeparatorChar}", "FILES/", StringComparison.Ordinal)
             .Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Nomad lists sets in any order.</summary>
