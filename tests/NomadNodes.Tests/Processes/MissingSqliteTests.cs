@@ -49,7 +49,8 @@ public sealed class MissingSqliteTests : IDisposable
         var dependencies = JsonNode.Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "nomadnodes.deps.json")))!;
         var packages = dependencies["targets"]!.AsObject().Single().Value!.AsObject();
         packages.Single(package => package.Key.StartsWith("SQLitePCLRaw.lib.", StringComparison.Ordinal)).Value!.AsObject().Clear();
-        var file = Path.Combine(_directory.Path, "without-sqlite.deps.json");
+        // dotnet looks for the assemblies in the folder of this file.
+        var file = Path.Combine(AppContext.BaseDirectory, "without-sqlite.deps.json");
         File.WriteAllText(file, dependencies.ToJsonString());
         _directory.Program = [_directory.Program[0], "exec", "--depsfile", file, Path.Combine(AppContext.BaseDirectory, "nomadnodes.dll")];
     }
