@@ -135,11 +135,17 @@ internal sealed class SeedSchemaMaker
         {
             JsonTypeInfoKind.Object => Reference(
                 bare.Name,
-                () => PropertiesOf(bare).Select(member => (member.Name, WithChoices(bare, member.Name, Stored(member))))),
+                () => PropertiesOf(bare).Select(member => (member.Name, WithChoices(bare, member.Name, Stored(member))))
+                    .Concat(bare == typeof(Node) ? [ExtraAttributes()] : [])),
             JsonTypeInfoKind.Enumerable => ListOf(Stored(info.ElementType!)),
             _ => [],
         };
     }
+
+    // A stored node does not have this member.
+    private (string, JsonObject) ExtraAttributes() => (
+        nameof(ExtraAttributes),
+        Described(MapOf(Stored(typeof(string))), "Attributes that are added to the generated ones. Attributes replaces those."));
 
     /// <summary>A type as a registration sends it: what its form reads, with the kinds of the properties that hold it.</summary>
     private JsonObject Sent(Type type)
