@@ -17,7 +17,7 @@ internal static class SampleRun
         TimeSpan limit, string folder, IEnumerable<KeyValuePair<string, string>> environment, params string[] command)
     {
         // A shell makes one stream, in the order in which things were said. Without one, the errors come last.
-        string[] line = OperatingSystem.IsWindows() ? command : ["sh", "-c", "exec \"$@\" 2>&1", "sh", .. command];
+        var line = OperatingSystem.IsWindows() ? command : ["sh", "-c", "exec \"$@\" 2>&1", "sh", .. command];
         var start = new ProcessStartInfo(line[0], line[1..])
         {
             WorkingDirectory = folder,
