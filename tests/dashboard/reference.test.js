@@ -155,7 +155,7 @@ test("the manual has tables, pictures, and links to pages and headings", async (
 
   await pages.locator('a[href$="/control-api.md"]').click();
   await content.getByRole("table").first().getByRole("cell").first().waitFor();
-  const heading = content.getByRole("heading", { level: 2 }).nth(3);
+  const heading = content.getByRole("heading", { level: 2 }).first();
   const anchor = await heading.getAttribute("id");
   await page.goto(`${server.address}/_emulator/docs/control-api.md#${anchor}`);
   const { y } = await heading.boundingBox();
