@@ -29,6 +29,7 @@ internal static class Watching
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
         LinkResponse? seen = null;
         T? value = null;
+        link.Clock.BeginWait();
         try
         {
             while (true)
@@ -46,6 +47,10 @@ internal static class Watching
             var state = seen is null ? "The server did not respond." : $"Last state: {ShortText.Of(value)}.";
             throw await link.TimeoutAsync(
                 $"Waited {patience.TotalSeconds:0.###} s for {what}. {state}", cancellationToken, seen?.Text, about, isAdvancing: false);
+        }
+        finally
+        {
+            link.Clock.EndWait();
         }
     }
 

@@ -23,7 +23,7 @@ public sealed class ClockHandle
     /// the <c>wait</c> of blocking queries follows the cluster's clock, too. If the cluster follows a provider of the test, this is that
     /// provider. Timers of the same time fire in the order in which they were set, and the service reacts to each of the first 20 before
     /// the next one. If someone else advances the clock, such as the dashboard, the provider learns of it within 100 ms, and its timers
-    /// fire late.
+    /// fire late. Code that blocks its thread counts as waiting, like code that awaits.
     /// </remarks>
     /// <exception cref="NomadControlException">The server does not respond to the first use.</exception>
     public TimeProvider Provider
@@ -45,6 +45,10 @@ public sealed class ClockHandle
     /// Keeps the methods of this handle from advancing the clock until the result is disposed. Use it around work that the server cannot
     /// see, such as a call to a cloud or a database. A hold that stays ends the advance with a timeout that names the calling line.
     /// </summary>
+    /// <remarks>
+    /// The clock expects holds from the first use of <see cref="Provider"/> or of this method on. If the service does not use the provider,
+    /// take and dispose one hold before it starts.
+    /// </remarks>
     /// <param name="file">The file of the caller, which the compiler passes.</param>
     /// <param name="line">The line of the caller, which the compiler passes.</param>
     public IDisposable Hold([CallerFilePath] string file = "", [CallerLineNumber] int line = 0)
@@ -65,7 +69,14 @@ public sealed class ClockHandle
         ArgumentOutOfRangeException.ThrowIfLessThan(by, TimeSpan.Zero);
         return by > TimeSpan.Zero && (_link.Clock.IsInUse || _link.TimeProvider is not null)
             ? AdvanceInStepsAsync(new ServiceRun(_link, RunKind.Advance, by) { What = "the end of the advance" }, cancellationToken)
-            : _link.PostAsync<NomadClock>(ClockSteps.AdvancePath, new JsonObject { ["By"] = GoDurationText.Of(by) }, cancellationToken);
+            : AdvanceAtOnceAsync();
+
+        async Task<NomadClock> AdvanceAtOnceAsync()
+        {
+            await _link.Clock.WaitForCallbacksAsync(cancellationToken);
+            var body = new JsonObject { ["By"] = GoDurationText.Of(by) };
+            return await _link.PostAsync<NomadClock>(ClockSteps.AdvancePath, body, cancellationToken);
+        }
     }
 
     /// <summary>Completes the work that is due now. When the task completes, the consequences of earlier calls are visible.</summary>

@@ -63,6 +63,13 @@ public sealed class StateHandle
             body["NomadVersion"] = options.NomadVersion;
         }
 
+        if (_link.Clock.Provider is { } provider)
+        {
+            body[nameof(ClockReading.Waits)] = ClockReading.Virtual;
+            // A failure of an earlier test does not belong to the next one.
+            provider.Timers.TakeFailure();
+        }
+
         await _link.Clock.SetAsync(() => _link.SendAsync(HttpMethod.Post, "/_emulator/reset", body, cancellationToken));
         if (options.Seed is null)
         {

@@ -8,7 +8,7 @@ internal sealed record ClockReading(string Mode, double Scale, DateTimeOffset No
 {
     public const string Path = "/_emulator/clock";
 
-    private const string Virtual = "virtual";
+    public const string Virtual = "virtual";
 
     /// <summary>Gets how many times faster than real time the clock runs.</summary>
     public double Speed => Mode switch { "real" => 1, "scaled" => Scale, _ => 0 };

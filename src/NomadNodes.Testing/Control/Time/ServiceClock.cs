@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace NomadNodes.Testing.Control;
 
 /// <summary>What the tested service shares with the cluster's clock: a provider and holds. This type is thread-safe.</summary>
@@ -6,6 +8,8 @@ internal sealed class ServiceClock(ServerLink link)
     private readonly Lock _lock = new();
     private volatile ClusterTimeProvider? _provider;
     private int _restarts;
+    private int _begunWaits;
+    private int _endedWaits;
 
     public ClockGate Gate { get; } = new(link.Patience);
 
@@ -18,6 +22,36 @@ internal sealed class ServiceClock(ServerLink link)
     public bool IsInUse => _provider is not null || Gate.WasHeld;
 
     public bool IsRestarting => Volatile.Read(ref _restarts) > 0;
+
+    /// <summary>Gets the number of waits of handles that have not ended. A fake cloud can wait in this way.</summary>
+    public int OpenWaits => Volatile.Read(ref _begunWaits) - EndedWaits;
+
+    public int EndedWaits => Volatile.Read(ref _endedWaits);
+
+    public void BeginWait() => Interlocked.Increment(ref _begunWaits);
+
+    public void EndWait() => Interlocked.Increment(ref _endedWaits);
+
+    /// <exception cref="NomadAssertionException">The callback of a timer has failed since the last call.</exception>
+    public void ThrowIfTimerHasFailed()
+    {
+        if (_provider?.Timers.TakeFailure() is { } failure)
+        {
+            throw new NomadAssertionException($"The callback of a timer has failed: {failure.Message}", failure);
+        }
+    }
+
+    /// <summary>Waits for the callbacks of the timers that are due, for at most the patience.</summary>
+    /// <exception cref="NomadAssertionException">A callback has failed.</exception>
+    public async Task WaitForCallbacksAsync(CancellationToken cancellationToken)
+    {
+        for (var waited = Stopwatch.StartNew(); _provider?.Timers.IsFiring is true && waited.Elapsed < link.Patience;)
+        {
+            await Task.Delay(1, cancellationToken);
+        }
+
+        ThrowIfTimerHasFailed();
+    }
 
     public ClusterTimeProvider GetProvider()
     {

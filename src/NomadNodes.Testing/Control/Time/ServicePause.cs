@@ -21,7 +21,7 @@ internal sealed class ServicePause(ServerLink link, TimeSpan pause, TimeSpan? si
     private readonly ServiceClock _clock = link.Clock;
     private readonly TimeSpan _interval = TimeSpan.FromMilliseconds(Math.Clamp(pause.TotalMilliseconds / LooksInAPause, 1, 50));
     private readonly Stopwatch _sinceActivity = Stopwatch.StartNew();
-    private (int WakeUps, long Activity)? _seen;
+    private (int WakeUps, long Activity, ulong Index)? _seen;
     private TimeSpan _idle;
 
     /// <summary>Gets whether the server can say what the service does, which it cannot with a running clock.</summary>
@@ -65,8 +65,12 @@ internal sealed class ServicePause(ServerLink link, TimeSpan pause, TimeSpan? si
     {
         var timers = _clock.Provider?.Timers;
         var work = WorkOf(look, timers);
-        var wakeUps = _clock.Gate.Releases + (timers?.Fired ?? 0);
-        if (_seen?.WakeUps != wakeUps || (_seen?.Activity != look.Activity && !look.Polling))
+        // The server does not count the waits of handles. Any write can end one.
+        var waits = _clock.OpenWaits;
+        look = look with { Watchers = look.Watchers + waits };
+        // A running clock can fire timers more often than once in a pause.
+        var wakeUps = AsksServer ? _clock.Gate.Releases + _clock.EndedWaits + (timers?.Fired ?? 0) : 0;
+        if (_seen?.WakeUps != wakeUps || (_seen?.Activity != look.Activity && !look.Polling) || (waits > 0 && _seen?.Index != look.Index))
         {
             _idle = TimeSpan.Zero;
             _sinceActivity.Restart();
@@ -76,7 +80,7 @@ internal sealed class ServicePause(ServerLink link, TimeSpan pause, TimeSpan? si
             _idle += work is null ? slept : look.Polling ? slept * ShareOfBusyPolling : TimeSpan.Zero;
         }
 
-        _seen = (wakeUps, look.Activity);
+        _seen = (wakeUps, look.Activity, look.Index);
         var needed = look.IsSilent && timers?.Next is null ? silence : pause;
         return work is not null ? look.NotWaiting(work)
             : needed is null ? look.NotWaiting("The service has no timer, blocking query or event stream, and does not poll.")

@@ -13,6 +13,9 @@ internal sealed class ServiceRun(ServerLink link, RunKind kind, TimeSpan span, T
     // Each costs a pause, so further timers of the same time fire together.
     private const int MostTimersInTurn = 20;
 
+    // The end of a hold gives the service its patience again, unless it keeps taking holds and never waits.
+    private const int MostHoldsAtOneTime = 100;
+
     private static readonly TimeSpan UsualPause = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan BackgroundSilence = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(10);
@@ -22,6 +25,7 @@ internal sealed class ServiceRun(ServerLink link, RunKind kind, TimeSpan span, T
     private Parts? _parts;
     private bool _knowsTime;
     private int _turnsAtThisTime;
+    private int _holdsAtThisTime;
     private DateTimeOffset _now;
     private TimeSpan _passed;
 
@@ -100,16 +104,24 @@ internal sealed class ServiceRun(ServerLink link, RunKind kind, TimeSpan span, T
     /// <returns>Whether the run is over.</returns>
     private async Task<bool> StepAsync(Parts parts, CancellationToken cancellationToken)
     {
+        var releases = _clock.Gate.Releases;
         var step = await WaitAsync(parts, cancellationToken);
         Follow(step);
-        if (_clock.Provider?.Timers.TakeFailure() is { } failure)
+        _clock.ThrowIfTimerHasFailed();
+        _holdsAtThisTime += _clock.Gate.Releases - releases;
+        if (_clock.Gate.Releases != releases && _holdsAtThisTime <= MostHoldsAtOneTime)
         {
-            throw new NomadAssertionException($"The callback of a timer has failed: {failure.Message}", failure);
+            _sinceAdvance.Restart();
         }
 
         // A timer fires when the service has reacted to the cluster's events, and to the earlier timers, of its time.
-        if (step.Waiting && _clock.Provider?.FireDue(onlyFirst: ++_turnsAtThisTime < MostTimersInTurn) is true)
+        if (step.Waiting && parts.Pause.AsksServer && _clock.Provider?.FireDue(onlyFirst: ++_turnsAtThisTime < MostTimersInTurn) is true)
         {
+            if (_turnsAtThisTime <= MostTimersInTurn)
+            {
+                _sinceAdvance.Restart();
+            }
+
             step = step.NotWaiting("A timer of the service is due again and again.");
         }
         else if (IsDone is null ? step.Waiting && Left <= TimeSpan.Zero : await IsDone())
@@ -135,6 +147,12 @@ internal sealed class ServiceRun(ServerLink link, RunKind kind, TimeSpan span, T
 
     private async Task<ServiceStep> WaitAsync(Parts parts, CancellationToken cancellationToken)
     {
+        if (_clock.IsInUse && !parts.Pause.AsksServer)
+        {
+            _clock.Provider?.FireDue();
+            parts.Pause.Restart();
+        }
+
         if (_clock.IsInUse)
         {
             return await parts.Pause.WaitAsync(cancellationToken);
@@ -193,7 +211,7 @@ internal sealed class ServiceRun(ServerLink link, RunKind kind, TimeSpan span, T
         if (step.Waiting && step.Now != _now)
         {
             (_passed, _now) = (step.Now > _now ? _passed + (step.Now - _now) : _passed, step.Now);
-            _turnsAtThisTime = 0;
+            (_turnsAtThisTime, _holdsAtThisTime) = (0, 0);
             _sinceAdvance.Restart();
         }
     }

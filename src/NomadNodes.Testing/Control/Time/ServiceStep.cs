@@ -5,6 +5,8 @@ internal sealed record ServiceStep(bool Waiting, string Reason, DateTimeOffset N
 {
     public const string Path = ClockReading.Path + "/step";
 
+    public ulong Index { get; init; }
+
     /// <summary>Gets the number of requests that the service has sent.</summary>
     public long Requests { get; init; }
 

@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace NomadNodes.Testing.Control;
 
 /// <summary>
@@ -6,19 +8,33 @@ namespace NomadNodes.Testing.Control;
 /// </summary>
 internal sealed class ServiceTimers
 {
+    // The code after an await runs inside the callback. If it blocks, it may wait for another timer.
+    private static readonly TimeSpan LongestBlock = TimeSpan.FromMilliseconds(50);
+
     private readonly Lock _lock = new();
     private readonly SortedDictionary<(TimeSpan Due, long Order), Entry> _due = [];
     // The timers up to this place in the order can fire.
     private (TimeSpan Due, long Order) _reached;
     private long _order;
     private volatile int _fired;
-    private volatile bool _isFiring;
+    private Firing? _firing;
     private Exception? _failure;
 
     /// <summary>Gets the number of callbacks that have begun.</summary>
     public int Fired => _fired;
 
-    public bool IsFiring => _isFiring;
+    /// <summary>Gets whether a callback runs or is about to. One that blocks its thread counts as waiting.</summary>
+    public bool IsFiring
+    {
+        get
+        {
+            lock (_lock)
+            {
+                BeginFiring();
+                return _firing is not null;
+            }
+        }
+    }
 
     /// <summary>Gets the time of the first timer, or null if none is set.</summary>
     public TimeSpan? Next
@@ -71,16 +87,21 @@ internal sealed class ServiceTimers
 
     private void BeginFiring()
     {
-        if (IsAnyReleased && !_isFiring)
+        if (_firing is { IsBlocked: true })
         {
-            _isFiring = true;
-            ThreadPool.UnsafeQueueUserWorkItem(static timers => timers.Fire(), this, preferLocal: false);
+            _firing = null;
+        }
+
+        if (IsAnyReleased && _firing is null)
+        {
+            _firing = new Firing();
+            ThreadPool.UnsafeQueueUserWorkItem(Fire, _firing, preferLocal: false);
         }
     }
 
-    private void Fire()
+    private void Fire(Firing firing)
     {
-        while (TakeDue() is { } timer)
+        while (TakeDue(firing) is { } timer)
         {
             try
             {
@@ -94,16 +115,17 @@ internal sealed class ServiceTimers
         }
     }
 
-    private Entry? TakeDue()
+    private Entry? TakeDue(Firing firing)
     {
         lock (_lock)
         {
-            if (!IsAnyReleased)
+            if (_firing != firing || !IsAnyReleased)
             {
-                _isFiring = false;
+                _firing = _firing == firing ? null : _firing;
                 return null;
             }
 
+            (firing.Thread, firing.Since) = (Thread.CurrentThread, Stopwatch.GetTimestamp());
             var ((due, _), timer) = _due.First();
             // Like a timer of the system, a late one does not make up for the periods that it has missed.
             var period = timer.Period.Ticks;
@@ -120,5 +142,17 @@ internal sealed class ServiceTimers
         public (TimeSpan Due, long Order) Key { get; set; }
 
         public TimeSpan Period { get; set; }
+    }
+
+    /// <summary>The work item that calls the callbacks, and the start of the present call.</summary>
+    private sealed class Firing
+    {
+        public Thread? Thread { get; set; }
+
+        public long Since { get; set; }
+
+        public bool IsBlocked =>
+            Thread?.ThreadState.HasFlag(System.Threading.ThreadState.WaitSleepJoin) is true
+            && Stopwatch.GetElapsedTime(Since) > LongestBlock;
     }
 }

@@ -36,6 +36,8 @@ internal static class SupervisedRun
                 throw new NomadAssertionException($"The service has failed: {failure.Message}{request}", failure);
             }
         }
+
+        link.Clock.ThrowIfTimerHasFailed();
     }
 
     private static async Task<string> DescribeLastErrorAsync(ServerLink link, CancellationToken cancellationToken)

@@ -29,7 +29,7 @@ internal class ModeRequest
         Realistic = Realistic,
     };
 
-    private static T? Parse<T>(string? text)
+    protected static T? Parse<T>(string? text)
         where T : struct, Enum => text is null ? null : (T?)ChoiceNames.Parse(typeof(T), text);
 }
 

@@ -37,10 +37,10 @@ internal sealed class StateReplacer(
     }
 
     /// <summary>Returns to a seed. Returns the index of the new state, like the following methods.</summary>
-    public Task<ulong> ResetAsync(ModeOverrides overrides, StateDocument seed)
+    public Task<ulong> ResetAsync(ModeOverrides overrides, StateDocument seed, ClockWaits? waits = null)
     {
         var next = overrides.ApplyTo(ClusterMode.From(settings));
-        return ReplaceAsync(ReplacementKind.Reset, SavedParts.None.With(next), (previous, _) =>
+        return ReplaceAsync(ReplacementKind.Reset, SavedParts.None.With(next).With(new SavedWaits(waits)), (previous, _) =>
         {
             IdSequence.BeginForSeed(random, seed);
             return SeededState.Create(

@@ -25,9 +25,9 @@ internal sealed class WaitTime(SimulatedClock clock, ServerSettings settings) : 
 
     public object? SaveFor(ReplacementKind kind) => kind is ReplacementKind.Restart ? new SavedWaits(Waits) : null;
 
-    public void OnReplaced(Replacement replacement) => Waits = replacement.Kind is ReplacementKind.Reset
-        ? settings.Clock.Waits
-        : replacement.Saved.Find<SavedWaits>()?.Waits ?? Waits;
-
-    private sealed record SavedWaits(ClockWaits Waits);
+    public void OnReplaced(Replacement replacement) => Waits =
+        replacement.Saved.Find<SavedWaits>()?.Waits ?? (replacement.Kind is ReplacementKind.Reset ? settings.Clock.Waits : Waits);
 }
+
+/// <summary>The time of blocking queries after a restart or a reset.</summary>
+internal sealed record SavedWaits(ClockWaits? Waits);

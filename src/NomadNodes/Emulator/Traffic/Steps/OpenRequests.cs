@@ -22,6 +22,7 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock) : ISt
     private long _begun;
     private long _ended;
     private volatile int _replacements;
+    private volatile bool _wasLastRepeated;
 
     public long Begun => Volatile.Read(ref _begun);
 
@@ -31,6 +32,9 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock) : ISt
 
     /// <summary>Gets whether the service has sent the same request twice without an effect since the last change.</summary>
     public bool IsPolling => Volatile.Read(ref _repeatedAt) == Now;
+
+    /// <summary>Gets whether the service polls, and has not gone on to a new request.</summary>
+    public bool IsRepeating => _wasLastRepeated && IsPolling;
 
     /// <summary>Gets a task that new requests must wait for.</summary>
     public Task Step => _step;
@@ -112,7 +116,8 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock) : ISt
                 _targetsAt = now;
             }
 
-            if (!_targets.Add(request))
+            _wasLastRepeated = !_targets.Add(request);
+            if (_wasLastRepeated)
             {
                 _repeatedAt = now;
             }

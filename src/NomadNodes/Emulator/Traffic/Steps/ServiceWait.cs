@@ -41,7 +41,7 @@ internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking,
             var reason = Judge(look, isStable ? (int)(begun - ended) - look.Waiting : 1, step);
             if (reason is null || _real.GetElapsedTime(start) >= step.ParsedTimeout)
             {
-                return new ServiceState(reason, look.Activity, look.Waiting, requests.IsPolling);
+                return new ServiceState(reason, look.Activity, look.Waiting, requests.IsRepeating);
             }
 
             await rested.WaitAsync(LookInterval, _real, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

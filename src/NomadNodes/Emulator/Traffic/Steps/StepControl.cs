@@ -57,7 +57,7 @@ internal static class StepControl
 /// <param name="Requests">The number of requests that the service has sent since the start.</param>
 /// <param name="Activity">A number that changes when a request of the service begins or ends, or when its stream has an event.</param>
 /// <param name="Watchers">The number of its blocked requests and event streams before the advance.</param>
-/// <param name="Polling">Whether it had repeated a request without an effect.</param>
+/// <param name="Polling">Whether its last request without an effect was a repetition.</param>
 internal sealed record StepResponse(
     bool Waiting,
     string Reason,

@@ -31,8 +31,8 @@ internal static class StepDocs
             * `Silence` (none) is the time without requests after which a service counts as waiting, too.
 
             `Reason` says why the service does not wait. `Activity` changes with each request, response and event. `Watchers` counts the
-            blocked requests and the streams. A service is `Polling` when it has sent the same read or rejected write, with the same body,
-            twice since the last change.
+            blocked requests and the streams. A service is `Polling` when its last read or rejected write has repeated one, with the same
+            body, since the last change.
             """,
     };
 }

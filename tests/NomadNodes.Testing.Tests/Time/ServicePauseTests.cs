@@ -1,0 +1,128 @@
+using NomadNodes.Settings;
+using NomadNodes.Testing.Tests.Support;
+
+namespace NomadNodes.Testing.Tests.Time;
+
+/// <summary>The clock tells a service that works from one that waits, also if its code is unusual.</summary>
+public sealed class ServicePauseTests
+{
+    private static readonly TimeSpan Tick = TimeSpan.FromSeconds(30);
+
+    [Fact]
+    public async Task RepeatedRead_IsNoPolling_AfterANewOne()
+    {
+        await using var nomad = await NomadServer.StartAsync(Manual);
+        using var http = nomad.CreateClient();
+        await nomad.Clock.SettleAsync();
+
+        await http.GetAsync("/v1/nodes");
+        await http.GetAsync("/v1/nodes");
+        Assert.True(await IsPollingAsync());
+        await http.GetAsync("/v1/jobs");
+        Assert.False(await IsPollingAsync());
+
+        async Task<bool> IsPollingAsync()
+        {
+            using var step = await http.PostAsync("/_emulator/clock/step", new StringContent("""{"By": "0s", "Timeout": "30s"}"""));
+            return (await step.Content.ReadAsStringAsync()).Contains("\"Polling\":true", StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task RunningClock_Advances_WithATimerThatNeverPauses()
+    {
+        await using var nomad = await NomadServer.StartAsync();
+        var (time, interval) = (nomad.Clock.Provider, TimeSpan.FromMilliseconds(1));
+        var start = time.GetUtcNow();
+        await using var timer = time.CreateTimer(_ => { }, null, interval, interval);
+
+        var clock = await nomad.Clock.AdvanceAsync(100 * interval);
+
+        Assert.True(clock.Now >= start + (100 * interval));
+    }
+
+    [Theory]
+    [InlineData(ClockMode.Manual)]
+    [InlineData(ClockMode.Real)]
+    public async Task Callback_CanBlockUntilAnotherTimer(ClockMode mode)
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = mode);
+        var (time, done) = (nomad.Clock.Provider, new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously));
+        await using var timer = time.CreateTimer(_ => done.SetResult(Sleep()), null, Tick, Timeout.InfiniteTimeSpan);
+
+        await nomad.Clock.AdvanceAsync(10 * Tick);
+
+        Assert.True(await done.Task);
+
+        bool Sleep() => Task.Delay(Tick, time).Wait(Timeouts.TooLong);
+    }
+
+    [Fact]
+    public async Task WaitOfAHandle_EndsAtTheTimeOfItsEvent()
+    {
+        await using var nomad = await NomadServer.StartAsync(Manual);
+        var time = nomad.Clock.Provider;
+        var start = time.GetUtcNow();
+        var node = await nomad.Nodes.AddAsync(n => n.ReadyAfter(Tick));
+        var ready = WaitAsync();
+
+        await nomad.Clock.AdvanceAsync(2 * Tick);
+
+        Assert.Equal(start + Tick, await ready);
+
+        async Task<DateTimeOffset> WaitAsync()
+        {
+            await nomad.Nodes.WaitForAsync(node.ID, n => n.Status == "ready");
+            return time.GetUtcNow();
+        }
+    }
+
+    [Fact]
+    public async Task BlockingQueries_StayOnTheClock_InAReset()
+    {
+        await using var nomad = await NomadServer.StartAsync(Manual);
+        using var http = nomad.CreateClient();
+
+        (await http.PostAsync("/_emulator/reset", new StringContent("""{"Waits": "virtual"}"""))).EnsureSuccessStatusCode();
+        Assert.Contains("\"Waits\":\"virtual\"", await http.GetStringAsync("/_emulator/clock"));
+
+        await nomad.State.ResetAsync();
+        Assert.Contains("\"Waits\":\"real\"", await http.GetStringAsync("/_emulator/clock"));
+    }
+
+    [Fact]
+    public async Task Settle_WaitsForATimerThatIsDue()
+    {
+        await using var nomad = await NomadServer.StartAsync(Manual);
+        await using var timer = nomad.Clock.Provider.CreateTimer(_ => throw new InvalidOperationException(), null, TimeSpan.Zero, Tick);
+
+        await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Clock.SettleAsync());
+    }
+
+    [Fact]
+    public async Task Callback_ThatThrows_FailsARunWhoseServiceHasEnded()
+    {
+        await using var nomad = await NomadServer.StartAsync(Manual);
+        var time = nomad.Clock.Provider;
+        await using var timer = time.CreateTimer(_ => throw new InvalidOperationException(), null, TimeSpan.Zero, Tick);
+        var next = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var later = time.CreateTimer(_ => next.SetResult(), null, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
+        await next.Task;
+
+        await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Clock.RunAsync(Task.CompletedTask));
+    }
+
+    [Fact]
+    public async Task Job_ThatRunsInsideAHold_NamesTheHold()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.Patience) = (ClockMode.Manual, Timeouts.Short));
+        await nomad.Nodes.AddAsync();
+        using var hold = nomad.Clock.Hold();
+
+        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Jobs.RunAsync("web", 1));
+
+        Assert.Contains("It is held by Clock.Hold() at", error.Message);
+    }
+
+    private static void Manual(NomadServerOptions options) => options.Clock = ClockMode.Manual;
+}
