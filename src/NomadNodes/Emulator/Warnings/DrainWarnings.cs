@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
@@ -53,7 +54,7 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         {
             CheckPurge(before, purge);
         }
-        else if (before.DrainStrategy is not null && before.Status != NodeStatus.Down && after?.Status == NodeStatus.Down)
+        else if (after?.Status == NodeStatus.Down && WasAliveInItsDrain(before))
         {
             warnings.Report(WarningKind.RemovedWhileRunning, "down", (before, drain), static seen => new Mistake(
                 $"The node {NameOf(seen.before)} went down during its drain.",
@@ -79,6 +80,11 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
             _drains.Remove(before.ID);
         }
     }
+
+    // The drain of a node that is disconnected already can end with the status down, without a mistake.
+    private static bool WasAliveInItsDrain(Node node) =>
+        node is { DrainStrategy: { } drain, Status: not NodeStatus.Down }
+        && !(node.Status == NodeStatus.Disconnected && NodeStatusRules.MissedHeartbeatAt(node) < drain.StartedAt);
 
     private void CheckPurge(Node node, WriteCause purge)
     {

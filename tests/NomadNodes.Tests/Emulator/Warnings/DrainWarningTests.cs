@@ -130,6 +130,27 @@ public sealed class DrainWarningTests : WarningTest
         Assert.Contains("went down during its drain", warning.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(true, 0)]
+    [InlineData(false, 1)]
+    public async Task DisconnectedNode_IsReported_OnlyIfItWasLostDuringItsDrain(bool isLostFirst, int count)
+    {
+        var task = new { Name = "t", Driver = "docker" };
+        var group = new { Name = "g", Disconnect = new { LostAfter = 10 * Minute }, Tasks = new[] { task } };
+        var constraint = new { LTarget = "${node.unique.id}", Operand = "=", RTarget = Nodes[0] };
+        var job = new { ID = "web", Type = "batch", Constraints = new[] { constraint }, TaskGroups = new[] { group } };
+        await Server.SendOkAsync("PUT", "/v1/jobs", JsonSerializer.Serialize(new { Job = job }));
+        await AdvanceAsync("1s");
+        Func<Task> lose = () => Server.SendOkAsync("PUT", $"/_emulator/node/{Nodes[0]}/expire"), drain = () => DrainAsync(60 * Minute);
+
+        await (isLostFirst ? lose : drain)();
+        await AdvanceAsync("1s");
+        await (isLostFirst ? drain : lose)();
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{Nodes[0]}/status", """{"Status": "down"}""");
+
+        Assert.Equal(count, (await WarningsAsync()).Count());
+    }
+
     private async Task RunAsync(string type, int count, bool canMove)
     {
         var job = new
