@@ -45,19 +45,20 @@ internal sealed record JobRegistrationRequest(Job Job, ulong? EnforcedIndex = nu
     /// <param name="ns">The namespace of the job.</param>
     /// <param name="defaultPriority">The priority of a job without one. Nomad: 0 counts as missing.</param>
     /// <param name="version">The version of the cluster.</param>
-    public static JobRegistrationRequest Of(
-        JobRegisterRequest body, string region, string ns, long defaultPriority, ApiVersion version) => new(
-        JobAdmission.Admit(WithClusterDefaults(JobCanonical.Of(body.Job!, region, ns), body.Job!, defaultPriority, version), version),
-        body.EnforceIndex ? body.JobModifyIndex : null,
-        body.PreserveCounts,
-        body.EvalPriority)
-    {
-        PreserveResources = body.PreserveResources,
-        Submission = body.Submission?.ToRecord(),
-        Version = body.Job!.Version,
-        NomadVersion = version,
-        LacksNodePool = string.IsNullOrEmpty(body.Job.NodePool),
-    };
+    public static JobRegistrationRequest Of(JobRegisterRequest body, string region, string ns, long defaultPriority, ApiVersion version) =>
+        new(
+            JobAdmission.Admit(
+                WithClusterDefaults(JobCanonical.Of(body.Job!, region, ns), body.Job!, defaultPriority, version), version),
+            body.EnforceIndex ? body.JobModifyIndex : null,
+            body.PreserveCounts,
+            body.EvalPriority)
+        {
+            PreserveResources = body.PreserveResources,
+            Submission = body.Submission?.ToRecord(),
+            Version = body.Job!.Version,
+            NomadVersion = version,
+            LacksNodePool = string.IsNullOrEmpty(body.Job.NodePool),
+        };
 
     /// <summary>Gives a job without a node pool the default of its namespace.</summary>
     public JobRegistrationRequest WithDefaultPool(WriteTransaction write) =>
