@@ -7,6 +7,7 @@ using Microsoft.OpenApi;
 using NomadNodes.Emulator;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 
 namespace NomadNodes.Cli.OpenApi;
 
@@ -139,8 +140,14 @@ internal sealed class SchemaMaker(OpenApiDocument document)
             Type = JsonSchemaType.Object,
             Properties = FormOf(type) is { } form
                 ? form.Members.ToDictionary(member => member.Path[^1], member => SentMember(type, member.Path, member.Type))
-                : type.GetProperties().Where(property => property.SetMethod is not null).ToDictionary(property => property.Name, SentValue),
+                : type.GetProperties().Where(property => property.SetMethod is not null).SelectMany(SentMembers).ToDictionary(),
         });
+
+    /// <summary>The times of a boot are sent as two members.</summary>
+    private IEnumerable<(string Name, IOpenApiSchema Schema)> SentMembers(PropertyInfo property) =>
+        property.PropertyType == typeof(BootTimes) || property.PropertyType == typeof(IReadOnlyList<BootTimes>)
+            ? BootMembers.Names.Select<string, (string, IOpenApiSchema)>(name => (name, OrNull(Scalar(typeof(string))!)))
+            : [(property.Name, SentValue(property))];
 
     /// <summary>A member without a property of its name has the type as which it is read. Go accepts null for every member.</summary>
     private IOpenApiSchema SentMember(Type owner, string[] path, Type read) =>

@@ -137,6 +137,8 @@ public sealed class ApiDocumentTests
     [InlineData("SchedulerWorkersRequest", "enabled_schedulers", """{"type":["null","array"],"items":{"type":"string"}}""")]
     [InlineData("RequestView", "Index", """{"type":["null","integer"],"format":"int64"}""")]
     [InlineData("IndexResponse", "Warnings", """{"type":"array","items":{"type":"string"}}""")]
+    [InlineData("FleetPlan", "JoinAfter", """{"type":["null","string"]}""")]
+    [InlineData("NodesRequest", "ReadyAfter", """{"type":["null","string"]}""")]
     [InlineData("FleetPlan", "Pools", """{"type":"object","additionalProperties":{"type":"number","format":"double"}}""")]
     public void Schema_FollowsFromTheDeclaration(string name, string member, string schema) => Assert.Equal(
         schema,
