@@ -119,7 +119,7 @@ withPage("jobs are registered, scaled, failed, placed and stopped", async (page,
   await page.getByRole("alert").getByText("cannot unmarshal number").waitFor();
   assert.equal(await text.inputValue(), '{"ID": 7}');
   await submitDialog(page, { Job: JSON.stringify({ ...web, ID: "own" }) }, "Register");
-  const row = main(page).getByRole("row", { name: /^own default default/ });
+  const row = main(page).getByRole("row", { name: /^own (.* )?default default/ });
   await page.getByRole("button", { name: "+1m" }).click();
   await row.getByText("2 of 2").waitFor();
   await row.getByRole("button", { name: "Scale…" }).click();

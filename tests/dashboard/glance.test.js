@@ -15,9 +15,10 @@ withPage("a job below its count is red, and one that is done or stopped is not",
   await page.getByRole("region", { name: "At a glance" }).getByText("short").waitFor();
 
   await page.getByRole("link", { name: "1 job below count" }).click();
-  const count = name => main(page).getByRole("row", { name }).getByText(/\d of 2/);
+  const count = name => main(page).getByRole("row", { name }).getByText(/^\d of 2/);
   const colourOf = name => count(name).evaluate(text => text.ownerDocument.defaultView.getComputedStyle(text).color);
   assert.equal(await colourOf("short"), "rgb(180, 35, 24)");
+  await main(page).getByText("short: 0 of 2 placed; no eligible node").waitFor();
   for (const name of ["web", "done", "stopped"]) assert.equal(await colourOf(name), "rgb(27, 31, 35)");
 });
 
@@ -104,7 +105,7 @@ withPage("nodes fill the first screen of a phone", async page => {
 withPage("a mistake of a client appears as a warning, until the history begins again", async (page, server) => {
   await tab(page, "Warnings");
   await main(page).getByText("No warnings").waitFor();
-  await server.send("GET", "/v1/nodes?per-page=1");
+  await fetch(`${server.address}/v1/nodes?per-page=1`);
   await page.getByRole("link", { name: "1 warning", exact: true }).waitFor();
   await main(page).getByText("Did you mean per_page?").waitFor();
   await server.send("DELETE", "/_emulator/history");

@@ -63,7 +63,7 @@ withPage("a job shows its namespace and leads to its pool", async (page, server)
   await server.send("PUT", "/v1/namespace/shop", { Name: "shop" });
   await server.send("PUT", "/v1/jobs", { Job: { ...web, ID: "cart", Namespace: "shop", NodePool: "prod-eng" } });
   await tab(page, "Jobs");
-  await main(page).getByRole("row", { name: "cart shop prod-eng" }).getByRole("link", { name: "prod-eng" }).click();
+  await main(page).getByRole("row", { name: /^cart (.* )?shop prod-eng/ }).getByRole("link", { name: "prod-eng" }).click();
   await pool(page, "prod-eng").getByRole("link", { name: "shop/cart" }).waitFor();
 });
 
