@@ -36,7 +36,8 @@ internal sealed class JobWaits(Snapshot state)
 
         var key = new JobKey(job.Namespace, job.ID);
         var allocs = state.AllocsOfJob(key).ToLookup(alloc => alloc.TaskGroup);
-        List<Evaluation> evals = [.. state.EvalsOfJob(key).OrderByDescending(eval => eval.ModifyIndex)];
+        // The write that completes an evaluation also cancels the blocked one, which has the reasons.
+        List<Evaluation> evals = [.. state.EvalsOfJob(key).OrderByDescending(eval => (eval.ModifyIndex, eval.FailedTGAllocs?.Count ?? 0))];
         List<JobWait> waits = [.. (job.TaskGroups ?? []).Select(group => Explain(job, group, allocs[group.Name], evals)).OfType<JobWait>()];
         if (state.DeploymentsOfJob(key).MaxBy(deployment => deployment.CreateIndex) is
             { Status: not (DeploymentStatus.Successful or DeploymentStatus.Cancelled), TaskGroups: { } groups } last
