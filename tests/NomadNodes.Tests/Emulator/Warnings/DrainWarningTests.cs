@@ -148,7 +148,7 @@ public sealed class DrainWarningTests : WarningTest
         await (isLostFirst ? drain : lose)();
         await Server.SendOkAsync("PUT", $"/_emulator/node/{Nodes[0]}/status", """{"Status": "down"}""");
 
-        Assert.Equal(count, (await WarningsAsync()).Count());
+        Assert.Equal(count, (await WarningsAsync()).Length);
     }
 
     private async Task RunAsync(string type, int count, bool canMove)
