@@ -27,9 +27,9 @@ internal sealed class EvaluationRun
         }
 
         FollowUps = new FollowUps(eval, job, state.Index, inputs);
-        foreach (var group in (job.TaskGroups ?? []).Select(group => group.Name).Order(StringComparer.Ordinal))
+        foreach (var group in job.TaskGroups ?? [])
         {
-            Queued[group] = 0;
+            Queued[group.Name] = 0;
         }
     }
 
@@ -57,13 +57,12 @@ internal sealed class EvaluationRun
     /// <summary>Gets the IDs of the nodes without free resources for a system job.</summary>
     internal List<string> FullNodes { get; } = [];
 
-    // Unlike a SortedDictionary, a SortedList has precompiled code, so the first evaluation does not wait for the compiler.
     internal SortedList<string, ChangeCounts> Changes { get; } = new(StringComparer.Ordinal);
 
     internal SortedList<string, AllocMetric> Failures { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Gets how many allocations of each group found no node. The groups are in the order of their names.</summary>
-    internal Dictionary<string, long> Queued { get; } = [];
+    /// <summary>Gets how many allocations of each group found no node.</summary>
+    internal SortedList<string, long> Queued { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Gets or sets the latest deployment of the job, which can have ended.</summary>
     internal Deployment? LatestDeployment { get; set; }
@@ -86,12 +85,9 @@ internal sealed class EvaluationRun
             return;
         }
 
-        foreach (var (group, _) in Queued)
+        foreach (var group in Queued.Keys.Except(placing).ToList())
         {
-            if (!placing.Contains(group))
-            {
-                Queued.Remove(group);
-            }
+            Queued.Remove(group);
         }
     }
 

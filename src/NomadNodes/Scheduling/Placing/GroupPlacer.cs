@@ -227,13 +227,13 @@ internal sealed class GroupPlacer
 /// <summary>The placers of an evaluation, one for each group and version.</summary>
 internal sealed class GroupPlacers(EvaluationRun run)
 {
-    private readonly Dictionary<string, GroupPlacer> _placers = [];
+    private readonly Dictionary<(string Group, ulong? Version), GroupPlacer> _placers = [];
 
     /// <param name="group">The group of this version.</param>
     /// <param name="version">An older version of the job, or null for the latest one.</param>
     internal GroupPlacer Of(TaskGroup group, Job? version = null)
     {
-        var key = version is null ? $"/{group.Name}" : $"{version.Version}/{group.Name}";
+        var key = (group.Name, version?.Version);
         if (!_placers.TryGetValue(key, out var placer))
         {
             _placers.Add(key, placer = new GroupPlacer(run, group, version));

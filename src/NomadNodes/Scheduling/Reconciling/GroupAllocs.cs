@@ -5,8 +5,7 @@ namespace NomadNodes.Scheduling;
 /// <summary>The allocations of a group, classified by what the evaluation does with them.</summary>
 internal sealed class GroupAllocs
 {
-    // .NET has precompiled code for a key of int. For an enum, the first evaluation would wait for the compiler.
-    private readonly Dictionary<int, List<Allocation>> _byAction = [];
+    private readonly Dictionary<AllocAction, List<Allocation>> _byAction = [];
 
     internal GroupAllocs(IEnumerable<Allocation> allocs, TaskGroup group, AllocClassifier classifier)
     {
@@ -40,9 +39,9 @@ internal sealed class GroupAllocs
 
     internal List<Allocation> Of(AllocAction action)
     {
-        if (!_byAction.TryGetValue((int)action, out var allocs))
+        if (!_byAction.TryGetValue(action, out var allocs))
         {
-            _byAction.Add((int)action, allocs = []);
+            _byAction.Add(action, allocs = []);
         }
 
         return allocs;
