@@ -3,27 +3,28 @@ namespace NomadNodes.Model;
 /// <summary>Derives the state of an allocation from its statuses.</summary>
 internal static class AllocationStates
 {
+    // The members are public because SDK 10.0.100 cannot read an internal extension property from another assembly (CS0570).
     extension(Allocation alloc)
     {
         /// <summary>Gets whether the client status is final, so that the allocation uses no resources.</summary>
-        internal bool IsClientTerminal =>
+        public bool IsClientTerminal =>
             alloc.ClientStatus is AllocClientStatus.Complete or AllocClientStatus.Failed or AllocClientStatus.Lost;
 
         /// <summary>
         /// Gets whether the client has reported the end of the allocation. It has not for a lost allocation, but can do so when its node
         /// comes back.
         /// </summary>
-        internal bool IsOverForClient => alloc.ClientStatus is AllocClientStatus.Complete or AllocClientStatus.Failed;
+        public bool IsOverForClient => alloc.ClientStatus is AllocClientStatus.Complete or AllocClientStatus.Failed;
 
         /// <summary>Gets whether the servers have requested that the allocation stops.</summary>
-        internal bool IsServerTerminal => alloc.DesiredStatus is AllocDesiredStatus.Stop or AllocDesiredStatus.Evict;
+        public bool IsServerTerminal => alloc.DesiredStatus is AllocDesiredStatus.Stop or AllocDesiredStatus.Evict;
 
-        internal bool IsTerminal => alloc.IsServerTerminal || alloc.IsClientTerminal;
+        public bool IsTerminal => alloc.IsServerTerminal || alloc.IsClientTerminal;
 
-        internal bool IsMigrating => alloc.DesiredTransition.Migrate == true;
+        public bool IsMigrating => alloc.DesiredTransition.Migrate == true;
 
         /// <summary>Gets the time since which the allocation has been unknown, or null.</summary>
-        internal Timestamp? UnknownSince
+        public Timestamp? UnknownSince
         {
             get
             {
@@ -48,15 +49,15 @@ internal static class AllocationStates
         /// Gets whether the client reports the health. Nomad: this applies to service jobs, which drains move one by one, and to
         /// deployments.
         /// </summary>
-        internal bool ReportsHealth => alloc.Job?.Type == JobType.Service || alloc.DeploymentID.Length > 0;
+        public bool ReportsHealth => alloc.Job?.Type == JobType.Service || alloc.DeploymentID.Length > 0;
 
         /// <summary>Gets the task group, or null if the allocation was stored without its job.</summary>
-        internal TaskGroup? Group => alloc.Job?.FindGroup(alloc.TaskGroup);
+        public TaskGroup? Group => alloc.Job?.FindGroup(alloc.TaskGroup);
     }
 
     extension(Job job)
     {
-        internal TaskGroup? FindGroup(string name)
+        public TaskGroup? FindGroup(string name)
         {
             foreach (var group in job.TaskGroups ?? [])
             {
@@ -72,15 +73,15 @@ internal static class AllocationStates
 
     extension(Deployment deployment)
     {
-        internal bool IsActive => deployment.Status is DeploymentStatus.Running or DeploymentStatus.Paused;
+        public bool IsActive => deployment.Status is DeploymentStatus.Running or DeploymentStatus.Paused;
     }
 
     extension(Evaluation eval)
     {
-        internal bool IsTerminal => eval.Status is EvalStatus.Complete or EvalStatus.Failed or EvalStatus.Canceled;
+        public bool IsTerminal => eval.Status is EvalStatus.Complete or EvalStatus.Failed or EvalStatus.Canceled;
 
         /// <summary>Gets the time before which the evaluation is not processed, or null.</summary>
-        internal Timestamp? DelayedUntil =>
+        public Timestamp? DelayedUntil =>
             !eval.WaitUntil.IsZero ? eval.WaitUntil
             : eval.Wait > 0 ? Timestamp.FromUnixNanoseconds(eval.CreateTime).AddNanoseconds(eval.Wait)
             : null;

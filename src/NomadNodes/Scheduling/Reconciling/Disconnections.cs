@@ -73,28 +73,28 @@ internal static class Disconnection
     extension(TaskGroup group)
     {
         /// <summary>Gets the nanoseconds until the allocation is lost. With 0, it is lost at once.</summary>
-        internal long LostAfter => group.Disconnect?.LostAfter ?? group.MaxClientDisconnect ?? 0;
+        public long LostAfter => group.Disconnect?.LostAfter ?? group.MaxClientDisconnect ?? 0;
 
         /// <summary>Gets the nanoseconds until a disconnected client stops the allocation, or 0 if it does not.</summary>
-        internal long StopsAfter => group.Disconnect?.StopOnClientAfter ?? group.StopAfterClientDisconnect ?? 0;
+        public long StopsAfter => group.Disconnect?.StopOnClientAfter ?? group.StopAfterClientDisconnect ?? 0;
 
-        internal bool ReplacesDisconnected => group.Disconnect?.Replace ?? !group.PreventRescheduleOnLost;
+        public bool ReplacesDisconnected => group.Disconnect?.Replace ?? !group.PreventRescheduleOnLost;
 
-        internal string Reconciles => group.Disconnect?.Reconcile is { Length: > 0 } strategy ? strategy : "best_score";
+        public string Reconciles => group.Disconnect?.Reconcile is { Length: > 0 } strategy ? strategy : "best_score";
 
         /// <summary>Gets whether an unknown allocation is replaced regardless of the reschedule block.</summary>
-        internal bool ReplacesAtOnce(ApiVersion version) =>
+        public bool ReplacesAtOnce(ApiVersion version) =>
             group.Disconnect is not null && version.Has(VersionRules.DisconnectBlockReplacesAtOnce);
 
         /// <summary>Gets whether an allocation on a node that is down stays unknown, while a new one takes its place.</summary>
-        internal bool Abandons(ApiVersion version) =>
+        public bool Abandons(ApiVersion version) =>
             group is { Disconnect.Replace: false, LostAfter: 0 } && version.Has(VersionRules.NoReplaceWithoutLostAfterAbandons);
 
         /// <summary>
         /// Gets the time at which a client that is lost now has stopped the allocation. Nomad: this includes the longest kill_timeout, at
         /// least its default, but no shutdown_delay.
         /// </summary>
-        internal Timestamp StoppedOnClient(Timestamp now) => now
+        public Timestamp StoppedOnClient(Timestamp now) => now
             .AddNanoseconds(group.StopsAfter)
             .AddNanoseconds((group.Tasks ?? []).Select(task => task.KillTimeout).Append(DefaultKillTimeout).Max());
     }
@@ -105,20 +105,20 @@ internal static class Disconnection
         /// Gets whether the allocation has been unknown for longer than its group allows. Nomad: it keeps the time of its own version until
         /// it is updated.
         /// </summary>
-        internal bool IsUnknownForTooLong(TaskGroup group, Timestamp now) =>
+        public bool IsUnknownForTooLong(TaskGroup group, Timestamp now) =>
             !group.PreventRescheduleOnLost
             && now >= (alloc.UnknownSince ?? Timestamp.FromUnixNanoseconds(alloc.ModifyTime))
                 .AddNanoseconds(alloc.Group is { LostAfter: > 0 } own ? own.LostAfter : group.LostAfter);
 
         /// <summary>Gets whether the allocation runs on a node that has come back, and this is not recorded yet.</summary>
-        internal bool IsBack =>
+        public bool IsBack =>
             alloc.ClientStatus == AllocClientStatus.Running
             && (alloc.AllocStates ?? []).LastOrDefault(state => state.Field == ClientStatusField) is { Value: AllocClientStatus.Unknown };
 
         /// <summary>Nomad: an unknown allocation that should stop is never lost. Only its client can end it.</summary>
-        internal bool StaysUnknown => alloc is { IsServerTerminal: true, ClientStatus: AllocClientStatus.Unknown };
+        public bool StaysUnknown => alloc is { IsServerTerminal: true, ClientStatus: AllocClientStatus.Unknown };
 
-        internal bool WasUnknown =>
+        public bool WasUnknown =>
             (alloc.AllocStates ?? []).Any(state => state is { Field: ClientStatusField, Value: AllocClientStatus.Unknown });
     }
 }
