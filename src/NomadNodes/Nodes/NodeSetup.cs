@@ -8,6 +8,7 @@ internal static class NodeSetup
         .AddScoped<NodeReads>()
         .AddScoped<NodeWrites>()
         .AddScoped<NodeAgentStates>()
+        .AddScoped<NodeRegistrar>()
         .AddScoped<NodeAgents>()
         .AddScoped<NodeClientFinder>()
         .AddScoped<NodeLoad>()

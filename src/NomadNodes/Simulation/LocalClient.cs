@@ -12,8 +12,8 @@ namespace NomadNodes.Simulation;
 /// second after the node was purged. Nomad: test suites expect the time of the node's status, which has a resolution of one second, to be
 /// later than the start of the agent. If the clock is running, the node therefore registers at the beginning of a second.
 /// </summary>
-internal sealed partial class LocalClient(NodeAgents agents, ServerSettings settings, CurrentMode mode, ILoggerFactory logs)
-    : ISimulationComponent
+internal sealed partial class LocalClient(
+    NodeRegistrar registrar, NodeAgents agents, ServerSettings settings, CurrentMode mode, ILoggerFactory logs) : ISimulationComponent
 {
     private static readonly TimeSpan ReturnDelay = TimeSpan.FromSeconds(1);
 
@@ -84,7 +84,7 @@ internal sealed partial class LocalClient(NodeAgents agents, ServerSettings sett
             return StepResult.Until(_due);
         }
 
-        Expect(await agents.RegisterAsync([LocalClients.CreateNode(_id, mode.Settings, _address)], fill: true));
+        Expect(await registrar.RegisterAsync([LocalClients.CreateNode(_id, mode.Settings, _address)], fill: true));
         Enter(Stage.Registered);
         return StepResult.Acted;
     }

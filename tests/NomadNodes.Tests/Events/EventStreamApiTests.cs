@@ -225,6 +225,6 @@ public sealed class EventStreamApiTests : IAsyncLifetime
     private async Task RegisterAsync(int number, string pool = "default")
     {
         var node = new Node { ID = IdOf(number), Name = $"node-{number}", NodePool = pool };
-        Assert.Null((await Server.Cluster.Get<NodeAgents>().RegisterAsync([node])).Error);
+        Assert.Null((await Server.Cluster.Get<NodeRegistrar>().RegisterAsync([node])).Error);
     }
 }

@@ -54,7 +54,7 @@ public sealed class SlowStreamTests : IAsyncLifetime
         using var slow = await OpenAsync();
         // One line that no buffer holds, so that its write cannot complete between two checks.
         var meta = new Dictionary<string, string> { ["text"] = new('x', 16 << 20) };
-        Assert.Null((await Server.Cluster.Get<NodeAgents>().RegisterAsync([new Node { Meta = meta }])).Error);
+        Assert.Null((await Server.Cluster.Get<NodeRegistrar>().RegisterAsync([new Node { Meta = meta }])).Error);
 
         await Timeouts.WaitUntilAsync(() =>
         {
@@ -81,5 +81,5 @@ public sealed class SlowStreamTests : IAsyncLifetime
     }
 
     private async Task RegisterAsync() =>
-        Assert.Null((await Server.Cluster.Get<NodeAgents>().RegisterAsync([new Node { Meta = HalfMegabyte }])).Error);
+        Assert.Null((await Server.Cluster.Get<NodeRegistrar>().RegisterAsync([new Node { Meta = HalfMegabyte }])).Error);
 }

@@ -1,9 +1,7 @@
 using System.Text;
-using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
-using NomadNodes.Scheduling;
 using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
@@ -23,13 +21,13 @@ public sealed class FollowingReadersTests : IDisposable
     private readonly CurrentMode _mode = new(new ServerSettings());
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
     private readonly BlockingQuery _blocking;
+    private readonly NodeRegistrar _registrar;
     private readonly NodeAgents _agents;
     private readonly NodeReads _reads;
 
     public FollowingReadersTests()
     {
-        _agents = new NodeAgents(
-            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid, _mode), Guid.NewGuid, _mode);
+        (_registrar, _agents) = AgentServices.Of(_store, _mode);
         _blocking = new BlockingQuery(_store.Watches, TimeProvider.System, new Random(1));
         _reads = new NodeReads(_store, _blocking, new CurrentMode(new()));
     }
@@ -43,7 +41,7 @@ public sealed class FollowingReadersTests : IDisposable
         var random = new Random(seed);
         foreach (var node in Enumerable.Range(0, nodes).Where(node => node % 2 == 0 || IsRemoved(node)))
         {
-            await _agents.RegisterAsync([StateWrites.Node(node)]);
+            await _registrar.RegisterAsync([StateWrites.Node(node)]);
         }
 
         var all = Enumerable.Range(0, readers).Select(i => Task.Run(() => FollowAsync(i, nodes))).ToList();
@@ -76,11 +74,11 @@ public sealed class FollowingReadersTests : IDisposable
                 case 0 when !IsRemoved(node): await _agents.RemoveAsync(StateWrites.Key(node)); break;
                 case 1: await _agents.AddEventsAsync(StateWrites.Key(node), [new NodeEvent { Message = $"{i}" }]); break;
                 case 2: await _agents.ReportStatusAsync(StateWrites.Key(node), NodeStatus.All[random.Next(4)]); break;
-                default: Value(await _agents.RegisterAsync([StateWrites.Node(node, $"number {i}")])); break;
+                default: Value(await _registrar.RegisterAsync([StateWrites.Node(node, $"number {i}")])); break;
             }
         }
 
-        Value(await _agents.RegisterAsync([StateWrites.Node(node, Last)]));
+        Value(await _registrar.RegisterAsync([StateWrites.Node(node, Last)]));
         if (IsRemoved(node))
         {
             Value(await _agents.RemoveAsync(StateWrites.Key(node)));

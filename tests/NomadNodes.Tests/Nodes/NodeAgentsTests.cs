@@ -1,8 +1,6 @@
-using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
-using NomadNodes.Scheduling;
 using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
@@ -14,11 +12,10 @@ public sealed class NodeAgentsTests : IDisposable
 {
     private readonly CurrentMode _mode = new(new ServerSettings());
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
+    private readonly NodeRegistrar _registrar;
     private readonly NodeAgents _agents;
 
-    public NodeAgentsTests() =>
-        _agents = new NodeAgents(
-            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid, _mode), Guid.NewGuid, _mode);
+    public NodeAgentsTests() => (_registrar, _agents) = AgentServices.Of(_store, _mode);
 
     private Node Stored => Find(0)!;
 
@@ -26,7 +23,7 @@ public sealed class NodeAgentsTests : IDisposable
     public async Task RegisterAsync_GivesEachNodeAnIndex_AndReturnsIdsAndSecrets()
     {
         var registered = Value(
-            await _agents.RegisterAsync(
+            await _registrar.RegisterAsync(
                 [StateWrites.Node(0), new Node { Name = "nobody yet" }, StateWrites.Node(1) with { SecretID = "mine" }]));
 
         Assert.Equal(10UL, registered.Index);
@@ -40,11 +37,12 @@ public sealed class NodeAgentsTests : IDisposable
     [Fact]
     public async Task RegisterAsync_RegistersAll_OrNone()
     {
-        Value(await _agents.RegisterAsync([StateWrites.Node(5) with { SecretID = "right" }]));
+        Value(await _registrar.RegisterAsync([StateWrites.Node(5) with { SecretID = "right" }]));
         var state = _store.Current;
 
         var rejected =
-            await _agents.RegisterAsync([StateWrites.Node(0) with { NodePool = "new" }, StateWrites.Node(5) with { SecretID = "wrong" }]);
+            await _registrar.RegisterAsync(
+                [StateWrites.Node(0) with { NodePool = "new" }, StateWrites.Node(5) with { SecretID = "wrong" }]);
 
         Assert.Equal(NodeAgentErrors.SecretMismatch, rejected.Error);
         Assert.Same(state, _store.Current);
@@ -53,26 +51,26 @@ public sealed class NodeAgentsTests : IDisposable
     [Fact]
     public async Task RegisterAsync_KnowsANode_IfTheSameCallRegisteredIt()
     {
-        var registered = Value(await _agents.RegisterAsync([StateWrites.Node(0, "first"), StateWrites.Node(0, "second")]));
+        var registered = Value(await _registrar.RegisterAsync([StateWrites.Node(0, "first"), StateWrites.Node(0, "second")]));
 
         Assert.Equal((8UL, 9UL, "second"), (Stored.CreateIndex, Stored.ModifyIndex, Stored.Name));
         Assert.Equal([Stored.SecretID, Stored.SecretID], registered.Nodes.Select(node => node.SecretID));
         var both = new[] { StateWrites.Node(1) with { SecretID = "one" }, StateWrites.Node(1) with { SecretID = "other" } };
-        Assert.Equal(NodeAgentErrors.SecretMismatch, (await _agents.RegisterAsync(both)).Error);
+        Assert.Equal(NodeAgentErrors.SecretMismatch, (await _registrar.RegisterAsync(both)).Error);
         Assert.Null(Find(1));
     }
 
     [Fact]
     public async Task RegisterAsync_WritesNothing_IfThereAreNoNodes()
     {
-        Assert.Equal(StateWrites.Fresh, Value(await _agents.RegisterAsync([])).Index);
+        Assert.Equal(StateWrites.Fresh, Value(await _registrar.RegisterAsync([])).Index);
         Assert.Equal(0, _store.Commits);
     }
 
     [Fact]
     public async Task ReportStatusAsync_WritesTheChange_AndNothingIfThereIsNone()
     {
-        Value(await _agents.RegisterAsync([StateWrites.Node(0)]));
+        Value(await _registrar.RegisterAsync([StateWrites.Node(0)]));
 
         Assert.Equal(9UL, Value(await _agents.ReportStatusAsync(StateWrites.Key(0), NodeStatus.Ready)));
         Assert.Equal((NodeStatus.Ready, 9UL, 9UL), (Stored.Status, Stored.ModifyIndex, _store.Current.Nodes.Index));
@@ -87,7 +85,7 @@ public sealed class NodeAgentsTests : IDisposable
     [InlineData(1)]
     public async Task AddEventsAsync_KeepsTheNewestTen(int atOnce)
     {
-        Value(await _agents.RegisterAsync([StateWrites.Node(0)]));
+        Value(await _registrar.RegisterAsync([StateWrites.Node(0)]));
         var index = 0UL;
         foreach (var events in Enumerable.Range(1, 20).Chunk(atOnce))
         {
@@ -102,7 +100,7 @@ public sealed class NodeAgentsTests : IDisposable
     [Fact]
     public async Task AddEventsAsync_MovesTheTable_NotTheNode()
     {
-        Value(await _agents.RegisterAsync([StateWrites.Node(0)]));
+        Value(await _registrar.RegisterAsync([StateWrites.Node(0)]));
         var reported = Timestamp.FromUnixSeconds(1_700_000_000, 5);
         var details = new Dictionary<string, string> { ["driver"] = "docker" };
         NodeEvent[] events =
@@ -122,7 +120,7 @@ public sealed class NodeAgentsTests : IDisposable
     [Fact]
     public async Task RemoveAsync_RemovesTheNode_AndMovesTheTable()
     {
-        Value(await _agents.RegisterAsync([StateWrites.Node(0), StateWrites.Node(1)]));
+        Value(await _registrar.RegisterAsync([StateWrites.Node(0), StateWrites.Node(1)]));
 
         Assert.Equal(10UL, Value(await _agents.RemoveAsync(StateWrites.Key(0))));
         Assert.Null(Find(0));

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
-using NomadNodes.Scheduling;
 using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
@@ -20,13 +19,13 @@ public sealed class NodeEventTests : IDisposable
     private readonly CurrentMode _mode = new(new ServerSettings());
     private readonly EventLog _log = new(100, new FakeTimeProvider());
     private readonly StateStore _store;
+    private readonly NodeRegistrar _registrar;
     private readonly NodeAgents _agents;
 
     public NodeEventTests()
     {
         _store = StateStore.Open(new MemoryStorage(), new WatchRegistry(), _log, new FakeTimeProvider(), Guid.NewGuid, null, out _);
-        _agents = new NodeAgents(
-            _store, new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid, _mode), Guid.NewGuid, _mode);
+        (_registrar, _agents) = AgentServices.Of(_store, _mode);
     }
 
     [Fact]
@@ -97,7 +96,7 @@ public sealed class NodeEventTests : IDisposable
 
     private async Task RegisterAsync(string pool)
     {
-        var outcome = await _agents.RegisterAsync([new Node { ID = Id, NodePool = pool }], fill: true);
+        var outcome = await _registrar.RegisterAsync([new Node { ID = Id, NodePool = pool }], fill: true);
         Assert.Null(outcome.Error);
     }
 

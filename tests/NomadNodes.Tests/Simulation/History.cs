@@ -112,7 +112,8 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
             SecretID = Guid.Empty.ToString(),
         };
         Boots.Forget(node.ID);
-        var outcome = await Get<NodeAgents>().RegisterAsync([HasExclusiveResources ? WithFewPortsAndDevices(node) : node], boots: [boot]);
+        var outcome = await Get<NodeRegistrar>()
+            .RegisterAsync([HasExclusiveResources ? WithFewPortsAndDevices(node) : node], boots: [boot]);
         Assert.Null(outcome.Error);
     }
 

@@ -41,7 +41,7 @@ internal sealed class LiveCluster : IAsyncDisposable
     }
 
     public Task RegisterNodeAsync(int number) =>
-        _bench.Get<NodeAgents>().RegisterAsync([Make.Node(number) with { SecretID = Guid.Empty.ToString() }]);
+        _bench.Get<NodeRegistrar>().RegisterAsync([Make.Node(number) with { SecretID = Guid.Empty.ToString() }]);
 
     /// <summary>
     /// Registers a job <c>web</c> of one group <c>g</c> with further members of the group, the job and the task, and lets the scheduler

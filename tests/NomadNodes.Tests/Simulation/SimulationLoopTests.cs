@@ -45,7 +45,7 @@ public sealed class SimulationHostTests
     [Fact]
     public async Task Settling_WaitsForWhatAPartWrote_AndForWhatThatLeadsTo()
     {
-        NodeAgents? agents = null;
+        NodeRegistrar? registrar = null;
         await using var bench = await StartAsync(new ScriptedComponent(async context =>
         {
             if (context.Snapshot.Nodes.Count is 0 or >= 5)
@@ -53,10 +53,10 @@ public sealed class SimulationHostTests
                 return StepResult.Idle;
             }
 
-            await agents!.RegisterAsync([StateWrites.Node(context.Snapshot.Nodes.Count)]);
+            await registrar!.RegisterAsync([StateWrites.Node(context.Snapshot.Nodes.Count)]);
             return StepResult.Acted;
         }));
-        agents = bench.Get<NodeAgents>();
+        registrar = bench.Get<NodeRegistrar>();
 
         await bench.Store.PutAsync(0);
         await bench.SettleAsync();

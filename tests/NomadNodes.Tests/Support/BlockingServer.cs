@@ -31,7 +31,8 @@ internal sealed class BlockingServer(TestServer server, ManualTimeProvider clock
     /// <summary>Gives the index of the last registration.</summary>
     public async Task<ulong> RegisterAsync(params int[] numbers)
     {
-        var outcome = await Agents.RegisterAsync([.. numbers.Select(number => new Node { ID = Id(number), Status = NodeStatus.Ready })]);
+        var outcome = await server.Cluster.Get<NodeRegistrar>()
+            .RegisterAsync([.. numbers.Select(number => new Node { ID = Id(number), Status = NodeStatus.Ready })]);
         return outcome.Succeeded(out var registered, out var error) ? registered.Index : throw new InvalidOperationException(error.Text);
     }
 

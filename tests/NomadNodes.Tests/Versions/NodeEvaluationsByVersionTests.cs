@@ -23,21 +23,22 @@ public sealed class NodeEvaluationsByVersionTests
     {
         var bench = SimulationBench.WithAll(new ServerSettings { NomadVersion = version });
         var (agents, writes, jobs) = (bench.Get<NodeAgents>(), bench.Get<NodeWrites>(), bench.Get<JobWrites>());
+        var registrar = bench.Get<NodeRegistrar>();
         var node = Make.Node(1);
         var id = UuidKey.Of(node.ID);
         await jobs.RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple("\"Type\":\"system\""))));
         await jobs.DeregisterAsync("default", "web", purge: false);
 
-        await CheckAsync("registration", () => agents.RegisterAsync([node]));
+        await CheckAsync("registration", () => registrar.RegisterAsync([node]));
         await CheckAsync("evaluate", () => writes.EvaluateAsync(node.ID));
         await writes.SetEligibilityAsync(node.ID, NodeEligibility.Ineligible);
         await CheckAsync("eligibility", () => writes.SetEligibilityAsync(node.ID, NodeEligibility.Eligible));
         await CheckAsync("missed heartbeat", () => agents.ExpireAsync(id));
         await CheckAsync("heartbeat", () => agents.HeartbeatAsync(id));
         await CheckAsync("purge", () => writes.PurgeAsync(node.ID));
-        await agents.RegisterAsync([node]);
+        await registrar.RegisterAsync([node]);
         await CheckAsync("removal", () => agents.RemoveAsync(id));
-        await agents.RegisterAsync([node]);
+        await registrar.RegisterAsync([node]);
         await CheckAsync("status", () => agents.ReportStatusAsync(id, NodeStatus.Down));
         await CheckAsync("garbage collection", () => bench.Get<GarbageWrites>().CollectAsync(GarbageThresholds.Forced));
         await bench.DisposeAsync();

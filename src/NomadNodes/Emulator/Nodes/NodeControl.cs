@@ -29,8 +29,8 @@ internal static class NodeControl
         node.MapDelete("", RemoveAsync).Describe(() => NodeControlDocs.Remove);
     }
 
-    private static async Task<ControlResult<RegistrationResponse>> RegisterAsync(ControlBody<NodesRequest> body, NodeAgents agents) =>
-        (await agents.RegisterAsync(body.Value.Nodes, body.Value.Fill, body.Value.Boots)).ToResult(registered =>
+    private static async Task<ControlResult<RegistrationResponse>> RegisterAsync(ControlBody<NodesRequest> body, NodeRegistrar registrar) =>
+        (await registrar.RegisterAsync(body.Value.Nodes, body.Value.Fill, body.Value.Boots)).ToResult(registered =>
             new RegistrationResponse(registered.Index, registered.Nodes.Select(node => new RegisteredNode(node.ID, node.SecretID))));
 
     private static async Task<ControlResult<NodeAgentResponse>> ShowAsync(NodeId node, NodeAgents agents) =>

@@ -94,7 +94,7 @@ public sealed class EvaluationBrokerTests
         await cluster.RegisterAsync(Large);
         var node = Make.Node(1) with { SecretID = Guid.Empty.ToString() };
 
-        await cluster.Bench.Get<NodeAgents>()
+        await cluster.Bench.Get<NodeRegistrar>()
             .RegisterAsync([node with { NodeResources = node.NodeResources! with { Disk = new NodeDiskResources { DiskMB = 200_000 } } }]);
         await cluster.Bench.SettleAsync();
 
@@ -145,7 +145,7 @@ public sealed class EvaluationBrokerTests
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
         var full = Make.Node(2) with { SecretID = Guid.Empty.ToString() };
-        await cluster.Bench.Get<NodeAgents>()
+        await cluster.Bench.Get<NodeRegistrar>()
             .RegisterAsync([full with { NodeResources = full.NodeResources! with { Memory = new NodeMemoryResources { MemoryMB = 1 } } }]);
 
         await cluster.RegisterAsync($"\"Count\":1,\"Update\":{update}", "\"Type\":\"system\"", "\"Config\":{\"run_for\":\"1s\"}");
@@ -162,7 +162,7 @@ public sealed class EvaluationBrokerTests
     {
         // Without components, so that nothing else takes the evaluation.
         var bench = new SimulationBench();
-        await bench.Get<NodeAgents>().RegisterAsync([Make.Node(1) with { SecretID = Guid.Empty.ToString() }]);
+        await bench.Get<NodeRegistrar>().RegisterAsync([Make.Node(1) with { SecretID = Guid.Empty.ToString() }]);
         Assert.Null(
             (await bench.Get<JobWrites>()
                 .RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple($"\"Type\":\"{type}\""))))).Error);
@@ -188,12 +188,12 @@ public sealed class EvaluationBrokerTests
     {
         await using var cluster = await LiveCluster.StartAsync();
         var node = Make.Node(1) with { SecretID = Guid.Empty.ToString() };
-        await cluster.Bench.Get<NodeAgents>()
+        await cluster.Bench.Get<NodeRegistrar>()
             .RegisterAsync([node with { NodeResources = node.NodeResources! with { Memory = new NodeMemoryResources { MemoryMB = 1 } } }]);
         await cluster.RegisterAsync("\"Count\":1", "\"Type\":\"system\"");
         Assert.Empty(cluster.Live);
 
-        await cluster.Bench.Get<NodeAgents>().RegisterAsync([node]);
+        await cluster.Bench.Get<NodeRegistrar>().RegisterAsync([node]);
         await cluster.Bench.SettleAsync();
 
         Assert.Single(cluster.Live);

@@ -1,0 +1,98 @@
+using NomadNodes.Errors;
+using NomadNodes.Model;
+using NomadNodes.Scheduling;
+using NomadNodes.Settings;
+using NomadNodes.State;
+
+namespace NomadNodes.Nodes;
+
+/// <summary>Registers the nodes that a request describes, or lets their machines boot first.</summary>
+internal sealed class NodeRegistrar(
+    StateStore store,
+    NodeAgentStates states,
+    NodeEvaluations evaluations,
+    Func<Guid> newId,
+    CurrentMode mode)
+{
+    /// <summary>
+    /// Registers either all nodes or none in one write. Each node has a separate index (<see cref="RequestedNode.OldestFirst"/>). Required
+    /// values that are missing are generated. If <paramref name="fill"/> is true, so are the other properties of a plausible machine.
+    /// </summary>
+    /// <param name="boots">The times of the machines that boot, by the position of their nodes.</param>
+    public Task<Outcome<RegisteredNodes>> RegisterAsync(
+        IReadOnlyList<Node> nodes, bool fill = false, IReadOnlyList<BootTimes?>? boots = null) =>
+        store.WriteAsync<Outcome<RegisteredNodes>>(write =>
+        {
+            var (integrations, release) = (mode.Settings.Integrations, mode.Settings.Agent.Release);
+            var registered = new Node[nodes.Count];
+            var metadata = new ClientMetadata?[nodes.Count];
+            var order = RequestedNode.OldestFirst(nodes);
+            foreach (var at in order)
+            {
+                // The nodes are processed one after another, because the list can contain a node twice. The second entry updates the first
+                // one.
+                var node = RequestedNode.Complete(write, WithSecretOfBoot(nodes[at]), newId, fill, integrations, release);
+                var (key, boot) = (UuidKey.Of(node.ID), boots?[at]);
+                var known = write.Nodes.Find(key);
+                metadata[at] = NodeMetadata.AtRegistration(node, known ?? states.Of(key).AbsentNode, states.Of(key));
+                node = metadata[at]?.ApplyTo(node) ?? node;
+                if ((boot is not null && known is not null ? NodeAgentErrors.HasJoined(known) : NodeRegistration.Check(write, node))
+                    is { } error)
+                {
+                    write.Rollback();
+                    return error;
+                }
+
+                registered[at] = boot?.Joining(node) ?? node;
+                if (boot is not { IsAbsentAtFirst: true })
+                {
+                    Register(write, registered[at]);
+                }
+            }
+
+            // A rollback does not undo changes of the agents, so they come after the last check.
+            foreach (var at in order)
+            {
+                RecordRegistration(registered[at], boots?[at], metadata[at], write.Now);
+            }
+
+            return new RegisteredNodes(write.Index, registered);
+        });
+
+    /// <summary>Registers a node that has passed its checks, and creates the evaluations that it requires.</summary>
+    public void Register(WriteTransaction write, Node node)
+    {
+        if (NodeRegistration.RegisterDescribed(write, node) is { } toEvaluate)
+        {
+            evaluations.Create(write, toEvaluate, toEvaluate.ModifyIndex);
+        }
+    }
+
+    private Node WithSecretOfBoot(Node sent) =>
+        sent is { ID.Length: > 0, SecretID.Length: 0 } && states.Of(UuidKey.Of(sent.ID)).Phase is AgentPhase.Booting booting
+            ? sent with { SecretID = booting.Node.SecretID }
+            : sent;
+
+    private void RecordRegistration(Node node, BootTimes? boot, ClientMetadata? metadata, Timestamp now)
+    {
+        if (boot is not null)
+        {
+            states.Boot(node, boot, now.ToDateTimeOffset());
+            return;
+        }
+
+        var id = UuidKey.Of(node.ID);
+        if (metadata is not null)
+        {
+            states.SetMetadata(id, metadata);
+        }
+
+        states.RecordRegistration(id);
+        states.RecordContact(id);
+    }
+}
+
+/// <summary>The result of a registration.</summary>
+/// <param name="Index">The index of the last node.</param>
+/// <param name="Nodes">The nodes as their agents know them, including ID and SecretID.</param>
+internal sealed record RegisteredNodes(ulong Index, IReadOnlyList<Node> Nodes);
