@@ -122,7 +122,7 @@ internal sealed class Scenario
                 return;
             }
 
-            if (_time.Now - since > step.Seconds("within", 10))
+            if (_time.Now - since >= step.Seconds("within", 10))
             {
                 throw new ScenarioStoppedException(
                     $"{step} {step.Json("pointer")} never became {step.Json("equals")}: {Problems.Clip(response.Body)}");

@@ -17,7 +17,7 @@ internal sealed class ServerUnderTest(Uri address, IAsyncDisposable? owned = nul
 
     public Uri Address => address;
 
-    public ReplayTime Time { get; private init; } = ReplayTime.Real;
+    public ReplayTime Time { get; init; } = ReplayTime.Real;
 
     public static Task<ServerUnderTest> StartAsync() =>
         External is null ? StartInProcessAsync() : Task.FromResult(new ServerUnderTest(External));

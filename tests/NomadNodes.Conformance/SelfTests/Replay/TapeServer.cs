@@ -1,14 +1,17 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
 using System.Threading.Channels;
+using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Conformance.Replay;
 using NomadNodes.Conformance.Scenarios;
 
 namespace NomadNodes.Conformance.SelfTests.Replay;
 
-/// <summary>A server that knows nothing: it follows the steps of one recording and hands out the recorded responses.</summary>
+/// <summary>
+/// A server that knows nothing: it follows the steps of one recording and hands out the recorded responses. Only the client advances its
+/// time, so that it cannot overtake a client on a busy machine.
+/// </summary>
 internal sealed class TapeServer : IAsyncDisposable
 {
     private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(500);
@@ -18,6 +21,7 @@ internal sealed class TapeServer : IAsyncDisposable
     private readonly Channel<TapeConnection> _requests = Channel.CreateUnbounded<TapeConnection>();
     private readonly Dictionary<string, (TapeConnection Connection, long Since)> _open = [];
     private readonly CancellationTokenSource _stop = new();
+    private readonly FakeTimeProvider _time = new();
     private readonly Recording _recording;
     private readonly Task _work;
     private TimeSpan _clientWaits;
@@ -34,7 +38,7 @@ internal sealed class TapeServer : IAsyncDisposable
     public static ServerUnderTest Start(Recording recording)
     {
         var tape = new TapeServer(recording);
-        return new ServerUnderTest(tape.Address, tape);
+        return new ServerUnderTest(tape.Address, tape) { Time = new ReplayTime(tape._time, _ => Task.CompletedTask) };
     }
 
     public async ValueTask DisposeAsync()
@@ -111,15 +115,15 @@ internal sealed class TapeServer : IAsyncDisposable
             _stop.Token);
     }
 
-    private async Task KeepAsync(Step step) => _open[step.Label!] = (await NextAsync(), Stopwatch.GetTimestamp());
+    private async Task KeepAsync(Step step) => _open[step.Label!] = (await NextAsync(), _time.GetTimestamp());
 
     private async Task AwaitWatchAsync(Step step)
     {
         await LetClientWaitAsync();
         var (connection, since) = _open[step.Subject];
-        if (step.Seconds("not_before", 0) + Margin / 10 - Stopwatch.GetElapsedTime(since) is { Ticks: > 0 } early)
+        if (step.Seconds("not_before", 0) + Margin / 10 - _time.GetElapsedTime(since) is { Ticks: > 0 } early)
         {
-            await Task.Delay(early, _stop.Token);
+            await DelayAsync(early);
         }
 
         await connection.RespondAsync(step.Response!, _stop.Token);
@@ -147,9 +151,13 @@ internal sealed class TapeServer : IAsyncDisposable
     {
         if (_clientWaits > TimeSpan.Zero)
         {
-            await Task.Delay(_clientWaits + Margin, _stop.Token);
+            await DelayAsync(_clientWaits + Margin);
         }
 
         _clientWaits = TimeSpan.Zero;
     }
+
+    // A client that has sent its next request has stopped advancing the time.
+    private async Task DelayAsync(TimeSpan delay) =>
+        await await Task.WhenAny(Task.Delay(delay, _time, _stop.Token), _requests.Reader.WaitToReadAsync(_stop.Token).AsTask());
 }

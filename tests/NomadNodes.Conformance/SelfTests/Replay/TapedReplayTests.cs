@@ -6,6 +6,10 @@ public sealed class TapedReplayTests(TapedReplays replays) : IClassFixture<Taped
 
     [Theory]
     [MemberData(nameof(Recordings))]
-    public async Task Replay_FindsNothing_IfServerRespondsAsRecorded(string recording) =>
-        Assert.Empty(await replays.ProblemsOfAsync(recording));
+    public async Task Replay_FindsNothing_IfServerRespondsAsRecorded(string recording)
+    {
+        var problems = await replays.ProblemsOfAsync(recording);
+
+        Assert.True(problems.Count == 0, string.Join('\n', problems));
+    }
 }
