@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
 using NomadNodes.Tests.Simulation;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
@@ -89,6 +90,15 @@ internal sealed class AgentProcess : IDisposable
     {
         using var agent = Launch(directory, args);
         return await agent.EndAsync();
+    }
+
+    /// <summary>Waits for the file of <c>-ready-file</c>, and returns its text.</summary>
+    internal static async Task<string> ReadReadyFileAsync(string path)
+    {
+        await Timeouts.WaitUntilAsync(() => File.Exists(path));
+        // On Windows, a renamed file is visible while the rename still holds it open.
+        using var reader = new StreamReader(File.Open(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete));
+        return await reader.ReadToEndAsync();
     }
 
     /// <summary>Waits until the program has written a line.</summary>

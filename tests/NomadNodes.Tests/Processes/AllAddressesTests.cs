@@ -14,9 +14,7 @@ public sealed class AllAddressesTests : IDisposable
         var path = Path.Combine(_directory.Path, "ready");
         using var agent = AgentProcess.Launch(_directory, [.. command, "-ready-file", path, "--Http:Address=0.0.0.0", "--Http:Port=0"]);
 
-        await Timeouts.WaitUntilAsync(() => File.Exists(path));
-
-        Assert.StartsWith("http://127.0.0.1:", await File.ReadAllTextAsync(path), StringComparison.Ordinal);
+        Assert.StartsWith("http://127.0.0.1:", await AgentProcess.ReadReadyFileAsync(path), StringComparison.Ordinal);
     }
 
     public void Dispose() => _directory.Dispose();

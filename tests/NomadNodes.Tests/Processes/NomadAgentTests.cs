@@ -105,8 +105,7 @@ public sealed class NomadAgentTests : IDisposable
     {
         var path = Path.Combine(_directory.Path, "ready");
         using var agent = await AgentProcess.StartUntilAsync(_directory, Started, "agent", "-dev", "-ready-file", path, "--Http:Port", "0");
-        await Timeouts.WaitUntilAsync(() => File.Exists(path));
-        using var client = new HttpClient { BaseAddress = new Uri(File.ReadAllText(path).TrimEnd('\n')) };
+        using var client = new HttpClient { BaseAddress = new Uri((await AgentProcess.ReadReadyFileAsync(path)).TrimEnd('\n')) };
 
         await client.FirstReadyNodeAsync();
         await agent.StopAsync();
