@@ -124,5 +124,42 @@ public sealed class ServicePauseTests
         Assert.Contains("It is held by Clock.Hold() at", error.Message);
     }
 
+    [Fact]
+    public async Task Run_TimesOut_IfTheServiceKeepsTakingHolds()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.Patience) = (ClockMode.Manual, Timeouts.Short));
+        using var hold = nomad.Clock.Hold();
+        var run = nomad.Clock.RunForAsync(Tick).WaitAsync(Timeouts.TooLong);
+
+        // Each request stands for the work of a service between two holds.
+        using var http = nomad.CreateClient();
+        while (!run.IsCompleted)
+        {
+            using var further = nomad.Clock.Hold();
+            await http.GetStringAsync("/v1/nodes");
+        }
+
+        var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => run);
+        Assert.Contains("The clock has stayed at", error.Message);
+    }
+
+    [Fact]
+    public async Task Run_TimesOut_IfATimerIsAlwaysDue()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.Patience) = (ClockMode.Manual, Timeouts.Short));
+        var start = nomad.Clock.Provider.GetUtcNow();
+        ITimer? timer = null;
+        var never = Timeout.InfiniteTimeSpan;
+        await using (timer = nomad.Clock.Provider.CreateTimer(_ => timer!.Change(TimeSpan.Zero, never), null, never, never))
+        {
+            timer.Change(TimeSpan.Zero, never);
+
+            var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Clock.RunForAsync(Tick));
+
+            Assert.Contains("The clock has stayed at", error.Message);
+            Assert.Equal(start, nomad.Clock.Provider.GetUtcNow());
+        }
+    }
+
     private static void Manual(NomadServerOptions options) => options.Clock = ClockMode.Manual;
 }
