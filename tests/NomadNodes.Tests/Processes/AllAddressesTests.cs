@@ -1,5 +1,3 @@
-using NomadNodes.Tests.Support;
-
 namespace NomadNodes.Tests.Processes;
 
 public sealed class AllAddressesTests : IDisposable
