@@ -25,15 +25,20 @@ public sealed class AllocationTests
     public void Evaluate_AllocatesNothing_IfNoRecordMatches(string filter)
     {
         var predicate = Filter.Parse(filter).Compile(SampleTypes.Node);
-        Scan(predicate);
 
+        // The runtime's own work at times adds to the count of a thread.
+        Assert.Equal(0, Enumerable.Range(0, 5).Min(_ => AllocatedByScans(predicate)));
+    }
+
+    private static long AllocatedByScans(FilterPredicate<SampleNode> predicate)
+    {
         var before = GC.GetAllocatedBytesForCurrentThread();
         for (var i = 0; i < 100; i++)
         {
             Scan(predicate);
         }
 
-        Assert.Equal(0, GC.GetAllocatedBytesForCurrentThread() - before);
+        return GC.GetAllocatedBytesForCurrentThread() - before;
     }
 
     private static void Scan(FilterPredicate<SampleNode> predicate)

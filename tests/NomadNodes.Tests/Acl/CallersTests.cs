@@ -5,6 +5,7 @@ using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Acl;
 
@@ -41,9 +42,7 @@ public sealed class CallersTests : IDisposable
         _mode.Value = _mode.Value with { Acl = false };
 
         Assert.Same(Caller.Unrestricted, Value(_callers.Resolve(secret)));
-        var before = GC.GetAllocatedBytesForCurrentThread();
-        _callers.Resolve(secret);
-        Assert.Equal(before, GC.GetAllocatedBytesForCurrentThread());
+        Assert.Equal(0, AllocatedBytes.Of(() => _callers.Resolve(secret)));
     }
 
     [Fact]

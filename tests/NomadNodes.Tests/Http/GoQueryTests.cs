@@ -1,4 +1,5 @@
 using NomadNodes.Http;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Http;
 
@@ -100,13 +101,6 @@ public sealed class GoQueryTests
     }
 
     [Fact]
-    public void Parse_AllocatesNothing_IfThereIsNoQuery()
-    {
-        GoQuery.Parse("/v1/nodes").Get("prefix");
-        var before = GC.GetAllocatedBytesForCurrentThread();
-
-        GoQuery.Parse("/v1/nodes").Get("prefix");
-
-        Assert.Equal(before, GC.GetAllocatedBytesForCurrentThread());
-    }
+    public void Parse_AllocatesNothing_IfThereIsNoQuery() =>
+        Assert.Equal(0, AllocatedBytes.Of(() => GoQuery.Parse("/v1/nodes").Get("prefix")));
 }

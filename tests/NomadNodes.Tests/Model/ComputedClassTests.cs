@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Model;
 
@@ -86,17 +87,9 @@ public sealed class ComputedClassTests
     {
         var node = Written.Node(RichNode.Wire);
         ComputedClass.Of(node);
-        Assert.InRange(Enumerable.Range(0, 20).Min(_ => AllocatedBy(node)), 0, LargestObject + 2 * ComputedClass.Of(node).Length);
+        Assert.InRange(AllocatedBytes.Of(() => ComputedClass.Of(node)), 0, LargestObject + 2 * ComputedClass.Of(node).Length);
     }
 
     // The text's own header and padding, and one box that code which is not yet optimised makes.
     private const int LargestObject = 56;
-
-    // The least of several runs: the runtime may compile in between, on this thread.
-    private static long AllocatedBy(Node node)
-    {
-        var before = GC.GetAllocatedBytesForCurrentThread();
-        ComputedClass.Of(node);
-        return GC.GetAllocatedBytesForCurrentThread() - before;
-    }
 }

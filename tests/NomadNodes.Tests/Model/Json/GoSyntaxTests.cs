@@ -1,5 +1,6 @@
 using System.Text;
 using NomadNodes.Model;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Model;
 
@@ -143,14 +144,10 @@ public sealed class GoSyntaxTests
     {
         var body = Encoding.UTF8.GetBytes(
             "[" + string.Join(',', Enumerable.Repeat("""{"a":"some text \u00e9","b":[1,2.5,true,null]}""", 25_000)) + "]");
-        GoSyntax.Check(body, out _);
-        var before = GC.GetAllocatedBytesForCurrentThread();
-        var error = GoSyntax.Check(body, out var value);
-        var allocated = GC.GetAllocatedBytesForCurrentThread() - before;
 
-        Assert.Null(error);
+        Assert.Null(GoSyntax.Check(body, out var value));
         Assert.Equal(body.Length, value.Length);
-        Assert.Equal(0, allocated);
+        Assert.Equal(0, AllocatedBytes.Of(() => GoSyntax.Check(body, out _)));
     }
 
     private static byte[] Nested(string open, string inner, string close, int depth) =>

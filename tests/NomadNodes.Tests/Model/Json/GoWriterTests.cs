@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text;
 using NomadNodes.Model;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Model;
 
@@ -180,10 +181,7 @@ public sealed class GoWriterTests
         var node = Written.Node(RichNode.Sent);
         var output = new ArrayBufferWriter<byte>(1 << 16);
         var writer = new GoWriter(output);
-        Write();
-        var before = GC.GetAllocatedBytesForCurrentThread();
-        Write();
-        Assert.Equal(0, GC.GetAllocatedBytesForCurrentThread() - before);
+        Assert.Equal(0, AllocatedBytes.Of(Write));
 
         void Write()
         {
