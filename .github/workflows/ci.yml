@@ -60,6 +60,24 @@ jobs:
           path: artifacts/test-results
           if-no-files-found: ignore
 
+  oldest-sdk:
+    # Its compiler rejects some code that newer ones accept.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v5
+        with:
+          dotnet-version: 10.0.100
+        env:
+          # In the usual folder, the runner's newer SDK would be chosen.
+          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
+      - run: |
+          test "$(dotnet --version)" = 10.0.100
+          dotnet build NomadNodes.sln -c Release -p:StrictBuild=false
+
   container:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
