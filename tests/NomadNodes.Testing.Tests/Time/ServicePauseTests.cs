@@ -131,7 +131,7 @@ public sealed class ServicePauseTests
         using var hold = nomad.Clock.Hold();
         var run = nomad.Clock.RunForAsync(Tick).WaitAsync(Timeouts.TooLong);
 
-        // Each request stands for the work of a service between two holds.
+        // The first hold keeps the clock still. The end of each further one would renew the patience, if that had no limit.
         using var http = nomad.CreateClient();
         while (!run.IsCompleted)
         {
@@ -154,7 +154,7 @@ public sealed class ServicePauseTests
         {
             timer.Change(TimeSpan.Zero, never);
 
-            var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Clock.RunForAsync(Tick));
+            var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Clock.RunForAsync(Tick).WaitAsync(Timeouts.TooLong));
 
             Assert.Contains("The clock has stayed at", error.Message);
             Assert.Equal(start, nomad.Clock.Provider.GetUtcNow());

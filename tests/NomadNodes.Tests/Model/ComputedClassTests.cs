@@ -86,7 +86,6 @@ public sealed class ComputedClassTests
     public void Of_AllocatesAtMostItsText_IfWarm()
     {
         var node = Written.Node(RichNode.Wire);
-        ComputedClass.Of(node);
         Assert.InRange(AllocatedBytes.Of(() => ComputedClass.Of(node)), 0, LargestObject + 2 * ComputedClass.Of(node).Length);
     }
 

@@ -70,6 +70,7 @@ internal static class Disconnection
 
     private const long DefaultKillTimeout = 5_000_000_000;
 
+    // The members are public for the same reason as those of AllocationStates.
     extension(TaskGroup group)
     {
         /// <summary>Gets the nanoseconds until the allocation is lost. With 0, it is lost at once.</summary>
