@@ -142,7 +142,10 @@ public sealed class NomadServerOptions
     /// </summary>
     public LogDetail LogLevel { get; set; } = LogDetail.Debug;
 
-    /// <summary>Gets or sets the default timeout of waits, in real time. The default is 30 s.</summary>
+    /// <summary>
+    /// Gets or sets the default timeout of waits, in real time. The default is 30 s. Every other call ends when the server has made no
+    /// progress for four times as long, and at least for 40 s.
+    /// </summary>
     public TimeSpan Patience { get; set; } = DefaultPatience;
 
     /// <summary>

@@ -41,6 +41,9 @@ internal sealed class ServerLink : IDisposable
     /// <summary>Gets the default timeout of waits.</summary>
     public TimeSpan Patience { get; init; } = NomadServerOptions.DefaultPatience;
 
+    /// <summary>Gets the source of real time for the limit of calls.</summary>
+    public TimeProvider RealTime { get; init; } = TimeProvider.System;
+
     /// <summary>Gets the provider that decides the cluster's time, or null if the cluster uses its own clock.</summary>
     public TimeProvider? TimeProvider { get; init; }
 
@@ -110,17 +113,24 @@ internal sealed class ServerLink : IDisposable
         (await ExchangeAsync(method, path, body is null ? null : Encoding.UTF8.GetBytes(body.ToJsonString()), cancellationToken)).Checked();
 
     /// <summary>Sends a request and returns the response, successful or not.</summary>
+    /// <exception cref="NomadTimeoutException">The server neither responds nor makes progress.</exception>
     public async Task<LinkResponse> ExchangeAsync(HttpMethod method, string path, byte[]? body, CancellationToken cancellationToken)
     {
         ThrowIfEnded();
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _ended);
-        var counted = path.Contains("&wait=", StringComparison.Ordinal) || path.Contains("&timeout=", StringComparison.Ordinal) ? 0 : 1;
+        var kind = KindOf(path);
+        var counted = kind is CallKind.Wait ? 0 : 1;
         Interlocked.Add(ref _calls, counted);
         try
         {
-            using var request = CreateRequest(method, path, body);
-            using var response = await _http.SendAsync(request, either.Token);
-            return await LinkResponse.ReadAsync(request, response, either.Token);
+            var call = CallAsync(method, path, body, either.Token);
+            await new ServerProgress(_http, Patience, RealTime).WaitAsync(call, kind, $"{method} {path}");
+            return await call;
+        }
+        catch (NomadTimeoutException)
+        {
+            await either.CancelAsync();
+            throw;
         }
         catch (Exception) when (IsEnded && !cancellationToken.IsCancellationRequested)
         {
@@ -135,6 +145,23 @@ internal sealed class ServerLink : IDisposable
         {
             Interlocked.Add(ref _calls, -counted);
         }
+    }
+
+    private static CallKind KindOf(string path)
+    {
+        if (path.Contains("&wait=", StringComparison.Ordinal) || path.Contains("&timeout=", StringComparison.Ordinal))
+        {
+            return CallKind.Wait;
+        }
+
+        return path.StartsWith(ClockReading.Path, StringComparison.Ordinal) ? CallKind.Advance : CallKind.Plain;
+    }
+
+    private async Task<LinkResponse> CallAsync(HttpMethod method, string path, byte[]? body, CancellationToken cancellationToken)
+    {
+        using var request = CreateRequest(method, path, body);
+        using var response = await _http.SendAsync(request, cancellationToken);
+        return await LinkResponse.ReadAsync(request, response, cancellationToken);
     }
 
     private ObjectDisposedException Ended() =>
