@@ -61,7 +61,7 @@ internal sealed class AgentSteps(NodeAgents agents, NodeAgentStates states) : IS
         }
 
         await agents.TakeStepsAsync(due);
-        return StepResult.Acted;
+        return StepResult.ActedOn("node", _changed.First());
     }
 
     private void Plan(UuidKey id)

@@ -10,6 +10,7 @@ internal sealed class ComponentRunner(ISimulationComponent component, SimulatedC
     private volatile bool _isDue;
     private ITimer? _retry;
     private volatile Exception? _failure;
+    private long _stalledAt;
 
     public ISimulationComponent Component => component;
 
@@ -57,6 +58,24 @@ internal sealed class ComponentRunner(ISimulationComponent component, SimulatedC
         _failure = LastFailure = failure;
         _retry?.Dispose();
         _retry = clock.Real.CreateTimer(static runner => ((ComponentRunner)runner!).Resume(), this, RetryDelay, Timeout.InfiniteTimeSpan);
+    }
+
+    /// <summary>Stops a component that makes no progress. It would do the same again, so only a change from outside resumes it.</summary>
+    /// <param name="outsideWrites">The present value of <see cref="State.StateStore.OutsideWrites"/>.</param>
+    public void Stall(NoProgressException failure, long outsideWrites)
+    {
+        _failure = LastFailure = failure;
+        _stalledAt = outsideWrites;
+        WakeAt(null);
+    }
+
+    /// <summary>Resumes a stalled component if there was a write since then, which may have removed the cause.</summary>
+    public void ResumeAfterWrite(long outsideWrites)
+    {
+        if (_failure is NoProgressException && outsideWrites != _stalledAt)
+        {
+            _failure = null;
+        }
     }
 
     public void Dispose()

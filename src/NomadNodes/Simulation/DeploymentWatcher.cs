@@ -71,7 +71,7 @@ internal sealed class DeploymentWatcher(DeploymentWrites writes) : ISimulationCo
         // The next step depends on the state after this one.
         _steps.Remove(id);
         _changed.Add(id);
-        return StepResult.Acted;
+        return StepResult.ActedOn("deployment", id);
     }
 
     private void Check(SimulationContext context, UuidKey id)

@@ -63,7 +63,7 @@ internal sealed class Heartbeats(NodeAgents agents, NodeAgentStates states, Simu
         await (plan.IsReturn ? agents.ReturnAsync(due) : agents.ExpireAsync(due, plan.Agent));
         // The commit causes another step if there are more events.
         Forget(due);
-        return StepResult.Acted;
+        return StepResult.ActedOn("node", due);
     }
 
     private void ExtendAfterElection()
@@ -128,12 +128,15 @@ internal sealed record HeartbeatPlan(NodeAgentState Agent, bool IsReturn, DateTi
             return NodeStatusRules.HeartbeatsWithoutEffectSince(node, agent) is { } at ? new HeartbeatPlan(agent, true, at) : null;
         }
 
-        var missed = NodeStatusRules.MissedHeartbeatAt(node)?.ToDateTimeOffset();
         if (!NodeStatusRules.IsHeartbeatDue(node))
         {
             return null;
         }
-        // Nomad: after a node was disconnected, its next heartbeat is due again.
+
+        // Nomad: after a node was disconnected, its next heartbeat is due again. Only the event shows each missed heartbeat.
+        var missed = node.Status == NodeStatus.Ready
+            ? null
+            : node.Events?.LastOrDefault(NodeEvents.IsHeartbeatMissed)?.Timestamp.ToDateTimeOffset();
         return new HeartbeatPlan(agent, false, missed > agent.Since ? missed.Value : agent.Since ?? default);
     }
 

@@ -58,6 +58,14 @@ internal readonly record struct StepResult(bool HasActed, DateTimeOffset? Next)
     /// <summary>Gets the result of a component that did something.</summary>
     public static StepResult Acted { get; } = new(true, null);
 
+    /// <summary>Gets the object on which the component has worked, or the first of several.</summary>
+    public StepSubject? Subject { get; private init; }
+
+    /// <summary>Returns the result of a component that did something to an object.</summary>
+    /// <param name="kind">The name of the object's type in messages.</param>
+    /// <param name="id">The key of the object.</param>
+    public static StepResult ActedOn(string kind, object id) => Acted with { Subject = new StepSubject(kind, id) };
+
     /// <summary>Gets the result of a component that waits for a commit.</summary>
     public static StepResult Idle { get; } = new(false, null);
 
@@ -66,6 +74,12 @@ internal readonly record struct StepResult(bool HasActed, DateTimeOffset? Next)
     /// <see cref="Idle"/>.
     /// </summary>
     public static StepResult Until(DateTimeOffset? next) => new(false, next);
+}
+
+/// <summary>The object of a step.</summary>
+internal sealed record StepSubject(string Kind, object Id)
+{
+    public override string ToString() => PrintableText.Escape($"the {Kind} {Id}");
 }
 
 /// <summary>What a component knows in one step.</summary>

@@ -53,7 +53,7 @@ internal sealed class PeriodicLauncher(PeriodicLaunches launches) : ISimulationC
 
         await launches.LaunchAsync(due, _due.Find(due)!.Value);
         Plan(due, context.Now);
-        return StepResult.Acted;
+        return StepResult.ActedOn("job", due);
     }
 
     // The times depend only on the periodic configuration. Other changes of the job must not skip a launch.

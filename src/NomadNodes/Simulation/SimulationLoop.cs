@@ -26,6 +26,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
     private readonly SeededRandom _random;
     private readonly SimulatedClock _clock;
     private readonly NodeAgentStates _agents;
+    private readonly ProgressWatch _progress;
     private readonly FailedParts _failed;
     private readonly ILogger _log;
     private Task _running = Task.CompletedTask;
@@ -41,10 +42,12 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
         SeededRandom random,
         SimulatedClock clock,
         NodeAgentStates agents,
+        ProgressWatch progress,
         FailedParts failed,
         ILogger<SimulationLoop> log)
     {
         (_store, _gate, _mode, _random, _clock, _agents, _failed, _log) = (store, gate, mode, random, clock, agents, failed, log);
+        _progress = progress;
         _runners.AddRange(
             components.Where(component => component.IsEnabled).Select(component => new ComponentRunner(component, clock, Signal)));
     }
@@ -55,7 +58,9 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
         : from runner in _runners
           let failure = runner.LastFailure
           where failure is not (null or Storage.StorageException)
-          select $"The simulation component {runner.Component.Name} fails: {failure.Message} The log has details.";
+          select failure is NoProgressException
+              ? failure.Message
+              : $"The simulation component {runner.Component.Name} fails: {failure.Message} The log has details.";
 
     /// <summary>Starts the loop. Before that, commits are only recorded. It can be called only once.</summary>
     public void Start() => _running = Task.Run(RunAsync);
@@ -67,6 +72,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
     {
         Post(() =>
         {
+            _progress.Reset();
             _runners.ForEach(runner => runner.Restart());
             NotifyAll(component => component.OnReplaced(snapshot));
         });
@@ -102,6 +108,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
 
     /// <summary>Waits until all work is done that was caused by commits or due before the call.</summary>
     /// <exception cref="Storage.StorageException">A write could not be saved. The component tries again later.</exception>
+    /// <exception cref="NoProgressException">The work does not end.</exception>
     /// <exception cref="OperationCanceledException">The caller has cancelled the wait, or the server is stopping.</exception>
     public async Task SettleAsync(CancellationToken cancellation)
     {
@@ -145,6 +152,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
 
     private async Task RunAsync()
     {
+        _store.MarkWritesAsSimulated();
         while (await _signals.Reader.WaitToReadAsync())
         {
             _signals.Reader.TryRead(out _);
@@ -169,6 +177,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
                 return false;
             }
 
+            runner.ResumeAfterWrite(_store.OutsideWrites);
             runner.WasSkipped = runner.Failure is not null;
             if (!runner.WasSkipped)
             {
@@ -181,6 +190,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
             return true;
         }
 
+        _progress.OnIdle(time.Now);
         _settling.Complete(seen, _runners.Select(runner => runner.Failure).FirstOrDefault(failure => failure is not null));
         return _settling.Latest != seen;
     }
@@ -206,6 +216,11 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
                 Cancellation = cancellation,
             };
             var result = _isLeaderless ? StepResult.Idle : await runner.Component.StepAsync(context);
+            if (result.HasActed || result.Next <= time.Now)
+            {
+                _progress.Count(runner.Component, result.Subject, time.Now);
+            }
+
             runner.Recover();
             if (!result.HasActed)
             {
@@ -222,6 +237,13 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
         {
             // The state is being replaced. The step is repeated afterwards.
+            return true;
+        }
+        catch (NoProgressException error)
+        {
+            LogStalled(_log, error.Message);
+            runner.Stall(error, _store.OutsideWrites);
+            // The other components still have to handle its last write.
             return true;
         }
         catch (Exception error)
@@ -246,6 +268,9 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The simulation component {Component} failed and will run again")]
     private static partial void LogFailed(ILogger logger, Exception error, string component);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "{Reason}")]
+    private static partial void LogStalled(ILogger logger, string reason);
 
     private readonly record struct RoundTime(int Epoch, DateTimeOffset Now, bool StandsStill);
 }

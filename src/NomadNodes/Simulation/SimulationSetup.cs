@@ -6,6 +6,7 @@ internal static class SimulationSetup
 {
     public static IServiceCollection AddSimulation(this IServiceCollection services) => services
         .AddScoped<StepGate>()
+        .AddScoped<ProgressWatch>()
         .AddScoped<SimulationLoop>()
         .AddScoped<ClockDriver>()
         .AddScoped<ReleasedRequests>()

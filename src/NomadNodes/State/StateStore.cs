@@ -17,11 +17,13 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
     private readonly TimeProvider _clock;
     private readonly WriteQueue _queue;
     private readonly AsyncLocal<int?> _resetsAtArrival = new();
+    private readonly AsyncLocal<bool> _isSimulation = new();
     private volatile Snapshot _current;
     private StateObservers? _observers;
     private volatile int _resets;
     private volatile bool _lastSaveFailed;
     private ulong _highestReplaced;
+    private long _outsideWrites;
 
     private StateStore(IStateStorage storage, Snapshot snapshot, WatchRegistry watches, EventLog events, TimeProvider clock)
     {
@@ -51,6 +53,9 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
 
     /// <summary>Gets the number of saved batches.</summary>
     public long Commits { get; private set; }
+
+    /// <summary>Gets the number of queued writes that do not come from the simulation.</summary>
+    public long OutsideWrites => Interlocked.Read(ref _outsideWrites);
 
     /// <summary>Gets the durations of the commits.</summary>
     public DurationStats CommitTimes { get; } = new();
@@ -102,12 +107,23 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
     /// </summary>
     public void RejectWritesAfterReset() => _resetsAtArrival.Value = _resets;
 
+    /// <summary>Leaves the writes of the current asynchronous flow out of <see cref="OutsideWrites"/>.</summary>
+    public void MarkWritesAsSimulated() => _isSimulation.Value = true;
+
     /// <summary>Queues a write. The task completes when its batch is saved and visible to all readers.</summary>
     /// <exception cref="StorageException">The batch could not be saved, and nothing has changed.</exception>
     /// <exception cref="WaitFailedException">The write has come too late (<see cref="RejectWritesAfterReset"/>).</exception>
-    public Task<TResult> WriteAsync<TResult>(Func<WriteTransaction, TResult> write) => Queue(_resetsAtArrival.Value is { } resets
-        ? transaction => resets == _resets ? write(transaction) : throw new WaitFailedException(RequestErrors.NoLeader)
-        : write);
+    public Task<TResult> WriteAsync<TResult>(Func<WriteTransaction, TResult> write)
+    {
+        if (!_isSimulation.Value)
+        {
+            Interlocked.Increment(ref _outsideWrites);
+        }
+
+        return Queue(_resetsAtArrival.Value is { } resets
+            ? transaction => resets == _resets ? write(transaction) : throw new WaitFailedException(RequestErrors.NoLeader)
+            : write);
+    }
 
     /// <summary>Waits for all queued writes. A request, such as one for a garbage collection, can end before its write.</summary>
     public Task WaitForWritesAsync() => Queue(static _ => 0);

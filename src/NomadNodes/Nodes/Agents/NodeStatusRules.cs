@@ -54,9 +54,10 @@ internal static class NodeStatusRules
 
     /// <summary>
     /// Gets whether a heartbeat of the node is due. Nomad: heartbeats are due until one is missed and the node is down. After a node has
-    /// reported that it goes down, one more heartbeat is due.
+    /// reported that it goes down, one more heartbeat is due. None is due for a node that has been down since its registration.
     /// </summary>
-    public static bool IsHeartbeatDue(Node node) => node.Status != NodeStatus.Down || MissedHeartbeatAt(node) is null;
+    public static bool IsHeartbeatDue(Node node) =>
+        node.Status != NodeStatus.Down || (node.LastMissedHeartbeatIndex > 0 && MissedHeartbeatAt(node) is null);
 
     /// <summary>
     /// Nomad: a node that starts or comes back is not ready while it has a live allocation and its client has not reported on any

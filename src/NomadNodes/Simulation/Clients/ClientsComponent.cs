@@ -76,7 +76,7 @@ internal sealed class ClientsComponent(ClientWrites writes, NodeAgentStates agen
         try
         {
             await writes.ReportAsync(due);
-            return StepResult.Acted;
+            return StepResult.ActedOn("node", due[0].Node);
         }
         catch
         {

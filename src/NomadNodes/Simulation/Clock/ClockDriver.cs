@@ -23,6 +23,7 @@ internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop, Rel
     /// <param name="cancellation">A token that stops the advance. The clock stays at the time that it has reached.</param>
     /// <param name="toNext">Whether to stop at the first time at which something is due.</param>
     /// <exception cref="Storage.StorageException">A write could not be saved. The clock stays at the time at which it was due.</exception>
+    /// <exception cref="NoProgressException">The work of one time does not end. The clock stays at this time.</exception>
     public async Task<Outcome<DateTimeOffset>> AdvanceAsync(TimeSpan by, CancellationToken cancellation, bool toNext = false)
     {
         await _turn.WaitAsync(cancellation);

@@ -231,8 +231,9 @@ internal sealed class Drainer(DrainWrites writes, SimulationSettings settings) :
     private async ValueTask<StepResult> MoveAsync()
     {
         await writes.WriteAsync([.. _moves.Marks], [.. _moves.Nodes.Select(DrainEnd.AtDeadline)]);
+        var result = _moves.Nodes.Count > 0 ? StepResult.ActedOn("node", _moves.Nodes.First()) : StepResult.Acted;
         _moves.Clear();
-        return StepResult.Acted;
+        return result;
     }
 
     private async ValueTask<StepResult> EndAsync(SimulationContext context, UuidKey id)
@@ -248,7 +249,7 @@ internal sealed class Drainer(DrainWrites writes, SimulationSettings settings) :
         }
 
         _ends.Remove(id);
-        return StepResult.Acted;
+        return StepResult.ActedOn("node", id);
     }
 
     private void Forget(UuidKey id)

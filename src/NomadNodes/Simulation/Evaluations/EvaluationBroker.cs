@@ -113,7 +113,7 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
         await ProcessAsync(context, id);
         _ready.Remove(id);
         _takenAt = null;
-        return StepResult.Acted;
+        return StepResult.ActedOn("evaluation", id);
     }
 
     // An allocation frees its resources only when it ends, and not with later changes.
@@ -132,8 +132,9 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
     private async ValueTask<StepResult> CancelAsync()
     {
         await writes.CancelAsync([.. _blocked.Superseded]);
+        var first = _blocked.Superseded.First();
         _blocked.Superseded.Clear();
-        return StepResult.Acted;
+        return StepResult.ActedOn("evaluation", first);
     }
 
     private void CheckChanges(Snapshot snapshot)
