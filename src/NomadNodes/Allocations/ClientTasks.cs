@@ -72,9 +72,19 @@ internal static class ClientTasks
                 ? Timestamp.FromUnixNanoseconds(killing.Time)
                 : null;
 
-        public TaskState Start(Timestamp now) =>
-            (state with { State = Running, StartedAt = now })
-                .Add(Notice("Task Setup", "Building Task Directory", now), Event(StartedType, "Task started by client", now));
+        /// <summary>Nomad: a task that starts again after a reboot still has its directory, and this does not count as a restart.</summary>
+        public TaskState Start(Timestamp now)
+        {
+            var prepared = state.StartedAt.IsZero ? state.Add(Notice("Task Setup", "Building Task Directory", now)) : state;
+            return prepared.Add(Event(StartedType, "Task started by client", now)) with { State = Running, StartedAt = now };
+        }
+
+        /// <summary>Gets the state of a task whose process the client does not find after a reboot.</summary>
+        public TaskState Lose(Timestamp now) =>
+            state.Add(Event("Failed Restoring Task", "failed to restore task; will not run until server is contacted", now)) with
+            {
+                State = Pending,
+            };
 
         public TaskState Exit(int exitCode, Timestamp now) =>
             state.Add(Terminated(exitCode, signal: 0, now)) with { State = Dead, Failed = exitCode != 0, FinishedAt = now };

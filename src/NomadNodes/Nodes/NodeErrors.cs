@@ -47,7 +47,7 @@ internal static class NodeAgentErrors
     public static readonly ApiError SecretMismatch = new(400, "node secret ID does not match. Not registering node.");
 
     public static ApiError HasJoined(Node node) =>
-        new(409, $"The node {node.ID} has already joined. Leave out JoinAfter and ReadyAfter, or remove the node first.");
+        new(409, $"The node {node.ID} has already joined. Leave out JoinAfter and ReadyAfter, or use PUT /_emulator/node/:id/reboot.");
 
     public static ApiError MayNotUpdateAllocs(string nodeId, string status) =>
         new(400, $"node {nodeId} is not allowed to update allocs while in status {status}");

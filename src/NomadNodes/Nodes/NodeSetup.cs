@@ -8,6 +8,8 @@ internal static class NodeSetup
         .AddScoped<NodeReads>()
         .AddScoped<NodeWrites>()
         .AddScoped<NodeAgentStates>()
+        .AddScoped<NodeStatusWrites>()
+        .AddScoped<Machines>()
         .AddScoped<NodeRegistrar>()
         .AddScoped<NodeAgents>()
         .AddScoped<NodeClientFinder>()

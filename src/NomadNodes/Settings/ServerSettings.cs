@@ -219,7 +219,7 @@ public sealed record SimulationSettings
     /// </summary>
     public double MaxHeartbeatsPerSecond { get; init; } = 50;
 
-    /// <summary>Gets whether a purged node registers again at its next heartbeat, unless its agent is silent.</summary>
+    /// <summary>Gets whether a purged node registers again, unless its agent is silent.</summary>
     public bool RejoinAfterPurge { get; init; }
 
     /// <summary>

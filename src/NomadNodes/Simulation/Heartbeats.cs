@@ -117,6 +117,8 @@ internal sealed class Heartbeats(NodeAgents agents, NodeAgentStates states, Simu
 /// <param name="From">The time from which the delay is counted.</param>
 internal sealed record HeartbeatPlan(NodeAgentState Agent, bool IsReturn, DateTimeOffset From)
 {
+    private static readonly TimeSpan RejoinDelay = TimeSpan.FromMilliseconds(100);
+
     /// <summary>
     /// Returns null if heartbeats cause no event. This is the case if the agent sends heartbeats and the node is ready or has another
     /// reported status, and if the node is down and no heartbeat is due.
@@ -153,6 +155,12 @@ internal sealed record HeartbeatPlan(NodeAgentState Agent, bool IsReturn, DateTi
         {
             return DueTime.After(From, ttl + grace);
         }
+
+        if (Agent.Phase is AgentPhase.Purged { NoticesAtOnce: true })
+        {
+            return From + RejoinDelay;
+        }
+
         // An agent that was silent sends a heartbeat as soon as possible. An agent that was never silent has lost one heartbeat and sends
         // the next one after the usual time. This time is counted from now, because the state can come from another time.
         return Agent.Since >= From ? now : now + ttl;

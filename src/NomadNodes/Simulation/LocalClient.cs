@@ -13,7 +13,12 @@ namespace NomadNodes.Simulation;
 /// later than the start of the agent. If the clock is running, the node therefore registers at the beginning of a second.
 /// </summary>
 internal sealed partial class LocalClient(
-    NodeRegistrar registrar, NodeAgents agents, ServerSettings settings, CurrentMode mode, ILoggerFactory logs) : ISimulationComponent
+    NodeRegistrar registrar,
+    NodeAgents agents,
+    NodeAgentStates states,
+    ServerSettings settings,
+    CurrentMode mode,
+    ILoggerFactory logs) : ISimulationComponent
 {
     private static readonly TimeSpan ReturnDelay = TimeSpan.FromSeconds(1);
 
@@ -47,7 +52,8 @@ internal sealed partial class LocalClient(
     public void OnReplaced(Snapshot snapshot)
     {
         _id = LocalClients.IdOf(snapshot.Identity.ServerId);
-        Enter(Stage.Coming);
+        // A registration would start a machine that is off.
+        Enter(states.Of(_id).IsOff ? Stage.Ready : Stage.Coming);
     }
 
     public void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes)

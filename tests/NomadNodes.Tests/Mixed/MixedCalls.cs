@@ -19,6 +19,8 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
          "Devices": [{"Vendor": "nvidia", "Type": "gpu", "Name": "t4", "Instances": [{"ID": "gpu-0", "Healthy": true}]}]}}
         """;
 
+    private const string OtherNode = """{"Status": "ready", "NodePool": "other"}""";
+
     private const string Boot = """, "JoinAfter": "20s", "ReadyAfter": "3s" """;
 
     private int _marker;
@@ -52,10 +54,11 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
         ("PUT /snapshots/{name}", 16, None),
         ("DELETE /snapshots/{name}", 1, None),
         ("POST /snapshots/{name}/restore", 16, () => $$"""{"AsNomad": {{Flag()}}}"""),
-        ("PUT /nodes", 10, () => $$"""{"Fill": true, "Nodes": [{{Pick(GpuNode, """{"Status": "ready", "NodePool": "other"}""")}}]}"""),
+        ("PUT /nodes", 12, () => $$"""{"Fill": true, "Nodes": [{{Pick(GpuNode, GpuNode, OtherNode, OtherNode, UnavailableNode())}}]}"""),
         ("POST /nodes/scale", 16, () => $$"""{"Count": {{random.Next(1, 5)}}{{Pick("", "", "", Boot)}}}"""),
         ("DELETE /node/{id}", 2, None),
-        ("PUT /node/{id}/terminate", 2, None),
+        ("PUT /node/{id}/terminate", 3, None),
+        ("PUT /node/{id}/reboot", 4, () => Pick("{}", """{"JoinAfter": "5s", "Meta": {"tag": "c"}}""", $$"""{"Meta": null{{Boot}}}""")),
         ("PUT /node/{id}/status", 4, () => $$"""{"Status": "{{Pick("ready", "ready", "down", "initializing", "disconnected")}}"}"""),
         ("PUT /node/{id}/events", 1, () => """[{"Message": "disk full"}]"""),
         ("PUT /node/{id}/heartbeat", 2, None),
@@ -131,6 +134,8 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
             resource < 3 ? """{"ReservedPorts": [{"Label": "http", "Value": 80}]}""" : "",
             resource == 3 ? """{"Name": "gpu", "Count": 1}""" : "");
     }
+
+    private string UnavailableNode() => $$"""{"Status": "{{Pick("down", "disconnected", "initializing")}}"}""";
 
     private string FailedJob() => $$"""{"Step": "set", "Job": "job-{{random.Next(6)}}", "ClientStatus": "failed"}""";
 

@@ -5,6 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 using NomadNodes.Emulator;
 using NomadNodes.Hosting;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
@@ -140,14 +141,23 @@ internal sealed class MixedRun : IAsyncDisposable
     private async Task RestartAsync()
     {
         var (stored, kept) = (Export(_last!), await ReplacementOracle.DescribeKeptAsync(_server));
+        var off = MachinesThatAreOff();
 
         await _server.RestartAsync();
 
+        Assert.Equal(off, MachinesThatAreOff());
         Assert.True(_states.TryDequeue(out var first));
         Assert.Equal(stored, Export(first.State));
         Assert.Equal(kept, await ReplacementOracle.DescribeKeptAsync(_server));
         await ReplacementOracle.CheckClearedAsync(_server);
         await FollowAsync();
+    }
+
+    // One that reboots can start at any time.
+    private List<UuidKey> MachinesThatAreOff()
+    {
+        var agents = _server.Cluster.Get<NodeAgentStates>();
+        return [.. agents.Ids.Where(id => agents.Of(id).Phase is AgentPhase.Off { Boot: null })];
     }
 
     private async Task RequestAsync(Call call)

@@ -1,5 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
@@ -53,7 +55,8 @@ internal static class ReplacementOracle
         foreach (var node in (await ReadAsync(server, "/state"))["Nodes"]!.AsArray())
         {
             var agent = await ReadAsync(server, $"/node/{node!["ID"]}");
-            Assert.Equal((false, true), (agent["Silent"]!.GetValue<bool>(), agent["Reachable"]!.GetValue<bool>()));
+            var isOff = server.Cluster.Get<NodeAgentStates>().Of(UuidKey.Of((string)node["ID"]!)).IsOff;
+            Assert.Equal((isOff, !isOff), (agent["Silent"]!.GetValue<bool>(), agent["Reachable"]!.GetValue<bool>()));
         }
     }
 

@@ -89,6 +89,7 @@ internal sealed class Fleet(StateStore store, NodeAgentStates agents, NodeEvalua
         foreach (var node in nodes)
         {
             write.Nodes.Remove(UuidKey.Of(node.ID), index);
+            agents.CancelJoin(UuidKey.Of(node.ID));
         }
 
         foreach (var node in nodes)

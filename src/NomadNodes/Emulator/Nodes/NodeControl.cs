@@ -26,6 +26,7 @@ internal static class NodeControl
         node.MapPut("/reachable", SetReachableAsync).Describe(() => NodeControlDocs.Reachable);
         node.MapPut("/usage", SetUsageAsync).Describe(() => NodeControlDocs.Usage);
         node.MapPut("/terminate", TerminateAsync).Describe(() => NodeControlDocs.Terminate);
+        node.MapPut("/reboot", RebootAsync).Describe(() => NodeControlDocs.Reboot);
         node.MapDelete("", RemoveAsync).Describe(() => NodeControlDocs.Remove);
     }
 
@@ -71,6 +72,10 @@ internal static class NodeControl
     private static async Task<ControlResult<IndexResponse>> TerminateAsync(ControlBody<NoRequest> _, NodeId node, NodeAgents agents) =>
         (await agents.TerminateAsync(node.Key)).ToResult();
 
+    private static async Task<ControlResult<NodeAgentResponse>> RebootAsync(
+        ControlBody<RebootRequest> body, NodeId node, NodeAgents agents) =>
+        (await agents.RebootAsync(node.Key, body.Value.Times, body.Value.Meta)).ToResult(NodeAgentResponse.Of);
+
     private static async Task<ControlResult<IndexResponse>> RemoveAsync(NodeId node, NodeAgents agents) =>
         (await agents.RemoveAsync(node.Key)).ToResult();
 }
@@ -108,6 +113,7 @@ internal sealed record NodeAgentResponse(string ID, string Name, string Status, 
                 Node = JsonSerializer.SerializeToElement(
                     NodeCanonical.Registered(booting.Node) with { Status = Booting, SecretID = "" }, ModelJson.Default.Node),
             },
+            AgentPhase.Off { Boot: { } boot } => response with { JoinsAt = boot.JoinsAt, ReadyAt = boot.JoinsAt + boot.ReadyAfter },
             AgentPhase.Starting starting => response with { ReadyAt = starting.ReadyAt },
             _ => response,
         };

@@ -16,7 +16,7 @@ internal static class NodeControlDocs
     public static readonly EndpointDoc Show = ControlDocs.Node(
         "Show how a node's client behaves",
         "Whether it is silent, whether the server can reach it, and when it sent its last heartbeat. A machine that has not joined has "
-            + "the Status booting, JoinsAt and its Node. ReadyAt is there until the boot ends.",
+            + "the Status booting, JoinsAt and its Node. One that reboots has JoinsAt, too. ReadyAt is there until the boot ends.",
         null,
         ControlDocs.Response("The client.", View)) with
     {
@@ -77,7 +77,7 @@ internal static class NodeControlDocs
     {
         Details = """
             The TTL counts from the silence, or from the node's last status report or registration. `Reachable` does not change, and a test
-            can still report a status and events.
+            can still report a status and events. A reported status outlasts the silence. `false` starts a terminated machine.
             """,
     };
 
@@ -105,6 +105,30 @@ internal static class NodeControlDocs
         ControlDocs.Index("Done.")) with
     {
         Parameters = [ControlDocs.NodeId with { Example = SpareNode }],
+        Details = """
+            The machine stays off through a restart of the server and a restore as Nomad. `reboot`, a registration, and `silence` with
+            `false` start it.
+            """,
+    };
+
+    public static readonly EndpointDoc Reboot = ControlDocs.Node(
+        "Reboot a node's machine",
+        "The machine is off for JoinAfter, such as 90s. Then its node is initializing for ReadyAfter, and then ready. It keeps its ID, "
+            + "name, pool, metadata and eligibility. Meta replaces its static metadata.",
+        new BodyDoc(
+            "The times of the boot, and the new static metadata. All are optional.",
+            new Example("""{"JoinAfter": "90s", "ReadyAfter": "10s", "Meta": {"kernel": "6.12"}}""", typeof(RebootRequest)),
+            Required: false),
+        ControlDocs.Response("The client.", View)) with
+    {
+        Parameters = [ControlDocs.NodeId with { Example = SpareNode }],
+        Details = """
+            * Each time is at most 8760h. A missing one is 0s.
+            * The node goes down if the machine is off for longer than its TTL. Otherwise, it keeps its allocations and its drain, and their
+              tasks start again.
+            * The call also starts a machine that is off, and begins a boot anew. It ends an earlier `silence` and `reachable`.
+            * If the node is purged or collected while the machine reboots, it joins as a new node.
+            """,
     };
 
     public static readonly EndpointDoc Remove = ControlDocs.Node(
@@ -137,13 +161,13 @@ internal static class NodeControlDocs
             * What `Fill` adds depends only on the node's ID. Numbered IDs get different loopback addresses; among thousands of random ones,
               two can get the same.
             * A known node keeps its status, eligibility, drain, events, `CreateIndex` and the metadata that was set at run time, as in
-              Nomad. Its `SecretID` cannot change.
+              Nomad. Its `SecretID` cannot change. If its machine is off, the machine starts, and the node becomes ready.
             * The call rejects an ID that is a duplicate or not a UUID, an unknown `Status` or `SchedulingEligibility`, a pool name that is
               `all` or not valid, and null in a list or map of objects.
 
             `JoinAfter` and `ReadyAfter` are at most 8760h. Each node can have its own.
 
-            * With them, a node that has already joined gets 409, and a `Status` other than `ready` gets 400.
+            * With them, a known node whose machine runs gets 409, and a `Status` other than `ready` gets 400.
             * Before a node has joined, another registration replaces it and its times. Without times, it joins at once. `status`,
               `heartbeat` and `expire` return 409 until then. Afterwards, their status takes the place of `ready`.
             * A boot is not part of the stored state. After an import, or a new start of the process, an `initializing` node keeps this

@@ -24,7 +24,7 @@ internal sealed class StateReplacer(
     /// <summary>Tells the services of the first state. Call it before the first write.</summary>
     /// <param name="handover">The result of <see cref="SaveForRestart"/> before a restart, or null at a start.</param>
     public void Begin(SavedParts? handover) =>
-        Notify(handover is null ? ReplacementKind.Start : ReplacementKind.Restart, handover ?? SavedParts.None);
+        Notify(handover is null ? ReplacementKind.Start : ReplacementKind.Restart, handover ?? SavedParts.None, store.Current);
 
     /// <summary>Collects what outlives a restart. Call it after the cluster has stopped.</summary>
     public SavedParts SaveForRestart() => Save(ReplacementKind.Restart);
@@ -97,7 +97,16 @@ internal sealed class StateReplacer(
         using var pause = await gate.EnterAsync();
         try
         {
-            return (await store.ReplaceAsync(make, kind, published: () => Notify(kind, saved))).Index;
+            Snapshot? replaced = null;
+            var next = await store.ReplaceAsync(
+                (previous, time) =>
+                {
+                    replaced = previous;
+                    return make(previous, time);
+                },
+                kind,
+                published: () => Notify(kind, saved, replaced!));
+            return next.Index;
         }
         catch
         {
@@ -110,9 +119,9 @@ internal sealed class StateReplacer(
     private SavedParts Save(ReplacementKind kind) =>
         new(clock.GetUtcNow(), [.. services.Select(service => service.SaveFor(kind)).OfType<object>()]);
 
-    private void Notify(ReplacementKind kind, SavedParts saved)
+    private void Notify(ReplacementKind kind, SavedParts saved, Snapshot previous)
     {
-        var replacement = new Replacement(kind, store.Current, saved, clock.GetUtcNow());
+        var replacement = new Replacement(kind, store.Current, saved, clock.GetUtcNow(), previous);
         foreach (var service in services)
         {
             failed.Notify(service, replacement, static (service, replacement) => service.OnReplaced(replacement));

@@ -28,6 +28,7 @@ internal static class WarningDocs
             * If a read asks to block, a pause is 50 ms or more. It asks with an `index` above 0, or with `index` and `wait`.
             * Requests are not a loop if they overlap, if the cluster changes between them, or if the service sends other, new requests
               between them.
+            * A machine that was off before its drain began, or before a purge without a drain, has not been removed while running.
             * Names are checked under `/v1/nodes` and `/v1/node/`, in bodies of up to 64 KiB. What Nomad's own client sends, members of a
               response that is sent back, and null values do not count.
             """,

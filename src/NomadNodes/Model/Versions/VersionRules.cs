@@ -72,6 +72,9 @@ internal static class VersionRules
     public const ApiVersion NodeSecretHasAllPermissions = V1_6;
     public const ApiVersion NodeCannotDrainItself = V1_7;
 
+    // The agent of a node.
+    public const ApiVersion PurgeIsNoticedOnlyByHeartbeat = V1_6 | V1_7 | V1_9;
+
     // The evaluations that a write of a node creates.
     public const ApiVersion EndedJobsAreEvaluated = V1_6 | V1_7 | V1_9;
     public const ApiVersion SysbatchJobsAreEvaluated = V1_6 | V1_7;

@@ -12,8 +12,22 @@ internal sealed record NodeAgentState
 
     public AgentPhase Phase { get; init; } = AgentPhase.Running;
 
-    /// <summary>Gets whether the agent has stopped sending heartbeats. It then sends nothing else by itself, either.</summary>
-    public bool Silent { get; init; }
+    /// <summary>Gets whether a test has stopped the heartbeats of the agent.</summary>
+    public bool IsSilenced { get; init; }
+
+    /// <summary>Gets the reachability that a test has set, or null if it follows from the phase.</summary>
+    public bool? ForcedReachable { get; init; }
+
+    public bool IsOff => Phase is AgentPhase.Off;
+
+    /// <summary>Gets whether the process of the agent runs.</summary>
+    public bool IsRunning => Phase is not (AgentPhase.Off or AgentPhase.Booting);
+
+    /// <summary>Gets whether the agent sends no heartbeats. It then sends nothing else by itself, either.</summary>
+    public bool Silent => IsSilenced || IsOff;
+
+    /// <summary>Gets whether the network lets the server connect to the agent.</summary>
+    public bool Reachable => ForcedReachable ?? !IsOff;
 
     /// <summary>
     /// Gets the time at which the agent stopped or resumed its heartbeats. For a silent agent, it is the time of its last contact with the
@@ -21,8 +35,11 @@ internal sealed record NodeAgentState
     /// </summary>
     public DateTimeOffset? Since { get; init; }
 
-    /// <summary>Gets whether the network lets the server connect to the agent.</summary>
-    public bool Reachable { get; init; } = true;
+    /// <summary>Gets the status that the agent has reported and that its heartbeats repeat, or null for ready.</summary>
+    public string? ReportedStatus { get; init; }
+
+    /// <summary>Gets the index of the machine's last start until its client has reported on its tasks, and otherwise 0.</summary>
+    public ulong StartIndex { get; init; }
 
     /// <summary>Gets the metadata, or null if it was never changed.</summary>
     public ClientMetadata? Metadata { get; init; }
@@ -40,14 +57,16 @@ internal sealed record NodeAgentState
     {
         AgentPhase.Booting booting => booting.Node,
         AgentPhase.Purged purged => purged.Node,
+        AgentPhase.Off off => off.PurgedNode,
         _ => null,
     };
 
     /// <summary>Gets what the agent does next at a time that is known, or null. Heartbeats are not such steps.</summary>
     public AgentStep? NextStep => (Phase, MetadataDueAt) switch
     {
-        _ when Silent => null,
-        (AgentPhase.Purged, _) => null,
+        _ when IsSilenced => null,
+        (AgentPhase.Off { Boot: { } boot }, _) => new(AgentStepKind.Start, boot.JoinsAt, boot.Order),
+        (AgentPhase.Off or AgentPhase.Purged, _) => null,
         (AgentPhase.Booting booting, _) => new(AgentStepKind.Join, booting.JoinsAt, booting.Order),
         (AgentPhase.Starting starting, var due) when !(due < starting.ReadyAt) =>
             new(AgentStepKind.BecomeReady, starting.ReadyAt, starting.Order),
@@ -58,8 +77,14 @@ internal sealed record NodeAgentState
     /// <summary>Gets whether the server can forward a request. Nomad: it has no connection to a node that it has lost.</summary>
     public bool HasPath(Node node) => Reachable && node.Status is not (NodeStatus.Down or NodeStatus.Disconnected);
 
+    /// <summary>Gets whether the machine has started again, and its client has not reported on its allocations since then.</summary>
+    public bool HasLostTasks(Node node) => node.LastAllocUpdateIndex < StartIndex;
+
     /// <summary>Gets the metadata that the client has, which can be newer than that of its stored node.</summary>
     public ClientMetadata MetadataOf(Node node) => Metadata ?? ClientMetadata.Of(node);
+
+    /// <summary>Returns the state of a rebooting machine that has lost its node. The node of the boot has all its metadata.</summary>
+    public NodeAgentState AsNewMachine(AgentPhase.Booting boot) => this with { Phase = boot, Metadata = null, MetadataDueAt = null };
 
     /// <summary>Returns the state with the same waiting times after the clock has jumped. A silence begins again.</summary>
     public NodeAgentState After(TimeSpan jump, DateTimeOffset now) => this with
@@ -70,12 +95,14 @@ internal sealed record NodeAgentState
         {
             AgentPhase.Booting booting => booting with { JoinsAt = booting.JoinsAt + jump },
             AgentPhase.Starting starting => starting with { ReadyAt = starting.ReadyAt + jump },
+            AgentPhase.Purged purged => purged with { At = purged.At + jump },
+            AgentPhase.Off { Boot: { } boot } off => off with { Boot = boot with { JoinsAt = boot.JoinsAt + jump } },
             _ => Phase,
         },
     };
 }
 
-/// <summary>Where an agent is in its life.</summary>
+/// <summary>Where a machine is in its life. It boots, runs, is off, and boots again.</summary>
 internal record AgentPhase
 {
     private AgentPhase()
@@ -92,8 +119,15 @@ internal record AgentPhase
     /// <summary>The node has joined and is initializing.</summary>
     public sealed record Starting(DateTimeOffset ReadyAt, long Order) : AgentPhase;
 
-    /// <summary>The node was purged, and the agent registers it again at its next heartbeat.</summary>
-    public sealed record Purged(Node Node, DateTimeOffset At) : AgentPhase;
+    /// <summary>The node was purged, and the agent registers it again as soon as it notices.</summary>
+    /// <param name="NoticesAtOnce">Whether it notices before its next heartbeat.</param>
+    public sealed record Purged(Node Node, DateTimeOffset At, bool NoticesAtOnce) : AgentPhase;
+
+    /// <summary>The agent has run, and does not run at present.</summary>
+    /// <param name="InterruptedDrain">The start of the drain that was open when the machine ended, or null.</param>
+    /// <param name="Boot">The start that a reboot has planned, or null if the machine stays off.</param>
+    /// <param name="PurgedNode">The node with which it joins again at its next start, or null if the servers know the node.</param>
+    public sealed record Off(Timestamp? InterruptedDrain, Booting? Boot = null, Node? PurgedNode = null) : AgentPhase;
 }
 
 /// <summary>What an agent does next, and when. Steps with the same time occur in their <paramref name="Order"/>.</summary>
@@ -102,6 +136,7 @@ internal sealed record AgentStep(AgentStepKind Kind, DateTimeOffset At, long Ord
 internal enum AgentStepKind
 {
     Join,
+    Start,
     BecomeReady,
     SendMetadata,
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using NomadNodes.Model;
 using NomadNodes.State;
 
@@ -13,6 +14,9 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
 {
     private readonly ConcurrentDictionary<UuidKey, NodeAgentState> _states = new();
     private long _boots;
+
+    // The machines that are off and have no node. A restore as Nomad can bring their nodes back, but does not start them.
+    private ImmutableHashSet<UuidKey> _ended = [];
 
     /// <summary>Gets or sets a callback that the writer runs after each change.</summary>
     public Action<UuidKey>? Changed { get; set; }
@@ -31,10 +35,13 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     public void SetSilent(UuidKey id, bool silent)
     {
         var now = clock.GetUtcNow();
-        Change(id, state => state.Silent == silent ? state : state with { Silent = silent, Since = now });
+        Change(id, state => state.IsSilenced == silent
+            ? state
+            : state with { IsSilenced = silent, Since = state.IsOff ? state.Since : now });
     }
 
-    public void SetReachable(UuidKey id, bool reachable) => Change(id, state => state with { Reachable = reachable });
+    public void SetReachable(UuidKey id, bool reachable) =>
+        Change(id, state => state with { ForcedReachable = reachable && !state.IsOff ? null : reachable });
 
     public void SetUsage(UuidKey id, HostUsage usage) => Change(id, state => state with { Usage = usage });
 
@@ -54,19 +61,70 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
         var phase = times.IsAbsentAtFirst
             ? new AgentPhase.Booting(node, now + times.JoinAfter, times.ReadyAfter, ++_boots)
             : AfterJoin(times.ReadyAfter, ++_boots, now);
+        _ended = _ended.Remove(UuidKey.Of(node.ID));
         Change(UuidKey.Of(node.ID), _ => NodeAgentState.Default with { Phase = phase });
     }
 
+    /// <summary>Turns off the machine of a known node. The faults of its agent end with it.</summary>
+    /// <param name="next">The node that it registers in its next boot, and the times of this boot. Null leaves it off.</param>
+    public void TurnOff(Node node, (Node Node, BootTimes Times)? next = null)
+    {
+        var now = clock.GetUtcNow();
+        var boot = next is var (sent, times) ? new AgentPhase.Booting(sent, now + times.JoinAfter, times.ReadyAfter, ++_boots) : null;
+        Change(UuidKey.Of(node.ID), state => state with
+        {
+            Phase = (state.Phase as AgentPhase.Off ?? new AgentPhase.Off(node.DrainStrategy?.StartedAt)) with { Boot = boot },
+            IsSilenced = false,
+            ForcedReachable = null,
+            ReportedStatus = null,
+            Since = state.Silent ? state.Since : now,
+        });
+    }
+
+    /// <summary>Records the start of a machine that was off. The same write must register its node with all its metadata.</summary>
+    /// <param name="index">The index of this registration if the machine had tasks, and otherwise 0.</param>
+    public void RecordStart(UuidKey id, TimeSpan readyAfter, ulong index)
+    {
+        var now = clock.GetUtcNow();
+        Change(id, state => new NodeAgentState
+        {
+            Phase = AfterJoin(readyAfter, ++_boots, now),
+            ForcedReachable = state.ForcedReachable is false ? false : null,
+            Since = now,
+            StartIndex = index,
+            LastHeartbeat = state.LastHeartbeat,
+            Usage = state.Usage,
+        });
+    }
+
+    /// <summary>Returns to an earlier state after a write has failed.</summary>
+    public void Undo(UuidKey id, NodeAgentState earlier) => Change(id, _ => earlier);
+
     /// <summary>Records a registration that the agent had not planned for this time.</summary>
     public void RecordRegistration(UuidKey id) =>
-        Change(id, state => state.AbsentNode is null ? state : state with { Phase = AgentPhase.Running });
+        Change(id, state => state.AbsentNode is null && !state.IsOff ? state : state with { Phase = AgentPhase.Running });
+
+    /// <summary>Makes sure that the agent of a node that the same write removes does not register it again.</summary>
+    public void CancelJoin(UuidKey id) => Change(id, state => state.Phase is AgentPhase.Off off
+        ? state with { Phase = off with { Boot = null } }
+        : state with { Phase = AgentPhase.Running });
 
     /// <summary>Records a status report, which takes the place of the one that ends the agent's start.</summary>
-    public void RecordStatus(UuidKey id) =>
-        Change(id, state => state.Phase is AgentPhase.Starting ? state with { Phase = AgentPhase.Running } : state);
+    public void RecordStatus(UuidKey id, string status) => Change(id, state => state with
+    {
+        Phase = state.Phase is AgentPhase.Starting ? AgentPhase.Running : state.Phase,
+        ReportedStatus = status == NodeStatus.Ready ? null : status,
+    });
 
     /// <summary>Discards the state of an agent that has no node.</summary>
     public void Remove(UuidKey id) => Change(id, _ => NodeAgentState.Default);
+
+    /// <summary>Turns off a machine that has no node.</summary>
+    public void End(UuidKey id)
+    {
+        _ended = _ended.Add(id);
+        Remove(id);
+    }
 
     /// <summary>Records a heartbeat.</summary>
     public void RecordHeartbeat(UuidKey id)
@@ -92,23 +150,21 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     /// <summary>Gets a copy of the states that differ from the default.</summary>
     public IReadOnlyDictionary<UuidKey, NodeAgentState> ToDictionary() => new Dictionary<UuidKey, NodeAgentState>(_states);
 
-    public object? SaveFor(ReplacementKind kind) => new SavedAgents(
-        kind is ReplacementKind.Restore
-            ? [.. _states]
-            : [.. _states.Select(agent => KeyValuePair.Create(agent.Key, Unfinished(agent.Value)))],
-        _boots);
+    public object? SaveFor(ReplacementKind kind) => kind is ReplacementKind.Restore ? Save() : Save().ForRestart();
 
     /// <summary>The agents go on after a restore as Nomad, because they are not part of the servers' state.</summary>
     public void OnReplaced(Replacement replacement)
     {
         var now = clock.GetUtcNow();
-        (var next, _boots) = replacement.Kind is ReplacementKind.RestoreAsNomad
-            ? new SavedAgents([.. _states.Where(agent => Fits(agent.Key, agent.Value, replacement.State))], _boots)
-            : replacement.Saved.Find<SavedAgents>() ?? new SavedAgents([], 0);
+        var next = replacement.Kind is ReplacementKind.RestoreAsNomad
+            ? Save().AfterRestoreAsNomad(replacement.Previous, replacement.State, now)
+            : replacement.Saved.Find<SavedAgents>() ?? SavedAgents.None;
         // Only a manual clock returns to the time of the snapshot.
         var jump = replacement is { Kind: ReplacementKind.Restore, Saved.Time: { } saved } ? now - saved : TimeSpan.Zero;
+        _boots = next.Boots;
+        _ended = next.Ended;
         _states.Clear();
-        foreach (var (id, state) in next.Where(agent => agent.Value != NodeAgentState.Default))
+        foreach (var (id, state) in next.States.Where(agent => agent.Value != NodeAgentState.Default))
         {
             _states[id] = jump == TimeSpan.Zero ? state : state.After(jump, now);
         }
@@ -116,7 +172,7 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
 
     public void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes)
     {
-        if (_states.IsEmpty)
+        if (_states.IsEmpty && _ended.IsEmpty)
         {
             return;
         }
@@ -133,9 +189,9 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
             {
                 Follow(id, row.Record);
             }
-            else if (Of(id).AbsentNode is null)
+            else
             {
-                _states.TryRemove(id, out _);
+                FollowRemoval(id);
             }
         }
     }
@@ -143,20 +199,17 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     private static AgentPhase AfterJoin(TimeSpan readyAfter, long order, DateTimeOffset now) =>
         readyAfter > TimeSpan.Zero ? new AgentPhase.Starting(now + readyAfter, order) : AgentPhase.Running;
 
-    // A restart of the server ends what a test has set, but the machines do not restart with it.
-    private static NodeAgentState Unfinished(NodeAgentState state) => state.Phase is AgentPhase.Purged ? NodeAgentState.Default : new()
-    {
-        Phase = state.Phase,
-        Metadata = state.MetadataDueAt is null ? null : state.Metadata,
-        MetadataDueAt = state.MetadataDueAt,
-    };
-
-    private static bool Fits(UuidKey id, NodeAgentState state, Snapshot restored) =>
-        state.Phase is AgentPhase.Booting ? restored.Nodes.Find(id) is null : restored.Nodes.Find(id) is not null;
+    private SavedAgents Save() => new(ToDictionary(), _ended, _boots);
 
     // An agent goes on only after its write was saved, so that it repeats one that has failed.
     private void Follow(UuidKey id, Node node)
     {
+        _ended = _ended.Remove(id);
+        if (Of(id).StartIndex > 0 && !Of(id).HasLostTasks(node))
+        {
+            Change(id, state => state with { StartIndex = 0 });
+        }
+
         if (Of(id) is { Metadata: { } metadata } agent && agent.MetadataDueAt <= clock.GetUtcNow() && metadata.IsStoredIn(node))
         {
             SetMetadata(id, metadata);
@@ -168,8 +221,24 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
                 SetPhase(id, AfterJoin(booting.ReadyAfter, booting.Order, clock.GetUtcNow()));
                 break;
             case AgentPhase.Starting when node.Status != NodeStatus.Initializing:
-            case AgentPhase.Purged:
+            case AgentPhase.Purged or AgentPhase.Off { PurgedNode: not null }:
                 SetPhase(id, AgentPhase.Running);
+                break;
+        }
+    }
+
+    private void FollowRemoval(UuidKey id)
+    {
+        switch (Of(id).Phase)
+        {
+            case AgentPhase.Off { Boot: { } boot }:
+                Change(id, state => state.AsNewMachine(boot));
+                break;
+            case AgentPhase.Off { PurgedNode: null }:
+                End(id);
+                break;
+            case var _ when Of(id).AbsentNode is null:
+                _states.TryRemove(id, out _);
                 break;
         }
     }
@@ -194,6 +263,4 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
 
         Changed?.Invoke(id);
     }
-
-    private sealed record SavedAgents(KeyValuePair<UuidKey, NodeAgentState>[] States, long Boots);
 }

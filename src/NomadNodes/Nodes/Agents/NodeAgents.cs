@@ -9,26 +9,46 @@ namespace NomadNodes.Nodes;
 /// Handles the reports of registered node agents: status, events and removal. Agents of a real cluster use RPC, so Nomad has no /v1
 /// endpoints for these reports.
 /// </summary>
-internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeEvaluations evaluations, NodeRegistrar registrar)
+internal sealed class NodeAgents(
+    StateStore store,
+    NodeAgentStates states,
+    NodeEvaluations evaluations,
+    NodeStatusWrites statuses,
+    NodeRegistrar registrar,
+    Machines machines)
 {
     /// <summary>Lets agents do what is due for them. An agent that has changed since then does nothing.</summary>
-    public Task TakeStepsAsync(IReadOnlyList<(UuidKey Id, NodeAgentState DecidedOn)> agents) => store.WriteAsync(write =>
+    public async Task TakeStepsAsync(IReadOnlyList<(UuidKey Id, NodeAgentState DecidedOn)> agents)
     {
-        foreach (var (id, agent) in agents.Where(agent => states.Of(agent.Id) == agent.DecidedOn))
+        List<(UuidKey Id, NodeAgentState Before)> taken = [];
+        try
         {
-            TakeStep(write, id, agent);
+            await store.WriteAsync(write =>
+            {
+                taken.AddRange(agents.Where(agent => states.Of(agent.Id) == agent.DecidedOn));
+                taken.ForEach(agent => TakeStep(write, agent.Id, agent.Before));
+                return write.Index;
+            });
         }
-
-        return write.Index;
-    });
+        catch (ServerFaultException) when (taken.Exists(agent => agent.Before.IsOff))
+        {
+            // Nothing was saved, so the machines have to start again.
+            await store.WriteAsync(write =>
+            {
+                taken.FindAll(agent => agent.Before.IsOff).ForEach(agent => states.Undo(agent.Id, agent.Before));
+                return write.Index;
+            });
+            throw;
+        }
+    }
 
     /// <summary>Reports a status. Returns the index of the write, or 0 if nothing changed.</summary>
     public Task<Outcome<ulong>> ReportStatusAsync(UuidKey id, string status) => store.WriteAsync<Outcome<ulong>>(write =>
     {
-        var outcome = Report(write, id, status);
+        var outcome = statuses.Report(write, id, status);
         if (outcome.Error is null)
         {
-            states.RecordStatus(id);
+            states.RecordStatus(id, status);
             states.RecordContact(id);
         }
 
@@ -48,10 +68,10 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
             return joined;
         }
 
-        var outcome = Report(write, id, NodeStatus.Ready);
+        var outcome = statuses.Report(write, id, NodeStatus.Ready);
         if (outcome.Error is null)
         {
-            states.RecordStatus(id);
+            states.RecordStatus(id, NodeStatus.Ready);
             states.RecordHeartbeat(id);
         }
 
@@ -61,11 +81,11 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
     /// <summary>
     /// Handles a missed heartbeat. Returns the index of the write, or 0 for a node that is already down, because no heartbeat is due.
     /// </summary>
-    public Task<Outcome<ulong>> ExpireAsync(UuidKey id) => store.WriteAsync(write => Expire(write, id));
+    public Task<Outcome<ulong>> ExpireAsync(UuidKey id) => store.WriteAsync(write => statuses.Expire(write, id));
 
     /// <summary>Handles a missed heartbeat if the state of the agent is still <paramref name="decidedOn"/>. Otherwise, returns 0.</summary>
     public Task<Outcome<ulong>> ExpireAsync(UuidKey id, NodeAgentState decidedOn) =>
-        store.WriteAsync(write => states.Of(id) == decidedOn ? Expire(write, id) : 0ul);
+        store.WriteAsync(write => states.Of(id) == decidedOn ? statuses.Expire(write, id) : 0ul);
 
     /// <summary>
     /// Handles the first heartbeat after missed ones or after a purge. Returns 0 if the agent is silent, or if the node is not unavailable
@@ -86,18 +106,54 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
         }
 
         states.RecordHeartbeat(id);
-        return Report(write, id, NodeStatus.Ready);
+        return statuses.Report(write, id, states.Of(id).ReportedStatus ?? NodeStatus.Ready);
     });
 
-    /// <summary>Stops or resumes the heartbeats of the agent.</summary>
-    public Task<Outcome<NodeAgentView>> SetSilentAsync(UuidKey id, bool silent) => ChangeAgentAsync(id, () => states.SetSilent(id, silent));
+    /// <summary>Stops or resumes the heartbeats of the agent. A terminated machine is silent already, and starts to resume them.</summary>
+    public Task<Outcome<NodeAgentView>> SetSilentAsync(UuidKey id, bool silent) => ChangeAgentAsync(id, write =>
+    {
+        if (states.Of(id).Phase is not AgentPhase.Off { Boot: null })
+        {
+            states.SetSilent(id, silent);
+        }
+        else if (!silent)
+        {
+            machines.Reboot(write, id, BootTimes.None, meta: null);
+        }
+    });
+
+    /// <summary>Turns a machine off and on.</summary>
+    /// <param name="meta">The new static metadata, or null to keep it.</param>
+    public Task<Outcome<NodeAgentView>> RebootAsync(UuidKey id, BootTimes times, IReadOnlyDictionary<string, string>? meta) =>
+        ChangeAgentAsync(id, write => machines.Reboot(write, id, times, meta));
+
+    /// <summary>
+    /// Ends a machine. A node that has joined stays, and misses its heartbeats. A node that the servers do not know never joins.
+    /// </summary>
+    public Task<Outcome<ulong>> TerminateAsync(UuidKey id) => store.WriteAsync<Outcome<ulong>>(write =>
+    {
+        if (write.Nodes.Find(id) is { } node)
+        {
+            states.TurnOff(node);
+        }
+        else if (states.Of(id).AbsentNode is not null)
+        {
+            states.End(id);
+        }
+        else
+        {
+            return NodeAgentErrors.NodeNotFound;
+        }
+
+        return 0ul;
+    });
 
     /// <summary>Sets whether the server can connect to the agent.</summary>
     public Task<Outcome<NodeAgentView>> SetReachableAsync(UuidKey id, bool reachable) =>
-        ChangeAgentAsync(id, () => states.SetReachable(id, reachable));
+        ChangeAgentAsync(id, _ => states.SetReachable(id, reachable));
 
     public Task<Outcome<NodeAgentView>> SetUsageAsync(UuidKey id, HostUsage usage) =>
-        ChangeAgentAsync(id, () => states.SetUsage(id, usage));
+        ChangeAgentAsync(id, _ => states.SetUsage(id, usage));
 
     public Task<Outcome<NodeAgentView>> FindAsync(UuidKey id) => Task.FromResult<Outcome<NodeAgentView>>(
         // The agent is read first: it leaves its boot only after its node is visible.
@@ -109,28 +165,13 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
         });
 
     /// <summary>
-    /// Ends a machine. A node that has joined stays, and misses its heartbeats. A node that the servers do not know never joins.
-    /// </summary>
-    public Task<Outcome<ulong>> TerminateAsync(UuidKey id) => store.WriteAsync(write =>
-    {
-        if (write.Nodes.Find(id) is null)
-        {
-            return RemoveAbsent(id);
-        }
-
-        states.SetSilent(id, true);
-        states.SetReachable(id, false);
-        return 0ul;
-    });
-
-    /// <summary>
     /// Adds events that the agent reports. Nomad: this changes the index of the nodes table, but not the ModifyIndex of the node.
     /// </summary>
     public Task<Outcome<ulong>> AddEventsAsync(UuidKey id, IReadOnlyList<NodeEvent> events) => store.WriteAsync<Outcome<ulong>>(write =>
     {
         if (write.Nodes.Find(id) is not { } node)
         {
-            return Missing(id);
+            return statuses.Missing(id);
         }
 
         var index = write.NextIndex();
@@ -150,19 +191,21 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
 
         var index = write.NextIndex();
         write.Nodes.Remove(id, index);
-        // The node can have joined in the same batch.
-        states.RecordRegistration(id);
+        states.CancelJoin(id);
         evaluations.Create(write, node, index);
         return index;
     });
 
-    // The commit of a step changes the state of the agent. A step that has nothing to write must change it here.
+    // The commit of a step changes the state of the agent. A start, and a step that has nothing to write, change it here.
     private void TakeStep(WriteTransaction write, UuidKey id, NodeAgentState agent)
     {
         switch (agent.NextStep?.Kind, write.Nodes.Find(id))
         {
             case (AgentStepKind.Join, _):
                 registrar.Register(write, agent.AbsentNode!);
+                break;
+            case (AgentStepKind.Start, _):
+                machines.Start(write, ((AgentPhase.Off)agent.Phase).Boot!);
                 break;
             case (_, null):
                 states.Remove(id);
@@ -172,10 +215,10 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
                 break;
             case (AgentStepKind.BecomeReady, { } node):
                 if (node.Status != NodeStatus.Initializing
-                    || !Report(write, id, NodeStatus.Ready).Succeeded(out var index, out _)
+                    || !statuses.Report(write, id, NodeStatus.Ready).Succeeded(out var index, out _)
                     || index == 0)
                 {
-                    states.RecordStatus(id);
+                    states.RecordStatus(id, NodeStatus.Ready);
                 }
 
                 break;
@@ -193,75 +236,18 @@ internal sealed class NodeAgents(StateStore store, NodeAgentStates states, NodeE
         return 0ul;
     }
 
-    private ApiError Missing(UuidKey id) =>
-        states.Of(id).Phase is AgentPhase.Booting ? NodeAgentErrors.NodeBooting : NodeAgentErrors.NodeNotFound;
-
-    // This does not write anything. It runs as a write so that it cannot come after the removal of the node.
-    private Task<Outcome<NodeAgentView>> ChangeAgentAsync(UuidKey id, Action change) => store.WriteAsync<Outcome<NodeAgentView>>(write =>
-    {
-        if ((write.Nodes.Find(id) ?? states.Of(id).AbsentNode) is not { } node)
+    // A change that stores nothing runs as a write, too, so that it cannot come after the removal of the node.
+    private Task<Outcome<NodeAgentView>> ChangeAgentAsync(UuidKey id, Action<WriteTransaction> change) =>
+        store.WriteAsync<Outcome<NodeAgentView>>(write =>
         {
-            return NodeAgentErrors.NodeNotFound;
-        }
+            if ((write.Nodes.Find(id) ?? states.Of(id).AbsentNode) is not { } node)
+            {
+                return NodeAgentErrors.NodeNotFound;
+            }
 
-        change();
-        return new NodeAgentView(node, states.Of(id));
-    });
-
-    private Outcome<ulong> Expire(WriteTransaction write, UuidKey id)
-    {
-        if (write.Nodes.Find(id) is not { } node)
-        {
-            return Missing(id);
-        }
-
-        var index = write.Index + 1;
-        if (NodeStatusRules.Expire(node, write.AllocsOnNode(id), index, write.Now) is not { } changed)
-        {
-            return 0ul;
-        }
-
-        return Put(write, node, changed);
-    }
-
-    private Outcome<ulong> Report(WriteTransaction write, UuidKey id, string status)
-    {
-        if (write.Nodes.Find(id) is not { } node)
-        {
-            return Missing(id);
-        }
-
-        if (NodeStatusRules.IsDownAgain(node, status))
-        {
-            return evaluations.Create(write, node, nodeModifyIndex: 0).Index;
-        }
-
-        if (NodeStatusRules.MustStayInitializing(node, status, write.AllocsOnNode(id)))
-        {
-            states.RecordHeartbeat(id);
-            return 0ul;
-        }
-
-        var index = write.Index + 1;
-        if (NodeStatusRules.Apply(node, status, index, write.Now) is not { } changed)
-        {
-            return 0ul;
-        }
-
-        return Put(write, node, changed);
-    }
-
-    private ulong Put(WriteTransaction write, Node before, Node changed)
-    {
-        var index = write.NextIndex();
-        NodeChange.Put(write, changed, EventType.NodeStreamEvent);
-        if (NodeStatusRules.RequiresEvaluations(before, changed))
-        {
-            evaluations.Create(write, changed, index);
-        }
-
-        return index;
-    }
+            change(write);
+            return new NodeAgentView(write.Nodes.Find(id) ?? node, states.Of(id));
+        });
 }
 
 /// <summary>A node with the state of its agent.</summary>

@@ -11,12 +11,14 @@ internal sealed class NodeRegistrar(
     StateStore store,
     NodeAgentStates states,
     NodeEvaluations evaluations,
+    Machines machines,
     Func<Guid> newId,
     CurrentMode mode)
 {
     /// <summary>
     /// Registers either all nodes or none in one write. Each node has a separate index (<see cref="RequestedNode.OldestFirst"/>). Required
     /// values that are missing are generated. If <paramref name="fill"/> is true, so are the other properties of a plausible machine.
+    /// A machine that is off starts.
     /// </summary>
     /// <param name="boots">The times of the machines that boot, by the position of their nodes.</param>
     public Task<Outcome<RegisteredNodes>> RegisterAsync(
@@ -26,6 +28,7 @@ internal sealed class NodeRegistrar(
             var (integrations, release) = (mode.Settings.Integrations, mode.Settings.Agent.Release);
             var registered = new Node[nodes.Count];
             var metadata = new ClientMetadata?[nodes.Count];
+            var isOff = new bool[nodes.Count];
             var order = RequestedNode.OldestFirst(nodes);
             foreach (var at in order)
             {
@@ -36,15 +39,16 @@ internal sealed class NodeRegistrar(
                 var known = write.Nodes.Find(key);
                 metadata[at] = NodeMetadata.AtRegistration(node, known ?? states.Of(key).AbsentNode, states.Of(key));
                 node = metadata[at]?.ApplyTo(node) ?? node;
-                if ((boot is not null && known is not null ? NodeAgentErrors.HasJoined(known) : NodeRegistration.Check(write, node))
-                    is { } error)
+                isOff[at] = known is not null && states.Of(key).IsOff;
+                var hasJoined = boot is not null && known is not null && !isOff[at];
+                if ((hasJoined ? NodeAgentErrors.HasJoined(node) : NodeRegistration.Check(write, node)) is { } error)
                 {
                     write.Rollback();
                     return error;
                 }
 
                 registered[at] = boot?.Joining(node) ?? node;
-                if (boot is not { IsAbsentAtFirst: true })
+                if (boot is not { IsAbsentAtFirst: true } && !isOff[at])
                 {
                     Register(write, registered[at]);
                 }
@@ -53,7 +57,14 @@ internal sealed class NodeRegistrar(
             // A rollback does not undo changes of the agents, so they come after the last check.
             foreach (var at in order)
             {
-                RecordRegistration(registered[at], boots?[at], metadata[at], write.Now);
+                if (isOff[at])
+                {
+                    machines.Reboot(write, registered[at], boots?[at] ?? BootTimes.None);
+                }
+                else
+                {
+                    RecordRegistration(registered[at], boots?[at], metadata[at], write.Now);
+                }
             }
 
             return new RegisteredNodes(write.Index, registered);

@@ -100,10 +100,16 @@ internal static class NodeStatusRules
 
     /// <summary>
     /// Gets the time since which an agent has sent heartbeats although its node is not ready. The reason can be a missed heartbeat, or
-    /// heartbeats that came before the first report of the client. Returns null if there is no such reason.
+    /// heartbeats that came before the first report of the client. Returns null if there is no such reason, or if the node has the
+    /// status that its agent reports.
     /// </summary>
     public static DateTimeOffset? HeartbeatsWithoutEffectSince(Node node, NodeAgentState agent)
     {
+        if (node.Status == (agent.Phase is AgentPhase.Starting ? NodeStatus.Initializing : agent.ReportedStatus))
+        {
+            return null;
+        }
+
         if (MissedHeartbeatAt(node) is { } missed)
         {
             return missed.ToDateTimeOffset();

@@ -16,14 +16,24 @@ internal static class PurgedAgents
     {
         var id = UuidKey.Of(node.ID);
         var hasExited = node.Status == NodeStatus.Down && NodeStatusRules.MissedHeartbeatAt(node) is null;
-        if (mode.RejoinAfterPurge && !hasExited && id != LocalClients.IdOf(write.Identity.ServerId))
+        if (!mode.RejoinAfterPurge || hasExited || id == LocalClients.IdOf(write.Identity.ServerId))
         {
-            states.SetPhase(id, new AgentPhase.Purged(node, write.Now.ToDateTimeOffset()));
+            return;
         }
+
+        if (states.Of(id).Phase is AgentPhase.Off off)
+        {
+            states.SetPhase(id, off with { PurgedNode = off.Boot is null ? node : null });
+            return;
+        }
+
+        // Nomad: a client that has had allocations is back at once, and any other with its next heartbeat.
+        var noticesAtOnce = !write.AllocsOnNode(id).IsEmpty && !mode.ApiVersion.Has(VersionRules.PurgeIsNoticedOnlyByHeartbeat);
+        states.SetPhase(id, new AgentPhase.Purged(node, write.Now.ToDateTimeOffset(), noticesAtOnce));
     }
 
     /// <summary>
-    /// Registers the node of an agent whose heartbeat finds it purged. Returns the index, or null if there is no such agent. Nomad: it is a
+    /// Registers the node of an agent that has noticed its purge. Returns the index, or null if there is no such agent. Nomad: it is a
     /// new node without a drain and is ready at once, but has the eligibility that the agent last heard of.
     /// </summary>
     public static ulong? Rejoin(WriteTransaction write, UuidKey id, NodeAgentStates states, NodeEvaluations evaluations)

@@ -36,14 +36,8 @@ internal sealed class ClientRules
     /// <param name="settings">The settings with the delays.</param>
     public static PlannedReport? Next(Allocation alloc, Node node, SimulationContext context, SimulationSettings settings)
     {
-        if (alloc.IsOverForClient || node.Status is NodeStatus.Down or NodeStatus.Disconnected)
+        if (!CanReport(alloc, node))
         {
-            return null;
-        }
-
-        if (alloc is { ClientStatus: AllocClientStatus.Lost, TaskStates: null })
-        {
-            // The client never received the allocation.
             return null;
         }
 
@@ -56,6 +50,29 @@ internal sealed class ClientRules
             AllocClientStatus.Running => rules.Run(),
             _ => null,
         };
+    }
+
+    /// <summary>Gets the first report after a reboot, or null if the reboot has ended no task of the allocation.</summary>
+    public static ClientUpdate? AfterReboot(Allocation alloc, Node node, SimulationContext context, SimulationSettings settings)
+    {
+        if (!CanReport(alloc, node))
+        {
+            return null;
+        }
+
+        var rules = new ClientRules(alloc, context, settings);
+        if (!rules._tasks.HasProcesses)
+        {
+            return null;
+        }
+
+        rules._tasks.RecoverFromReboot();
+        if (alloc is { ClientStatus: AllocClientStatus.Unknown, IsServerTerminal: false })
+        {
+            rules._tasks.Reconnect();
+        }
+
+        return rules.Planned(TimeSpan.Zero).Update;
     }
 
     /// <summary>
@@ -77,6 +94,11 @@ internal sealed class ClientRules
                 ClientStatus: AllocClientStatus.Pending or AllocClientStatus.Running,
             });
     }
+
+    // The client never received a lost allocation that has no tasks.
+    private static bool CanReport(Allocation alloc, Node node) =>
+        alloc is { IsOverForClient: false } and not { ClientStatus: AllocClientStatus.Lost, TaskStates: null }
+        && node.Status is not (NodeStatus.Down or NodeStatus.Disconnected);
 
     // Nomad: a client that comes back first reports all allocations that are still running, and is ready only after that.
     private static bool AwaitsReport(Node node) =>
@@ -193,7 +215,8 @@ internal sealed class ClientRules
 /// <summary>The next report of a simulated client about an allocation.</summary>
 /// <param name="After">The delay after the last change of the allocation.</param>
 /// <param name="Update">The report.</param>
-internal sealed record PlannedReport(TimeSpan After, ClientUpdate Update);
+/// <param name="IsAfterReboot">Whether it says that a reboot has ended tasks.</param>
+internal sealed record PlannedReport(TimeSpan After, ClientUpdate Update, bool IsAfterReboot = false);
 
 /// <summary>The times of a job that decide the health of an allocation, in nanoseconds.</summary>
 internal readonly record struct HealthTimes(long MinHealthyTime, long Deadline)

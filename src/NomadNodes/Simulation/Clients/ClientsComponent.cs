@@ -89,17 +89,19 @@ internal sealed class ClientsComponent(ClientWrites writes, NodeAgentStates agen
     /// <summary>Checks the reports of a node again, because its agent has become silent or has resumed its heartbeats.</summary>
     public void OnAgentChanged(UuidKey node)
     {
+        _changedNodes.Add(node);
         _changedAllocs.UnionWith(_silentReports);
         _silentReports.Clear();
     }
 
-    // If a node comes back or becomes unavailable, the possible reports about all its allocations change.
+    // If a node comes back, reboots or becomes unavailable, the possible reports about all its allocations change.
     private void CheckNodes(SimulationContext context)
     {
         foreach (var id in _changedNodes)
         {
-            var status = context.Snapshot.Nodes.Find(id)?.Record.Status ?? "";
-            if (_nodeStatuses.GetValueOrDefault(id) == status)
+            var node = context.Snapshot.Nodes.Find(id)?.Record;
+            var status = node?.Status ?? "";
+            if (_nodeStatuses.GetValueOrDefault(id, "") == status && (node is null || !agents.Of(id).HasLostTasks(node)))
             {
                 continue;
             }
@@ -153,10 +155,30 @@ internal sealed class ClientsComponent(ClientWrites writes, NodeAgentStates agen
             (long)Math.Round(
                 report.After.Ticks * (1 + settings.Jitter * context.SeededRandom.Fraction(id, report.Update.ClientStatus.Length))));
 
-    private PlannedReport? ReportOf(SimulationContext context, UuidKey id) =>
-        context.Snapshot.Allocs.Find(id)?.Record is { } alloc && context.Snapshot.Nodes.Find(UuidKey.Of(alloc.NodeID))?.Record is { } node
-            ? ClientRules.Next(alloc, node, context, settings)
-            : null;
+    private PlannedReport? ReportOf(SimulationContext context, UuidKey id)
+    {
+        if (context.Snapshot.Allocs.Find(id)?.Record is not { } alloc
+            || context.Snapshot.Nodes.Find(UuidKey.Of(alloc.NodeID))?.Record is not { } node)
+        {
+            return null;
+        }
+
+        return agents.Of(UuidKey.Of(node.ID)).HasLostTasks(node) && ClientRules.AfterReboot(alloc, node, context, settings) is { } update
+            ? new PlannedReport(TimeSpan.Zero, update, IsAfterReboot: true)
+            : ClientRules.Next(alloc, node, context, settings);
+    }
+
+    private List<ClientUpdate> ReportsAfterReboot(SimulationContext context, UuidKey id)
+    {
+        var node = context.Snapshot.Nodes.Find(id)!.Record;
+        if (!agents.Of(id).HasLostTasks(node))
+        {
+            return [];
+        }
+
+        var allocs = context.Snapshot.AllocsOnNode(id);
+        return [.. allocs.Select(alloc => ClientRules.AfterReboot(alloc, node, context, settings)).OfType<ClientUpdate>()];
+    }
 
     // Creates one report for each node, like a real client. The reports of silent clients stay due until their heartbeats resume.
     private List<NodeReport> TakeDue(SimulationContext context)
@@ -179,10 +201,14 @@ internal sealed class ClientsComponent(ClientWrites writes, NodeAgentStates agen
 
             if (!reports.TryGetValue(node, out var updates))
             {
-                reports.Add(node, updates = []);
+                // The first report after a reboot is the only one that knows of it, so it has all allocations that have lost tasks.
+                reports.Add(node, updates = ReportsAfterReboot(context, node));
             }
 
-            updates.Add(report.Update);
+            if (!report.IsAfterReboot)
+            {
+                updates.Add(report.Update);
+            }
         }
 
         return [.. reports.Select(report => new NodeReport(report.Key, report.Value))];

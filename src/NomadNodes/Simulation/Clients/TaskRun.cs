@@ -24,6 +24,9 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
     /// <summary>Gets whether the client has begun to stop the tasks.</summary>
     public bool IsStopping => !_tasks.Any(IsWorking) || _tasks.Any(task => IsWorking(task) && StateOf(task).KillingSince is not null);
 
+    /// <summary>Gets whether a task has started and not ended.</summary>
+    public bool HasProcesses => _tasks.Any(HasProcess);
+
     /// <summary>Gets the status of the allocation that the states of its tasks result in.</summary>
     public string Status =>
         _tasks.Any(task => StateOf(task).State == ClientTasks.Running) || (_tasks.Count == 0 && !alloc.IsServerTerminal)
@@ -78,6 +81,27 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
         foreach (var task in _tasks)
         {
             _changed[task.Name] = StateOf(task).Add(ClientTasks.Event("Reconnected", "Client reconnected", now));
+        }
+    }
+
+    /// <summary>
+    /// Handles the tasks that a reboot has ended. Nomad: they are pending and start again, or are dead at once if they should stop. Those
+    /// of a system job start without waiting for the server.
+    /// </summary>
+    public void RecoverFromReboot()
+    {
+        _changed ??= Copy();
+        foreach (var task in _tasks.Where(HasProcess))
+        {
+            var state = StateOf(task);
+            if (alloc.IsServerTerminal)
+            {
+                _changed[task.Name] = state.Lose(now).BeginKill(task, now);
+            }
+            else
+            {
+                _changed[task.Name] = alloc.Job?.Type == JobType.System ? state.Start(now) : state.Lose(now);
+            }
         }
     }
 
@@ -226,6 +250,9 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
         usesJobTimes && alloc.DesiredTransition.NoShutdownDelay != true ? DueTime.Delay(task.ShutdownDelay) : TimeSpan.Zero;
 
     private bool IsDead(JobTask task) => StateOf(task).State == ClientTasks.Dead;
+
+    private bool HasProcess(JobTask task) =>
+        StateOf(task) is { State: ClientTasks.Running } or { State: ClientTasks.Pending, KillingSince: not null };
 
     private bool IsWorking(JobTask task) => !task.IsPoststop && !IsDead(task);
 

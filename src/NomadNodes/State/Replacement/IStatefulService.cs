@@ -22,7 +22,8 @@ internal interface IStatefulService
 /// <param name="State">The new state.</param>
 /// <param name="Saved">What the services have saved with the snapshot or before the restart, or the options of a reset.</param>
 /// <param name="Before">The cluster's time just before the replacement, which can set the clock back.</param>
-internal sealed record Replacement(ReplacementKind Kind, Snapshot State, SavedParts Saved, DateTimeOffset Before);
+/// <param name="Previous">The replaced state. At a start or a restart, it is the new one.</param>
+internal sealed record Replacement(ReplacementKind Kind, Snapshot State, SavedParts Saved, DateTimeOffset Before, Snapshot Previous);
 
 internal enum ReplacementKind
 {

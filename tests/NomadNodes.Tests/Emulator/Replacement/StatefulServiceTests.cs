@@ -52,7 +52,8 @@ public sealed class StatefulServiceTests
             .Distinct()
             .Where(HasState)
             // The simulation derives its state from the stored one, and begins again with each replacement.
-            .Where(type => type != typeof(SimulationLoop) && !type.IsAssignableTo(typeof(ISimulationComponent)))
+            .Where(type => type != typeof(SimulationLoop) && type != typeof(ProgressWatch))
+            .Where(type => !type.IsAssignableTo(typeof(ISimulationComponent)))
             .ToList();
 
         Assert.Empty(stateful.Except(told).Except(Exempt).Select(type => type.Name));
