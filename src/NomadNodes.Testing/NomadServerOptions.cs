@@ -61,7 +61,7 @@ public sealed class NomadServerOptions
     /// </summary>
     public bool UseJobTimes { get; set; }
 
-    /// <summary>Gets or sets whether a purged node joins again at its next heartbeat, as on a real cluster. The default is false.</summary>
+    /// <summary>Gets or sets whether a purged node joins again while its agent runs, as on a real cluster. The default is false.</summary>
     public bool RejoinAfterPurge { get; set; }
 
     /// <summary>

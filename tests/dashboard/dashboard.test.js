@@ -315,6 +315,22 @@ withPage("machines boot, and one is removed before it joins", async (page, serve
   await page.getByRole("region", { name: "Booting machines" }).waitFor({ state: "detached" });
 });
 
+withPage("a machine reboots, and is turned off", async (page, server) => {
+  const { Nodes: [{ ID }] } = await server.send("PUT", "/_emulator/nodes", { Name: "patched", Status: "ready" });
+  await page.goto(`${server.address}/_emulator/ui/#fleet?node=${ID}`);
+  const drawer = page.getByRole("complementary", { name: "Node" });
+  await click(page, "Reboot…");
+  await submitDialog(page, { JoinAfter: "1h", ReadyAfter: "1h" }, "Reboot");
+  await drawer.getByText("Joins at").waitFor();
+  for (const [By, status] of [["5m", "down"], ["1h", "initializing"], ["1h", "ready"]]) {
+    await server.send("POST", "/_emulator/clock/advance", { By });
+    await drawer.getByText(`${status}, eligible`).waitFor();
+  }
+
+  await click(page, "Turn off");
+  await drawer.getByText("the server cannot reach the client").waitFor();
+});
+
 withPage("all tabs fit on a phone", async (page, server) => {
   await page.setViewportSize({ width: 390, height: 800 });
   await fetch(`${server.address}/v1/nodes`);

@@ -125,7 +125,7 @@ public sealed class NodesHandle
 
     /// <summary>
     /// Stops or resumes the heartbeats of the agent. A node without heartbeats goes down when its heartbeat TTL expires on the cluster's
-    /// clock.
+    /// clock. To resume the heartbeats of a terminated machine starts it.
     /// </summary>
     public Task<NomadAgent> SilenceAsync(string id, bool silent = true, CancellationToken cancellationToken = default) =>
         _link.PutAsync<NomadAgent>(ControlPathOf(id) + "/silence", new JsonObject { ["Silent"] = silent }, cancellationToken);
@@ -151,11 +151,52 @@ public sealed class NodesHandle
 
     /// <summary>
     /// Ends the machine, as a cloud does. A node that has joined stays: it is silent and unreachable, and goes down when its heartbeat TTL
-    /// expires. A machine that still boots never joins, and neither does one whose node was purged.
+    /// expires. A machine that still boots never joins, and neither does one whose node was purged. The machine stays off until
+    /// <see cref="RebootAsync"/>, a registration, or the end of its silence.
     /// </summary>
     /// <returns>False if the cluster has no such machine, for example after a purge of its node.</returns>
     public Task<bool> TerminateAsync(string id, CancellationToken cancellationToken = default) =>
         SendIfKnownAsync(HttpMethod.Put, ControlPathOf(id) + "/terminate", cancellationToken);
+
+    /// <summary>
+    /// Turns the machine off and on, and returns at once. Its node keeps its ID, name, pool, metadata and eligibility. It goes down if the
+    /// machine is off for longer than its heartbeat TTL. Otherwise, it keeps its allocations, and their tasks start again.
+    /// </summary>
+    /// <param name="id">The node's ID.</param>
+    /// <param name="joinAfter">The time on the cluster's clock for which the machine is off.</param>
+    /// <param name="readyAfter">The time for which the node is then <c>initializing</c>.</param>
+    /// <param name="meta">The new static metadata, or null to keep it. It replaces all values that were not set at run time.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <exception cref="ArgumentOutOfRangeException">A time is negative.</exception>
+    public Task<NomadAgent> RebootAsync(
+        string id,
+        TimeSpan joinAfter = default,
+        TimeSpan readyAfter = default,
+        IReadOnlyDictionary<string, string>? meta = null,
+        CancellationToken cancellationToken = default)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(joinAfter, TimeSpan.Zero);
+        ArgumentOutOfRangeException.ThrowIfLessThan(readyAfter, TimeSpan.Zero);
+        var request = LinkJson.NodeOf(new { JoinAfter = joinAfter, ReadyAfter = readyAfter, Meta = meta });
+        return _link.PutAsync<NomadAgent>(ControlPathOf(id) + "/reboot", request, cancellationToken);
+    }
+
+    /// <summary>
+    /// Sets a value of the node's dynamic metadata, as <c>nomad node meta apply</c> does. It outlasts a reboot. With a
+    /// <c>MetaDelay</c>, as in the realistic mode, the node has it after this time on the cluster's clock.
+    /// </summary>
+    /// <param name="id">The node's ID.</param>
+    /// <param name="key">The name of the value.</param>
+    /// <param name="value">The value, or null to remove it.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <exception cref="NomadControlException">The key is not valid, or the server cannot reach the node.</exception>
+    public Task SetMetaAsync(string id, string key, string? value, CancellationToken cancellationToken = default)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(id);
+        ArgumentNullException.ThrowIfNull(key);
+        var request = new JsonObject { ["NodeID"] = id, ["Meta"] = new JsonObject { [key] = value } };
+        return _link.SendAsync(HttpMethod.Post, "/v1/client/metadata", request, cancellationToken);
+    }
 
     /// <summary>Removes the node at once. A machine that still boots never joins.</summary>
     public Task<ulong> RemoveAsync(string id, CancellationToken cancellationToken = default) =>

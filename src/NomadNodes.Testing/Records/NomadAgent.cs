@@ -21,7 +21,7 @@ public sealed record NomadAgent
     /// <summary>Gets the time of the last heartbeat, or null before the first one.</summary>
     public DateTimeOffset? LastHeartbeat { get; init; }
 
-    /// <summary>Gets the time at which the node of a booting machine joins, or null if it has joined.</summary>
+    /// <summary>Gets the time at which the node of a machine that boots or reboots joins, or null if it has joined.</summary>
     public DateTimeOffset? JoinsAt { get; init; }
 
     /// <summary>Gets the time at which the node of a booting machine is ready, or null if the boot has ended.</summary>

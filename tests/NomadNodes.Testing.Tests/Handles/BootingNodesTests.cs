@@ -35,6 +35,28 @@ public sealed class BootingNodesTests
     }
 
     [Fact]
+    public async Task Reboot_TakesItsTimes_AndKeepsDynamicMetadata()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        var node = await nomad.Nodes.AddAsync(n => n.WithMeta("boot", "1").WithMeta("flag", "reboot"));
+        await nomad.Nodes.SetMetaAsync(node.ID, "role", "web");
+        await nomad.Nodes.SetMetaAsync(node.ID, "flag", null);
+        Assert.Equal(["boot=1", "role=web"], await MetaAsync());
+
+        var agent = await nomad.Nodes.RebootAsync(node.ID, Minute, 2 * Minute, new Dictionary<string, string> { ["boot"] = "2" });
+
+        Assert.Equal((true, 2 * Minute), (agent.Silent, agent.ReadyAt - agent.JoinsAt));
+        await nomad.Clock.AdvanceAsync(3 * Minute);
+        Assert.Equal("ready", (await nomad.Nodes.GetAsync(node.ID)).Status);
+        Assert.Equal(["boot=2", "role=web"], await MetaAsync());
+        Assert.Empty(await nomad.Requests.ListAsync());
+        await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => nomad.Nodes.RebootAsync(node.ID, -Minute));
+
+        async Task<IEnumerable<string>> MetaAsync() =>
+            (await nomad.Nodes.GetAsync(node.ID)).Meta.Select(pair => $"{pair.Key}={pair.Value}").Order();
+    }
+
+    [Fact]
     public async Task Terminate_EndsAMachine_WhetherOrNotItHasJoined()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);

@@ -1,5 +1,5 @@
 // @ts-check
-// The dialogs that add nodes, and the questions before nodes or their allocations are lost.
+// The dialogs that add and reboot nodes, and the questions before nodes or their allocations are lost.
 import { act } from "./api.js";
 import { ask, confirm } from "./dialog.js";
 import { model } from "./feed.js";
@@ -28,9 +28,18 @@ export async function addNodes(pool) {
     }));
 }
 
-/** @param {string} name */
-const durationInput = name =>
-  html`<input name="${name}" pattern="(\\d+(\\.\\d+)?(ms|h|m|s))*" placeholder="at once" title="A duration such as 90s or 2m">`;
+/** @param {FeedNode[]} nodes @returns {Promise<{JoinAfter?: string, ReadyAfter?: string} | null>} The body of the reboot call. */
+export async function askReboot(nodes) {
+  const form = await ask(`Reboot ${nameOf(nodes)}`, html`
+    <p>Ends the tasks of ${allocationsOn(nodes)}. A machine that is off for longer than its heartbeat's TTL loses its allocations.</p>
+    <label>Join after ${durationInput("JoinAfter", "90s")}</label>
+    <label>Ready after ${durationInput("ReadyAfter")}</label>`, "Reboot");
+  return form && { JoinAfter: form.JoinAfter || undefined, ReadyAfter: form.ReadyAfter || undefined };
+}
+
+/** @param {string} name @param {string} [value] */
+const durationInput = (name, value = "") =>
+  html`<input name="${name}" value="${value}" pattern="(\\d+(\\.\\d+)?(ms|h|m|s))*" placeholder="at once" title="A duration such as 90s or 2m">`;
 
 /** @param {string} name @param {number} count @returns {string[]} */
 function namesFor(name, count) {

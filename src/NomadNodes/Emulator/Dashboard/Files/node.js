@@ -6,7 +6,7 @@ import { ask } from "./dialog.js";
 import { drainForm, drainOf } from "./drains.js";
 import { model, on } from "./feed.js";
 import { html, render } from "./html.js";
-import { confirmDown, confirmRemoval, forceDrain } from "./node-forms.js";
+import { askReboot, confirmDown, confirmRemoval, forceDrain } from "./node-forms.js";
 import { dateText, durationText, sizeText, speedText } from "./text.js";
 
 /** The node as a list, which is empty if it has gone. @param {string} id */
@@ -27,6 +27,11 @@ const actionsOf = id => ({
   expire: async () => await confirmDown(listOf(id)) && act("PUT", `/_emulator/node/${id}/expire`),
   silent: () => act("PUT", `/_emulator/node/${id}/silence`, { Silent: true }),
   heard: () => act("PUT", `/_emulator/node/${id}/silence`, { Silent: false }),
+  reboot: async () => {
+    const times = await askReboot(listOf(id));
+    return times && act("PUT", `/_emulator/node/${id}/reboot`, times);
+  },
+  terminate: async () => await confirmDown(listOf(id)) && act("PUT", `/_emulator/node/${id}/terminate`),
   unreachable: () => act("PUT", `/_emulator/node/${id}/reachable`, { Reachable: false }),
   reachable: () => act("PUT", `/_emulator/node/${id}/reachable`, { Reachable: true }),
   event: async () => {
@@ -110,6 +115,10 @@ function actionsView(node, agent) {
         ? action("unreachable", "Make unreachable", "Keeps its status, but requests for logs, files and statistics fail.")
         : action("reachable", "Make reachable", "Requests for logs, files and statistics work again."),
     ]),
+    group("Machine", [
+      action("reboot", "Reboot…", "Turns the machine off and on, or starts one that is off."),
+      action("terminate", "Turn off", "Silent and unreachable, and down when its heartbeat is overdue."),
+    ]),
     group("Record", [action("event", "Add event…", "Adds an entry to the node's events."), action("purge", "Purge…", "Removes the node from the cluster.")]),
   ];
 }
@@ -142,6 +151,7 @@ function view(node, allocations, agent) {
     <dl>
       ${drain && html`<dt>${drain.Stuck ? "Stuck" : "Waits for"}</dt><dd class="${drain.Stuck && "failed"}">${drain.WaitsFor.map(reason => html`<div>${reason}</div>`)}</dd>`}
       ${node.DrainStrategy?.Deadline > 0 && html`<dt>Deadline</dt><dd>${durationText(node.DrainStrategy.Deadline / 1e9)} after the start of the drain</dd>`}
+      ${agent.JoinsAt && html`<dt>Joins at</dt><dd>${dateText(new Date(agent.JoinsAt))}</dd>`}
       ${agent.ReadyAt && html`<dt>Ready at</dt><dd>${dateText(new Date(agent.ReadyAt))}</dd>`}
       <dt>Address</dt><dd>${node.HTTPAddr || "none"}</dd><dt>Version</dt><dd>${node.Attributes?.["nomad.version"] ?? "unknown"}</dd>
       <dt>Pool</dt><dd><a href="#pools?find=${encodeURIComponent(node.NodePool)}">${node.NodePool}</a></dd><dt>Datacenter</dt><dd>${node.Datacenter}</dd>${node.NodeClass && html`<dt>Class</dt><dd>${node.NodeClass}</dd>`}
