@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Agent;
@@ -46,6 +48,27 @@ internal static class AgentConfiguration
             facts.RpcAddress,
             facts.SerfAddress);
         config["Ports"] = new JsonObject { ["HTTP"] = http.Port, ["RPC"] = file.Advertised.RpcPort, ["Serf"] = file.Advertised.SerfPort };
+        return config;
+    }
+
+    /// <summary>Gets the configuration of a node's agent, which is only a client. The server's configuration file does not apply.</summary>
+    public static JsonNode OfClient(Node node, ServerSettings settings, ServerFacts facts, (string Host, int Port) http, bool acl)
+    {
+        var config = Of(settings with { AgentFile = new() }, facts, http, acl);
+        config["Datacenter"] = node.Datacenter;
+        config["NodeName"] = node.Name;
+        config["DataDir"] = "/opt/nomad/data";
+        config["DevMode"] = false;
+        config["AdvertiseAddrs"] = Addresses(node.HTTPAddr, http.Host, http.Host);
+        config["Server"]!["Enabled"] = false;
+        config["Server"]!["BootstrapExpect"] = 0;
+        var client = config["Client"]!;
+        client["Enabled"] = true;
+        client["NodePool"] = node.NodePool;
+        client["NodeClass"] = node.NodeClass;
+        client["Servers"] = new JsonArray(JsonValue.Create(facts.RpcAddress));
+        var meta = ClientMetadata.Of(node).Static.OrderBy(pair => pair.Key, StringComparer.Ordinal);
+        client["Meta"] = new JsonObject(meta.Select(pair => KeyValuePair.Create<string, JsonNode?>(pair.Key, pair.Value)));
         return config;
     }
 

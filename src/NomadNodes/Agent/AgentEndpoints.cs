@@ -5,6 +5,7 @@ using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.State;
 using static NomadNodes.Http.NomadMethods;
 
@@ -40,8 +41,13 @@ internal static class AgentEndpoints
     private static Response Read(PlainRequest request, Func<byte[]> body) =>
         request.AuthorizeInAnyRegion(Permission.AgentRead, ServerErrors.RejectedToken, out var error) ? Response.Json(body()) : error;
 
-    private static Response ReadSelf(PlainRequest request, AgentSelf self, Callers callers)
+    private static Response ReadSelf(PlainRequest request, AgentSelf self, NodeClientFinder finder, Callers callers)
     {
+        if (!request.ReachAgent(finder, out var node))
+        {
+            return ClientErrors.NoPath;
+        }
+
         if (!request.AuthorizeInAnyRegion(Permission.AgentRead, ServerErrors.BadToken, out var error))
         {
             return error;
@@ -55,7 +61,8 @@ internal static class AgentEndpoints
         }
 
         var connection = request.Context.Connection;
-        return Response.Json(self.Describe((connection.LocalIpAddress?.ToString() ?? "127.0.0.1", connection.LocalPort)));
+        var http = (connection.LocalIpAddress?.ToString() ?? "127.0.0.1", connection.LocalPort);
+        return Response.Json(node is null ? self.Describe(http) : self.DescribeClient(node, http));
     }
 
     private static Response ListMembers(ReadRequest request, AgentSelf self) =>

@@ -56,6 +56,29 @@ internal sealed class AgentSelf(ServerSettings settings, StateStore store, Curre
         ["stats"] = Stats(),
     });
 
+    /// <summary>Writes the same for the agent of a node. Nomad: an agent that is only a client is no member, and has no Raft.</summary>
+    /// <param name="node">The node of the agent.</param>
+    /// <param name="http">The address at which the request arrived.</param>
+    public byte[] DescribeClient(Node node, (string Host, int Port) http) => Bytes(new JsonObject
+    {
+        ["config"] = AgentConfiguration.OfClient(node, mode.Settings, _facts, http, mode.Value.Acl),
+        ["member"] = new JsonObject
+        {
+            ["Addr"] = null,
+            ["DelegateCur"] = 0,
+            ["DelegateMax"] = 0,
+            ["DelegateMin"] = 0,
+            ["Name"] = "",
+            ["Port"] = 0,
+            ["ProtocolCur"] = 0,
+            ["ProtocolMax"] = 0,
+            ["ProtocolMin"] = 0,
+            ["Status"] = "none",
+            ["Tags"] = null,
+        },
+        ["stats"] = new JsonObject { ["client"] = ClientStats(UuidKey.Of(node.ID)), ["runtime"] = RuntimeStats() },
+    });
+
     /// <summary>Writes the servers of the cluster as JSON.</summary>
     public byte[] Members() => Bytes(new JsonObject
     {
@@ -181,26 +204,24 @@ internal sealed class AgentSelf(ServerSettings settings, StateStore store, Curre
                 $"members={view.Members.Count} failed={view.Members.Count(member => member.Status == ServerView.Failed)} "
                     + $"left={view.Members.Count - view.Peers.Count} health_score=0 member_time=1 event_time=1 query_time=1 "
                     + "intent_queue=0 event_queue=0 query_queue=0 coordinate_resets=0 encrypted=false"),
-            ["runtime"] = Object(
-                $"cpu_count={Text(Environment.ProcessorCount)} max_procs={Text(Environment.ProcessorCount)} "
-                + $"goroutines={Text(ThreadPool.ThreadCount)} kernel.name=linux "
-                + $"arch={(RuntimeInformation.ProcessArchitecture is Architecture.Arm64 ? "arm64" : "amd64")} version=go1.26.8"),
+            ["runtime"] = RuntimeStats(),
         };
         if (HasClient)
         {
-            stats["client"] = ClientStats();
+            stats["client"] = ClientStats(LocalClients.IdOf(Id));
         }
 
         return stats;
     }
 
-    private JsonObject ClientStats()
-    {
-        var id = LocalClients.IdOf(Id);
-        return Object(
-            $"node_id={id} known_servers={RpcAddress} num_allocations={Text(store.Current.AllocsOnNode(id).Count())} "
-                + "last_heartbeat=1s heartbeat_ttl=12s");
-    }
+    private static JsonObject RuntimeStats() => Object(
+        $"cpu_count={Text(Environment.ProcessorCount)} max_procs={Text(Environment.ProcessorCount)} "
+        + $"goroutines={Text(ThreadPool.ThreadCount)} kernel.name=linux "
+        + $"arch={(RuntimeInformation.ProcessArchitecture is Architecture.Arm64 ? "arm64" : "amd64")} version=go1.26.8");
+
+    private JsonObject ClientStats(UuidKey id) => Object(
+        $"node_id={id} known_servers={RpcAddress} num_allocations={Text(store.Current.AllocsOnNode(id).Count())} "
+            + "last_heartbeat=1s heartbeat_ttl=12s");
 
     private static JsonObject Object(string pairs, params (string Name, string Value)[] more)
     {

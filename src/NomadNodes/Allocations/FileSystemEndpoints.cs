@@ -54,7 +54,7 @@ internal static class FileSystemEndpoints
         }
 
         if (!request.Authenticate(out _, out var error)
-            || !finder.FindAllocation(allocationId).Succeeded(out var alloc, out error)
+            || !request.ReachAllocation(finder, allocationId).Succeeded(out var alloc, out error)
             || !request.Require(Permission.Namespace(alloc.Namespace, action.Capability), out error)
             || !action.Read(request, alloc).Succeeded(out var response, out error))
         {

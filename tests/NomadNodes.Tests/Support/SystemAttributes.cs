@@ -11,6 +11,7 @@ internal sealed class SystemFactAttribute : FactAttribute
 
 internal enum Needs
 {
+    AllLoopbackAddresses,
     CaseSensitiveTimeZones,
     DataAfterReset,
     DevFull,
@@ -31,6 +32,7 @@ internal static class MissingFeatures
     /// <summary>Returns why this system cannot run a test, or null if it can.</summary>
     public static string? Describe(Needs need) => need switch
     {
+        Needs.AllLoopbackAddresses when OperatingSystem.IsMacOS() => "macOS has only the loopback address 127.0.0.1.",
         Needs.CaseSensitiveTimeZones when !IsLinux => "This system finds time zones in any letter case.",
         Needs.DataAfterReset when !IsLinux => "This system discards unread data when a connection is reset.",
         Needs.DevFull when !IsLinux => "This system has no /dev/full.",

@@ -86,7 +86,7 @@ public sealed class TestServer : IAsyncLifetime
             AddServices(builder.Services, host);
             return SharedPipeline.BuildAsync(builder);
         }));
-        _client = ClientOf(_app.Address);
+        _client = ClientOf(_app.ClientAddress);
     }
 
     public async Task DisposeAsync()

@@ -1,3 +1,4 @@
+using System.Net;
 using NomadNodes.Model;
 
 namespace NomadNodes.Nodes;
@@ -13,6 +14,9 @@ internal static class LoopbackAddress
 
     // The largest prime that fits up to 127.254.255.254. With a prime, numbered IDs get different addresses wherever their number is.
     private const uint CountOfOthers = 15_540_731;
+
+    /// <summary>Gets whether a generated node can have an IPv4 address.</summary>
+    public static bool Contains(IPAddress address) => address.GetAddressBytes() is [127, > 0, _, _];
 
     /// <summary>Gets the address of a node in the fleet. Each number has a different one.</summary>
     public static string OfNumber(int number) => $"127.{1 + (number >> 16)}.{number >> 8 & 0xff}.{number & 0xff}";

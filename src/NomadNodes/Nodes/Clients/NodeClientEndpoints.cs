@@ -31,6 +31,26 @@ internal static class NodeClientEndpoints
         group.MapMethods("/acl/identity/client-introduction-token", PutOrPost, IntroduceAsync).Describe(() => NodeClientDocs.Introduce);
     }
 
+    /// <summary>Returns false, and closes the connection, if the request has arrived at a machine that is off or boots.</summary>
+    /// <param name="request">The request.</param>
+    /// <param name="finder">The clients of the cluster.</param>
+    /// <param name="receiver">The node whose agent has received the request, or null for the server's own agent.</param>
+    public static bool ReachAgent(this EndpointRequest request, NodeClientFinder finder, out Node? receiver)
+    {
+        receiver = finder.NodeAt(request.Context.Connection.LocalIpAddress);
+        if (receiver is null || finder.IsRunning(receiver))
+        {
+            return true;
+        }
+
+        request.Context.Abort();
+        return false;
+    }
+
+    /// <summary>Finds the allocation of a request to a client.</summary>
+    public static Outcome<Allocation> ReachAllocation(this EndpointRequest request, NodeClientFinder finder, string id) =>
+        request.ReachAgent(finder, out var receiver) ? finder.FindAllocation(id, receiver) : ClientErrors.NoPath;
+
     private static Response ReadStats(ReadRequest request, NodeClientFinder finder, HostStats hostStats) =>
         FindNode(request, finder, Permission.NodeRead, ClientErrors.NodeMissing, unknownStatus: 404).Succeeded(out var node, out var error)
             ? Response.Json(hostStats.Of(node))
@@ -100,7 +120,7 @@ internal static class NodeClientEndpoints
 
     private static Outcome<Allocation> FindAllocation(string id, ReadRequest request, NodeClientFinder finder) =>
         request.Authenticate(out _, out var error)
-        && finder.FindAllocation(id).Succeeded(out var alloc, out error)
+        && request.ReachAllocation(finder, id).Succeeded(out var alloc, out error)
         && request.Require(Permission.Namespace(alloc.Namespace, NamespaceCapability.ReadJob), out error)
             ? alloc
             : error;
@@ -119,8 +139,8 @@ internal static class NodeClientEndpoints
 
     /// <summary>
     /// Finds the node that a request refers to. Nomad: the node in the query takes precedence over the node in the body. Without both, the
-    /// request refers to the agent's local client. If the agent has no local client, that error comes before a missing permission. An
-    /// unknown node comes after it.
+    /// request refers to the client of the agent that has received it. If the agent has no client, that error comes before a missing
+    /// permission. An unknown node comes after it.
     /// </summary>
     private static Outcome<Node> FindNode(
         EndpointRequest request,
@@ -130,13 +150,24 @@ internal static class NodeClientEndpoints
         string idInBody = "",
         int unknownStatus = 500)
     {
+        if (!request.ReachAgent(finder, out var receiver))
+        {
+            return ClientErrors.NoPath;
+        }
+
         var id = request.Query.Get("node_id") is { Length: > 0 } named ? named
-            : idInBody.Length > 0 ? idInBody : finder.LocalClientId;
+            : idInBody.Length > 0 ? idInBody : receiver?.ID ?? finder.LocalClientId;
         if (id.Length == 0)
         {
             return missing;
         }
 
-        return request.Authorize(permission, out var error) ? finder.Find(id, unknownStatus) : error;
+        if (!request.Authorize(permission, out var error))
+        {
+            return error;
+        }
+
+        // An agent needs no path from the server to respond for its own node.
+        return id == receiver?.ID ? receiver : finder.Find(id, unknownStatus);
     }
 }

@@ -1,3 +1,4 @@
+using System.Net;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Settings;
@@ -5,7 +6,7 @@ using NomadNodes.State;
 
 namespace NomadNodes.Nodes;
 
-/// <summary>Finds the clients that the server can connect to.</summary>
+/// <summary>Finds the client for which a request is meant.</summary>
 internal sealed class NodeClientFinder(StateStore store, NodeAgentStates agents, ServerSettings settings)
 {
     /// <summary>
@@ -31,8 +32,10 @@ internal sealed class NodeClientFinder(StateStore store, NodeAgentStates agents,
         return agents.Of(known).HasPath(node) ? node : ClientErrors.NoPath;
     }
 
-    /// <summary>Finds an allocation whose client the server can connect to.</summary>
-    public Outcome<Allocation> FindAllocation(string id)
+    /// <summary>Finds an allocation whose client has received the request, or whose client the server can connect to.</summary>
+    /// <param name="id">The ID as the caller sent it.</param>
+    /// <param name="receiver">The node whose agent has received the request, or null.</param>
+    public Outcome<Allocation> FindAllocation(string id, Node? receiver)
     {
         if (!UuidKey.TryParse(id, out var key, out var reason))
         {
@@ -44,6 +47,37 @@ internal sealed class NodeClientFinder(StateStore store, NodeAgentStates agents,
             return ClientErrors.UnknownAllocation(id);
         }
 
+        if (alloc.NodeID == receiver?.ID)
+        {
+            return alloc;
+        }
+
         return Find(alloc.NodeID, 404).Succeeded(out _, out var error) ? alloc : error;
     }
+
+    /// <summary>
+    /// Finds the node at whose generated address a request has arrived. A script on a machine asks the agent of this machine, and names no
+    /// node. The node can be purged. Returns null if the request is for the server's own agent.
+    /// </summary>
+    public Node? NodeAt(IPAddress? local)
+    {
+        var address = local is { IsIPv4MappedToIPv6: true } ? local.MapToIPv4() : local;
+        if (address is null || !LoopbackAddress.Contains(address) || IsOfServer(address))
+        {
+            return null;
+        }
+
+        var host = $"{address}:";
+        var localClient = LocalClientId;
+        // A machine that is gone can leave its address to a later one.
+        return Tables.RecordsOf(store.Current.Nodes)
+            .Concat(agents.AbsentNodes)
+            .Where(node => node.HTTPAddr.StartsWith(host, StringComparison.Ordinal) && node.ID != localClient)
+            .MaxBy(node => (IsRunning(node), node.CreateIndex));
+    }
+
+    /// <summary>Gets whether the agent can respond. That of a machine that is off or boots cannot.</summary>
+    public bool IsRunning(Node node) => agents.Of(UuidKey.Of(node.ID)).IsRunning;
+
+    private bool IsOfServer(IPAddress address) => IPAddress.TryParse(settings.Http.Address, out var own) && own.Equals(address);
 }

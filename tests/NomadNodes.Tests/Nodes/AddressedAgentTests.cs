@@ -1,0 +1,91 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json;
+using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Nodes;
+
+/// <summary>A request at the generated address of a node is one for its agent.</summary>
+public sealed class AddressedAgentTests : IAsyncLifetime, IDisposable
+{
+    private const string Agent = $"/_emulator/node/{TestServer.NodeId}";
+
+    private readonly TestServer _server = new(settings => settings with
+    {
+        Http = settings.Http with { Address = "0.0.0.0" },
+        Client = new ClientSettings { Enabled = true },
+        Clock = new ClockSettings { Mode = ClockMode.Manual },
+    });
+
+    private HttpClient _machine = null!;
+
+    public async Task InitializeAsync()
+    {
+        await _server.InitializeAsync();
+        await _server.SendOkAsync("PUT", "/_emulator/nodes", $$"""
+            {"Fill": true, "Nodes": [
+              {"ID": "{{TestServer.OtherId}}", "Status": "ready"},
+              {"ID": "{{TestServer.NodeId}}", "Status": "ready", "Name": "web", "NodePool": "gpu", "Meta": {"rack": "r1"} }]}
+            """);
+        var host = (await _server.ReadNodeAsync()).GetProperty("HTTPAddr").GetString()!.Split(':')[0];
+        _machine = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new Uri($"http://{host}:{_server.Port}") };
+    }
+
+    public Task DisposeAsync() => _server.DisposeAsync();
+
+    public void Dispose() => _machine.Dispose();
+
+    [SystemFact(Needs.AllLoopbackAddresses)]
+    public async Task Self_IsThatOfAClient_AndTheServerKeepsItsOwn()
+    {
+        var self = await _machine.GetFromJsonAsync<JsonElement>("/v1/agent/self");
+        var ofServer = await _server.SendOkAsync("GET", "/v1/agent/self");
+
+        Assert.Equal(TestServer.NodeId, NodeIdIn(self));
+        Assert.Equal(["client", "runtime"], self.GetProperty("stats").EnumerateObject().Select(member => member.Name));
+        Assert.Equal("none", self.GetProperty("member").GetProperty("Status").GetString());
+        var config = self.GetProperty("config");
+        Assert.Equal("web", config.GetProperty("NodeName").GetString());
+        Assert.False(config.GetProperty("Server").GetProperty("Enabled").GetBoolean());
+        Assert.Equal("gpu", config.GetProperty("Client").GetProperty("NodePool").GetString());
+        Assert.Equal("r1", config.GetProperty("Client").GetProperty("Meta").GetProperty("rack").GetString());
+        Assert.NotEqual(TestServer.NodeId, NodeIdIn(ofServer));
+    }
+
+    [SystemFact(Needs.AllLoopbackAddresses)]
+    public async Task ClientEndpoints_ReferToTheNode_UnlessTheyNameAnother()
+    {
+        using var own = await _machine.PostAsync("/v1/client/metadata", new StringContent("""{"Meta": {"a": "own"}}"""));
+        using var other = await _machine.PostAsync(
+            $"/v1/client/metadata?node_id={TestServer.OtherId}", new StringContent("""{"Meta": {"a": "other"}}"""));
+
+        Assert.Equal("own", (await _server.ReadNodeAsync()).GetProperty("Meta").GetProperty("a").GetString());
+        Assert.Equal("other", (await _server.ReadNodeAsync(TestServer.OtherId)).GetProperty("Meta").GetProperty("a").GetString());
+    }
+
+    [SystemFact(Needs.AllLoopbackAddresses)]
+    public async Task Agent_ThatTheServerCannotReach_RespondsItself()
+    {
+        await _server.SendOkAsync("PUT", Agent + "/reachable", """{"Reachable": false}""");
+
+        using var direct = await _machine.GetAsync("/v1/client/stats");
+
+        Assert.Equal(HttpStatusCode.OK, direct.StatusCode);
+        Assert.Equal(HttpStatusCode.NotFound, (await _server.SendAsync("GET", $"/v1/client/stats?node_id={TestServer.NodeId}")).Status);
+    }
+
+    [SystemFact(Needs.AllLoopbackAddresses)]
+    public async Task Machine_DoesNotRespond_WhileItIsOff()
+    {
+        await _server.SendOkAsync("PUT", Agent + "/reboot", """{"JoinAfter": "1m"}""");
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => _machine.GetAsync("/v1/agent/self"));
+        await Assert.ThrowsAsync<HttpRequestException>(() => _machine.GetAsync("/v1/client/stats"));
+
+        await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
+        Assert.Equal(TestServer.NodeId, NodeIdIn(await _machine.GetFromJsonAsync<JsonElement>("/v1/agent/self")));
+    }
+
+    private static string? NodeIdIn(JsonElement self) => self.GetProperty("stats").GetProperty("client").GetProperty("node_id").GetString();
+}
