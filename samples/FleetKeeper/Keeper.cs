@@ -69,11 +69,22 @@ internal sealed partial class Keeper(NomadClient nomad, ICloud cloud, TimeProvid
         }
     }
 
-    private Task ReplaceAsync(Machine old, Node node, bool hasReplacement, CancellationToken stop) =>
-        !hasReplacement ? cloud.LaunchAsync(_image, old.Name, stop)
-        : node.IsDrained ? cloud.TerminateAsync(old, stop)
-        : node.Drain ? Task.CompletedTask
-        : nomad.DrainAsync(node, stop);
+    private async Task ReplaceAsync(Machine old, Node node, bool hasReplacement, CancellationToken stop)
+    {
+        if (!hasReplacement)
+        {
+            await cloud.LaunchAsync(_image, old.Name, stop);
+        }
+        else if (!node.IsDrained && !node.Drain)
+        {
+            await nomad.DrainAsync(node, stop);
+        }
+        else if (node.IsDrained && !await nomad.RunsAllocationsAsync(node, stop))
+        {
+            // A drain that reaches its deadline ends while tasks still stop, so its end alone is not enough.
+            await cloud.TerminateAsync(old, stop);
+        }
+    }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A request to Nomad has failed: {Reason}")]
     private static partial void LogFailed(ILogger logger, string reason);

@@ -15,6 +15,9 @@ internal sealed class NomadClient(HttpClient http)
         return blocked.Any(evaluation => jobs.Contains(new Job(evaluation.JobID, evaluation.Namespace)));
     }
 
+    public async Task<bool> RunsAllocationsAsync(Node node, CancellationToken stop) =>
+        (await ListAsync<Allocation>($"/v1/node/{node.ID}/allocations", stop)).Any(one => one.ClientStatus is "pending" or "running");
+
     public Task DrainAsync(Node node, CancellationToken stop) =>
         WriteAsync($"/v1/node/{node.ID}/drain", new { DrainSpec = new { Deadline = (long)DrainDeadline.TotalNanoseconds } }, stop);
 
@@ -28,6 +31,8 @@ internal sealed class NomadClient(HttpClient http)
         using var response = await http.PostAsJsonAsync(new Uri(path, UriKind.Relative), body, stop);
         response.EnsureSuccessStatusCode();
     }
+
+    private sealed record Allocation(string ClientStatus);
 
     private sealed record Evaluation(string JobID, string Namespace);
 

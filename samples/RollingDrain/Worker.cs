@@ -32,20 +32,11 @@ internal class Worker(HttpClient nomad)
 
     protected virtual async Task WaitForDrainAsync(string id)
     {
-        var index = 1UL;
-        var waited = Stopwatch.StartNew();
-        while (waited.Elapsed < MaxWait)
-        {
-            using var response = await SendAsync(HttpMethod.Get, $"/v1/node/{id}{BlockUntilAfter(index)}");
-            if ((await response.Content.ReadFromJsonAsync<JsonNode>())!["DrainStrategy"] is null)
-            {
-                return;
-            }
+        await WaitUntilAsync($"/v1/node/{id}", node => node["DrainStrategy"] is null);
+        // A drain that reaches its deadline ends while tasks still stop.
+        await WaitUntilAsync($"/v1/node/{id}/allocations", allocations => allocations.AsArray().All(HasEnded));
 
-            index = ulong.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture);
-        }
-
-        throw new TimeoutException($"The node {id} still drains after {MaxWait}.");
+        static bool HasEnded(JsonNode? allocation) => (string?)allocation!["ClientStatus"] is not ("pending" or "running");
     }
 
     protected virtual string BlockUntilAfter(ulong index) => $"?index={index}&wait=60s";
@@ -67,6 +58,24 @@ internal class Worker(HttpClient nomad)
         }
 
         return ids;
+    }
+
+    private async Task WaitUntilAsync(string path, Func<JsonNode, bool> isDone)
+    {
+        var index = 0UL;
+        var waited = Stopwatch.StartNew();
+        while (waited.Elapsed < MaxWait)
+        {
+            using var response = await SendAsync(HttpMethod.Get, path + BlockUntilAfter(index));
+            if (isDone((await response.Content.ReadFromJsonAsync<JsonNode>())!))
+            {
+                return;
+            }
+
+            index = ulong.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture);
+        }
+
+        throw new TimeoutException($"The drain has not ended after {MaxWait}: see {path}.");
     }
 
     private async Task<HttpResponseMessage> SendAsync(HttpMethod method, string target, object? body = null)

@@ -1,6 +1,7 @@
 """Retires the nodes of a class from a Nomad cluster: each is drained and then purged. Standard library only."""
 
 import json
+import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
@@ -11,8 +12,19 @@ def nodes_of(nomad: Nomad, node_class: str) -> list[Any]:
     return list(nomad.ask("GET", "/v1/nodes", filter=f"NodeClass == {json.dumps(node_class)}")[0])
 
 
+def wait_for_allocations(nomad: Nomad, node_id: str, seconds: int = 600) -> None:
+    """A drain that reaches its deadline ends while tasks still stop."""
+    path, limit = f"/v1/node/{node_id}/allocations", time.monotonic() + seconds
+    allocs, index = nomad.ask("GET", path)
+    while any(alloc["ClientStatus"] in ("pending", "running") for alloc in allocs or []):
+        if time.monotonic() > limit:
+            raise TimeoutError(f"Allocations still run on {node_id}, {seconds} s after its drain.")
+        allocs, index = nomad.ask("GET", path, index=index, wait="60s")
+
+
 def retire(nomad: Nomad, node: Any) -> None:
     nomad.drain(node["Name"])
+    wait_for_allocations(nomad, node["ID"])
     nomad.ask("POST", f"/v1/node/{node['ID']}/purge")
 
 

@@ -7,9 +7,11 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>Warns of drains and removals of nodes that end running work. This type is thread-safe.</summary>
-internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, ServerSettings settings) : IWriteObserver, IStatefulService
+internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, NodeAgentStates agents, ServerSettings settings)
+    : IWriteObserver, IStatefulService
 {
     private const int MaxJobsShown = 3;
+    private const string AllocationsHaveEnded = "the allocations of the node have ended: none is running or pending.";
 
     private readonly Lock _lock = new();
 
@@ -54,12 +56,12 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         {
             CheckPurge(before, purge);
         }
-        else if (after?.Status == NodeStatus.Down && WasAliveInItsDrain(before))
+        else if (after?.Status == NodeStatus.Down && WasAliveInItsDrain(before) && !WasOffBefore(before))
         {
             warnings.Report(WarningKind.RemovedWhileRunning, "down", (before, drain), static seen => new Mistake(
                 $"The node {NameOf(seen.before)} went down during its drain.",
                 Describe(seen.drain),
-                "Stop a machine only when the DrainStrategy of its node is null."));
+                $"Stop a machine only when its DrainStrategy is null, and {AllocationsHaveEnded}"));
         }
         else if (drain is not null && before.DrainStrategy is { Deadline: > 0 } strategy && after is { DrainStrategy: null })
         {
@@ -86,19 +88,34 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         node is { DrainStrategy: { } drain, Status: not NodeStatus.Down }
         && !(node.Status == NodeStatus.Disconnected && NodeStatusRules.MissedHeartbeatAt(node) < drain.StartedAt);
 
+    // A machine that was off when its drain or its purge arrived had nothing left to lose. One that ended during the drain had.
+    private bool WasOffBefore(Node node) =>
+        agents.Of(UuidKey.Of(node.ID)).Phase is AgentPhase.Off off
+        && (node.DrainStrategy is not { } drain || off.InterruptedDrain != drain.StartedAt);
+
+    private static (string Subject, string Advice) AdviceForPurge(Node node) => node switch
+    {
+        { DrainStrategy: not null } =>
+            ("purge in a drain", $"Wait until its DrainStrategy is null, and {AllocationsHaveEnded}"),
+        { LastDrain.Status: DrainStatus.Complete, SchedulingEligibility: NodeEligibility.Ineligible } =>
+            ("purge after a drain", $"A forced or expired drain ends while tasks still stop. Wait until {AllocationsHaveEnded}"),
+        _ => ("purge", $"Drain the node, and purge it only when {AllocationsHaveEnded}"),
+    };
+
     private void CheckPurge(Node node, WriteCause purge)
     {
         // The allocations of a node that is down are lost, even if the scheduler has not said so yet.
-        var running = node.Status == NodeStatus.Down ? [] : store.Current.AllocsOnNode(UuidKey.Of(node.ID))
+        var running = node.Status == NodeStatus.Down || WasOffBefore(node) ? [] : store.Current.AllocsOnNode(UuidKey.Of(node.ID))
             .Where(alloc => alloc is { ClientStatus: AllocClientStatus.Running, Job.Type: JobType.Service or JobType.Batch })
             .Where(alloc => !DrainPlanner.StopsLast(alloc.Job))
             .ToList();
         if (running.Count > 0)
         {
-            warnings.Report(WarningKind.RemovedWhileRunning, "purge", (node, running, purge), static seen => new Mistake(
+            var (subject, advice) = AdviceForPurge(node);
+            warnings.Report(WarningKind.RemovedWhileRunning, subject, (node, running, purge, advice), static seen => new Mistake(
                 $"The node {NameOf(seen.node)} was purged while it ran {Describe(seen.running)}.",
                 Describe(seen.purge),
-                "Drain the node, and purge it only when its DrainStrategy is null or its Status is down."));
+                seen.advice));
         }
     }
 
