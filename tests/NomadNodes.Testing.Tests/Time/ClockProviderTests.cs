@@ -183,6 +183,8 @@ public sealed class ClockProviderTests
         async Task WorkAsync()
         {
             await Task.Delay(Tick, time);
+            // The work leaves the callback of the timer, which would keep the clock still by itself.
+            await Task.Yield();
             using var timeout = new CancellationTokenSource(Tick, time);
             for (var work = Stopwatch.StartNew(); work.ElapsedMilliseconds < 200;)
             {

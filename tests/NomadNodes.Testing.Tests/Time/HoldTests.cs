@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Tests.Support;
@@ -34,11 +35,14 @@ public sealed class HoldTests
     public async Task Hold_ThatIsNeverReleased_IsNamedByItsLine(ClockMode mode)
     {
         await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.Patience) = (mode, Timeouts.Short));
+        var place = NextLine();
         using var hold = nomad.Clock.Hold();
         await nomad.Clock.SettleAsync();
 
         var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Clock.AdvanceAsync(TimeSpan.FromHours(1)));
 
-        Assert.Matches(@"It is held by Clock\.Hold\(\) at .*HoldTests\.cs:line \d+\. Dispose the hold\.", error.Message);
+        Assert.Contains($"It is held by Clock.Hold() at {place}. Dispose the hold.", error.Message);
     }
+
+    private static string NextLine([CallerFilePath] string file = "", [CallerLineNumber] int line = 0) => $"{file}:line {line + 1}";
 }

@@ -33,12 +33,17 @@ public sealed class ServicePauseTests
     {
         await using var nomad = await NomadServer.StartAsync();
         var (time, interval) = (nomad.Clock.Provider, TimeSpan.FromMilliseconds(1));
-        var start = time.GetUtcNow();
-        await using var timer = time.CreateTimer(_ => { }, null, interval, interval);
+        await using var restless = time.CreateTimer(_ => { }, null, interval, interval);
+        var far = Task.Delay(TimeSpan.FromDays(1), time);
 
-        var clock = await nomad.Clock.AdvanceAsync(100 * interval);
+        // An advance ends only when the service counts as waiting. Each step stops at the next timer, so this one is short.
+        await nomad.Clock.AdvanceAsync(100 * interval);
+        Assert.False(far.IsCompleted);
 
-        Assert.True(clock.Now >= start + (100 * interval));
+        // Real time alone does not reach the next day.
+        await restless.DisposeAsync();
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromDays(1));
+        Assert.True(far.IsCompleted);
     }
 
     [Theory]
@@ -156,8 +161,35 @@ public sealed class ServicePauseTests
 
             var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Clock.RunForAsync(Tick).WaitAsync(Timeouts.TooLong));
 
-            Assert.Contains("The clock has stayed at", error.Message);
+            Assert.Contains("a timer is due again and again", error.Message);
             Assert.Equal(start, nomad.Clock.Provider.GetUtcNow());
+        }
+    }
+
+    [Fact]
+    public async Task Run_TimesOut_IfCodeOfTheServiceKeepsRunning()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.Patience) = (ClockMode.Manual, Timeouts.Short));
+        var time = nomad.Clock.Provider;
+        var start = time.GetUtcNow();
+        using var stop = new CancellationTokenSource();
+        var hasBegun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var service = Task.Run(Compute);
+        await hasBegun.Task;
+
+        var error = await Record.ExceptionAsync(() => nomad.Clock.RunForAsync(Tick));
+        await stop.CancelAsync();
+        await service;
+
+        Assert.Contains("Code of the service keeps running.", Assert.IsType<NomadTimeoutException>(error).Message);
+        Assert.Equal(start, time.GetUtcNow());
+
+        void Compute()
+        {
+            hasBegun.SetResult();
+            while (!stop.IsCancellationRequested)
+            {
+            }
         }
     }
 

@@ -91,7 +91,7 @@ internal sealed class ServicePause(ServerLink link, TimeSpan pause, TimeSpan? si
     private string? WorkOf(ServiceStep look, ServiceTimers? timers) =>
         _clock.Gate.Holders is [_, ..] holders ? $"It is held by Clock.Hold() at {string.Join(" and at ", holders)}. Dispose the hold."
         : !look.Waiting && (WaitsForSlowRequests || _sinceActivity.Elapsed < LongestWait) ? look.Reason
-        : timers?.IsFiring is true ? "The callback of a timer has not returned."
+        : timers?.IsFiring is true ? "The callback of a timer has not returned, or a timer is due again and again."
         // A fake cloud registers its machines through the handles, whose requests the server does not count.
         : link.IsCalling ? "A call of a handle is in progress."
         : _clock.Threads.IsAnyRunning ? "Code of the service keeps running."
