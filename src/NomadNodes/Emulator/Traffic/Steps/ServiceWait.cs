@@ -4,10 +4,7 @@ using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>
-/// Finds the moment at which the service under test waits for the cluster: each of its requests is answered or blocked, and its watchers
-/// have seen the last change. What the service does between two requests is not visible, so unclear cases take a pause.
-/// </summary>
+/// <summary>Looks at the requests of the service under test until <see cref="WaitRule"/> finds that the service waits.</summary>
 internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking, HeldRequests held, StateStore store, ClockDriver driver)
     : IStatefulService
 {
@@ -16,9 +13,10 @@ internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking,
 
     private readonly Lock _lock = new();
     private readonly TimeProvider _real = driver.Clock.Real;
-    private Look? _lastWait;
+    private ServiceLook? _lastWait;
     private long? _pauseStart;
-    private (long Requests, long Timestamp)? _lastActivity;
+    private long? _beginsAndEnds;
+    private long _lastRequest;
 
     /// <summary>Returns as soon as the service waits, or after the timeout of the step.</summary>
     public async Task<Outcome<ServiceState>> WaitAsync(StepRequest step, CancellationToken cancellation)
@@ -28,20 +26,18 @@ internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking,
         {
             // The task must be created before the look, so that no query is missed.
             var rested = blocking.NextRested();
-            var (begun, ended) = (requests.Begun, requests.Ended);
+            var begun = requests.Begun;
+            var ended = requests.Ended;
             await store.WaitForWritesAsync();
             if (!(await driver.AdvanceAsync(TimeSpan.Zero, cancellation)).Succeeded(out _, out var error))
             {
                 return error;
             }
 
-            var blocked = blocking.CountResting() + held.Count;
-            var look = new Look(requests.Now, begun + ended, blocked, requests.CountStreams(), store.Events.Progress);
-            var isStable = requests.Begun == begun && requests.Ended == ended && !store.Watches.IsWaking;
-            var reason = Judge(look, isStable ? (int)(begun - ended) - look.Waiting : 1, step);
-            if (reason is null || _real.GetElapsedTime(start) >= step.ParsedTimeout)
+            var state = Look(begun, ended, step);
+            if (state.Reason is null || _real.GetElapsedTime(start) >= step.ParsedTimeout)
             {
-                return new ServiceState(reason, look.Activity, look.Waiting, requests.IsRepeating);
+                return state;
             }
 
             await rested.WaitAsync(LookInterval, _real, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -56,69 +52,68 @@ internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking,
         {
             lock (_lock)
             {
-                (_lastWait, _pauseStart, _lastActivity) = (null, null, null);
+                _lastWait = null;
+                _pauseStart = null;
+                _beginsAndEnds = null;
             }
         }
     }
 
-    private string? Judge(Look look, int inProgress, StepRequest step)
+    private WaitingRequests CountWaiting() => new()
     {
+        Queries = blocking.CountResting(),
+        Streams = requests.CountStreams(),
+        ForLeader = held.Count,
+    };
+
+    /// <param name="begun">The number of requests that had begun before the cluster completed its work.</param>
+    /// <param name="ended">The number of requests that had ended by then.</param>
+    private ServiceState Look(long begun, long ended, StepRequest step)
+    {
+        var waiting = CountWaiting();
+        var look = new ServiceLook(requests.Now, waiting, store.Events.Progress);
+        var hasChanged = requests.Begun != begun || requests.Ended != ended || store.Watches.IsWaking;
         lock (_lock)
         {
-            if (_lastActivity?.Requests != look.Requests)
+            if (_beginsAndEnds != begun + ended)
             {
-                _lastActivity = (look.Requests, _real.GetTimestamp());
+                _beginsAndEnds = begun + ended;
+                _lastRequest = _real.GetTimestamp();
             }
 
-            if (inProgress > 0)
+            var seen = new ServiceObservation(look, _lastWait)
             {
-                return "A request of the service is neither answered nor blocked.";
+                Open = begun - ended,
+                HasChangedMeanwhile = hasChanged,
+                IsPolling = requests.IsPolling,
+                SinceRequest = _real.GetElapsedTime(_lastRequest),
+                SincePauseBegan = _pauseStart is { } start ? _real.GetElapsedTime(start) : TimeSpan.Zero,
+            };
+            var verdict = WaitRule.Judge(seen, step.ParsedPause, step.ParsedSilence);
+            var reason = ReasonToStay(verdict, step);
+            if (reason is null)
+            {
+                _lastWait = look;
+                _pauseStart = null;
+            }
+            else if (verdict is WaitVerdict.Pausing)
+            {
+                _pauseStart ??= _real.GetTimestamp();
             }
 
-            var isSilent = look.Waiting == 0 && !requests.IsPolling;
-            if (isSilent && !(_real.GetElapsedTime(_lastActivity.Value.Timestamp) >= step.ParsedSilence))
-            {
-                return "The service has no blocking query or event stream, and does not poll.";
-            }
-
-            if (IsUnclear(look, isSilent) && PausedFor(_lastActivity.Value.Timestamp) < step.ParsedPause)
-            {
-                return "The service may be at work between two requests.";
-            }
-
-            if (step.ParsedBy > TimeSpan.Zero && driver.Clock.NextDue is null)
-            {
-                return "Nothing is due on the cluster's clock.";
-            }
-
-            (_lastWait, _pauseStart) = (look, null);
-            return null;
+            var activity = begun + ended + (waiting.Streams > 0 ? look.Events : 0);
+            return new ServiceState(reason, activity, waiting.Total, requests.IsRepeating);
         }
     }
 
-    // A request shows that the service is at work, unless it polls.
-    private TimeSpan PausedFor(long lastActivity)
+    private string? ReasonToStay(WaitVerdict verdict, StepRequest step) => verdict switch
     {
-        var start = _pauseStart ??= _real.GetTimestamp();
-        return _real.GetElapsedTime(requests.IsPolling ? start : Math.Max(start, lastActivity));
-    }
-
-    private bool IsUnclear(Look look, bool isSilent) => _lastWait is not { } last
-        // A watcher that was answered has not come back, or further ones may be on their way.
-        || look.Waiting != last.Waiting
-        // Nothing shows when the service has processed an event.
-        || (look.Streams > 0 && look.Events != last.Events)
-        // Without the pause, a day of garbage collections would pass in milliseconds while the service is at work.
-        || (look.Moment != last.Moment && (isSilent || look.Moment.Index == last.Moment.Index));
-
-    /// <param name="Requests">A number that grows when a request begins or ends.</param>
-    /// <param name="Events">A number that grows when a stream has an event to send.</param>
-    private sealed record Look(Moment Moment, long Requests, int Blocked, int Streams, long Events)
-    {
-        public int Waiting => Blocked + Streams;
-
-        public long Activity => Requests + (Streams > 0 ? Events : 0);
-    }
+        WaitVerdict.RequestInProgress => "A request of the service is neither answered nor blocked.",
+        WaitVerdict.Silent => "The service has no blocking query or event stream, and does not poll.",
+        WaitVerdict.Pausing => "The service may be at work between two requests.",
+        _ when step.ParsedBy > TimeSpan.Zero && driver.Clock.NextDue is null => "Nothing is due on the cluster's clock.",
+        _ => null,
+    };
 }
 
 /// <param name="Reason">Why the service does not count as waiting, or null if it does.</param>

@@ -1,0 +1,105 @@
+namespace NomadNodes.Emulator;
+
+/// <summary>Decides whether the service under test waits. It reads no clock and keeps no state.</summary>
+internal static class WaitRule
+{
+    /// <param name="seen">What the server sees of the service.</param>
+    /// <param name="pause">The real time that the service gets when it may be at work between two requests.</param>
+    /// <param name="silence">The real time after which a silent service waits, or null if such a service is at work.</param>
+    public static WaitVerdict Judge(ServiceObservation seen, TimeSpan pause, TimeSpan? silence)
+    {
+        if (seen.HasChangedMeanwhile || seen.Open > seen.Look.Waiting.Total)
+        {
+            return WaitVerdict.RequestInProgress;
+        }
+
+        var isSilent = seen.Look.Waiting.Total == 0 && !seen.IsPolling;
+        if (isSilent && (silence is null || seen.SinceRequest < silence))
+        {
+            return WaitVerdict.Silent;
+        }
+
+        return NeedsPause(seen, isSilent) && !HasPaused(seen, pause) ? WaitVerdict.Pausing : WaitVerdict.Waits;
+    }
+
+    private static bool NeedsPause(ServiceObservation seen, bool isSilent)
+    {
+        var look = seen.Look;
+        if (seen.LastWait is not { } last)
+        {
+            return true;
+        }
+
+        // A watcher that was answered has not come back, or further ones may be on their way.
+        if (look.Waiting.Total != last.Waiting.Total)
+        {
+            return true;
+        }
+
+        // The server cannot see when the service has processed an event.
+        if (look.Waiting.Streams > 0 && look.Events != last.Events)
+        {
+            return true;
+        }
+
+        // Without this pause, a day of garbage collections would pass in milliseconds while the service is at work.
+        return look.Moment != last.Moment && (isSilent || look.Moment.Index == last.Moment.Index);
+    }
+
+    // A request shows that the service is at work, unless the service polls.
+    private static bool HasPaused(ServiceObservation seen, TimeSpan pause) =>
+        seen.SincePauseBegan >= pause && (seen.IsPolling || seen.SinceRequest >= pause);
+}
+
+internal enum WaitVerdict
+{
+    Waits,
+
+    /// <summary>A request of the service is neither answered nor blocked.</summary>
+    RequestInProgress,
+
+    /// <summary>The service has no waiting request, and does not poll.</summary>
+    Silent,
+
+    /// <summary>The service may be at work between two requests, and its pause is not over.</summary>
+    Pausing,
+}
+
+/// <summary>The facts from which <see cref="WaitRule"/> decides.</summary>
+/// <param name="Look">The present look at the service.</param>
+/// <param name="LastWait">The look at which the service last waited, or null if it has not waited yet.</param>
+internal sealed record ServiceObservation(ServiceLook Look, ServiceLook? LastWait)
+{
+    /// <summary>Gets the number of requests that have not ended, including those that wait.</summary>
+    public long Open { get; init; }
+
+    /// <summary>Gets whether a request began, ended or woke during the look, so that its counts do not fit together.</summary>
+    public bool HasChangedMeanwhile { get; init; }
+
+    /// <summary>Gets whether the service has repeated a request without an effect since the last change.</summary>
+    public bool IsPolling { get; init; }
+
+    /// <summary>Gets the real time since a request began or ended.</summary>
+    public TimeSpan SinceRequest { get; init; }
+
+    /// <summary>Gets the real time since the first verdict <see cref="WaitVerdict.Pausing"/> after the last wait, or zero.</summary>
+    public TimeSpan SincePauseBegan { get; init; }
+}
+
+/// <summary>The requests of the service at one moment of the cluster.</summary>
+/// <param name="Events">A number that grows when a stream has an event to send.</param>
+internal sealed record ServiceLook(Moment Moment, WaitingRequests Waiting, long Events);
+
+/// <summary>The numbers of open requests that only a change of the cluster, or of its time, can end.</summary>
+internal readonly record struct WaitingRequests
+{
+    /// <summary>Gets the number of blocking queries that have seen the last change.</summary>
+    public int Queries { get; init; }
+
+    public int Streams { get; init; }
+
+    /// <summary>Gets the number of requests that wait for a leader.</summary>
+    public int ForLeader { get; init; }
+
+    public int Total => Queries + Streams + ForLeader;
+}
