@@ -68,7 +68,7 @@ public sealed class ClockHandle
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(by, TimeSpan.Zero);
         return by > TimeSpan.Zero && (_link.Clock.IsInUse || _link.TimeProvider is not null)
-            ? AdvanceInStepsAsync(new ServiceRun(_link, RunKind.Advance, by) { What = "the end of the advance" }, cancellationToken)
+            ? AdvanceInStepsAsync(new RunGoal(RunKind.Advance, by, "the end of the advance"), cancellationToken)
             : AdvanceAtOnceAsync();
 
         async Task<NomadClock> AdvanceAtOnceAsync()
@@ -98,12 +98,12 @@ public sealed class ClockHandle
     public async Task RunAsync(Task service, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(service);
-        var run = new ServiceRun(_link, RunKind.Foreground, Longest(atMost), pause)
+        var goal = new RunGoal(RunKind.Foreground, Longest(atMost), "the service")
         {
-            What = "the service",
+            Pause = pause,
             IsDone = () => Task.FromResult(service.IsCompleted),
         };
-        await SupervisedRun.RunAsync(_link, service, run, endsWithService: true, cancellationToken);
+        await SupervisedRun.RunAsync(_link, service, goal, endsWithService: true, cancellationToken);
         await service;
     }
 
@@ -120,7 +120,7 @@ public sealed class ClockHandle
     /// <exception cref="NomadTimeoutException">The condition is not met after the longest advance.</exception>
     public Task RunUntilAsync(
         Func<Task<bool>> condition, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default) =>
-        Until(condition, atMost, pause).RunAsync(cancellationToken);
+        ServiceRun.RunAsync(_link, Until(condition, atMost, pause), cancellationToken);
 
     /// <summary>Lets time pass until a condition is met, and fails at once if the service does.</summary>
     /// <param name="service">The running work of the service, such as <c>BackgroundService.ExecuteTask</c>.</param>
@@ -154,7 +154,7 @@ public sealed class ClockHandle
     /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
     /// <exception cref="NomadTimeoutException">The service does not wait.</exception>
     public Task RunForAsync(TimeSpan span, TimeSpan? pause = null, CancellationToken cancellationToken = default) =>
-        For(span, pause).RunAsync(cancellationToken);
+        ServiceRun.RunAsync(_link, For(span, pause), cancellationToken);
 
     /// <summary>Lets a span of time pass, and fails at once if the service does.</summary>
     /// <param name="service">The running work of the service, such as <c>BackgroundService.ExecuteTask</c>.</param>
@@ -183,8 +183,8 @@ public sealed class ClockHandle
         Func<Task<bool>> condition, TimeSpan? atMost = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(condition);
-        var run = new ServiceRun(_link, RunKind.Advance, Longest(atMost)) { What = "the condition", IsDone = condition };
-        return await AdvanceInStepsAsync(run, cancellationToken);
+        var goal = new RunGoal(RunKind.Advance, Longest(atMost), "the condition") { IsDone = condition };
+        return await AdvanceInStepsAsync(goal, cancellationToken);
     }
 
     /// <summary>Changes how time passes. A parameter that is null changes nothing.</summary>
@@ -229,21 +229,21 @@ public sealed class ClockHandle
         return longest;
     }
 
-    private ServiceRun Until(Func<Task<bool>> condition, TimeSpan? atMost, TimeSpan? pause)
+    private static RunGoal Until(Func<Task<bool>> condition, TimeSpan? atMost, TimeSpan? pause)
     {
         ArgumentNullException.ThrowIfNull(condition);
-        return new ServiceRun(_link, RunKind.Background, Longest(atMost), pause) { What = "the condition", IsDone = condition };
+        return new RunGoal(RunKind.Background, Longest(atMost), "the condition") { Pause = pause, IsDone = condition };
     }
 
-    private ServiceRun For(TimeSpan span, TimeSpan? pause)
+    private static RunGoal For(TimeSpan span, TimeSpan? pause)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(span, TimeSpan.Zero);
-        return new ServiceRun(_link, RunKind.Background, span, pause) { What = "the end of the run" };
+        return new RunGoal(RunKind.Background, span, "the end of the run") { Pause = pause };
     }
 
-    private async Task<NomadClock> AdvanceInStepsAsync(ServiceRun run, CancellationToken cancellationToken)
+    private async Task<NomadClock> AdvanceInStepsAsync(RunGoal goal, CancellationToken cancellationToken)
     {
-        await run.RunAsync(cancellationToken);
+        await ServiceRun.RunAsync(_link, goal, cancellationToken);
         return await GetAsync(cancellationToken);
     }
 }

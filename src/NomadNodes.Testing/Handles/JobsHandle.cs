@@ -55,7 +55,7 @@ public sealed class JobsHandle
             build?.Invoke(j);
         }, cancellationToken);
         var mode = (await _link.GetAsync<ServerStatus>("/_emulator", cancellationToken)).Clock.Mode;
-        if (mode == "manual" || (mode == "provider" && SharedTime.AdvanceOf(_link.TimeProvider) is not null))
+        if (mode == "manual" || (mode == "provider" && TestProvider.Of(_link.TimeProvider) is not null))
         {
             await AdvanceUntilHealthyAsync(job, cancellationToken);
         }

@@ -2,47 +2,58 @@ using System.Diagnostics;
 
 namespace NomadNodes.Testing.Control;
 
-/// <summary>
-/// Finds the moment at which a service with timers or holds waits. After each timer, response and hold, the service gets one pause in
-/// which none of its requests is in progress and none of its code runs. If nothing has woken it since then, it still waits.
-/// </summary>
+/// <summary>Looks at a service with timers or holds until <see cref="PauseRule"/> finds that it waits.</summary>
 /// <param name="link">The connection to the server.</param>
-/// <param name="pause">The length of the pause.</param>
-/// <param name="silence">Its length for a service without timers, watchers and polls, or null if such a service is at work.</param>
-internal sealed class ServicePause(ServerLink link, TimeSpan pause, TimeSpan? silence)
+/// <param name="kind">What the test has asked for.</param>
+/// <param name="rule">The rule with the lengths of the pauses.</param>
+internal sealed class ServicePause(ServerLink link, RunKind kind, PauseRule rule)
 {
     private const int LooksInAPause = 10;
 
-    // A service that polls without a delay is never idle.
-    private const double ShareOfBusyPolling = 0.25;
-
+    // The run checks its condition and its patience at this interval while the service works.
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(1);
 
+    // An advance must not wait for a request that a fault rule slows down in real time.
+    private static readonly TimeSpan LongestRequestInAnAdvance = TimeSpan.FromSeconds(1);
+
     private readonly ServiceClock _clock = link.Clock;
-    private readonly TimeSpan _interval = TimeSpan.FromMilliseconds(Math.Clamp(pause.TotalMilliseconds / LooksInAPause, 1, 50));
-    private readonly Stopwatch _sinceActivity = Stopwatch.StartNew();
-    private (int WakeUps, long Activity, ulong Index)? _seen;
+    private readonly TimeSpan _interval = TimeSpan.FromMilliseconds(Math.Clamp(rule.Pause.TotalMilliseconds / LooksInAPause, 1, 50));
+    private readonly Stopwatch _sinceWakeUp = Stopwatch.StartNew();
+    private ServiceSigns? _previous;
     private TimeSpan _idle;
 
-    /// <summary>Gets whether the server can say what the service does, which it cannot with a running clock.</summary>
-    public required bool AsksServer { get; init; }
-
-    /// <summary>Gets whether a request that stays in progress, such as one that a fault rule delays, keeps the clock still.</summary>
-    public required bool WaitsForSlowRequests { get; init; }
-
     /// <summary>Begins a new pause, because something that is not visible may have woken the service.</summary>
-    public void Restart() => _seen = null;
+    public void Restart() => _previous = null;
 
     /// <summary>Returns when the service waits, or after a while with the reason why it does not.</summary>
-    public async Task<ServiceStep> WaitAsync(CancellationToken cancellationToken)
+    public async Task<ServiceStep> WaitAsync(RunMode mode, CancellationToken cancellationToken)
     {
-        var (waited, slept) = (Stopwatch.StartNew(), TimeSpan.Zero);
+        var waited = Stopwatch.StartNew();
+        var slept = TimeSpan.Zero;
         while (true)
         {
-            var step = Judge(await LookAsync(cancellationToken), slept);
-            if (step.Waiting || waited.Elapsed > LongestWait + pause + (silence ?? TimeSpan.Zero))
+            var look = await LookAsync(mode, cancellationToken);
+            var seen = SignsOf(look, mode);
+            if (_previous is null || PauseRule.MayHaveWoken(_previous, seen))
             {
-                return step;
+                _sinceWakeUp.Restart();
+            }
+
+            if (kind is RunKind.Advance && _sinceWakeUp.Elapsed >= LongestRequestInAnAdvance)
+            {
+                seen = seen with { RequestInProgress = null };
+            }
+
+            _idle = PauseRule.IdleAfter(_idle, _previous, seen, slept);
+            _previous = seen;
+            if (rule.Judge(seen, _idle) is not { } reason)
+            {
+                return look with { Waiting = true, Watchers = seen.Watchers + seen.HandleWaits };
+            }
+
+            if (waited.Elapsed > LongestWait + rule.Pause + rule.Silence.GetValueOrDefault())
+            {
+                return look.NotWaiting(reason);
             }
 
             // A late timer shows that the process had no CPU. The service has had none either.
@@ -52,48 +63,36 @@ internal sealed class ServicePause(ServerLink link, TimeSpan pause, TimeSpan? si
         }
     }
 
-    private async Task<ServiceStep> LookAsync(CancellationToken cancellationToken)
+    private async Task<ServiceStep> LookAsync(RunMode mode, CancellationToken cancellationToken)
     {
+        if (mode is RunMode.RunningClock)
+        {
+            return ServiceStep.Of(await ClockReading.TakeAsync(link, cancellationToken));
+        }
+
         var none = TimeSpan.Zero;
-        return AsksServer
-            ? await link.PostAsync<ServiceStep>(
-                ServiceStep.Path, LinkJson.NodeOf(new { By = none, Timeout = none, Pause = none, Silence = none }), cancellationToken)
-            : ServiceStep.Of(await ClockReading.TakeAsync(link, cancellationToken));
+        return await link.PostAsync<ServiceStep>(
+            ServiceStep.Path, LinkJson.NodeOf(new { By = none, Timeout = none, Pause = none, Silence = none }), cancellationToken);
     }
 
-    private ServiceStep Judge(ServiceStep look, TimeSpan slept)
+    private ServiceSigns SignsOf(ServiceStep look, RunMode mode)
     {
         var timers = _clock.Provider?.Timers;
-        var work = WorkOf(look, timers);
-        // The server does not count the waits of handles. Any write can end one.
-        var waits = _clock.OpenWaits;
-        look = look with { Watchers = look.Watchers + waits };
-        // A running clock can fire timers more often than once in a pause.
-        var wakeUps = AsksServer ? _clock.Gate.Releases + _clock.EndedWaits + (timers?.Fired ?? 0) : 0;
-        if (_seen?.WakeUps != wakeUps || (_seen?.Activity != look.Activity && !look.Polling) || (waits > 0 && _seen?.Index != look.Index))
+        return new ServiceSigns
         {
-            _idle = TimeSpan.Zero;
-            _sinceActivity.Restart();
-        }
-        else
-        {
-            _idle += work is null ? slept : look.Polling ? slept * ShareOfBusyPolling : TimeSpan.Zero;
-        }
-
-        _seen = (wakeUps, look.Activity, look.Index);
-        var needed = look.IsSilent && timers?.Next is null ? silence : pause;
-        return work is not null ? look.NotWaiting(work)
-            : needed is null ? look.NotWaiting("The service has no timer, blocking query or event stream, and does not poll.")
-            : _idle < needed || _idle < pause ? look.NotWaiting("The service may be at work between two requests.")
-            : look with { Waiting = true };
+            Holders = _clock.Gate.Holders,
+            RequestInProgress = look.Waiting ? null : look.Reason,
+            IsInCallback = timers?.IsFiring is true,
+            IsCallingHandle = link.IsCalling,
+            IsComputing = _clock.Threads.IsAnyRunning,
+            HasTimer = timers?.Next is not null,
+            Watchers = look.Watchers,
+            HandleWaits = _clock.OpenWaits,
+            IsPolling = look.Polling,
+            // A running clock can fire timers more often than once in a pause.
+            WakeUps = mode is RunMode.RunningClock ? 0 : _clock.Gate.Releases + _clock.EndedWaits + (timers?.Fired ?? 0),
+            Activity = look.Activity,
+            Index = look.Index,
+        };
     }
-
-    private string? WorkOf(ServiceStep look, ServiceTimers? timers) =>
-        _clock.Gate.Holders is [_, ..] holders ? $"It is held by Clock.Hold() at {string.Join(" and at ", holders)}. Dispose the hold."
-        : !look.Waiting && (WaitsForSlowRequests || _sinceActivity.Elapsed < LongestWait) ? look.Reason
-        : timers?.IsFiring is true ? "The callback of a timer has not returned, or a timer is due again and again."
-        // A fake cloud registers its machines through the handles, whose requests the server does not count.
-        : link.IsCalling ? "A call of a handle is in progress."
-        : _clock.Threads.IsAnyRunning ? "Code of the service keeps running."
-        : null;
 }

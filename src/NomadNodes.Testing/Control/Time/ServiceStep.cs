@@ -23,5 +23,9 @@ internal sealed record ServiceStep(bool Waiting, string Reason, DateTimeOffset N
 
     public static ServiceStep Of(ClockReading clock) => new(Waiting: true, "", clock.Now, clock.Next);
 
+    /// <summary>Gets the time until the cluster's next event, or the limit if that is shorter.</summary>
+    public TimeSpan UntilNext(TimeSpan limit) =>
+        Next is { } next && next - Now < limit ? TimeSpan.FromTicks(Math.Max(0, (next - Now).Ticks)) : limit;
+
     public ServiceStep NotWaiting(string reason) => this with { Waiting = false, Reason = reason };
 }

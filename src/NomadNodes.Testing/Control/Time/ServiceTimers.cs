@@ -63,7 +63,8 @@ internal sealed class ServiceTimers
             _due.Remove(timer.Key);
             if (due is { } time)
             {
-                (timer.Key, timer.Period) = ((time, ++_order), period);
+                timer.Key = (time, ++_order);
+                timer.Period = period;
                 _due.Add(timer.Key, timer);
                 BeginFiring();
             }
@@ -125,7 +126,8 @@ internal sealed class ServiceTimers
                 return null;
             }
 
-            (firing.Thread, firing.Since) = (Thread.CurrentThread, Stopwatch.GetTimestamp());
+            firing.Thread = Thread.CurrentThread;
+            firing.Since = Stopwatch.GetTimestamp();
             var ((due, _), timer) = _due.First();
             // Like a timer of the system, a late one does not make up for the periods that it has missed.
             var period = timer.Period.Ticks;

@@ -1,0 +1,104 @@
+namespace NomadNodes.Testing.Control;
+
+/// <summary>
+/// Decides whether a service with timers or holds waits. After everything that can wake it, the service gets one pause in which it shows
+/// no sign of work. The rule reads no clock and keeps no state.
+/// </summary>
+/// <param name="Pause">The length of the pause.</param>
+/// <param name="Silence">Its length for a service without timers, watchers and polls, or null if such a service is at work.</param>
+internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
+{
+    // A service that polls without a delay is hardly ever idle, so a part of its busy time counts.
+    private const double ShareOfBusyPolling = 0.25;
+
+    /// <summary>Gets how much of the pause is over after a look.</summary>
+    /// <param name="idle">The result for the previous look.</param>
+    /// <param name="previous">The previous look, or null if a new pause begins.</param>
+    /// <param name="seen">The present look.</param>
+    /// <param name="passed">The real time between the two looks.</param>
+    public static TimeSpan IdleAfter(TimeSpan idle, ServiceSigns? previous, ServiceSigns seen, TimeSpan passed)
+    {
+        if (previous is null || MayHaveWoken(previous, seen))
+        {
+            return TimeSpan.Zero;
+        }
+
+        if (WorkOf(seen) is null)
+        {
+            return idle + passed;
+        }
+
+        return seen.IsPolling ? idle + (passed * ShareOfBusyPolling) : idle;
+    }
+
+    public static bool MayHaveWoken(ServiceSigns previous, ServiceSigns seen) =>
+        seen.WakeUps != previous.WakeUps
+        || (seen.Activity != previous.Activity && !seen.IsPolling)
+        // The server does not count the waits of handles, and any write can end one.
+        || (seen.HandleWaits > 0 && seen.Index != previous.Index);
+
+    /// <summary>Returns why the service does not wait, or null if it does.</summary>
+    /// <param name="seen">The present look.</param>
+    /// <param name="idle">The result of <see cref="IdleAfter"/>.</param>
+    public string? Judge(ServiceSigns seen, TimeSpan idle)
+    {
+        if (WorkOf(seen) is { } work)
+        {
+            return work;
+        }
+
+        var isSilent = seen is { HasTimer: false, Watchers: 0, HandleWaits: 0, IsPolling: false };
+        if (isSilent && Silence is null)
+        {
+            return "The service has no timer, blocking query or event stream, and does not poll.";
+        }
+
+        return idle < Pause || (isSilent && idle < Silence) ? "The service may be at work between two requests." : null;
+    }
+
+    private static string? WorkOf(ServiceSigns seen) => seen switch
+    {
+        { Holders: [_, ..] } => $"It is held by Clock.Hold() at {string.Join(" and at ", seen.Holders)}. Dispose the hold.",
+        { RequestInProgress: { } reason } => reason,
+        { IsInCallback: true } => "The callback of a timer has not returned, or a timer is due again and again.",
+        { IsCallingHandle: true } => "A call of a handle is in progress.",
+        { IsComputing: true } => "Code of the service keeps running.",
+        _ => null,
+    };
+}
+
+/// <summary>What the fixture sees of the service in one look.</summary>
+internal sealed record ServiceSigns
+{
+    /// <summary>Gets the places in the source code that hold the clock.</summary>
+    public IReadOnlyList<string> Holders { get; init; } = [];
+
+    /// <summary>Gets the server's text for a request that is neither answered nor blocked, or null if there is none.</summary>
+    public string? RequestInProgress { get; init; }
+
+    public bool IsInCallback { get; init; }
+
+    /// <summary>Gets whether a handle sends a request, which the server does not count. A fake cloud registers machines this way.</summary>
+    public bool IsCallingHandle { get; init; }
+
+    public bool IsComputing { get; init; }
+
+    public bool HasTimer { get; init; }
+
+    /// <summary>Gets the number of requests that wait for the cluster.</summary>
+    public int Watchers { get; init; }
+
+    /// <summary>Gets the number of open waits of handles.</summary>
+    public int HandleWaits { get; init; }
+
+    public bool IsPolling { get; init; }
+
+    /// <summary>Gets the number of timers that have fired, plus the holds and the waits of handles that have ended.</summary>
+    public int WakeUps { get; init; }
+
+    /// <inheritdoc cref="ServiceStep.Activity"/>
+    public long Activity { get; init; }
+
+    /// <summary>Gets the cluster's index.</summary>
+    public ulong Index { get; init; }
+}

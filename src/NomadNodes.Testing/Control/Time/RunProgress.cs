@@ -1,0 +1,65 @@
+using System.Diagnostics;
+
+namespace NomadNodes.Testing.Control;
+
+/// <summary>How far a run has come on the cluster's clock, and for how much real time it has stayed there.</summary>
+/// <param name="now">The cluster's time at the start.</param>
+/// <param name="span">The longest advance.</param>
+/// <param name="patience">The real time for which the clock can stay.</param>
+internal sealed class RunProgress(DateTimeOffset now, TimeSpan span, TimeSpan patience)
+{
+    // Each timer that fires alone costs a pause, so further timers of the same time fire together.
+    private const int MostTimersInTurn = 20;
+
+    // The end of a hold renews the patience, unless the service keeps taking holds and never waits.
+    private const int MostHoldsAtOneTime = 100;
+
+    private readonly Stopwatch _stayed = Stopwatch.StartNew();
+    private int _timersAtThisTime;
+    private int _holdsAtThisTime;
+
+    public DateTimeOffset Now { get; private set; } = now;
+
+    public TimeSpan Left { get; private set; } = span;
+
+    public bool IsOverdue => _stayed.Elapsed > patience;
+
+    /// <summary>Gets whether the service gets a pause between the next timer and further ones of the same time.</summary>
+    public bool FiresTimersInTurn => _timersAtThisTime + 1 < MostTimersInTurn;
+
+    public void RenewPatience() => _stayed.Restart();
+
+    public void NoteTimer()
+    {
+        _timersAtThisTime++;
+        RenewPatience();
+    }
+
+    public void NoteEndedHolds(int count)
+    {
+        _holdsAtThisTime += count;
+        if (count > 0 && _holdsAtThisTime <= MostHoldsAtOneTime)
+        {
+            RenewPatience();
+        }
+    }
+
+    public void Note(ServiceStep step)
+    {
+        if (!step.Waiting || step.Now == Now)
+        {
+            return;
+        }
+
+        // A reset or a restore can set the date back, which gives the run no further time.
+        if (step.Now > Now)
+        {
+            Left -= step.Now - Now;
+        }
+
+        Now = step.Now;
+        _timersAtThisTime = 0;
+        _holdsAtThisTime = 0;
+        RenewPatience();
+    }
+}
