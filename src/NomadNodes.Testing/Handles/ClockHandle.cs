@@ -23,7 +23,7 @@ public sealed class ClockHandle
     /// the <c>wait</c> of blocking queries follows the cluster's clock, too. If the cluster follows a provider of the test, this is that
     /// provider. Timers of the same time fire in the order in which they were set, and the service reacts to each of the first 20 before
     /// the next one. If someone else advances the clock, such as the dashboard, the provider learns of it within 100 ms, and its timers
-    /// fire late. Code that blocks its thread counts as waiting, like code that awaits.
+    /// fire late. Code that blocks its thread counts as waiting, like code that awaits. No member of the provider waits for the server.
     /// </remarks>
     /// <exception cref="NomadControlException">The server does not respond to the first use.</exception>
     public TimeProvider Provider
@@ -54,7 +54,7 @@ public sealed class ClockHandle
     public IDisposable Hold([CallerFilePath] string file = "", [CallerLineNumber] int line = 0)
     {
         _link.Clock.Threads.Mark();
-        return _link.Clock.Gate.Hold($"{file}:line {line}");
+        return _link.Clock.Holds.Add($"{file}:line {line}");
     }
 
     /// <summary>
@@ -218,7 +218,8 @@ public sealed class ClockHandle
         }
 
         NomadClock? clock = null;
-        await _link.Clock.SetAsync(async () => clock = await _link.PutAsync<NomadClock>(ClockReading.Path, change, cancellationToken));
+        await _link.Clock.SetAsync(
+            date: null, async () => clock = await _link.PutAsync<NomadClock>(ClockReading.Path, change, cancellationToken));
         return clock!;
     }
 

@@ -166,7 +166,7 @@ public sealed class JobsHandle
         {
             await new ClockHandle(_link).AdvanceUntilAsync(IsHealthyAsync, LongestStart, cancellationToken);
         }
-        catch (NomadTimeoutException error) when (_link.Clock.Gate.Holders is [])
+        catch (NomadTimeoutException error) when (_link.Clock.Holds.Places is [])
         {
             var allocations = await AllocationsAsync(job.ID, job.Namespace, cancellationToken);
             var waited = $"Waited {LongestStart.TotalMinutes:0} min of the cluster's time for job {job.ID}.";

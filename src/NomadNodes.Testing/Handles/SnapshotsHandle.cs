@@ -26,7 +26,9 @@ public sealed class SnapshotsHandle
     /// <exception cref="NomadControlException">The snapshot does not exist.</exception>
     public async Task RestoreAsync(string name, CancellationToken cancellationToken = default)
     {
-        await _link.Clock.SetAsync(() => _link.SendAsync(HttpMethod.Post, PathOf(name) + "/restore", null, cancellationToken));
+        var path = PathOf(name) + "/restore";
+        var date = _link.Clock.Provider is null ? null : await DateAfterRestoreAsync(name, cancellationToken);
+        await _link.Clock.SetAsync(date, () => _link.SendAsync(HttpMethod.Post, path, null, cancellationToken));
         await _reseeding.EnsureTokenAsync(_link, cancellationToken);
     }
 
@@ -43,7 +45,7 @@ public sealed class SnapshotsHandle
 
     /// <summary>Gets all snapshots.</summary>
     public async Task<IReadOnlyList<SnapshotInfo>> ListAsync(CancellationToken cancellationToken = default) =>
-        (await _link.GetAsync<SnapshotList>(Path, cancellationToken)).Snapshots;
+        (await _link.GetAsync<SnapshotList<SnapshotInfo>>(Path, cancellationToken)).Snapshots;
 
     /// <summary>Exports a snapshot as a document in the form of <see cref="StateHandle.ExportAsync"/>.</summary>
     public Task<string> ExportAsync(string name, bool withSecrets = false, CancellationToken cancellationToken = default) =>
@@ -56,5 +58,13 @@ public sealed class SnapshotsHandle
 
     private static string PathOf(string name) => $"{Path}/{LinkPath.Segment(name)}";
 
-    private sealed record SnapshotList(IReadOnlyList<SnapshotInfo> Snapshots);
+    private async Task<DateTimeOffset?> DateAfterRestoreAsync(string name, CancellationToken cancellationToken)
+    {
+        var list = await _link.GetAsync<SnapshotList<SnapshotDate>>(Path, cancellationToken);
+        return list.Snapshots.FirstOrDefault(snapshot => snapshot.Name == name)?.AfterRestore;
+    }
+
+    private sealed record SnapshotList<T>(IReadOnlyList<T> Snapshots);
+
+    private sealed record SnapshotDate(string Name, DateTimeOffset? AfterRestore);
 }

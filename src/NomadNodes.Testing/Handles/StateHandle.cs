@@ -63,14 +63,16 @@ public sealed class StateHandle
             body["NomadVersion"] = options.NomadVersion;
         }
 
+        DateTimeOffset? date = null;
         if (_link.Clock.Provider is { } provider)
         {
+            date = (await ClockReading.TakeAsync(_link, cancellationToken)).AfterReset;
             body[nameof(ClockReading.Waits)] = ClockReading.Virtual;
             // A failure of an earlier test does not belong to the next one.
             provider.Timers.TakeFailure();
         }
 
-        await _link.Clock.SetAsync(() => _link.SendAsync(HttpMethod.Post, "/_emulator/reset", body, cancellationToken));
+        await _link.Clock.SetAsync(date, () => _link.SendAsync(HttpMethod.Post, "/_emulator/reset", body, cancellationToken));
         if (options.Seed is null)
         {
             await _reseeding.SeedAsync(_link, cancellationToken);

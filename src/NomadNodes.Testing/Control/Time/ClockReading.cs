@@ -10,6 +10,9 @@ internal sealed record ClockReading(string Mode, double Scale, DateTimeOffset No
 
     public const string Virtual = "virtual";
 
+    /// <summary>Gets the date that a reset would set. Earlier builds of the server do not report it.</summary>
+    public DateTimeOffset? AfterReset { get; init; }
+
     /// <summary>Gets how many times faster than real time the clock runs.</summary>
     public double Speed => Mode switch { "real" => 1, "scaled" => Scale, _ => 0 };
 

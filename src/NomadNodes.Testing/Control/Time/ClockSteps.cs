@@ -17,11 +17,40 @@ internal static class ClockSteps
     public static async Task<ServiceStep> AdvanceAsync(
         ServerLink link, ServiceStep step, TimeSpan limit, bool stopsAtClusterEvents, CancellationToken cancellationToken)
     {
-        await link.Clock.TryAdvanceAsync(async () =>
+        var clock = link.Clock;
+        await clock.ChangeAsync(async () =>
         {
-            // No timer can be set during the change.
-            var by = link.Clock.Provider?.UntilNextTimer is { } timer && timer < limit ? timer : limit;
-            var body = new JsonObject { ["By"] = GoDurationText.Of(by > TimeSpan.Zero ? by : TimeSpan.Zero) };
+            if (clock.Provider is { } provider)
+            {
+                await AnnounceAndAdvanceAsync(provider);
+            }
+            else if (clock.Holds.Places is [])
+            {
+                await SendAsync(limit);
+            }
+        });
+        return step;
+
+        async Task AnnounceAndAdvanceAsync(ClusterTimeProvider provider)
+        {
+            // The condition of the run may have caused an earlier event since the last look.
+            await provider.RenewAsync();
+            if (clock.Holds.UnlessHeld(() => provider.AnnounceAdvance(limit, stopsAtClusterEvents)) is not var (from, to))
+            {
+                return;
+            }
+
+            await SendAsync(to - from);
+            // An event that is even newer has ended the advance early, but the service may already have read the announced time.
+            while (step.Now >= from && step.Now < to)
+            {
+                await SendAsync(to - step.Now);
+            }
+        }
+
+        async Task SendAsync(TimeSpan by)
+        {
+            var body = new JsonObject { ["By"] = GoDurationText.Of(by) };
             if (stopsAtClusterEvents)
             {
                 body["To"] = "next";
@@ -30,7 +59,6 @@ internal static class ClockSteps
             // An advance to the next event is short. If it were cancelled, the server could complete it after the next reading.
             var stop = stopsAtClusterEvents ? CancellationToken.None : cancellationToken;
             step = step with { Now = (await link.PostAsync<NomadClock>(AdvancePath, body, stop)).Now };
-        });
-        return step;
+        }
     }
 }

@@ -1,8 +1,9 @@
 namespace NomadNodes.Testing.Control;
 
 /// <summary>
-/// The cluster's time for the service. It works from the last reading of the clock, which the fixture renews with each change that it
-/// makes. Changes by others, such as the dashboard, are found by reading the clock regularly. This type is thread-safe.
+/// The cluster's time for the service. It works from the last reading of the clock, so no call waits for the server. A change of the clock
+/// can wake the service before the fixture has the response, so the fixture announces the new time here first. Changes by others, such as
+/// the dashboard, are found by reading the clock regularly. This type is thread-safe.
 /// </summary>
 internal sealed class ClusterTimeProvider : TimeProvider
 {
@@ -11,18 +12,20 @@ internal sealed class ClusterTimeProvider : TimeProvider
 
     private readonly Lock _lock = new();
     private readonly ServerLink _link;
-    private readonly ClockGate _gate;
-    private readonly ServiceThreads _threads;
     private readonly ITimer _alarm;
     private ClockReading _reading;
     // The cluster's elapsed time begins again if its process does, but that of the service never goes back.
     private TimeSpan _offset;
-    // A new reading of a running clock can be a little behind what the last one has led to.
-    private (TimeSpan Elapsed, DateTimeOffset Date) _shown;
+    // The time of a running clock is estimated between two readings. It must not go back if the estimate was too high.
+    private ClusterTime _latest;
+    // The service sees this time until the next reading. Timers fire only by the time that the server has confirmed.
+    private ClusterTime? _announced;
+    private long _latestTimestamp;
 
-    public ClusterTimeProvider(ServerLink link, ClockGate gate, ServiceThreads threads, ClockReading reading)
+    public ClusterTimeProvider(ServerLink link, ClockReading reading)
     {
-        (_link, _gate, _threads, _reading) = (link, gate, threads, reading);
+        _link = link;
+        _reading = reading;
         _alarm = System.CreateTimer(_ => FireDue(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         FireDue();
         _ = FollowAsync();
@@ -30,19 +33,33 @@ internal sealed class ClusterTimeProvider : TimeProvider
 
     public ServiceTimers Timers { get; } = new();
 
-    /// <summary>Gets the time until the first timer is due, or null if none is set.</summary>
-    public TimeSpan? UntilNextTimer => Timers.Next - Read().Elapsed;
-
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
-    public override long GetTimestamp() => ForService(() => Read().Elapsed.Ticks);
+    private ClusterTime ForService => _announced ?? Read();
 
-    public override DateTimeOffset GetUtcNow() => ForService(() => Read().Date);
+    public override long GetTimestamp()
+    {
+        _link.Clock.Threads.Mark();
+        lock (_lock)
+        {
+            // An advance that has failed or was cancelled does not reach the announced time.
+            return _latestTimestamp = Math.Max(_latestTimestamp, ForService.Elapsed.Ticks);
+        }
+    }
+
+    public override DateTimeOffset GetUtcNow()
+    {
+        _link.Clock.Threads.Mark();
+        lock (_lock)
+        {
+            return ForService.Date;
+        }
+    }
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
         ArgumentNullException.ThrowIfNull(callback);
-        _threads.Mark();
+        _link.Clock.Threads.Mark();
         var context = ExecutionContext.Capture();
         var timer = new ServiceTimer(
             this, context is null ? () => callback(state) : () => ExecutionContext.Run(context, callback.Invoke, state));
@@ -61,19 +78,45 @@ internal sealed class ClusterTimeProvider : TimeProvider
     /// <summary>Reads the clock after a change. The timers do not fire yet.</summary>
     public async Task RenewAsync() => TryUse(await ClockReading.TakeForServiceAsync(_link));
 
-    private T ForService<T>(Func<T> function)
+    /// <summary>Shows the service the time of the next step, and returns the dates before and after that step.</summary>
+    /// <param name="limit">The longest advance.</param>
+    /// <param name="stopsAtClusterEvents">Whether the events of the cluster end the advance, or only the timers.</param>
+    public (DateTimeOffset From, DateTimeOffset To) AnnounceAdvance(TimeSpan limit, bool stopsAtClusterEvents)
     {
-        _threads.Mark();
-        return _gate.BetweenChanges(function);
+        lock (_lock)
+        {
+            var now = Read();
+            // The server rejects an advance that comes near the last date.
+            TimeSpan?[] stops =
+            [
+                limit,
+                Timers.Next - now.Elapsed,
+                stopsAtClusterEvents ? _reading.Next - now.Date : null,
+                DateTimeOffset.MaxValue - now.Date,
+            ];
+            var by = TimeSpan.FromTicks(Math.Max(0, stops.Min()!.Value.Ticks));
+            _announced = new ClusterTime(now.Elapsed + by, now.Date + by);
+            return (now.Date, now.Date + by);
+        }
     }
 
-    private (TimeSpan Elapsed, DateTimeOffset Date) Read()
+    /// <summary>Shows the service the date that a reset or a restore is about to set.</summary>
+    public void AnnounceDate(DateTimeOffset date)
+    {
+        lock (_lock)
+        {
+            _announced = Read() with { Date = date };
+        }
+    }
+
+    private ClusterTime Read()
     {
         lock (_lock)
         {
             var age = _reading.Age;
-            var (elapsed, date) = (_reading.Elapsed + _offset + age, _reading.Now + age);
-            return _shown = (elapsed > _shown.Elapsed ? elapsed : _shown.Elapsed, date > _shown.Date ? date : _shown.Date);
+            var elapsed = _reading.Elapsed + _offset + age;
+            var date = _reading.Now + age;
+            return _latest = new(elapsed > _latest.Elapsed ? elapsed : _latest.Elapsed, date > _latest.Date ? date : _latest.Date);
         }
     }
 
@@ -87,15 +130,32 @@ internal sealed class ClusterTimeProvider : TimeProvider
                 return false;
             }
 
-            var (last, stands) = (_reading, reading.Speed == 0);
-            if ((stands || reading.Elapsed < last.Elapsed) && reading.Elapsed + _offset < _shown.Elapsed)
+            var last = _reading;
+            var standsStill = reading.Speed == 0;
+            if ((standsStill || reading.Elapsed < last.Elapsed) && reading.Elapsed + _offset < _latest.Elapsed)
             {
-                _offset = _shown.Elapsed - reading.Elapsed;
+                _offset = _latest.Elapsed - reading.Elapsed;
             }
 
-            _shown.Date = stands || reading.Now < last.Now ? reading.Now : _shown.Date;
+            if (standsStill || reading.Now < last.Now)
+            {
+                _latest = _latest with { Date = reading.Now };
+            }
+
             _reading = reading;
+            _announced = null;
             return reading.Elapsed != last.Elapsed;
+        }
+    }
+
+    private void SetTimer(ServiceTimers.Entry timer, TimeSpan dueTime, TimeSpan period)
+    {
+        _link.Clock.Threads.Mark();
+        // The lock puts the timer either before an announcement, which then stops at it, or after the announced time.
+        lock (_lock)
+        {
+            Timers.Set(timer, dueTime < TimeSpan.Zero ? null : ForService.Elapsed + dueTime, period);
+            SetAlarm();
         }
     }
 
@@ -103,7 +163,7 @@ internal sealed class ClusterTimeProvider : TimeProvider
     {
         lock (_lock)
         {
-            if (_reading.Speed > 0 && UntilNextTimer is { } wait)
+            if (_reading.Speed > 0 && Timers.Next - Read().Elapsed is { } wait)
             {
                 // Each reading sets the alarm again, so it need not reach far.
                 var milliseconds = Math.Clamp(Math.Ceiling(wait.TotalMilliseconds / _reading.Speed), 1, 1000);
@@ -121,14 +181,14 @@ internal sealed class ClusterTimeProvider : TimeProvider
             try
             {
                 var reading = await ClockReading.TakeForServiceAsync(_link);
-                if (!_gate.IsChanging && TryUse(reading))
+                if (!_link.Clock.IsChanging && TryUse(reading))
                 {
                     FireDue();
                 }
             }
-            catch (Exception error) when (error is NomadControlException or ObjectDisposedException)
+            catch (Exception error) when (error is NomadControlException or NomadTimeoutException or ObjectDisposedException)
             {
-                // The server restarts or has ended. The last reading stays.
+                // The server restarts, hangs or has ended. The last reading stays.
             }
         }
     }
@@ -143,19 +203,15 @@ internal sealed class ClusterTimeProvider : TimeProvider
         {
             Validate(dueTime, nameof(dueTime));
             Validate(period, nameof(period));
-            return provider.ForService(() =>
+            lock (_lock)
             {
-                lock (_lock)
+                if (!_isDisposed)
                 {
-                    if (!_isDisposed)
-                    {
-                        provider.Timers.Set(_entry, dueTime < TimeSpan.Zero ? null : provider.Read().Elapsed + dueTime, period);
-                        provider.SetAlarm();
-                    }
-
-                    return !_isDisposed;
+                    provider.SetTimer(_entry, dueTime, period);
                 }
-            });
+
+                return !_isDisposed;
+            }
         }
 
         public void Dispose()

@@ -7,11 +7,12 @@ internal sealed class ServiceClock(ServerLink link)
 {
     private readonly Lock _lock = new();
     private volatile ClusterTimeProvider? _provider;
+    private volatile Task _change = Task.CompletedTask;
     private int _restarts;
     private int _begunWaits;
     private int _endedWaits;
 
-    public ClockGate Gate { get; } = new(link.Patience);
+    public ClockHolds Holds { get; } = new();
 
     public ServiceThreads Threads { get; } = new();
 
@@ -19,7 +20,10 @@ internal sealed class ServiceClock(ServerLink link)
     public ClusterTimeProvider? Provider => _provider;
 
     /// <summary>Gets whether the fixture knows more of the service than the server does.</summary>
-    public bool IsInUse => _provider is not null || Gate.WasHeld;
+    public bool IsInUse => _provider is not null || Holds.WasUsed;
+
+    /// <summary>Gets whether the fixture is changing the clock, so that a reading can be out of date when it arrives.</summary>
+    public bool IsChanging => !_change.IsCompleted;
 
     public bool IsRestarting => Volatile.Read(ref _restarts) > 0;
 
@@ -55,31 +59,53 @@ internal sealed class ServiceClock(ServerLink link)
 
     public ClusterTimeProvider GetProvider()
     {
-        lock (_lock)
+        if (_provider is null)
         {
             // A TimeProvider is synchronous, so it needs its first reading here. Its background work belongs to no flow of the test.
             using (ExecutionContext.SuppressFlow())
             {
-                return _provider ??= Task.Run(CreateAsync).GetAwaiter().GetResult();
+                InTurnAsync(CreateAsync).GetAwaiter().GetResult();
             }
         }
 
-        async Task<ClusterTimeProvider> CreateAsync() => new(link, Gate, Threads, await ClockReading.TakeForServiceAsync(link));
+        return _provider!;
+
+        async Task CreateAsync() => _provider ??= new ClusterTimeProvider(link, await ClockReading.TakeForServiceAsync(link));
     }
 
-    /// <summary>Makes a call that can set the clock, such as a reset.</summary>
-    public async Task SetAsync(Func<Task> call)
+    /// <summary>Makes a call that sets the clock, such as a reset, and lets the timers fire that are due afterwards.</summary>
+    /// <param name="date">The date that the call sets, or null if the date goes on.</param>
+    /// <param name="call">The call.</param>
+    public async Task SetAsync(DateTimeOffset? date, Func<Task> call)
     {
-        await Gate.TryChangeAsync(() => CallAndRenewAsync(call), obeysHolds: false);
+        await ChangeAsync(() =>
+        {
+            if (date is not null)
+            {
+                _provider?.AnnounceDate(date.Value);
+            }
+
+            return call();
+        });
         _provider?.FireDue();
     }
 
-    /// <summary>Makes a call that advances the clock, unless the clock is held. The timers do not fire yet.</summary>
-    public Task<bool> TryAdvanceAsync(Func<Task> call) => Gate.TryChangeAsync(() => CallAndRenewAsync(call), obeysHolds: true);
+    /// <summary>Makes a call that changes the clock, and then reads the clock. The timers do not fire yet.</summary>
+    public Task ChangeAsync(Func<Task> call) => InTurnAsync(async () =>
+    {
+        try
+        {
+            await call();
+        }
+        finally
+        {
+            // A call that was cancelled has reached some time, too.
+            await (_provider?.RenewAsync() ?? Task.CompletedTask);
+        }
+    });
 
     /// <summary>Reads the clock, which others may have changed. The timers do not fire yet.</summary>
-    public Task RenewAsync() =>
-        _provider is { } provider ? Gate.TryChangeAsync(provider.RenewAsync, obeysHolds: false) : Task.CompletedTask;
+    public Task RenewAsync() => _provider is { } provider ? InTurnAsync(provider.RenewAsync) : Task.CompletedTask;
 
     /// <summary>Lets runs wait for the server for as long as a restart takes.</summary>
     public async Task DuringRestartAsync(Func<Task> restart)
@@ -95,16 +121,17 @@ internal sealed class ServiceClock(ServerLink link)
         }
     }
 
-    private async Task CallAndRenewAsync(Func<Task> call)
+    // The change runs outside of the test's synchronization context, because GetProvider can block that context until it has ended.
+    private Task InTurnAsync(Func<Task> change)
     {
-        try
+        lock (_lock)
         {
-            await call();
-        }
-        finally
-        {
-            // A call that was cancelled has reached some time, too.
-            await (_provider?.RenewAsync() ?? Task.CompletedTask);
+            var earlier = _change;
+            return _change = Task.Run(async () =>
+            {
+                await earlier.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await change();
+            });
         }
     }
 }

@@ -80,7 +80,7 @@ internal sealed class ServicePause(ServerLink link, RunKind kind, PauseRule rule
         var timers = _clock.Provider?.Timers;
         return new ServiceSigns
         {
-            Holders = _clock.Gate.Holders,
+            Holders = _clock.Holds.Places,
             RequestInProgress = look.Waiting ? null : look.Reason,
             IsInCallback = timers?.IsFiring is true,
             IsCallingHandle = link.IsCalling,
@@ -90,7 +90,7 @@ internal sealed class ServicePause(ServerLink link, RunKind kind, PauseRule rule
             HandleWaits = _clock.OpenWaits,
             IsPolling = look.Polling,
             // A running clock can fire timers more often than once in a pause.
-            WakeUps = mode is RunMode.RunningClock ? 0 : _clock.Gate.Releases + _clock.EndedWaits + (timers?.Fired ?? 0),
+            WakeUps = mode is RunMode.RunningClock ? 0 : _clock.Holds.Ended + _clock.EndedWaits + (timers?.Fired ?? 0),
             Activity = look.Activity,
             Index = look.Index,
         };

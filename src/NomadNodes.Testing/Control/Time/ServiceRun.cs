@@ -116,10 +116,10 @@ internal sealed class ServiceRun
         var mode = RunModes.Select(_goal.Kind, _clock.IsInUse, _isClockRunning);
 
         // 2. Wait for the service.
-        var endedHolds = _clock.Gate.Releases;
+        var endedHolds = _clock.Holds.Ended;
         var step = await WaitAsync(mode, cancellationToken);
         _progress.Note(step);
-        _progress.NoteEndedHolds(_clock.Gate.Releases - endedHolds);
+        _progress.NoteEndedHolds(_clock.Holds.Ended - endedHolds);
         _clock.ThrowIfTimerHasFailed();
 
         // 3. Fire a timer that is due. The service has reacted to the cluster's events of this time, and to the earlier timers.
@@ -199,7 +199,7 @@ internal sealed class ServiceRun
             return _testProvider.Advance(step, stopsAtClusterEvents ? step.UntilNext(limit) : limit);
         }
 
-        if (isRun && _goal.IsDone is not null && step.Next is null && _clock.Provider?.UntilNextTimer is null)
+        if (isRun && _goal.IsDone is not null && step.Next is null && _clock.Provider?.Timers.Next is null)
         {
             await Task.Delay(RetryDelay, cancellationToken);
             return step.NotWaiting("Nothing is due on the cluster's clock.");
@@ -207,8 +207,8 @@ internal sealed class ServiceRun
 
         if (mode is RunMode.ServerJudges && step.Next is not null)
         {
-            // The server looks at the service once more before it advances.
-            await _clock.TryAdvanceAsync(async () => step = await AskForStepAsync(_progress.Left, cancellationToken));
+            // The server looks at the service once more before it advances. A first hold or provider since part 1 changes the mode.
+            await _clock.ChangeAsync(async () => step = _clock.IsInUse ? step : await AskForStepAsync(_progress.Left, cancellationToken));
             return step;
         }
 

@@ -54,7 +54,8 @@ internal static class ClockControl
         outcome.ToResult(now => new ChangedClock(store.Current.Index, ClockView.ModeOf(clock), clock.Scale, now));
 }
 
-internal sealed record ClockView(string Mode, double Scale, DateTimeOffset Now, DateTimeOffset? Next, string Elapsed, string Waits)
+internal sealed record ClockView(
+    string Mode, double Scale, DateTimeOffset Now, DateTimeOffset? Next, string Elapsed, string Waits, DateTimeOffset AfterReset)
 {
     public static ClockView Of(SimulatedClock clock, WaitTime waits) => new(
         ModeOf(clock),
@@ -62,7 +63,8 @@ internal sealed record ClockView(string Mode, double Scale, DateTimeOffset Now, 
         clock.GetUtcNow(),
         clock.NextDue,
         DurationText.Of(clock.Elapsed),
-        waits.Waits.ToString().ToLowerInvariant());
+        waits.Waits.ToString().ToLowerInvariant(),
+        clock.ResetTime().GetUtcNow());
 
     public static string ModeOf(SimulatedClock clock) => clock.IsFollowing ? "provider" : clock.Mode.ToString().ToLowerInvariant();
 }

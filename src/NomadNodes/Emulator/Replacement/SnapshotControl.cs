@@ -1,8 +1,10 @@
+using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
@@ -20,7 +22,8 @@ internal static class SnapshotControl
         snapshots.MapDelete("/{name}", Remove).Describe(() => SnapshotDocs.Remove);
     }
 
-    private static ControlResult<SnapshotList> List(NamedSnapshots snapshots) => new SnapshotList(snapshots.All.Select(SnapshotView.Of));
+    private static ControlResult<SnapshotList> List(NamedSnapshots snapshots, SimulatedClock clock) => new SnapshotList(
+        snapshots.All.Select(snapshot => new ListedSnapshot(snapshot.Name, snapshot.State.Index, clock.TimeAfterRestore(snapshot.Parts))));
 
     private static IResult Show(SnapshotPath path, HttpRequest request, NamedSnapshots snapshots) =>
         snapshots.Find(path.Name).Succeeded(out var snapshot, out var error)
@@ -50,7 +53,10 @@ internal sealed class RestoreRequest : IControlRequest<RestoreRequest>
         ControlBody.ParseObject<RestoreRequest>(body, errors);
 }
 
-internal sealed record SnapshotList(IEnumerable<SnapshotView> Snapshots);
+internal sealed record SnapshotList(IEnumerable<ListedSnapshot> Snapshots);
+
+internal sealed record ListedSnapshot(
+    string Name, ulong Index, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? AfterRestore);
 
 internal sealed record SnapshotView(string Name, ulong Index)
 {

@@ -7,7 +7,12 @@ namespace NomadNodes.Emulator;
 internal static class SnapshotDocs
 {
     public static readonly EndpointDoc List = ControlDocs.Call(
-        "List the named snapshots", "", null, ControlDocs.Response("By name.", """{"Snapshots": [{"Name": "before", "Index": 22}]}"""));
+        "List the named snapshots",
+        "",
+        null,
+        ControlDocs.Response(
+            "By name. AfterRestore is the time to which a restore would set the clock. It is missing if the clock would go on.",
+            """{"Snapshots": [{"Name": "before", "Index": 22, "AfterRestore": "2026-01-01T00:00:00+00:00"}]}"""));
 
     public static readonly EndpointDoc Show = Named(
         "Export a snapshot as one document",

@@ -181,7 +181,11 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
 
     public object? SaveFor(ReplacementKind kind) => IsFollowing ? null : new SavedClock(Mode, Scale, Elapsed, _real.GetUtcNow());
 
-    /// <summary>A restore sets a manual clock back to the time of a manual clock. After a restart, every clock continues.</summary>
+    /// <summary>Gets the time that a restore would set, or null. Only a manual clock goes back, to the time of a manual clock.</summary>
+    public DateTimeOffset? TimeAfterRestore(SavedParts saved) =>
+        saved.Find<SavedClock>() is { Mode: ClockMode.Manual } && Mode is ClockMode.Manual && !IsFollowing ? saved.Time : null;
+
+    /// <summary>After a restart, every clock continues.</summary>
     public void OnReplaced(Replacement replacement)
     {
         switch (replacement.Kind, replacement.Saved.Find<SavedClock>(), replacement.Saved.Time)
@@ -189,7 +193,7 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
             case (ReplacementKind.Reset, _, _):
                 Reset();
                 break;
-            case (ReplacementKind.Restore, { Mode: ClockMode.Manual }, { } time) when Mode is ClockMode.Manual && !IsFollowing:
+            case (ReplacementKind.Restore, _, _) when TimeAfterRestore(replacement.Saved) is { } time:
                 JumpTo(time, Mode, Scale);
                 break;
             case (ReplacementKind.Restart, { } saved, { } time):
