@@ -5,7 +5,8 @@ namespace NomadNodes.Testing.Control;
 
 /// <summary>
 /// Knows whether a thread runs code of the service. Compiling, or a busy machine, can stretch a few statements beyond any pause. The code
-/// of the service is each asynchronous flow that has used the clock, and what that flow has started. This type is thread-safe.
+/// of the service is each asynchronous flow that has used the clock, and what that flow has started on the thread pool. This type is
+/// thread-safe.
 /// </summary>
 internal sealed class ServiceThreads
 {
@@ -15,7 +16,11 @@ internal sealed class ServiceThreads
     private static readonly AsyncLocal<ServiceThreads?> Flow = new(static change =>
     {
         change.PreviousValue?._entered.TryRemove(Thread.CurrentThread, out _);
-        change.CurrentValue?._entered[Thread.CurrentThread] = Stopwatch.GetTimestamp();
+        // Other threads inherit the flow that starts them, and may only wait in the operating system, like the file watcher of a host.
+        if (Thread.CurrentThread.IsThreadPoolThread)
+        {
+            change.CurrentValue?.Enter();
+        }
     });
 
     private readonly ConcurrentDictionary<Thread, long> _entered = new();
@@ -30,5 +35,11 @@ internal sealed class ServiceThreads
     public static void Unmark() => Flow.Value = null;
 
     /// <summary>Counts the rest of the calling asynchronous method as code of the service.</summary>
-    public void Mark() => Flow.Value = this;
+    public void Mark()
+    {
+        Flow.Value = this;
+        Enter();
+    }
+
+    private void Enter() => _entered.TryAdd(Thread.CurrentThread, Stopwatch.GetTimestamp());
 }

@@ -1,0 +1,45 @@
+using NomadNodes.Testing.Control;
+
+namespace NomadNodes.Testing.Tests.Time;
+
+public sealed class ServiceThreadsTests
+{
+    // A thread that waits in the operating system, such as the file watcher of a generic host, has the same state as this one.
+    [Theory]
+    [InlineData(TaskCreationOptions.None, false, true)]
+    [InlineData(TaskCreationOptions.LongRunning, true, true)]
+    [InlineData(TaskCreationOptions.LongRunning, false, false)]
+    public async Task Thread_Counts_IfItIsOfThePool_OrUsesTheClock(TaskCreationOptions options, bool usesClock, bool counts)
+    {
+        var threads = new ServiceThreads();
+        using var stop = new CancellationTokenSource();
+        var hasBegun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var work = StartAsync();
+        await hasBegun.Task;
+
+        var isRunning = threads.IsAnyRunning;
+        await stop.CancelAsync();
+        await work;
+
+        Assert.Equal(counts, isRunning);
+
+        async Task StartAsync()
+        {
+            threads.Mark();
+            await Task.Factory.StartNew(Spin, CancellationToken.None, options, TaskScheduler.Default);
+        }
+
+        void Spin()
+        {
+            if (usesClock)
+            {
+                threads.Mark();
+            }
+
+            hasBegun.SetResult();
+            while (!stop.IsCancellationRequested)
+            {
+            }
+        }
+    }
+}
