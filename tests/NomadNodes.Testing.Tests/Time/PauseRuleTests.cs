@@ -35,7 +35,8 @@ public sealed class PauseRuleTests
     {
         ["nothing happens"] = (Sleeper, Sleeper, 28),
         ["a write that wakes nothing"] = (Sleeper, Sleeper with { Index = 1 }, 28),
-        ["a poll"] = (Poller, Poller with { Activity = 2 }, 28),
+        ["a poll"] = (Poller, Poller, 28),
+        ["a poll that blocks for a moment"] = (Poller, Poller with { Watchers = 1 }, 28),
 
         ["work"] = (Sleeper, Sleeper with { IsComputing = true }, 20),
         ["work of a poller"] = (Poller, Poller with { IsComputing = true }, 22),
@@ -43,6 +44,8 @@ public sealed class PauseRuleTests
         ["the first look"] = (null, Sleeper, 0),
         ["a timer, or the end of a hold"] = (Sleeper, Sleeper with { WakeUps = 1 }, 0),
         ["a response or an event"] = (Sleeper, Sleeper with { Activity = 1 }, 0),
+        ["another response of a poller"] = (Poller, Poller with { Activity = 1 }, 0),
+        ["a new blocking query"] = (Sleeper, Sleeper with { Watchers = 1 }, 0),
         ["a write while a handle waits"] = (Sleeper with { HandleWaits = 1 }, Sleeper with { HandleWaits = 1, Index = 1 }, 0),
     };
 

@@ -13,6 +13,9 @@ internal sealed record ClockReading(string Mode, double Scale, DateTimeOffset No
     /// <summary>Gets the date that a reset would set. Earlier builds of the server do not report it.</summary>
     public DateTimeOffset? AfterReset { get; init; }
 
+    /// <summary>Gets whether the server is such a build. It rejects the members of a step that it does not know.</summary>
+    public bool IsOfEarlierServer => AfterReset is null;
+
     /// <summary>Gets how many times faster than real time the clock runs.</summary>
     public double Speed => Mode switch { "real" => 1, "scaled" => Scale, _ => 0 };
 

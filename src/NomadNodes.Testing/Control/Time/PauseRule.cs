@@ -33,7 +33,9 @@ internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
 
     public static bool MayHaveWoken(ServiceSigns previous, ServiceSigns seen) =>
         seen.WakeUps != previous.WakeUps
-        || (seen.Activity != previous.Activity && !seen.IsPolling)
+        || seen.Activity != previous.Activity
+        // The service has sent a blocking query, and may go on.
+        || (seen.Watchers != previous.Watchers && !seen.IsPolling)
         // The server does not count the waits of handles, and any write can end one.
         || (seen.HandleWaits > 0 && seen.Index != previous.Index);
 

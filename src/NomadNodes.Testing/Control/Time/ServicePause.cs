@@ -4,9 +4,10 @@ namespace NomadNodes.Testing.Control;
 
 /// <summary>Looks at a service with timers or holds until <see cref="PauseRule"/> finds that it waits.</summary>
 /// <param name="link">The connection to the server.</param>
+/// <param name="looks">Asks the server about the requests of the service.</param>
 /// <param name="kind">What the test has asked for.</param>
 /// <param name="rule">The rule with the lengths of the pauses.</param>
-internal sealed class ServicePause(ServerLink link, RunKind kind, PauseRule rule)
+internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind kind, PauseRule rule)
 {
     private const int LooksInAPause = 10;
 
@@ -32,7 +33,9 @@ internal sealed class ServicePause(ServerLink link, RunKind kind, PauseRule rule
         var slept = TimeSpan.Zero;
         while (true)
         {
-            var look = await LookAsync(mode, cancellationToken);
+            var look = mode is RunMode.RunningClock
+                ? ServiceStep.Of(await ClockReading.TakeAsync(link, cancellationToken))
+                : await looks.TakeAsync(cancellationToken);
             var seen = SignsOf(look, mode);
             if (_previous is null || PauseRule.MayHaveWoken(_previous, seen))
             {
@@ -61,18 +64,6 @@ internal sealed class ServicePause(ServerLink link, RunKind kind, PauseRule rule
             await Task.Delay(_interval, cancellationToken);
             slept = TimeSpan.FromTicks(Math.Min(Stopwatch.GetElapsedTime(start).Ticks, 2 * _interval.Ticks));
         }
-    }
-
-    private async Task<ServiceStep> LookAsync(RunMode mode, CancellationToken cancellationToken)
-    {
-        if (mode is RunMode.RunningClock)
-        {
-            return ServiceStep.Of(await ClockReading.TakeAsync(link, cancellationToken));
-        }
-
-        var none = TimeSpan.Zero;
-        return await link.PostAsync<ServiceStep>(
-            ServiceStep.Path, LinkJson.NodeOf(new { By = none, Timeout = none, Pause = none, Silence = none }), cancellationToken);
     }
 
     private ServiceSigns SignsOf(ServiceStep look, RunMode mode)

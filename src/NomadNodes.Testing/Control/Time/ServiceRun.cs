@@ -18,6 +18,7 @@ internal sealed class ServiceRun
     private readonly bool _isClockRunning;
     private readonly TestProvider? _testProvider;
     private readonly PauseRule _rule;
+    private readonly ServerLooks _looks;
     private readonly ServicePause _pause;
     private readonly RunProgress _progress;
     private bool _hasLostTheServer;
@@ -31,7 +32,8 @@ internal sealed class ServiceRun
         _testProvider = start.Mode == "provider" ? TestProvider.Of(link.TimeProvider) : null;
         var pause = goal.Pause ?? UsualPause;
         _rule = new PauseRule(pause, SilenceOf(pause));
-        _pause = new ServicePause(link, goal.Kind, _rule);
+        _looks = new ServerLooks(link, start.IsOfEarlierServer);
+        _pause = new ServicePause(link, _looks, goal.Kind, _rule);
         _progress = new RunProgress(start.Now, goal.Span, link.Patience + goal.Pause.GetValueOrDefault());
     }
 

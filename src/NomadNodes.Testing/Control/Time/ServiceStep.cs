@@ -10,12 +10,13 @@ internal sealed record ServiceStep(bool Waiting, string Reason, DateTimeOffset N
     /// <summary>Gets the number of requests that the service has sent.</summary>
     public long Requests { get; init; }
 
-    /// <summary>Gets a number that changes when a request of the service begins or ends, or when its stream has an event.</summary>
+    /// <summary>Gets a number that changes with each event of a stream, and each response that is not a poll.</summary>
     public long Activity { get; init; }
 
     /// <summary>Gets the number of its blocked requests and event streams.</summary>
     public int Watchers { get; init; }
 
+    /// <summary>Gets whether the last request was a poll.</summary>
     public bool Polling { get; init; }
 
     /// <summary>Gets whether no change of the cluster can wake the service.</summary>

@@ -9,32 +9,30 @@ namespace NomadNodes.Emulator;
 /// <summary>Knows which requests of the service under test have not ended, and whether it polls. This type is thread-safe.</summary>
 internal sealed class OpenRequests(StateStore store, SimulatedClock clock) : IStatefulService
 {
-    // These limit the memory for a client that reads many different things while nothing changes.
-    private const int MaxTargets = 20_000;
+    // This limits the memory for a request that may be repeated.
     private const int LongestTarget = 1024;
 
     private readonly Lock _lock = new();
     private readonly HashSet<HttpResponse> _streams = [];
-    private readonly HashSet<string> _targets = [];
-    private Moment? _targetsAt;
-    private Moment? _repeatedAt;
     private volatile Task _step = Task.CompletedTask;
     private long _begun;
     private long _ended;
+    private long _endedWithoutPolls;
     private volatile int _replacements;
-    private volatile bool _wasLastRepeated;
 
     public long Begun => Volatile.Read(ref _begun);
 
     public long Ended => Volatile.Read(ref _ended);
 
+    /// <summary>Gets the number of requests that have ended, except for those that are a <see cref="Repetition.Poll"/>.</summary>
+    public long EndedWithoutPolls => Volatile.Read(ref _endedWithoutPolls);
+
+    public RepeatedRequests Repeated { get; } = new(clock.Real);
+
     public Moment Now => new(store.Current.Index, clock.GetTimestamp(), _replacements);
 
     /// <summary>Gets whether the service has sent the same request twice without an effect since the last change.</summary>
-    public bool IsPolling => Volatile.Read(ref _repeatedAt) == Now;
-
-    /// <summary>Gets whether the service polls, and has not gone on to a new request.</summary>
-    public bool IsRepeating => _wasLastRepeated && IsPolling;
+    public bool IsPolling => Repeated.IsAnyRepeatedAt(Now);
 
     /// <summary>Gets a task that new requests must wait for.</summary>
     public Task Step => _step;
@@ -58,7 +56,15 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock) : ISt
     }
 
     /// <summary>What the service has read of the earlier state does not show that it waits for this one.</summary>
-    public void OnReplaced(Replacement replacement) => _replacements++;
+    public void OnReplaced(Replacement replacement)
+    {
+        _replacements++;
+        // The next test may have another service.
+        if (replacement.Kind is ReplacementKind.Reset)
+        {
+            Repeated.ForgetPolls();
+        }
+    }
 
     /// <summary>Counts the streams that have begun.</summary>
     public int CountStreams()
@@ -97,31 +103,20 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock) : ISt
     public void End(HttpContext context, ClassifiedRequest request, ReadOnlyMemory<byte> body, Moment? begun)
     {
         var hadNoEffect = !request.IsWrite || context.Response.StatusCode >= StatusCodes.Status400BadRequest;
+        var repetition = Repetition.None;
         if (hadNoEffect && begun is not null && begun == Now)
         {
             var target = request.Target.AsSpan(0, Math.Min(request.Target.Length, LongestTarget));
-            Remember($"{context.Request.Method} {target} {(body.IsEmpty ? "" : Convert.ToHexString(SHA256.HashData(body.Span)))}", begun);
+            var hash = body.IsEmpty ? "" : Convert.ToHexString(SHA256.HashData(body.Span));
+            repetition = Repeated.Add($"{context.Request.Method} {target} {hash}", context.GetEndpoint(), begun);
+        }
+
+        if (repetition is not Repetition.Poll)
+        {
+            Interlocked.Increment(ref _endedWithoutPolls);
         }
 
         Interlocked.Increment(ref _ended);
-    }
-
-    private void Remember(string request, Moment now)
-    {
-        lock (_lock)
-        {
-            if (_targetsAt != now || _targets.Count == MaxTargets)
-            {
-                _targets.Clear();
-                _targetsAt = now;
-            }
-
-            _wasLastRepeated = !_targets.Add(request);
-            if (_wasLastRepeated)
-            {
-                _repeatedAt = now;
-            }
-        }
     }
 }
 

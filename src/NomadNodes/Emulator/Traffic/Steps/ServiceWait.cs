@@ -21,6 +21,7 @@ internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking,
     /// <summary>Returns as soon as the service waits, or after the timeout of the step.</summary>
     public async Task<Outcome<ServiceState>> WaitAsync(StepRequest step, CancellationToken cancellation)
     {
+        requests.Repeated.SetPollingAfter(step.ParsedPollingAfter);
         var start = _real.GetTimestamp();
         while (true)
         {
@@ -101,8 +102,11 @@ internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking,
                 _pauseStart ??= _real.GetTimestamp();
             }
 
-            var activity = begun + ended + (waiting.Streams > 0 ? look.Events : 0);
-            return new ServiceState(reason, activity, waiting.Total, requests.IsRepeating);
+            var events = waiting.Streams > 0 ? look.Events : 0;
+            var last = requests.Repeated.LastAt(look.Moment);
+            return step.PollingAfter is null
+                ? new ServiceState(reason, begun + ended + events, waiting.Total, last is not Repetition.None)
+                : new ServiceState(reason, requests.EndedWithoutPolls + events, waiting.Total, last is Repetition.Poll);
         }
     }
 

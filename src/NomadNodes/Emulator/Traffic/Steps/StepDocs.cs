@@ -22,13 +22,16 @@ internal static class StepDocs
         "Pause: 'short' is not a valid duration. Use 0s to 1h, such as 500ms.") with
     {
         Details = """
-            The body has these durations. The last three are real time, up to 1h.
+            The body has these durations. All but the first are real time, up to 1h.
 
             * `By` (24h) is the longest advance. With 0s, the call only waits for the service.
             * `Timeout` (100ms) is how long the call waits for the service.
             * `Pause` (50ms) is the time that the service gets when it may be at work between two requests. It gets one after an event of a
               stream, and when the number of its watchers has changed. It also gets one if the last step has changed nothing.
             * `Silence` (none) is the time without requests after which a service counts as waiting, too.
+            * `PollingAfter` (none) is for callers that judge by themselves. With it, `Polling` needs a request that has once repeated for
+              this time, and `Activity` counts only events and the responses that are not such polls. The server remembers the endpoint of
+              that request until a reset.
 
             `Reason` says why the service does not wait. `Activity` changes with each request, response and event. `Watchers` counts the
             blocked requests and the streams. A service is `Polling` when its last read or rejected write has repeated one, with the same

@@ -22,6 +22,9 @@ internal sealed class StepRequest : IControlRequest<StepRequest>
     /// <summary>The real time without requests after which a service counts as waiting, even if it does not watch or poll.</summary>
     public string? Silence { get; set; }
 
+    /// <summary>The real time for which a request must repeat before the response reports it as polling.</summary>
+    public string? PollingAfter { get; set; }
+
     public TimeSpan ParsedBy => DurationText.Parse(By) ?? TimeSpan.FromDays(1);
 
     public TimeSpan ParsedTimeout => DurationText.Parse(Timeout) ?? TimeSpan.FromMilliseconds(100);
@@ -29,6 +32,8 @@ internal sealed class StepRequest : IControlRequest<StepRequest>
     public TimeSpan ParsedPause => DurationText.Parse(Pause) ?? TimeSpan.FromMilliseconds(50);
 
     public TimeSpan? ParsedSilence => DurationText.Parse(Silence);
+
+    public TimeSpan? ParsedPollingAfter => DurationText.Parse(PollingAfter);
 
     public static StepRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) => ControlBody.ParseObject(body, errors, Rules);
 
@@ -43,6 +48,7 @@ internal sealed class StepRequest : IControlRequest<StepRequest>
             RuleFor(request => request.Timeout).Must(IsWait).WithMessage(NoWait);
             RuleFor(request => request.Pause).Must(IsWait).WithMessage(NoWait);
             RuleFor(request => request.Silence).Must(IsWait).WithMessage(NoWait);
+            RuleFor(request => request.PollingAfter).Must(IsWait).WithMessage(NoWait);
         }
 
         private static bool IsWait(string? text) => text is null || DurationText.Parse(text) <= LongestWait;
