@@ -46,7 +46,11 @@ public sealed record FaultRule
     /// <summary>Gets how many times the rule applies, or null for no limit.</summary>
     public int? Count { get; init; }
 
-    /// <summary>Gets the time by which the response is delayed, in real time.</summary>
+    /// <summary>Gets the time by which the response is delayed.</summary>
+    /// <remarks>
+    /// The time is real until the test uses <see cref="Handles.ClockHandle.Provider"/>. From then on, the delay ends on the cluster's
+    /// clock, or after the same span of real time outside of runs and advances, whichever is first.
+    /// </remarks>
     public TimeSpan? Delay { get; init; }
 
     /// <summary>Gets the maximum of a random time that is added to <see cref="Delay"/>.</summary>

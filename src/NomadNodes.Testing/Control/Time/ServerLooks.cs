@@ -7,20 +7,44 @@ internal sealed class ServerLooks(ServerLink link, bool isEarlierServer)
 {
     private static readonly TimeSpan LongestDurationOfAStep = TimeSpan.FromHours(1);
 
+    private bool _hasLooked;
+
     // A tick can repeat a read, too. A service that polls must be found well before the patience ends its run.
     private TimeSpan PollingAfter => Patience / 3;
 
     private TimeSpan Patience => link.Patience < LongestDurationOfAStep ? link.Patience : LongestDurationOfAStep;
 
-    public Task<ServiceStep> TakeAsync(CancellationToken cancellationToken)
+    /// <summary>Takes a look. Until <see cref="EndAsync"/>, the server does not end delays in real time.</summary>
+    public Task<ServiceStep> TakeAsync()
+    {
+        _hasLooked = true;
+        return SendAsync(nextWithin: Patience);
+    }
+
+    /// <summary>Tells the server that the run is over.</summary>
+    public async Task EndAsync()
+    {
+        try
+        {
+            await (_hasLooked ? SendAsync(nextWithin: TimeSpan.Zero) : Task.CompletedTask);
+        }
+        catch (Exception error) when (error is NomadControlException or NomadTimeoutException or ObjectDisposedException)
+        {
+            // The server is gone, or its clock runs. The run has its own result.
+        }
+    }
+
+    // A look does not wait. If it were cancelled, the server could complete it after the end of the run.
+    private Task<ServiceStep> SendAsync(TimeSpan nextWithin)
     {
         var none = TimeSpan.Zero;
         var body = LinkJson.NodeOf(new { By = none, Timeout = none, Pause = none, Silence = none });
         if (!isEarlierServer)
         {
             body[nameof(PollingAfter)] = GoDurationText.Of(PollingAfter);
+            body["NextWithin"] = GoDurationText.Of(nextWithin);
         }
 
-        return link.PostAsync<ServiceStep>(ServiceStep.Path, body, cancellationToken);
+        return link.PostAsync<ServiceStep>(ServiceStep.Path, body, CancellationToken.None);
     }
 }

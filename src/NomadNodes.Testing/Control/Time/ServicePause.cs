@@ -33,9 +33,10 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
         var slept = TimeSpan.Zero;
         while (true)
         {
+            cancellationToken.ThrowIfCancellationRequested();
             var look = mode is RunMode.RunningClock
                 ? ServiceStep.Of(await ClockReading.TakeAsync(link, cancellationToken))
-                : await looks.TakeAsync(cancellationToken);
+                : await looks.TakeAsync();
             var seen = SignsOf(look, mode);
             if (_previous is null || PauseRule.MayHaveWoken(_previous, seen))
             {

@@ -42,9 +42,9 @@ internal sealed class ServiceRun
     public static async Task RunAsync(ServerLink link, RunGoal goal, CancellationToken cancellationToken)
     {
         ServiceThreads.Unmark();
+        var run = new ServiceRun(link, goal, await ReadClockAsync(link, cancellationToken));
         try
         {
-            var run = new ServiceRun(link, goal, await ReadClockAsync(link, cancellationToken));
             while (!await run.TryStepAsync(cancellationToken))
             {
             }
@@ -52,6 +52,7 @@ internal sealed class ServiceRun
         finally
         {
             link.Clock.Provider?.FireDue();
+            await run._looks.EndAsync();
         }
     }
 

@@ -102,7 +102,7 @@ internal sealed class TrafficMiddleware(
         recorder.SetCause(context, request, entry);
         var exchange = new Exchange(context, request, entry, fault, body, begun, arrived, call);
         var response = call is not null ? calls.RunAsync(call, next)
-            : fault is not null ? FaultResponse.SendAsync(context, fault, next)
+            : fault is not null ? FaultResponse.SendAsync(context, fault, fault.DelayAsync, next)
             : next(context);
         if (!response.IsCompletedSuccessfully)
         {

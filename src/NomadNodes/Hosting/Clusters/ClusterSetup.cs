@@ -51,6 +51,7 @@ internal static class ClusterSetup
         .AddStateful<RequestJournal>()
         .AddStateful<OpenRequests>()
         .AddStateful<ServiceWait>()
+        .AddStateful<TimeWithoutSteps>()
         .AddStateful<RunHistory>()
         .AddStateful<ClusterWarnings>()
         .AddStateful<LoopWarnings>()

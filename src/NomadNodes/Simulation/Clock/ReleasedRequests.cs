@@ -1,8 +1,8 @@
 namespace NomadNodes.Simulation;
 
 /// <summary>
-/// Orders the requests that continue after a wait for a leader. While the clock stands still, they run one after another, and an advance
-/// waits for them. So each has its effect at the time of its release, however far the advance goes. This type is thread-safe.
+/// Orders the requests that continue after a delay or a wait for a leader. While the clock stands still, they run one after another, and
+/// an advance waits for them. So each has its effect at the time of its release, however far the advance goes. This type is thread-safe.
 /// </summary>
 internal sealed class ReleasedRequests(SimulatedClock clock, SimulationLoop loop)
 {

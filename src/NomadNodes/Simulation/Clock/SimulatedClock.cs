@@ -48,6 +48,8 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
     /// <summary>Gets whether the clock is manual, or held while it is being advanced.</summary>
     public bool StandsStill => _rate.StandsStill;
 
+    public bool IsAdvancing => _rate.IsHeld;
+
     /// <summary>Gets the speed of a scaled clock as a multiple of real time.</summary>
     public double Scale => _rate.Scale;
 

@@ -23,6 +23,9 @@ internal sealed class ClientCall(
     /// <summary>Gets or sets the timestamp from which a wait for the leader counts.</summary>
     public required TimeSpan Arrival { get; set; }
 
+    /// <summary>Gets whether the delay of the fault rule follows the cluster's clock.</summary>
+    public required bool IsDelayedOnClock { get; init; }
+
     /// <summary>Gets or sets the entry in the journal, or null if there is none.</summary>
     public JournalEntry? Entry { get; set; }
 
@@ -32,7 +35,7 @@ internal sealed class ClientCall(
     /// <summary>Gets the response of a request that must wait for a leader, or null.</summary>
     public WithheldResponse? Withheld { get; private set; }
 
-    /// <summary>Gets the turn of a request that continues after a wait for a leader, or null.</summary>
+    /// <summary>Gets the turn of a request that continues after a delay or a wait for a leader, or null.</summary>
     public RequestTurn? Turn { get; private set; }
 
     /// <summary>Gets whether an open watch waits for a change.</summary>
@@ -111,8 +114,23 @@ internal sealed class ClientCall(
     }
 
     /// <summary>Decides what the endpoint finds when it runs again.</summary>
-    public void EndHold(HoldEnd release) =>
-        (_hasGivenUp, Phase, Turn) = (!release.HasLeader, release.HasLeader ? LeaderPhase.Serving : null, release.Turn);
+    public void EndHold(HoldEnd release)
+    {
+        _hasGivenUp = !release.HasLeader;
+        Phase = release.HasLeader ? LeaderPhase.Serving : null;
+        TakeTurn(release.Turn);
+    }
+
+    /// <summary>Keeps a turn until the request blocks or its response begins. The clock does not wait for a slow client.</summary>
+    public void TakeTurn(RequestTurn turn)
+    {
+        Turn = turn;
+        context.Response.OnStarting(() =>
+        {
+            turn.Dispose();
+            return Task.CompletedTask;
+        });
+    }
 
     public override void BeginWait(Waiter waiter)
     {

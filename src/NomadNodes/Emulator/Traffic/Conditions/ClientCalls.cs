@@ -15,7 +15,9 @@ internal sealed class ClientCalls(
     StateStore store,
     ServerSet servers,
     SimulatedClock clock,
+    WaitTime waits,
     HeldRequests held,
+    DelayedRequests delayed,
     OpenWatches watches,
     RequestCounters counters,
     ServerSettings settings)
@@ -30,7 +32,9 @@ internal sealed class ClientCalls(
     /// <param name="fault">The fault rule that applies, or null.</param>
     public ClientCall? Begin(HttpContext context, ClassifiedRequest request, AppliedFault? fault)
     {
-        if (ReferenceEquals(condition.Value, ServerCondition.Healthy) && fault?.Rule.NoLeader is not true && !request.IsWatch)
+        var isDelayedOnClock = fault?.Delay > TimeSpan.Zero && waits.Waits is ClockWaits.Virtual;
+        var isHealthy = ReferenceEquals(condition.Value, ServerCondition.Healthy) && fault?.Rule.NoLeader is not true;
+        if (isHealthy && !request.IsWatch && !isDelayedOnClock)
         {
             return null;
         }
@@ -38,6 +42,7 @@ internal sealed class ClientCalls(
         var call = new ClientCall(context, request, fault, condition, servers, outlivesClient: settings.Http.MaxConnectionsPerClient > 0)
         {
             Arrival = TimeSpan.FromTicks(clock.GetCaughtUpTimestamp()),
+            IsDelayedOnClock = isDelayedOnClock,
         };
         if (request.IsWatch)
         {
@@ -55,7 +60,7 @@ internal sealed class ClientCalls(
     {
         try
         {
-            await FaultResponse.SendAsync(call.Context, fault, _ =>
+            await FaultResponse.SendAsync(call.Context, fault, call.IsDelayedOnClock ? DelayOnClockAsync : fault.DelayAsync, _ =>
             {
                 call.EndDelay();
                 return ServeAsync(call, next);
@@ -63,7 +68,23 @@ internal sealed class ClientCalls(
         }
         finally
         {
+            call.Turn?.Dispose();
             Leave(call);
+        }
+
+        async Task<bool> DelayOnClockAsync(CancellationToken gone)
+        {
+            if (await delayed.WaitAsync(fault, call.Arrival, gone) is { } turn)
+            {
+                call.TakeTurn(turn);
+                // The wait of a blocking query begins after the delay.
+                if (call.Context.Features.Get<Arrival>() is not null)
+                {
+                    call.Context.Features.Set(new Arrival((call.Arrival + fault.Delay).Ticks));
+                }
+            }
+
+            return !gone.IsCancellationRequested;
         }
     }
 
@@ -85,6 +106,8 @@ internal sealed class ClientCalls(
             await next(context);
             if (call.Withheld is { } response)
             {
+                // The wait for a leader needs the clock, which waits for the turn.
+                call.Turn?.Dispose();
                 await (call.Phase is LeaderPhase.Alone
                     ? LoseLeadershipAsync(context, response, index)
                     : HoldAsync(call, response, body, next));
@@ -103,12 +126,6 @@ internal sealed class ClientCalls(
         var gone = call.Request.IsRead ? call.Context.RequestAborted : default;
         var release = await held.WaitForLeaderAsync(call.Arrival + LongestHold, gone);
         using var turn = release.Turn;
-        // The clock does not wait for a client that reads slowly.
-        call.Context.Response.OnStarting(() =>
-        {
-            turn.Dispose();
-            return Task.CompletedTask;
-        });
         call.EndHold(release);
         body?.Rewind();
         counters.Uncount();

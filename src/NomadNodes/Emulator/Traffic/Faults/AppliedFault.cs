@@ -38,7 +38,7 @@ internal sealed class AppliedFault(FaultRule rule, TimeSpan delay, Task removed,
         }
     }
 
-    /// <summary>Waits for the delay. Returns false if the client has closed the connection.</summary>
+    /// <summary>Waits for the delay in real time. Returns false if the client has closed the connection.</summary>
     public async Task<bool> DelayAsync(CancellationToken gone)
     {
         await WaitAsync(delay, gone);

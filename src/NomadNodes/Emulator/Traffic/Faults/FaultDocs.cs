@@ -22,8 +22,9 @@ internal static class FaultDocs
 
         These members change the response:
 
-        * `Delay` and a random part of `Jitter`: real time, 24h at most. The delay ends when the rule is removed, the client disconnects or
-          the server stops. An event stream is delayed before it begins.
+        * `Delay` and a random part of `Jitter`: 24h at most. The delay ends when the rule is removed, the client disconnects or the server
+          stops. An event stream is delayed before it begins. The time is real. If the clock's `Waits` is `virtual`, the delay ends on the
+          cluster's clock, or after the same span of real time without steps, whichever is first.
         * `Status` (200 to 599) with `Text`, by default the usual phrase of the status. 429 also closes the connection, as in Nomad.
         * `Drop` closes the connection. As with `Status`, the server reads the body, and the request has no effect.
         * `NoLeader` fails a request that needs the leader at once; a real server takes 5s. Other requests are neither delayed nor counted.

@@ -10,8 +10,10 @@ internal static class FaultResponse
     /// <summary>Sends the response.</summary>
     /// <param name="context">The request.</param>
     /// <param name="fault">The rule that applies.</param>
+    /// <param name="delay">Waits for the delay of the rule. It returns false if the client has closed the connection.</param>
     /// <param name="next">The next middleware, which creates the normal response.</param>
-    internal static async Task SendAsync(HttpContext context, AppliedFault fault, RequestDelegate next)
+    internal static async Task SendAsync(
+        HttpContext context, AppliedFault fault, Func<CancellationToken, Task<bool>> delay, RequestDelegate next)
     {
         try
         {
@@ -21,7 +23,7 @@ internal static class FaultResponse
             }
 
             // The delay ends when the client leaves. A write is then still applied.
-            if (await fault.DelayAsync(context.RequestAborted) || !ClassifiedRequest.Of(context).IsRead)
+            if (await delay(context.RequestAborted) || !ClassifiedRequest.Of(context).IsRead)
             {
                 await RespondAsync(context, fault, next);
             }

@@ -38,7 +38,7 @@ internal sealed record FaultRule
     /// <summary>Gets how many times the rule applies, or null for no limit.</summary>
     public int? Count { get; init; }
 
-    /// <summary>Gets the real time to wait before any other effect.</summary>
+    /// <summary>Gets the time to wait before any other effect.</summary>
     public TimeSpan Delay { get; init; }
 
     /// <summary>Gets the maximum of a random time that is added to the delay.</summary>

@@ -5,8 +5,13 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>Looks at the requests of the service under test until <see cref="WaitRule"/> finds that the service waits.</summary>
-internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking, HeldRequests held, StateStore store, ClockDriver driver)
-    : IStatefulService
+internal sealed class ServiceWait(
+    OpenRequests requests,
+    BlockingQuery blocking,
+    HeldRequests held,
+    DelayedRequests delayed,
+    StateStore store,
+    ClockDriver driver) : IStatefulService
 {
     // Only a query that begins to wait is signalled. Everything else is rare, and is found by looking again.
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(5);
@@ -65,6 +70,7 @@ internal sealed class ServiceWait(OpenRequests requests, BlockingQuery blocking,
         Queries = blocking.CountResting(),
         Streams = requests.CountStreams(),
         ForLeader = held.Count,
+        Delayed = delayed.Count,
     };
 
     /// <param name="begun">The number of requests that had begun before the cluster completed its work.</param>

@@ -16,14 +16,34 @@ internal static class StepControl
     public static void MapStep(this RouteGroupBuilder control) => control.MapPost("/clock/step", StepAsync).Describe(() => StepDocs.Step);
 
     private static async Task<ControlResult<StepResponse>> StepAsync(
-        ControlBody<StepRequest> body, ServiceWait service, OpenRequests requests, ClockDriver driver, CancellationToken aborted)
+        ControlBody<StepRequest> body,
+        ServiceWait service,
+        OpenRequests requests,
+        TimeWithoutSteps withoutSteps,
+        ClockDriver driver,
+        CancellationToken aborted)
     {
-        var (step, clock) = (body.Value, driver.Clock);
-        if (clock.Mode is not ClockMode.Manual)
+        var step = body.Value;
+        if (driver.Clock.Mode is not ClockMode.Manual)
         {
             return ClockRuns;
         }
 
+        withoutSteps.StopFor(step.ParsedTimeout + step.ParsedNextWithin);
+        try
+        {
+            return await WaitAndAdvanceAsync(step, service, requests, driver, aborted);
+        }
+        finally
+        {
+            withoutSteps.StopFor(step.ParsedNextWithin);
+        }
+    }
+
+    private static async Task<ControlResult<StepResponse>> WaitAndAdvanceAsync(
+        StepRequest step, ServiceWait service, OpenRequests requests, ClockDriver driver, CancellationToken aborted)
+    {
+        var clock = driver.Clock;
         if (!(await service.WaitAsync(step, aborted)).Succeeded(out var state, out var error))
         {
             return error;

@@ -32,6 +32,8 @@ internal static class StepDocs
             * `PollingAfter` (none) is for callers that judge by themselves. With it, `Polling` needs a request that has once repeated for
               this time, and `Activity` counts only events and the responses that are not such polls. The server remembers the endpoint of
               that request until a reset.
+            * `NextWithin` (1s) is the time within which the next step follows. Until then, real time does not count toward the delays of
+              fault rules that follow the cluster's clock. Send 0s with the last step.
 
             `Reason` says why the service does not wait. `Activity` changes with each request, response and event. `Watchers` counts the
             blocked requests and the streams. A service is `Polling` when its last read or rejected write has repeated one, with the same

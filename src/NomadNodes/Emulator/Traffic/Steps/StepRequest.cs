@@ -25,6 +25,9 @@ internal sealed class StepRequest : IControlRequest<StepRequest>
     /// <summary>The real time for which a request must repeat before the response reports it as polling.</summary>
     public string? PollingAfter { get; set; }
 
+    /// <summary>The real time within which the next step follows. Until then, real time does not end delays on the clock.</summary>
+    public string? NextWithin { get; set; }
+
     public TimeSpan ParsedBy => DurationText.Parse(By) ?? TimeSpan.FromDays(1);
 
     public TimeSpan ParsedTimeout => DurationText.Parse(Timeout) ?? TimeSpan.FromMilliseconds(100);
@@ -34,6 +37,8 @@ internal sealed class StepRequest : IControlRequest<StepRequest>
     public TimeSpan? ParsedSilence => DurationText.Parse(Silence);
 
     public TimeSpan? ParsedPollingAfter => DurationText.Parse(PollingAfter);
+
+    public TimeSpan ParsedNextWithin => DurationText.Parse(NextWithin) ?? TimeSpan.FromSeconds(1);
 
     public static StepRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) => ControlBody.ParseObject(body, errors, Rules);
 
@@ -49,6 +54,7 @@ internal sealed class StepRequest : IControlRequest<StepRequest>
             RuleFor(request => request.Pause).Must(IsWait).WithMessage(NoWait);
             RuleFor(request => request.Silence).Must(IsWait).WithMessage(NoWait);
             RuleFor(request => request.PollingAfter).Must(IsWait).WithMessage(NoWait);
+            RuleFor(request => request.NextWithin).Must(IsWait).WithMessage(NoWait);
         }
 
         private static bool IsWait(string? text) => text is null || DurationText.Parse(text) <= LongestWait;

@@ -101,5 +101,8 @@ internal readonly record struct WaitingRequests
     /// <summary>Gets the number of requests that wait for a leader.</summary>
     public int ForLeader { get; init; }
 
-    public int Total => Queries + Streams + ForLeader;
+    /// <summary>Gets the number of requests that a fault rule delays on the cluster's clock.</summary>
+    public int Delayed { get; init; }
+
+    public int Total => Queries + Streams + ForLeader + Delayed;
 }

@@ -20,6 +20,7 @@ public sealed class WaitRuleTests
         ["a blocking query"] = (Watcher, WaitVerdict.Waits),
         ["an event stream"] = (Reader, WaitVerdict.Waits),
         ["a request that waits for a leader"] = (With(new() { ForLeader = 1 }), WaitVerdict.Waits),
+        ["a request that is delayed on the clock"] = (With(new() { Delayed = 1 }), WaitVerdict.Waits),
         ["a poll"] = (Quiet with { IsPolling = true }, WaitVerdict.Waits),
 
         ["a request in progress"] = (Quiet with { Open = 1 }, WaitVerdict.RequestInProgress),
