@@ -14,6 +14,9 @@ internal sealed class EventStream(EventFollower follower, EventFilter? filter, E
 {
     private EventFilter? _filter = filter;
 
+    /// <summary>Gets the timer of the empty lines on the cluster's clock, or null if there is none.</summary>
+    public IDisposable? Heartbeats { private get; init; }
+
     /// <summary>Gets whether the stream never sends an event.</summary>
     public bool IsSilent => _filter is null;
 
@@ -57,7 +60,11 @@ internal sealed class EventStream(EventFollower follower, EventFilter? filter, E
     /// <summary>Ends the wait for the next line after the client has closed the connection.</summary>
     public void End() => follower.End();
 
-    public void Dispose() => follower.Dispose();
+    public void Dispose()
+    {
+        Heartbeats?.Dispose();
+        follower.Dispose();
+    }
 
     private ValueTask<bool> ReportIfBlocked(ValueTask<bool> write)
     {

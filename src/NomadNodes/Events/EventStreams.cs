@@ -8,7 +8,7 @@ using NomadNodes.State;
 namespace NomadNodes.Events;
 
 /// <summary>Opens event streams.</summary>
-internal sealed class EventStreams(StateStore store, Callers callers, CurrentMode mode)
+internal sealed class EventStreams(StateStore store, Callers callers, CurrentMode mode, IHeartbeatClock heartbeats)
 {
     /// <summary>Gets the error with which an older version refuses a stream, or null if the stream begins.</summary>
     public ApiError? RefusalOf(EventStreamRequest request)
@@ -54,11 +54,24 @@ internal sealed class EventStreams(StateStore store, Callers callers, CurrentMod
 
         var filter = new EventFilter(request.Topics, request.Namespace, access.CanSee, version);
         var follower = store.Events.Follow(request.Index, cutOff, new StreamSelector(filter, callers.IsEnabled));
-        return new EventStream(follower, filter, access, version);
+        return new EventStream(follower, filter, access, version)
+        {
+            Heartbeats = heartbeats.Repeat(FollowerPulse.HeartbeatInterval, follower.Beat),
+        };
     }
 
     private EventAccess AccessOf(EventStreamRequest request) =>
         new(callers, request, [.. Tables.RecordsOf(store.Current.Namespaces).Select(ns => ns.Name)]);
+}
+
+/// <summary>Times the empty lines that a stream sends in addition to those in real time.</summary>
+internal interface IHeartbeatClock
+{
+    /// <summary>Gets the number of lines that have become due.</summary>
+    long Count { get; }
+
+    /// <summary>Calls an action at an interval until the result is disposed. Returns null if only real time counts.</summary>
+    IDisposable? Repeat(TimeSpan interval, Action beat);
 }
 
 /// <summary>The parameters of an event stream.</summary>

@@ -50,7 +50,10 @@ public enum ClockWaits
     /// <summary>Deadlines use real time, like the clients.</summary>
     Real,
 
-    /// <summary>Deadlines use the cluster's clock. Advancing it past a deadline ends the wait.</summary>
+    /// <summary>
+    /// Deadlines use the cluster's clock. Advancing it past a deadline ends the wait. The delays of fault rules and the empty lines of
+    /// event streams follow it, too.
+    /// </summary>
     Virtual,
 }
 

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using NomadNodes.Events;
 
 namespace NomadNodes.Simulation;
 
@@ -11,6 +12,7 @@ internal static class SimulationSetup
         .AddScoped<ClockDriver>()
         .AddScoped<ReleasedRequests>()
         .AddScoped<WaitTime>()
+        .AddScoped<IHeartbeatClock, HeartbeatClock>()
         .AddScoped<DrainWrites>()
         .AddScoped<GarbageWrites>()
         .AddScoped<GarbageRequests>()

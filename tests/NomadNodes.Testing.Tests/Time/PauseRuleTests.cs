@@ -36,6 +36,7 @@ public sealed class PauseRuleTests
         ["nothing happens"] = (Sleeper, Sleeper, 28),
         ["a write that wakes nothing"] = (Sleeper, Sleeper with { Index = 1 }, 28),
         ["a poll"] = (Poller, Poller, 28),
+        ["an empty line for a service without timers"] = (Silent, Silent with { EmptyLines = 1 }, 28),
         ["a poll that blocks for a moment"] = (Poller, Poller with { Watchers = 1 }, 28),
 
         ["work"] = (Sleeper, Sleeper with { IsComputing = true }, 20),
@@ -45,6 +46,7 @@ public sealed class PauseRuleTests
         ["a timer, or the end of a hold"] = (Sleeper, Sleeper with { WakeUps = 1 }, 0),
         ["a response or an event"] = (Sleeper, Sleeper with { Activity = 1 }, 0),
         ["another response of a poller"] = (Poller, Poller with { Activity = 1 }, 0),
+        ["an empty line for a service with a timer"] = (Sleeper, Sleeper with { EmptyLines = 1 }, 0),
         ["a new blocking query"] = (Sleeper, Sleeper with { Watchers = 1 }, 0),
         ["a write while a handle waits"] = (Sleeper with { HandleWaits = 1 }, Sleeper with { HandleWaits = 1, Index = 1 }, 0),
     };

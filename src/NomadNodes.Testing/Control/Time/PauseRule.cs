@@ -36,6 +36,8 @@ internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
         || seen.Activity != previous.Activity
         // The service has sent a blocking query, and may go on.
         || (seen.Watchers != previous.Watchers && !seen.IsPolling)
+        // An empty line has no news, but the service may set a watchdog again.
+        || (seen.EmptyLines != previous.EmptyLines && (previous.HasTimer || seen.HasTimer))
         // The server does not count the waits of handles, and any write can end one.
         || (seen.HandleWaits > 0 && seen.Index != previous.Index);
 
@@ -63,8 +65,8 @@ internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
         { Holders: [_, ..] } => $"It is held by Clock.Hold() at {string.Join(" and at ", seen.Holders)}. Dispose the hold.",
         { RequestInProgress: { } reason } => reason,
         { IsInCallback: true } => "The callback of a timer has not returned, or a timer is due again and again.",
-        { IsCallingHandle: true } => "A call of a handle is in progress.",
         { IsComputing: true } => "Code of the service keeps running.",
+        { IsCallingHandle: true } => "A call of a handle is in progress.",
         _ => null,
     };
 }
@@ -100,6 +102,9 @@ internal sealed record ServiceSigns
 
     /// <inheritdoc cref="ServiceStep.Activity"/>
     public long Activity { get; init; }
+
+    /// <inheritdoc cref="ServiceStep.EmptyLines"/>
+    public long EmptyLines { get; init; }
 
     /// <summary>Gets the cluster's index.</summary>
     public ulong Index { get; init; }

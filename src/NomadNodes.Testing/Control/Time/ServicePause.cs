@@ -84,6 +84,7 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
             // A running clock can fire timers more often than once in a pause.
             WakeUps = mode is RunMode.RunningClock ? 0 : _clock.Holds.Ended + _clock.EndedWaits + (timers?.Fired ?? 0),
             Activity = look.Activity,
+            EmptyLines = look.EmptyLines,
             Index = look.Index,
         };
     }

@@ -19,6 +19,9 @@ internal sealed record ServiceStep(bool Waiting, string Reason, DateTimeOffset N
     /// <summary>Gets whether the last request was a poll.</summary>
     public bool Polling { get; init; }
 
+    /// <summary>Gets the number of empty lines that event streams have sent by the cluster's clock.</summary>
+    public long EmptyLines { get; init; }
+
     /// <summary>Gets whether no change of the cluster can wake the service.</summary>
     public bool IsSilent => Watchers == 0 && !Polling;
 

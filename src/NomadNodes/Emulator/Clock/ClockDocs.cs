@@ -29,7 +29,8 @@ internal static class ClockDocs
         "Mode: 'fast' is not one of real, scaled, manual.") with
     {
         Details = """
-            * `Waits` says which time ends a blocking query: `real`, or `virtual` for the cluster's clock.
+            * `Waits` says which time ends a blocking query: `real`, or `virtual` for the cluster's clock. With `virtual`, the delays of
+              fault rules and the empty lines of new event streams follow that clock, too.
             * If the clock follows the `TimeProvider` of a .NET test, changes return 409.
             """,
     };

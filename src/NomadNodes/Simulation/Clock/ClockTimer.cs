@@ -1,7 +1,7 @@
 namespace NomadNodes.Simulation;
 
 /// <summary>A timer of the simulated clock. It has at most one entry in the clock's queue.</summary>
-internal sealed class ClockTimer(SimulatedClock clock, TimerCallback callback, object? state) : ITimer
+internal sealed class ClockTimer(Func<TimeSpan, Action, DueEntry> schedule, TimerCallback callback, object? state) : ITimer
 {
     private readonly Lock _lock = new();
     private DueEntry? _entry;
@@ -19,7 +19,7 @@ internal sealed class ClockTimer(SimulatedClock clock, TimerCallback callback, o
 
             _entry?.Dispose();
             _period = period;
-            _entry = dueTime == Timeout.InfiniteTimeSpan ? null : clock.Schedule(dueTime, OnDue);
+            _entry = dueTime == Timeout.InfiniteTimeSpan ? null : schedule(dueTime, OnDue);
             return true;
         }
     }
@@ -49,7 +49,7 @@ internal sealed class ClockTimer(SimulatedClock clock, TimerCallback callback, o
                 return;
             }
 
-            _entry = _period > TimeSpan.Zero ? clock.Schedule(_period, OnDue) : null;
+            _entry = _period > TimeSpan.Zero ? schedule(_period, OnDue) : null;
         }
 
         callback(state);

@@ -15,6 +15,7 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
 
     private readonly Lock _lock = new();
     private readonly KeyedPriorityQueue<DueEntry, long> _due = new();
+    private readonly KeyedPriorityQueue<DueEntry, long> _inPassing = new();
     private readonly TimeProvider _real;
     private readonly ClockSettings _settings;
     private readonly long _start;
@@ -104,7 +105,7 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
-        var timer = new ClockTimer(this, callback, state);
+        var timer = new ClockTimer(Schedule, callback, state);
         timer.Change(dueTime, period);
         return timer;
     }
@@ -130,6 +131,20 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
         }
     }
 
+    /// <summary>
+    /// Schedules a callback that is no event. It is not <see cref="NextDue"/>, and an advance runs it at its first stop after the delay.
+    /// </summary>
+    public DueEntry ScheduleInPassing(TimeSpan after, Action callback)
+    {
+        lock (_lock)
+        {
+            var entry = new DueEntry(this, callback);
+            _inPassing.Set(entry, Ticks + after.Ticks);
+            SetAlarm();
+            return entry;
+        }
+    }
+
     /// <summary>Schedules a callback for a value of <see cref="GetTimestamp"/>, which an advance can already have passed.</summary>
     public DueEntry ScheduleAt(long timestamp, Action callback)
     {
@@ -152,6 +167,7 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
         lock (_lock)
         {
             _due.Remove(entry);
+            _inPassing.Remove(entry);
         }
     }
 
@@ -241,6 +257,7 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
     /// </summary>
     internal bool RunNext(long target, int epoch)
     {
+        bool isAnyDue;
         lock (_lock)
         {
             if (epoch != Epoch)
@@ -250,14 +267,16 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
 
             var next = _due.Next ?? long.MaxValue;
             MoveTo(Math.Min(next, target));
-            if (next > target)
-            {
-                return false;
-            }
+            isAnyDue = next <= target;
         }
 
-        RunDue();
-        return true;
+        RunDue(_inPassing);
+        if (isAnyDue)
+        {
+            RunDue(_due);
+        }
+
+        return isAnyDue;
     }
 
     private DateTimeOffset InitialUtc =>
@@ -328,31 +347,32 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
 
     private void OnAlarm()
     {
-        RunDue();
+        RunDue(_inPassing);
+        RunDue(_due);
         lock (_lock)
         {
             SetAlarm();
         }
     }
 
-    private void RunDue()
+    private void RunDue(KeyedPriorityQueue<DueEntry, long> queue)
     {
-        while (TakeDue() is { } entry)
+        while (TakeDue(queue) is { } entry)
         {
             entry.Run();
         }
     }
 
-    private DueEntry? TakeDue()
+    private DueEntry? TakeDue(KeyedPriorityQueue<DueEntry, long> queue)
     {
         lock (_lock)
         {
-            if (!_due.TryPeek(Ticks, out var entry))
+            if (!queue.TryPeek(Ticks, out var entry))
             {
                 return null;
             }
 
-            _due.Remove(entry);
+            queue.Remove(entry);
             return entry;
         }
     }
@@ -361,7 +381,7 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
     {
         var real = RealTicks;
         _alarmedFor = _due.Next ?? long.MaxValue;
-        _alarm.Change(SleepUntil(_alarmedFor, real), Timeout.InfiniteTimeSpan);
+        _alarm.Change(SleepUntil(Math.Min(_alarmedFor, _inPassing.Next ?? long.MaxValue), real), Timeout.InfiniteTimeSpan);
         if (!_rate.IsHeld)
         {
             NextDueChanged?.Invoke(_alarmedFor == long.MaxValue ? null : UtcAt(_rate, real).AddTicks(_alarmedFor - _rate.TicksAt(real)));

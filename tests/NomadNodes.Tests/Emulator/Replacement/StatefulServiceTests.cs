@@ -29,6 +29,8 @@ public sealed class StatefulServiceTests
         typeof(CurrentMode), typeof(SeededRandom), typeof(CurrentCondition), typeof(HeldRequests),
         // Requests in progress, which remove themselves.
         typeof(OpenWatches), typeof(DelayedRequests), typeof(ReleasedRequests), typeof(SimulationMiddleware),
+        // It only counts, and only differences of the count matter.
+        typeof(HeartbeatClock),
         // Locks.
         typeof(StepGate), typeof(ClockDriver),
         // Caches that check at each use which snapshot they belong to.

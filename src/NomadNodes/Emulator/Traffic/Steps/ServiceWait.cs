@@ -1,4 +1,5 @@
 using NomadNodes.Errors;
+using NomadNodes.Events;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
@@ -10,6 +11,7 @@ internal sealed class ServiceWait(
     BlockingQuery blocking,
     HeldRequests held,
     DelayedRequests delayed,
+    IHeartbeatClock heartbeats,
     StateStore store,
     ClockDriver driver) : IStatefulService
 {
@@ -110,9 +112,12 @@ internal sealed class ServiceWait(
 
             var events = waiting.Streams > 0 ? look.Events : 0;
             var last = requests.Repeated.LastAt(look.Moment);
-            return step.PollingAfter is null
-                ? new ServiceState(reason, begun + ended + events, waiting.Total, last is not Repetition.None)
-                : new ServiceState(reason, requests.EndedWithoutPolls + events, waiting.Total, last is Repetition.Poll);
+            var countsPolls = step.PollingAfter is null;
+            return new ServiceState(reason, waiting.Total, heartbeats.Count)
+            {
+                Activity = (countsPolls ? begun + ended : requests.EndedWithoutPolls) + events,
+                IsPolling = countsPolls ? last is not Repetition.None : last is Repetition.Poll,
+            };
         }
     }
 
@@ -127,4 +132,9 @@ internal sealed class ServiceWait(
 }
 
 /// <param name="Reason">Why the service does not count as waiting, or null if it does.</param>
-internal sealed record ServiceState(string? Reason, long Activity, int Watchers, bool IsPolling);
+internal sealed record ServiceState(string? Reason, int Watchers, long EmptyLines)
+{
+    public required long Activity { get; init; }
+
+    public required bool IsPolling { get; init; }
+}

@@ -64,7 +64,8 @@ internal static class StepControl
             requests.Begun,
             state.Activity,
             state.Watchers,
-            state.IsPolling);
+            state.IsPolling,
+            state.EmptyLines);
     }
 }
 
@@ -78,6 +79,7 @@ internal static class StepControl
 /// <param name="Activity">A number that changes when a request of the service begins or ends, or when its stream has an event.</param>
 /// <param name="Watchers">The number of its blocked requests and event streams before the advance.</param>
 /// <param name="Polling">Whether its last request without an effect was a repetition.</param>
+/// <param name="EmptyLines">The number of empty lines that event streams have sent by the cluster's clock before the advance.</param>
 internal sealed record StepResponse(
     bool Waiting,
     string Reason,
@@ -87,4 +89,5 @@ internal sealed record StepResponse(
     long Requests,
     long Activity,
     int Watchers,
-    bool Polling);
+    bool Polling,
+    long EmptyLines);
