@@ -5,6 +5,9 @@ namespace NomadNodes.Testing.Control;
 /// <summary>Waits with blocking queries. The server responds when the data changes, so no polling or sleeping is necessary.</summary>
 internal static class Watching
 {
+    // A reset or a restore can lower the index between a response and the next query, which would then wait for a long time.
+    private static readonly TimeSpan LongestQuery = TimeSpan.FromSeconds(2);
+
     /// <summary>Reads a path until its value meets a condition.</summary>
     /// <param name="link">The connection to the server.</param>
     /// <param name="path">A path under /v1 that supports blocking queries.</param>
@@ -34,7 +37,7 @@ internal static class Watching
         {
             while (true)
             {
-                seen = await link.ExchangeAsync(HttpMethod.Get, After(path, seen), null, either.Token);
+                seen = await ReadAfterAsync(link, path, seen, either.Token);
                 value = seen.IsMissing ? null : seen.Checked().Read<T>();
                 if (condition(value))
                 {
@@ -66,19 +69,34 @@ internal static class Watching
         return timeout ?? link.Patience;
     }
 
-    // A query with index 0 does not wait. A reset can lower the index, so each query uses the index of the last response. If the reset
-    // happens between that response and the next query, the query could wait for a long time. That is why each query waits for at most 2 s.
-    private static string After(string path, LinkResponse? seen)
+    // The fixture ends the query itself, because the parameter wait can follow the cluster's clock.
+    private static async Task<LinkResponse> ReadAfterAsync(
+        ServerLink link, string path, LinkResponse? seen, CancellationToken cancellationToken)
     {
-        if (seen is null)
+        if (seen is not null)
         {
-            return path;
+            using var brief = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            brief.CancelAfter(LongestQuery);
+            try
+            {
+                return await link.ExchangeAsync(HttpMethod.Get, After(path, seen), null, brief.Token);
+            }
+            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+            {
+                // The read below gets the present index.
+            }
         }
 
+        return await link.ExchangeAsync(HttpMethod.Get, path, null, cancellationToken);
+    }
+
+    // A query with index 0 does not wait.
+    private static string After(string path, LinkResponse seen)
+    {
         var index = Math.Max(
             seen.Index
                 ?? throw new InvalidOperationException($"The response to {path} has no X-Nomad-Index header, so it cannot be waited for."),
             1);
-        return $"{path}{(path.Contains('?') ? '&' : '?')}index={index.ToString(CultureInfo.InvariantCulture)}&wait=2s";
+        return $"{path}{(path.Contains('?') ? '&' : '?')}index={index.ToString(CultureInfo.InvariantCulture)}&wait=5m";
     }
 }

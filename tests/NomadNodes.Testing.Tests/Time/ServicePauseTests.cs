@@ -83,6 +83,23 @@ public sealed class ServicePauseTests
     }
 
     [Fact]
+    public async Task WaitOfAHandle_SeesARestore_WhileTheClockStandsStill()
+    {
+        await using var nomad = await NomadServer.StartAsync(Manual);
+        _ = nomad.Clock.Provider;
+        var node = await nomad.Nodes.AddAsync();
+        await nomad.Snapshots.SaveAsync("eligible");
+        await nomad.Nodes.SetEligibilityAsync(node.ID, false);
+        var hasLooked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var wait = nomad.Nodes.WaitForAsync(node.ID, n => !hasLooked.TrySetResult() && n.SchedulingEligibility == "eligible");
+        await hasLooked.Task;
+
+        await nomad.Snapshots.RestoreAsync("eligible");
+
+        Assert.Equal(node.ModifyIndex, (await wait).ModifyIndex);
+    }
+
+    [Fact]
     public async Task BlockingQueries_StayOnTheClock_InAReset()
     {
         await using var nomad = await NomadServer.StartAsync(Manual);
