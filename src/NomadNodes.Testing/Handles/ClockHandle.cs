@@ -88,7 +88,10 @@ public sealed class ClockHandle
     /// clock must be manual, or follow a provider with a method <c>Advance</c>, such as FakeTimeProvider.
     /// </summary>
     /// <param name="service">The running work of the service.</param>
-    /// <param name="atMost">The longest advance, or null for one day.</param>
+    /// <param name="atMost">
+    /// The longest advance. With null, it is one day, and the run also times out when no node or job has changed for eight times
+    /// <see cref="NomadServerOptions.Patience"/> in real time.
+    /// </param>
     /// <param name="pause">
     /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
     /// </param>
@@ -101,6 +104,7 @@ public sealed class ClockHandle
         var goal = new RunGoal(RunKind.Foreground, Longest(atMost), "the service")
         {
             Pause = pause,
+            NeedsChanges = atMost is null,
             IsDone = () => Task.FromResult(service.IsCompleted),
         };
         await SupervisedRun.RunAsync(_link, service, goal, endsWithService: true, cancellationToken);
@@ -112,7 +116,10 @@ public sealed class ClockHandle
     /// service that has no timer, and neither watches nor polls, counts as waiting when it has sent no request for a second.
     /// </summary>
     /// <param name="condition">The condition, which is checked before each step.</param>
-    /// <param name="atMost">The longest advance, or null for one day.</param>
+    /// <param name="atMost">
+    /// The longest advance. With null, it is one day, and the run also times out when no node or job has changed for eight times
+    /// <see cref="NomadServerOptions.Patience"/> in real time.
+    /// </param>
     /// <param name="pause">
     /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
     /// </param>
@@ -125,7 +132,10 @@ public sealed class ClockHandle
     /// <summary>Lets time pass until a condition is met, and fails at once if the service does.</summary>
     /// <param name="service">The running work of the service, such as <c>BackgroundService.ExecuteTask</c>.</param>
     /// <param name="condition">The condition, which is checked before each step.</param>
-    /// <param name="atMost">The longest advance, or null for one day.</param>
+    /// <param name="atMost">
+    /// The longest advance. With null, it is one day, and the run also times out when no node or job has changed for eight times
+    /// <see cref="NomadServerOptions.Patience"/> in real time.
+    /// </param>
     /// <param name="pause">
     /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
     /// </param>
@@ -233,7 +243,12 @@ public sealed class ClockHandle
     private static RunGoal Until(Func<Task<bool>> condition, TimeSpan? atMost, TimeSpan? pause)
     {
         ArgumentNullException.ThrowIfNull(condition);
-        return new RunGoal(RunKind.Background, Longest(atMost), "the condition") { Pause = pause, IsDone = condition };
+        return new RunGoal(RunKind.Background, Longest(atMost), "the condition")
+        {
+            Pause = pause,
+            NeedsChanges = atMost is null,
+            IsDone = condition,
+        };
     }
 
     private static RunGoal For(TimeSpan span, TimeSpan? pause)

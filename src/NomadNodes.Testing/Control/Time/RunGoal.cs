@@ -9,6 +9,9 @@ internal sealed record RunGoal(RunKind Kind, TimeSpan Span, string What)
     /// <summary>Gets what ends the run, or null if it ends after the longest advance.</summary>
     public Func<Task<bool>>? IsDone { get; init; }
 
+    /// <summary>Gets whether the run also ends if no node or job changes for a long time, because the test has set no limit.</summary>
+    public bool NeedsChanges { get; init; }
+
     /// <summary>Gets the real time that the service gets in unclear cases, or null for the default.</summary>
     public TimeSpan? Pause { get; init; }
 }

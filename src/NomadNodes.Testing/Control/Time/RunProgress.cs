@@ -1,12 +1,11 @@
-using System.Diagnostics;
-
 namespace NomadNodes.Testing.Control;
 
 /// <summary>How far a run has come on the cluster's clock, and for how much real time it has stayed there.</summary>
 /// <param name="now">The cluster's time at the start.</param>
 /// <param name="span">The longest advance.</param>
 /// <param name="patience">The real time for which the clock can stay.</param>
-internal sealed class RunProgress(DateTimeOffset now, TimeSpan span, TimeSpan patience)
+/// <param name="real">The source of real time.</param>
+internal sealed class RunProgress(DateTimeOffset now, TimeSpan span, TimeSpan patience, TimeProvider real)
 {
     // Each timer that fires alone costs a pause, so further timers of the same time fire together.
     private const int MostTimersInTurn = 20;
@@ -14,7 +13,9 @@ internal sealed class RunProgress(DateTimeOffset now, TimeSpan span, TimeSpan pa
     // The end of a hold renews the patience, unless the service keeps taking holds and never waits.
     private const int MostHoldsAtOneTime = 100;
 
-    private readonly Stopwatch _stayed = Stopwatch.StartNew();
+    private long _patienceStart = real.GetTimestamp();
+    private long _lastChange = real.GetTimestamp();
+    private ulong? _changeIndex;
     private int _timersAtThisTime;
     private int _holdsAtThisTime;
 
@@ -22,12 +23,15 @@ internal sealed class RunProgress(DateTimeOffset now, TimeSpan span, TimeSpan pa
 
     public TimeSpan Left { get; private set; } = span;
 
-    public bool IsOverdue => _stayed.Elapsed > patience;
+    public bool IsOverdue => real.GetElapsedTime(_patienceStart) > patience;
+
+    /// <summary>Gets the real time since a node or a job has changed.</summary>
+    public TimeSpan Unchanged => real.GetElapsedTime(_lastChange);
 
     /// <summary>Gets whether the service gets a pause between the next timer and further ones of the same time.</summary>
     public bool FiresTimersInTurn => _timersAtThisTime + 1 < MostTimersInTurn;
 
-    public void RenewPatience() => _stayed.Restart();
+    public void RenewPatience() => _patienceStart = real.GetTimestamp();
 
     public void NoteTimer()
     {
@@ -46,6 +50,13 @@ internal sealed class RunProgress(DateTimeOffset now, TimeSpan span, TimeSpan pa
 
     public void Note(ServiceStep step)
     {
+        var index = step.NodesAndJobsIndex ?? step.Index;
+        if (index != _changeIndex)
+        {
+            _changeIndex = index;
+            _lastChange = real.GetTimestamp();
+        }
+
         if (!step.Waiting || step.Now == Now)
         {
             return;

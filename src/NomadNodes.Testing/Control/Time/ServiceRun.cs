@@ -8,6 +8,9 @@ namespace NomadNodes.Testing.Control;
 /// </summary>
 internal sealed class ServiceRun
 {
+    // Each tick of a service costs a pause, so the day of a run that cannot succeed would take a quarter of an hour or more.
+    private const int PatiencesWithoutChange = 8;
+
     private static readonly TimeSpan UsualPause = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan BackgroundSilence = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(10);
@@ -34,7 +37,7 @@ internal sealed class ServiceRun
         _rule = new PauseRule(pause, SilenceOf(pause));
         _looks = new ServerLooks(link, start.IsOfEarlierServer);
         _pause = new ServicePause(link, _looks, goal.Kind, _rule);
-        _progress = new RunProgress(start.Now, goal.Span, link.Patience + goal.Pause.GetValueOrDefault());
+        _progress = new RunProgress(start.Now, goal.Span, link.Patience + goal.Pause.GetValueOrDefault(), link.RealTime);
     }
 
     /// <exception cref="NomadTimeoutException">The service has not waited in time, or the longest advance is over.</exception>
@@ -151,13 +154,24 @@ internal sealed class ServiceRun
             _progress.Note(step);
         }
 
+        await ThrowIfStuckAsync(step, cancellationToken);
+        return false;
+    }
+
+    private async Task ThrowIfStuckAsync(ServiceStep step, CancellationToken cancellationToken)
+    {
+        var patience = _link.Patience.TotalSeconds;
         if (_progress.IsOverdue)
         {
-            var state = $"The clock has stayed at {_progress.Now:O}. {step.Reason}";
-            throw await TimeoutAsync($"{_link.Patience.TotalSeconds:0.###} s", state, cancellationToken);
+            throw await TimeoutAsync($"{patience:0.###} s", $"The clock has stayed at {_progress.Now:O}. {step.Reason}", cancellationToken);
         }
 
-        return false;
+        var longest = PatiencesWithoutChange * patience;
+        if (_goal.NeedsChanges && _progress.Unchanged.TotalSeconds > longest)
+        {
+            var state = $"No node or job has changed in this time, and the clock is at {_progress.Now:O}. To run for longer, pass atMost.";
+            throw await TimeoutAsync($"{longest:0.###} s", state, cancellationToken);
+        }
     }
 
     private async Task<ServiceStep> WaitAsync(RunMode mode, CancellationToken cancellationToken)

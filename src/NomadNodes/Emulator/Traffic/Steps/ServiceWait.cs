@@ -113,7 +113,7 @@ internal sealed class ServiceWait(
             var events = waiting.Streams > 0 ? look.Events : 0;
             var last = requests.Repeated.LastAt(look.Moment);
             var countsPolls = step.PollingAfter is null;
-            return new ServiceState(reason, waiting.Total, heartbeats.Count)
+            return new ServiceState(reason, waiting.Total, heartbeats.Count, Math.Max(store.Current.Nodes.Index, store.Current.Jobs.Index))
             {
                 Activity = (countsPolls ? begun + ended : requests.EndedWithoutPolls) + events,
                 IsPolling = countsPolls ? last is not Repetition.None : last is Repetition.Poll,
@@ -132,7 +132,7 @@ internal sealed class ServiceWait(
 }
 
 /// <param name="Reason">Why the service does not count as waiting, or null if it does.</param>
-internal sealed record ServiceState(string? Reason, int Watchers, long EmptyLines)
+internal sealed record ServiceState(string? Reason, int Watchers, long EmptyLines, ulong NodesAndJobsIndex)
 {
     public required long Activity { get; init; }
 

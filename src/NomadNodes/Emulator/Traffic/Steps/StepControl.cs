@@ -65,7 +65,8 @@ internal static class StepControl
             state.Activity,
             state.Watchers,
             state.IsPolling,
-            state.EmptyLines);
+            state.EmptyLines,
+            state.NodesAndJobsIndex);
     }
 }
 
@@ -80,6 +81,7 @@ internal static class StepControl
 /// <param name="Watchers">The number of its blocked requests and event streams before the advance.</param>
 /// <param name="Polling">Whether its last request without an effect was a repetition.</param>
 /// <param name="EmptyLines">The number of empty lines that event streams have sent by the cluster's clock before the advance.</param>
+/// <param name="NodesAndJobsIndex">The index of the last change of a node or a job before the advance.</param>
 internal sealed record StepResponse(
     bool Waiting,
     string Reason,
@@ -90,4 +92,5 @@ internal sealed record StepResponse(
     long Activity,
     int Watchers,
     bool Polling,
-    long EmptyLines);
+    long EmptyLines,
+    ulong NodesAndJobsIndex);

@@ -16,7 +16,7 @@ internal static class StepDocs
         ControlDocs.Response("The clock after the step.", new Example(
             """
             {"Waiting": true, "Reason": "", "Index": 22, "Now": "2026-01-01T00:00:01+00:00", "Next": "2026-01-01T00:00:02+00:00",
-             "Requests": 3, "Activity": 5, "Watchers": 1, "Polling": false, "EmptyLines": 0}
+             "Requests": 3, "Activity": 5, "Watchers": 1, "Polling": false, "EmptyLines": 0, "NodesAndJobsIndex": 21}
             """,
             typeof(StepResponse))),
         "Pause: 'short' is not a valid duration. Use 0s to 1h, such as 500ms.") with
@@ -38,6 +38,7 @@ internal static class StepDocs
             `Reason` says why the service does not wait. `Activity` changes with each request, response and event. `Watchers` counts the
             blocked requests and the streams. A service is `Polling` when its last read or rejected write has repeated one, with the same
             body, since the last change. `EmptyLines` counts the empty lines that streams have sent by the cluster's clock.
+            `NodesAndJobsIndex` is the index of the last change of a node or a job, with which a loop can notice that nothing happens.
             """,
     };
 }
