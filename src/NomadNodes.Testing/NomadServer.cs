@@ -179,17 +179,28 @@ public sealed class NomadServer : IAsyncDisposable
         _link.Clock.DuringRestartAsync(() => Restarting.RunAsync(_link, downtime ?? TimeSpan.Zero, cancellationToken));
 
     /// <summary>Ends all waits. If <see cref="StartAsync"/> started the server, the server stops.</summary>
+    /// <exception cref="NomadAssertionException">
+    /// The callback of a timer of <see cref="ClockHandle.Provider"/> has failed, and no method of the clock has reported it.
+    /// </exception>
     public async ValueTask DisposeAsync()
     {
         if (Interlocked.Exchange(ref _disposed, 1) == 1)
         {
             return;
         }
+
+        // Callbacks that fail after this point do so because the server is gone.
+        var failure = await _link.Clock.FindUnreportedFailureAsync();
         // The link is disposed first, so that pending waits end with an exception that names the reason.
         _link.Dispose();
         if (_stop is not null)
         {
             await _stop();
+        }
+
+        if (failure is not null)
+        {
+            throw failure;
         }
     }
 }

@@ -24,6 +24,7 @@ public sealed class ClockHandle
     /// provider. Timers of the same time fire in the order in which they were set, and the service reacts to each of the first 20 before
     /// the next one. If someone else advances the clock, such as the dashboard, the provider learns of it within 100 ms, and its timers
     /// fire late. Code that blocks its thread counts as waiting, like code that awaits. No member of the provider waits for the server.
+    /// The exception of a callback fails the next run or advance, or else the disposal of the server.
     /// </remarks>
     /// <exception cref="NomadControlException">The server does not respond to the first use.</exception>
     public TimeProvider Provider
@@ -47,7 +48,7 @@ public sealed class ClockHandle
     /// </summary>
     /// <remarks>
     /// The clock expects holds from the first use of <see cref="Provider"/> or of this method on. If the service does not use the provider,
-    /// take and dispose one hold before it starts.
+    /// take and dispose one hold before it starts. <see cref="StateHandle.ResetAsync"/> ends all holds.
     /// </remarks>
     /// <param name="file">The file of the caller, which the compiler passes.</param>
     /// <param name="line">The line of the caller, which the compiler passes.</param>

@@ -23,8 +23,8 @@ public sealed class StateHandle
         _link.GetAsync<ServerStatus>("/_emulator", cancellationToken);
 
     /// <summary>
-    /// Restores the initial state. Blocking queries end, fault rules and the request journal are cleared, and the clock starts again. If
-    /// <see cref="NomadServer.StartAsync"/> started the server, the management token stays the same.
+    /// Restores the initial state. Blocking queries and holds end, fault rules and the request journal are cleared, and the clock starts
+    /// again. If <see cref="NomadServer.StartAsync"/> started the server, the management token stays the same.
     /// </summary>
     /// <param name="configure">Sets options that apply until the next reset.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
@@ -64,14 +64,13 @@ public sealed class StateHandle
         }
 
         DateTimeOffset? date = null;
-        if (_link.Clock.Provider is { } provider)
+        if (_link.Clock.Provider is not null)
         {
             date = (await ClockReading.TakeAsync(_link, cancellationToken)).AfterReset;
             body[nameof(ClockReading.Waits)] = ClockReading.Virtual;
-            // A failure of an earlier test does not belong to the next one.
-            provider.Timers.TakeFailure();
         }
 
+        _link.Clock.BeginNextTest();
         await _link.Clock.SetAsync(date, () => _link.SendAsync(HttpMethod.Post, "/_emulator/reset", body, cancellationToken));
         if (options.Seed is null)
         {

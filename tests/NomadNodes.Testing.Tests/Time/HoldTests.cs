@@ -44,5 +44,17 @@ public sealed class HoldTests
         Assert.Contains($"It is held by Clock.Hold() at {place}. Dispose the hold.", error.Message);
     }
 
+    [Fact]
+    public async Task Reset_EndsTheHolds()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var forgotten = nomad.Clock.Hold();
+        var start = (await nomad.Clock.GetAsync()).Now;
+
+        await nomad.State.ResetAsync();
+
+        Assert.Equal(start.AddSeconds(1), (await nomad.Clock.AdvanceAsync(TimeSpan.FromSeconds(1))).Now);
+    }
+
     private static string NextLine([CallerFilePath] string file = "", [CallerLineNumber] int line = 0) => $"{file}:line {line + 1}";
 }

@@ -45,6 +45,15 @@ internal sealed class ClockHolds
         }
     }
 
+    public void EndAll()
+    {
+        lock (_lock)
+        {
+            _ended += _holds.Count;
+            _holds.Clear();
+        }
+    }
+
     private void End(ClockHold hold)
     {
         lock (_lock)

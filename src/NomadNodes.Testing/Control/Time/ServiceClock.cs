@@ -5,9 +5,13 @@ namespace NomadNodes.Testing.Control;
 /// <summary>What the tested service shares with the cluster's clock: a provider and holds. This type is thread-safe.</summary>
 internal sealed class ServiceClock(ServerLink link)
 {
+    // A disposal must not wait long for timers that never stop firing.
+    private static readonly TimeSpan LongestLastCallback = TimeSpan.FromSeconds(1);
+
     private readonly Lock _lock = new();
     private volatile ClusterTimeProvider? _provider;
     private volatile Task _change = Task.CompletedTask;
+    private Exception? _earlierFailure;
     private int _restarts;
     private int _begunWaits;
     private int _endedWaits;
@@ -41,7 +45,7 @@ internal sealed class ServiceClock(ServerLink link)
     {
         if (_provider?.Timers.TakeFailure() is { } failure)
         {
-            throw new NomadAssertionException($"The callback of a timer has failed: {failure.Message}", failure);
+            throw Report(failure);
         }
     }
 
@@ -49,12 +53,22 @@ internal sealed class ServiceClock(ServerLink link)
     /// <exception cref="NomadAssertionException">A callback has failed.</exception>
     public async Task WaitForCallbacksAsync(CancellationToken cancellationToken)
     {
-        for (var waited = Stopwatch.StartNew(); _provider?.Timers.IsFiring is true && waited.Elapsed < link.Patience;)
-        {
-            await Task.Delay(1, cancellationToken);
-        }
-
+        await WaitWhileFiringAsync(link.Patience, cancellationToken);
         ThrowIfTimerHasFailed();
+    }
+
+    /// <summary>Keeps the holds and the failures of one test from the next one. The disposal reports such a failure.</summary>
+    public void BeginNextTest()
+    {
+        Holds.EndAll();
+        Interlocked.CompareExchange(ref _earlierFailure, _provider?.Timers.TakeFailure(), null);
+    }
+
+    /// <summary>Gets the exception for a failed callback that no call has reported, or null.</summary>
+    public async Task<NomadAssertionException?> FindUnreportedFailureAsync()
+    {
+        await WaitWhileFiringAsync(LongestLastCallback, CancellationToken.None);
+        return (_earlierFailure ?? _provider?.Timers.TakeFailure()) is { } failure ? Report(failure) : null;
     }
 
     public ClusterTimeProvider GetProvider()
@@ -118,6 +132,17 @@ internal sealed class ServiceClock(ServerLink link)
         finally
         {
             Interlocked.Decrement(ref _restarts);
+        }
+    }
+
+    private static NomadAssertionException Report(Exception failure) =>
+        new($"The callback of a timer has failed: {failure.Message}", failure);
+
+    private async Task WaitWhileFiringAsync(TimeSpan longest, CancellationToken cancellationToken)
+    {
+        for (var waited = Stopwatch.StartNew(); _provider?.Timers.IsFiring is true && waited.Elapsed < longest;)
+        {
+            await Task.Delay(1, cancellationToken);
         }
     }
 

@@ -37,6 +37,12 @@ internal static class SupervisedRun
             }
         }
 
+        // The run may have found a failed callback just when the service ended.
+        if (steps.Exception?.InnerException is NomadAssertionException)
+        {
+            await steps;
+        }
+
         link.Clock.ThrowIfTimerHasFailed();
     }
 
