@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
+using Microsoft.Extensions.Hosting;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Control;
 using NomadNodes.Testing.Records;
@@ -102,18 +103,31 @@ public sealed class ClockHandle
     public async Task RunAsync(Task service, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(service);
-        var goal = new RunGoal(RunKind.Foreground, Longest(atMost), "the service")
-        {
-            Pause = pause,
-            NeedsChanges = atMost is null,
-            IsDone = () => Task.FromResult(service.IsCompleted),
-        };
-        await SupervisedRun.RunAsync(_link, service, goal, endsWithService: true, cancellationToken);
+        await SupervisedRun.RunAsync(_link, service, UntilEnded(service, atMost, pause), cancellationIsFailure: false, cancellationToken);
         await service;
     }
 
+    /// <summary>Lets time pass until each <see cref="BackgroundService"/> of a host has ended, and fails at once if one does.</summary>
+    /// <param name="host">The started host of the service.</param>
+    /// <param name="atMost">
+    /// The longest advance. With null, it is one day, and the run also times out when no node or job has changed for eight times
+    /// <see cref="NomadServerOptions.Patience"/> in real time.
+    /// </param>
+    /// <param name="pause">
+    /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
+    /// </param>
+    /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
+    /// <exception cref="ArgumentException">The host has no background service, or one has not been started.</exception>
+    /// <exception cref="NomadAssertionException">A background service has failed. Its exception is the inner exception.</exception>
+    /// <exception cref="NomadTimeoutException">A service has not ended after the longest advance, or does not wait.</exception>
+    public Task RunAsync(IHost host, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default)
+    {
+        var workers = HostedWorkers.Join(host, needsOne: true);
+        return SupervisedRun.RunAsync(_link, workers, UntilEnded(workers, atMost, pause), cancellationIsFailure: true, cancellationToken);
+    }
+
     /// <summary>
-    /// Lets time pass in the same way as <see cref="RunAsync"/> until a condition is met, for a service that runs in the background. A
+    /// Lets time pass in the same way as <c>RunAsync</c> until a condition is met, for a service that runs in the background. A
     /// service that has no timer, and neither watches nor polls, counts as waiting when it has sent no request for a second.
     /// </summary>
     /// <param name="condition">The condition, which is checked before each step.</param>
@@ -151,11 +165,33 @@ public sealed class ClockHandle
         CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(service);
-        return SupervisedRun.RunAsync(_link, service, Until(condition, atMost, pause), endsWithService: false, cancellationToken);
+        return SupervisedRun.RunAsync(_link, service, Until(condition, atMost, pause), cancellationIsFailure: true, cancellationToken);
     }
 
+    /// <summary>Lets time pass until a condition is met, and fails at once if a <see cref="BackgroundService"/> of a host does.</summary>
+    /// <param name="host">The started host of the service.</param>
+    /// <param name="condition">The condition, which is checked before each step.</param>
+    /// <param name="atMost">
+    /// The longest advance. With null, it is one day, and the run also times out when no node or job has changed for eight times
+    /// <see cref="NomadServerOptions.Patience"/> in real time.
+    /// </param>
+    /// <param name="pause">
+    /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
+    /// </param>
+    /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
+    /// <exception cref="ArgumentException">A background service has not been started.</exception>
+    /// <exception cref="NomadAssertionException">A background service has failed. Its exception is the inner exception.</exception>
+    /// <exception cref="NomadTimeoutException">The condition is not met after the longest advance.</exception>
+    public Task RunUntilAsync(
+        IHost host,
+        Func<Task<bool>> condition,
+        TimeSpan? atMost = null,
+        TimeSpan? pause = null,
+        CancellationToken cancellationToken = default) =>
+        RunUntilAsync(HostedWorkers.Join(host), condition, atMost, pause, cancellationToken);
+
     /// <summary>
-    /// Lets a span of time pass in the same way as <see cref="RunAsync"/>, for a service that runs in the background. When the task
+    /// Lets a span of time pass in the same way as <c>RunAsync</c>, for a service that runs in the background. When the task
     /// completes, the service has reacted to everything that was due, also at the end of the span.
     /// </summary>
     /// <param name="span">The time to advance. Zero only waits for the service.</param>
@@ -179,8 +215,21 @@ public sealed class ClockHandle
     public Task RunForAsync(Task service, TimeSpan span, TimeSpan? pause = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(service);
-        return SupervisedRun.RunAsync(_link, service, For(span, pause), endsWithService: false, cancellationToken);
+        return SupervisedRun.RunAsync(_link, service, For(span, pause), cancellationIsFailure: true, cancellationToken);
     }
+
+    /// <summary>Lets a span of time pass, and fails at once if a <see cref="BackgroundService"/> of a host does.</summary>
+    /// <param name="host">The started host of the service.</param>
+    /// <param name="span">The time to advance. Zero only waits for the service.</param>
+    /// <param name="pause">
+    /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
+    /// </param>
+    /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
+    /// <exception cref="ArgumentException">A background service has not been started.</exception>
+    /// <exception cref="NomadAssertionException">A background service has failed. Its exception is the inner exception.</exception>
+    /// <exception cref="NomadTimeoutException">The service does not wait.</exception>
+    public Task RunForAsync(IHost host, TimeSpan span, TimeSpan? pause = null, CancellationToken cancellationToken = default) =>
+        RunForAsync(HostedWorkers.Join(host), span, pause, cancellationToken);
 
     /// <summary>
     /// Advances the clock from one event to the next until a condition is met, as fast as possible. If the condition depends on a running
@@ -240,6 +289,14 @@ public sealed class ClockHandle
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(longest, TimeSpan.Zero, nameof(atMost));
         return longest;
     }
+
+    private static RunGoal UntilEnded(Task service, TimeSpan? atMost, TimeSpan? pause) =>
+        new(RunKind.Foreground, Longest(atMost), "the service")
+        {
+            Pause = pause,
+            NeedsChanges = atMost is null,
+            IsDone = () => Task.FromResult(service.IsCompleted),
+        };
 
     private static RunGoal Until(Func<Task<bool>> condition, TimeSpan? atMost, TimeSpan? pause)
     {

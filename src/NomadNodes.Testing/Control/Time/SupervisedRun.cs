@@ -8,23 +8,23 @@ internal static class SupervisedRun
     /// <param name="link">The connection to the server.</param>
     /// <param name="service">The running work of the service.</param>
     /// <param name="goal">The goal of the run.</param>
-    /// <param name="endsWithService">Whether the end of the task is the goal of the run. Otherwise, a cancelled task has failed.</param>
+    /// <param name="cancellationIsFailure">Whether a task that was cancelled has failed.</param>
     /// <param name="cancellationToken">A token that cancels the run.</param>
     /// <exception cref="NomadAssertionException">The task has failed.</exception>
     public static async Task RunAsync(
-        ServerLink link, Task service, RunGoal goal, bool endsWithService, CancellationToken cancellationToken)
+        ServerLink link, Task service, RunGoal goal, bool cancellationIsFailure, CancellationToken cancellationToken)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var steps = ServiceRun.RunAsync(link, goal, ending.Token);
         await Task.WhenAny(service, steps);
-        var isOver = service.IsCompleted && (endsWithService || !service.IsCompletedSuccessfully);
+        var isOver = service.IsCompleted && (goal.Kind is RunKind.Foreground || !service.IsCompletedSuccessfully);
         if (isOver)
         {
             await ending.CancelAsync();
         }
 
         await steps.ConfigureAwait(isOver ? ConfigureAwaitOptions.SuppressThrowing : ConfigureAwaitOptions.None);
-        if (service.IsFaulted || (service.IsCanceled && !endsWithService))
+        if (service.IsFaulted || (service.IsCanceled && cancellationIsFailure))
         {
             try
             {
