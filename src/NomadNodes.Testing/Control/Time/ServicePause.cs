@@ -30,7 +30,7 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
     public async Task<ServiceStep> WaitAsync(RunMode mode, CancellationToken cancellationToken)
     {
         var waited = Stopwatch.StartNew();
-        var slept = TimeSpan.Zero;
+        long? lastLook = null;
         while (true)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -48,7 +48,8 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
                 seen = seen with { RequestInProgress = null };
             }
 
-            _idle = PauseRule.IdleAfter(_idle, _previous, seen, slept);
+            _idle = PauseRule.IdleAfter(_idle, _previous, seen, PassedSince(lastLook));
+            lastLook = Stopwatch.GetTimestamp();
             _previous = seen;
             if (rule.Judge(seen, _idle) is not { } reason)
             {
@@ -60,12 +61,13 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
                 return look.NotWaiting(reason);
             }
 
-            // A late timer shows that the process had no CPU. The service has had none either.
-            var start = Stopwatch.GetTimestamp();
             await Task.Delay(_interval, cancellationToken);
-            slept = TimeSpan.FromTicks(Math.Min(Stopwatch.GetElapsedTime(start).Ticks, 2 * _interval.Ticks));
         }
     }
+
+    // A late look shows that the process had no CPU. The service has had none either.
+    private TimeSpan PassedSince(long? lastLook) =>
+        lastLook is { } start ? TimeSpan.FromTicks(Math.Min(Stopwatch.GetElapsedTime(start).Ticks, 2 * _interval.Ticks)) : TimeSpan.Zero;
 
     private ServiceSigns SignsOf(ServiceStep look, RunMode mode)
     {
