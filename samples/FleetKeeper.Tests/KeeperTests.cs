@@ -30,6 +30,32 @@ public sealed class KeeperTests
     }
 
     [Fact]
+    public async Task Upgrade_HasTheSameHistory_InEveryRun()
+    {
+        var first = await UpgradeAsync();
+
+        for (var run = 1; run < int.Parse(Environment.GetEnvironmentVariable("UPGRADES") ?? "2", null); run++)
+        {
+            Assert.Equal(first, await UpgradeAsync());
+        }
+
+        static async Task<string[]> UpgradeAsync()
+        {
+            await using var nomad = await StartNomadAsync();
+            await using var fleet = new TestFleet(nomad);
+            await fleet.LaunchAsync("v1");
+            await fleet.LaunchAsync("v1");
+            await nomad.Jobs.RunAsync("web", count: 4, j => j.WithResources(900, 64));
+
+            var keeper = fleet.StartKeeper();
+            await nomad.Clock.RunUntilAsync(keeper, async () => (await nomad.Nodes.ListAsync("Meta.image == v1")).Count == 0, Hour);
+
+            await nomad.Warnings.ShouldBeEmptyAsync();
+            return [.. (await nomad.History.GetAsync()).Changes.Select(change => $"{change.Time:O} {change.Name} {change.Change}")];
+        }
+    }
+
+    [Fact]
     public async Task Pool_Grows_ByWhatAJobLacks()
     {
         await using var nomad = await StartNomadAsync();
@@ -76,5 +102,6 @@ public sealed class KeeperTests
         Assert.Null(await nomad.Nodes.FindOrNullAsync(lost.ID));
     }
 
-    private static Task<NomadServer> StartNomadAsync() => NomadServer.StartAsync(o => (o.Clock, o.Realistic) = (ClockMode.Manual, true));
+    private static Task<NomadServer> StartNomadAsync() =>
+        NomadServer.StartAsync(o => (o.Clock, o.Realistic, o.SimulationSeed) = (ClockMode.Manual, true, 1));
 }

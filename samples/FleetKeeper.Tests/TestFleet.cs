@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using NomadNodes.Testing;
 
 namespace FleetKeeper.Tests;
@@ -13,10 +14,10 @@ internal sealed class TestFleet(NomadServer nomad) : WebApplicationFactory<Progr
 
     public TimeSpan BootTime { get; set; } = TimeSpan.FromMinutes(2);
 
-    /// <summary>Starts the service, and returns its task.</summary>
-    public Task StartKeeper() => this.WithNomad(nomad, useClock: true)
+    /// <summary>Starts the service, and returns its host.</summary>
+    public IHost StartKeeper() => this.WithNomad(nomad, useClock: true)
         .WithWebHostBuilder(builder => builder.ConfigureTestServices(services => services.AddSingleton<ICloud>(this)))
-        .Services.GetRequiredService<Keeper>().ExecuteTask!;
+        .Services.GetRequiredService<IHost>();
 
     public Task<Machine[]> ListAsync(CancellationToken stop = default) => Task.FromResult(_nodeIds.Keys.ToArray());
 
