@@ -21,6 +21,7 @@ internal static class ControlApi
         control.MapFleet();
         control.MapClock();
         control.MapStep();
+        control.MapSleep();
         control.MapHistory();
         control.MapHistoryChecks();
         control.MapWarnings();

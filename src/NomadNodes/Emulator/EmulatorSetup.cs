@@ -22,6 +22,7 @@ internal static class EmulatorSetup
         .AddScoped<RunHistory>()
         .AddScoped<Explainer>()
         .AddScoped<OpenRequests>()
+        .AddScoped<Sleepers>()
         .AddScoped<ServiceWait>()
         .AddScoped<TimeWithoutSteps>()
         .AddScoped<ClusterWarnings>()

@@ -75,6 +75,7 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
         ("PUT /clock", 1, () => $$"""{"Mode": "manual", "Scale": {{random.Next(1, 9)}}, "Waits": "{{Pick("real", "virtual")}}"}"""),
         ("POST /clock/advance", 60, () => $$"""{"By": "{{Pick("300ms", "1s", "3s", "20s", "1m", "1m", "6m")}}"}"""),
         ("POST /clock/step", 4, () => """{"Timeout": "0s", "Pause": "0s", "By": "1m"}"""),
+        ("POST /clock/sleep", 1, () => """{"By": "0s"}"""),
         ("PUT /faults", 3, Fault),
         ("POST /faults", 2, Fault),
         ("DELETE /faults", 2, None),

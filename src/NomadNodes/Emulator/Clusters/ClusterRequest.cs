@@ -13,7 +13,7 @@ internal sealed class ClusterRequest : ModeRequest
     public int? Port { get; set; }
 
     /// <summary>Creates the options. The request must be valid.</summary>
-    public NewClusterOptions ToOptions() => new(ToOverrides(), Clock?.ParsedMode, Clock?.Scale, Clock?.ParsedNow, Port);
+    public NewClusterOptions ToOptions() => new(ToOverrides(), Clock?.ParsedMode, Clock?.Scale, Clock?.ParsedNow, Port, Clock?.ParsedWaits);
 
     private sealed class Validator : ModeValidator<ClusterRequest>
     {

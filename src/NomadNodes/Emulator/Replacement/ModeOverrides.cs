@@ -26,8 +26,14 @@ internal sealed record ModeOverrides(string? Seed = null, SimulationMode? Simula
 /// <param name="Scale">The speed of a scaled clock as a multiple of real time.</param>
 /// <param name="Start">The time at which a manual clock starts.</param>
 /// <param name="Port">The cluster's separate port. 0 stands for any free port, and null for none.</param>
+/// <param name="Waits">The time that ends blocking queries.</param>
 internal sealed record NewClusterOptions(
-    ModeOverrides Mode, ClockMode? Clock = null, double? Scale = null, DateTimeOffset? Start = null, int? Port = null)
+    ModeOverrides Mode,
+    ClockMode? Clock = null,
+    double? Scale = null,
+    DateTimeOffset? Start = null,
+    int? Port = null,
+    ClockWaits? Waits = null)
 {
     /// <summary>Creates the settings of the cluster, which is always in memory.</summary>
     public ServerSettings ApplyTo(ServerSettings server) => server with
@@ -48,6 +54,7 @@ internal sealed record NewClusterOptions(
             Mode = Clock ?? server.Clock.Mode,
             Scale = Scale ?? server.Clock.Scale,
             Start = Start ?? server.Clock.Start,
+            Waits = Waits ?? server.Clock.Waits,
         },
     };
 }

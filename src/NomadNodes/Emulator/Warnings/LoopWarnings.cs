@@ -25,13 +25,16 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
 
     private readonly RepeatCounter _repeats = new();
     private readonly long _start = clock.Real.GetTimestamp();
-    private volatile int _replacements;
+    private int _pauses;
 
     /// <summary>Gets the moment that <see cref="End"/> needs of the beginning of a request.</summary>
     public Instant Now => new(clock.Real.GetElapsedTime(_start), TimeSpan.FromTicks(clock.GetCaughtUpTimestamp()));
 
     /// <summary>Another state can have the same index.</summary>
-    public void OnReplaced(Replacement replacement) => _replacements++;
+    public void OnReplaced(Replacement replacement) => NotePause();
+
+    /// <summary>Begins all counts again, because the service has slept.</summary>
+    public void NotePause() => Interlocked.Increment(ref _pauses);
 
     /// <summary>Follows a request of a client that has ended.</summary>
     /// <param name="body">Its body, as far as it was read.</param>
@@ -54,7 +57,7 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
         hash.AddBytes(body.Span);
         var now = Now;
         // Every advance of a manual clock can be the end of a pause.
-        var state = (store.Current.Index, clock.Mode is ClockMode.Manual ? now.Cluster.Ticks : 0, _replacements);
+        var state = (store.Current.Index, clock.Mode is ClockMode.Manual ? now.Cluster.Ticks : 0, Volatile.Read(ref _pauses));
         var rule = hasFailed ? Retries : AsksToBlock(request) ? Watches : Reads;
         var count = _repeats.Follow(new EndedRequest(hash.ToHashCode(), state, begun, now), rule);
         if (count > 0)

@@ -107,7 +107,7 @@ internal sealed record LoopRule(int Repeats, TimeSpan ShortestPause)
 
 /// <param name="Hash">It is equal for requests that are the same and have the same outcome.</param>
 /// <param name="State">It is equal as long as the cluster has nothing new to show.</param>
-internal readonly record struct EndedRequest(int Hash, (ulong Index, long Time, int Replacements) State, Instant Begun, Instant Ended);
+internal readonly record struct EndedRequest(int Hash, (ulong Index, long Time, int Pauses) State, Instant Begun, Instant Ended);
 
 /// <summary>A moment in real time and on the cluster's clock.</summary>
 internal readonly record struct Instant(TimeSpan Real, TimeSpan Cluster)

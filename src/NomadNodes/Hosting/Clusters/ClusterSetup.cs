@@ -50,6 +50,7 @@ internal static class ClusterSetup
         .AddStateful<ConditionChanges>()
         .AddStateful<RequestJournal>()
         .AddStateful<OpenRequests>()
+        .AddStateful<Sleepers>()
         .AddStateful<ServiceWait>()
         .AddStateful<TimeWithoutSteps>()
         .AddStateful<RunHistory>()

@@ -99,6 +99,13 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock) : ISt
         }
     }
 
+    /// <summary>Ends a sleep on the cluster's clock, which has begun like a request.</summary>
+    public void EndSleep()
+    {
+        Interlocked.Increment(ref _endedWithoutPolls);
+        Interlocked.Increment(ref _ended);
+    }
+
     /// <param name="begun">The result of <see cref="Begin"/>, or null if a repetition of the request does not mean that it waits.</param>
     public void End(HttpContext context, ClassifiedRequest request, ReadOnlyMemory<byte> body, Moment? begun)
     {

@@ -11,6 +11,7 @@ internal sealed class ServiceWait(
     BlockingQuery blocking,
     HeldRequests held,
     DelayedRequests delayed,
+    Sleepers sleepers,
     IHeartbeatClock heartbeats,
     StateStore store,
     ClockDriver driver) : IStatefulService
@@ -73,6 +74,7 @@ internal sealed class ServiceWait(
         Streams = requests.CountStreams(),
         ForLeader = held.Count,
         Delayed = delayed.Count,
+        Sleeps = sleepers.Count,
     };
 
     /// <param name="begun">The number of requests that had begun before the cluster completed its work.</param>
@@ -95,6 +97,7 @@ internal sealed class ServiceWait(
                 Open = begun - ended,
                 HasChangedMeanwhile = hasChanged,
                 IsPolling = requests.IsPolling,
+                HasSlept = sleepers.HasSlept,
                 SinceRequest = _real.GetElapsedTime(_lastRequest),
                 SincePauseBegan = _pauseStart is { } start ? _real.GetElapsedTime(start) : TimeSpan.Zero,
             };

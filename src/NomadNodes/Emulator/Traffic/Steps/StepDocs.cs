@@ -41,4 +41,21 @@ internal static class StepDocs
             `NodesAndJobsIndex` is the index of the last change of a node or a job, with which a loop can notice that nothing happens.
             """,
     };
+
+    public static readonly EndpointDoc Sleep = ControlDocs.Call(
+        "Sleep on the cluster's clock",
+        "A service under test calls it in place of its own sleep. The call returns when the duration has passed on the cluster's clock, "
+            + "and does not advance this clock.",
+        new BodyDoc("A duration, such as 500ms, 90s or 1h30m.", new Example("""{"By": "100ms"}""", typeof(SleepRequest))),
+        ControlDocs.Response(
+            "The cluster's time.", new Example("""{"Now": "2026-01-01T00:05:00+00:00", "Interrupted": false}""", typeof(SleepResponse))),
+        "By: 'soon' is not a valid duration. Use 0s to 87840h, such as 5m.") with
+    {
+        Details = """
+            * The end of the sleep is an event, at which a step stops. Until then, the caller counts as waiting.
+            * The sleep has no jitter. No fault rule or condition applies to it, and it is not in the journal.
+            * A reset ends it with `Interrupted` true. After a restore, the same time is left. If the server stops or restarts, or the
+              cluster is removed, it gets 503.
+            """,
+    };
 }

@@ -36,6 +36,12 @@ internal static class WaitRule
             return true;
         }
 
+        // A thread that has slept before may be on its way to its next sleep, while a watcher of another thread waits.
+        if (seen.HasSlept && look.Waiting.Sleeps == 0 && look.Moment != last.Moment)
+        {
+            return true;
+        }
+
         // The server cannot see when the service has processed an event.
         if (look.Waiting.Streams > 0 && look.Events != last.Events)
         {
@@ -79,6 +85,9 @@ internal sealed record ServiceObservation(ServiceLook Look, ServiceLook? LastWai
     /// <summary>Gets whether the service has repeated a request without an effect since the last change.</summary>
     public bool IsPolling { get; init; }
 
+    /// <summary>Gets whether the service has slept on the cluster's clock since the last reset.</summary>
+    public bool HasSlept { get; init; }
+
     /// <summary>Gets the real time since a request began or ended.</summary>
     public TimeSpan SinceRequest { get; init; }
 
@@ -104,5 +113,8 @@ internal readonly record struct WaitingRequests
     /// <summary>Gets the number of requests that a fault rule delays on the cluster's clock.</summary>
     public int Delayed { get; init; }
 
-    public int Total => Queries + Streams + ForLeader + Delayed;
+    /// <summary>Gets the number of sleeps on the cluster's clock.</summary>
+    public int Sleeps { get; init; }
+
+    public int Total => Queries + Streams + ForLeader + Delayed + Sleeps;
 }

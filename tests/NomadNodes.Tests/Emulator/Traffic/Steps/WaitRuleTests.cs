@@ -21,6 +21,7 @@ public sealed class WaitRuleTests
         ["an event stream"] = (Reader, WaitVerdict.Waits),
         ["a request that waits for a leader"] = (With(new() { ForLeader = 1 }), WaitVerdict.Waits),
         ["a request that is delayed on the clock"] = (With(new() { Delayed = 1 }), WaitVerdict.Waits),
+        ["a sleep on the clock"] = (With(new() { Sleeps = 1 }) with { HasSlept = true }, WaitVerdict.Waits),
         ["a poll"] = (Quiet with { IsPolling = true }, WaitVerdict.Waits),
 
         ["a request in progress"] = (Quiet with { Open = 1 }, WaitVerdict.RequestInProgress),
@@ -34,6 +35,7 @@ public sealed class WaitRuleTests
         ["the first look"] = (First, WaitVerdict.Pausing),
         ["one watcher more"] = (With(new() { Queries = 2 }) with { LastWait = Watcher.LastWait }, WaitVerdict.Pausing),
         ["one watcher less"] = (Watcher with { LastWait = With(new() { Queries = 2 }).LastWait }, WaitVerdict.Pausing),
+        ["a watcher beside a thread that has slept"] = (Watcher with { HasSlept = true }, WaitVerdict.Pausing),
         ["an event of its stream"] = (Reader with { Look = Reader.Look with { Events = 1 } }, WaitVerdict.Pausing),
         ["a step that has changed nothing"] = (At(Earlier with { Timestamp = 1 }), WaitVerdict.Pausing),
         ["no step since the last wait"] = (At(Earlier), WaitVerdict.Waits),

@@ -1,0 +1,77 @@
+using NomadNodes.Simulation;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The threads of the service under test that sleep on the cluster's clock. This type is thread-safe.</summary>
+internal sealed class Sleepers(SimulatedClock clock, OpenRequests requests, LoopWarnings loops) : IStatefulService
+{
+    private readonly Lock _lock = new();
+    private readonly HashSet<TaskCompletionSource<bool>> _sleeping = [];
+    private volatile bool _hasSlept;
+
+    public int Count
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _sleeping.Count;
+            }
+        }
+    }
+
+    /// <summary>Gets whether the service has slept since the last reset.</summary>
+    public bool HasSlept => _hasSlept;
+
+    /// <summary>Returns true when the span has passed, or false at a reset.</summary>
+    public async Task<bool> SleepAsync(TimeSpan span, CancellationToken cancellation)
+    {
+        var end = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        DueEntry timer;
+        // The sleep is a request in progress until its timer is set, and again from the moment at which it is due.
+        requests.Begin();
+        lock (_lock)
+        {
+            _hasSlept = true;
+            _sleeping.Add(end);
+            timer = clock.Schedule(span, () => Wake(end, hasPassed: true));
+        }
+
+        try
+        {
+            return await end.Task.WaitAsync(cancellation);
+        }
+        finally
+        {
+            timer.Dispose();
+            Wake(end, hasPassed: false);
+            loops.NotePause();
+            requests.EndSleep();
+        }
+    }
+
+    /// <summary>A reset ends the sleeps of the earlier test. After a restore, each has the same time left.</summary>
+    public void OnReplaced(Replacement replacement)
+    {
+        if (replacement.Kind is not ReplacementKind.Reset)
+        {
+            return;
+        }
+
+        lock (_lock)
+        {
+            _hasSlept = false;
+            _sleeping.ToList().ForEach(end => Wake(end, hasPassed: false));
+        }
+    }
+
+    private void Wake(TaskCompletionSource<bool> end, bool hasPassed)
+    {
+        lock (_lock)
+        {
+            _sleeping.Remove(end);
+            end.TrySetResult(hasPassed);
+        }
+    }
+}
