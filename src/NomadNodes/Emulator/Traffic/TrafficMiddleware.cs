@@ -39,18 +39,19 @@ internal sealed class TrafficMiddleware(
 
         if (request.IsOfClient)
         {
-            return MatchAndRunAsync(context, request, next);
+            // The time for which a step holds the request is no pause of the client.
+            return MatchAndRunAsync(context, request, loops.Now, next);
         }
 
         recorder.SetCause(context, request, entry: null);
         return next(context);
     }
 
-    private Task MatchAndRunAsync(HttpContext context, ClassifiedRequest request, RequestDelegate next)
+    private Task MatchAndRunAsync(HttpContext context, ClassifiedRequest request, Instant arrived, RequestDelegate next)
     {
         if (!open.Step.IsCompleted)
         {
-            return RunAfterStepAsync(context, request, next);
+            return RunAfterStepAsync(context, request, arrived, next);
         }
 
         // A test can advance the clock as soon as the journal shows the request, so the wait counts from before that.
@@ -62,32 +63,33 @@ internal sealed class TrafficMiddleware(
         var token = recorder.TokenOf(context.Request);
         if (faults.IsEmpty)
         {
-            return RunAsync(context, request, token, fault: null, next);
+            return RunAsync(context, request, arrived, token, fault: null, next);
         }
 
         var sent = new ArrivedRequest(0, context.Request.Method, request.Target, [.. context.Request.Headers], token);
         return faults.NeedsBody(sent)
-            ? ReadBodyAndRunAsync(context, request, sent, next)
-            : RunAsync(context, request, token, faults.Match(request, sent), next);
+            ? ReadBodyAndRunAsync(context, request, arrived, sent, next)
+            : RunAsync(context, request, arrived, token, faults.Match(request, sent), next);
     }
 
-    private async Task RunAfterStepAsync(HttpContext context, ClassifiedRequest request, RequestDelegate next)
+    private async Task RunAfterStepAsync(HttpContext context, ClassifiedRequest request, Instant arrived, RequestDelegate next)
     {
         await open.Step;
-        await MatchAndRunAsync(context, request, next);
+        await MatchAndRunAsync(context, request, arrived, next);
     }
 
-    private async Task ReadBodyAndRunAsync(HttpContext context, ClassifiedRequest request, ArrivedRequest sent, RequestDelegate next)
+    private async Task ReadBodyAndRunAsync(
+        HttpContext context, ClassifiedRequest request, Instant arrived, ArrivedRequest sent, RequestDelegate next)
     {
         var body = new SentBody(context, entry: null, warnings: null);
         await UnreadBody.TakeAsync(context, body);
-        await RunAsync(context, request, sent.Token, faults.Match(request, sent, JournalBody.Of(body.Bytes)), next);
+        await RunAsync(context, request, arrived, sent.Token, faults.Match(request, sent, JournalBody.Of(body.Bytes)), next);
     }
 
-    private Task RunAsync(HttpContext context, ClassifiedRequest request, string token, AppliedFault? fault, RequestDelegate next)
+    private Task RunAsync(
+        HttpContext context, ClassifiedRequest request, Instant arrived, string token, AppliedFault? fault, RequestDelegate next)
     {
         var begun = open.Begin();
-        var arrived = loops.Now;
         parameters.Check(context, request);
         var call = calls.Begin(context, request, fault);
         var entry = recorder.Begin(context, request, token, fault);

@@ -25,16 +25,20 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
 
     private readonly RepeatCounter _repeats = new();
     private readonly long _start = clock.Real.GetTimestamp();
+    private readonly LoopView _view = new(store, clock);
     private int _pauses;
 
     /// <summary>Gets the moment that <see cref="End"/> needs of the beginning of a request.</summary>
-    public Instant Now => new(clock.Real.GetElapsedTime(_start), TimeSpan.FromTicks(clock.GetCaughtUpTimestamp()));
+    public Instant Now => new(clock.Real.GetElapsedTime(_start), TimeSpan.FromTicks(_view.Now.Ticks));
 
     /// <summary>Another state can have the same index.</summary>
     public void OnReplaced(Replacement replacement) => NotePause();
 
     /// <summary>Begins all counts again, because the service has slept.</summary>
     public void NotePause() => Interlocked.Increment(ref _pauses);
+
+    /// <summary>Runs a step that the polling of the service has caused. Neither its time nor its writes begin a count again.</summary>
+    public Task<T> IgnoreStepAsync<T>(Func<Task<T>> step) => _view.OmitAsync(step);
 
     /// <summary>Follows a request of a client that has ended.</summary>
     /// <param name="body">Its body, as far as it was read.</param>
@@ -56,9 +60,11 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
         hash.Add(HashCode.Combine(context.Request.Method, request.Target, RequestToken.Of(context.Request), hasFailed));
         hash.AddBytes(body.Span);
         var now = Now;
-        // Every advance of a manual clock can be the end of a pause.
-        var state = (store.Current.Index, clock.Mode is ClockMode.Manual ? now.Cluster.Ticks : 0, Volatile.Read(ref _pauses));
-        var rule = hasFailed ? Retries : AsksToBlock(request) ? Watches : Reads;
+        var rule = RuleFor(request, hasFailed);
+        // A watcher that sends an index again, although it has got a higher one, cannot block, whatever has changed.
+        var index = rule == Watches && IndexOf(context.Response) > request.Index ? 0 : _view.Now.Index;
+        // An advance of a manual clock can be the end of a pause.
+        var state = (index, clock.Mode is ClockMode.Manual ? now.Cluster.Ticks : 0, Volatile.Read(ref _pauses));
         var count = _repeats.Follow(new EndedRequest(hash.ToHashCode(), state, begun, now), rule);
         if (count > 0)
         {
@@ -69,6 +75,16 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
                 hasFailed ? static seen => Retry(seen.context, seen.secrets) : static seen => BusyLoop(seen.context, seen.secrets),
                 count);
         }
+    }
+
+    private static LoopRule RuleFor(ClassifiedRequest request, bool hasFailed)
+    {
+        if (hasFailed)
+        {
+            return Retries;
+        }
+
+        return AsksToBlock(request) ? Watches : Reads;
     }
 
     // The client of a poller can send index=0 or a wait by default, but hardly both.
@@ -92,7 +108,7 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
         var query = GoQuery.Parse(request.Target);
         const string Watch = "Send the X-Nomad-Index of the last response as the parameter index, or pause between the reads.";
         return new Mistake(
-            $"A read was repeated {ReadLimit} times without blocking and without a pause, while nothing changed.",
+            $"A read was repeated {ReadLimit} times without blocking and without a pause.",
             RequestText.Of(context, secrets),
             request.Responder is Responder.Agent || IndexOf(context.Response) is not { } index
                 ? "This path has no blocking queries, so pause between the reads."

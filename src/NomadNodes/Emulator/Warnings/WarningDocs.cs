@@ -22,12 +22,13 @@ internal static class WarningDocs
             * The calls of the .NET handles, of the dashboard, and those with the header `X-Emulator-Unseen` do not count. With
               `Journal:Capacity` 0, their drains and purges do.
             * A failure is a status of 400 or more, or a connection that the server has closed.
-            * A pause is 3 ms or more between a response and the next identical request, in real time or on the cluster's clock. Any advance
-              of a manual clock is a pause. So a slow loop has no warning, such as a script that starts curl, or a round over many paths.
-              The server cannot tell it from several clients that pause.
+            * A pause is 3 ms or more between a response and the next identical request, in real time or on the cluster's clock. So a slow
+              loop has no warning, such as a script that starts curl, or a round over many paths. The server cannot tell it from several
+              clients that pause.
+            * A `clock/sleep` and any advance of a manual clock are pauses, except for a `clock/step` that the repetitions have caused.
             * If a read asks to block, a pause is 50 ms or more. It asks with an `index` above 0, or with `index` and `wait`.
-            * Requests are not a loop if they overlap, if the cluster changes between them, or if the service sends other, new requests
-              between them.
+            * Requests are not a loop if they overlap, if the service sends other, new requests between them, or if the cluster changes
+              between them. Changes do not matter in such a step, or for a read that asks to block with an index that it has seen passed.
             * A machine that was off before its drain began, or before a purge without a drain, has not been removed while running.
             * Names are checked under `/v1/nodes` and `/v1/node/`, in bodies of up to 64 KiB. What Nomad's own client sends, members of a
               response that is sent back, and null values do not count.

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using NomadNodes.Emulator;
 using NomadNodes.Tests.Support;
 using static NomadNodes.Emulator.LoopWarnings;
@@ -103,6 +104,68 @@ public sealed class LoopWarningTests : WarningTest
         }
 
         Assert.Empty(await WarningsAsync());
+    }
+
+    [Theory]
+    [InlineData("/v1/nodes", "busy-loop")]
+    [InlineData("/v1/nodes?index=1&wait=5m", "busy-loop")]
+    [InlineData("/v1/nodes?index=0&wait=60s", "busy-loop")]
+    [InlineData("/v1/node/pool/missing", "retry-without-pause")]
+    public async Task StepsThatTheLoopCauses_AreNoPause(string target, string kind)
+    {
+        await RunPeriodicJobAsync();
+
+        for (var sent = 0; sent < Many; sent += 4)
+        {
+            await RepeatAsync(4, target);
+            await StepAsync();
+        }
+
+        await SingleAsync(kind);
+    }
+
+    [Theory]
+    [InlineData("/v1/nodes", 30)]
+    [InlineData("/v1/nodes?index=0&wait=60s", 500)]
+    public async Task PollerThatPausesInRealTime_IsNoLoop_InSteps(string target, int milliseconds)
+    {
+        await RunPeriodicJobAsync();
+
+        for (var sent = 0; sent < Many; sent += 10)
+        {
+            await RepeatAsync(10, target);
+            await StepAsync();
+            await PauseAsync(TimeSpan.FromMilliseconds(milliseconds));
+        }
+
+        Assert.Empty(await WarningsAsync());
+    }
+
+    [Fact]
+    public async Task PollerThatSleepsOnTheClock_IsNoLoop_InSteps()
+    {
+        for (var sent = 0; sent < Many; sent += 20)
+        {
+            await RepeatAsync(20, "/v1/nodes");
+            var sleep = Server.SendOkAsync("POST", "/_emulator/clock/sleep", """{"By": "1ms"}""");
+            await Timeouts.WaitUntilAsync(() => Server.Cluster.Get<Sleepers>().Count == 1);
+            await StepAsync();
+            await sleep;
+        }
+
+        Assert.Empty(await WarningsAsync());
+    }
+
+    [Fact]
+    public async Task WatchWithAPassedIndex_IsABusyLoop_WhateverChanges()
+    {
+        for (var sent = 0; sent < Many; sent += 20)
+        {
+            await Server.SendOkAsync("PUT", "/_emulator/nodes", $$"""{"Name": "n{{sent}}"}""");
+            await RepeatAsync(20, "/v1/nodes?index=1");
+        }
+
+        await SingleAsync("busy-loop");
     }
 
     [Fact]
@@ -220,6 +283,21 @@ public sealed class LoopWarningTests : WarningTest
         for (var i = 0; i < times; i++)
         {
             await Server.SendAsync("GET", target);
+        }
+    }
+
+    // Each step then has writes.
+    private Task<JsonElement> RunPeriodicJobAsync() => Server.SendOkAsync("PUT", "/v1/jobs", """
+        {"Job": {"ID": "cron", "Type": "batch", "Periodic": {"Spec": "* * * * *"},
+         "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}
+        """);
+
+    // The real time of this test stands still, so a step cannot wait. A request can end on the server after the client has its response.
+    private async Task StepAsync()
+    {
+        const string Step = """{"Timeout": "0s", "Pause": "0s"}""";
+        while (!(await Server.SendOkAsync("POST", "/_emulator/clock/step", Step)).GetProperty("Waiting").GetBoolean())
+        {
         }
     }
 

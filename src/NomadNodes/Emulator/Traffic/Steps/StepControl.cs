@@ -20,6 +20,7 @@ internal static class StepControl
         ServiceWait service,
         OpenRequests requests,
         TimeWithoutSteps withoutSteps,
+        LoopWarnings loops,
         ClockDriver driver,
         CancellationToken aborted)
     {
@@ -32,7 +33,7 @@ internal static class StepControl
         withoutSteps.StopFor(step.ParsedTimeout + step.ParsedNextWithin);
         try
         {
-            return await WaitAndAdvanceAsync(step, service, requests, driver, aborted);
+            return await WaitAndAdvanceAsync(step, service, requests, loops, driver, aborted);
         }
         finally
         {
@@ -41,7 +42,7 @@ internal static class StepControl
     }
 
     private static async Task<ControlResult<StepResponse>> WaitAndAdvanceAsync(
-        StepRequest step, ServiceWait service, OpenRequests requests, ClockDriver driver, CancellationToken aborted)
+        StepRequest step, ServiceWait service, OpenRequests requests, LoopWarnings loops, ClockDriver driver, CancellationToken aborted)
     {
         var clock = driver.Clock;
         if (!(await service.WaitAsync(step, aborted)).Succeeded(out var state, out var error))
@@ -50,7 +51,8 @@ internal static class StepControl
         }
 
         Task<Outcome<DateTimeOffset>> AdvanceAsync() => driver.AdvanceAsync(step.ParsedBy, aborted, toNext: true);
-        if (state.Reason is null && !(await requests.HoldDuringAsync(AdvanceAsync)).Succeeded(out _, out error))
+        Task<Outcome<DateTimeOffset>> TakeStepAsync() => requests.IsPolling ? loops.IgnoreStepAsync(AdvanceAsync) : AdvanceAsync();
+        if (state.Reason is null && !(await requests.HoldDuringAsync(TakeStepAsync)).Succeeded(out _, out error))
         {
             return error;
         }
