@@ -8,9 +8,9 @@ namespace NomadNodes.NodePools;
 
 /// <summary>
 /// Lists the jobs of a pool. Nomad: the list contains only jobs that name the pool, also for the pool <c>all</c>. With all namespaces, the
-/// order cannot be reversed. For a pool that does not exist, the list is empty, the index is 0 and the filter is not parsed. The same
-/// holds for a caller who may not list jobs in any requested namespace. With one namespace, the filter is applied to the jobs of all pools,
-/// and a change of any of these jobs wakes the reader.
+/// order cannot be reversed. For a pool that does not exist, the list is empty, the index is 0 and the filter is not parsed. Nor is it
+/// parsed for a caller who may list jobs in no namespace at all. With one namespace, the filter is applied to the jobs of all pools, and a
+/// change of any of these jobs wakes the reader.
 /// </summary>
 /// <param name="mode">Has the version, which a reset can change while the reader waits.</param>
 internal sealed class NodePoolJobsQuery(StateStore store, string pool, JobListRequest request, ReadOptions options, CurrentMode mode)
@@ -34,13 +34,14 @@ internal sealed class NodePoolJobsQuery(StateStore store, string pool, JobListRe
     public Outcome<ListResult> Run()
     {
         var state = store.Current;
-        if (state.NodePools.Find(new TextKey(pool)) is null || !MayListAnyNamespace(state))
+        if (state.NodePools.Find(new TextKey(pool)) is null)
         {
             return new ListResult(0, ListPage.Empty);
         }
 
         var version = mode.ApiVersion;
-        if (!RowFilter<Job>.Create(request.Filter, version, JobFilterType.In).Succeeded(out var filter, out var error))
+        var filterText = MayListAnyNamespace(state) ? request.Filter : "";
+        if (!RowFilter<Job>.Create(filterText, version, JobFilterType.In).Succeeded(out var filter, out var error))
         {
             return error;
         }
@@ -52,9 +53,8 @@ internal sealed class NodePoolJobsQuery(StateStore store, string pool, JobListRe
             : JobScan.Page(state, request, narrowed.And(IsInPool), down, null);
     }
 
-    private bool MayListAnyNamespace(Snapshot state) => request.IsOfAllNamespaces
-        ? Tables.RecordsOf(state.Namespaces).Any(ns => options.Shows(ns.Name, NamespaceCapability.ListJobs))
-        : options.Shows(request.Namespace, NamespaceCapability.ListJobs);
+    private bool MayListAnyNamespace(Snapshot state) =>
+        Tables.RecordsOf(state.Namespaces).Any(ns => options.Shows(ns.Name, NamespaceCapability.ListJobs));
 
     private bool IsInPool(Job job) => job.NodePool == pool;
 
