@@ -15,6 +15,7 @@ internal sealed class ActiveFault(FaultRule rule, UuidKey key, Func<UuidKey, lon
     private long _matched;
     private long _applied;
     private long _unaffected;
+    private bool _hasJustMissed;
 
     // Includes the requests whose effect is not known yet, so that concurrent ones do not exceed the rule's Count.
     private long _taken;
@@ -31,10 +32,30 @@ internal sealed class ActiveFault(FaultRule rule, UuidKey key, Func<UuidKey, lon
 
     public bool NeedsBody(ArrivedRequest request) => _selector.Pointer is not null && _selector.MatchesHead(request);
 
+    /// <summary>
+    /// Decides whether the later rules go first for a request. Only the response shows that the rule changes nothing, and by then no other
+    /// rule can apply. So it gives way once after each such request, and always after it has tried as many requests as its Count.
+    /// </summary>
+    public bool TryGiveWay(ClassifiedRequest request, ArrivedRequest sent, JournalBody? body)
+    {
+        if (!rule.DependsOnResponse || !Selects(request, sent, body))
+        {
+            return false;
+        }
+
+        lock (_lock)
+        {
+            var hasTriedEnough = _taken < rule.Count && _taken + _unaffected >= rule.Count;
+            var givesWay = _hasJustMissed || hasTriedEnough;
+            _hasJustMissed = false;
+            return givesWay;
+        }
+    }
+
     /// <summary>Returns null if the rule does not apply to the request.</summary>
     public AppliedFault? Match(ClassifiedRequest request, ArrivedRequest sent, JournalBody? body)
     {
-        if (!CanAffect(request) || !_selector.MatchesHead(sent) || !_selector.MatchesBody(body))
+        if (!Selects(request, sent, body))
         {
             return null;
         }
@@ -73,6 +94,9 @@ internal sealed class ActiveFault(FaultRule rule, UuidKey key, Func<UuidKey, lon
     /// <summary>Ends the delays of the rule.</summary>
     public void Remove() => _removed.TrySetResult();
 
+    private bool Selects(ClassifiedRequest request, ArrivedRequest sent, JournalBody? body) =>
+        CanAffect(request) && _selector.MatchesHead(sent) && _selector.MatchesBody(body);
+
     private bool CanAffect(ClassifiedRequest request) =>
         (!rule.AfterWrite || request.IsWrite) && (!rule.NoLeader || request.Responder is Responder.Leader);
 
@@ -86,7 +110,9 @@ internal sealed class ActiveFault(FaultRule rule, UuidKey key, Func<UuidKey, lon
             }
             else
             {
-                (_taken, _unaffected) = (_taken - 1, _unaffected + 1);
+                _taken--;
+                _unaffected++;
+                _hasJustMissed = true;
             }
         }
     }

@@ -32,15 +32,22 @@ internal sealed class FaultRules(Func<UuidKey, long, double> draw, TimeProvider 
     public AppliedFault? Match(ClassifiedRequest request, ArrivedRequest sent, JournalBody? body = null)
     {
         var active = _active;
+        List<ActiveFault>? givingWay = null;
         foreach (var fault in active)
         {
-            if (fault.Match(request, sent, body) is { } applied)
+            if (fault.TryGiveWay(request, sent, body))
+            {
+                givingWay ??= [];
+                givingWay.Add(fault);
+            }
+            else if (fault.Match(request, sent, body) is { } applied)
             {
                 return applied;
             }
         }
 
-        return active.Select(fault => fault.MatchStaleRead(request, sent, body)).FirstOrDefault(spared => spared is not null);
+        return givingWay?.Select(fault => fault.Match(request, sent, body)).FirstOrDefault(applied => applied is not null)
+            ?? active.Select(fault => fault.MatchStaleRead(request, sent, body)).FirstOrDefault(spared => spared is not null);
     }
 
     /// <summary>Gets all rules with their counters.</summary>

@@ -31,6 +31,34 @@ public sealed class FaultEffectTests : FaultTest
         Assert.Equal((2, 1), (rule.GetProperty("Matched").GetInt32(), rule.GetProperty("Applied").GetInt32()));
     }
 
+    [Theory]
+    [InlineData(""" "Truncate": 1000, "Count": 1 """, 1, "200 503 200 200")]
+    [InlineData(""" "Truncate": 1000, "Count": 1 """, 9, "200 503 503 503")]
+    [InlineData(""" "Truncate": 1000 """, 9, "200 503 200 503")]
+    [InlineData(""" "IndexOffset": -1, "Count": 1 """, 1, "200 503 200 200")]
+    [InlineData(""" "KnownLeader": false """, 1, "200 503 200 200")]
+    public async Task RuleWithoutEffect_DoesNotHideTheNextRule(string first, int count, string expected)
+    {
+        await PutAsync($$"""[{ {{first}} }, {"Status": 503, "Count": {{count}} }]""");
+
+        List<int> statuses = [];
+        for (var i = 0; i < 4; i++)
+        {
+            statuses.Add((int)(await SendAsync("GET /v1/regions")).Status);
+        }
+
+        Assert.Equal(expected, string.Join(' ', statuses));
+    }
+
+    [Fact]
+    public async Task RuleThatGivesWay_GetsTheRequestsThatNoLaterRuleTakes()
+    {
+        await PutAsync("""[{"AfterWrite": true, "Status": 502, "Count": 1}, {"Path": "/v1/nodes", "Status": 503}]""");
+        await SendAsync(UnknownDrain);
+
+        Assert.Equal(HttpStatusCode.BadGateway, (await SendAsync("PUT /v1/node/pool/a")).Status);
+    }
+
     [Fact]
     public async Task RuleInProgress_IsNotAppliedTwice_AndNotYetCounted()
     {
