@@ -53,7 +53,6 @@ internal static class EvaluationDocs
 
     public static readonly EndpointDoc Count = new("Count evaluations")
     {
-        Description = "The request does not wait for changes.",
         Parameters = [.. CommonDocs.Page.Where(one => one.Name == "filter"), CommonDocs.Namespaces],
         Responses =
         [

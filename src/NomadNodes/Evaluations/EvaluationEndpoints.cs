@@ -14,7 +14,7 @@ internal static class EvaluationEndpoints
     {
         var group = v1.MapGroup("").WithTags("Evaluations");
         group.MapGet("/evaluations", ListAsync).Describe(() => EvaluationDocs.List);
-        group.MapGet("/evaluations/count", Count).Describe(() => EvaluationDocs.Count);
+        group.MapGet("/evaluations/count", CountAsync).Describe(() => EvaluationDocs.Count);
         group.MapGet("/evaluation/{id}", FindAsync).Describe(() => EvaluationDocs.Find);
         group.MapGet("/evaluation/{id}/allocations", ListAllocationsAsync).Describe(() => EvaluationDocs.Allocations);
         group.MapDelete("/evaluations", DeleteAsync).Describe(() => EvaluationDocs.Delete);
@@ -28,10 +28,15 @@ internal static class EvaluationEndpoints
             : error;
     }
 
-    private static Response Count(ReadRequest request, EvaluationReads evaluations)
+    private static async Task<Response> CountAsync(ReadRequest request, EvaluationReads evaluations)
     {
-        if (!request.Authorize(NamespaceCapability.ReadJob, out var error)
-            || !evaluations.Count(request.Namespace, request.Prefix, request.Filter, request.Options).Succeeded(out var found, out error))
+        if (!request.Authorize(NamespaceCapability.ReadJob, out var error))
+        {
+            return error;
+        }
+
+        var counted = await evaluations.CountAsync(request.Namespace, request.Prefix, request.Filter, request.Options, request.Aborted);
+        if (!counted.Succeeded(out var found, out error))
         {
             return error;
         }

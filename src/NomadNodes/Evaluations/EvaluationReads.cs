@@ -82,10 +82,9 @@ internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking, 
         return new RowResult(eval.ModifyIndex, Older?.ToJson(related) ?? WireBytes.Of(related));
     }
 
-    /// <summary>
-    /// Counts the evaluations of a namespace. Nomad: the error text for a filter has no prefix, and the request does not block.
-    /// </summary>
-    public Outcome<(ulong Index, int Count)> Count(string ns, string prefixText, string filterText, ReadOptions options)
+    /// <summary>Counts the evaluations of a namespace. Nomad: the error text for a filter has no prefix.</summary>
+    public async ValueTask<Outcome<EvaluationCount>> CountAsync(
+        string ns, string prefixText, string filterText, ReadOptions options, CancellationToken aborted)
     {
         if (!UuidPrefix.TryParse(prefixText, out var prefix, out var reason))
         {
@@ -97,30 +96,7 @@ internal sealed class EvaluationReads(StateStore store, BlockingQuery blocking, 
             return EvaluationErrors.FilterUnreadable(Filter.TryParse(RawText.Bytes(filterText), out _, out var error) ? "" : error);
         }
 
-        var evals = store.Current.Evals;
-        var count = 0;
-        foreach (var (key, row) in evals.Rows)
-        {
-            var eval = row.Record;
-            if (!prefix.Matches(key)
-                || (ns != Permission.AllNamespaces && eval.Namespace != ns)
-                || !options.Shows(eval.Namespace, NamespaceCapability.ReadJob))
-            {
-                continue;
-            }
-
-            if (filter.Matches(eval, out var error))
-            {
-                count++;
-            }
-
-            if (error is not null)
-            {
-                return error;
-            }
-        }
-
-        return (evals.Index, count);
+        return await blocking.RunAsync(new EvaluationCountQuery(store, ns, prefix, filter, options), options, aborted);
     }
 
     private static Func<Evaluation, bool> IsWanted(EvaluationListRequest request) => eval =>

@@ -26,7 +26,7 @@ internal static class ServiceEndpoints
         group.MapGet("/allocation/{id}/services", ListOfAllocationAsync).Describe(() => ServiceDocs.OfAllocation);
     }
 
-    private static async Task<Response> ListAsync(ReadRequest request, ServiceReads services)
+    private static async Task<Response> ListAsync(ReadRequest request, ServiceReads services, BlockingQuery blocking)
     {
         if (!request.Authenticate(out var caller, out var error))
         {
@@ -37,7 +37,9 @@ internal static class ServiceEndpoints
         if (!caller.Permissions.Allow(Permission.Namespace(ns, NamespaceCapability.ReadJob)))
         {
             // Nomad: a list of all namespaces is open to every caller; without a permission in any, the table is not read.
-            return ns == Permission.AllNamespaces ? Response.Read(0, "[]"u8.ToArray()) : AclErrors.PermissionDenied;
+            return ns == Permission.AllNamespaces
+                ? await EmptyList.ReadAsync(request, blocking, static () => 0)
+                : AclErrors.PermissionDenied;
         }
 
         var options = request.Options;

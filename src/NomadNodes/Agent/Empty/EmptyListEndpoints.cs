@@ -20,61 +20,67 @@ internal static class EmptyListEndpoints
     public static void MapEmptyLists(this RouteGroupBuilder v1)
     {
         var group = v1.MapGroup("").WithTags("Empty");
-        group.MapGet("/volumes", (ReadRequest request) => ListByType(request, VolumesOf)).Describe(() => EmptyDocs.Volumes);
-        group.MapGet(
-                "/plugins",
-                (ReadRequest request, StateStore store) =>
-                    ListByType(request, type => type == "csi" ? (store.Current.PluginsIndex, EmptyListPermissions.Plugins) : null))
-            .Describe(() => EmptyDocs.Plugins);
-        group.MapGet(
-                "/volume/csi/{id}",
-                (ReadRequest request) => Find(request, EmptyListPermissions.CsiVolume, Untouched, EmptyErrors.VolumeNotFound))
-            .Describe(() => EmptyDocs.Volume);
-        group.MapGet(
-                "/plugin/csi/{id}",
-                (ReadRequest request, StateStore store) =>
-                    Find(request, EmptyListPermissions.Plugin, store.Current.PluginsIndex, EmptyErrors.PluginNotFound))
-            .Describe(() => EmptyDocs.Plugin);
+        group.MapGet("/volumes", ListVolumesAsync).Describe(() => EmptyDocs.Volumes);
+        group.MapGet("/plugins", ListPluginsAsync).Describe(() => EmptyDocs.Plugins);
+        group.MapGet("/volume/csi/{id}", FindCsiVolumeAsync).Describe(() => EmptyDocs.Volume);
+        group.MapGet("/plugin/csi/{id}", FindPluginAsync).Describe(() => EmptyDocs.Plugin);
         group.MapGet("/volumes/snapshot", Response (PlainRequest _) => EmptyErrors.NoSuchPlugin).Describe(() => EmptyDocs.Snapshots);
         group.MapGet("/volumes/external", ListExternal).Describe(() => EmptyDocs.External);
-        group.MapGet("/volumes/claims", (ReadRequest request) => List(request, EmptyListPermissions.HostVolume, AtLeastOne))
-            .Describe(() => EmptyDocs.Claims);
-        group.MapGet("/volume/host/{id}", FindHostVolume).Describe(() => EmptyDocs.HostVolume);
+        group.MapGet("/volumes/claims", ListClaimsAsync).Describe(() => EmptyDocs.Claims);
+        group.MapGet("/volume/host/{id}", FindHostVolumeAsync).Describe(() => EmptyDocs.HostVolume);
     }
+
+    private static async Task<Response> ListVolumesAsync(ReadRequest request, BlockingQuery blocking) => request.Query.Get("type") switch
+    {
+        "csi" => await ListAsync(request, blocking, EmptyListPermissions.CsiVolumes, static () => Untouched),
+        "host" => await ListAsync(request, blocking, EmptyListPermissions.HostVolumes, static () => AtLeastOne),
+        var other => ListOfOtherType(other),
+    };
+
+    private static async Task<Response> ListPluginsAsync(ReadRequest request, BlockingQuery blocking, StateStore store) =>
+        request.Query.Get("type") switch
+        {
+            "csi" => await ListAsync(request, blocking, EmptyListPermissions.Plugins, () => store.Current.PluginsIndex),
+            var other => ListOfOtherType(other),
+        };
+
+    private static Task<Response> FindCsiVolumeAsync(ReadRequest request, BlockingQuery blocking) =>
+        FindAsync(request, blocking, EmptyListPermissions.CsiVolume, static () => Untouched, EmptyErrors.VolumeNotFound);
+
+    private static Task<Response> FindPluginAsync(ReadRequest request, BlockingQuery blocking, StateStore store) =>
+        FindAsync(request, blocking, EmptyListPermissions.Plugin, () => store.Current.PluginsIndex, EmptyErrors.PluginNotFound);
 
     private static Response ListExternal(ReadRequest request) =>
         Authorize(request, EmptyListPermissions.CsiVolumes) ?? EmptyErrors.NoSuchPlugin;
 
-    private static Response FindHostVolume(string id, ReadRequest request) => id.Length == 0
-        ? ClientErrors.ResourceNotFound
-        : Find(request, EmptyListPermissions.HostVolume, AtLeastOne, EmptyErrors.VolumeNotFound);
+    private static Task<Response> ListClaimsAsync(ReadRequest request, BlockingQuery blocking) =>
+        ListAsync(request, blocking, EmptyListPermissions.HostVolume, static () => AtLeastOne);
 
-    private static (ulong Index, Func<Permissions, string, bool> Allows)? VolumesOf(string type) => type switch
-    {
-        "csi" => (Untouched, EmptyListPermissions.CsiVolumes),
-        "host" => (AtLeastOne, EmptyListPermissions.HostVolumes),
-        _ => null,
-    };
+    private static async Task<Response> FindHostVolumeAsync(string id, ReadRequest request, BlockingQuery blocking) => id.Length == 0
+        ? ClientErrors.ResourceNotFound
+        : await FindAsync(request, blocking, EmptyListPermissions.HostVolume, static () => AtLeastOne, EmptyErrors.VolumeNotFound);
 
     /// <summary>
     /// Nomad: without a type, the list is always empty. The token is then not checked, and the response has no headers about the state.
     /// </summary>
-    private static Response ListByType(ReadRequest request, Func<string, (ulong Index, Func<Permissions, string, bool> Allows)?> kindOf)
+    private static Response ListOfOtherType(string type) =>
+        type.Length == 0 ? Response.Json("[]"u8.ToArray()) : ClientErrors.ResourceNotFound;
+
+    private static async Task<Response> ListAsync(
+        ReadRequest request, BlockingQuery blocking, Func<Permissions, string, bool> allows, Func<ulong> readIndex) =>
+        Authorize(request, allows) is { } error ? error : await EmptyList.ReadAsync(request, blocking, readIndex);
+
+    private static async Task<Response> FindAsync(
+        ReadRequest request, BlockingQuery blocking, Func<Permissions, string, bool> allows, Func<ulong> readIndex, ApiError missing)
     {
-        var type = request.Query.Get("type");
-        if (type.Length == 0)
+        if (Authorize(request, allows) is { } error)
         {
-            return Response.Json("[]"u8.ToArray());
+            return error;
         }
 
-        return kindOf(type) is { } kind ? List(request, kind.Allows, kind.Index) : ClientErrors.ResourceNotFound;
+        var index = await blocking.RunAsync(new UnwatchedIndexQuery(readIndex), request.Options, request.Aborted);
+        return Response.Find(index, null, missing);
     }
-
-    private static Response List(ReadRequest request, Func<Permissions, string, bool> allows, ulong index) =>
-        Authorize(request, allows) is { } error ? error : Response.Read(index, "[]"u8.ToArray());
-
-    private static Response Find(ReadRequest request, Func<Permissions, string, bool> allows, ulong index, ApiError missing) =>
-        Authorize(request, allows) is { } error ? error : Response.Find(index, null, missing);
 
     private static ApiError? Authorize(ReadRequest request, Func<Permissions, string, bool> allows) =>
         !request.Authenticate(out var caller, out var error) ? error

@@ -5,6 +5,7 @@ using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
+using NomadNodes.State;
 
 namespace NomadNodes.Agent;
 
@@ -21,15 +22,20 @@ internal static class KeyEndpoints
     public static void MapKeys(this RouteGroupBuilder root)
     {
         var group = root.MapGroup("").WithTags("Keys");
-        group.MapGet("/.well-known/jwks.json", ReadKeySet).Describe(() => KeyDocs.Keys);
-        group.MapGet("/v1/operator/keyring/keys", ListKeys).Describe(() => KeyDocs.List);
+        group.MapGet("/.well-known/jwks.json", ReadKeySetAsync).Describe(() => KeyDocs.Keys);
+        group.MapGet("/v1/operator/keyring/keys", ListKeysAsync).Describe(() => KeyDocs.List);
         group.MapGet("/.well-known/openid-configuration", Response (PlainRequest _) => NoDiscovery).Describe(() => KeyDocs.Discovery);
     }
 
-    private static Response ListKeys(ReadRequest request, SigningKey key) =>
-        request.Authorize(Permission.Management, out var error) ? Response.Read(KeysIndex, key.ToList(KeysIndex)) : error;
+    private static async Task<Response> ListKeysAsync(ReadRequest request, SigningKey key, BlockingQuery blocking) =>
+        request.Authorize(Permission.Management, out var error)
+            ? Response.Read(await WaitAsync(request, blocking), key.ToList(KeysIndex))
+            : error;
 
     /// <summary>Nomad: this endpoint requires no permission.</summary>
-    private static Response ReadKeySet(ReadRequest request, SigningKey key) =>
-        request.ValidateRegion(out var error) ? Response.Read(KeysIndex, key.ToKeySet()) : error;
+    private static async Task<Response> ReadKeySetAsync(ReadRequest request, SigningKey key, BlockingQuery blocking) =>
+        request.ValidateRegion(out var error) ? Response.Read(await WaitAsync(request, blocking), key.ToKeySet()) : error;
+
+    private static ValueTask<ulong> WaitAsync(ReadRequest request, BlockingQuery blocking) =>
+        blocking.RunAsync(new UnwatchedIndexQuery(static () => KeysIndex), request.Options, request.Aborted);
 }

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Routing;
 using NomadNodes.Authentication;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.State;
 using static NomadNodes.Http.NomadMethods;
 
 namespace NomadNodes.Jobs;
@@ -23,7 +24,7 @@ internal static class ScalingEndpoints
         group.MapMethods("/job/{id}/scale", PutOrPost, ScaleAsync).Describe(() => ScalingDocs.Scale);
     }
 
-    private static async Task<Response> ListAsync(ReadRequest request, ScalingReads reads)
+    private static async Task<Response> ListAsync(ReadRequest request, ScalingReads reads, BlockingQuery blocking)
     {
         if (!request.Authenticate(out var caller, out var error))
         {
@@ -34,7 +35,9 @@ internal static class ScalingEndpoints
         if (!CanRead(caller.Permissions, ns, NamespaceCapability.ListScalingPolicies))
         {
             // Nomad: a list of all namespaces is open to every caller; without a permission in any, the table is not read.
-            return ns == Permission.AllNamespaces ? Response.Read(0, "[]"u8.ToArray()) : AclErrors.PermissionDenied;
+            return ns == Permission.AllNamespaces
+                ? await EmptyList.ReadAsync(request, blocking, static () => 0)
+                : AclErrors.PermissionDenied;
         }
 
         var (job, type) = (request.Query.Get("job"), request.Query.Get("type"));
