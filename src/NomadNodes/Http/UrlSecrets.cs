@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Globalization;
 using System.Text.RegularExpressions;
 using NomadNodes.Model;
 
@@ -29,17 +30,11 @@ internal sealed partial class UrlSecrets(Func<ReadOnlySpan<char>, bool> isSecret
             return target;
         }
 
-        var shown = HideIn(target);
-        // Any character can be escaped. Then the whole part is replaced, because its places do not match those of the decoded text.
-        return shown.Contains('%') ? Part().Replace(shown, match => HoldsSecret(match.Value) ? Redacted : match.Value) : shown;
+        return target.Contains('%') ? Part().Replace(target, match => HideInPart(match.Value)) : HideIn(target);
     }
 
-    /// <summary>
-    /// Rules out most targets, in their escaped and their decoded form. One with a malformed escape can only be decoded part by part.
-    /// </summary>
-    private bool CanHoldSecret(string target) =>
-        HasSuspectDigits(target)
-        || (target.Contains('%') && (!PercentText.IsValid(target) || HasSuspectDigits(PercentText.Decode(target, plusIsSpace: false))));
+    /// <summary>Rules out most targets, in their escaped and their decoded form.</summary>
+    private bool CanHoldSecret(string target) => HasSuspectDigits(target) || (target.Contains('%') && HasSuspectDigits(Decode(target)));
 
     private bool HasSuspectDigits(ReadOnlySpan<char> target)
     {
@@ -72,11 +67,29 @@ internal sealed partial class UrlSecrets(Func<ReadOnlySpan<char>, bool> isSecret
             ? digits[0] != '-' && digits[^1] != '-' && !digits.Contains("--", StringComparison.Ordinal)
             : UuidKey.HasCanonicalHyphens(digits) && digits.Count('-') == 4;
 
-    private bool HoldsSecret(string part) =>
-        part.Contains('%')
-        && PercentText.IsValid(part)
-        && PercentText.Decode(part, plusIsSpace: false) is var decoded
-        && HideIn(decoded) != decoded;
+    /// <summary>
+    /// Any character of a secret can be escaped. Then the whole part is replaced, because its places do not match those of the decoded
+    /// text.
+    /// </summary>
+    private string HideInPart(string part)
+    {
+        var shown = HideIn(part);
+        var decoded = Decode(part);
+        var hidden = HideIn(decoded);
+        return hidden == decoded || hidden == Decode(shown) ? shown : Redacted;
+    }
+
+    /// <summary>A client can escape a text twice, or leave a percent sign unescaped. A reader still recognizes the secret.</summary>
+    private static string Decode(string text)
+    {
+        if (PercentText.IsValid(text) && !text.Contains("%25", StringComparison.Ordinal))
+        {
+            return PercentText.Decode(text, plusIsSpace: false);
+        }
+
+        return Escape().Replace(
+            text, match => ((char)byte.Parse(match.ValueSpan[^2..], NumberStyles.HexNumber, CultureInfo.InvariantCulture)).ToString());
+    }
 
     private string HideIn(string text) =>
         Digits().Replace(
@@ -90,6 +103,9 @@ internal sealed partial class UrlSecrets(Func<ReadOnlySpan<char>, bool> isSecret
 
     [GeneratedRegex("[0-9a-f](?:-?[0-9a-f]){7,}", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Digits();
+
+    [GeneratedRegex("%(?:25)*[0-9a-fA-F]{2}")]
+    private static partial Regex Escape();
 
     [GeneratedRegex("[^/?&=]+")]
     private static partial Regex Part();

@@ -13,7 +13,12 @@ internal static class WatcherControl
         control.MapGet("/requests/watchers", WaitAsync).Describe(() => WatcherDocs.Wait);
 
     private static async Task<ControlResult<WatcherList>> WaitAsync(
-        HttpRequest request, BlockingQuery blocking, RequestJournal journal, ClusterLifetime lifetime, CancellationToken aborted)
+        HttpRequest request,
+        BlockingQuery blocking,
+        RequestJournal journal,
+        UrlSecrets secrets,
+        ClusterLifetime lifetime,
+        CancellationToken aborted)
     {
         var errors = new List<string>();
         var (path, count, timeout) = RequestsQuery.ReadWatchers(request.Query, errors);
@@ -27,7 +32,7 @@ internal static class WatcherControl
         var targets = await blocking.WaitForReadersAsync(target => path?.Matches(RawTarget.Path(target)) ?? true, count, end.Token);
         if (targets.Count >= count)
         {
-            return new WatcherList(targets.Select(WatcherView.Of));
+            return new WatcherList(targets.Select(secrets.Hide).Select(WatcherView.Of));
         }
 
         if (lifetime.Stopping.IsCancellationRequested)

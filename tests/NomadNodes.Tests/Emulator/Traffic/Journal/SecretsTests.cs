@@ -105,6 +105,27 @@ public sealed class SecretsTests : IAsyncLifetime
         Assert.All(parts, part => Assert.DoesNotContain(part, shown, StringComparison.OrdinalIgnoreCase));
     }
 
+    [Theory]
+    [InlineData("/_emulator/requests")]
+    [InlineData("/_emulator/requests/watchers")]
+    [InlineData("/_emulator/warnings")]
+    public async Task EscapedSecret_LeavesNoDigits(string view)
+    {
+        var escaped = Secret.Replace("-", "%2D", StringComparison.Ordinal);
+        using var leave = new CancellationTokenSource();
+        using var request = Request("GET", $"/v1/nodes?index=1000&per-page={escaped}", ("X-Nomad-Token", Secret));
+        var watch = _server.Client.SendAsync(request, leave.Token);
+        await _server.SendOkAsync("GET", "/_emulator/requests/watchers");
+
+        var (_, shown) = await _server.SendAsync("GET", view);
+
+        await leave.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => watch);
+        Assert.Contains("per-page=redacted", shown, StringComparison.Ordinal);
+        Assert.DoesNotContain(Secret[24..], shown, StringComparison.Ordinal);
+        Assert.DoesNotContain("%2D", shown, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Secrets_InUrls_AreHiddenFromTheLog()
     {
