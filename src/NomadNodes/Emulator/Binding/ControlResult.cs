@@ -35,8 +35,9 @@ internal sealed class ControlError(IReadOnlyList<string> errors, int status = St
     {
     }
 
-    /// <summary>Creates the response to a check that has failed.</summary>
-    public static ControlError Unmet(IReadOnlyList<string> lines) => new(lines, StatusCodes.Status417ExpectationFailed);
+    /// <summary>Creates the response to a check that has failed. Its lines have names from users, and reach a terminal.</summary>
+    public static ControlError Unmet(IReadOnlyList<string> lines) =>
+        new([.. lines.Select(PrintableText.Escape)], StatusCodes.Status417ExpectationFailed);
 
     public Task ExecuteAsync(HttpContext httpContext)
     {

@@ -13,6 +13,7 @@ internal sealed class GroupHistory(GroupKey key)
     private DateTimeOffset? _belowSince;
     private LowestPoint? _lowestAt;
     private int? _lowest;
+    private bool _hasHadCount;
 
     public GroupKey Key => key;
 
@@ -59,6 +60,7 @@ internal sealed class GroupHistory(GroupKey key)
     /// <param name="before">The state before the write.</param>
     public void Observe(ulong index, DateTimeOffset time, DrainPeaks drains, Snapshot before)
     {
+        _hasHadCount |= Count > 0;
         IsWatched |= Count > 0 && Running >= Count;
         if (!IsWatched)
         {
@@ -108,6 +110,7 @@ internal sealed class GroupHistory(GroupKey key)
         {
             Below = TimeBelow(now),
             IsWatched = IsWatched,
+            IsIdle = !_hasHadCount,
             Shortages = Shortages.Longest(now, state),
         };
 
@@ -135,6 +138,9 @@ internal sealed record GroupView(
     internal TimeSpan Below { get; init; }
 
     internal bool IsWatched { get; init; }
+
+    /// <summary>Gets whether the count has always been 0.</summary>
+    internal bool IsIdle { get; init; }
 
     internal IReadOnlyList<Shortage> Shortages { get; init; } = [];
 }

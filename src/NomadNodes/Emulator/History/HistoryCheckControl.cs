@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
+using NomadNodes.Model;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
@@ -31,7 +32,12 @@ internal static class HistoryCheckControl
     {
         var query = new ControlQuery(request.Query, []);
         var rule = read(query);
-        if ((query.Errors.Count > 0 ? new ControlError(query.Errors) : HistoryControl.ErrorOf(history, failed)) is { } error)
+        if (query.Errors.Count > 0)
+        {
+            return new ControlError([.. query.Errors.Select(PrintableText.Escape)]);
+        }
+
+        if (HistoryControl.ErrorOf(history, failed) is { } error)
         {
             return error;
         }

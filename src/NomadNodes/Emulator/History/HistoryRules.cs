@@ -128,7 +128,9 @@ internal static class HistoryRules
         var groups = history.Groups.Where(selector.Selects).ToList();
         if (groups.Count > 0)
         {
-            return groups.Select(check).FirstOrDefault(failure => failure is not null);
+            // An idle group cannot break a rule. If all are idle, the check fails, because it has nothing to judge.
+            var judged = groups.TrueForAll(group => group.IsIdle) ? groups : groups.FindAll(group => !group.IsIdle);
+            return judged.Select(check).FirstOrDefault(failure => failure is not null);
         }
 
         var group = selector.Group is null ? "" : $" with a group '{selector.Group}'";

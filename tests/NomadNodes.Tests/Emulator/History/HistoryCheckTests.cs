@@ -19,6 +19,7 @@ public sealed class HistoryCheckTests : ServerTest
     [InlineData("run-at-least?count=1&job=", "job: is empty.")]
     [InlineData("below-at-most?job=web", "time: is missing.")]
     [InlineData("below-at-most?job=web&time=60", "time: '60' is not a valid duration.")]
+    [InlineData("below-at-most?job=web&time=6%0A0", @"time: '6\n0' is not a valid duration.")]
     [InlineData("drained-before-removal?id=a", "id: is not a known parameter.")]
     [InlineData("drained-without-force?node=a&node=b", "node: occurs 2 times.")]
     [InlineData("in-order?node=a&changes=down,purged", "changes: 'purged' is not a change of a node.")]
@@ -39,6 +40,51 @@ public sealed class HistoryCheckTests : ServerTest
         Assert.Equal(Server.Index, passed.GetProperty("Index").GetUInt64());
         Assert.StartsWith("Expected at most 0 node(s) to drain at a time, but 1 drained", failed[0]);
         Assert.EndsWith($"node web: drain-started, by request 1: PUT /v1/node/{TestServer.NodeId}/drain", failed[1]);
+    }
+
+    [Theory]
+    [InlineData("drained-at-most?count=0")]
+    [InlineData("drained-at-most?count=1&pool=a%0A%1B[2J")]
+    [InlineData("run-at-least?count=1&job=a%0A%1B[2J")]
+    [InlineData("below-at-most?time=1m&job=web&group=a%0A%1B[2J")]
+    [InlineData("drained-before-removal?node=a%0A%1B[2J")]
+    [InlineData("drained-without-force?node=a%0A%1B[2J")]
+    [InlineData($"in-order?node={TestServer.NodeId}&changes=removed")]
+    public async Task Failure_EscapesTheTextOfUsers(string call)
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/clock", """{"Mode": "manual"}""");
+        await Server.SendOkAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{TestServer.NodeId}}", "Name": "a\n\u001b[2J"}""");
+        await Server.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 0}}""");
+
+        var text = string.Concat(await Server.ErrorsAsync(HttpStatusCode.ExpectationFailed, "GET", Check + call));
+
+        Assert.Contains(@"a\n\u001b[2J", text, StringComparison.Ordinal);
+        Assert.DoesNotContain(text, char.IsControl);
+    }
+
+    [Theory]
+    [InlineData("below-at-most?job=web&time=1m", 0, HttpStatusCode.OK)]
+    [InlineData("run-at-least?job=web&count=1", 0, HttpStatusCode.OK)]
+    [InlineData("below-at-most?job=web&time=1m&group=idle", 0, HttpStatusCode.ExpectationFailed)]
+    [InlineData("below-at-most?job=web&time=1m", 1, HttpStatusCode.ExpectationFailed)]
+    public async Task GroupWithoutACount_IsLeftOut_IfItNeverHadOne_AndAnotherIsJudged(string call, int firstCount, HttpStatusCode expected)
+    {
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "empty", "Simulation": "auto"}""");
+        await Server.SendOkAsync("PUT", "/_emulator/clock", """{"Mode": "manual"}""");
+        await Server.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 1}""");
+        foreach (var count in new[] { firstCount, 0 })
+        {
+            var job =
+                $$"""
+                {"Job": {"ID": "web", "TaskGroups": [
+                  {"Name": "busy", "Count": 1, "Tasks": [{"Name": "t", "Driver": "docker"}]},
+                  {"Name": "idle", "Count": {{count}}, "Tasks": [{"Name": "t", "Driver": "missing"}]}]} }
+                """;
+            await Server.SendOkAsync("PUT", "/v1/jobs", job);
+            await Server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
+        }
+
+        Assert.Equal(expected, (await Server.SendAsync("GET", Check + call)).Status);
     }
 
     [Fact]
