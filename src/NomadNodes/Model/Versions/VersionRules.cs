@@ -82,6 +82,7 @@ internal static class VersionRules
 
     // The allocations of a node.
     public const ApiVersion DrainedBatchIsReplaced = V1_6 | V1_7 | V1_9;
+    public const ApiVersion NextEvaluationReplacesDrainedBatch = V1_11;
     public const ApiVersion DrainMovesUnknownAllocations = V1_6 | V1_7 | V1_9;
     public const ApiVersion RescheduledAllocationsHaveDescription = V1_6 | V1_7 | V1_9;
     public const ApiVersion StoppedAllocationsKeepStates = V1_6 | V1_7 | V1_9;

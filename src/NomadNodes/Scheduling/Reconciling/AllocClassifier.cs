@@ -69,7 +69,8 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
         var done = alloc.ClientStatus == AllocClientStatus.Complete
             && alloc.TaskStates is { } tasks
             && tasks.Values.All(task => task is { State: "dead", Failed: false });
-        if (IsNeverReplaced(alloc) || (_isBatch && done && alloc.NextAllocation.Length == 0 && IsCurrent(alloc, job)))
+        var isFinishedWork = _isBatch && done && !WasStoppedByDrain(alloc) && alloc.NextAllocation.Length == 0 && IsCurrent(alloc, job);
+        if (IsNeverReplaced(alloc) || isFinishedWork)
         {
             return AllocAction.Fulfilled;
         }
@@ -77,9 +78,14 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
         return _isBatch ? AllocAction.Superseded : AllocAction.Past;
     }
 
-    /// <summary>Nomad: allocations of a batch job that the deadline of a drain has stopped are never replaced.</summary>
+    /// <summary>
+    /// Nomad: allocations of a batch job that the deadline of a drain has stopped are never replaced. In 1.11, only the evaluation that
+    /// stops them leaves their place empty.
+    /// </summary>
     private bool IsNeverReplaced(Allocation alloc) =>
-        _isBatch && alloc.DesiredTransition.MigrateDisablePlacement == true && IsCurrent(alloc, job);
+        _isBatch && WasStoppedByDrain(alloc) && IsCurrent(alloc, job) && !version.Has(VersionRules.NextEvaluationReplacesDrainedBatch);
+
+    private static bool WasStoppedByDrain(Allocation alloc) => alloc.DesiredTransition.MigrateDisablePlacement == true;
 
     private AllocAction Finished(Allocation alloc, TaskGroup group)
     {
