@@ -35,7 +35,7 @@ internal sealed class ClientWrites(StateStore store, Func<Guid> newId)
         key,
         alloc => alloc is { ClientStatus: AllocClientStatus.Pending, IsServerTerminal: false },
         AllocClientStatus.Running,
-        alloc => alloc.ReportsHealth ? true : null));
+        alloc => alloc.NeedsHealth ? true : null));
 
     /// <summary>Ends the allocations of a node that should stop.</summary>
     public Task<Outcome<ulong>> StopAsync(UuidKey node) => WriteAsync(node, static (write, key) => Updates(

@@ -13,9 +13,15 @@ internal static class DeploymentRules
     /// <param name="now">The current time.</param>
     public static DeploymentStep Next(Deployment deployment, Job? job, IEnumerable<Allocation> allocs, bool hasProgressed, Timestamp now)
     {
-        if (deployment.Status != DeploymentStatus.Running || job is null || !IsOf(deployment, job))
+        if (!deployment.IsActive || job is null || !IsOf(deployment, job))
         {
             return DeploymentStep.None;
+        }
+
+        // Nomad: a healthy allocation causes an evaluation also during a pause, so that the deployment can succeed.
+        if (deployment.Status == DeploymentStatus.Paused)
+        {
+            return hasProgressed ? DeploymentStep.Continue : DeploymentStep.None;
         }
 
         if (PromotesItself(deployment, allocs))
@@ -99,7 +105,7 @@ internal static class DeploymentRules
         !job.Stop && job.Version == deployment.JobVersion && job.CreateIndex == deployment.JobCreateIndex;
 }
 
-/// <summary>The next step of a running deployment.</summary>
+/// <summary>The next step of an active deployment.</summary>
 internal enum DeploymentStep
 {
     /// <summary>The deployment waits.</summary>

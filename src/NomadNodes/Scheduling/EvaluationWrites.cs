@@ -119,8 +119,9 @@ internal sealed class DecisionWriter(WriteTransaction write)
 
         foreach (var deployment in plan.Deployments)
         {
+            var hadSucceeded = write.Deployments.Find(UuidKey.Of(deployment.ID))?.Status == DeploymentStatus.Successful;
             Put(deployment, index);
-            if (deployment.Status == DeploymentStatus.Successful)
+            if (deployment.Status == DeploymentStatus.Successful && !hadSucceeded)
             {
                 MakeStable(deployment);
             }

@@ -102,9 +102,12 @@ internal static class SystemScheduler
         }
 
         run.ReportQueued([.. groups.Where(group => group.IsPlacing).Select(group => group.Name)]);
-        deployments.Finish(
-            isSettled: groups.TrueForAll(group => group.IsSettled),
-            groups.ToDictionary(group => group.Name, group => group.Total));
+        foreach (var group in groups)
+        {
+            deployments.SetTotal(group.Name, group.CountNodes());
+        }
+
+        deployments.Finish(isSettled: groups.TrueForAll(group => group.IsSettled));
     }
 }
 

@@ -5,7 +5,7 @@ using NomadNodes.State;
 namespace NomadNodes.Simulation;
 
 /// <summary>
-/// Follows the running deployments. They continue when their allocations become healthy, canaries are promoted, and deployments without
+/// Follows the active deployments. They continue when their allocations become healthy, canaries are promoted, and deployments without
 /// progress fail.
 /// </summary>
 internal sealed class DeploymentWatcher(DeploymentWrites writes) : ISimulationComponent
@@ -76,7 +76,7 @@ internal sealed class DeploymentWatcher(DeploymentWrites writes) : ISimulationCo
 
     private void Check(SimulationContext context, UuidKey id)
     {
-        if (context.Snapshot.Deployments.Find(id)?.Record is not { Status: DeploymentStatus.Running } deployment)
+        if (context.Snapshot.Deployments.Find(id)?.Record is not { IsActive: true } deployment)
         {
             _healthy.Remove(id);
             _steps.Remove(id);

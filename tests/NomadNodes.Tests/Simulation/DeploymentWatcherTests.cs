@@ -1,3 +1,4 @@
+using NomadNodes.Deployments;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 
@@ -51,6 +52,25 @@ public sealed class DeploymentWatcherTests
         Assert.Contains(
             cluster.Evals,
             eval => eval.TriggeredBy == EvalTrigger.DeploymentWatcher && eval.DeploymentID == cluster.Deployments[0].ID);
+    }
+
+    [Theory]
+    [InlineData(1, "successful")]
+    [InlineData(2, "paused")]
+    public async Task PausedDeployment_Succeeds_IfNothingIsLeftToUpdate(int count, string expected)
+    {
+        var group = $"\"Count\":{count},\"Update\":{{\"MaxParallel\":1}}";
+        await using var cluster = await LiveCluster.StartAsync(nodes: 1, new() { HealthyDelay = TimeSpan.FromSeconds(10) });
+        await cluster.RegisterAsync(group);
+        await cluster.AdvanceAsync(60);
+        await cluster.RegisterAsync(group, Newer);
+        await cluster.AdvanceAsync(1);
+
+        await cluster.Bench.Get<DeploymentActions>().PauseAsync(cluster.Deployments[0].ID, isPaused: true);
+        await cluster.AdvanceAsync(3600);
+
+        Assert.Equal(expected, cluster.Deployments[0].Status);
+        Assert.Single(cluster.Live, alloc => alloc.Job!.Version == 1);
     }
 
     [Fact]

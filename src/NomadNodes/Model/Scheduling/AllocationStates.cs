@@ -46,10 +46,14 @@ internal static class AllocationStates
         }
 
         /// <summary>
-        /// Gets whether the client reports the health. Nomad: this applies to service jobs, which drains move one by one, and to
+        /// Gets whether the servers wait for the health. Nomad: this applies to service jobs, which drains move one by one, and to
         /// deployments.
         /// </summary>
-        public bool ReportsHealth => alloc.Job?.Type == JobType.Service || alloc.DeploymentID.Length > 0;
+        public bool NeedsHealth => alloc.Job?.Type == JobType.Service || alloc.DeploymentID.Length > 0;
+
+        /// <summary>Nomad: the versions that deploy system jobs report their health also outside a deployment.</summary>
+        public bool ReportsHealthIn(ApiVersion version) =>
+            alloc.NeedsHealth || (alloc.Job?.Type == JobType.System && !version.Has(VersionRules.SystemJobsHaveNoDeployments));
 
         /// <summary>Gets the task group, or null if the allocation was stored without its job.</summary>
         public TaskGroup? Group => alloc.Job?.FindGroup(alloc.TaskGroup);

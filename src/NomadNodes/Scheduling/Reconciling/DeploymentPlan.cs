@@ -9,10 +9,13 @@ internal sealed class DeploymentPlan
 {
     private readonly EvaluationRun _run;
     private readonly Dictionary<string, DeploymentState> _groups = [];
+    private readonly Dictionary<string, long> _totals = [];
+
+    // The latest deployment if it is of the job's version, in any status.
+    private readonly Deployment? _ofVersion;
     private readonly Deployment? _existing;
     private readonly bool _isOver;
     private bool _isNew;
-    private bool _isCounted;
 
     internal DeploymentPlan(EvaluationRun run)
     {
@@ -26,6 +29,7 @@ internal sealed class DeploymentPlan
         var matches = run is { IsStopped: false, Job: { } job }
             && latest.JobVersion == job.Version
             && latest.JobCreateIndex == job.CreateIndex;
+        _ofVersion = matches ? latest : null;
         _isOver = matches && latest.Status is DeploymentStatus.Successful or DeploymentStatus.Cancelled;
         if (matches && !_isOver)
         {
@@ -113,7 +117,6 @@ internal sealed class DeploymentPlan
             return;
         }
 
-        _isCounted = true;
         var isCanary = alloc.DeploymentStatus?.Canary == true;
         _groups[alloc.TaskGroup] = state with
         {
@@ -126,27 +129,53 @@ internal sealed class DeploymentPlan
         };
     }
 
+    /// <summary>
+    /// Sets the number of allocations that a group of a system job has after the plan. Nomad: DesiredTotal follows this number, even after
+    /// the deployment has ended, but does not fall to 0.
+    /// </summary>
+    internal void SetTotal(string group, long total)
+    {
+        _totals[group] = total;
+        var state = _isNew ? StateOf(group) : StateOf(group) ?? _ofVersion?.TaskGroups?.GetValueOrDefault(group);
+        if (state is not null && state.DesiredTotal != total && (total > 0 || _isNew))
+        {
+            _groups[group] = state with { DesiredTotal = total };
+        }
+    }
+
     /// <summary>Completes the deployment data after all allocations were placed.</summary>
-    /// <remarks>
-    /// <paramref name="isSettled"/>: whether the plan changes none of the groups. <paramref name="totals"/>: for a system job, the number
-    /// of allocations that each group should have.
-    /// </remarks>
-    internal void Finish(bool isSettled, IReadOnlyDictionary<string, long>? totals = null)
+    /// <param name="isSettled">Whether the plan changes none of the groups.</param>
+    internal void Finish(bool isSettled)
     {
         if (isSettled
-            && _existing is { Status: DeploymentStatus.Running, TaskGroups: { Count: > 0 } states }
-            && states.All(state => IsHealthy(state.Value, totals?.GetValueOrDefault(state.Key))))
+            && _existing is { IsActive: true, TaskGroups: { Count: > 0 } states }
+            && states.All(state => IsHealthy(state.Key, state.Value)))
         {
-            _run.Plan.UpdatedDeployments
-                .Add(_existing with { Status = DeploymentStatus.Successful, StatusDescription = DeploymentStatus.SuccessfulDescription });
+            _run.Plan.UpdatedDeployments.Add(Succeeded(WithChangedGroups(_existing)));
             return;
         }
 
-        if (_run.Deployment is not { } deployment || !(_isNew || _isCounted))
+        if (_groups.Count == 0 || (_run.Deployment ?? _ofVersion) is not { } deployment)
         {
             return;
         }
 
+        var changed = WithChangedGroups(deployment);
+        if (_isNew)
+        {
+            _run.Deployment = _groups.Values.All(static state => state.DesiredTotal == 0) ? Succeeded(changed) : changed;
+            _run.Plan.CreatedDeployment = _run.Deployment;
+        }
+        else
+        {
+            _run.Plan.UpdatedDeployments.Add(changed);
+        }
+    }
+
+    private bool IsOfSystemJob => _run.Job?.Type == JobType.System;
+
+    private Deployment WithChangedGroups(Deployment deployment)
+    {
         var groups = new SortedList<string, DeploymentState>(StringComparer.Ordinal);
         foreach (var (name, state) in deployment.TaskGroups ?? new Dictionary<string, DeploymentState>())
         {
@@ -158,30 +187,14 @@ internal sealed class DeploymentPlan
             groups[name] = state;
         }
 
-        _run.Deployment = deployment with { TaskGroups = groups };
-        if (_isNew && groups.Values.All(static state => state.DesiredTotal == 0))
-        {
-            _run.Deployment = _run.Deployment with
-            {
-                Status = DeploymentStatus.Successful,
-                StatusDescription = DeploymentStatus.SuccessfulDescription,
-            };
-        }
-
-        if (_isNew)
-        {
-            _run.Plan.CreatedDeployment = _run.Deployment;
-        }
-        else
-        {
-            _run.Plan.UpdatedDeployments.Add(_run.Deployment);
-        }
+        return deployment with { TaskGroups = groups };
     }
 
-    private bool IsOfSystemJob => _run.Job?.Type == JobType.System;
+    private static Deployment Succeeded(Deployment deployment) =>
+        deployment with { Status = DeploymentStatus.Successful, StatusDescription = DeploymentStatus.SuccessfulDescription };
 
-    private static bool IsHealthy(DeploymentState state, long? total) =>
-        state.HealthyAllocs >= Math.Max(total ?? state.DesiredTotal, state.DesiredCanaries)
+    private bool IsHealthy(string group, DeploymentState state) =>
+        state.HealthyAllocs >= Math.Max(_totals.GetValueOrDefault(group, state.DesiredTotal), state.DesiredCanaries)
         && state is not { DesiredCanaries: > 0, Promoted: false };
 
     private void Cancel(Deployment deployment) => _run.Plan.UpdatedDeployments.Add(deployment with

@@ -14,6 +14,10 @@ internal sealed class SystemGroup(
     private int _canaries;
     private readonly List<AllocMetric> _filtered = [];
     private long? _rollingLeft;
+    private int _placed;
+    private int _withoutRoom;
+    private int _ended;
+    private int _disconnected;
 
     /// <summary>Counts are reported only for groups with changes.</summary>
     private ChangeCounts Changes => run.ChangesOf(group.Name);
@@ -21,10 +25,10 @@ internal sealed class SystemGroup(
     internal string Name => group.Name;
 
     /// <summary>Gets the number of allocations that the group should have: one on each matching node.</summary>
-    internal long Total { get; private set; }
+    private long Total { get; set; }
 
     /// <summary>Gets whether the group does not change, except for allocations that leave their node.</summary>
-    internal bool IsSettled => _inPlace.Count == 0 && _requested.Count == 0 && _awaitingCanaries.Count == 0;
+    internal bool IsSettled => _inPlace.Count == 0 && _requested.Count == _withoutRoom && _awaitingCanaries.Count == 0;
 
     internal bool IsPlacing => _requested.Count > 0;
 
@@ -75,6 +79,16 @@ internal sealed class SystemGroup(
             run.Failures[group.Name] = MetricsBuilder.Merge(_filtered);
             run.ChangesOf(group.Name);
         }
+    }
+
+    /// <summary>
+    /// Counts the nodes that have the group after the plan. Nomad: a node that is ineligible or no longer matches counts while it keeps its
+    /// allocation. A node without room does not count, and neither does one in the evaluation that finds it disconnected.
+    /// </summary>
+    internal long CountNodes()
+    {
+        var staying = run.Allocs.Count(alloc => alloc.TaskGroup == group.Name && !alloc.IsTerminal && !run.Plan.Ends(alloc.ID));
+        return staying - _disconnected + _placed + _ended;
     }
 
     private bool IsNowhere() => Total == 0 && !run.Allocs.Any(alloc => alloc.TaskGroup == group.Name && !alloc.IsTerminal);
@@ -205,6 +219,7 @@ internal sealed class SystemGroup(
 
         run.Plan.Update(Disconnections.Unknown(run, alloc, followUp), UpdateReason.Unknown);
         Changes.Disconnect++;
+        _disconnected++;
     }
 
     private void Migrate(Allocation alloc)
@@ -235,6 +250,7 @@ internal sealed class SystemGroup(
         else if (last is not null && IsDone(last))
         {
             Ignore();
+            _ended++;
         }
         else
         {
@@ -336,6 +352,10 @@ internal sealed class SystemGroup(
             {
                 run.UndoStop(previous!);
             }
+            else
+            {
+                _withoutRoom++;
+            }
 
             if (selection.Metrics.NodesExhausted > 0)
             {
@@ -350,6 +370,7 @@ internal sealed class SystemGroup(
         run.Place(alloc, node, previous);
         deployments.Count(alloc);
         Changes.Place++;
+        _placed++;
     }
 
     private void Fail(PlacementNode node, AllocMetric metrics)

@@ -25,7 +25,8 @@ internal sealed class ClientRules
     }
 
     private bool AwaitsHealth =>
-        _alloc is { ReportsHealth: true, IsServerTerminal: false }
+        _alloc.ReportsHealthIn(_context.Version)
+        && !_alloc.IsServerTerminal
         && _alloc.DeploymentStatus?.Healthy is null
         && !(_context.UseJobTimes && HealthTimes.Of(_alloc) is null);
 

@@ -1,0 +1,76 @@
+using NomadNodes.Model;
+using NomadNodes.Settings;
+using NomadNodes.Tests.Scheduling;
+
+namespace NomadNodes.Tests.Simulation;
+
+/// <summary>What a system job does when nodes come and go.</summary>
+public sealed class SystemJobTests
+{
+    private const string Update = """ "Update": {"MaxParallel": 1, "MinHealthyTime": 30000000000} """;
+    private const string SystemType = """ "Type": "system" """;
+
+    private static readonly SimulationSettings JobTimes = new() { UseJobTimes = true };
+
+    [Theory]
+    [InlineData("2.0", true)]
+    [InlineData("1.11", true)]
+    [InlineData("1.9", null)]
+    public async Task AllocationOutsideADeployment_IsHealthyAfterTenSeconds(string version, bool? expected)
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 1, JobTimes, version);
+        await cluster.RegisterAsync(Update, SystemType);
+        await cluster.AdvanceAsync(60);
+
+        await cluster.RegisterNodeAsync(2);
+        await cluster.AdvanceAsync(10);
+        Assert.Equal(("", "running", null), StateOn(cluster, 2));
+        await cluster.AdvanceAsync(1);
+
+        Assert.Equal(("", "running", expected), StateOn(cluster, 2));
+    }
+
+    [Fact]
+    public async Task SysbatchAllocation_HasNoHealth()
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 1, JobTimes with { BatchDuration = TimeSpan.FromHours(1) });
+        await cluster.RegisterAsync(""" "Count": 1 """, """ "Type": "sysbatch" """);
+
+        await cluster.AdvanceAsync(60);
+
+        Assert.Equal(("", "running", null), StateOn(cluster, 1));
+    }
+
+    [Fact]
+    public async Task DesiredTotal_FollowsTheNodes_UntilTheDeploymentSucceeds()
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 2, JobTimes);
+        await cluster.RegisterAsync(Update, SystemType);
+        await cluster.AdvanceAsync(60);
+        await cluster.RegisterAsync(Update, SystemType + """, "Meta": {"version": "2"} """);
+        await cluster.AdvanceAsync(5);
+        var old = cluster.Live.Single(alloc => alloc.Job!.Version == 0).NodeID == Make.Node(1).ID ? 1 : 2;
+
+        await cluster.RegisterNodeAsync(3);
+        await cluster.AdvanceAsync(5);
+        Assert.Equal(("running", 3, 0), Progress(cluster));
+        await cluster.DrainAsync(old, new DrainSpec(0, IgnoreSystemJobs: false));
+        await cluster.AdvanceAsync(5);
+        Assert.Equal(("running", 2, 0), Progress(cluster));
+        await cluster.AdvanceAsync(60);
+
+        Assert.Equal(("successful", 2, 2), Progress(cluster));
+    }
+
+    private static (string DeploymentId, string Status, bool? Healthy) StateOn(LiveCluster cluster, int node)
+    {
+        var alloc = cluster.Live.Single(alloc => alloc.NodeID == Make.Node(node).ID);
+        return (alloc.DeploymentID, alloc.ClientStatus, alloc.DeploymentStatus?.Healthy);
+    }
+
+    private static (string Status, long Desired, long Healthy) Progress(LiveCluster cluster)
+    {
+        var deployment = cluster.Deployments[0];
+        return (deployment.Status, deployment.TaskGroups!["g"].DesiredTotal, deployment.TaskGroups["g"].HealthyAllocs);
+    }
+}
