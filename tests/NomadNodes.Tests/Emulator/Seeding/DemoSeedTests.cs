@@ -28,6 +28,18 @@ public sealed class DemoSeedTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Cluster_WritesNothingByItself()
+    {
+        await _server.SendOkAsync("PUT", "/_emulator/clock", """{"Mode": "manual"}""");
+        await _server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "demo", "Simulation": "auto", "Realistic": true}""");
+        var index = _server.Index;
+
+        await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
+
+        Assert.Equal(index, _server.Index);
+    }
+
+    [Fact]
     public async Task JobWithVaultConsulAndABridge_FindsANode()
     {
         var plan = await _server.SendOkAsync("PUT", "/v1/job/api/plan", """
