@@ -133,7 +133,7 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
             var response = Run(query);
             if (query.IndexOf(response) <= index)
             {
-                return WaitAsync(query, waiter, response, index, WaitLeft(wait, arrival), aborted);
+                return WaitAsync(query, waiter, response, index, wait, arrival, aborted);
             }
 
             watches.Unregister(waiter);
@@ -144,6 +144,20 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
             watches.Unregister(waiter);
             throw;
         }
+    }
+
+    private ITimer StartDeadline(Waiter waiter, TimeSpan wait, long? arrival)
+    {
+        var before = time.GetTimestamp();
+        var deadline = time.CreateTimer(
+            static w => ((Waiter)w!).Complete(WaitOutcome.Deadline), waiter, WaitLeft(wait, arrival), Timeout.InfiniteTimeSpan);
+        // The timer counts from its creation, so it would miss an advance since the time left was computed.
+        if (arrival is not null && time.GetTimestamp() != before)
+        {
+            deadline.Change(WaitLeft(wait, arrival), Timeout.InfiniteTimeSpan);
+        }
+
+        return deadline;
     }
 
     private TimeSpan WaitLeft(TimeSpan wait, long? arrival)
@@ -163,15 +177,20 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
     }
 
     private async ValueTask<TResult> WaitAsync<TResult>(
-        IBlockingQuery<TResult> query, Waiter waiter, TResult response, ulong index, TimeSpan wait, CancellationToken aborted)
+        IBlockingQuery<TResult> query,
+        Waiter waiter,
+        TResult response,
+        ulong index,
+        TimeSpan wait,
+        long? arrival,
+        CancellationToken aborted)
     {
         var call = ServerCall.Current;
         call?.BeginWait(waiter);
         var stop = call?.OutlivesClient is true
             ? aborted.UnsafeRegister(static w => ((Waiter)w!).IsAbandoned = true, waiter)
             : aborted.UnsafeRegister(static w => ((Waiter)w!).Complete(WaitOutcome.Stopped), waiter);
-        var deadline = time.CreateTimer(
-            static w => ((Waiter)w!).Complete(WaitOutcome.Deadline), waiter, wait, Timeout.InfiniteTimeSpan);
+        var deadline = StartDeadline(waiter, wait, arrival);
         lock (_waitersLock)
         {
             _waiters.Add(waiter);
