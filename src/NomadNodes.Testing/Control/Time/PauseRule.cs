@@ -71,7 +71,7 @@ internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
     };
 }
 
-/// <summary>What the fixture sees of the service in one look.</summary>
+/// <summary>The signs of work and of waiting that the fixture sees in one look.</summary>
 internal sealed record ServiceSigns
 {
     /// <summary>Gets the places in the source code that hold the clock.</summary>

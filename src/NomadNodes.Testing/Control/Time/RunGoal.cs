@@ -1,9 +1,9 @@
 namespace NomadNodes.Testing.Control;
 
-/// <summary>What a method of the clock runs for.</summary>
-/// <param name="Kind">What is known of the service.</param>
+/// <summary>The goal of a method that lets time pass.</summary>
+/// <param name="Kind">The kind of method that the test has called.</param>
 /// <param name="Span">The longest advance.</param>
-/// <param name="What">What the run waits for, for the exception message.</param>
+/// <param name="What">The name of the goal in exception messages.</param>
 internal sealed record RunGoal(RunKind Kind, TimeSpan Span, string What)
 {
     /// <summary>Gets what ends the run, or null if it ends after the longest advance.</summary>
@@ -16,7 +16,7 @@ internal sealed record RunGoal(RunKind Kind, TimeSpan Span, string What)
     public TimeSpan? Pause { get; init; }
 }
 
-/// <summary>What the test has asked for.</summary>
+/// <summary>The kind of method that the test has called.</summary>
 internal enum RunKind
 {
     /// <summary>The task of a service is running. If it does not wait for anything, it is at work.</summary>
@@ -25,6 +25,6 @@ internal enum RunKind
     /// <summary>A service runs in the background, and may have nothing to do.</summary>
     Background,
 
-    /// <summary>The test wants time to pass, whether there is a service or not.</summary>
+    /// <summary>Time must pass, whether there is a service or not.</summary>
     Advance,
 }

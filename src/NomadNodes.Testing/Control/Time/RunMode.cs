@@ -18,7 +18,7 @@ internal enum RunMode
 
 internal static class RunModes
 {
-    /// <param name="kind">What the test has asked for.</param>
+    /// <param name="kind">The kind of method that the test has called.</param>
     /// <param name="isClockInUse">Whether the provider or a hold has been used.</param>
     /// <param name="isClockRunning">Whether the cluster's clock runs by itself.</param>
     public static RunMode Select(RunKind kind, bool isClockInUse, bool isClockRunning) => (kind, isClockInUse, isClockRunning) switch

@@ -5,7 +5,7 @@ namespace NomadNodes.Testing.Control;
 /// <summary>Looks at a service with timers or holds until <see cref="PauseRule"/> finds that it waits.</summary>
 /// <param name="link">The connection to the server.</param>
 /// <param name="looks">Asks the server about the requests of the service.</param>
-/// <param name="kind">What the test has asked for.</param>
+/// <param name="kind">The kind of method that the test has called.</param>
 /// <param name="rule">The rule with the lengths of the pauses.</param>
 internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind kind, PauseRule rule)
 {
