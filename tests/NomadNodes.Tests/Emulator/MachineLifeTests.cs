@@ -1,8 +1,11 @@
 using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.Time.Testing;
+using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
+using NomadNodes.Storage;
+using NomadNodes.Tests.Simulation;
 using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 
@@ -128,6 +131,50 @@ public sealed class MachineLifeTests : MachineTest
         await Server.SendOkAsync(method, path);
 
         Assert.Equal(status, await StatusAfterAsync("1h"));
+    }
+
+    [Fact]
+    public async Task Reboot_OfAMachineThatBoots_BeginsItsBootAgain()
+    {
+        await AddAsync(""", "JoinAfter": "1m", "SchedulingEligibility": "ineligible" """);
+        await StatusAfterAsync("30s");
+
+        await ActAsync("reboot", """{"JoinAfter": "1m"}""");
+
+        Assert.Equal(Absent, await StatusAfterAsync("59s"));
+        Assert.Equal("ready", await StatusAfterAsync("1s"));
+        Assert.Equal("ineligible", (await Server.ReadNodeAsync()).GetProperty("SchedulingEligibility").GetString());
+    }
+
+    [Fact]
+    public async Task Start_ThatCouldNotBeSaved_IsRepeated()
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 1);
+        var times = new BootTimes(TimeSpan.FromSeconds(5), TimeSpan.Zero);
+        var meta = new Dictionary<string, string> { ["boot"] = "2" };
+        await cluster.Bench.Get<NodeAgents>().RebootAsync(UuidKey.Of(cluster.FindNode(1)!.ID), times, meta);
+        cluster.Bench.Storage.Failure = new StorageException("The disk is full.");
+        await Assert.ThrowsAsync<StorageException>(() => cluster.AdvanceAsync(5));
+
+        cluster.Bench.Storage.Failure = null;
+        cluster.Bench.RealTime.Advance(TimeSpan.FromSeconds(1));
+        await cluster.AdvanceAsync(1);
+
+        Assert.Equal("2", cluster.FindNode(1)!.Meta!["boot"]);
+    }
+
+    [Fact]
+    public async Task TerminatedMachine_OfTheLocalClient_StaysOff_ThroughARestoreAsNomad()
+    {
+        await UseAsync(await TestServer.StartAsync(settings => Manual(settings) with { Client = new ClientSettings { Enabled = true } }));
+        var id = (await Server.SendOkAsync("GET", "/v1/nodes"))[0].GetProperty("ID").GetString()!;
+        await Server.SendOkAsync("PUT", "/_emulator/snapshots/ready");
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{id}/terminate");
+
+        await RestoreAsync("ready", asNomad: true);
+
+        await StatusAfterAsync("1m");
+        Assert.Equal("down", (await Server.ReadNodeAsync(id)).GetProperty("Status").GetString());
     }
 
     [Fact]

@@ -21,8 +21,13 @@ internal sealed class Machines(NodeAgentStates states, NodeStatusWrites statuses
         }
 
         // Nomad: an agent that starts does not know what the servers have set. A node that they still have keeps it.
-        var sent = node with { SchedulingEligibility = "", DrainStrategy = null, LastDrain = null, Events = null };
-        Reboot(write, meta is null && layers.Dynamic.Count == 0 && node.DynamicMeta is null ? sent : layers.ApplyTo(sent), times);
+        if (agent.Phase is not AgentPhase.Booting)
+        {
+            node = node with { SchedulingEligibility = "", DrainStrategy = null, LastDrain = null, Events = null };
+        }
+
+        var hasLayers = meta is not null || layers.Dynamic.Count > 0 || node.DynamicMeta is not null;
+        Reboot(write, hasLayers ? layers.ApplyTo(node) : node, times);
     }
 
     /// <summary>Reboots a machine with a new configuration.</summary>
