@@ -54,8 +54,9 @@ internal static class ClockControl
         outcome.ToResult(now => new ChangedClock(store.Current.Index, ClockView.ModeOf(clock), clock.Scale, now));
 }
 
+// ResetUnixMs is a number, because scripts without a JSON parser take the last date of the response for the clock's.
 internal sealed record ClockView(
-    string Mode, double Scale, DateTimeOffset Now, DateTimeOffset? Next, string Elapsed, string Waits, DateTimeOffset AfterReset)
+    string Mode, double Scale, DateTimeOffset Now, DateTimeOffset? Next, string Elapsed, string Waits, long ResetUnixMs)
 {
     public static ClockView Of(SimulatedClock clock, WaitTime waits) => new(
         ModeOf(clock),
@@ -64,7 +65,7 @@ internal sealed record ClockView(
         clock.NextDue,
         DurationText.Of(clock.Elapsed),
         waits.Waits.ToString().ToLowerInvariant(),
-        clock.ResetTime().GetUtcNow());
+        clock.ResetTime().GetUtcNow().ToUnixTimeMilliseconds());
 
     public static string ModeOf(SimulatedClock clock) => clock.IsFollowing ? "provider" : clock.Mode.ToString().ToLowerInvariant();
 }

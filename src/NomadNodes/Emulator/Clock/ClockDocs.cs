@@ -12,10 +12,10 @@ internal static class ClockDocs
         "Mode is real, scaled or manual, or provider if the clock follows the TimeProvider of a .NET test.",
         null,
         ControlDocs.Response(
-            "The clock. Next is the next due time. Elapsed never goes back. AfterReset is the time that a reset would set.",
+            "The clock. Next is the next due time. Elapsed never goes back. ResetUnixMs is the Unix time that a reset would set.",
             """
             {"Mode": "manual", "Scale": 1, "Now": "2026-01-01T00:00:00+00:00", "Next": null, "Elapsed": "0s", "Waits": "real",
-             "AfterReset": "2026-01-01T00:00:00+00:00"}
+             "ResetUnixMs": 1767225600000}
             """));
 
     public static readonly EndpointDoc Change = ControlDocs.Call(
