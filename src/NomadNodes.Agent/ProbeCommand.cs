@@ -96,6 +96,7 @@ internal static class ProbeCommand
         // The check is for the local machine, so the proxy settings of the environment are ignored.
         handler.UseProxy = false;
         handler.AllowAutoRedirect = false;
+        handler.SslOptions.CertificateChainPolicy = TrustAnchors.CreateOfflinePolicy();
         using var client = new HttpClient(handler) { Timeout = Timeout };
         // The request journal and fault rules of tests must ignore health checks.
         client.DefaultRequestHeaders.Add("X-Emulator-Unseen", "true");

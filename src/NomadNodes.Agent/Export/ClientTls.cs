@@ -48,6 +48,7 @@ internal sealed class ClientTls
         {
             TargetHost = _options.TlsServerName.Length > 0 ? _options.TlsServerName : host,
             ClientCertificateContext = _certificate,
+            CertificateChainPolicy = TrustAnchors.CreateOfflinePolicy(),
             RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
                 _options.SkipVerify || (problem = FindProblem(certificate as X509Certificate2, chain, errors)) is null,
         };

@@ -1,8 +1,6 @@
 using System.Net;
 using System.Text;
-using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
-using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
 namespace NomadNodes.Http;
@@ -27,10 +25,8 @@ internal static class KestrelSetup
     /// <param name="address">The IP address to listen on.</param>
     /// <param name="port">The port, or 0 for any free port.</param>
     /// <param name="maxBodySize">The maximum size of a request body in bytes, or null for no limit, as on a real server.</param>
-    /// <param name="tls">The TLS options, or null for plain HTTP.</param>
-    /// <returns>The endpoint, for middleware that runs after TLS.</returns>
-    internal static ListenOptions Configure(
-        KestrelServerOptions options, IPAddress address, int port, long? maxBodySize, HttpsConnectionAdapterOptions? tls = null)
+    /// <returns>The endpoint, for TLS and other middleware of its connections.</returns>
+    internal static ListenOptions Configure(KestrelServerOptions options, IPAddress address, int port, long? maxBodySize)
     {
         options.AddServerHeader = false;
         // Go: if the target is an absolute URL, the Host header is ignored.
@@ -44,10 +40,6 @@ internal static class KestrelSetup
         {
             endpoint = listen;
             listen.Protocols = HttpProtocols.Http1;
-            if (tls is not null)
-            {
-                listen.UseHttps(tls);
-            }
         });
         return endpoint!;
     }

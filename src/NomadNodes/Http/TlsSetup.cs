@@ -1,18 +1,16 @@
 using System.Net.Security;
-using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Microsoft.AspNetCore.Server.Kestrel.Https;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Http;
 
-/// <summary>Creates the TLS options from the settings.</summary>
+/// <summary>Loads the certificates that the settings name.</summary>
 internal static class TlsSetup
 {
     /// <summary>Returns null if the settings contain no certificate.</summary>
     /// <exception cref="SettingsException">A file cannot be read or has the wrong content.</exception>
-    public static HttpsConnectionAdapterOptions? LoadOrNull(TlsSettings settings)
+    public static ServerTls? LoadOrNull(TlsSettings settings)
     {
         if (settings.CertFile.Length == 0)
         {
@@ -26,22 +24,8 @@ internal static class TlsSetup
                 [$"Http:Tls:CertFile: '{settings.CertFile}' is not for servers. Use one with the extended key usage serverAuth."]);
         }
 
-        var options = new HttpsConnectionAdapterOptions
-        {
-            ServerCertificate = server,
-            ServerCertificateChain = chain,
-            SslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
-        };
-        if (!settings.VerifyClient)
-        {
-            return options;
-        }
-
-        var anchors = LoadAnchors(settings);
-        options.ClientCertificateMode = ClientCertificateMode.RequireCertificate;
-        options.ClientCertificateValidation = (client, sent, _) =>
-            ProbeCertificate.IsOf(server, client) || IsClient(anchors, client, sent?.ChainPolicy.ExtraStore);
-        return options;
+        return new ServerTls(
+            SslStreamCertificateContext.Create(server, chain, offline: true), settings.VerifyClient ? LoadAnchors(settings) : null);
     }
 
     /// <summary>Returns a client certificate that a server with these settings accepts, or null if it does not need one.</summary>
@@ -54,14 +38,11 @@ internal static class TlsSetup
         }
 
         var (server, chain) = LoadServer(settings);
-        var client = IsClient(LoadAnchors(settings), server, chain)
+        var client = LoadAnchors(settings).Validate(server, chain, TrustAnchors.ClientUsage) is X509ChainStatusFlags.NoError
             ? server
             : Read("Http:Tls:KeyFile", settings.KeyFile, _ => ProbeCertificate.Create(server));
         return SslStreamCertificateContext.Create(client, chain, offline: true);
     }
-
-    private static bool IsClient(TrustAnchors anchors, X509Certificate2 certificate, X509Certificate2Collection? sent) =>
-        anchors.Validate(certificate, sent, TrustAnchors.ClientUsage) is X509ChainStatusFlags.NoError;
 
     private static (X509Certificate2 Certificate, X509Certificate2Collection Chain) LoadServer(TlsSettings settings)
     {

@@ -22,16 +22,21 @@ internal sealed class TrustAnchors(X509Certificate2Collection anchors)
     public static bool Allows(X509Certificate2 certificate, string usage) => certificate.Extensions.OfType<X509EnhancedKeyUsageExtension>()
         .All(extension => extension.EnhancedKeyUsages[usage] is not null || extension.EnhancedKeyUsages[AnyUsage] is not null);
 
+    /// <summary>
+    /// Creates the policy of a chain that needs no network. Nomad never requests a URL of a certificate. SslStream builds a chain before it
+    /// calls its validation callback, and by default waits up to 15 seconds for the certificate of an unknown issuer.
+    /// </summary>
+    public static X509ChainPolicy CreateOfflinePolicy() =>
+        new() { DisableCertificateDownloads = true, RevocationMode = X509RevocationMode.NoCheck };
+
     /// <summary>Validates the chain from a certificate to the first anchor.</summary>
     /// <param name="certificate">The certificate of the peer.</param>
     /// <param name="sent">The other certificates that the peer has sent.</param>
     /// <param name="usage"><see cref="ServerUsage"/> or <see cref="ClientUsage"/>.</param>
     public X509ChainStatusFlags Validate(X509Certificate2 certificate, X509Certificate2Collection? sent, string usage)
     {
-        using var chain = new X509Chain();
+        using var chain = new X509Chain { ChainPolicy = CreateOfflinePolicy() };
         chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
-        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
-        chain.ChainPolicy.DisableCertificateDownloads = true;
         chain.ChainPolicy.CustomTrustStore.AddRange(anchors);
         chain.ChainPolicy.ExtraStore.AddRange(anchors);
         // Another edition of an anchor would lead the chain past that anchor.

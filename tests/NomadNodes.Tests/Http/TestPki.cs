@@ -51,6 +51,9 @@ public sealed class TestPki : IDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
+    /// <summary>Issues a certificate of the authority "unsent" that says where the certificate of this authority can be found.</summary>
+    internal void IssueWithUrl(string name, Uri issuerUrl) => Issue(name, "unsent", issuerUrl: issuerUrl);
+
     /// <summary>Writes a file with the certificates of a list.</summary>
     internal string File(string names) =>
         Write(names, names.Split(' ').Select(name => _issued[name].Certificate.ExportCertificatePem()));
@@ -72,7 +75,8 @@ public sealed class TestPki : IDisposable
         bool isExpired = false,
         string? usage = null,
         string? subject = null,
-        ECDsa? key = null)
+        ECDsa? key = null,
+        Uri? issuerUrl = null)
     {
         key ??= ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN={subject ?? name}", key, HashAlgorithmName.SHA256);
@@ -84,6 +88,11 @@ public sealed class TestPki : IDisposable
         if (usage is not null)
         {
             request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(usage)], false));
+        }
+
+        if (issuerUrl is not null)
+        {
+            request.CertificateExtensions.Add(new X509AuthorityInformationAccessExtension(null, [issuerUrl.ToString()]));
         }
 
         var certificate = request.Create(

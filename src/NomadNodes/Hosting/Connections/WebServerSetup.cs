@@ -6,7 +6,6 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
-using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -27,7 +26,7 @@ internal static class WebServerSetup
     public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
     /// <param name="tls">The TLS options, or null for plain HTTP.</param>
-    public static void AddWebServer(this WebApplicationBuilder builder, HttpSettings http, HttpsConnectionAdapterOptions? tls)
+    public static void AddWebServer(this WebApplicationBuilder builder, HttpSettings http, ServerTls? tls)
     {
         builder.WebHost
             .UseKestrelCore()
@@ -53,9 +52,10 @@ internal static class WebServerSetup
             });
     }
 
-    private static void Configure(KestrelServerOptions kestrel, HttpSettings http, HttpsConnectionAdapterOptions? tls)
+    private static void Configure(KestrelServerOptions kestrel, HttpSettings http, ServerTls? tls)
     {
-        var listen = KestrelSetup.Configure(kestrel, SettingsCheck.ParseAddress(http.Address)!, http.Port, http.MaxBodyBytes, tls);
+        var listen = KestrelSetup.Configure(kestrel, SettingsCheck.ParseAddress(http.Address)!, http.Port, http.MaxBodyBytes);
+        tls?.AddTo(listen);
         if (http.MaxConnectionsPerClient > 0)
         {
             listen.Use(next =>
@@ -76,7 +76,7 @@ internal static class WebServerSetup
 }
 
 /// <param name="Tls">The TLS options, or null for plain HTTP.</param>
-internal sealed record ListenerOptions(HttpSettings Http, HttpsConnectionAdapterOptions? Tls);
+internal sealed record ListenerOptions(HttpSettings Http, ServerTls? Tls);
 
 /// <summary>The address of a web server that has started.</summary>
 internal sealed class ServerAddress(IServer server, ListenerOptions listener)

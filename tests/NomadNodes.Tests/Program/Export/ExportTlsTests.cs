@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using NomadNodes.Cli;
 using NomadNodes.Cli.Export;
 using NomadNodes.Settings;
@@ -99,6 +101,32 @@ public sealed class ExportTlsTests(TestPki pki) : IClassFixture<TestPki>
         var code = await ProbeCommand.RunAsync([], _ => (settings, []), TextWriter.Null, errors);
 
         Assert.Equal((0, ""), (code, errors.ToString()));
+    }
+
+    [Fact]
+    public async Task IssuerUrl_IsNeverRequested()
+    {
+        using var issuer = new TcpListener(IPAddress.Loopback, 0);
+        issuer.Start();
+        pki.IssueWithUrl("with-url", new Uri($"http://{issuer.LocalEndpoint}/ca"));
+        var tls = Tls("with-url", "unsent");
+
+        await using var server = await StartAsync(tls);
+        Assert.False(issuer.Pending(), "The start has requested the URL.");
+
+        var (code, errors) = await ExportAsync(server, new()
+        {
+            ["NOMAD_CACERT"] = tls.CaFile,
+            ["NOMAD_CLIENT_CERT"] = tls.CertFile,
+            ["NOMAD_CLIENT_KEY"] = tls.KeyFile,
+        });
+        Assert.True(code == 0, errors);
+        Assert.False(issuer.Pending(), "The server or export has requested the URL.");
+
+        var settings = new ServerSettings { Http = new HttpSettings { Port = server.Port, Tls = tls } };
+        Assert.Equal(0, await ProbeCommand.RunAsync([], _ => (settings, []), TextWriter.Null, TextWriter.Null));
+        Assert.Equal(1, await ProbeCommand.RunAsync([server.Address.ToString()], _ => (settings, []), TextWriter.Null, TextWriter.Null));
+        Assert.False(issuer.Pending(), "The probe has requested the URL.");
     }
 
     private static Task<TestServer> StartAsync(TlsSettings tls) =>
