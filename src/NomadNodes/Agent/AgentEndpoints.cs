@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -61,7 +62,10 @@ internal static class AgentEndpoints
         }
 
         var connection = request.Context.Connection;
-        var http = (connection.LocalIpAddress?.ToString() ?? "127.0.0.1", connection.LocalPort);
+        var local = connection.LocalIpAddress ?? IPAddress.Loopback;
+        // A socket for both families reports 127.0.0.1 as ::ffff:127.0.0.1.
+        var host = local.IsIPv4MappedToIPv6 ? local.MapToIPv4() : local;
+        var http = (host.ToString(), connection.LocalPort);
         return Response.Json(node is null ? self.Describe(http) : self.DescribeClient(node, http));
     }
 

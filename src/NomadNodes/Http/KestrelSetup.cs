@@ -36,12 +36,18 @@ internal static class KestrelSetup
         options.ResponseHeaderEncodingSelector = static _ => HeaderText.Encoding;
         Configure(options.Limits, maxBodySize);
         ListenOptions? endpoint = null;
-        options.Listen(address, port, listen =>
+        if (address.Equals(IPAddress.Any))
         {
-            endpoint = listen;
-            listen.Protocols = HttpProtocols.Http1;
-        });
-        return endpoint!;
+            // Go: 0.0.0.0 includes IPv6, if the machine has it.
+            options.ListenAnyIP(port, listen => endpoint = listen);
+        }
+        else
+        {
+            options.Listen(address, port, listen => endpoint = listen);
+        }
+
+        endpoint!.Protocols = HttpProtocols.Http1;
+        return endpoint;
     }
 
     internal static void Configure(SocketTransportOptions options, bool hasTls)

@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.NetworkInformation;
 using System.Net.Sockets;
 
 namespace NomadNodes.Tests.Support;
@@ -16,6 +18,7 @@ internal enum Needs
     DataAfterReset,
     DevFull,
     FileModes,
+    IPv6,
     MovingOpenFiles,
     ProcFiles,
     Signals,
@@ -37,6 +40,7 @@ internal static class MissingFeatures
         Needs.DataAfterReset when !IsLinux => "This system discards unread data when a connection is reset.",
         Needs.DevFull when !IsLinux => "This system has no /dev/full.",
         Needs.FileModes when IsWindows => "Windows has no Unix file modes.",
+        Needs.IPv6 when !HasIPv6Loopback() => "This machine does not have the address ::1.",
         Needs.MovingOpenFiles when IsWindows => "Windows cannot move or delete the files of an open database.",
         Needs.ProcFiles when !IsLinux => "This system has no /proc.",
         Needs.Signals when IsWindows => "Windows cannot send SIGTERM or SIGHUP.",
@@ -46,4 +50,8 @@ internal static class MissingFeatures
         Needs.UnixSockets when !Socket.OSSupportsUnixDomainSockets => "This system has no Unix sockets.",
         _ => null,
     };
+
+    private static bool HasIPv6Loopback() => NetworkInterface.GetAllNetworkInterfaces()
+        .SelectMany(adapter => adapter.GetIPProperties().UnicastAddresses)
+        .Any(unicast => unicast.Address.Equals(IPAddress.IPv6Loopback));
 }

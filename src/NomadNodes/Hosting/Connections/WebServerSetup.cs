@@ -82,9 +82,21 @@ internal sealed record ListenerOptions(HttpSettings Http, ServerTls? Tls);
 internal sealed class ServerAddress(IServer server, ListenerOptions listener)
 {
     /// <summary>Gets the address with the actual port. A test host without a socket has the address of the settings.</summary>
-    public Uri Value => server.Features.Get<IServerAddressesFeature>()?.Addresses.SingleOrDefault() is { } bound
-        ? new Uri(bound)
-        : new UriBuilder(Uri.UriSchemeHttp, listener.Http.Address, listener.Http.Port).Uri;
+    public Uri Value
+    {
+        get
+        {
+            if (server.Features.Get<IServerAddressesFeature>()?.Addresses.SingleOrDefault() is not { } bound)
+            {
+                return new UriBuilder(Uri.UriSchemeHttp, listener.Http.Address, listener.Http.Port).Uri;
+            }
+
+            // For 0.0.0.0, Kestrel reports [::] if the machine has IPv6.
+            return IPAddress.Any.Equals(SettingsCheck.ParseAddress(listener.Http.Address))
+                ? new UriBuilder(bound) { Host = IPAddress.Any.ToString() }.Uri
+                : new Uri(bound);
+        }
+    }
 
     /// <summary>Gets the address for clients. If the server listens on all addresses, it has the given host name.</summary>
     public Uri For(string host) =>
