@@ -1,4 +1,5 @@
 using NomadNodes.Emulator;
+using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.State;
 
@@ -23,6 +24,9 @@ internal sealed record ServerOptions(ServerSettings Settings)
 
     /// <summary>Gets the warnings of all clusters since the first start, which outlive resets, restarts and removed clusters.</summary>
     public WarningList Warnings { get; } = new();
+
+    /// <summary>Gets the kinds of requests and connections that the web server has refused since the first start.</summary>
+    public RefusalList Refusals { get; } = new();
 
     /// <summary>Gets whether the container validates its services and their scopes. Tests of the server use this.</summary>
     public bool ValidatesServices { get; init; }

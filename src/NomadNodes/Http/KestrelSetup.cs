@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
 namespace NomadNodes.Http;
 
-/// <summary>Configures Kestrel so that it adds, rejects and limits no more than Go's server does.</summary>
+/// <summary>Configures Kestrel to be like Go's server, as far as its options allow. <see cref="Refusal"/> has the rest.</summary>
 internal static class KestrelSetup
 {
     /// <summary>Go: the maximum size of the request line and the headers.</summary>

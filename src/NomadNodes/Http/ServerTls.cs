@@ -1,6 +1,8 @@
+using System.Buffers;
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
@@ -12,13 +14,45 @@ namespace NomadNodes.Http;
 /// <param name="clientAnchors">The certificates that those of clients must lead to, or null if clients need none.</param>
 internal sealed class ServerTls(SslStreamCertificateContext own, TrustAnchors? clientAnchors)
 {
-    public void AddTo(ListenOptions listen)
+    private static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(10);
+
+    public void AddTo(ListenOptions listen, RefusalLog log)
     {
+        listen.Use(next => connection => ReportPlainHttpAsync(connection, next, log));
         // With HttpsConnectionAdapterOptions, Kestrel would build the server's chain itself, and download its issuers.
-        listen.UseHttps(new TlsHandshakeCallbackOptions { OnConnection = _ => ValueTask.FromResult(CreateOptions()) });
+        listen.UseHttps(new TlsHandshakeCallbackOptions
+        {
+            OnConnection = _ => ValueTask.FromResult(CreateOptions(log)),
+            HandshakeTimeout = HandshakeTimeout,
+        });
     }
 
-    private SslServerAuthenticationOptions CreateOptions()
+    private static async Task ReportPlainHttpAsync(ConnectionContext connection, ConnectionDelegate next, RefusalLog log)
+    {
+        ReadOnlySequence<byte> received;
+        try
+        {
+            using var timeout = new CancellationTokenSource(HandshakeTimeout);
+            received = (await connection.Transport.Input.ReadAsync(timeout.Token)).Buffer;
+        }
+        catch (Exception error) when (error is OperationCanceledException or IOException)
+        {
+            // Kestrel also closes a connection whose handshake does not arrive.
+            return;
+        }
+
+        // A request begins with its method, and a handshake with the byte 22.
+        if (received.FirstSpan is [>= (byte)'A' and <= (byte)'Z', ..])
+        {
+            log.Report(Refusal.PlainHttp);
+            return;
+        }
+
+        connection.Transport.Input.AdvanceTo(received.Start);
+        await next(connection);
+    }
+
+    private SslServerAuthenticationOptions CreateOptions(RefusalLog log)
     {
         var options = new SslServerAuthenticationOptions
         {
@@ -29,13 +63,39 @@ internal sealed class ServerTls(SslStreamCertificateContext own, TrustAnchors? c
         if (clientAnchors is not null)
         {
             options.ClientCertificateRequired = true;
-            options.RemoteCertificateValidationCallback = (_, client, sent, _) => Accepts(clientAnchors, client as X509Certificate2, sent);
+            options.RemoteCertificateValidationCallback = (_, client, sent, _) =>
+            {
+                var refusal = FindRefusal(clientAnchors, client as X509Certificate2, sent);
+                if (refusal is not null)
+                {
+                    log.Report(refusal);
+                }
+
+                return refusal is null;
+            };
         }
 
         return options;
     }
 
-    private bool Accepts(TrustAnchors anchors, X509Certificate2? client, X509Chain? sent) => client is not null
-        && (ProbeCertificate.IsOf(own.TargetCertificate, client)
-            || anchors.Validate(client, sent?.ChainPolicy.ExtraStore, TrustAnchors.ClientUsage) is X509ChainStatusFlags.NoError);
+    private Refusal? FindRefusal(TrustAnchors anchors, X509Certificate2? client, X509Chain? sent)
+    {
+        if (client is null)
+        {
+            return Refusal.MissingCertificate;
+        }
+
+        if (ProbeCertificate.IsOf(own.TargetCertificate, client))
+        {
+            return null;
+        }
+
+        return anchors.Validate(client, sent?.ChainPolicy.ExtraStore, TrustAnchors.ClientUsage) switch
+        {
+            X509ChainStatusFlags.NoError => null,
+            X509ChainStatusFlags.NotTimeValid => Refusal.ExpiredCertificate,
+            X509ChainStatusFlags.NotValidForUsage => Refusal.CertificateUsage,
+            _ => Refusal.UntrustedCertificate,
+        };
+    }
 }

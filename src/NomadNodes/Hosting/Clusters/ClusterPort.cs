@@ -15,7 +15,7 @@ internal sealed class ClusterPort(WebApplication app, Uri address) : IAsyncDispo
     public static async Task<ClusterPort> StartAsync(ListenerOptions listener, ClusterSelection selection, ILoggerFactory logs, string host)
     {
         var builder = NomadHost.CreateBuilder();
-        builder.AddWebServer(listener.Http, listener.Tls);
+        builder.AddWebServer(listener);
         builder.Services.AddSingleton(logs).AddSingleton(selection);
         var app = await SharedPipeline.BuildAsync(builder);
         try

@@ -25,16 +25,18 @@ internal static class WebServerSetup
     // The time for requests that do not wait. Blocking queries end immediately when their cluster stops.
     public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
-    /// <param name="tls">The TLS options, or null for plain HTTP.</param>
-    public static void AddWebServer(this WebApplicationBuilder builder, HttpSettings http, ServerTls? tls)
+    public static void AddWebServer(this WebApplicationBuilder builder, ListenerOptions listener)
     {
+        var (http, tls, refusals) = listener;
         builder.WebHost
             .UseKestrelCore()
             .ConfigureKestrel(kestrel => Configure(kestrel, http, tls))
             .UseSockets(sockets => KestrelSetup.Configure(sockets, hasTls: tls is not null));
         builder.Services
             .Configure<HostOptions>(static host => host.ShutdownTimeout = StopTimeout)
-            .AddSingleton(new ListenerOptions(http, tls))
+            .AddSingleton(listener)
+            .AddSingleton(refusals)
+            .AddSingleton<RefusalLog>()
             .AddSingleton<ServerAddress>()
             // With the names of ASP.NET Core, the server's requests would appear in the traces of the service under test.
             .AddSingleton(static _ => new ActivitySource(DiagnosticsName))
@@ -55,7 +57,9 @@ internal static class WebServerSetup
     private static void Configure(KestrelServerOptions kestrel, HttpSettings http, ServerTls? tls)
     {
         var listen = KestrelSetup.Configure(kestrel, SettingsCheck.ParseAddress(http.Address)!, http.Port, http.MaxBodyBytes);
-        tls?.AddTo(listen);
+        var refusals = listen.ApplicationServices.GetRequiredService<RefusalLog>();
+        new BadRequestObserver(refusals).Observe(listen.ApplicationServices.GetRequiredService<DiagnosticListener>());
+        tls?.AddTo(listen, refusals);
         if (http.MaxConnectionsPerClient > 0)
         {
             listen.Use(next =>
@@ -76,7 +80,8 @@ internal static class WebServerSetup
 }
 
 /// <param name="Tls">The TLS options, or null for plain HTTP.</param>
-internal sealed record ListenerOptions(HttpSettings Http, ServerTls? Tls);
+/// <param name="Refusals">The list that all ports of the server share.</param>
+internal sealed record ListenerOptions(HttpSettings Http, ServerTls? Tls, RefusalList Refusals);
 
 /// <summary>The address of a web server that has started.</summary>
 internal sealed class ServerAddress(IServer server, ListenerOptions listener)
