@@ -1,10 +1,8 @@
 using System.CommandLine;
-using NomadNodes.Acl;
 using NomadNodes.Emulator;
 using NomadNodes.Hosting;
 using NomadNodes.Model;
 using NomadNodes.Settings;
-using NomadNodes.State;
 
 namespace NomadNodes.Cli.Exec;
 
@@ -77,23 +75,16 @@ internal static class ExecCommand
         // It receives the signals from before the start, so that none of them ends the process while the server runs.
         using var command = new ChildCommand(words, Console.Error);
         await using var server = await ProgramHost.StartAsync(options, logsToErrors: true);
-        return await command.RunAsync(new Dictionary<string, string?>
+        var variables = await CommandEnvironment.CreateAsync(server);
+        if (CommandEnvironment.RemovedBy(variables) is { Count: > 0 } removed)
         {
-            ["NOMAD_ADDR"] = server.Cluster.Get<ServerAddress>().For("127.0.0.1").GetLeftPart(UriPartial.Authority),
-            // An inherited token belongs to another cluster.
-            ["NOMAD_TOKEN"] = options.Settings.Acl.Enabled ? await FindTokenAsync(server.Cluster) : null,
-        });
+            await NoteAsync($"The command does not get these variables of another cluster: {string.Join(", ", removed)}.");
+        }
+
+        return await command.RunAsync(variables);
     }
 
-    /// <summary>Gets the secret of a management token of the seed, or else that of a bootstrap. Returns null if there is neither.</summary>
-    private static async Task<string?> FindTokenAsync(Cluster cluster)
-    {
-        var token = Tables.RecordsOf(cluster.Store.Current.Acl.Tokens)
-            .FirstOrDefault(token => token is { IsManagement: true, ExpirationTime.IsZero: true });
-        return token is not null || (await cluster.Get<AclBootstrap>().RunAsync(secret: "")).Succeeded(out token, out _)
-            ? token.SecretID
-            : null;
-    }
+    private static Task NoteAsync(string text) => Console.Error.WriteLineAsync($"nomadnodes: note: {text}");
 
     /// <summary>Returns whether there is a warning that is not allowed.</summary>
     private static async Task<bool> PrintAsync(WarningList warnings, string[] allowed)

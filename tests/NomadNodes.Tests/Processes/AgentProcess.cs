@@ -43,6 +43,12 @@ internal sealed class AgentProcess : IDisposable
         // They are for the tests, and not settings of the server.
         start.Environment.Remove(Histories.First);
         start.Environment.Remove(Histories.Number);
+        // The developer's shell can describe a cluster, for which exec would print a note.
+        foreach (var name in start.Environment.Keys.Where(name => name.StartsWith("NOMAD_", StringComparison.Ordinal)).ToList())
+        {
+            start.Environment.Remove(name);
+        }
+
         foreach (var (name, value) in directory.Environment)
         {
             start.Environment[name] = value;

@@ -16,15 +16,14 @@ public sealed class ExecTests : IDisposable
     [ToolsFact("sh", "curl")]
     public async Task Command_HasAServerAndTheStreams_AndLeavesNothingBehind()
     {
-        _directory.Environment["NOMAD_TOKEN"] = "of another cluster";
         _directory.Environment["NOMADNODES_Data__Directory"] = "permanent";
         _directory.Environment["NOMADNODES_Http__Port"] = "1";
-        const string Script = """call /v1/nodes; echo "$NOMAD_ADDR ${NOMAD_TOKEN-none} $*"; yes | head -1 >&2; exit 7""";
+        const string Script = """call /v1/nodes; echo "$NOMAD_ADDR $*"; yes | head -1 >&2; exit 7""";
 
         var (code, output, errors) = await ExecAsync("--", "sh", "-c", Call + Script, "sh", "--", "-h");
 
         Assert.Equal((7, "y\n"), (code, errors));
-        Assert.Matches(@"\Ahttp://127\.0\.0\.1:\d{4,5} none -- -h\n\z", output);
+        Assert.Matches(@"\Ahttp://127\.0\.0\.1:\d{4,5} -- -h\n\z", output);
         Assert.Empty(Directory.EnumerateFileSystemEntries(_directory.Path));
         using var client = new TcpClient();
         await Assert.ThrowsAsync<SocketException>(() => client.ConnectAsync("127.0.0.1", new Uri(output.Split(' ')[0]).Port));

@@ -1,0 +1,66 @@
+using NomadNodes.Acl;
+using NomadNodes.Hosting;
+using NomadNodes.State;
+
+namespace NomadNodes.Cli.Exec;
+
+/// <summary>Points the variables of Nomad's clients at a server. The inherited ones describe another cluster.</summary>
+internal static class CommandEnvironment
+{
+    private static readonly string[] TlsNames =
+        ["NOMAD_CACERT", "NOMAD_CAPATH", "NOMAD_CLIENT_CERT", "NOMAD_CLIENT_KEY", "NOMAD_TLS_SERVER_NAME", "NOMAD_SKIP_VERIFY"];
+
+    /// <summary>Returns the changes of the environment. Null removes a variable.</summary>
+    public static async Task<Dictionary<string, string?>> CreateAsync(ServerApp server)
+    {
+        var address = server.Cluster.Get<ServerAddress>().For("127.0.0.1");
+        var changes = new Dictionary<string, string?>
+        {
+            ["NOMAD_ADDR"] = address.GetLeftPart(UriPartial.Authority),
+            ["NOMAD_REGION"] = server.Settings.Agent.Region,
+            ["NOMAD_TOKEN"] = server.Settings.Acl.Enabled ? await FindTokenAsync(server.Cluster) : null,
+            ["NOMAD_HTTP_AUTH"] = null,
+            // Programs read only one of these names, so a new one must not hide the list of the other.
+            ["no_proxy"] = AppendHost(Inherited("no_proxy") ?? Inherited("NO_PROXY"), address.IdnHost),
+            ["NO_PROXY"] = AppendHost(Inherited("NO_PROXY") ?? Inherited("no_proxy"), address.IdnHost),
+        };
+        if (Inherited("NOMAD_NAMESPACE") is { } name && server.Cluster.Store.Current.Namespaces.Find(new TextKey(name)) is null)
+        {
+            changes["NOMAD_NAMESPACE"] = null;
+        }
+
+        if (address.Scheme != Uri.UriSchemeHttps)
+        {
+            foreach (var tlsName in TlsNames)
+            {
+                changes[tlsName] = null;
+            }
+        }
+
+        return changes;
+    }
+
+    /// <summary>Gets the names of the inherited variables that the changes remove.</summary>
+    public static List<string> RemovedBy(Dictionary<string, string?> changes) =>
+        [.. changes.Keys.Where(name => changes[name] is null && Inherited(name) is not null).Order(StringComparer.Ordinal)];
+
+    private static string? Inherited(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
+
+    private static string AppendHost(string? hosts, string host) => hosts switch
+    {
+        null => host,
+        // For curl and Python, the asterisk means all hosts only if it stands alone.
+        "*" => hosts,
+        _ => $"{hosts},{host}",
+    };
+
+    /// <summary>Gets the secret of a management token of the seed, or else that of a bootstrap. Returns null if there is neither.</summary>
+    private static async Task<string?> FindTokenAsync(Cluster cluster)
+    {
+        var token = Tables.RecordsOf(cluster.Store.Current.Acl.Tokens)
+            .FirstOrDefault(token => token is { IsManagement: true, ExpirationTime.IsZero: true });
+        return token is not null || (await cluster.Get<AclBootstrap>().RunAsync(secret: "")).Succeeded(out token, out _)
+            ? token.SecretID
+            : null;
+    }
+}
