@@ -54,6 +54,7 @@ internal sealed class ChildCommand : IDisposable
         }
 
         await using var orphans = new Orphans();
+        orphans.Mark(start);
         try
         {
             if (Start(start) is not { } process)

@@ -13,7 +13,9 @@ internal sealed class Orphans : IAsyncDisposable
     private const int SetChildSubreaper = 36;
     private const int NoHang = 1;
     private const string Threads = "/proc/self/task";
+    private const string MarkName = "STARTED_BY_NOMADNODES";
 
+    private static readonly string MarkValue = Environment.ProcessId.ToString(CultureInfo.InvariantCulture);
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(10);
 
@@ -23,6 +25,20 @@ internal sealed class Orphans : IAsyncDisposable
         && Control(SetChildSubreaper, 1, 0, 0, 0) == 0;
 
     private PosixSignalRegistration? _childEnded;
+    private bool _needsMark;
+
+    /// <summary>
+    /// Marks the command if this process already has children. A shell leaves it some, such as the reader of <c>2> >(tee log)</c>. They
+    /// and their orphans do not belong to the command, and lack the variable.
+    /// </summary>
+    public void Mark(ProcessStartInfo command)
+    {
+        _needsMark = _isAdopting && Collect(except: 0).Count > 0;
+        if (_needsMark)
+        {
+            command.Environment[MarkName] = MarkValue;
+        }
+    }
 
     /// <summary>Collects orphans as they end. Otherwise, a command that waits for the end of one would wait forever.</summary>
     /// <param name="command">The process of the command, whose exit code .NET collects.</param>
@@ -42,7 +58,7 @@ internal sealed class Orphans : IAsyncDisposable
         var waited = Stopwatch.StartNew();
         HashSet<int> asked = [];
         // The end of an orphan makes its children orphans. One of another user cannot be ended.
-        while (_isAdopting && Collect(except: 0) is { Count: > 0 } running && waited.Elapsed < 2 * Grace)
+        while (_isAdopting && Collect(except: 0).FindAll(IsOfCommand) is { Count: > 0 } running && waited.Elapsed < 2 * Grace)
         {
             var signal = waited.Elapsed < Grace ? UnixSignals.Terminate : UnixSignals.Kill;
             foreach (var orphan in running.Where(orphan => asked.Add(orphan) || signal == UnixSignals.Kill))
@@ -51,6 +67,19 @@ internal sealed class Orphans : IAsyncDisposable
             }
 
             await Task.Delay(LookInterval);
+        }
+    }
+
+    private bool IsOfCommand(int child)
+    {
+        try
+        {
+            return !_needsMark || File.ReadAllText($"/proc/{child}/environ").Split('\0').Contains($"{MarkName}={MarkValue}");
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The process has ended, or belongs to another user.
+            return false;
         }
     }
 

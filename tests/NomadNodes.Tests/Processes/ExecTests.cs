@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Globalization;
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
@@ -140,6 +141,28 @@ public sealed class ExecTests : IDisposable
         var (code, output, _) = await exec.EndAsync();
         Assert.Equal(128 + 15, code);
         Assert.All(output.Split('\n')[..2], id => Assert.False(Directory.Exists($"/proc/{int.Parse(id, CultureInfo.InvariantCulture)}")));
+    }
+
+    [ToolsFact("sh", "setsid")]
+    public async Task ProcessesThatTheCommandHasNotStarted_KeepRunning()
+    {
+        // The program inherits two children. The second one ends during the run, and leaves an orphan.
+        const string Entry = """
+            sleep 600 >/dev/null 2>&1 & echo $! >child
+            (sleep 600 & echo $! >orphan; until [ -e started ]; do sleep 0.05; done) >/dev/null 2>&1 & export PARENT=$!
+            exec "$@"
+            """;
+        const string Script = "touch started; while kill -0 $PARENT 2>/dev/null; do sleep 0.05; done; sleep 600 & echo $! >own";
+        _directory.Program = ["sh", "-c", Entry, "sh", .. _directory.Program];
+
+        await ExecAsync("--Seed", "empty", "--", "sh", "-c", Script);
+
+        int IdIn(string file) => int.Parse(File.ReadAllText(Path.Combine(_directory.Path, file)), CultureInfo.InvariantCulture);
+        using var child = Process.GetProcessById(IdIn("child"));
+        using var orphan = Process.GetProcessById(IdIn("orphan"));
+        child.Kill();
+        orphan.Kill();
+        Assert.False(Directory.Exists($"/proc/{IdIn("own")}"));
     }
 
     [Fact]
