@@ -11,6 +11,8 @@ internal sealed class ChildCommand : IDisposable
     private const int NotFound = 127;
     private const int Signalled = 128;
 
+    private static readonly TimeSpan InterruptTimeout = TimeSpan.FromSeconds(5);
+
     private static readonly (PosixSignal Signal, int Number)[] Forwarded =
     [
         (PosixSignal.SIGHUP, UnixSignals.HangUp), (PosixSignal.SIGINT, UnixSignals.Interrupt),
@@ -23,6 +25,7 @@ internal sealed class ChildCommand : IDisposable
     private readonly List<PosixSignalRegistration> _registrations;
     private Process? _process;
     private int? _firstSignal;
+    private bool _isInterrupted;
 
     /// <summary>Begins to receive signals. After one, the command does not start.</summary>
     /// <param name="words">The program and its arguments.</param>
@@ -77,6 +80,24 @@ internal sealed class ChildCommand : IDisposable
         }
     }
 
+    /// <summary>
+    /// Ends this process by SIGINT if that signal has ended the command. A shell stops its script only after such an end, and goes on
+    /// after the exit code 130.
+    /// </summary>
+    /// <param name="code">The result of <see cref="RunAsync"/>.</param>
+    public async Task RepeatInterruptAsync(int code)
+    {
+        if (!_isInterrupted || code != Signalled + UnixSignals.Interrupt || OperatingSystem.IsWindows())
+        {
+            return;
+        }
+
+        _registrations.ForEach(registration => registration.Dispose());
+        UnixSignals.Send(Environment.ProcessId, UnixSignals.Interrupt);
+        // .NET ends the process on another thread. The first process of a container is not ended, and uses the exit code.
+        await Task.Delay(InterruptTimeout);
+    }
+
     public void Dispose()
     {
         _registrations.ForEach(registration => registration.Dispose());
@@ -105,6 +126,7 @@ internal sealed class ChildCommand : IDisposable
         {
             var isFirst = _firstSignal is null;
             _firstSignal ??= number;
+            _isInterrupted |= number == UnixSignals.Interrupt;
             // Windows sends the events of a console to all of its processes.
             if (_process is not { HasExited: false } process || OperatingSystem.IsWindows())
             {

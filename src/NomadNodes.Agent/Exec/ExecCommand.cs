@@ -59,8 +59,11 @@ internal static class ExecCommand
         {
             var (settings, errors) = SettingsSources.Read(arguments, OwnSettings);
             var options = errors.Count == 0 ? new ServerOptions(settings) : throw new SettingsException(errors);
-            var code = await RunWithServerAsync(options, words);
+            // It receives the signals from before the start, so that none of them ends the process while the server runs.
+            using var command = new ChildCommand(words, Console.Error);
+            var code = await RunWithServerAsync(options, command);
             var hasWarned = await PrintAsync(options.Warnings, allowed);
+            await command.RepeatInterruptAsync(code);
             return code == 0 && isStrict && hasWarned ? Failure : code;
         }
         catch (Exception error) when (ServeCommand.IsUserError(error))
@@ -70,10 +73,8 @@ internal static class ExecCommand
         }
     }
 
-    private static async Task<int> RunWithServerAsync(ServerOptions options, string[] words)
+    private static async Task<int> RunWithServerAsync(ServerOptions options, ChildCommand command)
     {
-        // It receives the signals from before the start, so that none of them ends the process while the server runs.
-        using var command = new ChildCommand(words, Console.Error);
         await using var server = await ProgramHost.StartAsync(options, logsToErrors: true);
         var variables = await CommandEnvironment.CreateAsync(server);
         if (CommandEnvironment.RemovedBy(variables) is { Count: > 0 } removed)

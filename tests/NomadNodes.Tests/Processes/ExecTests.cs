@@ -143,6 +143,33 @@ public sealed class ExecTests : IDisposable
         Assert.All(output.Split('\n')[..2], id => Assert.False(Directory.Exists($"/proc/{int.Parse(id, CultureInfo.InvariantCulture)}")));
     }
 
+    [ToolsTheory("bash", "setsid", "curl")]
+    [InlineData("", "")]
+    [InlineData("trap 'exit 2' INT;", "went on\n")]
+    public async Task Interrupt_StopsTheScriptAroundIt_IfItEndsTheCommand(string trap, string expected)
+    {
+        // The script has its own session, whose processes all get the signal, as from a terminal.
+        _directory.Program =
+            ["env", "--default-signal=INT", "setsid", "bash", "-c", "\"$@\" </dev/null; echo went on", "bash", .. _directory.Program];
+
+        var (_, output, errors) = await ExecAsync(
+            "--Seed", "empty", "--", "sh", "-c", $"{Call} {trap} call /v1/nodes?per-page=1; kill -INT 0; while :; do sleep 0.05; done");
+
+        Assert.Equal(expected, output);
+        Assert.Contains("warning: ignored-parameter", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "setsid")]
+    public async Task Command_StaysInTheProcessGroup_SoThatSigkillReachesIt()
+    {
+        _directory.Program = ["setsid", .. _directory.Program];
+
+        var (code, _, _) = await ExecAsync("--Seed", "empty", "--", "sh", "-c", "kill -KILL -$PPID; exec sleep 600");
+
+        // The output has ended, so no process has it open.
+        Assert.Equal(128 + 9, code);
+    }
+
     [ToolsFact("sh", "setsid")]
     public async Task ProcessesThatTheCommandHasNotStarted_KeepRunning()
     {
