@@ -14,8 +14,9 @@ internal static class ProgramHost
     public static Task<ServerApp> StartAsync(ServerSettings settings) => StartAsync(new ServerOptions(settings), logsToErrors: false);
 
     /// <param name="logsToErrors">Whether the log goes to standard error in place of standard output.</param>
-    public static Task<ServerApp> StartAsync(ServerOptions server, bool logsToErrors) =>
-        ServerApp.HostAsync(server, options => Task.FromResult(Build(options, logsToErrors)));
+    /// <param name="onRequest">Is called for each request to the server's port, or null.</param>
+    public static Task<ServerApp> StartAsync(ServerOptions server, bool logsToErrors, Action? onRequest = null) =>
+        ServerApp.HostAsync(server, options => Task.FromResult(Build(options, logsToErrors, onRequest)));
 
     /// <summary>
     /// Removes the arguments that a test host, such as WebApplicationFactory, adds: its own keys, and an empty value for each section.
@@ -29,7 +30,7 @@ internal static class ProgramHost
         return Has($"--{HostDefaults.ApplicationKey}=") ? Array.FindAll(args, argument => !IsOfHost(argument)) : args;
     }
 
-    private static WebApplication Build(ServerOptions options, bool logsToErrors)
+    private static WebApplication Build(ServerOptions options, bool logsToErrors, Action? onRequest)
     {
         var builder = NomadHost.CreateBuilder();
         builder.AddNomad(options);
@@ -37,6 +38,15 @@ internal static class ProgramHost
         builder.Services.AddGeneratedApiDocument();
 
         var app = builder.Build();
+        if (onRequest is not null)
+        {
+            app.Use((context, next) =>
+            {
+                onRequest();
+                return next(context);
+            });
+        }
+
         app.UseManualRedirect();
         app.UseNomad();
         app.MapManual();

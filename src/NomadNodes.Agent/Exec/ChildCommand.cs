@@ -36,6 +36,9 @@ internal sealed class ChildCommand : IDisposable
         _registrations = [.. Forwarded.Select(one => PosixSignalRegistration.Create(one.Signal, context => Forward(context, one.Number)))];
     }
 
+    /// <summary>Gets whether the command has started, and this process has received no signal.</summary>
+    public bool HasRunUndisturbed => _process is not null && _firstSignal is null;
+
     /// <summary>Returns the exit code, which is 128 plus the number of the signal if a signal has ended the command.</summary>
     /// <param name="variables">Changes of the environment. Null removes a variable.</param>
     public async Task<int> RunAsync(IReadOnlyDictionary<string, string?> variables)

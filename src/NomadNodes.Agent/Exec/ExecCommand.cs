@@ -16,6 +16,9 @@ internal static class ExecCommand
 
     private const int Failure = 1;
 
+    private const string NoRequest = "No request has reached the server. Check that the command uses NOMAD_ADDR. "
+        + "With go test, add -count=1, because a cached result runs no test.";
+
     private const string About = """
         Starts a server in memory on a free port, and runs the command after -- with NOMAD_ADDR (and NOMAD_TOKEN, if ACLs are enabled).
         Prints the warnings of the whole run, and ends with the exit code of the command. Example: nomadnodes exec --Seed empty -- pytest
@@ -75,14 +78,31 @@ internal static class ExecCommand
 
     private static async Task<int> RunWithServerAsync(ServerOptions options, ChildCommand command)
     {
-        await using var server = await ProgramHost.StartAsync(options, logsToErrors: true);
+        var hasRequest = false;
+        await using var server = await ProgramHost.StartAsync(options, logsToErrors: true, onRequest: () => hasRequest = true);
         var variables = await CommandEnvironment.CreateAsync(server);
         if (CommandEnvironment.RemovedBy(variables) is { Count: > 0 } removed)
         {
             await NoteAsync($"The command does not get these variables of another cluster: {string.Join(", ", removed)}.");
         }
 
-        return await command.RunAsync(variables);
+        var code = await command.RunAsync(variables);
+        var refusals = options.Refusals.Read();
+        // At the other levels, the log has shown them.
+        if (options.Settings.Log.Level is LogDetail.Error or LogDetail.Off)
+        {
+            foreach (var refusal in refusals)
+            {
+                await NoteAsync(refusal.Text);
+            }
+        }
+
+        if (command.HasRunUndisturbed && !hasRequest && refusals.Count == 0)
+        {
+            await NoteAsync(NoRequest);
+        }
+
+        return code;
     }
 
     private static Task NoteAsync(string text) => Console.Error.WriteLineAsync($"nomadnodes: note: {text}");

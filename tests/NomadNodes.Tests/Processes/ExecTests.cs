@@ -53,7 +53,7 @@ public sealed class ExecTests : IDisposable
 
         var (code, output, errors) = await ExecAsync("--", "tool", "test");
 
-        Assert.Equal((7, ""), (code, errors));
+        Assert.True(code == 7, errors);
         Assert.StartsWith("test http://127.0.0.1:", output, StringComparison.Ordinal);
     }
 
@@ -105,6 +105,17 @@ public sealed class ExecTests : IDisposable
             "--strict", "--allow", allow, "--Seed", "empty", "--", "sh", "-c", $"{Call} call /v1/nodes?status=x; exit {commandCode}");
 
         Assert.Equal((expected, expected == 0), (code, errors.Length == 0));
+    }
+
+    [ToolsTheory("sh", "curl")]
+    [InlineData("true", "No request has reached the server.")]
+    [InlineData("call /v1/system/gc --http1.0 -X PUT 2>/dev/null; true", "A request got an empty 400, because it is a POST or PUT")]
+    public async Task Note_ExplainsARunWithoutRequests_AndKeepsTheExitCode(string script, string note)
+    {
+        var (code, _, errors) = await ExecAsync("--strict", "--Seed", "empty", "--", "sh", "-c", Call + script);
+
+        Assert.Equal(0, code);
+        Assert.StartsWith($"nomadnodes: note: {note}", Assert.Single(errors.TrimEnd().Split('\n')), StringComparison.Ordinal);
     }
 
     [ToolsTheory("sh", "curl")]
@@ -219,6 +230,7 @@ public sealed class ExecTests : IDisposable
 
         Assert.Equal((expected, ""), (code, output));
         Assert.Contains(error, errors, StringComparison.Ordinal);
+        Assert.DoesNotContain("No request", errors, StringComparison.Ordinal);
     }
 
     private Task<(int Code, string Output, string Errors)> ExecAsync(params string[] args) =>
