@@ -7,6 +7,10 @@ namespace NomadNodes.Storage;
 /// <summary>Creates the exceptions of the storage, with messages for the operator of the server.</summary>
 internal static class StorageFailures
 {
+    // SQLitePCLRaw has no constants for SQLITE_IOERR_SHMLOCK and SQLITE_IOERR_SHMMAP.
+    private const int SharedMemoryLockFailed = raw.SQLITE_IOERR | (20 << 8);
+    private const int SharedMemoryMapFailed = raw.SQLITE_IOERR | (21 << 8);
+
     /// <summary>Only the write-ahead log is not in its place. A real server does not have this text.</summary>
     internal static ApiError LogMoved { get; } =
         new(500, "the write was not saved: the write-ahead log of the server's database was deleted or moved; restart the server");
@@ -117,6 +121,14 @@ internal static class StorageFailures
         if (cause.SqliteExtendedErrorCode == raw.SQLITE_IOERR_SHORT_READ)
         {
             return Damaged(file, "it is shorter than it was, so a part is missing", cause);
+        }
+
+        if (cause.SqliteExtendedErrorCode is SharedMemoryLockFailed or SharedMemoryMapFailed)
+        {
+            return new(
+                $"SQLite cannot share memory through the folder of '{file}' ({why}). Some network folders, and shared folders of virtual "
+                    + "machines, do not support that. Set Data:Directory to a folder on a local disk, or to a volume of the container.",
+                cause);
         }
 
         return cause.SqliteErrorCode switch

@@ -21,4 +21,12 @@ public sealed class StorageFailuresTests
     public void Sqlite_SaysWhatToDo_OfEachKindOfFailure(int code, string text)
         =>
         Assert.StartsWith(text, StorageFailures.Sqlite("/data/x.db", new SqliteException("why", code)).Message, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(5130)]
+    [InlineData(5386)]
+    public void FolderWithoutSharedMemory_IsNotTakenForAFailedDisk(int extendedCode) => Assert.Contains(
+        "Set Data:Directory to a folder on a local disk",
+        StorageFailures.Sqlite("/data/x.db", new SqliteException("disk I/O error", 10, extendedCode)).Message,
+        StringComparison.Ordinal);
 }
