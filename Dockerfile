@@ -1,5 +1,5 @@
 # The SDK runs on the machine that builds, and compiles for the processor of the image.
-FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS source
 ARG TARGETARCH
 ENV DOTNET_CLI_TELEMETRY_OPTOUT=1
 # The compilers end before profiling can make them faster.
@@ -15,12 +15,25 @@ COPY src/NomadNodes.Filtering/*.csproj src/NomadNodes.Filtering/
 COPY src/NomadNodes.Records/*.csproj src/NomadNodes.Records/
 RUN dotnet restore src/NomadNodes.Agent -a $TARGETARCH
 
-# .dockerignore selects the files. The image's user must be able to read them, whatever the umask of the clone is.
+# .dockerignore selects the files.
 COPY . .
+
+FROM source AS single-file
+ARG TARGETARCH
+RUN dotnet publish src/NomadNodes.Agent -c Release -a $TARGETARCH --self-contained -p:PublishSingleFile=true -o file
+
+# docker build --target file -o FOLDER . writes the program for Linux, which needs no .NET.
+FROM scratch AS file
+COPY --from=single-file /source/file/nomadnodes /nomadnodes
+
+# The image's user must be able to read the files, whatever the umask of the clone is.
+FROM source AS build
+ARG TARGETARCH
 RUN dotnet publish src/NomadNodes.Agent -c Release -a $TARGETARCH --no-restore -o image/app \
     && mkdir image/data image/seeds \
     && chmod -R a+rX,go-w image
 
+# The last stage is the default target.
 # This image has no shell, so the program checks its own health, and the folders come from the build stage.
 # Only the variant "extra" has the time zones, which periodic jobs need.
 FROM mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled-extra

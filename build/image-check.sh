@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Follows the Dockerfile without a container engine, in a scratch folder. Then runs the server from there with the image's environment,
-# as a user without rights, checks its health as the image does, and stops it.
+# as a user without rights, checks its health as the image does, and stops it. Also runs the result of the target "file".
 set -euo pipefail
 shopt -s extglob
 cd "$(dirname "$0")/.."
@@ -20,7 +20,7 @@ cleanup() {
 }
 trap cleanup EXIT
 chmod 755 "$scratch"
-mkdir -m 755 "$scratch"/{context,build,image}
+mkdir -m 755 "$scratch"/{context,build,file,image}
 
 # The files that .dockerignore lets through, as in a clone that only its owner can read.
 mapfile -t included < <(sed -n 's/^!//p' .dockerignore)
@@ -29,7 +29,7 @@ tar -c "${excluded[@]}" --mode=go= "${included[@]}" | tar -x -C "$scratch/contex
 
 architecture=amd64
 [ "$(uname -m)" != aarch64 ] || architecture=arm64
-stage=0 folder=$scratch/build environment=()
+stage=none folder=$scratch/build environment=() source_environment=()
 
 # copy SOURCE... FOLDER: the sources are patterns in the context.
 copy() {
@@ -43,19 +43,39 @@ mapfile -t instructions < <(sed -e '/^#/d' -e '/^$/d' -e ':join' -e '/\\$/ { N; 
 for instruction in "${instructions[@]}"; do
     read -ra words <<<"$instruction"
     case "$stage $instruction" in
-        ?" FROM "*) stage=$((stage + 1)) environment=() ;;
-        ?" ENV "*) environment+=("${words[@]:1}") ;;
-        "1 ARG TARGETARCH") environment+=("TARGETARCH=$architecture") ;;
-        "1 WORKDIR "*) folder=$scratch/build${words[1]} ;;
-        "1 COPY "*) copy "${words[@]:1}" ;;
+        "none FROM "*" AS source") stage=sdk ;;
+        # NuGet's files have absolute paths, so these stages share the folder. Each one begins with the state after the restore.
+        *" FROM source AS "*)
+            if [ ! -d "$scratch/source" ]; then
+                cp -a "$scratch/build" "$scratch/source"
+                source_environment=("${environment[@]}")
+            fi
+            rm -rf "$scratch/build"
+            cp -a "$scratch/source" "$scratch/build"
+            stage=sdk environment=("${source_environment[@]}")
+            ;;
+        *" FROM scratch AS file") stage="file" ;;
+        *" FROM "*) stage=image environment=() ;;
+        @(sdk|image)" ENV "*) environment+=("${words[@]:1}") ;;
+        "sdk ARG TARGETARCH") environment+=("TARGETARCH=$architecture") ;;
+        "sdk WORKDIR "*) folder=$scratch/build${words[1]} ;;
+        "sdk COPY "*) copy "${words[@]:1}" ;;
         # A container does not get the variable CI, which makes a build strict.
-        "1 RUN "*) env -C "$folder" -u CI "${environment[@]}" sh -c "${instruction#RUN }" >"$scratch/log" 2>&1 || fail "$instruction" ;;
-        "2 COPY --from=build "*) cp -a "$scratch/build${words[-2]}" "$scratch/image${words[-1]}" ;;
-        "2 "@(USER|WORKDIR|VOLUME|EXPOSE|HEALTHCHECK|ENTRYPOINT)" "*) ;;
+        "sdk RUN "*) env -C "$folder" -u CI "${environment[@]}" sh -c "${instruction#RUN }" >"$scratch/log" 2>&1 || fail "$instruction" ;;
+        "file COPY --from=single-file "* | "image COPY --from=build "*) cp -a "$scratch/build${words[-2]}" "$scratch/$stage${words[-1]}" ;;
+        "image "@(USER|WORKDIR|VOLUME|EXPOSE|HEALTHCHECK|ENTRYPOINT)" "*) ;;
         *) fail "this script cannot follow: $instruction" ;;
     esac
 done
+[ "$stage" = image ] || fail "the default target is not the server's image"
 [ "${#environment[@]}" -ge 4 ] || fail "the Dockerfile sets no environment"
+
+[ "$(ls -A "$scratch/file")" = nomadnodes ] || fail "the target file does not have exactly the program"
+# A file that needs .NET would find it in its default folder, so the command looks at what the server has loaded.
+# shellcheck disable=SC2016 # The command expands the variables.
+env -i PATH=/usr/bin:/bin HOME="$scratch" "$scratch/file/nomadnodes" exec --Data:Directory "$scratch/data" -- \
+    sh -c '"$0" probe "$NOMAD_ADDR/v1/nodes" && ! grep Microsoft.NETCore.App "/proc/$PPID/maps"' "$scratch/file/nomadnodes" \
+    >"$scratch/log" 2>&1 || fail "the program of the target file does not run without .NET"
 
 as_user=()
 user=$(id -u)
