@@ -1,4 +1,4 @@
-"""Tests maintenance.py: nomadnodes exec -- pytest"""
+"""Tests maintenance.py: pytest"""
 
 import pytest
 from maintenance import Nomad

@@ -1,4 +1,4 @@
-"""Tests rolling_drain.py: nomadnodes exec -- pytest"""
+"""Tests rolling_drain.py: pytest"""
 
 import pytest
 from maintenance import Nomad
@@ -19,7 +19,6 @@ def test_the_right_worker_passes(nomad):
     nomad.check("below-at-most", job="web", time="1m")
     nomad.check("drained-without-force")
     nomad.check("drained-before-removal")
-    nomad.call("GET", "/_emulator/warnings/check")
 
 
 def test_the_wrong_worker_is_caught(nomad):

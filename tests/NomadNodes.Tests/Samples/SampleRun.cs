@@ -6,6 +6,9 @@ namespace NomadNodes.Tests.Samples;
 /// <summary>Runs a program of a sample as its user would.</summary>
 internal static class SampleRun
 {
+    /// <summary>The limit for a test runner. The first run of Go compiles its standard library.</summary>
+    internal static readonly TimeSpan TestRunnerLimit = TimeSpan.FromMinutes(5);
+
     /// <param name="folder">Where it runs.</param>
     /// <param name="environment">The variables that the user sets. Requests to this machine never use a proxy.</param>
     /// <param name="command">The program, looked for on PATH, and its arguments.</param>

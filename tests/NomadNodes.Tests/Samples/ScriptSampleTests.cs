@@ -9,7 +9,7 @@ public sealed class ScriptSampleTests
     public Task Shell_Passes() => PassesAsync("shell", "ok: a node that is not there is an error", "./test.sh");
 
     [ToolsFact("pytest")]
-    public Task Python_Passes() => PassesAsync("python", "6 passed", "pytest", "-p", "no:cacheprovider");
+    public Task Python_Passes() => PassesAsync("python", "8 passed", "pytest", "-p", "no:cacheprovider");
 
     [ToolsFact("node")]
     public Task JavaScript_Passes() => PassesAsync("javascript", "# pass 2", "node", "--test", "--test-reporter=tap");
@@ -22,6 +22,7 @@ public sealed class ScriptSampleTests
         await using var server = await TestServer.StartAsync();
 
         var (code, output) = await SampleRun.RunAsync(
+            SampleRun.TestRunnerLimit,
             Repository.PathOf("samples", folder),
             new Dictionary<string, string> { ["NOMAD_ADDR"] = server.Address.ToString().TrimEnd('/') },
             command);

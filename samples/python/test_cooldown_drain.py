@@ -1,0 +1,24 @@
+"""Tests cooldown_drain.py: pytest"""
+
+from datetime import datetime, timedelta
+
+import pytest
+from cooldown_drain import retire_with_cooldown
+from maintenance import Nomad
+
+
+@pytest.mark.parametrize("nomad_options", [{"Acl": False}, {"Acl": True}], ids=["open", "acl"])
+def test_three_nodes_take_two_cooldowns(nomad):
+    nomad.add_nodes("old-1", "old-2", "old-3", NodeClass="old")
+    nomad.run_job("web", 2)
+    nomad.add_nodes("new-1", NodeClass="new")
+
+    nomad.run(lambda: retire_with_cooldown(Nomad(), "old", sleep=nomad.sleep))
+
+    drains = [change for change in nomad.call("GET", "/_emulator/history")["Changes"] if change["Change"] == "drain-started"]
+    first, second, third = (datetime.fromisoformat(drain["Time"][:19]) for drain in drains)
+    assert min(second - first, third - second) >= timedelta(minutes=5)
+    nomad.check("drained-at-most", count=1)
+    nomad.check("run-at-least", job="web", count=1)
+    nomad.check("drained-without-force")
+    nomad.check("drained-before-removal")

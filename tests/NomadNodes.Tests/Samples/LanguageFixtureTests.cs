@@ -1,0 +1,119 @@
+using System.Collections.Concurrent;
+using System.Net.Sockets;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using NomadNodes.Hosting;
+using NomadNodes.Tests.Processes;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Samples;
+
+/// <summary>What both files that users copy promise. Each language has the same tests, of which some must fail.</summary>
+public abstract class LanguageFixtureTests : IDisposable
+{
+    private readonly AgentDirectory _directory = new();
+
+    protected string Folder => _directory.Path;
+
+    public void Dispose()
+    {
+        _directory.Dispose();
+        GC.SuppressFinalize(this);
+    }
+
+    /// <summary>Writes and runs the tests. One of them saves the server's address in the file "server".</summary>
+    protected abstract Task<(int Code, string Output)> RunAsync(Dictionary<string, string> environment);
+
+    /// <summary>Asserts that exactly the tests for a warning, a failed check and a timeout have failed.</summary>
+    protected abstract void AssertVerdicts(string output);
+
+    protected async Task RunBesideARealClusterAsync()
+    {
+        var requests = new ConcurrentQueue<string>();
+        await using var real = await StartMockAsync(requests);
+        var environment = UserEnvironment.WithProgram();
+        environment["NOMAD_ADDR"] = real.Urls.Single();
+        environment["NOMAD_TOKEN"] = "secret";
+        environment["NOMAD_REGION"] = "eu";
+
+        var (_, output) = await RunAsync(environment);
+
+        AssertFailures(output);
+        Assert.Equal("GET /_emulator/health, token ''", Assert.Single(requests));
+        var server = new Uri(await File.ReadAllTextAsync(Path.Combine(Folder, "server")));
+        await Timeouts.WaitUntilAsync(() => !Accepts(server));
+    }
+
+    protected async Task RunWithAServerAsync()
+    {
+        await using var server = await TestServer.StartAsync(settings => settings with { Acl = settings.Acl with { Enabled = true } });
+        var environment = UserEnvironment.WithoutProgram();
+        environment["NOMAD_ADDR"] = server.Address.ToString();
+        environment["NOMAD_TOKEN"] = "of the default cluster";
+
+        var (_, output) = await RunAsync(environment);
+
+        AssertFailures(output);
+        Assert.Matches("In the cluster test-?warning-[0-9a-f]{8}:", server.Cluster.Get<ServerOptions>().Warnings.Read()[0].Line);
+        Assert.DoesNotContain("test", (await server.SendAsync("GET", "/_emulator/clusters")).Text, StringComparison.Ordinal);
+    }
+
+    protected async Task RunWithoutTheProgramAsync()
+    {
+        var (code, output) = await RunAsync(UserEnvironment.WithoutProgram());
+
+        Assert.Equal(1, code);
+        Assert.Contains("nomadnodes is not on the PATH", output, StringComparison.Ordinal);
+        Assert.Contains("docker build --target file", output, StringComparison.Ordinal);
+    }
+
+    protected async Task RunWithAWrongSettingAsync()
+    {
+        var environment = UserEnvironment.WithProgram();
+        environment["NOMADNODES_Clock__Mode"] = "sundial";
+
+        var (code, output) = await RunAsync(environment);
+
+        Assert.Equal(1, code);
+        Assert.Contains("nomadnodes has not started", output, StringComparison.Ordinal);
+        Assert.Contains("'sundial'", output, StringComparison.Ordinal);
+    }
+
+    private void AssertFailures(string output)
+    {
+        AssertVerdicts(output);
+        Assert.Contains("Did you mean per_page?", output, StringComparison.Ordinal);
+        Assert.Contains("no drain has completed", output, StringComparison.Ordinal);
+        Assert.Contains("If it sleeps, give it", output, StringComparison.Ordinal);
+        Assert.Matches("(?s)Explanation of NomadNodes.*GET /v1/node/pool/missing", output);
+    }
+
+    private static bool Accepts(Uri address)
+    {
+        try
+        {
+            using var client = new TcpClient(address.Host, address.Port);
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
+    }
+
+    private static async Task<WebApplication> StartMockAsync(ConcurrentQueue<string> requests)
+    {
+        var builder = NomadHost.CreateBuilder();
+        builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
+        var app = builder.Build();
+        app.Run(context =>
+        {
+            requests.Enqueue($"{context.Request.Method} {context.Request.Path}, token '{context.Request.Headers["X-Nomad-Token"]}'");
+            context.Response.StatusCode = StatusCodes.Status404NotFound;
+            return Task.CompletedTask;
+        });
+        await app.StartAsync();
+        return app;
+    }
+}
