@@ -11,6 +11,9 @@ public sealed class ScriptSampleTests
     [ToolsFact("pytest")]
     public Task Python_Passes() => PassesAsync("python", "8 passed", "pytest", "-p", "no:cacheprovider");
 
+    [ToolsFact("go")]
+    public Task Go_Passes() => PassesAsync("go", "--- PASS: TestThreeNodesTakeTwoCooldowns", "go", "test", "-count=1", "-v", "./...");
+
     [ToolsFact("node")]
     public Task JavaScript_Passes() => PassesAsync("javascript", "# pass 2", "node", "--test", "--test-reporter=tap");
 

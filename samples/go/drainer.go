@@ -1,0 +1,108 @@
+// Package drainer retires nodes of a Nomad cluster one at a time, with a cooldown between them. Standard library only.
+package drainer
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+	"time"
+)
+
+// Drainer drains and purges nodes.
+type Drainer struct {
+	Nomad    Nomad
+	Deadline time.Duration
+	Cooldown time.Duration
+	// Sleep waits for the cooldown. A test sets it to a sleep on the cluster's clock.
+	Sleep func(context.Context, time.Duration) error
+}
+
+// New returns a drainer with a deadline of an hour, and a cooldown of five minutes in real time.
+func New(nomad Nomad) *Drainer {
+	return &Drainer{Nomad: nomad, Deadline: time.Hour, Cooldown: 5 * time.Minute, Sleep: sleep}
+}
+
+// RetireClass retires the nodes of a class until none is left, also those that join in the meantime.
+func (d *Drainer) RetireClass(ctx context.Context, class string) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	found := make(chan string, 1000)
+	var watchError error
+	go func() {
+		defer close(found)
+		watchError = d.watch(ctx, class, found)
+	}()
+
+	isFirst := true
+	for id := range found {
+		if !isFirst {
+			if err := d.Sleep(ctx, d.Cooldown); err != nil {
+				return err
+			}
+		}
+		isFirst = false
+		if err := d.retire(ctx, id); err != nil {
+			return err
+		}
+	}
+	return watchError
+}
+
+// watch sends the ID of each node of the class once, and returns when no node is left.
+func (d *Drainer) watch(ctx context.Context, class string, found chan<- string) error {
+	seen := map[string]bool{}
+	query := url.Values{"filter": {fmt.Sprintf("NodeClass == %q", class)}}
+	return follow(ctx, d.Nomad, "/v1/nodes", query, func(nodes []struct{ ID string }) bool {
+		for _, node := range nodes {
+			if !seen[node.ID] {
+				seen[node.ID] = true
+				select {
+				case found <- node.ID:
+				case <-ctx.Done():
+				}
+			}
+		}
+		return len(nodes) == 0
+	})
+}
+
+func (d *Drainer) retire(ctx context.Context, id string) error {
+	path := "/v1/node/" + id
+	drain := map[string]any{"DrainSpec": map[string]any{"Deadline": d.Deadline}}
+	if _, err := d.Nomad.send(ctx, "POST", path+"/drain", drain, nil); err != nil {
+		return err
+	}
+	if err := follow(ctx, d.Nomad, path, url.Values{}, isDrained); err != nil {
+		return err
+	}
+	// A drain that reaches its deadline ends while tasks still stop.
+	if err := follow(ctx, d.Nomad, path+"/allocations", url.Values{}, haveEnded); err != nil {
+		return err
+	}
+	_, err := d.Nomad.send(ctx, "POST", path+"/purge", nil, nil)
+	return err
+}
+
+func isDrained(node struct{ DrainStrategy *struct{} }) bool {
+	return node.DrainStrategy == nil
+}
+
+func haveEnded(allocations []struct{ ClientStatus string }) bool {
+	for _, allocation := range allocations {
+		if allocation.ClientStatus == "pending" || allocation.ClientStatus == "running" {
+			return false
+		}
+	}
+	return true
+}
+
+func sleep(ctx context.Context, duration time.Duration) error {
+	timer := time.NewTimer(duration)
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}

@@ -1,0 +1,82 @@
+package drainer
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"nomad.example/drainer/nomadtest"
+)
+
+var old = nomadtest.Object{"NodeClass": "old"}
+
+func newDrainer(nomad *nomadtest.Cluster) *Drainer {
+	drainer := New(Nomad{Address: nomad.Address, Token: nomad.Token})
+	drainer.Sleep = nomad.Sleep
+	return drainer
+}
+
+func retireOld(drainer *Drainer) func(context.Context) error {
+	return func(ctx context.Context) error { return drainer.RetireClass(ctx, "old") }
+}
+
+func drainStarts(nomad *nomadtest.Cluster) []time.Time {
+	var history struct {
+		Changes []struct {
+			Change string
+			Time   time.Time
+		}
+	}
+	nomad.Call("GET", "/_emulator/history", nil, &history)
+	var starts []time.Time
+	for _, change := range history.Changes {
+		if change.Change == "drain-started" {
+			starts = append(starts, change.Time)
+		}
+	}
+	return starts
+}
+
+func TestThreeNodesTakeTwoCooldowns(t *testing.T) {
+	t.Parallel()
+	nomad := nomadtest.New(t)
+	nomad.AddNodes(old, "old-1", "old-2", "old-3")
+	nomad.RunJob("web", 2)
+	nomad.AddNodes(nil, "new-1")
+
+	nomad.Run(retireOld(newDrainer(nomad)))
+
+	starts := drainStarts(nomad)
+	if len(starts) != 3 || starts[1].Sub(starts[0]) < 5*time.Minute || starts[2].Sub(starts[1]) < 5*time.Minute {
+		t.Errorf("drains began at %v, want three with five minutes between them", starts)
+	}
+	nomad.Check("drained-at-most?count=1")
+	nomad.Check("run-at-least?job=web&count=1")
+	nomad.Check("drained-without-force")
+	nomad.Check("drained-before-removal")
+}
+
+func TestForcedDrainIsPurgedAfterItsAllocationsHaveEnded(t *testing.T) {
+	t.Parallel()
+	nomad := nomadtest.New(t)
+	// A purge that comes too early has the warning removed-while-running, which fails the test.
+	nomad.Allow("forced-drain")
+	nomad.AddNodes(old, "old-1")
+	nomad.RunJob("web", 2)
+	drainer := newDrainer(nomad)
+	drainer.Deadline = time.Minute
+
+	nomad.Run(retireOld(drainer))
+
+	nomad.Check("drained-before-removal")
+}
+
+func TestDrainerUsesItsToken(t *testing.T) {
+	t.Parallel()
+	nomad := nomadtest.New(t, nomadtest.Object{"Acl": true})
+	nomad.AddNodes(old, "old-1")
+
+	nomad.Run(retireOld(newDrainer(nomad)))
+
+	nomad.Check("drained-before-removal")
+}

@@ -1,0 +1,3 @@
+module nomad.example/drainer
+
+go 1.19

@@ -1,0 +1,328 @@
+// Package nomadtest gives each test its own cluster with a manual clock. Copy this file into a folder nomadtest of your module.
+//
+// It uses the NomadNodes server at NOMAD_ADDR, or else starts nomadnodes from the PATH.
+package nomadtest
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"regexp"
+	"runtime"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+)
+
+const callTimeout = 90 * time.Second
+
+// Object is a JSON object.
+type Object = map[string]any
+
+// Cluster is the cluster of one test.
+type Cluster struct {
+	// Address is the address for the code under test.
+	Address string
+	// Token is a management token, or empty without ACLs.
+	Token string
+	// Timeout limits Run in real time. The default is 30 seconds.
+	Timeout time.Duration
+
+	t       testing.TB
+	allowed []string
+	cancels []context.CancelFunc
+}
+
+// New creates an empty cluster. Options change it, as Object{"Acl": true} or Object{"NomadVersion": "1.9"} do.
+// At the end of the test, a warning of the cluster fails the test, and a failed test logs the explanation.
+func New(t testing.TB, options ...Object) *Cluster {
+	t.Helper()
+	findServer.Do(func() { serverAddress, serverError = findOrStartServer() })
+	if serverError != nil {
+		t.Fatal(serverError)
+	}
+
+	body := Object{"Port": 0, "Seed": "empty", "UseJobTimes": true, "Clock": Object{"Mode": "manual"}}
+	for _, option := range options {
+		for name, value := range option {
+			body[name] = value
+		}
+	}
+	server := &Cluster{Address: serverAddress, t: t}
+	path := "/_emulator/clusters/" + clusterName(t)
+	var created struct{ Address string }
+	server.Call("POST", path, body, &created)
+	c := &Cluster{Address: created.Address, Timeout: 30 * time.Second, t: t}
+	t.Cleanup(func() {
+		t.Helper()
+		c.finish()
+		server.Call("DELETE", path, nil, nil)
+	})
+
+	var status struct{ Acl bool }
+	c.Call("GET", "/_emulator", nil, &status)
+	if status.Acl {
+		var token struct{ SecretID string }
+		c.Call("POST", "/v1/acl/bootstrap", nil, &token)
+		c.Token = token.SecretID
+	}
+	return c
+}
+
+// Call sends a request that does not count as the worker's, and decodes the response into result. Body and result can be nil.
+// An error or a failed check ends the test with the server's text.
+func (c *Cluster) Call(method, path string, body, result any) {
+	c.t.Helper()
+	ctx, cancel := context.WithTimeout(context.Background(), callTimeout)
+	defer cancel()
+	if err := c.Try(ctx, method, path, body, result); err != nil {
+		c.t.Fatal(err)
+	}
+}
+
+// Try is like Call, but returns the error, and has no timeout of its own. Any goroutine can use it.
+func (c *Cluster) Try(ctx context.Context, method, path string, body, result any) error {
+	var data bytes.Buffer
+	if body != nil {
+		if err := json.NewEncoder(&data).Encode(body); err != nil {
+			return err
+		}
+	}
+	request, err := http.NewRequestWithContext(ctx, method, c.Address+path, &data)
+	if err != nil {
+		return err
+	}
+	request.Header.Set("X-Emulator-Unseen", "true")
+	if c.Token != "" {
+		request.Header.Set("X-Nomad-Token", c.Token)
+	}
+	response, err := client.Do(request)
+	if err != nil {
+		return err
+	}
+	defer response.Body.Close()
+	text, err := io.ReadAll(response.Body)
+	if err != nil {
+		return err
+	}
+	if response.StatusCode/100 != 2 {
+		var failure struct{ Errors []string }
+		if json.Unmarshal(text, &failure) == nil && len(failure.Errors) > 0 {
+			return errors.New(strings.Join(failure.Errors, "\n  "))
+		}
+		return fmt.Errorf("%s %s: %d %s", method, path, response.StatusCode, text)
+	}
+	if result == nil {
+		return nil
+	}
+	return json.Unmarshal(text, result)
+}
+
+// Check checks the history, as in Check("drained-at-most?count=1").
+func (c *Cluster) Check(rule string) {
+	c.t.Helper()
+	c.Call("GET", "/_emulator/history/check/"+rule, nil, nil)
+}
+
+// Allow keeps warnings of these kinds from failing the test, as in Allow("forced-drain").
+func (c *Cluster) Allow(kinds ...string) {
+	c.allowed = append(c.allowed, kinds...)
+}
+
+// AddNodes adds ready nodes, as in AddNodes(Object{"NodeClass": "old"}, "a", "b"), and returns their IDs. Members can be nil.
+func (c *Cluster) AddNodes(members Object, names ...string) []string {
+	c.t.Helper()
+	var nodes []Object
+	for _, name := range names {
+		node := Object{"Name": name, "Status": "ready"}
+		for member, value := range members {
+			node[member] = value
+		}
+		nodes = append(nodes, node)
+	}
+	var added struct{ Nodes []struct{ ID string } }
+	c.Call("PUT", "/_emulator/nodes", Object{"Nodes": nodes, "Fill": true}, &added)
+	var ids []string
+	for _, node := range added.Nodes {
+		ids = append(ids, node.ID)
+	}
+	return ids
+}
+
+// RunJob registers a service, and lets a minute pass. The test ends if the job does not run then.
+func (c *Cluster) RunJob(name string, count int) {
+	c.t.Helper()
+	task := Object{"Name": "t", "Driver": "docker", "Config": Object{"image": "nginx"}, "Resources": Object{"CPU": 100, "MemoryMB": 64}}
+	group := Object{"Name": "g", "Count": count, "Tasks": []Object{task}}
+	c.Call("PUT", "/v1/jobs", Object{"Job": Object{"ID": name, "TaskGroups": []Object{group}}}, nil)
+	c.Advance(time.Minute)
+	var explanation struct {
+		Jobs []struct {
+			ID       string
+			WaitsFor []string
+		}
+	}
+	c.Call("GET", "/_emulator/explanation", nil, &explanation)
+	for _, job := range explanation.Jobs {
+		if job.ID == name {
+			c.t.Fatal(strings.Join(job.WaitsFor, "\n"))
+		}
+	}
+}
+
+// Advance moves the clock at once.
+func (c *Cluster) Advance(by time.Duration) {
+	c.t.Helper()
+	c.Call("POST", "/_emulator/clock/advance", Object{"By": by.String()}, nil)
+}
+
+// Sleep waits until Run or Advance has moved the clock that far. Give it to the worker in place of its own sleep.
+func (c *Cluster) Sleep(ctx context.Context, duration time.Duration) error {
+	if duration <= 0 {
+		return ctx.Err()
+	}
+	return c.Try(ctx, "POST", "/_emulator/clock/sleep", Object{"By": duration.String()}, nil)
+}
+
+// Run lets time pass while the worker waits for the cluster. An error of the worker, or the timeout, ends the test.
+// The worker's context is canceled when the test has ended.
+func (c *Cluster) Run(worker func(context.Context) error) {
+	c.t.Helper()
+	ctx, cancel := context.WithCancel(context.Background())
+	c.cancels = append(c.cancels, cancel)
+	done := make(chan error, 1)
+	go func() {
+		// This error stays if the worker calls t.Fatal, which ends its goroutine.
+		err := errors.New("the worker has not returned")
+		defer func() { done <- err }()
+		err = worker(ctx)
+	}()
+
+	timeout := time.NewTimer(c.Timeout)
+	defer timeout.Stop()
+	for {
+		select {
+		case err := <-done:
+			if err != nil {
+				c.t.Fatalf("The worker has failed: %v", err)
+			}
+			return
+		case <-timeout.C:
+			c.t.Fatalf("The worker has not ended within %v. If it sleeps, give it the cluster's Sleep.", c.Timeout)
+		default:
+			c.Call("POST", "/_emulator/clock/step", nil, nil)
+		}
+	}
+}
+
+func (c *Cluster) finish() {
+	c.t.Helper()
+	ctx, cancel := context.WithTimeout(context.Background(), callTimeout)
+	defer cancel()
+	// The explanation of a failed test has the warnings.
+	if !c.t.Failed() {
+		if err := c.Try(ctx, "GET", "/_emulator/warnings/check?allow="+strings.Join(c.allowed, ","), nil, nil); err != nil {
+			c.t.Error(err)
+		}
+	}
+	var explanation struct{ Text string }
+	if c.t.Failed() && c.Try(ctx, "GET", "/_emulator/explanation", nil, &explanation) == nil {
+		c.t.Log("Explanation of NomadNodes:\n" + explanation.Text)
+	}
+	// The explanation lists the open requests of a worker, so the worker is canceled afterwards.
+	for _, cancelWorker := range c.cancels {
+		cancelWorker()
+	}
+}
+
+func clusterName(t testing.TB) string {
+	t.Helper()
+	suffix := make([]byte, 4)
+	if _, err := rand.Read(suffix); err != nil {
+		t.Fatal(err)
+	}
+	name := regexp.MustCompile("[^a-z0-9]+").ReplaceAllString(strings.ToLower(t.Name()), "-")
+	return fmt.Sprintf("%.50s-%x", name, suffix)
+}
+
+const missingProgram = `the program nomadnodes is not on the PATH, and no NomadNodes server responds at NOMAD_ADDR.
+To get it, run one of these lines in a clone of NomadNodes, and add ~/.dotnet/tools or ~/.local/bin to the PATH:
+  dotnet pack -o packages && dotnet tool install --global nomadnodes --source packages
+  docker build --target file -o ~/.local/bin .`
+
+var (
+	// Unlike the default transport, this one uses no proxy.
+	client           = &http.Client{Transport: &http.Transport{}}
+	inheritedAddress = strings.TrimRight(os.Getenv("NOMAD_ADDR"), "/")
+
+	findServer    sync.Once
+	serverAddress string
+	serverError   error
+	// The garbage collector would close the pipe without this reference.
+	serverInput io.Closer
+)
+
+// Parallel tests cannot have their own environment. Code that reads it must not reach a real cluster or a shared one, so it gets an
+// address that no client can use.
+func init() {
+	os.Setenv("NOMAD_ADDR", "use-the-address-of-nomadtest://127.0.0.1:0")
+	for _, name := range []string{
+		"NOMAD_TOKEN", "NOMAD_REGION", "NOMAD_NAMESPACE", "NOMAD_HTTP_AUTH", "NOMAD_CACERT", "NOMAD_CAPATH",
+		"NOMAD_CLIENT_CERT", "NOMAD_CLIENT_KEY", "NOMAD_TLS_SERVER_NAME", "NOMAD_SKIP_VERIFY",
+	} {
+		os.Unsetenv(name)
+	}
+}
+
+func findOrStartServer() (string, error) {
+	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
+	defer cancel()
+	// The address can be that of a real cluster, so the request has no token.
+	inherited := &Cluster{Address: inheritedAddress}
+	var health struct{ Status string }
+	if inherited.Try(ctx, "GET", "/_emulator/health", nil, &health) == nil && health.Status == "ok" {
+		return inheritedAddress, nil
+	}
+	return startServer()
+}
+
+// startServer runs a server until the input of its command is closed. So it ends with the tests, also after a panic, and needs
+// no TestMain.
+func startServer() (string, error) {
+	program, err := exec.LookPath("nomadnodes")
+	if err != nil {
+		return "", errors.New(missingProgram)
+	}
+	holder := []string{"/bin/sh", "-c", `echo "$NOMAD_ADDR"; read -r line`}
+	if runtime.GOOS == "windows" {
+		holder = []string{"cmd", "/c", "echo %NOMAD_ADDR%& set /p line="}
+	}
+	command := exec.Command(program, append([]string{"exec", "--Seed", "empty", "--Log:Level", "off", "--"}, holder...)...)
+	var reason bytes.Buffer
+	command.Stderr = &reason
+	if serverInput, err = command.StdinPipe(); err != nil {
+		return "", err
+	}
+	output, err := command.StdoutPipe()
+	if err != nil {
+		return "", err
+	}
+	if err := command.Start(); err != nil {
+		return "", err
+	}
+	address, err := bufio.NewReader(output).ReadString('\n')
+	if err != nil {
+		exit := command.Wait()
+		return "", fmt.Errorf("nomadnodes has not started (%v): %s", exit, reason.String())
+	}
+	return strings.TrimSpace(address), nil
+}
