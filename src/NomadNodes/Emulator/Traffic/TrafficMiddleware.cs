@@ -16,8 +16,7 @@ internal sealed class TrafficMiddleware(
     ClientCalls calls,
     OpenRequests open,
     LoopWarnings loops,
-    ParameterWarnings parameters,
-    BodyWarnings bodies,
+    Detectors detectors,
     StateStore store,
     SimulatedClock clock,
     WaitTime waits,
@@ -81,7 +80,7 @@ internal sealed class TrafficMiddleware(
     private async Task ReadBodyAndRunAsync(
         HttpContext context, ClassifiedRequest request, Instant arrived, ArrivedRequest sent, RequestDelegate next)
     {
-        var body = new SentBody(context, entry: null, warnings: null);
+        var body = new SentBody(context, entry: null, detectors: null);
         await UnreadBody.TakeAsync(context, body);
         await RunAsync(context, request, arrived, sent.Token, faults.Match(request, sent, JournalBody.Of(body.Bytes)), next);
     }
@@ -90,12 +89,12 @@ internal sealed class TrafficMiddleware(
         HttpContext context, ClassifiedRequest request, Instant arrived, string token, AppliedFault? fault, RequestDelegate next)
     {
         var begun = open.Begin();
-        parameters.Check(context, request);
+        detectors.OnArrived(context, request);
         var call = calls.Begin(context, request, fault);
         var entry = recorder.Begin(context, request, token, fault);
         call?.Entry = entry;
         fault?.Entry = entry;
-        var body = request.CanHaveBody ? new SentBody(context, entry, bodies) : null;
+        var body = request.CanHaveBody ? new SentBody(context, entry, detectors) : null;
         if (body is not null)
         {
             context.Features.Set<IBodyRecorder>(body);
@@ -153,7 +152,8 @@ internal sealed class TrafficMiddleware(
             entry?.End();
             var isInjected = fault is { Rule.MakesRequestFail: true, IsWithdrawn: false };
             var end = isInjected || call?.IsClosed is true ? RequestEnd.Broken : isLost ? RequestEnd.ClientLeft : RequestEnd.Answered;
-            loops.End(context, request, arrived, body is { Bytes.IsEmpty: false } ? body.Bytes : entry?.Body?.Bytes ?? default, end);
+            var sent = body is { Bytes.IsEmpty: false } ? body.Bytes : entry?.Body?.Bytes ?? default;
+            detectors.OnEnded(new ClientExchange(context, request, arrived, sent, end));
             // A repetition after an injected failure is a retry that needs no time to pass.
             open.End(context, request, body?.Bytes ?? default, isInjected ? null : begun);
         }
@@ -170,8 +170,8 @@ internal sealed class TrafficMiddleware(
         ClientCall? Call);
 
     /// <summary>Keeps the body until the request ends, also if the journal is disabled.</summary>
-    /// <param name="warnings">Checks the body once, also if a held request reads it again.</param>
-    private sealed class SentBody(HttpContext context, JournalEntry? entry, BodyWarnings? warnings) : IBodyRecorder
+    /// <param name="detectors">They see the body once, also if a held request reads it again.</param>
+    private sealed class SentBody(HttpContext context, JournalEntry? entry, Detectors? detectors) : IBodyRecorder
     {
         public ReadOnlyMemory<byte> Bytes { get; private set; }
 
@@ -179,7 +179,7 @@ internal sealed class TrafficMiddleware(
         {
             if (Bytes.IsEmpty)
             {
-                warnings?.Check(context, body);
+                detectors?.OnBodyRead(context, body);
             }
 
             Bytes = body;

@@ -7,7 +7,7 @@ using NomadNodes.Nodes;
 namespace NomadNodes.Emulator;
 
 /// <summary>Warns of members that Nomad ignores on the paths of nodes and node pools, and of deadlines in the wrong unit.</summary>
-internal sealed class BodyWarnings(ClusterWarnings warnings, UrlSecrets secrets)
+internal sealed class BodyWarnings(ClusterWarnings warnings, UrlSecrets secrets) : IDetector
 {
     private const string DrainSpec = nameof(DrainRequest.DrainSpec);
     private const string Deadline = nameof(DrainSpecRequest.Deadline);
@@ -22,8 +22,7 @@ internal sealed class BodyWarnings(ClusterWarnings warnings, UrlSecrets secrets)
     private static readonly Shape Pool = new(
         NodePoolRequest.Form, (nameof(NodePool.SchedulerConfiguration), new Shape(NodePoolSchedulerConfigurationRequest.Form)));
 
-    /// <summary>Checks a body that an endpoint has read.</summary>
-    public void Check(HttpContext context, ReadOnlyMemory<byte> body)
+    public void OnBodyRead(HttpContext context, ReadOnlyMemory<byte> body)
     {
         var shape = NodePaths.Of(ClassifiedRequest.Of(context).Target) switch
         {

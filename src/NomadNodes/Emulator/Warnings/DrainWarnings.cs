@@ -8,7 +8,7 @@ namespace NomadNodes.Emulator;
 
 /// <summary>Warns of drains and removals of nodes that end running work. This type is thread-safe.</summary>
 internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, NodeAgentStates agents, ServerSettings settings)
-    : IWriteObserver, IStatefulService
+    : IDetector, IStatefulService
 {
     private const int MaxJobsShown = 3;
     private const string AllocationsHaveEnded = "the allocations of the node have ended: none is running or pending.";

@@ -1,7 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using NomadNodes.Http;
-using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
@@ -9,7 +8,8 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>Warns of clients that repeat a read or a failed request without a pause. This type is thread-safe.</summary>
-internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, SimulatedClock clock, UrlSecrets secrets) : IStatefulService
+internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, SimulatedClock clock, UrlSecrets secrets)
+    : IDetector, IStatefulService
 {
     // Far more than a right client sends in a burst, and a fraction of a second for a loop.
     public const int ReadLimit = 200;
@@ -28,7 +28,7 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
     private readonly LoopView _view = new(store, clock);
     private int _pauses;
 
-    /// <summary>Gets the moment that <see cref="End"/> needs of the beginning of a request.</summary>
+    /// <summary>Gets the moment that <see cref="OnEnded"/> needs of the beginning of a request.</summary>
     public Instant Now => new(clock.Real.GetElapsedTime(_start), TimeSpan.FromTicks(_view.Now.Ticks));
 
     /// <summary>Another state can have the same index.</summary>
@@ -40,17 +40,16 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
     /// <summary>Runs a step that the polling of the service has caused. Neither its time nor its writes begin a count again.</summary>
     public Task<T> IgnoreStepAsync<T>(Func<Task<T>> step) => _view.OmitAsync(step);
 
-    /// <summary>Follows a request of a client that has ended.</summary>
-    /// <param name="body">Its body, as far as it was read.</param>
-    public void End(HttpContext context, ClassifiedRequest request, Instant begun, ReadOnlyMemory<byte> body, RequestEnd end)
+    public void OnEnded(ClientExchange exchange)
     {
+        var (context, request, begun, body, end) = exchange;
         var hasFailed = end is RequestEnd.Broken || context.Response.StatusCode >= StatusCodes.Status400BadRequest;
         var isRead = request is { IsRead: true, IsStream: false };
         // Requests that were rejected before their bodies were read can all be different.
         var isUnknown = end is RequestEnd.Broken
             && body.IsEmpty
             && context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody is true;
-        if (end is RequestEnd.ClientLeft || isUnknown || !(hasFailed || isRead) || HasWaited(context, request, end))
+        if (end is RequestEnd.ClientLeft || isUnknown || !(hasFailed || isRead) || HasWaited(exchange))
         {
             _repeats.NoteProgress();
             return;
@@ -62,7 +61,7 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
         var now = Now;
         var rule = RuleFor(request, hasFailed);
         // A watcher that sends an index again, although it has got a higher one, cannot block, whatever has changed.
-        var index = rule == Watches && IndexOf(context.Response) > request.Index ? 0 : _view.Now.Index;
+        var index = rule == Watches && exchange.ResponseIndex > request.Index ? 0 : _view.Now.Index;
         // An advance of a manual clock can be the end of a pause.
         var state = (index, clock.Mode is ClockMode.Manual ? now.Cluster.Ticks : 0, Volatile.Read(ref _pauses));
         var count = _repeats.Follow(new EndedRequest(hash.ToHashCode(), state, begun, now), rule);
@@ -71,8 +70,10 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
             warnings.Report(
                 hasFailed ? WarningKind.RetryWithoutPause : WarningKind.BusyLoop,
                 request.Target[..Math.Min(RawTarget.Path(request.Target).Length, LongestSubject)],
-                (context, secrets),
-                hasFailed ? static seen => Retry(seen.context, seen.secrets) : static seen => BusyLoop(seen.context, seen.secrets),
+                (exchange, secrets),
+                hasFailed
+                    ? static seen => Retry(seen.exchange.Context, seen.secrets)
+                    : static seen => BusyLoop(seen.exchange, seen.secrets),
                 count);
         }
     }
@@ -96,21 +97,18 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
             && query.Contains("wait=", StringComparison.Ordinal));
 
     // A blocking query returns an index that is not above the sent one only at the end of its wait.
-    private static bool HasWaited(HttpContext context, ClassifiedRequest request, RequestEnd end) =>
-        request.IsWatch && end is RequestEnd.Answered && IndexOf(context.Response) <= request.Index;
+    private static bool HasWaited(ClientExchange exchange) =>
+        exchange is { Request.IsWatch: true, End: RequestEnd.Answered } && exchange.ResponseIndex <= exchange.Request.Index;
 
-    private static ulong? IndexOf(HttpResponse response) =>
-        GoInt.TryParseUint(response.Headers["X-Nomad-Index"].ToString(), out var index, out _) ? index : null;
-
-    private static Mistake BusyLoop(HttpContext context, UrlSecrets secrets)
+    private static Mistake BusyLoop(ClientExchange exchange, UrlSecrets secrets)
     {
-        var request = ClassifiedRequest.Of(context);
+        var request = exchange.Request;
         var query = GoQuery.Parse(request.Target);
         const string Watch = "Send the X-Nomad-Index of the last response as the parameter index, or pause between the reads.";
         return new Mistake(
             $"A read was repeated {ReadLimit} times without blocking and without a pause.",
-            RequestText.Of(context, secrets),
-            request.Responder is Responder.Agent || IndexOf(context.Response) is not { } index
+            RequestText.Of(exchange.Context, secrets),
+            request.Responder is Responder.Agent || exchange.ResponseIndex is not { } index
                 ? "This path has no blocking queries, so pause between the reads."
                 : query.Has("index") ? $"Its index never advances: it stays {request.Index}, and the response has {index}. {Watch}"
                 : Watch);
@@ -126,15 +124,4 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
             RequestText.Of(context, secrets),
             "Pause before each retry, longer each time, and do not retry an error that cannot go away.");
     }
-}
-
-internal enum RequestEnd
-{
-    /// <summary>The client has received a response of any status.</summary>
-    Answered,
-
-    /// <summary>A fault rule, the condition or the limit for connections has made the request fail.</summary>
-    Broken,
-
-    ClientLeft,
 }

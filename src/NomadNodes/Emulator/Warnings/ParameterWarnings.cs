@@ -5,7 +5,7 @@ using NomadNodes.Model;
 namespace NomadNodes.Emulator;
 
 /// <summary>Warns of parameters that Nomad ignores on the paths of nodes and node pools.</summary>
-internal sealed class ParameterWarnings(ClusterWarnings warnings, UrlSecrets secrets)
+internal sealed class ParameterWarnings(ClusterWarnings warnings, UrlSecrets secrets) : IDetector
 {
     // Nomad's own client sends its options with every request, also where they have no effect.
     private static readonly string[] Common =
@@ -17,7 +17,7 @@ internal sealed class ParameterWarnings(ClusterWarnings warnings, UrlSecrets sec
     private static readonly string[] OfNodeList = [.. Common, "resources", "os"];
     private static readonly string[] OfPoolJobs = [.. Common, "meta"];
 
-    public void Check(HttpContext context, ClassifiedRequest request)
+    public void OnArrived(HttpContext context, ClassifiedRequest request)
     {
         if (RawTarget.Query(request.Target) is not ['?', .. var query] || NodePaths.Of(request.Target) is var path && path is NodePath.None)
         {

@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
 using NomadNodes.Model;
-using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -20,8 +19,7 @@ internal static class WarningControl
 
     private static ControlResult<WarningsView> Read(ClusterWarnings warnings) => new WarningsView(warnings.Read(), warnings.Dropped);
 
-    private static ControlResult<WarningsView> Check(
-        HttpRequest request, ClusterWarnings warnings, DrainWarnings drains, FailedParts failed)
+    private static ControlResult<WarningsView> Check(HttpRequest request, ClusterWarnings warnings, Detectors detectors)
     {
         var allowed = request.Query[Allow].SelectMany(kinds => kinds!.Split(',', StringSplitOptions.RemoveEmptyEntries)).ToList();
         List<string> errors =
@@ -35,10 +33,10 @@ internal static class WarningControl
             return new ControlError(errors);
         }
 
-        // A verdict must not rest on an observer that has missed a change.
-        if (failed.ReasonOf(drains) is { } reason)
+        // A verdict must not rest on a detector that has missed something.
+        if (detectors.Failures is { Count: > 0 } failures)
         {
-            return new ControlError([reason], StatusCodes.Status500InternalServerError);
+            return new ControlError(failures, StatusCodes.Status500InternalServerError);
         }
 
         var all = warnings.Read();

@@ -19,7 +19,7 @@ internal sealed partial class ClusterLifecycle(
     ConditionChanges condition,
     RequestJournal journal,
     RunHistory history,
-    DrainWarnings drains,
+    Detectors detectors,
     StateReplacer replacer,
     FailedParts failed,
     ClusterLifetime lifetime,
@@ -37,7 +37,7 @@ internal sealed partial class ClusterLifecycle(
     {
         agents.Changed = simulation.OnAgentChanged;
         replacer.Begin(options.Handover);
-        store.Observe(new StateObservers(failed, options.IsRehearsal ? [history] : [history, drains], agents, simulation));
+        store.Observe(new StateObservers(failed, options.IsRehearsal ? [history] : [history, detectors], agents, simulation));
         simulation.Start();
     }
 

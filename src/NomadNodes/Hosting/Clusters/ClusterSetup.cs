@@ -31,7 +31,8 @@ internal static class ClusterSetup
         .AddTimeAndIds(server)
         .AddState(server)
         .AddTraffic(server)
-        .AddStatefulServices();
+        .AddStatefulServices()
+        .AddDetectors();
 
     // They are told of a replacement in this order. The clock, the mode and the agents come early, because others read them.
     private static IServiceCollection AddStatefulServices(this IServiceCollection services) => services
@@ -55,8 +56,6 @@ internal static class ClusterSetup
         .AddStateful<TimeWithoutSteps>()
         .AddStateful<RunHistory>()
         .AddStateful<ClusterWarnings>()
-        .AddStateful<LoopWarnings>()
-        .AddStateful<DrainWarnings>()
         .AddStateful<NamedSnapshots>();
 
     private static IServiceCollection AddStateful<T>(this IServiceCollection services)

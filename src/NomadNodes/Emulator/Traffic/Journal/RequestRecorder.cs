@@ -14,6 +14,7 @@ internal sealed class RequestRecorder(
     Callers callers,
     UrlSecrets secrets,
     LoopWarnings loops,
+    Detectors detectors,
     [ClusterTime] TimeProvider clock)
 {
     private const int LongestCause = 512;
@@ -47,7 +48,7 @@ internal sealed class RequestRecorder(
         var entry = Begin(context, ClassifiedRequest.Of(context), TokenOf(context.Request), fault: null);
         entry?.Condition = "connection limit";
         entry?.End();
-        loops.End(context, ClassifiedRequest.Of(context), loops.Now, body: default, RequestEnd.Broken);
+        detectors.OnEnded(new ClientExchange(context, ClassifiedRequest.Of(context), loops.Now, Body: default, RequestEnd.Broken));
     }
 
     /// <summary>Gets the accessor ID of a request's token. It is empty if there is no token or if it is unknown.</summary>

@@ -1,0 +1,25 @@
+using Microsoft.AspNetCore.Http;
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>A request of a client that has ended, and its response.</summary>
+/// <param name="Body">The body of the request, as far as it was read.</param>
+internal sealed record ClientExchange(
+    HttpContext Context, ClassifiedRequest Request, Instant Arrived, ReadOnlyMemory<byte> Body, RequestEnd End)
+{
+    /// <summary>Gets the header X-Nomad-Index of the response, or null.</summary>
+    public ulong? ResponseIndex =>
+        GoInt.TryParseUint(Context.Response.Headers["X-Nomad-Index"].ToString(), out var index, out _) ? index : null;
+}
+
+internal enum RequestEnd
+{
+    /// <summary>The client has received a response of any status.</summary>
+    Answered,
+
+    /// <summary>A fault rule, the condition or the limit for connections has made the request fail.</summary>
+    Broken,
+
+    ClientLeft,
+}
