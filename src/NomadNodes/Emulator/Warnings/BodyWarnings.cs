@@ -108,11 +108,29 @@ internal sealed class BodyWarnings(ClusterWarnings warnings, UrlSecrets secrets)
             "SCHEDULERCONFIG" => nameof(NodePool.SchedulerConfiguration),
             _ => word,
         };
-        return word is "FORCE" && (shape == Drain || shape == Drain.Nested?.Shape) ? "To force a drain, send the Deadline -1 in DrainSpec."
-            : Suggestion.Nearest(meant, shape.Names) is { } nearest ? $"{Suggestion.Question} {nearest}?"
-            : shape.Nested is var (outer, inner) && Suggestion.Nearest(meant, inner.Names) is { } below
-                ? $"{Suggestion.Question} {below} inside of {outer}?"
-            : $"Leave it out, or use one of {string.Join(", ", shape.Names)}.";
+        var isInSpec = shape == Drain.Nested?.Shape;
+        if (word is "FORCE" && (shape == Drain || isInSpec))
+        {
+            return "To force a drain, send the Deadline -1 in DrainSpec.";
+        }
+
+        if (Suggestion.Nearest(meant, shape.Names) is { } nearest)
+        {
+            return $"{Suggestion.Question} {nearest}?";
+        }
+
+        if (shape.Nested is var (outer, inner) && Suggestion.Nearest(meant, inner.Names) is { } below)
+        {
+            return $"{Suggestion.Question} {below} inside of {outer}?";
+        }
+
+        if (isInSpec && Suggestion.Nearest(meant, Drain.Names) is { } beside and not DrainSpec)
+        {
+            var effect = beside is nameof(DrainRequest.MarkEligible) ? " It has an effect only if DrainSpec is null." : "";
+            return $"{beside} belongs beside DrainSpec, not inside of it.{effect}";
+        }
+
+        return $"Leave it out, or use one of {string.Join(", ", shape.Names)}.";
     }
 
     // Nomad: the names of members are not case-sensitive.

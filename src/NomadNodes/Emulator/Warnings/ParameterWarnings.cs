@@ -80,8 +80,18 @@ internal sealed class ParameterWarnings(ClusterWarnings warnings, UrlSecrets sec
             "WAITINDEX" or "MININDEX" => "index",
             _ => null,
         };
-        return path is NodePath.NodeList && FieldOf(word) is { } field ? $"Select nodes with a filter: filter={field} == \"…\"."
-            : (meant ?? Suggestion.Nearest(name, known)) is { } nearest ? $"{Suggestion.Question} {nearest}?"
+        if (path is NodePath.NodeList && FieldOf(word) is { } field)
+        {
+            return $"Select nodes with a filter: filter={field} == \"…\".";
+        }
+
+        if (path is NodePath.Drain && word is "ENABLE" or "DISABLE" or "DRAIN" or "DEADLINE" or "FORCE")
+        {
+            return "Send a body with DrainSpec: an object with the Deadline starts a drain, and null with MarkEligible cancels it.";
+        }
+
+        return (meant ?? Suggestion.Nearest(name, known)) is { } nearest
+            ? $"{Suggestion.Question} {nearest}?"
             : $"Leave it out, or use one of {string.Join(", ", known)}.";
     }
 
