@@ -102,6 +102,15 @@ withPage("nodes fill the first screen of a phone", async page => {
   assert.ok(await page.locator("html").evaluate(root => root.scrollWidth <= root.clientWidth), "an open job");
 });
 
+withPage("a hint appears beside the warnings, until it is withdrawn", async (page, server) => {
+  await tab(page, "Warnings");
+  for (let i = 0; i < 3; i++) await fetch(`${server.address}/v1/nodes?per_page=2`);
+  await page.getByRole("link", { name: "1 hint", exact: true }).waitFor();
+  await main(page).getByText("and the next page never").waitFor();
+  await fetch(`${server.address}/v1/nodes?per_page=2&next_token=f`);
+  await main(page).getByText("No warnings").waitFor();
+});
+
 withPage("a mistake of a client appears as a warning, until the history begins again", async (page, server) => {
   await tab(page, "Warnings");
   await main(page).getByText("No warnings").waitFor();

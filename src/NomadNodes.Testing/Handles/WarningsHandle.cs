@@ -19,13 +19,27 @@ public sealed class WarningsHandle
     public async Task<IReadOnlyList<NomadWarning>> ListAsync(CancellationToken cancellationToken = default) =>
         (await _link.GetAsync<WarningsResponse>(Path, cancellationToken)).Warnings;
 
-    /// <summary>Checks that there are no warnings.</summary>
+    /// <summary>Gets the hints, oldest first. They are likely mistakes, which a few services make on purpose.</summary>
+    public async Task<IReadOnlyList<NomadWarning>> ListHintsAsync(CancellationToken cancellationToken = default) =>
+        (await _link.GetAsync<WarningsResponse>(Path, cancellationToken)).Hints ?? [];
+
+    /// <summary>Checks that there are no warnings. Hints do not count.</summary>
     /// <param name="allow">The <see cref="WarningKinds"/> that the test intends.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <exception cref="NomadAssertionException">There are other warnings. The message has their texts.</exception>
     /// <exception cref="NomadControlException">An allowed kind does not exist.</exception>
     public Task ShouldBeEmptyAsync(IEnumerable<string>? allow = null, CancellationToken cancellationToken = default) =>
-        _link.CheckAsync($"{Path}/check?allow={Uri.EscapeDataString(string.Join(',', allow ?? []))}", cancellationToken);
+        ShouldBeEmptyAsync(hints: false, allow, cancellationToken);
 
-    private sealed record WarningsResponse(IReadOnlyList<NomadWarning> Warnings);
+    /// <summary>Checks that there are no warnings, and no hints if they count.</summary>
+    /// <param name="hints">Whether hints fail the check, too.</param>
+    /// <param name="allow">The <see cref="WarningKinds"/> and <see cref="HintKinds"/> that the test intends.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <exception cref="NomadAssertionException">There are other warnings or hints. The message has their texts.</exception>
+    /// <exception cref="NomadControlException">An allowed kind does not exist.</exception>
+    public Task ShouldBeEmptyAsync(bool hints, IEnumerable<string>? allow = null, CancellationToken cancellationToken = default) =>
+        _link.CheckAsync(
+            $"{Path}/check?allow={Uri.EscapeDataString(string.Join(',', allow ?? []))}{(hints ? "&hints=true" : "")}", cancellationToken);
+
+    private sealed record WarningsResponse(IReadOnlyList<NomadWarning> Warnings, IReadOnlyList<NomadWarning>? Hints);
 }

@@ -3,7 +3,7 @@ namespace NomadNodes.Testing.Records;
 /// <summary>A mistake of a client that a real Nomad accepts silently.</summary>
 public sealed record NomadWarning
 {
-    /// <summary>Gets the kind, one of <see cref="WarningKinds"/>.</summary>
+    /// <summary>Gets the kind, one of <see cref="WarningKinds"/> or, for a hint, of <see cref="HintKinds"/>.</summary>
     public string Kind { get; init; } = "";
 
     /// <summary>Gets how many requests have shown the mistake, or how many nodes it has affected.</summary>

@@ -25,6 +25,9 @@ internal sealed record ServerOptions(ServerSettings Settings)
     /// <summary>Gets the warnings of all clusters since the first start, which outlive resets, restarts and removed clusters.</summary>
     public WarningList Warnings { get; } = new();
 
+    /// <summary>Gets the hints for the same time.</summary>
+    public WarningList Hints { get; } = new();
+
     /// <summary>Gets the kinds of requests and connections that the web server has refused since the first start.</summary>
     public RefusalList Refusals { get; } = new();
 

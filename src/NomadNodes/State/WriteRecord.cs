@@ -23,7 +23,11 @@ internal sealed record RowEdit<T>(T? Before, T? After, ulong Index)
 /// <param name="Sequence">Its number in the journal, or null if it is not recorded there.</param>
 /// <param name="Method">The method.</param>
 /// <param name="Path">The path, without secrets.</param>
-internal sealed record WriteCause(long? Sequence, string Method, string Path);
+internal sealed record WriteCause(long? Sequence, string Method, string Path)
+{
+    /// <summary>Gets whether the request belongs to the system under test.</summary>
+    internal bool IsOfClient { get; init; }
+}
 
 /// <summary>Receives each saved write from the writer, before readers can see it.</summary>
 internal interface IWriteObserver

@@ -24,10 +24,28 @@ public sealed class WarningsTests
     }
 
     [Fact]
+    public async Task Hint_FailsTheCheck_OnlyOnRequest()
+    {
+        await using var nomad = await NomadServer.StartAsync();
+        var node = await nomad.Nodes.AddAsync();
+        using var http = nomad.CreateClient();
+
+        using var response = await http.PostAsync(new Uri($"/v1/node/{node.ID}/purge", UriKind.Relative), null);
+
+        var hint = Assert.Single(await nomad.Warnings.ListHintsAsync());
+        Assert.Equal(HintKinds.PurgedWhileAlive, hint.Kind);
+        await nomad.Warnings.ShouldBeEmptyAsync();
+        await nomad.Warnings.ShouldBeEmptyAsync(hints: true, allow: [HintKinds.PurgedWhileAlive]);
+        var failure = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Warnings.ShouldBeEmptyAsync(hints: true));
+        Assert.Contains($"purged-while-alive: {hint.Text}", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Kinds_AreThoseOfTheServer()
     {
         await using var nomad = await NomadServer.StartAsync();
-        var kinds = typeof(WarningKinds).GetFields().Select(field => (string)field.GetRawConstantValue()!);
+        var kinds = typeof(WarningKinds).GetFields().Concat(typeof(HintKinds).GetFields())
+            .Select(field => (string)field.GetRawConstantValue()!);
 
         var error = await Assert.ThrowsAsync<NomadControlException>(() => nomad.Warnings.ShouldBeEmptyAsync(["x"]));
 

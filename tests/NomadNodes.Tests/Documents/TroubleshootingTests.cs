@@ -14,6 +14,10 @@ public sealed partial class TroubleshootingTests
         WarningKind.All.Order(StringComparer.Ordinal),
         ManualTable.RowsOf(Page, "| kind | the service | what to do |").Select(cells => cells[0].Trim('`')).Order(StringComparer.Ordinal));
 
+    [Fact]
+    public void Page_HasAnEntry_ForEachKindOfHint() =>
+        Assert.Equal(HintKind.All, ManualTable.RowsOf(Page, "| hint | the service | what to do |").Select(cells => cells[0].Trim('`')));
+
     [Theory]
     [InlineData("| the message says | cause | what to do |")]
     [InlineData("| reason | what to do |")]

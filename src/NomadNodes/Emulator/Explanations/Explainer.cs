@@ -46,7 +46,8 @@ internal sealed class Explainer(
             journal.Capacity == 0 ? null : requests.ToView(),
             [.. jobs],
             [.. drains],
-            warnings.Read());
+            warnings.Warnings.Read(),
+            warnings.Hints.Read());
         return explanation with { Text = ExplanationText.Of(explanation, mode.Value.Version) };
     }
 }
@@ -62,6 +63,7 @@ internal sealed class Explainer(
 /// <param name="Jobs">The jobs that do not run as they should, blocked ones first.</param>
 /// <param name="Drains">The drains that have not ended, stuck ones first.</param>
 /// <param name="Warnings">The mistakes of clients.</param>
+/// <param name="Hints">Their likely mistakes.</param>
 internal sealed record Explanation(
     string Text,
     DateTimeOffset Now,
@@ -72,7 +74,8 @@ internal sealed record Explanation(
     ServiceRequests? Requests,
     IReadOnlyList<WaitingJob> Jobs,
     IReadOnlyList<DrainView> Drains,
-    IReadOnlyList<Warning> Warnings);
+    IReadOnlyList<Warning> Warnings,
+    IReadOnlyList<Warning> Hints);
 
 /// <summary>A job that does not run as it should.</summary>
 /// <param name="Namespace">The job's namespace.</param>

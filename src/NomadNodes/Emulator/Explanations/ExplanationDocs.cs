@@ -8,12 +8,12 @@ internal static class ExplanationDocs
     public static readonly EndpointDoc Show = new("Explain why a test still waits")
     {
         Description = "Add the Text to the message of a timeout. It names the condition of the server, failed and open requests, "
-            + "the jobs and drains that wait, with their reasons, and the warnings. The other members have the same as data.",
+            + "the jobs and drains that wait, with their reasons, the warnings and the hints. The other members have the same as data.",
         Parameters = [ParameterDoc.Text("about", "The ID of a job or a node that is listed first.", "web")],
         Responses =
         [
             ControlDocs.Response("The explanation.", new Example(
-                """{"Text": "The journal has no request of a service.\nThese jobs wait:\n  web: 0 of 3 placed; 1 node evaluated, exhausted: cpu (1)", "Now": "2026-01-01T00:10:00+00:00", "ClockMode": "manual", "Simulation": "auto", "Condition": {"Follower": false, "Lagging": false, "NoQuorum": false, "Gradual": false, "Election": false}, "Errors": [], "Requests": {"Last": null, "Failed": [], "Stale": [], "Open": [], "OpenCount": 0, "GaveUpAfter": null, "Dropped": 0}, "Jobs": [{"Namespace": "default", "ID": "web", "Blocked": true, "WaitsFor": ["web: 0 of 3 placed; 1 node evaluated, exhausted: cpu (1)"], "MissedBy": []}], "Drains": [], "Warnings": []}""",
+                """{"Text": "The journal has no request of a service.\nThese jobs wait:\n  web: 0 of 3 placed; 1 node evaluated, exhausted: cpu (1)", "Now": "2026-01-01T00:10:00+00:00", "ClockMode": "manual", "Simulation": "auto", "Condition": {"Follower": false, "Lagging": false, "NoQuorum": false, "Gradual": false, "Election": false}, "Errors": [], "Requests": {"Last": null, "Failed": [], "Stale": [], "Open": [], "OpenCount": 0, "GaveUpAfter": null, "Dropped": 0}, "Jobs": [{"Namespace": "default", "ID": "web", "Blocked": true, "WaitsFor": ["web: 0 of 3 placed; 1 node evaluated, exhausted: cpu (1)"], "MissedBy": []}], "Drains": [], "Warnings": [], "Hints": []}""",
                 typeof(Explanation))),
             ControlDocs.Invalid("job: is not a known parameter. The parameters are about."),
             ControlDocs.Rejected,

@@ -21,6 +21,7 @@ internal static class ExplanationText
             .. List("These jobs wait:", explanation.Jobs, OfJob),
             .. List("These drains have not ended:", explanation.Drains, drain => [OfDrain(drain)]),
             .. List("The server warns of these mistakes:", explanation.Warnings, warning => [warning.Line]),
+            .. List("These may be mistakes:", explanation.Hints, hint => [hint.Line]),
         ];
         return string.Join('\n', lines.Select(PrintableText.Escape));
     }

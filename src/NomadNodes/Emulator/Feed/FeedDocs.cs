@@ -17,8 +17,8 @@ internal static class FeedDocs
         Details = """
             * A node's `State` is its status, or `ineligible` or `draining` for a `ready` node.
             * `Booting` has the `Count` of the machines that have not joined, and the `Next` 20 of them.
-            * `RemovedNodes` and `RemovedJobs` name removed objects. `Pools`, `Drains`, `Warnings`, `Faults`, `Condition`, `Snapshots` and
-              `Clusters` are always complete.
+            * `RemovedNodes` and `RemovedJobs` name removed objects. `Pools`, `Drains`, `Warnings`, `Hints`, `Faults`, `Condition`,
+              `Snapshots` and `Clusters` are always complete.
             * A drain counts the allocations that have left the node (`Moved`), those of them that run elsewhere (`Replaced`), and the
               `Remaining` ones.
             * `WaitsFor` says why a drain or a job waits.

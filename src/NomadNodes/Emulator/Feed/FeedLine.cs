@@ -43,6 +43,9 @@ internal sealed record FeedLine
     /// <summary>All warnings, as GET /_emulator/warnings returns them.</summary>
     public IReadOnlyList<Warning>? Warnings { get; init; }
 
+    /// <summary>All hints, as GET /_emulator/warnings returns them.</summary>
+    public IReadOnlyList<Warning>? Hints { get; init; }
+
     /// <summary>All fault rules, as GET /_emulator/faults returns them.</summary>
     public IReadOnlyList<FaultView>? Faults { get; init; }
 

@@ -22,10 +22,12 @@ internal static class HistoryControl
     private static ControlResult<HistoryView> Read(RunHistory history, FailedParts failed) =>
         ErrorOf(history, failed) is { } error ? error : history.Read();
 
-    private static async Task<ControlResult<HistoryView>> ClearAsync(RunHistory history, ClusterWarnings warnings, FailedParts failed)
+    private static async Task<ControlResult<HistoryView>> ClearAsync(
+        RunHistory history, ClusterWarnings warnings, Detectors detectors, FailedParts failed)
     {
         await history.ClearAsync();
         warnings.Clear();
+        detectors.OnCleared();
         return Read(history, failed);
     }
 }

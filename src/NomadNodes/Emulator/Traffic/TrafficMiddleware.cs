@@ -153,7 +153,7 @@ internal sealed class TrafficMiddleware(
             var isInjected = fault is { Rule.MakesRequestFail: true, IsWithdrawn: false };
             var end = isInjected || call?.IsClosed is true ? RequestEnd.Broken : isLost ? RequestEnd.ClientLeft : RequestEnd.Answered;
             var sent = body is { Bytes.IsEmpty: false } ? body.Bytes : entry?.Body?.Bytes ?? default;
-            detectors.OnEnded(new ClientExchange(context, request, arrived, sent, end));
+            detectors.OnEnded(new ClientExchange(context, request, arrived, sent, end) { Call = call });
             // A repetition after an injected failure is a retry that needs no time to pass.
             open.End(context, request, body?.Bytes ?? default, isInjected ? null : begun);
         }

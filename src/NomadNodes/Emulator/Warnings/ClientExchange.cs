@@ -8,6 +8,12 @@ namespace NomadNodes.Emulator;
 internal sealed record ClientExchange(
     HttpContext Context, ClassifiedRequest Request, Instant Arrived, ReadOnlyMemory<byte> Body, RequestEnd End)
 {
+    /// <summary>Gets the call of a watch, or of a request that a condition concerns. Other requests have none.</summary>
+    public ClientCall? Call { get; init; }
+
+    /// <summary>Gets whether the client has received the status 200.</summary>
+    public bool HasSucceeded => End is RequestEnd.Answered && Context.Response.StatusCode == StatusCodes.Status200OK;
+
     /// <summary>Gets the header X-Nomad-Index of the response, or null.</summary>
     public ulong? ResponseIndex =>
         GoInt.TryParseUint(Context.Response.Headers["X-Nomad-Index"].ToString(), out var index, out _) ? index : null;

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Model;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
@@ -22,6 +23,10 @@ internal sealed class Detectors(IEnumerable<IDetector> detectors, FailedParts fa
     public void OnEnded(ClientExchange exchange) => Notify(exchange, static (detector, exchange) => detector.OnEnded(exchange));
 
     public void OnWritten(WriteRecord write) => Notify(write, static (detector, write) => detector.OnWritten(write));
+
+    public void OnTurningOff(Node node) => Notify(node, static (detector, node) => detector.OnTurningOff(node));
+
+    public void OnCleared() => Notify(0, static (detector, _) => detector.OnCleared());
 
     private void Notify<T>(T seen, Action<IDetector, T> notify)
     {

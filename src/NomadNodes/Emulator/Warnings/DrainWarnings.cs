@@ -10,9 +10,6 @@ namespace NomadNodes.Emulator;
 internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, NodeAgentStates agents, ServerSettings settings)
     : IDetector, IStatefulService
 {
-    private const int MaxJobsShown = 3;
-    private const string AllocationsHaveEnded = "the allocations of the node have ended: none is running or pending.";
-
     private readonly Lock _lock = new();
 
     // The last request of a client for each open drain, by the ID of the node.
@@ -59,9 +56,9 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         else if (after?.Status == NodeStatus.Down && WasAliveInItsDrain(before) && !WasOffBefore(before))
         {
             warnings.Report(WarningKind.RemovedWhileRunning, "down", (before, drain), static seen => new Mistake(
-                $"The node {NameOf(seen.before)} went down during its drain.",
-                Describe(seen.drain),
-                $"Stop a machine only when its DrainStrategy is null, and {AllocationsHaveEnded}"));
+                $"The node {NodeText.NameOf(seen.before)} went down during its drain.",
+                seen.drain is null ? null : RequestText.Of(seen.drain),
+                $"Stop a machine only when its DrainStrategy is null, and {NodeText.AllocationsHaveEnded}"));
         }
         else if (drain is not null && before.DrainStrategy is { Deadline: > 0 } strategy && after is { DrainStrategy: null })
         {
@@ -96,10 +93,10 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
     private static (string Subject, string Advice) AdviceForPurge(Node node) => node switch
     {
         { DrainStrategy: not null } =>
-            ("purge in a drain", $"Wait until its DrainStrategy is null, and {AllocationsHaveEnded}"),
+            ("purge in a drain", $"Wait until its DrainStrategy is null, and {NodeText.AllocationsHaveEnded}"),
         { LastDrain.Status: DrainStatus.Complete, SchedulingEligibility: NodeEligibility.Ineligible } =>
-            ("purge after a drain", $"A forced or expired drain ends while tasks still stop. Wait until {AllocationsHaveEnded}"),
-        _ => ("purge", $"Drain the node, and purge it only when {AllocationsHaveEnded}"),
+            ("purge after a drain", $"A forced or expired drain ends while tasks still stop. Wait until {NodeText.AllocationsHaveEnded}"),
+        _ => ("purge", $"Drain the node, and purge it only when {NodeText.AllocationsHaveEnded}"),
     };
 
     private void CheckPurge(Node node, WriteCause purge)
@@ -113,8 +110,8 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         {
             var (subject, advice) = AdviceForPurge(node);
             warnings.Report(WarningKind.RemovedWhileRunning, subject, (node, running, purge, advice), static seen => new Mistake(
-                $"The node {NameOf(seen.node)} was purged while it ran {Describe(seen.running)}.",
-                Describe(seen.purge),
+                $"The node {NodeText.NameOf(seen.node)} was purged while it ran {NodeText.Of(seen.running)}.",
+                RequestText.Of(seen.purge),
                 seen.advice));
         }
     }
@@ -130,9 +127,9 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         if (stopped.Count > 0)
         {
             warnings.Report(WarningKind.ForcedDrain, subject: "", (node, stopped, strategy, drain), static seen => new Mistake(
-                $"The drain of {NameOf(seen.node)} reached its deadline of {GoDuration.Format(seen.strategy.Deadline)}, "
-                    + $"which stopped {Describe(seen.stopped)} without waiting for replacements.",
-                Describe(seen.drain),
+                $"The drain of {NodeText.NameOf(seen.node)} reached its deadline of {GoDuration.Format(seen.strategy.Deadline)}, "
+                    + $"which stopped {NodeText.Of(seen.stopped)} without waiting for replacements.",
+                RequestText.Of(seen.drain),
                 "Make room for the allocations before the drain, or send a longer Deadline. To force a drain, send -1."));
         }
     }
@@ -140,16 +137,6 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
     // The journal has no number for the calls of a test's fixture or of the dashboard.
     private bool IsOfClient(WriteCause request) =>
         request.Path.StartsWith("/v1/node/", StringComparison.Ordinal) && (request.Sequence is not null || settings.Journal.Capacity == 0);
-
-    private static string NameOf(Node node) => NamedCondition.Shorten(node.Name);
-
-    private static string? Describe(WriteCause? request) => request is null ? null : $"{request.Method} {request.Path}";
-
-    private static string Describe(List<Allocation> allocs)
-    {
-        var jobs = allocs.Select(alloc => NamedCondition.Shorten(alloc.JobID)).Distinct().Order(StringComparer.Ordinal).ToList();
-        return $"{allocs.Count} allocation(s) of {string.Join(", ", jobs.Take(MaxJobsShown))}{(jobs.Count > MaxJobsShown ? ", …" : "")}";
-    }
 
     private sealed record SavedDrains(Dictionary<string, WriteCause> Requests);
 }

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Model;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
@@ -26,6 +27,16 @@ internal interface IDetector
 
     /// <summary>Called by the writer for each saved write, whatever has caused it, before readers can see it.</summary>
     void OnWritten(WriteRecord write)
+    {
+    }
+
+    /// <summary>Called by the writer before a running machine is terminated or rebooted. That changes nothing in the store.</summary>
+    void OnTurningOff(Node node)
+    {
+    }
+
+    /// <summary>Called when a test begins the history and the warnings again, without a reset.</summary>
+    void OnCleared()
     {
     }
 }

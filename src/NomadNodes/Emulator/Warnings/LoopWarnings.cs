@@ -15,8 +15,6 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
     public const int ReadLimit = 200;
     public const int RetryLimit = 50;
 
-    private const int LongestSubject = 200;
-
     private static readonly LoopRule Reads = new(ReadLimit, TimeSpan.FromMilliseconds(3));
     private static readonly LoopRule Retries = Reads with { Repeats = RetryLimit };
 
@@ -69,7 +67,7 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
         {
             warnings.Report(
                 hasFailed ? WarningKind.RetryWithoutPause : WarningKind.BusyLoop,
-                request.Target[..Math.Min(RawTarget.Path(request.Target).Length, LongestSubject)],
+                RequestText.SubjectOf(request),
                 (exchange, secrets),
                 hasFailed
                     ? static seen => Retry(seen.exchange.Context, seen.secrets)

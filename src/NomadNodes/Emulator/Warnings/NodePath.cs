@@ -1,4 +1,5 @@
 using NomadNodes.Http;
+using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
 
@@ -36,4 +37,19 @@ internal static class NodePaths
         var path when path.EndsWith("/eligibility") => NodePath.Eligibility,
         _ => NodePath.Other,
     };
+
+    /// <summary>Gets the node of a path such as /v1/node/:id/drain, or null.</summary>
+    /// <param name="target">The raw request target.</param>
+    public static UuidKey? NodeOf(string target)
+    {
+        var path = RawTarget.Path(target);
+        if (!path.StartsWith(Node))
+        {
+            return null;
+        }
+
+        var rest = path[Node.Length..];
+        var end = rest.IndexOf('/');
+        return UuidKey.TryParseCanonical(end < 0 ? rest : rest[..end], out var id) ? id : null;
+    }
 }

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -7,6 +8,7 @@ namespace NomadNodes.Emulator;
 internal static class RequestText
 {
     private const int LongestTarget = 300;
+    private const int LongestSubject = 200;
 
     /// <summary>Gets the method and the target.</summary>
     public static string Of(HttpContext context, UrlSecrets secrets)
@@ -18,4 +20,11 @@ internal static class RequestText
 
     /// <summary>Gets a name or an error text that can repeat what the client has sent.</summary>
     public static string Of(string text, UrlSecrets secrets) => NamedCondition.Shorten(secrets.Hide(text));
+
+    /// <summary>Gets the path as the subject of a warning, which is not shown.</summary>
+    public static string SubjectOf(ClassifiedRequest request) =>
+        request.Target[..Math.Min(RawTarget.Path(request.Target).Length, LongestSubject)];
+
+    /// <summary>Gets the method and the path.</summary>
+    public static string Of(WriteCause request) => $"{request.Method} {request.Path}";
 }

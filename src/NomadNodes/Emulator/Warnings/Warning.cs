@@ -15,7 +15,7 @@ internal sealed record Warning(string Kind, long Count, string Text, string? Req
     public string Line => Count == 1 ? $"{Kind}: {Text}" : $"{Kind} ({Count} times): {Text}";
 }
 
-/// <summary>The values of <see cref="Warning.Kind"/>.</summary>
+/// <summary>The values of <see cref="Warning.Kind"/> for warnings. A new one would fail tests that pass, so it is a hint.</summary>
 internal static class WarningKind
 {
     public const string BusyLoop = "busy-loop";
@@ -28,4 +28,22 @@ internal static class WarningKind
 
     public static IReadOnlyList<string> All { get; } =
         [BusyLoop, RetryWithoutPause, IgnoredMember, IgnoredParameter, ShortDeadline, ForcedDrain, RemovedWhileRunning];
+
+    /// <summary>Gets the kinds that a check can allow: those of warnings and of hints.</summary>
+    public static IReadOnlyList<string> Allowable { get; } = [.. All, .. HintKind.All];
+}
+
+/// <summary>The values of <see cref="Warning.Kind"/> for hints: likely mistakes, which fail a check only on request.</summary>
+internal static class HintKind
+{
+    public const string AbandonedQuery = "abandoned-query";
+    public const string UnreadPage = "unread-page";
+    public const string StaleOwnWrite = "stale-own-write";
+    public const string LeftIneligible = "left-ineligible";
+    public const string DeadlineMoved = "deadline-moved";
+    public const string PurgedWhileAlive = "purged-while-alive";
+    public const string EndedWhileStopping = "ended-while-stopping";
+
+    public static IReadOnlyList<string> All { get; } =
+        [AbandonedQuery, UnreadPage, StaleOwnWrite, LeftIneligible, DeadlineMoved, PurgedWhileAlive, EndedWhileStopping];
 }

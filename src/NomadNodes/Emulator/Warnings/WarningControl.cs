@@ -10,6 +10,7 @@ namespace NomadNodes.Emulator;
 internal static class WarningControl
 {
     private const string Allow = "allow";
+    private const string Hints = "hints";
 
     public static void MapWarnings(this RouteGroupBuilder control)
     {
@@ -17,17 +18,23 @@ internal static class WarningControl
         control.MapGet("/warnings/check", Check).Describe(() => WarningDocs.Check);
     }
 
-    private static ControlResult<WarningsView> Read(ClusterWarnings warnings) => new WarningsView(warnings.Read(), warnings.Dropped);
+    private static ControlResult<WarningsView> Read(ClusterWarnings warnings) => WarningsView.Of(warnings);
 
     private static ControlResult<WarningsView> Check(HttpRequest request, ClusterWarnings warnings, Detectors detectors)
     {
         var allowed = request.Query[Allow].SelectMany(kinds => kinds!.Split(',', StringSplitOptions.RemoveEmptyEntries)).ToList();
         List<string> errors =
         [
-            .. request.Query.Keys.Except([Allow], StringComparer.OrdinalIgnoreCase)
-                .Select(name => $"{name}: is not a parameter. Use {Allow}."),
-            .. allowed.Except(WarningKind.All).Select(kind => Suggestion.NotOneOf(Allow, kind, WarningKind.All)),
+            .. request.Query.Keys.Except([Allow, Hints], StringComparer.OrdinalIgnoreCase)
+                .Select(name => $"{name}: is not a parameter. Use {Allow} or {Hints}."),
+            .. allowed.Except(WarningKind.Allowable).Select(kind => Suggestion.NotOneOf(Allow, kind, WarningKind.Allowable)),
         ];
+        var checksHints = false;
+        if (request.Query.TryGetValue(Hints, out var sent) && !bool.TryParse(sent, out checksHints))
+        {
+            errors.Add($"{Hints}: '{PrintableText.Escape(sent.ToString())}' is not true or false.");
+        }
+
         if (errors.Count > 0)
         {
             return new ControlError(errors);
@@ -39,15 +46,25 @@ internal static class WarningControl
             return new ControlError(failures, StatusCodes.Status500InternalServerError);
         }
 
-        var all = warnings.Read();
-        var others = all.Where(warning => !allowed.Contains(warning.Kind)).ToList();
-        return others.Count == 0
-            ? new WarningsView(all, warnings.Dropped)
-            : ControlError.Unmet([$"Expected no warnings, but found {others.Count}:", .. others.Select(warning => warning.Line)]);
+        var view = WarningsView.Of(warnings);
+        var found = view.Warnings.Concat(checksHints ? view.Hints : []).Where(warning => !allowed.Contains(warning.Kind)).ToList();
+        if (found.Count == 0)
+        {
+            return view;
+        }
+
+        var expected = checksHints ? "no warnings and no hints" : "no warnings";
+        return ControlError.Unmet([$"Expected {expected}, but found {found.Count}:", .. found.Select(warning => warning.Line)]);
     }
 }
 
 /// <summary>The response of GET /_emulator/warnings.</summary>
 /// <param name="Warnings">The warnings, oldest first.</param>
 /// <param name="Dropped">The number of mistakes that are not listed, because their kind already has ten warnings.</param>
-internal sealed record WarningsView(IReadOnlyList<Warning> Warnings, long Dropped);
+/// <param name="Hints">The likely mistakes, oldest first. They fail a check only on request.</param>
+/// <param name="DroppedHints">The same as Dropped, for the hints.</param>
+internal sealed record WarningsView(IReadOnlyList<Warning> Warnings, long Dropped, IReadOnlyList<Warning> Hints, long DroppedHints)
+{
+    public static WarningsView Of(ClusterWarnings cluster) =>
+        new(cluster.Warnings.Read(), cluster.Warnings.Dropped, cluster.Hints.Read(), cluster.Hints.Dropped);
+}

@@ -6,14 +6,15 @@ namespace NomadNodes.Emulator;
 internal static class WarningDocs
 {
     private static readonly Example Warnings = new(
-        """{"Warnings": [{"Kind": "ignored-parameter", "Count": 3, "Text": "Nomad ignores the parameter 'per-page'. First request: GET /v1/nodes?per-page=5. Did you mean per_page?", "Request": "GET /v1/nodes?per-page=5", "Time": "2026-01-01T00:00:00+00:00"}], "Dropped": 0}""",
+        """{"Warnings": [{"Kind": "ignored-parameter", "Count": 3, "Text": "Nomad ignores the parameter 'per-page'. First request: GET /v1/nodes?per-page=5. Did you mean per_page?", "Request": "GET /v1/nodes?per-page=5", "Time": "2026-01-01T00:00:00+00:00"}], "Dropped": 0, "Hints": [], "DroppedHints": 0}""",
         typeof(WarningsView));
 
     public static readonly EndpointDoc Read = ControlDocs.Call(
         "Show the mistakes of clients",
-        $"What a real Nomad accepts silently, for the time that the history covers. The kinds are {string.Join(", ", WarningKind.All)}.",
+        $"What a real Nomad accepts silently, for the time that the history covers. The kinds are {string.Join(", ", WarningKind.All)}. "
+            + $"Hints are likely mistakes. Their kinds are {string.Join(", ", HintKind.All)}.",
         null,
-        ControlDocs.Response("The warnings.", Warnings)) with
+        ControlDocs.Response("The warnings and the hints.", Warnings)) with
     {
         Details = """
             `Count` is the number of requests or nodes that have shown the mistake. `Request` and `Time` are those of the first one. A kind
@@ -32,13 +33,34 @@ internal static class WarningDocs
             * A machine that was off before its drain began, or before a purge without a drain, has not been removed while running.
             * Names are checked under `/v1/nodes` and `/v1/node/`, in bodies of up to 64 KiB. What Nomad's own client sends, members of a
               response that is sent back, and null values do not count.
+
+            `Hints` and `DroppedHints` have the same form and limits. The rules of hints:
+
+            * `abandoned-query`: the client closes three queries with the same index, one after another, that all began within one `wait`.
+              A change of the cluster during a query, a fault rule, or the same read without an index begins the count again. With a limit
+              on the connections of a client, a closed query goes on, and has no hint.
+            * `unread-page`: three reads get the same next token, and no client has sent a `next_token` to this path. `per_page=1`,
+              `reverse=true` and a `prefix` do not count. The hint is withdrawn when a client sends a token, or when the list fits into one
+              page.
+            * `stale-own-write`: while the server is behind, a read with `stale` and without an index follows a successful write with the
+              same token. Both have the same path and namespace, or the read is that of the node that the write has changed.
+            * `left-ineligible`: the node was eligible before its drain. The hint is withdrawn when the eligibility is set, or when the
+              node drains again, goes down, is turned off or is removed.
+            * `deadline-moved`: a third equal drain follows two successful ones, and the deadline has moved by a second or more.
+            * `purged-while-alive`: the node is neither down nor disconnected, and its agent is neither off nor silenced.
+            * `ended-while-stopping`: `terminate` or `reboot` follows the drain of a client, while allocations of services or batch jobs
+              that the drain has stopped are still running.
             """,
     };
 
     public static readonly EndpointDoc Check = new("Check that there are no warnings")
     {
-        Description = "The check fails with the text of each warning whose kind is not allowed.",
-        Parameters = [ParameterDoc.Text("allow", "The kinds that the test intends, separated by commas.", WarningKind.ForcedDrain)],
+        Description = "The check fails with the text of each warning whose kind is not allowed. Hints fail it only on request.",
+        Parameters =
+        [
+            ParameterDoc.Text("allow", "The kinds of warnings and hints that the test intends, separated by commas.", "forced-drain"),
+            ParameterDoc.Switch("hints", "Whether hints fail the check, too. The default is false.", "true"),
+        ],
         Responses =
         [
             ControlDocs.Response("There are no warnings, or only these allowed ones.", Warnings),

@@ -36,6 +36,7 @@ internal sealed partial class ClusterLifecycle(
     public void StartSimulation()
     {
         agents.Changed = simulation.OnAgentChanged;
+        agents.TurningOff = detectors.OnTurningOff;
         replacer.Begin(options.Handover);
         store.Observe(new StateObservers(failed, options.IsRehearsal ? [history] : [history, detectors], agents, simulation));
         simulation.Start();

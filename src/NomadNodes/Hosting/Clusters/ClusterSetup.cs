@@ -18,7 +18,7 @@ internal static class ClusterSetup
     public static IServiceCollection AddClusters(this IServiceCollection services, ServerOptions server) => services
         .AddSingleton(server)
         .AddSingleton(server.Restarts)
-        .AddSingleton(server.Warnings)
+        .AddSingleton(new WarningLists(server.Warnings, server.Hints))
         .AddSingleton(new SeedCatalog(server.Settings))
         .AddSingleton<ClusterSelection, SelectionByName>()
         .AddSingleton<ClusterDirectory>()

@@ -12,7 +12,14 @@ internal static class DetectorSetup
         .AddDetector<LoopWarnings>()
         .AddDetector<ParameterWarnings>()
         .AddDetector<BodyWarnings>()
-        .AddDetector<DrainWarnings>();
+        .AddDetector<DrainWarnings>()
+        .AddDetector<AbandonedQueryHints>()
+        .AddDetector<UnreadPageHints>()
+        .AddDetector<StaleReadHints>()
+        .AddDetector<LeftIneligibleHints>()
+        .AddDetector<MovedDeadlineHints>()
+        .AddDetector<LivePurgeHints>()
+        .AddDetector<StoppingTaskHints>();
 
     private static IServiceCollection AddDetector<T>(this IServiceCollection services)
         where T : class, IDetector

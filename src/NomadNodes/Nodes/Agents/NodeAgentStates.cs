@@ -21,6 +21,9 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     /// <summary>Gets or sets a callback that the writer runs after each change.</summary>
     public Action<UuidKey>? Changed { get; set; }
 
+    /// <summary>Gets or sets a callback that the writer runs before it turns off the running machine of a known node.</summary>
+    public Action<Node>? TurningOff { get; set; }
+
     /// <summary>Gets the number of nodes whose agent state differs from the default.</summary>
     public int Count => _states.Count;
 
@@ -69,6 +72,11 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     /// <param name="next">The node that it registers in its next boot, and the times of this boot. Null leaves it off.</param>
     public void TurnOff(Node node, (Node Node, BootTimes Times)? next = null)
     {
+        if (Of(UuidKey.Of(node.ID)).IsRunning)
+        {
+            TurningOff?.Invoke(node);
+        }
+
         var now = clock.GetUtcNow();
         var boot = next is var (sent, times) ? new AgentPhase.Booting(sent, now + times.JoinAfter, times.ReadyAfter, ++_boots) : null;
         Change(UuidKey.Of(node.ID), state => state with

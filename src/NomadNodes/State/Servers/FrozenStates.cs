@@ -9,6 +9,9 @@ internal sealed class FrozenStates(WatchRegistry watches, EventLog events)
     private volatile Snapshot? _ownCopy;
     private volatile Snapshot? _committed;
 
+    /// <summary>Gets the index of the state that stale reads see, or null if they see the newest one.</summary>
+    public ulong? OwnCopyIndex => _ownCopy?.Index;
+
     /// <summary>Gets the state that the current request reads, or null if it reads the newest one.</summary>
     public Snapshot? OfCurrentCall => _ownCopy is not { } ownCopy ? null : ServerCall.Current?.View switch
     {

@@ -8,10 +8,11 @@ namespace NomadNodes.Tests.Emulator;
 /// <summary>A test with three nodes. Both the real time and the cluster's clock stand still until the test advances them.</summary>
 public abstract class WarningTest : IAsyncLifetime
 {
-    protected WarningTest() => Server = new TestServer(
+    protected WarningTest(bool useJobTimes = false) => Server = new TestServer(
         settings => settings with
         {
             Clock = new ClockSettings { Mode = ClockMode.Manual },
+            Simulation = new SimulationSettings { UseJobTimes = useJobTimes },
             Log = new LogSettings { Level = LogDetail.Warn },
         },
         RealTime,
@@ -36,6 +37,11 @@ public abstract class WarningTest : IAsyncLifetime
 
     internal static async Task<Seen[]> WarningsOfAsync(TestServer server) =>
         (await server.SendOkAsync("GET", "/_emulator/warnings")).GetProperty("Warnings").Deserialize<Seen[]>()!;
+
+    internal static async Task<Seen[]> HintsOfAsync(TestServer server) =>
+        (await server.SendOkAsync("GET", "/_emulator/warnings")).GetProperty("Hints").Deserialize<Seen[]>()!;
+
+    internal Task<Seen[]> HintsAsync() => HintsOfAsync(Server);
 
     internal Task<Seen[]> WarningsAsync() => WarningsOfAsync(Server);
 

@@ -27,6 +27,7 @@ export const model = {
   /** @type {Map<number, Request>} */ requests: new Map(),
   /** @type {Record<string, number>} */ unknown: {},
   /** @type {Warning[]} */ warnings: [],
+  /** @type {Warning[]} */ hints: [],
   /** @type {Fault[]} */ faults: [],
   /** The condition of the server in a few words. */ condition: "",
   /** @type {{Name: string, Index: number}[]} */ snapshots: [],
@@ -96,6 +97,7 @@ function apply(line) {
   for (const entry of line.Requests ?? []) { model.requests.set(entry.Sequence, entry); changed("requests"); }
   if (line.UnknownRequests) { model.unknown = line.UnknownRequests; changed("requests"); }
   if (line.Warnings) { model.warnings = line.Warnings; changed("warnings"); }
+  if (line.Hints) { model.hints = line.Hints; changed("warnings"); }
   if (line.Faults) { model.faults = line.Faults; changed("faults"); }
   if (line.Condition !== undefined) { model.condition = line.Condition; changed("state"); }
   if (line.Snapshots) { model.snapshots = line.Snapshots; changed("state"); }

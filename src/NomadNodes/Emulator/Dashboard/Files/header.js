@@ -26,7 +26,8 @@ customElements.define("nn-header", class extends HTMLElement {
     on(["state"], () => this.#showCondition());
     on(["faults"], () => render(this.#part(".faults"), html`${model.faults.length > 0 && html`<a href="#faults" class="badge">${plural(model.faults.length, "fault rule")} active</a>`}`));
     on(["warnings"], () => render(this.#part(".warnings"), html`${model.warnings.length > 0 && html`
-      <a href="#warnings" class="badge error">${plural(model.warnings.length, "warning")}</a>`}`));
+      <a href="#warnings" class="badge error">${plural(model.warnings.length, "warning")}</a>`}${model.hints.length > 0 && html`
+      <a href="#warnings" class="badge">${plural(model.hints.length, "hint")}</a>`}`));
     on(["clock"], () => this.#showClock());
     setInterval(() => this.#tick(), 250);
     this.addEventListener("click", async ({ target }) => {
@@ -95,7 +96,7 @@ const panels = /** @type {Record<string, {text: string, count?: () => number}>} 
   jobs: { text: "Jobs", count: () => model.jobs.size },
   history: { text: "History" },
   requests: { text: "Requests", count: () => model.requests.size },
-  warnings: { text: "Warnings", count: () => model.warnings.length },
+  warnings: { text: "Warnings", count: () => model.warnings.length + model.hints.length },
   faults: { text: "Faults", count: () => model.faults.length },
   state: { text: "State" },
 });

@@ -41,6 +41,9 @@ internal sealed class ClientCall(
     /// <summary>Gets whether an open watch waits for a change.</summary>
     public bool IsWaiting => request.Responder is Responder.EventStream || !context.Response.HasStarted;
 
+    /// <summary>Gets whether the request has waited as a blocking query.</summary>
+    public bool HasBlocked { get; private set; }
+
     public override StateView View =>
         request.Responder is Responder.OwnCopy or Responder.EventStream ? StateView.OwnCopy
         : request.IsRead ? StateView.Committed
@@ -135,6 +138,7 @@ internal sealed class ClientCall(
     public override void BeginWait(Waiter waiter)
     {
         base.BeginWait(waiter);
+        HasBlocked = true;
         Turn?.Dispose();
     }
 

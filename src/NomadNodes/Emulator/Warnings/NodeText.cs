@@ -1,0 +1,20 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Shows a node and its work in a warning.</summary>
+internal static class NodeText
+{
+    /// <summary>The end of a sentence that says when a machine can end.</summary>
+    public const string AllocationsHaveEnded = "the allocations of the node have ended: none is running or pending.";
+
+    private const int MaxJobsShown = 3;
+
+    public static string NameOf(Node node) => NamedCondition.Shorten(node.Name);
+
+    public static string Of(List<Allocation> allocs)
+    {
+        var jobs = allocs.Select(alloc => NamedCondition.Shorten(alloc.JobID)).Distinct().Order(StringComparer.Ordinal).ToList();
+        return $"{allocs.Count} allocation(s) of {string.Join(", ", jobs.Take(MaxJobsShown))}{(jobs.Count > MaxJobsShown ? ", …" : "")}";
+    }
+}

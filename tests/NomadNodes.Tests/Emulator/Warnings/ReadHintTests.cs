@@ -1,0 +1,142 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using NomadNodes.Emulator;
+using NomadNodes.State;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Emulator;
+
+/// <summary>The hints about blocking queries, pages and stale reads.</summary>
+public sealed class ReadHintTests : WarningTest
+{
+    private const string Watch = "/v1/node/pools?index=999&wait=5m";
+    private const string FirstPage = "/v1/nodes?per_page=2";
+
+    [Theory]
+    [InlineData("close close close", true)]
+    [InlineData("close close", false)]
+    [InlineData("close read close read close", false)]
+    [InlineData("close change-and-close close", false)]
+    [InlineData("close-late close-late close-late", false)]
+    [InlineData("close-three", false)]
+    [InlineData("close close clear close", false)]
+    [InlineData("fault close close close", false)]
+    public async Task AbandonedQuery_IsATimeoutBelowTheWait(string steps, bool hasHint)
+    {
+        foreach (var step in steps.Split(' '))
+        {
+            await (step switch
+            {
+                "close" => CloseAsync(1, () => PassAsync(10)),
+                "close-late" => CloseAsync(1, () => PassAsync(299)),
+                "close-three" => CloseAsync(3, () => PassAsync(10)),
+                "change-and-close" => CloseAsync(1, () => Server.RegisterAsync()),
+                "read" => Server.SendOkAsync("GET", "/v1/node/pools"),
+                "fault" => Server.SendOkAsync("POST", "/_emulator/faults", """{"BytesPerSecond": 100000}"""),
+                _ => Server.SendOkAsync("DELETE", "/_emulator/history"),
+            });
+        }
+
+        (string, long, string?)[] expected = hasHint ? [("abandoned-query", 3, $"GET {Watch}")] : [];
+        Assert.Equal(expected, (await HintsAsync()).Select(hint => (hint.Kind, hint.Count, hint.Request)));
+    }
+
+    [Theory]
+    [InlineData("first first first", 3)]
+    [InlineData("first first first first", 4)]
+    [InlineData("first first", 0)]
+    [InlineData("first next first first first", 0)]
+    [InlineData("first first first next", 0)]
+    [InlineData("first first first remove first", 0)]
+    [InlineData("first first first clear first first first", 3)]
+    [InlineData("one one one", 0)]
+    [InlineData("newest newest newest", 0)]
+    [InlineData("all all all", 0)]
+    [InlineData("pools look-up look-up look-up", 0)]
+    public async Task UnreadPage_ComesAtTheThirdRead_UnlessTheClientSeesTheRest(string steps, long count)
+    {
+        foreach (var step in steps.Split(' '))
+        {
+            Task sent = step switch
+            {
+                "first" => Server.SendOkAsync("GET", FirstPage),
+                "next" => Server.SendOkAsync("GET", $"{FirstPage}&next_token={Nodes[2]}"),
+                "one" => Server.SendOkAsync("GET", "/v1/nodes?per_page=1"),
+                "newest" => Server.SendOkAsync("GET", $"{FirstPage}&reverse=true"),
+                "pools" => Task.WhenAll("abc".Select(end => Server.SendOkAsync("PUT", "/v1/node/pools", $$"""{"Name": "p{{end}}"}"""))),
+                "look-up" => Server.SendOkAsync("GET", "/v1/node/pools?per_page=2&prefix=p"),
+                "all" => Server.SendOkAsync("GET", "/v1/nodes?per_page=3"),
+                "remove" => Server.SendOkAsync("DELETE", $"/_emulator/node/{Nodes[0]}"),
+                _ => Server.SendOkAsync("DELETE", "/_emulator/history"),
+            };
+            await sent;
+        }
+
+        (string, long, string?)[] expected = count > 0 ? [("unread-page", count, $"GET {FirstPage}")] : [];
+        Assert.Equal(expected, (await HintsAsync()).Select(hint => (hint.Kind, hint.Count, hint.Request)));
+    }
+
+    [Theory]
+    [InlineData("lag drain stale", true)]
+    [InlineData("lag create stale-pool", true)]
+    [InlineData("drain lag stale", false)]
+    [InlineData("drain stale", false)]
+    [InlineData("lag drain consistent", false)]
+    [InlineData("lag drain blocking", false)]
+    [InlineData("lag drain stale-other", false)]
+    [InlineData("lag drain-by-test stale", false)]
+    [InlineData("lag drain catch-up lag stale", false)]
+    public async Task StaleOwnWrite_IsAnOldStateOfTheWrittenObject(string steps, bool hasHint)
+    {
+        var node = $"/v1/node/{Nodes[0]}";
+        const string Drain = """{"DrainSpec": {}}""";
+
+        foreach (var step in steps.Split(' '))
+        {
+            if (step is "drain-by-test")
+            {
+                Server.Client.DefaultRequestHeaders.Add("X-Emulator-Unseen", "true");
+            }
+
+            await (step switch
+            {
+                "lag" => Server.SendOkAsync("PUT", "/_emulator/condition", """{"Lagging": true}"""),
+                "catch-up" => Server.SendOkAsync("PUT", "/_emulator/condition", "{}"),
+                "drain" or "drain-by-test" => Server.SendOkAsync("PUT", $"{node}/drain", Drain),
+                "create" => Server.SendOkAsync("PUT", "/v1/node/pool/gpu", """{"Name": "gpu"}"""),
+                "stale-pool" => Server.SendAsync("GET", "/v1/node/pool/gpu?stale"),
+                "stale" => Server.SendOkAsync("GET", $"{node}?stale"),
+                "stale-other" => Server.SendOkAsync("GET", $"/v1/node/{Nodes[1]}?stale"),
+                "blocking" => Server.SendOkAsync("GET", $"{node}?stale&index=1"),
+                _ => (Task)Server.SendOkAsync("GET", node),
+            });
+            Server.Client.DefaultRequestHeaders.Clear();
+        }
+
+        Assert.Equal(hasHint ? ["stale-own-write"] : [], (await HintsAsync()).Select(hint => hint.Kind));
+    }
+
+    private Task PassAsync(int seconds)
+    {
+        RealTime.Advance(TimeSpan.FromSeconds(seconds));
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Sends blocking queries, and closes their connections after an action.</summary>
+    private async Task CloseAsync(int count, Func<Task> meanwhile)
+    {
+        var clients = Enumerable.Range(0, count).Select(_ => new TcpClient()).ToList();
+        foreach (var client in clients)
+        {
+            await client.ConnectAsync(IPAddress.Loopback, Server.Port);
+            await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"GET {Watch} HTTP/1.1\r\nHost: localhost\r\n\r\n"));
+        }
+
+        await Timeouts.WaitUntilAsync(() => Server.Cluster.Get<BlockingQuery>().CountResting() == count);
+        await meanwhile();
+        clients.ForEach(client => client.Dispose());
+        var open = Server.Cluster.Get<OpenRequests>();
+        await Timeouts.WaitUntilAsync(() => open.Begun == open.Ended);
+    }
+}
