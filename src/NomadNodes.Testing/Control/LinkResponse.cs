@@ -38,6 +38,10 @@ internal sealed class LinkResponse
     /// <summary>Gets the errors as one text, in which all but the first are indented.</summary>
     public string ErrorLines => string.Join(Environment.NewLine + "  ", Errors());
 
+    /// <summary>Gets why a check has failed: the errors, and what has gone wrong in the run before.</summary>
+    public string FailureText =>
+        ErrorsOrNull()?.Explanation is { } explanation ? ErrorLines + Environment.NewLine + explanation.ReplaceLineEndings() : ErrorLines;
+
     private bool IsControl => _path.StartsWith("/_emulator", StringComparison.Ordinal);
 
     public static async Task<LinkResponse> ReadAsync(
@@ -66,7 +70,7 @@ internal sealed class LinkResponse
     // The control API lists errors as {"Errors": […]}. Nomad's API returns one error as plain text.
     public IReadOnlyList<string> Errors()
     {
-        if (ErrorsOrNull() is { } errors)
+        if (ErrorsOrNull()?.Errors is { } errors)
         {
             return errors;
         }
@@ -83,7 +87,7 @@ internal sealed class LinkResponse
         ];
     }
 
-    private IReadOnlyList<string>? ErrorsOrNull()
+    private ErrorList? ErrorsOrNull()
     {
         if (_body is not [(byte)'{', ..])
         {
@@ -92,7 +96,7 @@ internal sealed class LinkResponse
 
         try
         {
-            return JsonSerializer.Deserialize<ErrorList>(_body, LinkJson.Options)?.Errors;
+            return JsonSerializer.Deserialize<ErrorList>(_body, LinkJson.Options);
         }
         catch (JsonException)
         {
@@ -101,5 +105,5 @@ internal sealed class LinkResponse
         }
     }
 
-    private sealed record ErrorList(IReadOnlyList<string>? Errors);
+    private sealed record ErrorList(IReadOnlyList<string>? Errors, string? Explanation);
 }

@@ -103,7 +103,7 @@ internal sealed class ServerLink : IDisposable
     {
         var response = await ExchangeAsync(HttpMethod.Get, path, null, cancellationToken);
         return response.Status is HttpStatusCode.ExpectationFailed
-            ? throw new NomadAssertionException(response.ErrorLines)
+            ? throw new NomadAssertionException(response.FailureText)
             : response.Checked();
     }
 

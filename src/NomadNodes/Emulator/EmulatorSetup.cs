@@ -21,6 +21,8 @@ internal static class EmulatorSetup
         .AddScoped<RequestRecorder>()
         .AddScoped<RunHistory>()
         .AddScoped<Explainer>()
+        .AddScoped<Disturbances>()
+        .AddScoped<FailedChecks>()
         .AddScoped<OpenRequests>()
         .AddScoped<Sleepers>()
         .AddScoped<ServiceWait>()

@@ -53,6 +53,19 @@ public sealed class WarningsTests
     }
 
     [Fact]
+    public async Task FailureOfAnotherCheck_ShowsTheFaultsAndTheWarnings()
+    {
+        await using var nomad = await NomadServer.StartAsync();
+        await nomad.Faults.AddAsync(new FaultRule { Name = "broken", Status = 500 });
+        using var http = nomad.CreateClient();
+        using var response = await http.GetAsync(new Uri("/v1/nodes?per-page=1", UriKind.Relative));
+
+        var failure = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.History.ShouldHaveDrainedBeforeRemovalAsync());
+
+        Assert.Matches("(?s)^Expected a node to be drained.*the fault rule broken was applied.*500.*ignored-parameter", failure.Message);
+    }
+
+    [Fact]
     public async Task PausesOnASharedClock_Count_AlsoIfAFaultAnswers()
     {
         var time = new FakeTimeProvider();

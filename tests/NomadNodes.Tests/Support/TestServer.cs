@@ -131,7 +131,8 @@ public sealed class TestServer : IAsyncLifetime
         var (status, text) = await SendAsync(method, path, body);
         Assert.True(status == expected, $"{method} {path}: {status} {text}");
         var response = JsonSerializer.Deserialize<JsonElement>(text);
-        Assert.Equal(["Errors"], response.EnumerateObject().Select(member => member.Name));
+        string[] optional = expected == HttpStatusCode.ExpectationFailed ? ["Explanation"] : [];
+        Assert.Equal(["Errors"], response.EnumerateObject().Select(member => member.Name).Except(optional));
         const string WrongType = "has the wrong type or is out of range.";
         return
         [

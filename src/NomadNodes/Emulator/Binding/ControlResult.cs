@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -35,14 +36,20 @@ internal sealed class ControlError(IReadOnlyList<string> errors, int status = St
     {
     }
 
+    private string? Explanation { get; init; }
+
     /// <summary>Creates the response to a check that has failed. Its lines have names from users, and reach a terminal.</summary>
-    public static ControlError Unmet(IReadOnlyList<string> lines) =>
-        new([.. lines.Select(PrintableText.Escape)], StatusCodes.Status417ExpectationFailed);
+    /// <param name="explanation">Printable lines about the run, or an empty text.</param>
+    public static ControlError Unmet(IReadOnlyList<string> lines, string explanation) =>
+        new([.. lines.Select(PrintableText.Escape)], StatusCodes.Status417ExpectationFailed)
+        {
+            Explanation = explanation.Length == 0 ? null : explanation,
+        };
 
     public Task ExecuteAsync(HttpContext httpContext)
     {
         httpContext.Response.StatusCode = status;
-        return ControlResult.WriteAsync(httpContext, new ErrorsResponse(errors));
+        return ControlResult.WriteAsync(httpContext, new ErrorsResponse(errors) { Explanation = Explanation });
     }
 }
 
@@ -79,4 +86,12 @@ internal sealed record IndexResponse(ulong Index);
 
 /// <summary>The response to a request that cannot be fulfilled.</summary>
 /// <param name="Errors">All validation errors.</param>
-internal sealed record ErrorsResponse(IReadOnlyList<string> Errors);
+internal sealed record ErrorsResponse(IReadOnlyList<string> Errors)
+{
+    /// <summary>
+    /// For a check that has failed: the applied faults and conditions, the failed requests, the watches that were not opened again, and
+    /// the warnings and hints, as lines for a person. It is left out if there are none.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Explanation { get; init; }
+}

@@ -13,6 +13,7 @@ internal sealed class Explainer(
     RequestJournal journal,
     OpenRequests open,
     ClusterWarnings warnings,
+    Disturbances disturbances,
     SimulationLoop simulation,
     FailedParts failed)
 {
@@ -43,6 +44,7 @@ internal sealed class Explainer(
             mode.Value.Simulation.ToString().ToLowerInvariant(),
             condition.View,
             [.. simulation.Failures, .. failed.Reasons],
+            disturbances.Read(),
             journal.Capacity == 0 ? null : requests.ToView(),
             [.. jobs],
             [.. drains],
@@ -59,6 +61,7 @@ internal sealed class Explainer(
 /// <param name="Simulation">auto or manual.</param>
 /// <param name="Condition">The condition of the server.</param>
 /// <param name="Errors">The parts of the server that have failed.</param>
+/// <param name="Disturbances">The newest faults and conditions that the test has applied, oldest first.</param>
 /// <param name="Requests">What the journal shows of the service; null if the journal is off.</param>
 /// <param name="Jobs">The jobs that do not run as they should, blocked ones first.</param>
 /// <param name="Drains">The drains that have not ended, stuck ones first.</param>
@@ -71,6 +74,7 @@ internal sealed record Explanation(
     string Simulation,
     ConditionView Condition,
     IReadOnlyList<string> Errors,
+    IReadOnlyList<Disturbance> Disturbances,
     ServiceRequests? Requests,
     IReadOnlyList<WaitingJob> Jobs,
     IReadOnlyList<DrainView> Drains,

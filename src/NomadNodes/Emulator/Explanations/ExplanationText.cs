@@ -15,16 +15,51 @@ internal static class ExplanationText
         [
             .. explanation.Errors,
             .. OfServer(explanation),
+            .. OfDisturbances(explanation.Disturbances),
             .. explanation.Requests is { } requests
                 ? OfRequests(requests, explanation.Now, version)
                 : ["Nothing is known of the service's requests, because Journal:Capacity is 0."],
             .. List("These jobs wait:", explanation.Jobs, OfJob),
             .. List("These drains have not ended:", explanation.Drains, drain => [OfDrain(drain)]),
-            .. List("The server warns of these mistakes:", explanation.Warnings, warning => [warning.Line]),
-            .. List("These may be mistakes:", explanation.Hints, hint => [hint.Line]),
+            .. OfMistakes(explanation.Warnings, explanation.Hints),
         ];
         return string.Join('\n', lines.Select(PrintableText.Escape));
     }
+
+    /// <summary>Writes what has gone wrong before a check failed. The text is empty if nothing has.</summary>
+    public static string OfRun(
+        IReadOnlyList<Disturbance> disturbances,
+        ServiceRequests requests,
+        IReadOnlyList<Warning> warnings,
+        IReadOnlyList<Warning> hints,
+        EmulatedVersion version)
+    {
+        string[] lines = [.. OfDisturbances(disturbances), .. OfFailures(requests, version), .. OfMistakes(warnings, hints)];
+        return string.Join('\n', lines.Select(PrintableText.Escape));
+    }
+
+    private static string[] OfDisturbances(IReadOnlyList<Disturbance> disturbances) => List(
+        "The test has caused this trouble:",
+        disturbances,
+        one => one.Count == 1
+            ? [$"at {TimeOf(one.Time)}: {one.Text}"]
+            : [$"{one.Count} times from {TimeOf(one.First)} to {TimeOf(one.Time)}: {one.Text}"]);
+
+    private static string[] OfFailures(ServiceRequests requests, EmulatedVersion version)
+    {
+        var extent = requests.Dropped > 0 ? $" (the journal has dropped {requests.Dropped} older requests)" : "";
+        return
+        [
+            .. List($"These requests have failed, with Nomad {version.Text}{extent}:", requests.Failed, request => [OfFailure(request)]),
+            .. List("These streams and watches have ended, and were not opened again:", requests.Ended, watch => [OfEnded(watch)]),
+        ];
+    }
+
+    private static string[] OfMistakes(IReadOnlyList<Warning> warnings, IReadOnlyList<Warning> hints) =>
+    [
+        .. List("The server warns of these mistakes:", warnings, warning => [warning.Line]),
+        .. List("These may be mistakes:", hints, hint => [hint.Line]),
+    ];
 
     private static IEnumerable<string> OfServer(Explanation explanation)
     {
@@ -48,7 +83,6 @@ internal static class ExplanationText
             return ["The journal has no request of a service."];
         }
 
-        var extent = requests.Dropped > 0 ? $" (the journal has dropped {requests.Dropped} older requests)" : "";
         var ago = now > last.Time ? $", {DurationText.Of(Rounded(now - last.Time))} ago" : "";
         var unlisted = requests.OpenCount - requests.Open.Sum(request => request.Count);
         string?[] silence =
@@ -61,7 +95,7 @@ internal static class ExplanationText
         ];
         return
         [
-            .. List($"These requests have failed, with Nomad {version.Text}{extent}:", requests.Failed, request => [OfFailure(request)]),
+            .. OfFailures(requests, version),
             .. List("These reads got old data, because they have the parameter stale:", requests.Stale, request => [Repeated(request)]),
             .. List("These requests are open:", requests.Open, request => [OfOpen(request)]),
             .. silence.OfType<string>(),
@@ -70,6 +104,8 @@ internal static class ExplanationText
 
     private static string OfFailure(RequestSummary request) =>
         $"{Repeated(request)}{ResultOf(request)}{(request.Recovered ? "; a later one has succeeded" : "")}";
+
+    private static string OfEnded(EndedWatch watch) => $"at {TimeOf(watch.Time)}: {NameOf(watch.Request)}{CircumstancesOf(watch.Request)}";
 
     private static string OfOpen(RequestSummary request) =>
         $"{Repeated(request)}: {(request.Watch ? "waits for a change" : "in progress")}{CircumstancesOf(request)}";

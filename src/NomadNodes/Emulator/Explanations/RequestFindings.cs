@@ -41,6 +41,7 @@ internal sealed class RequestFindings(RequestJournal journal, DateTimeOffset now
             [.. failures.OrderBy(HasRecovered).Select(failure => Summarize(failure) with { Recovered = HasRecovered(failure) })],
             [.. Group(entries.Where(HasGotOldData)).Select(Summarize)],
             [.. Group(entries.Where(entry => entry.Duration is null)).Select(Summarize).OrderBy(request => request.Watch)],
+            [.. entries.GroupBy(CallOf).Select(call => call.Last()).Where(IsLostWatch).Select(SummarizeEnd)],
             Math.Max(0, openCount),
             last is not null && HasGivenUpAfter(last) ? last[^1].Sequence : null,
             _page.Dropped);
@@ -62,6 +63,13 @@ internal sealed class RequestFindings(RequestJournal journal, DateTimeOffset now
     private static bool HasFailed(JournalEntry entry) =>
         entry.Status >= StatusCodes.Status400BadRequest
         || (entry.Status is JournalEntry.NoResponse && (entry.Fault ?? entry.Condition) is not null);
+
+    // A blocking query that has returned a result, or has found that its object is gone, need not be sent again.
+    private static bool IsLostWatch(JournalEntry entry) =>
+        entry is { Duration: not null, WatchEnd: not null }
+        && (Classify(entry).IsStream || (HasFailed(entry) && entry.Status != StatusCodes.Status404NotFound));
+
+    private static EndedWatch SummarizeEnd(JournalEntry entry) => new(Summarize([entry]), entry.WatchEnd!.Value);
 
     // A watcher that lags is only woken later.
     private static bool HasGotOldData(JournalEntry entry) =>
@@ -117,7 +125,8 @@ internal sealed class RequestFindings(RequestJournal journal, DateTimeOffset now
 /// <param name="Failed">The requests that have failed, newest first. Those that have succeeded since come last.</param>
 /// <param name="Stale">The reads with stale that came while the server was behind, without blocking queries.</param>
 /// <param name="Open">The requests that have not ended.</param>
-/// <param name="OpenCount">Their number, including those that the journal has dropped.</param>
+/// <param name="Ended">The event streams that the server has ended, and the blocking queries that have failed, if none followed.</param>
+/// <param name="OpenCount">The number of open requests, including those that the journal has dropped.</param>
 /// <param name="GaveUpAfter">The Sequence of a failed request after which the service has become silent; otherwise null.</param>
 /// <param name="Dropped">The number of older requests that the journal has dropped.</param>
 internal sealed record ServiceRequests(
@@ -125,9 +134,15 @@ internal sealed record ServiceRequests(
     IReadOnlyList<RequestSummary> Failed,
     IReadOnlyList<RequestSummary> Stale,
     IReadOnlyList<RequestSummary> Open,
+    IReadOnlyList<EndedWatch> Ended,
     long OpenCount,
     long? GaveUpAfter,
     long Dropped);
+
+/// <summary>An event stream or a blocking query that the service has not opened again.</summary>
+/// <param name="Request">The request.</param>
+/// <param name="Time">Its end, on the cluster's clock.</param>
+internal sealed record EndedWatch(RequestSummary Request, DateTimeOffset Time);
 
 /// <summary>A request, and its earlier repetitions with the same result.</summary>
 /// <param name="Count">The number of requests.</param>

@@ -21,14 +21,14 @@ internal static class HistoryCheckControl
 
         RouteHandlerBuilder Map(string name, Func<ControlQuery, Rule> read) => control.MapGet(
             $"/history/check/{name}",
-            (HttpRequest request, RunHistory history, StateStore store, FailedParts failed) =>
-                Check(read, request, history, store, failed));
+            (HttpRequest request, RunHistory history, StateStore store, FailedParts failed, FailedChecks checks) =>
+                Check(read, request, history, store, failed, checks));
     }
 
     private delegate IReadOnlyList<string>? Rule(HistoryView history, Snapshot state);
 
     private static ControlResult<IndexResponse> Check(
-        Func<ControlQuery, Rule> read, HttpRequest request, RunHistory history, StateStore store, FailedParts failed)
+        Func<ControlQuery, Rule> read, HttpRequest request, RunHistory history, StateStore store, FailedParts failed, FailedChecks checks)
     {
         var query = new ControlQuery(request.Query, []);
         var rule = read(query);
@@ -44,7 +44,7 @@ internal static class HistoryCheckControl
 
         // The history has followed each write that a reader can see.
         var state = store.Current;
-        return rule(history.Read(), state) is { } failure ? ControlError.Unmet(failure) : new IndexResponse(state.Index);
+        return rule(history.Read(), state) is { } failure ? checks.Respond(failure) : new IndexResponse(state.Index);
     }
 
     private static Rule DrainedAtMost(ControlQuery query)

@@ -149,9 +149,14 @@ internal sealed class TrafficMiddleware(
         }
         finally
         {
-            entry?.End();
             var isInjected = fault is { Rule.MakesRequestFail: true, IsWithdrawn: false };
             var end = isInjected || call?.IsClosed is true ? RequestEnd.Broken : isLost ? RequestEnd.ClientLeft : RequestEnd.Answered;
+            if (request.IsWatch && end is not RequestEnd.ClientLeft)
+            {
+                entry?.WatchEnd = clock.GetUtcNow();
+            }
+
+            entry?.End();
             var sent = body is { Bytes.IsEmpty: false } ? body.Bytes : entry?.Body?.Bytes ?? default;
             detectors.OnEnded(new ClientExchange(context, request, arrived, sent, end) { Call = call });
             // A repetition after an injected failure is a retry that needs no time to pass.

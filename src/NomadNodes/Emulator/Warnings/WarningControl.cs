@@ -20,7 +20,8 @@ internal static class WarningControl
 
     private static ControlResult<WarningsView> Read(ClusterWarnings warnings) => WarningsView.Of(warnings);
 
-    private static ControlResult<WarningsView> Check(HttpRequest request, ClusterWarnings warnings, Detectors detectors)
+    private static ControlResult<WarningsView> Check(
+        HttpRequest request, ClusterWarnings warnings, Detectors detectors, FailedChecks checks)
     {
         var allowed = request.Query[Allow].SelectMany(kinds => kinds!.Split(',', StringSplitOptions.RemoveEmptyEntries)).ToList();
         List<string> errors =
@@ -54,7 +55,7 @@ internal static class WarningControl
         }
 
         var expected = checksHints ? "no warnings and no hints" : "no warnings";
-        return ControlError.Unmet([$"Expected {expected}, but found {found.Count}:", .. found.Select(warning => warning.Line)]);
+        return checks.Respond([$"Expected {expected}, but found {found.Count}:", .. found.Select(warning => warning.Line)]);
     }
 }
 

@@ -56,6 +56,7 @@ internal static class ClusterSetup
         .AddStateful<TimeWithoutSteps>()
         .AddStateful<RunHistory>()
         .AddStateful<ClusterWarnings>()
+        .AddStateful<Disturbances>()
         .AddStateful<NamedSnapshots>();
 
     private static IServiceCollection AddStateful<T>(this IServiceCollection services)
@@ -89,7 +90,10 @@ internal static class ClusterSetup
 
     private static IServiceCollection AddTraffic(this IServiceCollection services, ServerOptions server) => services
         .AddScoped(cluster => new RequestJournal(cluster.Settings().Journal.Capacity, server.Time) { Secrets = cluster.Get<UrlSecrets>() })
-        .AddScoped(cluster => new FaultRules(cluster.Get<SeededRandom>().Fraction, server.Time))
+        .AddScoped(cluster => new FaultRules(cluster.Get<SeededRandom>().Fraction, server.Time)
+        {
+            Applied = cluster.Get<Disturbances>().NoteApplied,
+        })
         .AddScoped(static cluster => new UrlSecrets(cluster.Get<Callers>().IsSecret));
 
     private static ServerSettings Settings(this IServiceProvider cluster) => cluster.Get<ServerSettings>();

@@ -9,8 +9,13 @@ namespace NomadNodes.Emulator;
 /// simulation, which is the leader's work. The writer runs the changes, between two commits.
 /// </summary>
 internal sealed class ConditionChanges(
-    CurrentCondition current, StateStore store, SimulatedClock clock, SimulationLoop simulation, HeldRequests held, OpenWatches watches)
-    : IStatefulService
+    CurrentCondition current,
+    StateStore store,
+    SimulatedClock clock,
+    SimulationLoop simulation,
+    HeldRequests held,
+    OpenWatches watches,
+    Disturbances disturbances) : IStatefulService
 {
     private readonly Lock _lock = new();
     private DueEntry[] _phases = [];
@@ -30,6 +35,7 @@ internal sealed class ConditionChanges(
         lock (_lock)
         {
             var (before, now) = (current.Value, current.Now);
+            var earlierLabel = Label;
             var wasServing = before.PhaseAt(now) is LeaderPhase.Serving;
             var loss = request.Gradual && wasServing ? QuorumLoss.Gradual(now, request.Follower) : new QuorumLoss(now, now);
             Apply((request.Follower && before.IsFollower ? before : ServerCondition.Healthy) with
@@ -38,6 +44,11 @@ internal sealed class ConditionChanges(
                 LaggingSince = request.Lagging ? before.LaggingSince ?? now : null,
                 Loss = request.NoQuorum ? before.Loss ?? loss : null,
             });
+            if (Label != earlierLabel)
+            {
+                disturbances.Note(Label is { } label ? $"the condition was set: {label}" : "the condition was cleared");
+            }
+
             if (wasServing && request is { NoQuorum: true, Follower: true })
             {
                 watches.FailForwarded(Label!);
@@ -60,6 +71,7 @@ internal sealed class ConditionChanges(
 
             // The server that ended in an earlier election has returned, or there would be no quorum.
             Apply(before with { Leader = before.Leader == 1 ? 2 : 1, Term = before.Term + 1, Election = new Election(now, before.Leader) });
+            disturbances.Note("an election began");
             if (before.IsFollower)
             {
                 watches.FailForwarded(Label!);

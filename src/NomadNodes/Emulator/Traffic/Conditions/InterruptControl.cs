@@ -12,15 +12,24 @@ internal static class InterruptControl
         control.MapPost("/requests/interrupt", Interrupt).Describe(() => RequestDocs.Interrupt);
 
     private static ControlResult<InterruptResponse> Interrupt(
-        HttpRequest request, ControlBody<NoRequest> _, RequestJournal journal, OpenWatches watches)
+        HttpRequest request, ControlBody<NoRequest> _, RequestJournal journal, OpenWatches watches, Disturbances disturbances)
     {
         var errors = new List<string>();
         var query = RequestsQuery.Read(request.Query, errors);
         // Only filters need the journal.
         var isFiltered = request.Query.Count > 0;
-        return isFiltered && RequestControl.ErrorFor(journal, errors) is { } error
-            ? error
-            : new InterruptResponse(watches.Close(entry => !isFiltered || (entry is not null && query.Matches(entry)), "interrupted"));
+        if (isFiltered && RequestControl.ErrorFor(journal, errors) is { } error)
+        {
+            return error;
+        }
+
+        var closed = watches.Close(entry => !isFiltered || (entry is not null && query.Matches(entry)), "interrupted");
+        if (closed > 0)
+        {
+            disturbances.Note($"{closed} watch(es) were interrupted");
+        }
+
+        return new InterruptResponse(closed);
     }
 }
 

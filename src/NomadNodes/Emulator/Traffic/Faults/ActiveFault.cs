@@ -7,7 +7,9 @@ namespace NomadNodes.Emulator;
 /// <param name="key">The key of the rule's random values.</param>
 /// <param name="draw">Returns a pseudo-random number from 0 to 1 (exclusive) for a key and a number.</param>
 /// <param name="time">The real time.</param>
-internal sealed class ActiveFault(FaultRule rule, UuidKey key, Func<UuidKey, long, double> draw, TimeProvider time)
+/// <param name="applied">Runs whenever the rule has had its effect.</param>
+internal sealed class ActiveFault(
+    FaultRule rule, UuidKey key, Func<UuidKey, long, double> draw, TimeProvider time, Action<FaultRule>? applied)
 {
     private readonly Lock _lock = new();
     private readonly RequestSelector _selector = rule.ToSelector();
@@ -114,6 +116,11 @@ internal sealed class ActiveFault(FaultRule rule, UuidKey key, Func<UuidKey, lon
                 _unaffected++;
                 _hasJustMissed = true;
             }
+        }
+
+        if (hadEffect)
+        {
+            applied?.Invoke(rule);
         }
     }
 

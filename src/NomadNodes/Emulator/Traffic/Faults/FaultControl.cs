@@ -20,7 +20,7 @@ internal static class FaultControl
 
     private static ControlResult<FaultList> List(FaultRules rules) => new FaultList(rules.List().Select(FaultView.Of));
 
-    private static ControlResult<FaultList> Check(string? name, FaultRules rules, RequestJournal journal)
+    private static ControlResult<FaultList> Check(string? name, FaultRules rules, RequestJournal journal, FailedChecks checks)
     {
         var all = rules.List();
         List<FaultCount> selected = [.. all.Where(count => name is null || count.Rule.Name == name)];
@@ -35,7 +35,7 @@ internal static class FaultControl
             unused.Add(name is null ? "There are no rules." : FaultErrors.NotFound(name, [.. all.Select(one => one.Rule.Name)]).Text);
         }
 
-        return unused.Count > 0 ? ControlError.Unmet(unused) : List(rules);
+        return unused.Count > 0 ? checks.Respond(unused) : List(rules);
     }
 
     private static ControlResult<FaultList> Replace(ControlBody<FaultsRequest> body, FaultRules rules) =>

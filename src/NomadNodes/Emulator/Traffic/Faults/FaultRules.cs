@@ -23,6 +23,9 @@ internal sealed class FaultRules(Func<UuidKey, long, double> draw, TimeProvider 
     private ulong _made;
     private bool _isEnded;
 
+    /// <summary>Gets a callback that runs whenever a rule has had its effect on a request.</summary>
+    public Action<FaultRule>? Applied { get; init; }
+
     public bool IsEmpty => _active.Length == 0;
 
     /// <summary>Checks whether the body of a request decides which rule applies.</summary>
@@ -138,7 +141,8 @@ internal sealed class FaultRules(Func<UuidKey, long, double> draw, TimeProvider 
     private ActiveFault Activate(FaultRule rule, HashSet<string> names)
     {
         _made++;
-        return new ActiveFault(rule.Name.Length > 0 ? rule : rule with { Name = MakeName(names) }, new UuidKey(Domain, _made), draw, time);
+        var named = rule.Name.Length > 0 ? rule : rule with { Name = MakeName(names) };
+        return new ActiveFault(named, new UuidKey(Domain, _made), draw, time, Applied);
     }
 
     private static string MakeName(HashSet<string> names)

@@ -23,6 +23,9 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
     private volatile int _status = None;
     private long _duration = None;
 
+    // Each request pays for this field, and ticks take a third of the memory of a nullable date.
+    private long _watchEndTicks = None;
+
     /// <summary>Gets or sets the sequence number. Requests are numbered from 1.</summary>
     public long Sequence { get; set; }
 
@@ -36,6 +39,13 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
 
     /// <summary>Gets or sets the condition of the server that has affected the request, or null.</summary>
     public string? Condition { get; set; }
+
+    /// <summary>Gets or sets the cluster's time at which the server has ended a watch, or null. Set it before <see cref="End"/>.</summary>
+    public DateTimeOffset? WatchEnd
+    {
+        get => _watchEndTicks == None ? null : new DateTimeOffset(_watchEndTicks, TimeSpan.Zero);
+        set => _watchEndTicks = value?.UtcTicks ?? None;
+    }
 
     /// <summary>Gets the body, or null until the endpoint has read it.</summary>
     public JournalBody? Body => _body;

@@ -14,7 +14,7 @@ internal static class RequestCheckControl
         control.MapGet("/requests/check", Check).Describe(() => RequestDocs.Check);
     }
 
-    private static ControlResult<RequestCount> Count(HttpRequest request, RequestJournal journal)
+    private static ControlResult<RequestCount> Count(HttpRequest request, RequestJournal journal, FailedChecks checks)
     {
         var errors = new List<string>();
         var query = RequestsQuery.Read(request.Query, errors);
@@ -24,10 +24,10 @@ internal static class RequestCheckControl
         }
 
         var page = journal.Read(query);
-        return MissingEvidence(journal, query) is { } missing ? missing : new RequestCount(page.Entries.Count);
+        return MissingEvidence(journal, query, checks) is { } missing ? missing : new RequestCount(page.Entries.Count);
     }
 
-    private static ControlResult<RequestList> Check(HttpRequest request, RequestJournal journal)
+    private static ControlResult<RequestList> Check(HttpRequest request, RequestJournal journal, FailedChecks checks)
     {
         var errors = new List<string>();
         var (query, count) = RequestsQuery.ReadCheck(request.Query, errors);
@@ -41,32 +41,32 @@ internal static class RequestCheckControl
         var result = $"Expected {(object?)count ?? "at least 1"} request(s) {query.Describe()}, but found {found}";
         if (found > count)
         {
-            return ControlError.Unmet([$"{result}:", .. page.Entries.Take(MissedRequests.Shown).Select(MissedRequests.Describe)]);
+            return checks.Respond([$"{result}:", .. page.Entries.Take(MissedRequests.Shown).Select(MissedRequests.Describe)]);
         }
 
         // Further requests cannot change that there is at least one.
-        if ((count is not null || found == 0) && MissingEvidence(journal, query) is { } missing)
+        if ((count is not null || found == 0) && MissingEvidence(journal, query, checks) is { } missing)
         {
             return missing;
         }
 
         return found < (count ?? 1)
-            ? ControlError.Unmet(MissedRequests.Nearest(journal, query, $"{result}."))
+            ? checks.Respond(MissedRequests.Nearest(journal, query, $"{result}."))
             : RequestList.Of(page, journal);
     }
 
-    private static ControlError? MissingEvidence(RequestJournal journal, JournalQuery query)
+    private static ControlError? MissingEvidence(RequestJournal journal, JournalQuery query, FailedChecks checks)
     {
         var unknown = $"The number of requests {query.Describe()} is not known.";
         if (journal.Read(new JournalQuery()).Entries.FirstOrDefault(query.IsUndecided) is { } partial)
         {
-            return ControlError.Unmet(
+            return checks.Respond(
                 [$"{unknown} The journal has redacted or not stored the part of request {partial.Sequence} that decides."]);
         }
 
         // This comes last, because the journal can drop a request between two looks.
         return journal.FindDropped(query) is { } dropped
-            ? ControlError.Unmet(
+            ? checks.Respond(
             [
                 $"{unknown} {MissedRequests.Dropped(journal, journal.Read(query))} Raise it, or clear the journal earlier.",
                 $"These dropped requests may match: {dropped}",
