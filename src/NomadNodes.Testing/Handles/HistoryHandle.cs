@@ -31,17 +31,22 @@ public sealed class HistoryHandle
     /// <param name="datacenter">Counts only the nodes of this datacenter. With <c>*</c>, the limit applies to each datacenter.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <exception cref="NomadAssertionException">More nodes drained at once, or no node is in the pool or datacenter.</exception>
-    public async Task ShouldHaveDrainedAtMostAsync(
-        int count, string? pool = null, string? datacenter = null, CancellationToken cancellationToken = default)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegative(count);
-        if (pool is not null && datacenter is not null)
-        {
-            throw new ArgumentException("Set either the pool or the datacenter.", nameof(datacenter));
-        }
+    public Task ShouldHaveDrainedAtMostAsync(
+        int count, string? pool = null, string? datacenter = null, CancellationToken cancellationToken = default) =>
+        CheckAtMostAsync("drained-at-most", count, pool, datacenter, cancellationToken);
 
-        await CheckAsync("drained-at-most", [("count", TextOf(count)), ("pool", pool), ("datacenter", datacenter)], cancellationToken);
-    }
+    /// <summary>
+    /// Checks that at most a number of nodes were unavailable at a time. A node counts while it drains, is ineligible or is not ready. It
+    /// does not count during its first boot, and after its removal.
+    /// </summary>
+    /// <param name="count">The highest number that is allowed.</param>
+    /// <param name="pool">Counts only the nodes of this node pool. With <c>*</c>, the limit applies to each pool.</param>
+    /// <param name="datacenter">Counts only the nodes of this datacenter. With <c>*</c>, the limit applies to each datacenter.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <exception cref="NomadAssertionException">More nodes were unavailable at once, or no node is in the pool or datacenter.</exception>
+    public Task ShouldHaveBeenUnavailableAtMostAsync(
+        int count, string? pool = null, string? datacenter = null, CancellationToken cancellationToken = default) =>
+        CheckAtMostAsync("unavailable-at-most", count, pool, datacenter, cancellationToken);
 
     /// <summary>Checks that a job never ran fewer than a number of allocations, from when it first ran complete.</summary>
     /// <param name="job">The ID of the job.</param>
@@ -116,6 +121,17 @@ public sealed class HistoryHandle
     }
 
     private static string TextOf(int count) => count.ToString(CultureInfo.InvariantCulture);
+
+    private async Task CheckAtMostAsync(string rule, int count, string? pool, string? datacenter, CancellationToken cancellationToken)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(count);
+        if (pool is not null && datacenter is not null)
+        {
+            throw new ArgumentException("Set either the pool or the datacenter.", nameof(datacenter));
+        }
+
+        await CheckAsync(rule, [("count", TextOf(count)), ("pool", pool), ("datacenter", datacenter)], cancellationToken);
+    }
 
     private Task<LinkResponse> CheckAsync(string rule, (string, string?)[] parameters, CancellationToken cancellationToken) =>
         _link.CheckAsync(LinkPath.WithQuery($"{Path}/check/{rule}", parameters), cancellationToken);

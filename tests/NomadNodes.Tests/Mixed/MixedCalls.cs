@@ -42,6 +42,7 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
         ("DELETE /requests", 2, None),
         ("DELETE /history", 4, None),
         ("GET /history/check/drained-at-most", 1, () => "?count=1&pool=*"),
+        ("GET /history/check/unavailable-at-most", 1, () => "?count=1&pool=*"),
         ("GET /history/check/run-at-least", 1, () => $"?count=1&job=job-{random.Next(6)}"),
         ("GET /history/check/below-at-most", 1, () => $"?time=1s&job=job-{random.Next(6)}"),
         ("GET /history/check/drained-before-removal", 1, None),

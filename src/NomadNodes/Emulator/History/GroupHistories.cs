@@ -4,7 +4,7 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>The histories of all task groups.</summary>
-internal sealed class GroupHistories(DrainPeaks drains, NodeTroubles troubles)
+internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
 {
     // Periodic and dispatched jobs come and go for as long as a server runs.
     private const int MaxRemoved = 10_000;

@@ -58,7 +58,7 @@ internal sealed class GroupHistory(GroupKey key)
 
     /// <summary>Records the numbers after a whole write.</summary>
     /// <param name="before">The state before the write.</param>
-    public void Observe(ulong index, DateTimeOffset time, DrainPeaks drains, Snapshot before)
+    public void Observe(ulong index, DateTimeOffset time, NodePeaks drains, Snapshot before)
     {
         _hasHadCount |= Count > 0;
         IsWatched |= Count > 0 && Running >= Count;
@@ -71,7 +71,7 @@ internal sealed class GroupHistory(GroupKey key)
         _belowSince = Running < Count ? time : null;
         if (_lowest is null || Running < _lowest)
         {
-            _lowestAt = new LowestPoint(index, time, _lowest is null ? "" : LastNode, drains.OpenDrains(), Shortages.Causes);
+            _lowestAt = new LowestPoint(index, time, _lowest is null ? "" : LastNode, drains.OpenStarts(), Shortages.Causes);
             _lowest = Running;
         }
 

@@ -13,6 +13,7 @@ internal static class HistoryCheckControl
     public static void MapHistoryChecks(this RouteGroupBuilder control)
     {
         Map("drained-at-most", DrainedAtMost).Describe(() => HistoryCheckDocs.DrainedAtMost);
+        Map("unavailable-at-most", UnavailableAtMost).Describe(() => HistoryCheckDocs.UnavailableAtMost);
         Map("run-at-least", RunAtLeast).Describe(() => HistoryCheckDocs.RunAtLeast);
         Map("below-at-most", BelowAtMost).Describe(() => HistoryCheckDocs.BelowAtMost);
         Map("drained-before-removal", DrainedBeforeRemoval).Describe(() => HistoryCheckDocs.DrainedBeforeRemoval);
@@ -49,14 +50,14 @@ internal static class HistoryCheckControl
 
     private static Rule DrainedAtMost(ControlQuery query)
     {
-        query.RejectOthers("count", "pool", "datacenter");
-        var (count, pool, datacenter) = (ReadCount(query), query.Text("pool"), query.Text("datacenter"));
-        if (pool is not null && datacenter is not null)
-        {
-            query.Errors.Add("datacenter: cannot be combined with pool. Send one of them.");
-        }
+        var limit = ReadLimit(query);
+        return (history, state) => HistoryRules.DrainedAtMost(history, state, limit);
+    }
 
-        return (history, state) => HistoryRules.DrainedAtMost(history, state, count, pool, datacenter);
+    private static Rule UnavailableAtMost(ControlQuery query)
+    {
+        var limit = ReadLimit(query);
+        return (history, state) => HistoryRules.UnavailableAtMost(history, state, limit);
     }
 
     private static Rule RunAtLeast(ControlQuery query)
@@ -99,6 +100,18 @@ internal static class HistoryCheckControl
         query.Errors.AddRange(changes.Except(HistoryChange.OfNodes).Select(name =>
             $"changes: '{name}' is not a change of a node. Use {string.Join(", ", HistoryChange.OfNodes)}."));
         return (history, _) => HistoryRules.InOrder(history, query.Text("node")!, changes);
+    }
+
+    private static NodeLimit ReadLimit(ControlQuery query)
+    {
+        query.RejectOthers("count", "pool", "datacenter");
+        var limit = new NodeLimit(ReadCount(query), query.Text("pool"), query.Text("datacenter"));
+        if (limit is { Pool: not null, Datacenter: not null })
+        {
+            query.Errors.Add("datacenter: cannot be combined with pool. Send one of them.");
+        }
+
+        return limit;
     }
 
     private static long ReadCount(ControlQuery query)

@@ -15,13 +15,24 @@ internal static class HistoryCheckDocs
         ParameterDoc.Text("namespace", "The job's namespace.", "default"),
     ];
 
+    private static readonly ParameterDoc[] Places =
+    [
+        ParameterDoc.Text("pool", "Counts only the nodes of this pool. With *, the limit applies to each pool.", "*"),
+        ParameterDoc.Text("datacenter", "The same for a datacenter, in place of pool.", "*"),
+    ];
+
     public static readonly EndpointDoc DrainedAtMost = Check(
         "Check how many nodes drained at a time",
         "Fails with the drains that were open together, and their requests.",
         "Expected at most 1 node(s) to drain at a time, but 2 drained at once at index 23:",
-        ParameterDoc.Number("count", "The highest number that is allowed. Required.", "1").Prefilled(),
-        ParameterDoc.Text("pool", "Counts only the nodes of this pool. With *, the limit applies to each pool.", "*"),
-        ParameterDoc.Text("datacenter", "The same for a datacenter, in place of pool.", "*"));
+        [ParameterDoc.Number("count", "The highest number that is allowed. Required.", "1").Prefilled(), .. Places]);
+
+    public static readonly EndpointDoc UnavailableAtMost = Check(
+        "Check how many nodes were unavailable at a time",
+        "A node counts while it drains, is ineligible or is not ready. It does not count during its first boot, and after its removal. "
+            + "In a seed or an import, an initializing node without allocations and without a LastDrain is in its first boot.",
+        "Expected at most 1 node(s) to be unavailable at a time, but 2 were unavailable at once at index 23:",
+        [ParameterDoc.Number("count", "The highest number that is allowed. Required.", "10").Prefilled(), .. Places]);
 
     public static readonly EndpointDoc RunAtLeast = Check(
         "Check how many allocations always ran",

@@ -7,27 +7,11 @@ internal static class HistoryRules
 {
     private const int MaxListed = 20;
 
-    /// <param name="pool">The pool whose nodes count, * for each pool, or null.</param>
-    /// <param name="datacenter">The datacenter whose nodes count, * for each datacenter, or null.</param>
-    public static IReadOnlyList<string>? DrainedAtMost(HistoryView history, Snapshot state, long count, string? pool, string? datacenter)
-    {
-        static bool Selects(string? wanted, string? place) => wanted == "*" ? place is not null : wanted == place;
-        var peaks = history.Peaks.Where(peak => Selects(pool, peak.NodePool) && Selects(datacenter, peak.Datacenter)).ToList();
-        if (peaks.Find(peak => peak.Count > count) is { } broken)
-        {
-            var place = (broken.NodePool ?? broken.Datacenter) is { } name ? $" in {name}" : "";
-            return Failure(
-                $"Expected at most {count} node(s){place} to drain at a time, but {broken.Count} drained at once at index {broken.Index}:",
-                broken.Drains);
-        }
+    public static IReadOnlyList<string>? DrainedAtMost(HistoryView history, Snapshot state, NodeLimit limit) =>
+        AtMost(history.Peaks, state, limit, "to drain", "drained");
 
-        // With a misspelled name, the check would pass whatever has happened.
-        return peaks.Count == 0
-            && (pool ?? datacenter) is { } wanted and not "*"
-            && !Tables.RecordsOf(state.Nodes).Any(node => (pool is null ? node.Datacenter : node.NodePool) == wanted)
-                ? [$"No node is in the {(pool is null ? "datacenter" : "node pool")} '{wanted}'."]
-                : null;
-    }
+    public static IReadOnlyList<string>? UnavailableAtMost(HistoryView history, Snapshot state, NodeLimit limit) =>
+        AtMost(history.UnavailablePeaks, state, limit, "to be unavailable", "were unavailable");
 
     public static IReadOnlyList<string>? RanAtLeast(HistoryView history, GroupSelector selector, long count) =>
         FirstFailure(history, selector, group =>
@@ -122,6 +106,28 @@ internal static class HistoryRules
             own.TakeLast(MaxListed));
     }
 
+    private static List<string>? AtMost(IReadOnlyList<DrainPeak> all, Snapshot state, NodeLimit limit, string expected, string found)
+    {
+        static bool Selects(string? wanted, string? place) => wanted == "*" ? place is not null : wanted == place;
+        var (count, pool, datacenter) = limit;
+        var peaks = all.Where(peak => Selects(pool, peak.NodePool) && Selects(datacenter, peak.Datacenter)).ToList();
+        if (peaks.Find(peak => peak.Count > count) is { } broken)
+        {
+            var place = (broken.NodePool ?? broken.Datacenter) is { } name ? $" in {name}" : "";
+            return Failure(
+                $"Expected at most {count} node(s){place} {expected} at a time, "
+                    + $"but {broken.Count} {found} at once at index {broken.Index}:",
+                broken.Drains);
+        }
+
+        // With a misspelled name, the check would pass whatever has happened.
+        return peaks.Count == 0
+            && (pool ?? datacenter) is { } wanted and not "*"
+            && !Tables.RecordsOf(state.Nodes).Any(node => (pool is null ? node.Datacenter : node.NodePool) == wanted)
+                ? [$"No node is in the {(pool is null ? "datacenter" : "node pool")} '{wanted}'."]
+                : null;
+    }
+
     private static IReadOnlyList<string>? FirstFailure(
         HistoryView history, GroupSelector selector, Func<GroupView, IReadOnlyList<string>?> check)
     {
@@ -178,6 +184,11 @@ internal static class HistoryRules
             ? ["The Deadline of a drain is in nanoseconds. One hour is 3600000000000."]
             : [];
 }
+
+/// <param name="Count">The highest number of nodes that is allowed.</param>
+/// <param name="Pool">The pool whose nodes count, * for each pool, or null.</param>
+/// <param name="Datacenter">The datacenter whose nodes count, * for each datacenter, or null.</param>
+internal sealed record NodeLimit(long Count, string? Pool, string? Datacenter);
 
 /// <param name="Group">The name of one task group, or null for all groups of the job.</param>
 internal sealed record GroupSelector(string Namespace, string Job, string? Group)

@@ -33,6 +33,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
                 _run.Dropped)
             {
                 DrainEnds = _run.DrainEnds,
+                UnavailablePeaks = [.. _run.Unavailable.Peaks.All],
             };
         }
     }
@@ -44,8 +45,10 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
         lock (_lock)
         {
             var watched = _run.Groups.Watched;
+            var firstBoots = _run.Unavailable.FirstBoots;
             _run = new Run(store.Current.Index, clock.GetUtcNow()) { Drained = _run.Drained, Troubles = _run.Troubles };
             Load(store.Current, clock.GetUtcNow(), watched);
+            _run.Unavailable.Load(store.Current, clock.GetUtcNow(), firstBoots);
         }
 
         return 0;
@@ -89,7 +92,9 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
     {
         lock (_lock)
         {
-            return kind is ReplacementKind.Restart ? new SavedRun(_run, store.Current.Index) : new WatchedGroups(_run.Groups.Watched);
+            return kind is ReplacementKind.Restart
+                ? new SavedRun(_run, store.Current.Index)
+                : new SavedProgress(_run.Groups.Watched, _run.Unavailable.FirstBoots);
         }
     }
 
@@ -120,7 +125,9 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
 
             _run.Drained.Load(state);
             _run.Troubles.Load(state);
-            Load(state, replacement.Before, replacement.Saved.Find<WatchedGroups>()?.Keys ?? StillWatchedIn(state));
+            var saved = replacement.Saved.Find<SavedProgress>();
+            _run.Unavailable.Load(state, clock.GetUtcNow(), saved?.FirstBoots);
+            Load(state, replacement.Before, saved?.WatchedGroups ?? StillWatchedIn(state));
         }
     }
 
@@ -142,7 +149,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
 
     private void Load(Snapshot state, DateTimeOffset before, IReadOnlyList<GroupKey> watched)
     {
-        _run.Drains.ForgetOpenDrains();
+        _run.Drains.ForgetOpen();
         foreach (var (_, row) in state.Nodes.Rows)
         {
             if (row.Record is { DrainStrategy: not null } node)
@@ -171,6 +178,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
         if (changes.Count > 0)
         {
             _run.Drains.Follow(edit.Before, edit.After, changes.Find(change => change.Change == HistoryChange.DrainStarted) ?? changes[0]);
+            _run.Unavailable.Follow(edit, changes);
         }
     }
 
@@ -186,7 +194,9 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
 
     private sealed record Run(ulong Index, DateTimeOffset Since)
     {
-        public DrainPeaks Drains { get; } = new();
+        public NodePeaks Drains { get; } = new(node => node.DrainStrategy is not null);
+
+        public UnavailableNodes Unavailable { get; } = new();
 
         public DrainedNodes Drained { get; init; } = new();
 
@@ -204,5 +214,5 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
     /// <param name="Index">The index of the state that the run has followed.</param>
     private sealed record SavedRun(Run Run, ulong Index);
 
-    private sealed record WatchedGroups(IReadOnlyList<GroupKey> Keys);
+    private sealed record SavedProgress(IReadOnlyList<GroupKey> WatchedGroups, IReadOnlyList<string> FirstBoots);
 }

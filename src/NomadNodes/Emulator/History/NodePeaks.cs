@@ -2,33 +2,36 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>The highest number of nodes that drained at once: in the cluster, in each node pool and in each datacenter.</summary>
-internal sealed class DrainPeaks
+/// <summary>
+/// The highest number of nodes that were in a state at once, such as a drain: in the cluster, in each node pool and in each datacenter.
+/// </summary>
+/// <param name="counts">Whether a node is in the state.</param>
+internal sealed class NodePeaks(Func<Node, bool> counts)
 {
-    // A failed assertion shows them. Copying all drains at each new peak would take quadratic time.
+    // A failed assertion shows them. Copying all nodes at each new peak would take quadratic time.
     private const int MaxShown = 20;
 
     private readonly Scope _cluster = new(null, null);
     private readonly Dictionary<string, Scope> _pools = [];
     private readonly Dictionary<string, Scope> _datacenters = [];
 
-    /// <summary>Gets the peak of the cluster, then those of the pools and the datacenters. Places without a drain have none.</summary>
+    /// <summary>Gets the peaks of the cluster, the pools and the datacenters. Places without such nodes have none.</summary>
     public IEnumerable<DrainPeak> All =>
         Sorted(_pools).Prepend(_cluster).Concat(Sorted(_datacenters)).Select(scope => scope.Peak).OfType<DrainPeak>();
 
-    /// <summary>Gets the starts of some drains that have not ended.</summary>
-    public IReadOnlyList<HistoryChange> OpenDrains() => _cluster.Shown();
+    /// <summary>Gets the changes from which some of the present nodes count.</summary>
+    public IReadOnlyList<HistoryChange> OpenStarts() => _cluster.Shown();
 
-    /// <param name="change">The change from which a new drain counts.</param>
+    /// <param name="change">The change from which the node counts, if it has not before.</param>
     public void Follow(Node? before, Node? after, HistoryChange change)
     {
         var start = _cluster.Open.GetValueOrDefault(change.ID) ?? change;
-        foreach (var scope in ScopesOf(before))
+        foreach (var scope in ScopesOf(_cluster.Open.ContainsKey(change.ID) ? before : null))
         {
             scope.Open.Remove(change.ID);
         }
 
-        foreach (var scope in ScopesOf(after))
+        foreach (var scope in ScopesOf(after is not null && counts(after) ? after : null))
         {
             scope.Open[change.ID] = start;
             if (scope.Open.Count > (scope.Peak?.Count ?? 0))
@@ -38,8 +41,8 @@ internal sealed class DrainPeaks
         }
     }
 
-    /// <summary>Forgets the open drains and keeps the peaks, because the state was replaced.</summary>
-    public void ForgetOpenDrains()
+    /// <summary>Forgets the present nodes and keeps the peaks, because the state was replaced.</summary>
+    public void ForgetOpen()
     {
         foreach (var scope in _pools.Values.Concat(_datacenters.Values).Append(_cluster))
         {
@@ -50,7 +53,7 @@ internal sealed class DrainPeaks
     private static IEnumerable<Scope> Sorted(Dictionary<string, Scope> scopes) =>
         scopes.OrderBy(scope => scope.Key, StringComparer.Ordinal).Select(scope => scope.Value);
 
-    private Scope[] ScopesOf(Node? node) => node?.DrainStrategy is null ? [] :
+    private Scope[] ScopesOf(Node? node) => node is null ? [] :
     [
         _cluster,
         _pools[node.NodePool] = _pools.GetValueOrDefault(node.NodePool) ?? new Scope(node.NodePool, null),
