@@ -26,7 +26,7 @@ public sealed class KeeperTests
         await nomad.History.ShouldHaveRunAtLeastAsync("web", 3);
         await nomad.History.ShouldHaveDrainedBeforeRemovalAsync();
         await nomad.Faults.ShouldHaveAppliedAsync();
-        await nomad.Warnings.ShouldBeEmptyAsync();
+        await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
     }
 
     [Fact]
@@ -50,7 +50,7 @@ public sealed class KeeperTests
             var keeper = fleet.StartKeeper();
             await nomad.Clock.RunUntilAsync(keeper, async () => (await nomad.Nodes.ListAsync("Meta.image == v1")).Count == 0, Hour);
 
-            await nomad.Warnings.ShouldBeEmptyAsync();
+            await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
             return [.. (await nomad.History.GetAsync()).Changes.Select(change => $"{change.Time:O} {change.Name} {change.Change}")];
         }
     }
@@ -66,7 +66,7 @@ public sealed class KeeperTests
 
         Assert.Equal(3, (await fleet.ListAsync()).Length);
         Assert.Equal(6, (await nomad.Jobs.AllocationsAsync("web")).Count(allocation => allocation.ClientStatus == "running"));
-        await nomad.Warnings.ShouldBeEmptyAsync();
+        await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
     }
 
     [Fact]

@@ -9,7 +9,7 @@ public sealed class RollingDrainTests : IAsyncLifetime
     private NomadServer _nomad = null!;
     private HttpClient _client = null!;
 
-    internal Func<HttpClient, Worker> CreateWorker { get; init; } = client => new Worker(client);
+    internal Func<HttpClient, Func<string, Task>, Worker> CreateWorker { get; init; } = (client, end) => new Worker(client, end);
 
     public async Task InitializeAsync()
     {
@@ -33,7 +33,7 @@ public sealed class RollingDrainTests : IAsyncLifetime
 
         await _nomad.History.ShouldHaveDrainedAtMostAsync(1);
         await _nomad.History.ShouldHaveRunAtLeastAsync("web", 3);
-        await _nomad.Warnings.ShouldBeEmptyAsync();
+        await _nomad.Warnings.ShouldBeEmptyAsync(hints: true);
     }
 
     [Fact]
@@ -75,5 +75,5 @@ public sealed class RollingDrainTests : IAsyncLifetime
     }
 
     // Time passes only while the worker waits for the cluster.
-    private Task RunWorkerAsync() => _nomad.Clock.RunAsync(CreateWorker(_client).RunAsync());
+    private Task RunWorkerAsync() => _nomad.Clock.RunAsync(CreateWorker(_client, id => _nomad.Nodes.TerminateAsync(id)).RunAsync());
 }

@@ -6,8 +6,10 @@ using System.Text.Json.Nodes;
 
 namespace RollingDrain;
 
-/// <summary>Retires the nodes of the class "old", one after another: it drains a node, waits for the end, and purges it.</summary>
-internal class Worker(HttpClient nomad)
+/// <summary>Retires the nodes of the class "old", one after another: it drains a node, ends its machine, and purges it.</summary>
+/// <param name="nomad">The client for Nomad's API.</param>
+/// <param name="endMachine">Ends the machine of the node with an ID, as a cloud does.</param>
+internal class Worker(HttpClient nomad, Func<string, Task> endMachine)
 {
     private const int MaxAttempts = 5;
 
@@ -27,6 +29,8 @@ internal class Worker(HttpClient nomad)
         var withinAnHour = new { DrainSpec = new { Deadline = 3_600_000_000_000 } };
         using var drain = await SendAsync(HttpMethod.Post, $"/v1/node/{id}/drain", withinAnHour);
         await WaitForDrainAsync(id);
+        // A node whose agent still runs would register again.
+        await endMachine(id);
         using var purge = await SendAsync(HttpMethod.Post, $"/v1/node/{id}/purge");
     }
 
