@@ -51,7 +51,7 @@ internal static class SecretQuery
     public static string Redact(string target)
     {
         var start = target.IndexOf('?') + 1;
-        if (start == 0 || !MayHide(target.AsSpan(start)))
+        if (start == 0 || !HasSecret(target.AsSpan(start)))
         {
             return target;
         }
@@ -66,25 +66,49 @@ internal static class SecretQuery
         return clean.ToString(0, clean.Length - 1);
     }
 
-    // Both names and values can be escaped.
-    private static bool MayHide(ReadOnlySpan<char> query) => query.Contains('%') || SecretNames.Mentioned(query);
+    private static bool HasSecret(ReadOnlySpan<char> query)
+    {
+        // Both names and values can be escaped.
+        if (!query.Contains('%') && !SecretNames.Mentioned(query))
+        {
+            return false;
+        }
+
+        foreach (var range in query.Split('&'))
+        {
+            if (IsSecret(query[range]))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     private static void Append(StringBuilder clean, ReadOnlySpan<char> pair)
     {
-        var equals = pair.IndexOf('=');
-        if (equals < 0 || equals + 1 == pair.Length || !Hides(pair[..equals], pair[(equals + 1)..]))
+        if (IsSecret(pair))
         {
-            clean.Append(pair);
+            clean.Append(pair[..(pair.IndexOf('=') + 1)]).Append(SecretNames.Redacted);
         }
         else
         {
-            clean.Append(pair[..(equals + 1)]).Append(SecretNames.Redacted);
+            clean.Append(pair);
         }
     }
 
-    private static bool Hides(ReadOnlySpan<char> name, ReadOnlySpan<char> value) =>
-        SecretNames.Name(Decode(name)) || (Decode(name) is "filter" && SecretNames.Mentioned(Decode(value)));
+    private static bool IsSecret(ReadOnlySpan<char> pair)
+    {
+        var equals = pair.IndexOf('=');
+        if (equals < 0 || equals + 1 == pair.Length)
+        {
+            return false;
+        }
 
-    private static string Decode(ReadOnlySpan<char> text) =>
-        PercentText.IsValid(text) ? PercentText.Decode(text, plusIsSpace: true) : text.ToString();
+        var name = Decode(pair[..equals]);
+        return SecretNames.Name(name) || (name is "filter" && SecretNames.Mentioned(Decode(pair[(equals + 1)..])));
+    }
+
+    private static ReadOnlySpan<char> Decode(ReadOnlySpan<char> text) =>
+        text.ContainsAny('%', '+') && PercentText.IsValid(text) ? PercentText.Decode(text, plusIsSpace: true) : text;
 }

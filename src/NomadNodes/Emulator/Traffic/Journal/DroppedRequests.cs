@@ -45,6 +45,7 @@ internal sealed class DroppedRequests
     {
         private readonly Differences _parameters = new(StringComparer.Ordinal);
         private readonly Differences _headers = new(StringComparer.OrdinalIgnoreCase);
+        private ArrivedRequest? _previous;
         private int _commonPath = example.Path.Length;
         private bool _pathDiffers;
         private bool _methodDiffers;
@@ -65,15 +66,19 @@ internal sealed class DroppedRequests
             _statusDiffers |= status is null || status != exampleStatus;
             _hasBody |= entry.Body is not null || request.AnnouncesBody;
             _parameters.IsUnknown |= request.IsCut;
-            if (!request.Query.SequenceEqual(example.Query))
+            // Finding the differences is slow, and holds the lock of the journal. A repeated request has no new ones.
+            var previous = _previous ?? example;
+            if (!request.Query.SequenceEqual(example.Query) && !request.Query.SequenceEqual(previous.Query))
             {
                 _parameters.Add(example.Parameters, request.Parameters);
             }
 
-            if (!HaveSameHeaders(example, request))
+            if (!HaveSameHeaders(example, request) && !HaveSameHeaders(previous, request))
             {
                 _headers.Add(example.HeaderValues, request.HeaderValues);
             }
+
+            _previous = request;
         }
 
         public bool MayMatch(JournalQuery query) =>
