@@ -108,6 +108,20 @@ public sealed class ExecTests : IDisposable
     }
 
     [ToolsTheory("sh", "curl")]
+    [InlineData("--strict", "per_page=2", "busy-loop", 0, "nomadnodes: hint: unread-page")]
+    [InlineData("--strict-hints", "per_page=2", "busy-loop", 1, "nomadnodes: hint: unread-page")]
+    [InlineData("--strict-hints", "per_page=2", "unread-page", 0, "")]
+    [InlineData("--strict-hints", "status=x", "unread-page", 1, "nomadnodes: warning: ignored-parameter")]
+    public async Task Hint_IsPrinted_AndFailsOnlyWithStrictHints(string flag, string query, string allow, int expected, string line)
+    {
+        var script = $"{Call} for i in 1 2 3; do call /v1/nodes?{query}; done";
+
+        var (code, _, errors) = await ExecAsync(flag, "--allow", allow, "--", "sh", "-c", script);
+
+        Assert.Equal((expected, line), (code, errors.Split(" (3 times)")[0]));
+    }
+
+    [ToolsTheory("sh", "curl")]
     [InlineData("true", "No request has reached the server.")]
     [InlineData("call /v1/system/gc --http1.0 -X PUT 2>/dev/null; true", "A request got an empty 400, because it is a POST or PUT")]
     public async Task Note_ExplainsARunWithoutRequests_AndKeepsTheExitCode(string script, string note)
