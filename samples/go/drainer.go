@@ -8,18 +8,20 @@ import (
 	"time"
 )
 
-// Drainer drains and purges nodes.
+// Drainer drains nodes, ends their machines, and purges them.
 type Drainer struct {
 	Nomad    Nomad
 	Deadline time.Duration
 	Cooldown time.Duration
+	// EndMachine ends the machine of the node with an ID, as a cloud does.
+	EndMachine func(context.Context, string) error
 	// Sleep waits for the cooldown. A test sets it to a sleep on the cluster's clock.
 	Sleep func(context.Context, time.Duration) error
 }
 
 // New returns a drainer with a deadline of an hour, and a cooldown of five minutes in real time.
-func New(nomad Nomad) *Drainer {
-	return &Drainer{Nomad: nomad, Deadline: time.Hour, Cooldown: 5 * time.Minute, Sleep: sleep}
+func New(nomad Nomad, endMachine func(context.Context, string) error) *Drainer {
+	return &Drainer{Nomad: nomad, Deadline: time.Hour, Cooldown: 5 * time.Minute, EndMachine: endMachine, Sleep: sleep}
 }
 
 // RetireClass retires the nodes of a class until none is left, also those that join in the meantime.
@@ -77,6 +79,10 @@ func (d *Drainer) retire(ctx context.Context, id string) error {
 	}
 	// A drain that reaches its deadline ends while tasks still stop.
 	if err := follow(ctx, d.Nomad, path+"/allocations", url.Values{}, haveEnded); err != nil {
+		return err
+	}
+	// A node whose agent still runs would register again.
+	if err := d.EndMachine(ctx, id); err != nil {
 		return err
 	}
 	_, err := d.Nomad.send(ctx, "POST", path+"/purge", nil, nil)

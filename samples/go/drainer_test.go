@@ -11,7 +11,7 @@ import (
 var old = nomadtest.Object{"NodeClass": "old"}
 
 func newDrainer(nomad *nomadtest.Cluster) *Drainer {
-	drainer := New(Nomad{Address: nomad.Address, Token: nomad.Token})
+	drainer := New(Nomad{Address: nomad.Address, Token: nomad.Token}, nomad.Terminate)
 	drainer.Sleep = nomad.Sleep
 	return drainer
 }
@@ -59,7 +59,7 @@ func TestThreeNodesTakeTwoCooldowns(t *testing.T) {
 func TestForcedDrainIsPurgedAfterItsAllocationsHaveEnded(t *testing.T) {
 	t.Parallel()
 	nomad := nomadtest.New(t)
-	// A purge that comes too early has the warning removed-while-running, which fails the test.
+	// A machine that ends too early has the hint ended-while-stopping, which fails the test.
 	nomad.Allow("forced-drain")
 	nomad.AddNodes(old, "old-1")
 	nomad.RunJob("web", 2)

@@ -66,13 +66,17 @@ class Cluster:
         self.call("GET", f"/_emulator/history/check/{rule}", **query)
 
     def allow(self, *kinds: str) -> None:
-        """Keeps warnings of these kinds from failing the test, as in allow("forced-drain")."""
+        """Keeps warnings and hints of these kinds from failing the test, as in allow("forced-drain")."""
         self.allowed += kinds
 
     def add_nodes(self, *names: str, **members: object) -> list[str]:
         """Adds ready nodes, as in add_nodes("a", "b", NodeClass="old"). Returns their IDs."""
         nodes = [{"Name": name, "Status": "ready", **members} for name in names]
         return [node["ID"] for node in self.call("PUT", "/_emulator/nodes", {"Nodes": nodes, "Fill": True})["Nodes"]]
+
+    def terminate(self, node_id: str) -> None:
+        """Ends the machine of a node. Give it to the worker in place of the call to its cloud."""
+        self.call("PUT", f"/_emulator/node/{node_id}/terminate")
 
     def run_job(self, name: str, count: int) -> None:
         """Registers a service, and lets a minute pass. Fails if the job does not run then."""
@@ -110,7 +114,7 @@ class Cluster:
         return result.result()
 
     def explain(self) -> str:
-        """Lists the failed and open requests of the worker, the warnings, and what jobs and drains wait for."""
+        """Lists the applied faults, the failed and open requests of the worker, the warnings and hints, and what jobs and drains wait for."""
         return str(self.call("GET", "/_emulator/explanation")["Text"])
 
 
@@ -190,10 +194,10 @@ def nomad(
 
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_call(item: pytest.Item) -> None:
-    """Checks the warnings after a test has passed. In the fixture, pytest would report an error beside a passed test."""
+    """Checks warnings and hints after a test has passed. In the fixture, pytest would report an error beside a passed test."""
     __tracebackhide__ = True
     if cluster := item.stash.get(CLUSTER, None):
-        cluster.call("GET", "/_emulator/warnings/check", allow=",".join(cluster.allowed))
+        cluster.call("GET", "/_emulator/warnings/check", hints="true", allow=",".join(cluster.allowed))
 
 
 @pytest.hookimpl(hookwrapper=True)

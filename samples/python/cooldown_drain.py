@@ -8,7 +8,7 @@ from collections.abc import Callable
 from typing import Any
 
 from maintenance import Nomad
-from rolling_drain import retire
+from rolling_drain import EndMachine, retire
 
 
 def watch(nomad: Nomad, node_class: str, found: queue.Queue[Any]) -> None:
@@ -29,7 +29,9 @@ def watch(nomad: Nomad, node_class: str, found: queue.Queue[Any]) -> None:
         found.put(error)
 
 
-def retire_with_cooldown(nomad: Nomad, node_class: str, seconds: float = 300, sleep: Callable[[float], None] = time.sleep) -> None:
+def retire_with_cooldown(
+    nomad: Nomad, node_class: str, end_machine: EndMachine, seconds: float = 300, sleep: Callable[[float], None] = time.sleep
+) -> None:
     found: queue.Queue[Any] = queue.Queue()
     threading.Thread(target=watch, args=(nomad, node_class, found), daemon=True).start()
     for number, node in enumerate(iter(found.get, None)):
@@ -37,4 +39,4 @@ def retire_with_cooldown(nomad: Nomad, node_class: str, seconds: float = 300, sl
             raise node
         if number > 0:
             sleep(seconds)
-        retire(nomad, node)
+        retire(nomad, node, end_machine)

@@ -1,11 +1,15 @@
-"""Retires the nodes of a class from a Nomad cluster: each is drained and then purged. Standard library only."""
+"""Retires the nodes of a class from a Nomad cluster: each is drained, ended and purged. Standard library only."""
 
 import json
 import time
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from maintenance import Nomad
+
+# Ends the machine of the node with an ID, as a cloud does.
+EndMachine = Callable[[str], None]
 
 
 def nodes_of(nomad: Nomad, node_class: str) -> list[Any]:
@@ -22,18 +26,20 @@ def wait_for_allocations(nomad: Nomad, node_id: str, seconds: int = 600) -> None
         allocs, index = nomad.ask("GET", path, index=index, wait="60s")
 
 
-def retire(nomad: Nomad, node: Any) -> None:
+def retire(nomad: Nomad, node: Any, end_machine: EndMachine) -> None:
     nomad.drain(node["Name"])
     wait_for_allocations(nomad, node["ID"])
+    # A node whose agent still runs would register again.
+    end_machine(node["ID"])
     nomad.ask("POST", f"/v1/node/{node['ID']}/purge")
 
 
-def retire_one_by_one(nomad: Nomad, node_class: str) -> None:
+def retire_one_by_one(nomad: Nomad, node_class: str, end_machine: EndMachine) -> None:
     for node in nodes_of(nomad, node_class):
-        retire(nomad, node)
+        retire(nomad, node, end_machine)
 
 
-def retire_all_at_once(nomad: Nomad, node_class: str) -> None:
+def retire_all_at_once(nomad: Nomad, node_class: str, end_machine: EndMachine) -> None:
     """Deliberately wrong: the cluster loses all of these nodes at the same time."""
     with ThreadPoolExecutor() as pool:
-        list(pool.map(lambda node: retire(nomad, node), nodes_of(nomad, node_class)))
+        list(pool.map(lambda node: retire(nomad, node, end_machine), nodes_of(nomad, node_class)))

@@ -13,8 +13,9 @@ def fleet(nomad):
 
 
 def test_the_right_worker_passes(nomad):
-    nomad.run(lambda: retire_one_by_one(Nomad(nomad.address), "old"))
+    nomad.run(lambda: retire_one_by_one(Nomad(nomad.address), "old", nomad.terminate))
     nomad.check("drained-at-most", count=1)
+    nomad.check("unavailable-at-most", count=1)
     nomad.check("run-at-least", job="web", count=3)
     nomad.check("below-at-most", job="web", time="1m")
     nomad.check("drained-without-force")
@@ -22,6 +23,6 @@ def test_the_right_worker_passes(nomad):
 
 
 def test_the_wrong_worker_is_caught(nomad):
-    nomad.run(lambda: retire_all_at_once(Nomad(nomad.address), "old"))
+    nomad.run(lambda: retire_all_at_once(Nomad(nomad.address), "old", nomad.terminate))
     with pytest.raises(AssertionError, match=r"but \d drained at once"):
         nomad.check("drained-at-most", count=1)

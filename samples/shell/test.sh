@@ -1,9 +1,9 @@
 #!/bin/sh
 # Tests drain.sh against a NomadNodes server: arranges what it needs by the control API, runs the script, looks at what became of the nodes.
-# usage: nomadnodes exec --strict -- ./test.sh
+# usage: nomadnodes exec --strict-hints -- ./test.sh
 set -eu
 cd "$(dirname "$0")"
-address=${NOMAD_ADDR:?"usage: nomadnodes exec --strict -- ./test.sh"}
+address=${NOMAD_ADDR:?"usage: nomadnodes exec --strict-hints -- ./test.sh"}
 
 ask() { curl --fail --silent --show-error --max-time 30 "$@"; }
 expect() { [ "$2" = "$3" ] || { echo "FAILED: $1: '$2', not '$3'" >&2; exit 1; }; echo "ok: $1"; }

@@ -43,7 +43,7 @@ type Cluster struct {
 }
 
 // New creates an empty cluster. Options change it, as Object{"Acl": true} or Object{"NomadVersion": "1.9"} do.
-// At the end of the test, a warning of the cluster fails the test, and a failed test logs the explanation.
+// At the end of the test, a warning or a hint of the cluster fails the test, and a failed test logs the explanation.
 func New(t testing.TB, options ...Object) *Cluster {
 	t.Helper()
 	findServer.Do(func() { serverAddress, serverError = findOrStartServer() })
@@ -133,7 +133,7 @@ func (c *Cluster) Check(rule string) {
 	c.Call("GET", "/_emulator/history/check/"+rule, nil, nil)
 }
 
-// Allow keeps warnings of these kinds from failing the test, as in Allow("forced-drain").
+// Allow keeps warnings and hints of these kinds from failing the test, as in Allow("forced-drain").
 func (c *Cluster) Allow(kinds ...string) {
 	c.allowed = append(c.allowed, kinds...)
 }
@@ -156,6 +156,11 @@ func (c *Cluster) AddNodes(members Object, names ...string) []string {
 		ids = append(ids, node.ID)
 	}
 	return ids
+}
+
+// Terminate ends the machine of a node. Give it to the worker in place of the call to its cloud.
+func (c *Cluster) Terminate(ctx context.Context, id string) error {
+	return c.Try(ctx, "PUT", "/_emulator/node/"+id+"/terminate", nil, nil)
 }
 
 // RunJob registers a service, and lets a minute pass. The test ends if the job does not run then.
@@ -228,9 +233,10 @@ func (c *Cluster) finish() {
 	c.t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), callTimeout)
 	defer cancel()
-	// The explanation of a failed test has the warnings.
+	// The explanation of a failed test has the warnings and hints.
 	if !c.t.Failed() {
-		if err := c.Try(ctx, "GET", "/_emulator/warnings/check?allow="+strings.Join(c.allowed, ","), nil, nil); err != nil {
+		check := "/_emulator/warnings/check?hints=true&allow=" + strings.Join(c.allowed, ",")
+		if err := c.Try(ctx, "GET", check, nil, nil); err != nil {
 			c.t.Error(err)
 		}
 	}

@@ -19,6 +19,15 @@ public sealed class GoFixtureTests : LanguageFixtureTests
             get(New(t), "/v1/nodes?per-page=1")
         }
 
+        func TestHint(t *testing.T) {
+            t.Parallel()
+            nomad := New(t)
+            nomad.AddNodes(nil, "a", "b", "c")
+            for i := 0; i < 3; i++ {
+                get(nomad, "/v1/nodes?per_page=2")
+            }
+        }
+
         func TestAllowed(t *testing.T) {
             t.Parallel()
             nomad := New(t)
@@ -38,6 +47,7 @@ public sealed class GoFixtureTests : LanguageFixtureTests
         func TestCheck(t *testing.T) {
             t.Parallel()
             nomad := New(t)
+            nomad.Call("PUT", "/_emulator/condition", Object{"Follower": true}, nil)
             get(nomad, "/v1/node/pool/missing")
             nomad.Check("drained-without-force")
         }
@@ -72,7 +82,8 @@ public sealed class GoFixtureTests : LanguageFixtureTests
 
     protected override void AssertVerdicts(string output)
     {
-        string[] verdicts = ["FAIL: TestWarning", "PASS: TestAllowed", "PASS: TestEnvironment", "FAIL: TestCheck", "FAIL: TestTimeout"];
+        string[] verdicts =
+            ["FAIL: TestWarning", "FAIL: TestHint", "PASS: TestAllowed", "PASS: TestEnvironment", "FAIL: TestCheck", "FAIL: TestTimeout"];
         Assert.True(verdicts.All(verdict => output.Contains(verdict, StringComparison.Ordinal)), output);
     }
 }

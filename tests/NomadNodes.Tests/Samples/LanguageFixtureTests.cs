@@ -25,7 +25,7 @@ public abstract class LanguageFixtureTests : IDisposable
     /// <summary>Writes and runs the tests. One of them saves the server's address in the file "server".</summary>
     protected abstract Task<(int Code, string Output)> RunAsync(Dictionary<string, string> environment);
 
-    /// <summary>Asserts that exactly the tests for a warning, a failed check and a timeout have failed.</summary>
+    /// <summary>Asserts that exactly the tests for a warning, a hint, a failed check and a timeout have failed.</summary>
     protected abstract void AssertVerdicts(string output);
 
     protected async Task RunBesideARealClusterAsync()
@@ -84,9 +84,10 @@ public abstract class LanguageFixtureTests : IDisposable
     {
         AssertVerdicts(output);
         Assert.Contains("Did you mean per_page?", output, StringComparison.Ordinal);
+        Assert.Matches(@"no hints, but found 1:\s+(E\s+)?unread-page", output);
         Assert.Contains("no drain has completed", output, StringComparison.Ordinal);
         Assert.Contains("If it sleeps, give it", output, StringComparison.Ordinal);
-        Assert.Matches("(?s)Explanation of NomadNodes.*GET /v1/node/pool/missing", output);
+        Assert.Matches("(?s)Explanation of NomadNodes.*the condition was set: follower.*GET /v1/node/pool/missing", output);
     }
 
     private static bool Accepts(Uri address)

@@ -16,6 +16,11 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
         def test_warning(nomad):
             get("/v1/nodes?per-page=1")
 
+        def test_hint(nomad):
+            nomad.add_nodes("a", "b", "c")
+            for _ in range(3):
+                get("/v1/nodes?per_page=2")
+
         def test_allowed(nomad):
             nomad.allow("ignored-parameter")
             get("/v1/nodes?per-page=1")
@@ -28,6 +33,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
                 get("/v1/nodes", AT_IMPORT)
 
         def test_check(nomad):
+            nomad.call("PUT", "/_emulator/condition", {"Follower": True})
             with contextlib.suppress(OSError):
                 get("/v1/node/pool/missing")
             nomad.check("drained-without-force")
@@ -57,7 +63,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
 
     protected override void AssertVerdicts(string output)
     {
-        Assert.True(output.Contains("3 failed, 2 passed in", StringComparison.Ordinal), output);
+        Assert.True(output.Contains("4 failed, 2 passed in", StringComparison.Ordinal), output);
         Assert.Contains("test_allowed PASSED", output, StringComparison.Ordinal);
         Assert.Contains("test_environment PASSED", output, StringComparison.Ordinal);
     }
