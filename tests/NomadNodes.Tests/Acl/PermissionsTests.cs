@@ -3,7 +3,7 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Tests.Acl;
 
-public sealed class RightsTests
+public sealed class PermissionsTests
 {
     /// <summary>Policies apart by |, a pool, and what may be done with it.</summary>
     [Theory]

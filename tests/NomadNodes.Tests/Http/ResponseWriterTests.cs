@@ -9,7 +9,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Http;
 
-public sealed class AnswerTests
+public sealed class ResponseWriterTests
 {
     private const int Megabyte = 1024 * 1024;
 

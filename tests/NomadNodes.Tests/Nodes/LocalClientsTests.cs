@@ -2,7 +2,7 @@ using NomadNodes.Nodes;
 
 namespace NomadNodes.Tests.Nodes;
 
-public sealed class OwnNodesTests
+public sealed class LocalClientsTests
 {
     [Fact]
     public void Id_FollowsFromTheServers()

@@ -3,7 +3,7 @@ using NomadNodes.Nodes;
 
 namespace NomadNodes.Tests.Nodes;
 
-public sealed class NodeDraftTests
+public sealed class RequestedNodeTests
 {
     private readonly OneWrite _write = new();
     private int _ids;

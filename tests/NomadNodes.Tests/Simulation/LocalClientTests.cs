@@ -6,7 +6,7 @@ using NomadNodes.State;
 
 namespace NomadNodes.Tests.Simulation;
 
-public sealed class OwnNodeTests : IAsyncLifetime
+public sealed class LocalClientTests : IAsyncLifetime
 {
     private static readonly Uri Address = new("http://127.0.0.1:4700");
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);

@@ -3,7 +3,7 @@ using NomadNodes.Tests.State;
 
 namespace NomadNodes.Tests.Simulation;
 
-public sealed class ChanceTests
+public sealed class SeededRandomTests
 {
     [Fact]
     public void Ids_AreTheSame_IfTheSeedIs_AndAllDifferent()

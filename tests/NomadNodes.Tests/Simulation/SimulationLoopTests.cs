@@ -7,7 +7,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Simulation;
 
-public sealed class SimulationHostTests
+public sealed class SimulationLoopTests
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 

@@ -4,7 +4,7 @@ using NomadNodes.State;
 
 namespace NomadNodes.Tests.Simulation;
 
-public sealed class ClientsPartTests
+public sealed class ClientsComponentTests
 {
     private const string Plain = "\"Count\":1,\"Update\":{\"MaxParallel\":0}";
 
