@@ -12,6 +12,7 @@ permissions:
 env:
   DOTNET_CLI_TELEMETRY_OPTOUT: 1
   DOTNET_NOLOGO: 1
+  FULL_SUITE: true
   StrictBuild: true
 
 jobs:

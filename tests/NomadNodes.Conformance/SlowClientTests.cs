@@ -12,7 +12,7 @@ public sealed class SlowClientTests(SlowClientReplays replays) : IClassFixture<S
 {
     public static TheoryData<string> Recordings => [.. SlowClientReplays.Recordings.Select(one => one.Id)];
 
-    [Theory]
+    [FullSuiteTheory]
     [MemberData(nameof(Recordings))]
     public async Task Responses_AreAsRecorded(string recording)
     {

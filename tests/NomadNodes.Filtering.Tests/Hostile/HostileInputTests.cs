@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using NomadNodes.Filtering.Tests.Samples;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Filtering.Tests.Hostile;
 
@@ -15,7 +16,7 @@ public sealed class HostileInputTests
     public void TryParse_GivesTreeOrError_IfInputIsTokensInAnyOrder(int seed)
     {
         var generator = new FilterGenerator(new Random(seed));
-        Generate(25_000, () => IsTreeOrError(Encoding.UTF8.GetBytes(generator.Tokens())));
+        Generate(FullSuite.Cases(quick: 2_500, full: 25_000), () => IsTreeOrError(Encoding.UTF8.GetBytes(generator.Tokens())));
     }
 
     [Theory]
@@ -24,14 +25,14 @@ public sealed class HostileInputTests
     public void TryParse_GivesTreeOrError_IfInputIsAFilterWithMistakes(int seed)
     {
         var generator = new FilterGenerator(new Random(seed));
-        Generate(20_000, () => IsTreeOrError(generator.Mutated()));
+        Generate(FullSuite.Cases(quick: 2_000, full: 20_000), () => IsTreeOrError(generator.Mutated()));
     }
 
     [Fact]
     public void TryParse_GivesTreeOrError_IfInputIsRandomBytes()
     {
         var random = new Random(7);
-        Generate(70_000, () =>
+        Generate(FullSuite.Cases(quick: 7_000, full: 70_000), () =>
         {
             var bytes = new byte[random.Next(40)];
             random.NextBytes(bytes);

@@ -1,5 +1,6 @@
 using System.Text;
 using NomadNodes.Filtering.Patterns;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Filtering.Tests.Hostile;
 
@@ -18,7 +19,7 @@ public sealed class PatternFuzzTests
     public void Parse_GivesTreeOrError_IfPatternIsRandom()
     {
         var random = new Random(21);
-        for (var i = 0; i < 50_000; i++)
+        for (var i = 0; i < FullSuite.Cases(quick: 5_000, full: 50_000); i++)
         {
             var pattern = Make(random, 12);
             var node = PatternParser.Parse(pattern, out var error);
@@ -30,7 +31,7 @@ public sealed class PatternFuzzTests
     public void IsMatch_AgreesWithNaiveMatcher_IfPatternIsRandom()
     {
         var random = new Random(22);
-        for (var compared = 0; compared < 1_500;)
+        for (var compared = 0; compared < FullSuite.Cases(quick: 150, full: 1_500);)
         {
             var pattern = Make(random, 7);
             if (PatternParser.Parse(pattern, out _) is not { } node)

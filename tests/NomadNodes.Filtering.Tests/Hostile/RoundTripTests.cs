@@ -1,4 +1,5 @@
 using NomadNodes.Filtering.Tests.Samples;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Filtering.Tests.Hostile;
 
@@ -8,7 +9,7 @@ public sealed class RoundTripTests
     public void ToString_MeansTheSame_IfParsedAgain()
     {
         var generator = new FilterGenerator(new Random(11));
-        for (var i = 0; i < 2_000; i++)
+        for (var i = 0; i < FullSuite.Cases(quick: 200, full: 2_000); i++)
         {
             var source = generator.Valid();
             var expression = Filter.Parse(source);

@@ -80,9 +80,12 @@ public sealed class ExtremeValueTests : IAsyncLifetime, IDisposable
         var state = await CreateStateAsync();
         var found = new List<string>();
         var accepted = 0;
-        // Times are few, and broke the most.
         var (numbers, texts, times) = (VariantsOf(state, Numbers), VariantsOf(state, Texts), VariantsOf(state, Times));
-        foreach (var (name, value) in times.Concat(Histories.Some(numbers, usual: 30)).Concat(Histories.Some(texts, usual: 10)))
+        // The full suite tries all times: they are few, and the simulation calculates with them.
+        var variants = Histories.Some(times, quick: 7, full: times.Count)
+            .Concat(Histories.Some(numbers, quick: 5, full: 30))
+            .Concat(Histories.Some(texts, quick: 3, full: 10));
+        foreach (var (name, value) in variants)
         {
             accepted += await TryAsync(Replace(state, name, value), $"{name}: {value[..Math.Min(value.Length, 40)]}", found) ? 1 : 0;
         }

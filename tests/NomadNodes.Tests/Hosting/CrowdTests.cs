@@ -11,7 +11,7 @@ public sealed class CrowdTests : IAsyncLifetime, IDisposable
 {
     private const int Writers = 20;
 
-    private readonly int _readers = Histories.Count(100);
+    private readonly int _readers = Histories.Count(quick: 100, full: 100);
     private readonly TestServer _server = new();
     private readonly HttpClient _client = new(new SocketsHttpHandler { MaxConnectionsPerServer = int.MaxValue })
     {

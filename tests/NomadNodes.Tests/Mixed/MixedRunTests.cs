@@ -10,8 +10,8 @@ public sealed class MixedRunTests
 {
     private const int Steps = 200;
 
-    /// <summary>Gets seeds that start in each version, in memory and on disk.</summary>
-    public static TheoryData<int> Seeds => [.. Histories.Seeds(usual: 10)];
+    /// <summary>Gets the seeds. Ten in a row start in each version, in memory and on disk.</summary>
+    public static TheoryData<int> Seeds => [.. Histories.Seeds(quick: 2, full: 10)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

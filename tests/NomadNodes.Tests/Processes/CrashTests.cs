@@ -18,7 +18,7 @@ public sealed class CrashTests : IDisposable
     public async Task EveryAcknowledgedWrite_IsThere_AfterAKill()
     {
         var acknowledged = new ConcurrentDictionary<string, ulong>();
-        var kills = Histories.Seeds(3).ToList();
+        var kills = Histories.Seeds(quick: 1, full: 3).ToList();
         foreach (var round in kills)
         {
             using var agent = await AgentProcess.StartAsync(_directory, "--Seed", "empty");
@@ -34,7 +34,7 @@ public sealed class CrashTests : IDisposable
     [Fact]
     public async Task RandomHistories_KeepToTheRules_AfterEachKill()
     {
-        foreach (var seed in Histories.Seeds(3))
+        foreach (var seed in Histories.Seeds(quick: 1, full: 3))
         {
             using (var agent = await AgentProcess.StartAsync(_directory, "--Seed", "empty", "--Clock:Mode", "manual"))
             {

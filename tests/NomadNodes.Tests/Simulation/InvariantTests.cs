@@ -14,7 +14,7 @@ public sealed class InvariantTests
         ServiceSchedulerEnabled = true,
     };
 
-    public static TheoryData<int> Seeds => [.. Histories.Seeds(3)];
+    public static TheoryData<int> Seeds => [.. Histories.Seeds(quick: 1, full: 3)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

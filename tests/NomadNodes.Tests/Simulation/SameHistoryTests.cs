@@ -22,7 +22,7 @@ public sealed class SameHistoryTests : IAsyncLifetime
     [Fact]
     public async Task SameRequests_GetTheSameResponses()
     {
-        foreach (var seed in Histories.Seeds(50))
+        foreach (var seed in Histories.Seeds(quick: 5, full: 50))
         {
             // At the same time: each disturbs the speed of the other.
             var histories = await Task.WhenAll(PlayAsync("one", seed), PlayAsync("other", seed));
@@ -42,7 +42,7 @@ public sealed class SameHistoryTests : IAsyncLifetime
         using var saved = await client.PutAsync("/_emulator/snapshots/again", null);
         var expected = await AgainAsync(client);
 
-        foreach (var i in Histories.Seeds(50))
+        foreach (var i in Histories.Seeds(quick: 5, full: 50))
         {
             var state = await AgainAsync(client);
             Assert.True(expected == state, $"Restore {i} differs.\n{Difference(expected, state)}");

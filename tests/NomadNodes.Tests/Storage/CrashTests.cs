@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using NomadNodes.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Storage;
 
@@ -13,7 +14,7 @@ public sealed class CrashTests : IDisposable
     public void EverythingAcknowledged_IsThere_AfterTheWriterWasKilled()
     {
         var before = 0UL;
-        for (var round = 0; round < 3; round++)
+        for (var round = 0; round < FullSuite.Cases(quick: 2, full: 3); round++)
         {
             var acknowledged = WriteUntilKilled(lines: 100 + (round * 57));
             var state = _directory.Reload();

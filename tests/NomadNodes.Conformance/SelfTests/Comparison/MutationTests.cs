@@ -1,13 +1,15 @@
 using NomadNodes.Conformance.Comparison;
 using NomadNodes.Conformance.Scenarios;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Conformance.SelfTests.Comparison;
 
 /// <summary>The comparison finds every difference to a recording, and nothing else.</summary>
 public sealed class MutationTests
 {
-    private const int Rounds = 300;
     private const int MutationsARound = 20;
+
+    private static readonly int Rounds = FullSuite.Cases(quick: 30, full: 300);
 
     [Fact]
     public void Comparison_IsSilent_IfResponsesAreTheRecordedOnes() => Assert.Empty(

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Model;
 using NomadNodes.State;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.State;
 
@@ -23,7 +24,7 @@ public sealed class SecondaryIndexTests
     public void Orders_HaveWhatTheTableHas_AfterAnyWrites(int seed, int steps)
     {
         var random = new Random(seed);
-        for (var batch = 0; batch < 2_000 / steps; batch++)
+        for (var batch = 0; batch < FullSuite.Cases(quick: 400, full: 2_000) / steps; batch++)
         {
             var (before, expected) = (_state, Describe(_state));
             var write = new WriteTransaction(_state, new FakeTimeProvider());
