@@ -8,16 +8,12 @@ internal sealed class AgentDirectory : IDisposable
     /// <summary>The data directory that the settings' default leads to.</summary>
     internal string Data => System.IO.Path.Combine(Path, "data");
 
-    /// <summary>
-    /// Gets the command that starts the program. By default, it is the build of the tests. PUBLISHED_SERVER can name the folder of a
-    /// published program, which starts faster.
-    /// </summary>
-    internal IReadOnlyList<string> Program { get; set; } =
-    [
-        System.Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet",
-        "exec",
-        System.IO.Path.Combine(System.Environment.GetEnvironmentVariable("PUBLISHED_SERVER") ?? AppContext.BaseDirectory, "nomadnodes.dll"),
-    ];
+    /// <summary>Gets or sets the command that starts the program. By default, it starts the <see cref="PublishedProgram"/>.</summary>
+    internal IReadOnlyList<string> Program
+    {
+        get => field ?? [PublishedProgram.Dotnet, "exec", System.IO.Path.Combine(PublishedProgram.Folder, "nomadnodes.dll")];
+        set;
+    }
 
     internal Dictionary<string, string> Environment { get; } = new()
     {

@@ -52,6 +52,7 @@ public sealed class MissingSqliteTests : IDisposable
         // dotnet looks for the assemblies in the folder of this file.
         var file = Path.Combine(AppContext.BaseDirectory, "without-sqlite.deps.json");
         File.WriteAllText(file, dependencies.ToJsonString());
-        _directory.Program = [_directory.Program[0], "exec", "--depsfile", file, Path.Combine(AppContext.BaseDirectory, "nomadnodes.dll")];
+        _directory.Program =
+            [PublishedProgram.Dotnet, "exec", "--depsfile", file, Path.Combine(AppContext.BaseDirectory, "nomadnodes.dll")];
     }
 }

@@ -117,7 +117,7 @@ public sealed class NomadAgentTests : IDisposable
     public async Task LinkCalledNomad_IsFoundOnThePath()
     {
         var folder = Directory.CreateDirectory(Path.Combine(_directory.Path, "bin")).FullName;
-        File.CreateSymbolicLink(Path.Combine(folder, "nomad"), Path.Combine(AppContext.BaseDirectory, "nomadnodes"));
+        File.CreateSymbolicLink(Path.Combine(folder, "nomad"), Path.Combine(PublishedProgram.Folder, "nomadnodes"));
         var start = new ProcessStartInfo("sh", ["-c", "nomad -version && nomad agent"])
         {
             RedirectStandardOutput = true,

@@ -9,12 +9,11 @@ namespace NomadNodes.Tests.Processes;
 /// <summary>
 /// The published program under the name of Nomad's own, started, waited for, used and stopped by test suites that know nothing of it.
 /// </summary>
-[Collection(PublishedAgent.Collection)]
-public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
+public sealed class PublishedAgentTests(NomadLink nomad) : IClassFixture<NomadLink>, IDisposable
 {
     private const string Started = "==> Nomad agent started! Log data will stream in below:";
 
-    private readonly AgentDirectory _directory = published.CreateDirectory();
+    private readonly AgentDirectory _directory = nomad.CreateDirectory();
 
     [Fact]
     public async Task TestSuite_StartsProbesUsesAndStopsIt()
@@ -62,7 +61,7 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
     [Fact]
     public async Task Suites_RunSideBySide()
     {
-        var directories = Enumerable.Range(0, 3).Select(_ => published.CreateDirectory()).ToList();
+        var directories = Enumerable.Range(0, 3).Select(_ => nomad.CreateDirectory()).ToList();
         var ids = await Task.WhenAll(directories.Select(ReadyNodeOfAnAgentAsync));
         directories.ForEach(directory => directory.Dispose());
 
@@ -75,7 +74,7 @@ public sealed class PublishedAgentTests(PublishedAgent published) : IDisposable
     [InlineData("NomadNodes.Filtering.dll")]
     public void Assemblies_AreCompiledAhead(string file)
     {
-        using var reader = new PEReader(File.OpenRead(Path.Combine(PublishedAgent.Folder, file)));
+        using var reader = new PEReader(File.OpenRead(Path.Combine(PublishedProgram.Folder, file)));
 
         Assert.True(reader.PEHeaders.CorHeader!.ManagedNativeHeaderDirectory.Size > 0, "It is compiled at every start.");
     }

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using NomadNodes.Tests.Processes;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Samples;
@@ -6,12 +7,11 @@ namespace NomadNodes.Tests.Samples;
 /// <summary>The variables of a user's shell.</summary>
 internal static class UserEnvironment
 {
-    /// <summary>Creates a shell in which <c>nomadnodes</c> is the build of the tests, or the program in PUBLISHED_SERVER.</summary>
+    /// <summary>Creates a shell in which <c>nomadnodes</c> is the <see cref="PublishedProgram"/>.</summary>
     public static Dictionary<string, string> WithProgram()
     {
         var variables = WithoutProgram();
-        var folder = Environment.GetEnvironmentVariable("PUBLISHED_SERVER") ?? AppContext.BaseDirectory;
-        variables["PATH"] = folder + Path.PathSeparator + variables["PATH"];
+        variables["PATH"] = PublishedProgram.Folder + Path.PathSeparator + variables["PATH"];
         // The program finds .NET only in its default folder, or through this variable.
         variables["DOTNET_ROOT"] = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", ".."));
         return variables;

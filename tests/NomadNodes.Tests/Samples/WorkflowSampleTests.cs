@@ -7,7 +7,6 @@ namespace NomadNodes.Tests.Samples;
 /// <summary>
 /// The steps of the GitHub Actions workflow, run as its runner runs them, in a workspace with a checkout and the published server.
 /// </summary>
-[Collection(PublishedAgent.Collection)]
 public sealed class WorkflowSampleTests : IDisposable
 {
     private const string Build = "Build the server";
@@ -23,7 +22,7 @@ public sealed class WorkflowSampleTests : IDisposable
     public WorkflowSampleTests()
     {
         Directory.CreateSymbolicLink(Path.Combine(_workspace.FullName, "nomadnodes"), Repository.Root);
-        Directory.CreateSymbolicLink(Path.Combine(_temp.FullName, "nomadnodes-server"), PublishedAgent.Folder);
+        Directory.CreateSymbolicLink(Path.Combine(_temp.FullName, "nomadnodes-server"), PublishedProgram.Folder);
     }
 
     [ToolsFact("bash", "curl", "timeout")]
@@ -52,7 +51,7 @@ public sealed class WorkflowSampleTests : IDisposable
         Assert.Empty(_workspace.EnumerateFileSystemInfos());
     }
 
-    /// <summary>The fixture has already executed this step.</summary>
+    /// <summary><see cref="PublishedProgram"/> stands in for this step.</summary>
     [Fact]
     public void Server_IsBuiltInItsCheckout_WithItsSdk()
     {
@@ -73,7 +72,7 @@ public sealed class WorkflowSampleTests : IDisposable
     /// <summary>Uses a free port, because other tests run on the same machine.</summary>
     private async Task<(string Step, int Code, string Output)> RunAsync(string step)
     {
-        var environment = new Dictionary<string, string>(PublishedAgent.RuntimeEnvironment)
+        var environment = new Dictionary<string, string>(PublishedProgram.RuntimeEnvironment)
         {
             ["NOMAD_ADDR"] = OnTestPort("http://127.0.0.1:4646"),
             ["RUNNER_TEMP"] = _temp.FullName,
