@@ -57,6 +57,14 @@ public sealed class HistoryCauseTests
     }
 
     [Fact]
+    public async Task Limit_IsRejected_ForBothAPoolAndADatacenter()
+    {
+        await using var nomad = await StartAsync();
+
+        await Assert.ThrowsAsync<ArgumentException>("datacenter", () => nomad.History.ShouldHaveDrainedAtMostAsync(1, "default", "dc1"));
+    }
+
+    [Fact]
     public async Task DrainWithoutForce_NeedsACompletedDrain()
     {
         await using var nomad = await StartAsync(capacity: 4);
