@@ -334,6 +334,36 @@ public sealed class MachineLifeTests : MachineTest
     }
 
     [Fact]
+    public async Task Restore_BringsBackTheRestOfAStart_WithARunningClock()
+    {
+        await UseAsync(await TestServer.StartAsync(time: new FakeTimeProvider(TestTime.Start)));
+        await AddAsync();
+        await ActAsync("reboot", """{"JoinAfter": "10s", "ReadyAfter": "30s"}""");
+        Assert.Equal("initializing", await StatusAfterAsync("20s"));
+        await Server.SendOkAsync("PUT", "/_emulator/snapshots/starting");
+        await StatusAfterAsync("1h");
+
+        await RestoreAsync("starting", asNomad: false);
+
+        Assert.Equal("initializing", await StatusAfterAsync("19s"));
+        Assert.Equal("ready", await StatusAfterAsync("1s"));
+    }
+
+    [Fact]
+    public async Task RebootingMachine_JoinsOnTime_IfARestoreAsNomadRemovesItsNode()
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/snapshots/empty");
+        await AddAsync();
+        await ActAsync("reboot", """{"JoinAfter": "1m", "ReadyAfter": "30s"}""");
+
+        await RestoreAsync("empty", asNomad: true);
+
+        Assert.Equal(Absent, await StatusAfterAsync("59s"));
+        Assert.Equal("initializing", await StatusAfterAsync("1s"));
+        Assert.Equal("ready", await StatusAfterAsync("30s"));
+    }
+
+    [Fact]
     public async Task Reboot_WaitsForALeader()
     {
         await AddAsync();

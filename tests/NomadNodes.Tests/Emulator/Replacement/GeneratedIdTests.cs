@@ -1,4 +1,5 @@
 using NomadNodes.Settings;
+using NomadNodes.State;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -63,6 +64,23 @@ public sealed class GeneratedIdTests : IAsyncLifetime
         await AddTwoAsync();
 
         Assert.Equal(4, _server.App.NodeCount);
+    }
+
+    [Theory]
+    [InlineData("AccessorID")]
+    [InlineData("SecretID")]
+    public async Task InASeedWhoseTokenHasTheIdOfAnEarlierNode(string member)
+    {
+        await _server.SendOkAsync("PUT", "/_emulator/state", TwoNodes);
+        var id = (await _server.SendOkAsync("GET", "/v1/nodes"))[0].GetProperty("ID").GetString();
+        await _server.SendOkAsync("POST", "/_emulator/reset");
+
+        await _server.SendOkAsync("PUT", "/_emulator/state", $$"""
+            {"Nodes": [{}, {}], "ACL": {"Tokens": [{"{{member}}": "{{id}}", "Type": "management"}]} }
+            """);
+
+        Assert.Equal(2, _server.App.NodeCount);
+        Assert.DoesNotContain(Tables.RecordsOf(_server.Cluster.Store.Current.Nodes), node => node.ID == id || node.SecretID == id);
     }
 
     private async Task AddTwoAsync() => await _server.SendOkAsync("PUT", "/_emulator/nodes", TwoNodes);
