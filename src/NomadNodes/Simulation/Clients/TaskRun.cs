@@ -28,12 +28,23 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
     public bool HasProcesses => _tasks.Any(HasProcess);
 
     /// <summary>Gets the status of the allocation that the states of its tasks result in.</summary>
-    public string Status =>
-        _tasks.Any(task => StateOf(task).State == ClientTasks.Running) || (_tasks.Count == 0 && !alloc.IsServerTerminal)
-            ? AllocClientStatus.Running
-        : _tasks.Any(task => !IsDead(task)) ? AllocClientStatus.Pending
-        : _tasks.Any(task => StateOf(task).Failed) ? AllocClientStatus.Failed
-        : AllocClientStatus.Complete;
+    public string Status
+    {
+        get
+        {
+            if (_tasks.Any(task => StateOf(task).State == ClientTasks.Running) || (_tasks.Count == 0 && !alloc.IsServerTerminal))
+            {
+                return AllocClientStatus.Running;
+            }
+
+            if (_tasks.Any(task => !IsDead(task)))
+            {
+                return AllocClientStatus.Pending;
+            }
+
+            return _tasks.Any(task => StateOf(task).Failed) ? AllocClientStatus.Failed : AllocClientStatus.Complete;
+        }
+    }
 
     /// <summary>Gets the time at which the first task started.</summary>
     public Timestamp FirstStart => Starts.Min();
@@ -192,9 +203,17 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
         after ?? DueTime.Left(StartOf(task), TaskConfig.RunFor(task) ?? TimeSpan.Zero, now),
         state => state.Exit(TaskConfig.ExitCode(task), now));
 
+    private static int KillOrderOf(JobTask task) => task switch
+    {
+        { IsSidecar: true } => 2,
+        { Leader: true } => 0,
+        _ => 1,
+    };
+
     private List<TaskChange> Kills(JobTask? failed)
     {
-        var turns = _tasks.Where(IsWorking).ToLookup(task => failed is not null ? 0 : task.IsSidecar ? 2 : task.Leader ? 0 : 1);
+        // After the failure of a task, all other tasks are killed at once.
+        var turns = _tasks.Where(IsWorking).ToLookup(task => failed is null ? KillOrderOf(task) : 0);
         var hasLeader = _tasks.Any(task => task.Leader);
         return
         [

@@ -41,20 +41,46 @@ internal sealed class DrainWaits(Snapshot state)
     {
         var key = new JobKey(allocs[0].Namespace, allocs[0].JobID);
         var job = state.Jobs.Find(key)?.Record ?? allocs[0].Job;
-        var group = job?.TaskGroups?.FirstOrDefault(one => one.Name == allocs[0].TaskGroup);
-        var name = JobWaits.NameOf(key, job, allocs[0].TaskGroup);
+        var (reason, isStuck) = ReasonOf(key, job, allocs);
+        return new DrainWait($"{JobWaits.NameOf(key, job, allocs[0].TaskGroup)}: {reason}", isStuck);
+    }
+
+    private (string Reason, bool IsStuck) ReasonOf(JobKey key, Job? job, List<Allocation> allocs)
+    {
+        if (allocs.TrueForAll(alloc => alloc.ClientStatus == AllocClientStatus.Unknown))
+        {
+            return ($"{Allocations(allocs.Count)} unknown, and the node does not respond", allocs.Exists(alloc => alloc.IsServerTerminal));
+        }
+
         var stopping = allocs.Count(alloc => alloc.IsServerTerminal || alloc.IsMigrating);
+        if (stopping == allocs.Count)
+        {
+            return ($"{Allocations(stopping)} stopping", false);
+        }
+
+        if (job?.Type != JobType.Service)
+        {
+            return ($"{Allocations(allocs.Count)} running a batch job, until its end or the deadline", false);
+        }
+
+        var group = job.TaskGroups?.FirstOrDefault(one => one.Name == allocs[0].TaskGroup);
         var parallel = group?.Migrate?.MaxParallel ?? 1;
-        var (reason, isStuck) =
-            allocs.TrueForAll(alloc => alloc.ClientStatus == AllocClientStatus.Unknown)
-                ? ($"{Allocations(allocs.Count)} unknown, and the node does not respond", allocs.Exists(alloc => alloc.IsServerTerminal))
-            : stopping == allocs.Count ? ($"{Allocations(stopping)} stopping", false)
-            : job?.Type != JobType.Service ? ($"{Allocations(allocs.Count)} running a batch job, until its end or the deadline", false)
-            : parallel == 0 ? ("migrate has max_parallel 0, so nothing moves before the deadline", true)
-            : FailureOf(key, allocs[0].TaskGroup) is { } failure ? ($"{NoNode}, {PlacementFailure.Reasons(failure)}", true)
-            : !HasEligibleNode(job.NodePool) ? ($"{NoNode}, no eligible node in the node pool {job.NodePool}", allocs.Count > parallel)
-            : ($"{Allocations(allocs.Count - stopping)} waiting to move; {parallel} at a time, when the replacements are healthy", false);
-        return new DrainWait($"{name}: {reason}", isStuck);
+        if (parallel == 0)
+        {
+            return ("migrate has max_parallel 0, so nothing moves before the deadline", true);
+        }
+
+        if (FailureOf(key, allocs[0].TaskGroup) is { } failure)
+        {
+            return ($"{NoNode}, {PlacementFailure.Reasons(failure)}", true);
+        }
+
+        if (!HasEligibleNode(job.NodePool))
+        {
+            return ($"{NoNode}, no eligible node in the node pool {job.NodePool}", allocs.Count > parallel);
+        }
+
+        return ($"{Allocations(allocs.Count - stopping)} waiting to move; {parallel} at a time, when the replacements are healthy", false);
     }
 
     private static string Allocations(int count) => count == 1 ? "1 allocation is" : $"{count} allocations are";

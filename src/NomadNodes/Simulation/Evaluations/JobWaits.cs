@@ -56,28 +56,62 @@ internal sealed class JobWaits(Snapshot state)
     /// <param name="evals">The evaluations of the job, newest first.</param>
     private JobWait? Explain(Job job, TaskGroup group, IEnumerable<Allocation> allocs, List<Evaluation> evals)
     {
-        var isOnEveryNode = job.Type is JobType.System or JobType.Sysbatch;
         var placed = allocs.Count(alloc => !alloc.IsTerminal || HasFinished(job, alloc));
+        var blocked = BlockedEval(evals, group.Name);
+        var reason = blocked is null
+            ? ReasonIfNotBlocked(job, group, allocs, evals, placed)
+            : PlacementFailure.Describe(blocked.FailedTGAllocs![group.Name]) + JoinedSince(job, blocked);
+        if (reason is null)
+        {
+            return null;
+        }
+
+        var name = NameOf(new JobKey(job.Namespace, job.ID), job, group.Name);
+        var ofCount = IsOnEveryNode(job) ? "" : $" of {group.Count}";
+        return new JobWait($"{name}: {placed}{ofCount} placed; {reason}", blocked is not null);
+    }
+
+    /// <summary>Gets why a group without a blocked evaluation lacks allocations, or null if it lacks none.</summary>
+    private string? ReasonIfNotBlocked(Job job, TaskGroup group, IEnumerable<Allocation> allocs, List<Evaluation> evals, int placed)
+    {
         var starting = allocs.Count(alloc => alloc is { IsTerminal: false, ClientStatus: AllocClientStatus.Pending });
         var unknown = allocs.Count(alloc => alloc is { IsTerminal: false, ClientStatus: AllocClientStatus.Unknown });
-        var isShort = placed - unknown < (isOnEveryNode ? 1 : group.Count);
-        var blocked = BlockedEval(evals, group.Name);
-        var reason =
-            blocked is not null ? PlacementFailure.Describe(blocked.FailedTGAllocs![group.Name]) + JoinedSince(job, blocked)
-            : isShort && evals.Find(eval => eval.Status == EvalStatus.Pending) is { } pending ? Describe(pending)
-            : starting > 0 ? $"{starting} not started by the client"
-            : !isShort ? null
-            : unknown > 0 ? $"{unknown} unknown, because the node does not respond"
-            : evals.FirstOrDefault()?.FailedTGAllocs?.GetValueOrDefault(group.Name) is { } failure ? PlacementFailure.Describe(failure)
-            : allocs.Count(alloc => alloc.ClientStatus == AllocClientStatus.Failed) is > 0 and var failed
-                ? $"{failed} failed, and no replacement is planned"
-            : isOnEveryNode ? "no node suits the job"
-            : "no replacement is planned";
-        var name = NameOf(new JobKey(job.Namespace, job.ID), job, group.Name);
-        return reason is null
-            ? null
-            : new JobWait($"{name}: {placed}{(isOnEveryNode ? "" : $" of {group.Count}")} placed; {reason}", blocked is not null);
+        var isShort = placed - unknown < (IsOnEveryNode(job) ? 1 : group.Count);
+        if (isShort && evals.Find(eval => eval.Status == EvalStatus.Pending) is { } pending)
+        {
+            return Describe(pending);
+        }
+
+        if (starting > 0)
+        {
+            return $"{starting} not started by the client";
+        }
+
+        if (!isShort)
+        {
+            return null;
+        }
+
+        if (unknown > 0)
+        {
+            return $"{unknown} unknown, because the node does not respond";
+        }
+
+        if (evals.FirstOrDefault()?.FailedTGAllocs?.GetValueOrDefault(group.Name) is { } failure)
+        {
+            return PlacementFailure.Describe(failure);
+        }
+
+        var failed = allocs.Count(alloc => alloc.ClientStatus == AllocClientStatus.Failed);
+        if (failed > 0)
+        {
+            return $"{failed} failed, and no replacement is planned";
+        }
+
+        return IsOnEveryNode(job) ? "no node suits the job" : "no replacement is planned";
     }
+
+    private static bool IsOnEveryNode(Job job) => job.Type is JobType.System or JobType.Sysbatch;
 
     private static bool HasFinished(Job job, Allocation alloc) =>
         job.Type is JobType.Batch or JobType.Sysbatch && alloc is { ClientStatus: AllocClientStatus.Complete, IsServerTerminal: false };
