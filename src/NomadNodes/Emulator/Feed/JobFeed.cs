@@ -75,11 +75,6 @@ internal sealed class JobFeed
         var summary = state.JobSummaries.Find(new JobKey(job.Namespace, job.ID))?.Record.Summary;
         var groups = summary?.Values.ToList() ?? [];
         var runsOnEveryNode = job.Type is JobType.System or JobType.Sysbatch;
-        var missing = job.Stop || job.IsLaunchedLater ? 0
-            : runsOnEveryNode ? groups.Sum(group => group.Queued + group.Starting)
-            : job.TaskGroups?.Sum(group => summary?.GetValueOrDefault(group.Name) is { } has
-                ? Math.Max(0, group.Count - has.Running - (job.Type == JobType.Batch ? has.Complete : 0))
-                : group.Count) ?? 0;
         return new FeedJob(
             job.Namespace,
             job.ID,
@@ -92,7 +87,33 @@ internal sealed class JobFeed
             groups.Sum(group => group.Queued),
             groups.Sum(group => group.Failed + group.Lost),
             job.NodePool,
-            missing,
+            CountMissing(job, summary),
             waitsFor);
+    }
+
+    private static long CountMissing(Job job, IReadOnlyDictionary<string, TaskGroupSummary>? summary)
+    {
+        if (job.Stop || job.IsLaunchedLater)
+        {
+            return 0;
+        }
+
+        if (job.Type is JobType.System or JobType.Sysbatch)
+        {
+            return summary?.Values.Sum(group => group.Queued + group.Starting) ?? 0;
+        }
+
+        return job.TaskGroups?.Sum(group => CountMissing(job, group, summary?.GetValueOrDefault(group.Name))) ?? 0;
+    }
+
+    private static long CountMissing(Job job, TaskGroup group, TaskGroupSummary? summary)
+    {
+        if (summary is null)
+        {
+            return group.Count;
+        }
+
+        var finished = job.Type == JobType.Batch ? summary.Complete : 0;
+        return Math.Max(0, group.Count - summary.Running - finished);
     }
 }

@@ -51,10 +51,22 @@ internal sealed record HistoryChange(
         var (node, drain) = ((edit.After ?? edit.Before)!, edit.Before?.DrainStrategy);
         var change =
             new HistoryChange(edit.Index == 0 ? write.Index : edit.Index, write.Time, "node", node.ID, node.Name, name, write.Request);
-        return name is not DrainCompleted ? change with { IsLossInDrain = change.IsLoss && drain is not null }
-            : node.Events is not [.., var last] || !NodeEvents.IsDeadlineReached(last) ? change with { EndedBy = DrainEnder.Itself }
-            : drain!.Deadline < 0 ? change with { EndedBy = DrainEnder.Force }
-            : change with { EndedBy = DrainEnder.Deadline, Deadline = drain.Deadline > 0 ? GoDuration.Format(drain.Deadline) : null };
+        if (name is not DrainCompleted)
+        {
+            return change with { IsLossInDrain = change.IsLoss && drain is not null };
+        }
+
+        if (node.Events is not [.., var last] || !NodeEvents.IsDeadlineReached(last))
+        {
+            return change with { EndedBy = DrainEnder.Itself };
+        }
+
+        return drain!.Deadline switch
+        {
+            < 0 => change with { EndedBy = DrainEnder.Force },
+            0 => change with { EndedBy = DrainEnder.Deadline },
+            > 0 => change with { EndedBy = DrainEnder.Deadline, Deadline = GoDuration.Format(drain.Deadline) },
+        };
     }
 
     public static HistoryChange Of(WriteRecord write, RowEdit<NodePool> edit)

@@ -59,9 +59,12 @@ internal static class HistoryRules
             return Failure($"The node {early.First().Name} was removed before a drain of it was complete:", early.TakeLast(MaxListed));
         }
 
-        return removed.Count == 0
-            ? MissingEvidence(history) ?? [$"Expected {node ?? "a node"} to be drained and removed, but it was not removed."]
-            : node is null ? MissingEvidence(history) : null;
+        if (removed.Count == 0)
+        {
+            return MissingEvidence(history) ?? [$"Expected {node ?? "a node"} to be drained and removed, but it was not removed."];
+        }
+
+        return node is null ? MissingEvidence(history) : null;
     }
 
     /// <param name="node">The ID of one node, or null for all nodes.</param>
@@ -71,9 +74,12 @@ internal static class HistoryRules
         var ends = history.DrainEnds;
         if (node is null)
         {
-            return ends.Forced > 0
-                ? Failure($"{Expected} a deadline or force ended {ends.Forced} of {ends.Completed}:", ends.FirstForced)
-                : ends.Completed == 0 ? [$"{Expected} no drain has completed."] : null;
+            return ends switch
+            {
+                { Forced: > 0 } => Failure($"{Expected} a deadline or force ended {ends.Forced} of {ends.Completed}:", ends.FirstForced),
+                { Completed: 0 } => [$"{Expected} no drain has completed."],
+                _ => null,
+            };
         }
 
         var own = ends.FirstForced.Where(change => IsOf(change, node)).Union(ChangesOf(history, node)).ToList();
@@ -82,9 +88,12 @@ internal static class HistoryRules
             return Failure($"{Expected} a deadline or force ended one of {own[forced].Name}:", own.Take(forced + 1).TakeLast(MaxListed));
         }
 
-        return !own.Exists(change => change.EndedBy is not null)
-            ? MissingEvidence(history) ?? [$"{Expected} no drain of {node} has completed."]
-            : ends.Forced > DrainEnds.MaxKept ? MissingEvidence(history) : null;
+        if (!own.Exists(change => change.EndedBy is not null))
+        {
+            return MissingEvidence(history) ?? [$"{Expected} no drain of {node} has completed."];
+        }
+
+        return ends.Forced > DrainEnds.MaxKept ? MissingEvidence(history) : null;
     }
 
     /// <summary>Each change must come in a later write. Other changes can come in between.</summary>
@@ -120,12 +129,25 @@ internal static class HistoryRules
                 broken.Drains);
         }
 
-        // With a misspelled name, the check would pass whatever has happened.
-        return peaks.Count == 0
-            && (pool ?? datacenter) is { } wanted and not "*"
-            && !Tables.RecordsOf(state.Nodes).Any(node => (pool is null ? node.Datacenter : node.NodePool) == wanted)
-                ? [$"No node is in the {(pool is null ? "datacenter" : "node pool")} '{wanted}'."]
-                : null;
+        return peaks.Count == 0 ? UnknownPlace(state, limit) : null;
+    }
+
+    // With a misspelled name of a pool or a datacenter, a check would always pass.
+    private static List<string>? UnknownPlace(Snapshot state, NodeLimit limit)
+    {
+        var name = limit.Pool ?? limit.Datacenter;
+        if (name is null or "*")
+        {
+            return null;
+        }
+
+        var isPool = limit.Pool is not null;
+        if (Tables.RecordsOf(state.Nodes).Any(node => (isPool ? node.NodePool : node.Datacenter) == name))
+        {
+            return null;
+        }
+
+        return [$"No node is in the {(isPool ? "node pool" : "datacenter")} '{name}'."];
     }
 
     private static IReadOnlyList<string>? FirstFailure(

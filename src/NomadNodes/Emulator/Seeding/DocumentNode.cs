@@ -113,11 +113,12 @@ internal sealed class DocumentNode
         return buffer.WrittenMemory;
     }
 
+    private static string WithHttpPort(string host) =>
+        host.Contains(':', StringComparison.Ordinal) ? $"[{host}]:{HttpPort}" : $"{host}:{HttpPort}";
+
     private Node Complete(Node node) => node with
     {
-        HTTPAddr = node.HTTPAddr.Length == 0 && Address is { Length: > 0 }
-            ? $"{(Address.Contains(':', StringComparison.Ordinal) ? $"[{Address}]" : Address)}:{HttpPort}"
-            : node.HTTPAddr,
+        HTTPAddr = node.HTTPAddr.Length == 0 && Address is { Length: > 0 } ? WithHttpPort(Address) : node.HTTPAddr,
         Attributes = WithExtras(WithVersion(node.Attributes)),
         DrainStrategy = node.DrainStrategy ?? (Drain is true ? new DrainStrategy() : null),
         SchedulingEligibility = node.SchedulingEligibility.Length == 0 && Drain is true

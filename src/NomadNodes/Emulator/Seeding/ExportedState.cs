@@ -114,8 +114,14 @@ internal static class ExportedState
         where T : class => table.Count > 0 ? Tables.RecordsOf(table) : null;
 
     /// <summary>One-time tokens are left out, because they are secrets that are valid only for minutes.</summary>
-    private static StateAcl? ToDocument(AclState acl) =>
-        acl.Policies.Index + acl.Tokens.Index + acl.Roles.Index + acl.AuthMethods.Index == 0 ? null : new()
+    private static StateAcl? ToDocument(AclState acl)
+    {
+        if (acl.Policies.Index + acl.Tokens.Index + acl.Roles.Index + acl.AuthMethods.Index == 0)
+        {
+            return null;
+        }
+
+        return new()
         {
             BootstrapIndex = acl.BootstrapIndex,
             PoliciesIndex = acl.Policies.Index,
@@ -129,6 +135,7 @@ internal static class ExportedState
             AuthMethods = acl.AuthMethods.Index == 0 ? null : Tables.RecordsOf(acl.AuthMethods),
             BindingRules = acl.BindingRules.Index == 0 ? null : Tables.RecordsOf(acl.BindingRules),
         };
+    }
 
     private static TableSet WithAcl(TableSet tables, StateAcl acl) => tables
         .With(Schemas.AclPolicies, acl.Policies, acl.PoliciesIndex)

@@ -13,13 +13,7 @@ internal static class ExportedStateSecrets
         Variables = document.Variables is { } variables
             ? new ChangedList<Variable>(variables, static variable => variable with { Items = null })
             : null,
-        ACL = document.ACL is not { } acl ? null : acl with
-        {
-            Tokens = new ChangedList<ACLToken>(acl.Tokens ?? [], static token => token with { SecretID = "" }),
-            AuthMethods = acl.AuthMethods is { } methods
-                ? new ChangedList<ACLAuthMethod>(methods, static method => WithSecretsOf(null, method))
-                : null,
-        },
+        ACL = document.ACL is { } acl ? Without(acl) : null,
     };
 
     /// <summary>
@@ -32,41 +26,44 @@ internal static class ExportedStateSecrets
     public static StateDocument Complete(StateDocument document, Snapshot known, Func<Guid> newId)
     {
         string SecretOf(string? secret) => secret ?? newId().ToString("D");
+
+        Node CompleteNode(Node node) => node.SecretID.Length > 0
+            ? node
+            : node with { SecretID = SecretOf(known.Nodes.Find(UuidKey.Of(node.ID))?.Record.SecretID) };
+
+        Variable CompleteVariable(Variable variable) => variable.Items is not null
+            ? variable
+            : variable with { Items = known.Variables.Find(new VariableKey(variable.Namespace, variable.Path))?.Record.Items };
+
+        ACLAuthMethod CompleteMethod(ACLAuthMethod method) => method.Config is { OIDCClientSecret: "", OIDCClientAssertion: null }
+            ? WithSecretsOf(known.Acl.AuthMethods.Find(new TextKey(method.Name))?.Record, method)
+            : method;
+
+        ACLToken CompleteToken(ACLToken token) => token.SecretID.Length > 0
+            ? token
+            : token with { SecretID = SecretOf(known.Acl.Tokens.Find(UuidKey.Of(token.AccessorID))?.Record.SecretID) };
+
+        StateAcl CompleteAcl(StateAcl acl) => acl with
+        {
+            AuthMethods = acl.AuthMethods?.Select(CompleteMethod).ToList(),
+            Tokens = [.. (acl.Tokens ?? []).Select(CompleteToken)],
+        };
+
         return document with
         {
-            Nodes =
-            [
-                .. (document.Nodes ?? []).Select(node =>
-                    node.SecretID.Length > 0
-                        ? node
-                        : node with { SecretID = SecretOf(known.Nodes.Find(UuidKey.Of(node.ID))?.Record.SecretID) }),
-            ],
-            Variables = document.Variables is not { } variables ? null :
-                [
-                    .. variables.Select(variable =>
-                        variable.Items is not null
-                            ? variable
-                            : variable with
-                            {
-                                Items = known.Variables.Find(new VariableKey(variable.Namespace, variable.Path))?.Record.Items,
-                            }),
-                ],
-            ACL = document.ACL is not { } acl ? null : acl with
-            {
-                AuthMethods = acl.AuthMethods is not { } methods
-                    ? null
-                    : [.. methods.Select(method => method.Config is { OIDCClientSecret: "", OIDCClientAssertion: null }
-                        ? WithSecretsOf(known.Acl.AuthMethods.Find(new TextKey(method.Name))?.Record, method) : method)],
-                Tokens =
-                [
-                    .. (acl.Tokens ?? []).Select(token =>
-                        token.SecretID.Length > 0
-                            ? token
-                            : token with { SecretID = SecretOf(known.Acl.Tokens.Find(UuidKey.Of(token.AccessorID))?.Record.SecretID) }),
-                ],
-            },
+            Nodes = [.. (document.Nodes ?? []).Select(CompleteNode)],
+            Variables = document.Variables?.Select(CompleteVariable).ToList(),
+            ACL = document.ACL is null ? null : CompleteAcl(document.ACL),
         };
     }
+
+    private static StateAcl Without(StateAcl acl) => acl with
+    {
+        Tokens = new ChangedList<ACLToken>(acl.Tokens ?? [], static token => token with { SecretID = "" }),
+        AuthMethods = acl.AuthMethods is { } methods
+            ? new ChangedList<ACLAuthMethod>(methods, static method => WithSecretsOf(null, method))
+            : null,
+    };
 
     private static ACLAuthMethod WithSecretsOf(ACLAuthMethod? known, ACLAuthMethod method) => method with
     {

@@ -51,8 +51,12 @@ internal sealed class RepeatCounter
         else if (progress == _progress)
         {
             run.Repeats = Math.Min(run.Repeats + 1, rule.Repeats);
-            reported = run.Repeats < rule.Repeats ? 0 : run.IsReported ? 1 : rule.Repeats;
-            run.IsReported |= reported > 0;
+            if (run.Repeats == rule.Repeats)
+            {
+                // The first report includes the repetitions that have led to it.
+                reported = run.IsReported ? 1 : rule.Repeats;
+                run.IsReported = true;
+            }
         }
 
         (run.Last, run.Progress) = (request, _progress);
