@@ -30,16 +30,23 @@ internal static class AgentAddresses
             var bind = tree.Text("addresses", key) ?? tree.Text("bind_addr") ?? (isDev ? "127.0.0.1" : "0.0.0.0");
             var port = PortOf(tree, key, defaultPort);
             var advertised = tree.Text("advertise", key);
-            var error = advertised is null
-                ? !isDev && IsLoopback(bind) ? "Defaulting advertise to localhost is unsafe, please set advertise manually" : null
-                : HasPort(AdvertisedAddresses.Join(advertised, "", port)) ? null : "the port is not a number";
-            if (error is not null)
+            if (ErrorOf(advertised, bind, port, isDev) is { } error)
             {
                 return $"Failed to parse {name} advertise address ({advertised}, {bind}, {port}, {(isDev ? "true" : "false")}): {error}";
             }
         }
 
         return null;
+    }
+
+    private static string? ErrorOf(string? advertised, string bind, int port, bool isDev)
+    {
+        if (advertised is null)
+        {
+            return !isDev && IsLoopback(bind) ? "Defaulting advertise to localhost is unsafe, please set advertise manually" : null;
+        }
+
+        return HasPort(AdvertisedAddresses.Join(advertised, "", port)) ? null : "the port is not a number";
     }
 
     private static int PortOf(ConfigTree tree, string key, int otherwise) =>

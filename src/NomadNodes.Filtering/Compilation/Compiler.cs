@@ -88,9 +88,12 @@ internal sealed class EqualTest(CompiledPath path, bool negated, MatchValue expe
     public override Func<string?, BatchResult> BatchTestOfText()
     {
         var (wanted, equal, other) = (expected.Text, ResultOf(true), ResultOf(false));
-        return wanted.Length == 0
-            ? text => string.IsNullOrEmpty(text) ? equal : other
-            : text => string.Equals(text, wanted, StringComparison.Ordinal) ? equal : other;
+        if (wanted.Length == 0)
+        {
+            return text => string.IsNullOrEmpty(text) ? equal : other;
+        }
+
+        return text => string.Equals(text, wanted, StringComparison.Ordinal) ? equal : other;
     }
 
     public override Func<T, BatchResult>? BatchTestOfBits<T>(FilterType<T> type) =>

@@ -126,15 +126,17 @@ public sealed class RequestsHandle
     [
         ("method", filter.Method),
         ("path", filter.Path),
-        ("query", filter.Query is null ? null : LinkJson.NodeOf(filter.Query).ToJsonString()),
-        ("headers", filter.Headers is null ? null : LinkJson.NodeOf(filter.Headers).ToJsonString()),
+        ("query", JsonOf(filter.Query)),
+        ("headers", JsonOf(filter.Headers)),
         ("status", filter.Status?.ToString(CultureInfo.InvariantCulture)),
         ("token", filter.Token),
         ("pointer", filter.BodyPointer),
         ("equals", filter.EqualTo),
         ("after", filter.After?.ToString(CultureInfo.InvariantCulture)),
-        ("pending", filter.Pending is { } pending ? (pending ? "true" : "false") : null),
+        ("pending", JsonOf(filter.Pending)),
     ];
+
+    private static string? JsonOf<T>(T value) => value is null ? null : LinkJson.NodeOf(value).ToJsonString();
 
     private Task<NomadTimeoutException> TimeoutAsync(string what, TimeSpan time, LinkResponse response, CancellationToken cancellation) =>
         _link.TimeoutAsync(

@@ -75,11 +75,18 @@ internal static class AgentEndpoints
     /// <summary>Nomad: a server is healthy if it can find the leader.</summary>
     private static Response ReadHealth(ReadRequest request, AgentSelf self, ServerSet servers)
     {
-        var report = AgentHealth.Report(
-            request.Query.Has("type") ? request.Query.All("type") : null,
-            self.HasClient,
-            out var isHealthy,
-            () => !request.ReachLeader(out var error) ? error.Text : servers.Describe().Leader is null ? "no leader" : null);
+        string? FindLeaderError()
+        {
+            if (!request.ReachLeader(out var error))
+            {
+                return error.Text;
+            }
+
+            return servers.Describe().Leader is null ? "no leader" : null;
+        }
+
+        var types = request.Query.Has("type") ? request.Query.All("type") : null;
+        var report = AgentHealth.Report(types, self.HasClient, out var isHealthy, FindLeaderError);
         return isHealthy ? Response.Json(report) : ServerErrors.Unhealthy(System.Text.Encoding.UTF8.GetString(report));
     }
 

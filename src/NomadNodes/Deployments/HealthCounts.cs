@@ -25,17 +25,19 @@ internal static class HealthCounts
             return;
         }
 
+        // The health has changed, so an earlier health was counted as the opposite.
+        var countedBefore = before.DeploymentStatus?.Healthy is null ? 0 : 1;
         var counted = healthy
             ? state with
             {
                 HealthyAllocs = state.HealthyAllocs + 1,
-                UnhealthyAllocs = before.DeploymentStatus?.Healthy == false ? state.UnhealthyAllocs - 1 : state.UnhealthyAllocs,
+                UnhealthyAllocs = state.UnhealthyAllocs - countedBefore,
                 RequireProgressBy = write.Now.AddNanoseconds(state.ProgressDeadline),
             }
             : state with
             {
                 UnhealthyAllocs = state.UnhealthyAllocs + 1,
-                HealthyAllocs = before.DeploymentStatus?.Healthy == true ? state.HealthyAllocs - 1 : state.HealthyAllocs,
+                HealthyAllocs = state.HealthyAllocs - countedBefore,
             };
         write.Deployments.Put(
             deployment with

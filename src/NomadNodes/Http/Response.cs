@@ -168,9 +168,18 @@ internal abstract class Response : IResult
                 QueryMeta.SetIndex(context.Response, index);
             }
 
-            return Error is not null ? ResponseWriter.WriteErrorAsync(context, Error)
-                : Body is not { } body ? ResponseWriter.WriteEmptyAsync(context)
-                : isNeverPretty && pretty ? ResponseWriter.WriteJsonAsync(context, (byte[])[.. body.Span, (byte)'\n'], pretty: false)
+            if (Error is not null)
+            {
+                return ResponseWriter.WriteErrorAsync(context, Error);
+            }
+
+            if (Body is not { } body)
+            {
+                return ResponseWriter.WriteEmptyAsync(context);
+            }
+
+            return isNeverPretty && pretty
+                ? ResponseWriter.WriteJsonAsync(context, (byte[])[.. body.Span, (byte)'\n'], pretty: false)
                 : ResponseWriter.WriteJsonAsync(context, body, pretty);
         }
     }

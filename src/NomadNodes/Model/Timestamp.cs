@@ -71,12 +71,20 @@ public readonly record struct Timestamp : IComparable<Timestamp>
         // A second outside the range is enough to see on which side the time is.
         var seconds = Math.Clamp(_seconds, -1, (last / TimeSpan.TicksPerSecond) + 1);
         var ticks = (seconds * TimeSpan.TicksPerSecond) + (Nanosecond / 100);
+        if (ticks < 0)
+        {
+            return DateTimeOffset.MinValue;
+        }
+
+        if (ticks > last)
+        {
+            return DateTimeOffset.MaxValue;
+        }
+
         var offset = TimeSpan.FromMinutes(Math.Abs((int)OffsetMinutes) <= LargestOffsetMinutes ? OffsetMinutes : 0);
         var shown = ticks + offset.Ticks;
         // Near the ends, the time may fit while its text with the offset does not.
-        return ticks < 0 ? DateTimeOffset.MinValue
-            : ticks > last ? DateTimeOffset.MaxValue
-            : new DateTimeOffset(ticks, TimeSpan.Zero).ToOffset(shown >= 0 && shown <= last ? offset : TimeSpan.Zero);
+        return new DateTimeOffset(ticks, TimeSpan.Zero).ToOffset(shown >= 0 && shown <= last ? offset : TimeSpan.Zero);
     }
 
     public Timestamp AddNanoseconds(long nanoseconds)

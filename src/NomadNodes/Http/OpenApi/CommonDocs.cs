@@ -92,9 +92,17 @@ internal static class CommonDocs
         var request = handler?.GetParameters()
             .Select(parameter => parameter.ParameterType)
             .FirstOrDefault(type => type.IsAssignableTo(typeof(EndpointRequest)));
-        return request is null ? doc
-            : request.IsAssignableTo(typeof(ReadRequest)) || doc.HasReadParameters ? Complete(doc, Read, ReadErrors)
-            : Complete(request == typeof(PlainRequest) ? doc with { AcceptsAnyRegion = true } : doc, Write, []);
+        if (request is null)
+        {
+            return doc;
+        }
+
+        if (request.IsAssignableTo(typeof(ReadRequest)) || doc.HasReadParameters)
+        {
+            return Complete(doc, Read, ReadErrors);
+        }
+
+        return Complete(request == typeof(PlainRequest) ? doc with { AcceptsAnyRegion = true } : doc, Write, []);
     }
 
     private static ParameterDoc Shared(string name, ParameterDoc parameter) => parameter with { SharedAs = name };

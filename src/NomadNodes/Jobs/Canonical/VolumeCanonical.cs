@@ -23,14 +23,22 @@ internal static class VolumeCanonical
         SELinuxLabel = mount.SELinuxLabel,
     });
 
-    public static TaskCSIPluginConfig? Plugin(TaskCSIPluginConfigRequest? sent) => sent is null ? null : new()
+    public static TaskCSIPluginConfig? Plugin(TaskCSIPluginConfigRequest? sent)
     {
-        ID = sent.ID,
-        Type = sent.Type,
-        MountDir = sent.MountDir.Length > 0 ? sent.MountDir : "/csi",
-        StagePublishBaseDir = sent.StagePublishBaseDir.Length > 0 ? sent.StagePublishBaseDir : "/local/csi",
-        HealthTimeout = sent.HealthTimeout == 0 ? 30 * GoDuration.Second : sent.HealthTimeout,
-    };
+        if (sent is null)
+        {
+            return null;
+        }
+
+        return new()
+        {
+            ID = sent.ID,
+            Type = sent.Type,
+            MountDir = sent.MountDir.Length > 0 ? sent.MountDir : "/csi",
+            StagePublishBaseDir = sent.StagePublishBaseDir.Length > 0 ? sent.StagePublishBaseDir : "/local/csi",
+            HealthTimeout = sent.HealthTimeout == 0 ? 30 * GoDuration.Second : sent.HealthTimeout,
+        };
+    }
 
     private static GroupVolume Of(GroupVolumeRequest sent) => new()
     {

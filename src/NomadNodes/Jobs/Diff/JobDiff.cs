@@ -61,8 +61,13 @@ internal sealed record ObjectDiff(string Type, string Name, IReadOnlyList<FieldD
 
 internal sealed record FieldDiff(string Name, string Old, string New) : IWireForm
 {
-    public string Type { get; } = Old == New ? DiffType.None
-        : Old.Length == 0 ? DiffType.Added : New.Length == 0 ? DiffType.Deleted : DiffType.Edited;
+    public string Type { get; } = (Old, New) switch
+    {
+        _ when Old == New => DiffType.None,
+        ("", _) => DiffType.Added,
+        (_, "") => DiffType.Deleted,
+        _ => DiffType.Edited,
+    };
 
     /// <inheritdoc cref="TaskDiff.Annotations"/>
     public IReadOnlyList<string>? Annotations { get; init; }

@@ -33,13 +33,7 @@ internal static class PlanDiff
 
     private static TaskGroupDiff Annotate(TaskGroupDiff diff, TaskGroup? old, TaskGroup? now, DesiredUpdates? updates) => diff with
     {
-        Fields =
-        [
-            .. diff.Fields.Select(field =>
-                field.Name == nameof(TaskGroup.Count)
-                    ? field with { Annotations = [old is null || now?.Count > old.Count ? ForcesCreate : ForcesDestroy] }
-                    : field),
-        ],
+        Fields = [.. diff.Fields.Select(field => Annotate(field, old, now))],
         Tasks =
         [
             .. diff.Tasks.Select(task => task with
@@ -49,6 +43,17 @@ internal static class PlanDiff
         ],
         Updates = updates is null ? null : Count(updates),
     };
+
+    private static FieldDiff Annotate(FieldDiff field, TaskGroup? old, TaskGroup? now)
+    {
+        if (field.Name != nameof(TaskGroup.Count))
+        {
+            return field;
+        }
+
+        var grows = old is null || now?.Count > old.Count;
+        return field with { Annotations = [grows ? ForcesCreate : ForcesDestroy] };
+    }
 
     private static string? Annotate(TaskDiff diff, JobTask? old, JobTask? now) => diff.Type switch
     {

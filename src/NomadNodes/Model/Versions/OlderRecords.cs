@@ -6,18 +6,26 @@ namespace NomadNodes.Model;
 /// </summary>
 internal static class OlderRecords
 {
-    public static Node In(this Node node, ApiVersion version) => version is ApiVersion.Default ? node : node with
+    public static Node In(this Node node, ApiVersion version)
     {
-        Resources = node.Resources ?? (version.Has(VersionRules.AgentsFillResources) ? SumsOf(node.NodeResources) : Resources.Empty),
-        Reserved = node.Reserved ?? (version.Has(VersionRules.AgentsFillResources) ? SumsOf(node.ReservedResources) : Resources.Empty),
-        NodeResources = node.NodeResources?.In(version),
-        ReservedResources = node.ReservedResources is { IsDerived: true } && version.Has(VersionRules.ReservedResourcesStayAsSent)
-            ? null
-            : node.ReservedResources,
-        LastDrain = node.LastDrain is { } drain && version.Has(VersionRules.DrainAccessorIsBare)
-            ? drain with { AccessorID = Bare(drain.AccessorID) }
-            : node.LastDrain,
-    };
+        if (version is ApiVersion.Default)
+        {
+            return node;
+        }
+
+        return node with
+        {
+            Resources = node.Resources ?? (version.Has(VersionRules.AgentsFillResources) ? SumsOf(node.NodeResources) : Resources.Empty),
+            Reserved = node.Reserved ?? (version.Has(VersionRules.AgentsFillResources) ? SumsOf(node.ReservedResources) : Resources.Empty),
+            NodeResources = node.NodeResources?.In(version),
+            ReservedResources = node.ReservedResources is { IsDerived: true } && version.Has(VersionRules.ReservedResourcesStayAsSent)
+                ? null
+                : node.ReservedResources,
+            LastDrain = node.LastDrain is { } drain && version.Has(VersionRules.DrainAccessorIsBare)
+                ? drain with { AccessorID = Bare(drain.AccessorID) }
+                : node.LastDrain,
+        };
+    }
 
     public static NodePool In(this NodePool pool, ApiVersion version) =>
         version.Has(VersionRules.PoolsIgnoreIdentityTtl) && pool.Hash is not null

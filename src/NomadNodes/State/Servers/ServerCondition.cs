@@ -63,17 +63,40 @@ internal sealed record ServerCondition
     /// <summary>Gets what a stale read reports.</summary>
     public LeaderContact ContactAt(TimeSpan now)
     {
-        // Nomad: a leader counts from the moment at which it steps down.
-        var lost = Loss is not null ? (IsFollower ? Loss.Start : Loss.Noticed) : now < Election?.Won ? Election.Start : (TimeSpan?)null;
+        var lost = LeaderLostAt(now);
         var since = lost is null || LaggingSince < lost ? LaggingSince : lost;
         var elapsed = now - since ?? (IsFollower ? UsualContact : TimeSpan.Zero);
         return new LeaderContact(KnownLeaderAt(now) is not null, elapsed > TimeSpan.Zero ? elapsed : TimeSpan.Zero);
     }
 
     /// <summary>Gets the time since a server has ended, or null if this server takes it for running.</summary>
-    public TimeSpan? DowntimeAt(int server, TimeSpan now) =>
-        // The client's next request reaches this server, so it counts as started again.
-        server == 0 ? null : server == Election?.Ended ? now - Election.Start : now >= Loss?.Noticed ? now - Loss.Start : null;
+    public TimeSpan? DowntimeAt(int server, TimeSpan now)
+    {
+        // Server 0 is this server. The client's next request reaches it, so it counts as started again.
+        if (server == 0)
+        {
+            return null;
+        }
+
+        if (server == Election?.Ended)
+        {
+            return now - Election.Start;
+        }
+
+        return now >= Loss?.Noticed ? now - Loss.Start : null;
+    }
+
+    /// <summary>Gets the time from which this server has had no contact with a leader, or null if it has contact.</summary>
+    private TimeSpan? LeaderLostAt(TimeSpan now)
+    {
+        if (Loss is not null)
+        {
+            // Nomad: a leader counts from the moment at which it steps down.
+            return IsFollower ? Loss.Start : Loss.Noticed;
+        }
+
+        return now < Election?.Won ? Election.Start : null;
+    }
 }
 
 /// <summary>What happens to a request that needs the leader.</summary>

@@ -53,9 +53,6 @@ internal sealed class ServerSet(StateStore store, CurrentCondition current, Serv
     {
         var id = store.Current.Identity.ServerId;
         var downtime = condition.DowntimeAt(number, now);
-        var isFirstToFail = number == (condition.Election?.Ended ?? Math.Max(1, condition.Leader));
-        var wasRemoved = number == condition.Election?.Ended
-            && (condition.Loss is not { } loss ? downtime : loss.Start - condition.Election.Start) >= UntilRemoved;
         var rpcPort = PortOf(number, facts.RpcPort);
         return new ServerView(
             number == 0 ? id : new Guid(SHA256.HashData(Encoding.UTF8.GetBytes(id + number)).AsSpan(0, 16)).ToString(),
@@ -63,11 +60,29 @@ internal sealed class ServerSet(StateStore store, CurrentCondition current, Serv
             facts.RpcAddress[..(facts.RpcAddress.LastIndexOf(':') + 1)] + rpcPort.ToString(CultureInfo.InvariantCulture),
             rpcPort,
             PortOf(number, facts.SerfPort),
-            downtime is null ? ServerView.Alive
-                : wasRemoved ? ServerView.Left
-                : downtime >= (isFirstToFail ? UntilFailed : UntilSecondFailed) ? ServerView.Failed
-                : ServerView.Alive,
+            StatusOf(number, condition, downtime),
             IsHealthy: downtime is null);
+    }
+
+    private static string StatusOf(int number, ServerCondition condition, TimeSpan? downtime)
+    {
+        if (downtime is null)
+        {
+            return ServerView.Alive;
+        }
+
+        if (number == condition.Election?.Ended)
+        {
+            var downtimeWithQuorum = condition.Loss is { } loss ? loss.Start - condition.Election.Start : downtime;
+            if (downtimeWithQuorum >= UntilRemoved)
+            {
+                return ServerView.Left;
+            }
+        }
+
+        var isFirstToFail = number == (condition.Election?.Ended ?? Math.Max(1, condition.Leader));
+        var untilFailed = isFirstToFail ? UntilFailed : UntilSecondFailed;
+        return downtime >= untilFailed ? ServerView.Failed : ServerView.Alive;
     }
 
     private static int PortOf(int number, int own) => own + (number * (own > ushort.MaxValue - (2 * PortDistance) ? -1 : 1) * PortDistance);

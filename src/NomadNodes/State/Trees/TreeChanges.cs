@@ -60,8 +60,12 @@ internal static class TreeChanges
             }
 
             var order = !old.IsValid ? 1 : !current.IsValid ? -1 : old.Key.CompareTo(current.Key);
-            var change = new TreeChange<TKey, TRow>(
-                order <= 0 ? old.Key : current.Key, order <= 0 ? old.Row : null, order >= 0 ? current.Row : null);
+            TreeChange<TKey, TRow> change = order switch
+            {
+                < 0 => new(old.Key, Before: old.Row, After: null),
+                0 => new(old.Key, Before: old.Row, After: current.Row),
+                > 0 => new(current.Key, Before: null, After: current.Row),
+            };
             if (!ReferenceEquals(change.Before, change.After))
             {
                 changes.Add(change);
