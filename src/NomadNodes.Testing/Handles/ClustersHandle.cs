@@ -65,37 +65,7 @@ public sealed class ClustersHandle
 
     private static JsonObject ToJson(ClusterOptions options)
     {
-        var body = new JsonObject();
-        if (options.Seed is not null)
-        {
-            body["Seed"] = options.Seed;
-        }
-
-        if (options.Simulation is not null)
-        {
-            body["Simulation"] = LinkJson.NameOf(options.Simulation);
-        }
-
-        if (options.UseJobTimes is not null)
-        {
-            body["UseJobTimes"] = options.UseJobTimes;
-        }
-
-        if (options.Realistic is not null)
-        {
-            body["Realistic"] = options.Realistic;
-        }
-
-        if (options.Edition is not null)
-        {
-            body["Edition"] = LinkJson.NameOf(options.Edition);
-        }
-
-        if (options.NomadVersion is not null)
-        {
-            body["NomadVersion"] = options.NomadVersion;
-        }
-
+        var body = ModeBody.Of(options);
         if (options.Acl is not null)
         {
             body["Acl"] = options.Acl;

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using NomadNodes.Testing.Control;
 using NomadNodes.Testing.Records;
 
@@ -32,37 +31,7 @@ public sealed class StateHandle
     {
         var options = new ResetOptions();
         configure?.Invoke(options);
-        var body = new JsonObject();
-        if (options.Seed is not null)
-        {
-            body["Seed"] = options.Seed;
-        }
-
-        if (options.Simulation is not null)
-        {
-            body["Simulation"] = LinkJson.NameOf(options.Simulation);
-        }
-
-        if (options.UseJobTimes is not null)
-        {
-            body["UseJobTimes"] = options.UseJobTimes;
-        }
-
-        if (options.Realistic is not null)
-        {
-            body["Realistic"] = options.Realistic;
-        }
-
-        if (options.Edition is not null)
-        {
-            body["Edition"] = LinkJson.NameOf(options.Edition);
-        }
-
-        if (options.NomadVersion is not null)
-        {
-            body["NomadVersion"] = options.NomadVersion;
-        }
-
+        var body = ModeBody.Of(options);
         DateTimeOffset? date = null;
         if (_link.Clock.Provider is not null)
         {
