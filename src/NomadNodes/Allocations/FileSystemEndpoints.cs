@@ -20,7 +20,7 @@ internal static class FileSystemEndpoints
         ["stat"] = new(NamespaceCapability.ReadFs, Describe) { Validate = ValidatePath },
         ["cat"] = new(NamespaceCapability.ReadFs, NoFile) { Validate = ValidatePath, ErrorOf = FileSystemErrors.AsContent },
         ["readat"] = new(NamespaceCapability.ReadFs, NoFile) { Validate = ValidatePath, ErrorOf = FileSystemErrors.AsContent },
-        ["stream"] = new(NamespaceCapability.ReadFs, NoFile) { Validate = ValidatePath, ErrorOf = FileSystemErrors.OfStream },
+        ["stream"] = new(NamespaceCapability.ReadFs, NoFileToStream) { Validate = ValidatePath, ErrorOf = FileSystemErrors.OfStream },
         ["logs"] = new(NamespaceCapability.ReadLogs, static (_, _) => Response.Empty)
         {
             Validate = ValidateLog,
@@ -101,6 +101,9 @@ internal static class FileSystemEndpoints
             : Response.Json(WireBytes.Of((AllocationFolders.NameOf(alloc, PathOf(request)), alloc.CreateTime), WriteFolder));
 
     private static Outcome<Response> NoFile(ReadRequest request, Allocation alloc) => FileSystemErrors.NoFile(PathOf(request));
+
+    private static Outcome<Response> NoFileToStream(ReadRequest request, Allocation alloc) =>
+        FileSystemErrors.NoFileToStream(PathOf(request));
 
     private static void WriteFolder(GoWriter w, (string Name, long Time) folder)
     {

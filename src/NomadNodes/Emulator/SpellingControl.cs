@@ -51,7 +51,7 @@ internal sealed record SpellingRequest(IReadOnlyList<string> Misspelled) : ICont
             }
         }
 
-        // Any other unknown member can be one of a newer Nomad.
-        return new SpellingRequest([.. found.Warnings.Where(warning => warning.Contains(Suggestion.Question, StringComparison.Ordinal))]);
+        // An unknown member that is not similar to a known one can belong to a newer Nomad, so it is not reported.
+        return new SpellingRequest(found.Misspellings);
     }
 }

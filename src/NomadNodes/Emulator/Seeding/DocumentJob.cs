@@ -1,15 +1,19 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
 
 /// <summary>Reads a job in a document. It has the form of a registration, and missing members have Nomad's defaults.</summary>
-internal static partial class DocumentJob
+internal static class DocumentJob
 {
     private const string DefaultNamespace = "default";
+
+    // Earlier versions accepted any value within these blocks, so existing seeds can have values that are not valid. Such a member gets its
+    // default.
+    private static readonly HashSet<string> LenientBlocks =
+        ["Services", "Templates", "Artifacts", "Volumes", "VolumeMounts", "Scaling", "ScalingPolicies", "CSIPluginConfig", "Actions", "UI"];
 
     /// <returns>The canonical job, or null after an error.</returns>
     public static Job? Read(JsonElement element, string region, string place, List<string> errors)
@@ -19,7 +23,7 @@ internal static partial class DocumentJob
         {
             errors.Add($"{place}: is not an object. Use a job, such as {{\"ID\": \"web\", \"TaskGroups\": […]}}.");
         }
-        else if (Decode(element, ref sent) is { } error && !IsInLenientBlock().IsMatch(error))
+        else if (Decode(element, ref sent) is { } error)
         {
             // Go's text has neither the whole position nor an example. It remains for members that only requests have.
             if (CheckedJson.Deserialize(element, ModelJson.Default.Job, place, errors) is not null)
@@ -48,7 +52,9 @@ internal static partial class DocumentJob
         }
 
         sent = new JobRequest();
-        return GoJson.Decode(SavedValues.Convert(element, ModelJson.Default.Job).ToArray(), JobRequest.Form, sent);
+        var error = GoJson.Decode(SavedValues.Convert(element, ModelJson.Default.Job).ToArray(), JobRequest.Form, sent, out var path);
+        var isInLenientBlock = path.SkipLast(1).Any(LenientBlocks.Contains);
+        return isInLenientBlock ? null : error;
     }
 
     /// <summary>Removes the blocks that the type of the job does not support. A registration would reject them.</summary>
@@ -61,11 +67,4 @@ internal static partial class DocumentJob
             ReschedulePolicy = job.Type is JobType.Service or JobType.Batch ? group.ReschedulePolicy : null,
         }).ToList(),
     };
-
-    // Earlier versions accepted any value within these blocks, so existing seeds can have values that are not valid. Such a member gets its
-    // default.
-    [GeneratedRegex(
-        @"\.(Services|Templates|Artifacts|Volumes|VolumeMounts|Scaling|ScalingPolicies|CSIPluginConfig|Actions|UI)\.",
-        RegexOptions.ExplicitCapture)]
-    private static partial Regex IsInLenientBlock();
 }

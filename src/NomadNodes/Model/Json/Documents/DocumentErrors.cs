@@ -9,9 +9,13 @@ internal sealed class DocumentErrors : List<string>
     private const int MaxWarnings = 20;
 
     private readonly List<string> _warnings = [];
+    private readonly List<string> _misspellings = [];
     private readonly HashSet<string> _kinds = new(StringComparer.Ordinal);
 
     public IReadOnlyList<string> Warnings => _warnings;
+
+    /// <summary>Gets the warnings about unknown names that are similar to known ones.</summary>
+    public IReadOnlyList<string> Misspellings => _misspellings;
 
     /// <summary>Adds a warning, unless the maximum number is reached.</summary>
     /// <param name="kind">
@@ -19,11 +23,19 @@ internal sealed class DocumentErrors : List<string>
     /// warning.
     /// </param>
     /// <param name="text">Creates the message.</param>
-    public void Warn(string kind, Func<string> text)
+    /// <param name="isMisspelling">Returns whether the warning also belongs in <see cref="Misspellings"/>.</param>
+    public void Warn(string kind, Func<string> text, Func<bool>? isMisspelling = null)
     {
-        if (_warnings.Count < MaxWarnings && _kinds.Add(kind))
+        if (_warnings.Count >= MaxWarnings || !_kinds.Add(kind))
         {
-            _warnings.Add(text());
+            return;
+        }
+
+        var warning = text();
+        _warnings.Add(warning);
+        if (isMisspelling?.Invoke() is true)
+        {
+            _misspellings.Add(warning);
         }
     }
 }

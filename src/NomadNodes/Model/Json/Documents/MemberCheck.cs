@@ -113,7 +113,8 @@ internal static class MemberCheck
 
     private static void WarnOfUnknown(string name, TypeMembers members, string place, DocumentErrors errors) => errors.Warn(
         $"{members.Type.Name}.{name} is unknown",
-        () => $"{Below(place, name)}: is not a known member and was ignored.{Suggestion.Sentence(name, members.Known.Keys)}");
+        () => $"{Below(place, name)}: is not a known member and was ignored.{Suggestion.Sentence(name, members.Known.Keys)}",
+        isMisspelling: () => Suggestion.Nearest(name, members.Known.Keys) is not null);
 
     private static void WarnOfDuplicate(string name, Type type, string place, DocumentErrors errors) => errors.Warn(
         $"{type.Name}.{name} is a duplicate",
