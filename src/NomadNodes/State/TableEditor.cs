@@ -144,7 +144,7 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
         _secondaryIndexes ??= EditSecondaryIndexes();
         foreach (var secondary in _secondaryIndexes)
         {
-            secondary.Follow(key, previous, row);
+            secondary.Update(key, previous, row);
         }
 
         return previous;

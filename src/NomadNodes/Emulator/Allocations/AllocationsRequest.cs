@@ -122,16 +122,16 @@ internal sealed record AllocationsRequest(IReadOnlyList<RequestedAllocation> All
     {
         var at = place.Length == 0 ? "" : place + ".";
         // An allocation that a server has exported always has a ModifyIndex.
-        var isShown = element.ValueKind == JsonValueKind.Object
+        var isExported = element.ValueKind == JsonValueKind.Object
             && CheckedJson.FindMember(element, nameof(Allocation.ModifyIndex)) is not null;
-        if (element.ValueKind == JsonValueKind.Object && !isShown)
+        if (element.ValueKind == JsonValueKind.Object && !isExported)
         {
             var wrong = new List<string>();
             CheckedJson.RejectOthers(element, Members, wrong);
             errors.AddRange(wrong.Select(error => at + error));
         }
 
-        var alloc = isShown
+        var alloc = isExported
             ? CheckedJson.Read(element, ModelJson.Default.Allocation, place, errors)
             : CheckedJson.Read(element, Type, place, errors)?.ToAllocation();
         if (alloc is null)
@@ -148,6 +148,6 @@ internal sealed record AllocationsRequest(IReadOnlyList<RequestedAllocation> All
         return new RequestedAllocation(
             alloc with { Job = null },
             DocumentJob.Read(sent, region, at + nameof(Allocation.Job), errors),
-            JobMayExist: isShown);
+            JobMayExist: isExported);
     }
 }

@@ -16,7 +16,7 @@ internal sealed class DrainedNodes
     }
 
     /// <summary>Follows a change of a node, and returns it. A removal says whether the node was drained.</summary>
-    public HistoryChange Follow(HistoryChange change)
+    public HistoryChange Record(HistoryChange change)
     {
         switch (change.Change)
         {

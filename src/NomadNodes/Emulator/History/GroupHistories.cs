@@ -26,16 +26,16 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
     public Action<GroupHistory, DateTimeOffset>? Observed { get; set; }
 
     /// <param name="state">The state before the write.</param>
-    public void Follow(WriteRecord write, Snapshot state)
+    public void Record(WriteRecord write, Snapshot state)
     {
         foreach (var (before, after, _) in write.Jobs)
         {
-            Follow(before, after);
+            Recount(before, after);
         }
 
         foreach (var (before, after, _) in write.Allocs)
         {
-            Follow(before, after);
+            Recount(before, after);
         }
 
         Observe(write.Index, write.Time, state);
@@ -54,12 +54,12 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
 
         foreach (var (_, job) in state.Jobs.Rows)
         {
-            Follow(null, job.Record);
+            Recount(null, job.Record);
         }
 
         foreach (var (_, alloc) in state.Allocs.Rows)
         {
-            Follow(null, alloc.Record);
+            Recount(null, alloc.Record);
         }
 
         foreach (var key in watched)
@@ -75,7 +75,7 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
 
     private static bool IsServing(Allocation? alloc) => alloc is { ClientStatus: AllocClientStatus.Running, IsServerTerminal: false };
 
-    private void Follow(Job? before, Job? after)
+    private void Recount(Job? before, Job? after)
     {
         foreach (var group in before?.TaskGroups ?? [])
         {
@@ -91,7 +91,7 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
         }
     }
 
-    private void Follow(Allocation? before, Allocation? after)
+    private void Recount(Allocation? before, Allocation? after)
     {
         // The garbage collection of an allocation must not bring back a group that was dropped.
         if (before is { IsClientTerminal: false })

@@ -23,7 +23,7 @@ internal sealed class NodePeaks(Func<Node, bool> counts)
     public IReadOnlyList<HistoryChange> OpenStarts() => _cluster.Shown();
 
     /// <param name="change">The change from which the node counts, if it has not before.</param>
-    public void Follow(Node? before, Node? after, HistoryChange change)
+    public void Record(Node? before, Node? after, HistoryChange change)
     {
         var start = _cluster.Open.GetValueOrDefault(change.ID) ?? change;
         foreach (var scope in ScopesOf(_cluster.Open.ContainsKey(change.ID) ? before : null))

@@ -22,11 +22,11 @@ internal sealed class NodeTroubles
         _removed.Clear();
         foreach (var node in Tables.RecordsOf(state.Nodes).Where(node => node.DrainStrategy is not null))
         {
-            Follow(HistoryChange.OfOpenDrain(node));
+            Record(HistoryChange.OfOpenDrain(node));
         }
     }
 
-    public void Follow(HistoryChange change)
+    public void Record(HistoryChange change)
     {
         var known = _nodes.GetValueOrDefault(change.ID, None);
         var next = change.Change switch

@@ -81,10 +81,10 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
 
             foreach (var edit in Merged(write.Nodes))
             {
-                Follow(write, edit);
+                Record(write, edit);
             }
 
-            _run.Groups.Follow(write, store.Current);
+            _run.Groups.Record(write, store.Current);
         }
     }
 
@@ -154,21 +154,21 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
         {
             if (row.Record is { DrainStrategy: not null } node)
             {
-                _run.Drains.Follow(null, node, HistoryChange.OfOpenDrain(node));
+                _run.Drains.Record(null, node, HistoryChange.OfOpenDrain(node));
             }
         }
 
         _run.Groups.Load(state, before, clock.GetUtcNow(), watched);
     }
 
-    private void Follow(WriteRecord write, RowEdit<Node> edit)
+    private void Record(WriteRecord write, RowEdit<Node> edit)
     {
         List<HistoryChange> changes =
-            [.. HistoryChange.NamesOf(edit).Select(name => _run.Drained.Follow(HistoryChange.Of(write, edit, name)))];
+            [.. HistoryChange.NamesOf(edit).Select(name => _run.Drained.Record(HistoryChange.Of(write, edit, name)))];
         foreach (var change in changes)
         {
             Add(change);
-            _run.Troubles.Follow(change);
+            _run.Troubles.Record(change);
             if (change.EndedBy is not null)
             {
                 _run.DrainEnds = _run.DrainEnds.With(_run.Troubles.DrainStartOf(change.ID), change);
@@ -177,8 +177,8 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
 
         if (changes.Count > 0)
         {
-            _run.Drains.Follow(edit.Before, edit.After, changes.Find(change => change.Change == HistoryChange.DrainStarted) ?? changes[0]);
-            _run.Unavailable.Follow(edit, changes);
+            _run.Drains.Record(edit.Before, edit.After, changes.Find(change => change.Change == HistoryChange.DrainStarted) ?? changes[0]);
+            _run.Unavailable.Record(edit, changes);
         }
     }
 

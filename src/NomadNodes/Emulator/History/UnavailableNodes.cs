@@ -24,12 +24,12 @@ internal sealed class UnavailableNodes
         Peaks.ForgetOpen();
         foreach (var node in Tables.RecordsOf(state.Nodes).Where(IsUnavailable))
         {
-            Peaks.Follow(null, node, new HistoryChange(state.Index, now, "node", node.ID, node.Name, ReasonOf(node), Request: null));
+            Peaks.Record(null, node, new HistoryChange(state.Index, now, "node", node.ID, node.Name, ReasonOf(node), Request: null));
         }
     }
 
     /// <param name="changes">What the write has done to the node. There is at least one change.</param>
-    public void Follow(RowEdit<Node> edit, List<HistoryChange> changes)
+    public void Record(RowEdit<Node> edit, List<HistoryChange> changes)
     {
         var id = changes[0].ID;
         if (edit.After?.Status != NodeStatus.Initializing)
@@ -42,7 +42,7 @@ internal sealed class UnavailableNodes
         }
 
         var reason = edit.After is null ? null : ReasonOf(edit.After);
-        Peaks.Follow(edit.Before, edit.After, changes.Find(change => change.Change == reason) ?? changes[0]);
+        Peaks.Record(edit.Before, edit.After, changes.Find(change => change.Change == reason) ?? changes[0]);
     }
 
     private static bool LooksNew(Node node, Snapshot state) =>

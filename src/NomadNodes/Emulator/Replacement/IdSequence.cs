@@ -35,7 +35,7 @@ internal sealed class IdSequence(SeededRandom random, StateStore store, NodeAgen
     public void Resume()
     {
         random.BeginAt(store.Current.Index);
-        Follow(store.Current);
+        AvoidIdsOf(store.Current);
     }
 
     public void OnReplaced(Replacement replacement)
@@ -43,7 +43,7 @@ internal sealed class IdSequence(SeededRandom random, StateStore store, NodeAgen
         // A state from a seed has begun its sequence.
         if (replacement.Kind is ReplacementKind.Start or ReplacementKind.Reset)
         {
-            Follow(replacement.State);
+            AvoidIdsOf(replacement.State);
         }
         else
         {
@@ -74,7 +74,7 @@ internal sealed class IdSequence(SeededRandom random, StateStore store, NodeAgen
         || state.Deployments.Find(id) is not null
         || state.Acl.Tokens.Find(id) is not null;
 
-    private void Follow(Snapshot replaced)
+    private void AvoidIdsOf(Snapshot replaced)
     {
         // No table is sorted by these. The list is a copy, because the replaced state must not stay in memory.
         string[] others = !random.IsSeeded ? [] :

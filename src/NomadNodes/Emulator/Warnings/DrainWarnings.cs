@@ -23,7 +23,7 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
             {
                 if (edit.Before is { } before)
                 {
-                    Follow(write, before, edit.After);
+                    OnNodeChanged(write, before, edit.After);
                 }
             }
         }
@@ -46,7 +46,7 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         }
     }
 
-    private void Follow(WriteRecord write, Node before, Node? after)
+    private void OnNodeChanged(WriteRecord write, Node before, Node? after)
     {
         var drain = _drains.GetValueOrDefault(before.ID);
         if (after is null && write.Request is { } purge && IsOfClient(purge))

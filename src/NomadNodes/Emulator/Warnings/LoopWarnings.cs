@@ -62,7 +62,7 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
         var index = rule == Watches && exchange.ResponseIndex > request.Index ? 0 : _view.Now.Index;
         // An advance of a manual clock can be the end of a pause.
         var state = (index, clock.Mode is ClockMode.Manual ? now.Cluster.Ticks : 0, Volatile.Read(ref _pauses));
-        var count = _repeats.Follow(new EndedRequest(hash.ToHashCode(), state, begun, now), rule);
+        var count = _repeats.Count(new EndedRequest(hash.ToHashCode(), state, begun, now), rule);
         if (count > 0)
         {
             warnings.Report(

@@ -13,7 +13,7 @@ internal sealed class RepeatCounter
     public void NoteProgress() => Interlocked.Increment(ref _progress);
 
     /// <summary>Follows a request that has ended. Returns how many requests of a loop are to be reported with it, usually 0.</summary>
-    public int Follow(in EndedRequest request, LoopRule rule)
+    public int Count(in EndedRequest request, LoopRule rule)
     {
         var bucket = LazyInitializer.EnsureInitialized(ref _buckets[(uint)request.Hash % _buckets.Length], static () => new Bucket());
         if (!bucket.Lock.TryEnter())
@@ -23,7 +23,7 @@ internal sealed class RepeatCounter
 
         try
         {
-            return Follow(ref bucket.RunOf(request.Hash), request, rule);
+            return Count(ref bucket.RunOf(request.Hash), request, rule);
         }
         finally
         {
@@ -31,7 +31,7 @@ internal sealed class RepeatCounter
         }
     }
 
-    private int Follow(ref Run run, in EndedRequest request, LoopRule rule)
+    private int Count(ref Run run, in EndedRequest request, LoopRule rule)
     {
         var (last, progress) = (run.Last, run.Progress);
         var pause = request.Begun.Since(last.Ended);

@@ -195,7 +195,7 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
             var id = UuidKey.FromHex(hex);
             if (snapshot.Nodes.Find(id) is { } row)
             {
-                Follow(id, row.Record);
+                OnNodeSaved(id, row.Record);
             }
             else
             {
@@ -210,7 +210,7 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     private SavedAgents Save() => new(ToDictionary(), _ended, _boots);
 
     // An agent goes on only after its write was saved, so that it repeats one that has failed.
-    private void Follow(UuidKey id, Node node)
+    private void OnNodeSaved(UuidKey id, Node node)
     {
         _ended = _ended.Remove(id);
         if (Of(id).StartIndex > 0 && !Of(id).HasLostTasks(node))

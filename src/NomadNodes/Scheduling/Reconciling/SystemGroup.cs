@@ -291,7 +291,7 @@ internal sealed class SystemGroup(
         }
         else if (isFeasible)
         {
-            Follow(node, alloc);
+            UpdateOrReplace(node, alloc);
         }
         else
         {
@@ -299,7 +299,7 @@ internal sealed class SystemGroup(
         }
     }
 
-    private void Follow(PlacementNode node, Allocation alloc)
+    private void UpdateOrReplace(PlacementNode node, Allocation alloc)
     {
         if (alloc.Job is { } old && !SpecChanges.NeedReplacement(old, job, group.Name))
         {

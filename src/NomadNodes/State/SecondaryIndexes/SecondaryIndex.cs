@@ -70,7 +70,7 @@ internal sealed class SecondaryIndex<TGroup, TKey, T> : ISecondaryIndex<TKey, T>
 
         public ISecondaryIndex<TKey, T> Definition => secondary;
 
-        public void Follow(TKey key, Row<T>? before, Row<T>? after)
+        public void Update(TKey key, Row<T>? before, Row<T>? after)
         {
             var old = secondary.GroupOf(before);
             var now = secondary.GroupOf(after);
@@ -113,7 +113,7 @@ internal interface ISecondaryIndexEditor<TKey, T>
     /// <param name="key">The key of both rows.</param>
     /// <param name="before">The row before the change, or null.</param>
     /// <param name="after">The row after the change, or null.</param>
-    void Follow(TKey key, Row<T>? before, Row<T>? after);
+    void Update(TKey key, Row<T>? before, Row<T>? after);
 
     /// <summary>Gets the current rows. The editor can still be used afterwards.</summary>
     IIndexedRows<TKey, T> ToRows();

@@ -224,7 +224,7 @@ public sealed class LoopWarningTests : WarningTest
         {
             var (counter, rule) = (new RepeatCounter(), new LoopRule(ReadLimit, TimeSpan.FromMilliseconds(3)));
             return Enumerable.Range(1, Many)
-                .Sum(i => counter.Follow(new EndedRequest(Hash: 7, default, At(100 * i), At((100 * i) + duration)), rule));
+                .Sum(i => counter.Count(new EndedRequest(Hash: 7, default, At(100 * i), At((100 * i) + duration)), rule));
         }
 
         Assert.Equal((Many - 1, 0), (Reported(duration: 90), Reported(duration: 110)));

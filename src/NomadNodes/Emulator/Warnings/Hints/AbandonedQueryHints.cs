@@ -41,7 +41,7 @@ internal sealed class AbandonedQueryHints(ClusterWarnings warnings, StateStore s
         // After a change, a client can close a query because another one has brought what it waited for.
         if (exchange.End is RequestEnd.ClientLeft && call.Fault is null && begun.Index == store.Current.Index)
         {
-            Follow(exchange, begun.Time);
+            CountAbandoned(exchange, begun.Time);
         }
         else if (_hasRuns)
         {
@@ -66,7 +66,7 @@ internal sealed class AbandonedQueryHints(ClusterWarnings warnings, StateStore s
         return sent > TimeSpan.Zero && sent < BlockingQuery.LongestWait ? sent.Value : BlockingQuery.LongestWait;
     }
 
-    private void Follow(ClientExchange exchange, Instant begun)
+    private void CountAbandoned(ClientExchange exchange, Instant begun)
     {
         var key = QueryKey.Of(exchange.Context, exchange.Request);
         var wait = WaitOf(exchange.Request);

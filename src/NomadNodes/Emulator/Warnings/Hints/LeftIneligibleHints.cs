@@ -47,7 +47,7 @@ internal sealed class LeftIneligibleHints(ClusterWarnings warnings, StateStore s
             {
                 if (edit.Before is { } before)
                 {
-                    Follow(write.Request, before, edit.After);
+                    OnNodeChanged(write.Request, before, edit.After);
                 }
             }
         }
@@ -98,7 +98,7 @@ internal sealed class LeftIneligibleHints(ClusterWarnings warnings, StateStore s
         }
     }
 
-    private void Follow(WriteCause? request, Node before, Node? after)
+    private void OnNodeChanged(WriteCause? request, Node before, Node? after)
     {
         var id = UuidKey.Of(before.ID);
         if (!IsLeftIneligible(after))

@@ -41,7 +41,7 @@ internal sealed class MovedDeadlineHints(ClusterWarnings warnings) : IDetector, 
             {
                 if (edit.Before is { } before && before.DrainStrategy != edit.After?.DrainStrategy)
                 {
-                    Follow(write.Request, before, edit.After?.DrainStrategy);
+                    TrackDrain(write.Request, before, edit.After?.DrainStrategy);
                 }
             }
         }
@@ -71,7 +71,7 @@ internal sealed class MovedDeadlineHints(ClusterWarnings warnings) : IDetector, 
         }
     }
 
-    private void Follow(WriteCause? request, Node before, DrainStrategy? drain)
+    private void TrackDrain(WriteCause? request, Node before, DrainStrategy? drain)
     {
         var id = UuidKey.Of(before.ID);
         if (drain is not { Deadline: > 0 } || request is not { IsOfClient: true })

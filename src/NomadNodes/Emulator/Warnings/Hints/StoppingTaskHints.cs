@@ -21,7 +21,7 @@ internal sealed class StoppingTaskHints(ClusterWarnings warnings, StateStore sto
             {
                 if (edit.Before is { } before)
                 {
-                    Follow(write.Request, before, edit.After);
+                    OnNodeChanged(write.Request, before, edit.After);
                 }
             }
         }
@@ -77,7 +77,7 @@ internal sealed class StoppingTaskHints(ClusterWarnings warnings, StateStore sto
         }
     }
 
-    private void Follow(WriteCause? request, Node before, Node? after)
+    private void OnNodeChanged(WriteCause? request, Node before, Node? after)
     {
         var id = UuidKey.Of(before.ID);
         if (after is null or { SchedulingEligibility: NodeEligibility.Eligible })
