@@ -54,7 +54,7 @@ internal static class ClockControl
         outcome.ToResult(now => new ChangedClock(store.Current.Index, ClockView.ModeOf(clock), clock.Scale, now));
 }
 
-// ResetUnixMs is a number, because scripts without a JSON parser take the last date of the response for the clock's.
+// ResetUnixMs is a number and not a date, because scripts without a JSON parser take the last date in the response as the current time.
 internal sealed record ClockView(
     string Mode, double Scale, DateTimeOffset Now, DateTimeOffset? Next, string Elapsed, string Waits, long ResetUnixMs)
 {

@@ -54,7 +54,7 @@ internal static class ClusterControl
         return new ClusterView(name, byName.Authority, (clusters.PortAddressOf(name) ?? byName).ToString().TrimEnd('/'));
     }
 
-    // A request that names another cluster in its Host reached this machine, too.
+    // The host name of a cluster, NAME.localhost, refers to this machine, so localhost replaces it.
     private static string HostOf(HttpRequest request) =>
         request.Host.Host is { Length: > 0 } host && !host.EndsWith(IClusterDirectory.HostSuffix, StringComparison.OrdinalIgnoreCase)
             ? host

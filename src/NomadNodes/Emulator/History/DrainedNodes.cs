@@ -8,14 +8,14 @@ internal sealed class DrainedNodes
 {
     private readonly HashSet<string> _ids = [];
 
-    /// <summary>Takes the drains from a state whose changes are not known.</summary>
+    /// <summary>Finds the drained nodes in a state whose earlier changes are not known.</summary>
     public void Load(Snapshot state)
     {
         _ids.Clear();
         _ids.UnionWith(Tables.RecordsOf(state.Nodes).Where(node => IsDrained(node, state)).Select(node => node.ID));
     }
 
-    /// <summary>Follows a change of a node, and returns it. A removal says whether the node was drained.</summary>
+    /// <summary>Records a change of a node, and returns it. For a removal, the result states whether the node was drained.</summary>
     public HistoryChange Record(HistoryChange change)
     {
         switch (change.Change)

@@ -25,7 +25,7 @@ internal sealed class GroupHistory(GroupKey key)
     /// </summary>
     public int Running => _running + (Baseline is null ? 0 : _stopping);
 
-    /// <summary>Gets or sets whether the group has run complete, from when on its numbers count.</summary>
+    /// <summary>Gets or sets whether the group has reached its full count. Its extremes are recorded only from then on.</summary>
     public bool IsWatched { get; set; }
 
     /// <summary>Gets or sets the count of a service's group. Other groups need as many allocations as have not ended.</summary>
@@ -82,7 +82,8 @@ internal sealed class GroupHistory(GroupKey key)
         }
 
         Shortages.End(time);
-        // The count of other jobs falls with each allocation that ends.
+        // Only a service has a fixed count. For other jobs, the count falls with each allocation that ends, so the missing allocations are
+        // kept.
         if (Desired is not null)
         {
             Shortages.ForgetMissing();

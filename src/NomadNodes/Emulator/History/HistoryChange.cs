@@ -114,7 +114,7 @@ internal sealed record HistoryChange(
     public static string Moment(ulong index, DateTimeOffset time) =>
         string.Create(CultureInfo.InvariantCulture, $"index {index}, {time:HH:mm:ss.fff}");
 
-    // Each report of a client about its allocations does this to its node.
+    // Each report of a client about its allocations changes these two indexes of its node. The history leaves that out.
     private static bool IsBookkeeping(Node before, Node after) =>
         after == before with { ModifyIndex = after.ModifyIndex, LastAllocUpdateIndex = after.LastAllocUpdateIndex };
 

@@ -43,7 +43,7 @@ internal static class HistoryCheckControl
             return error;
         }
 
-        // The history has followed each write that a reader can see.
+        // The state is read before the history, so the history contains every write of this state.
         var state = store.Current;
         return rule(history.Read(), state) is { } failure ? checks.Respond(failure) : new IndexResponse(state.Index);
     }

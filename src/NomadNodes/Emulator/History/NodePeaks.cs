@@ -8,7 +8,7 @@ namespace NomadNodes.Emulator;
 /// <param name="counts">Whether a node is in the state.</param>
 internal sealed class NodePeaks(Func<Node, bool> counts)
 {
-    // A failed assertion shows them. Copying all nodes at each new peak would take quadratic time.
+    // A failed check lists at most this many nodes of a peak. Copying all nodes at each new peak would take quadratic time.
     private const int MaxShown = 20;
 
     private readonly Scope _cluster = new(null, null);

@@ -7,7 +7,7 @@ namespace NomadNodes.Emulator;
 /// <summary>The last drain and the loss of each node, which are the reasons why its allocations stop.</summary>
 internal sealed class NodeTroubles
 {
-    // The allocations of a node are lost in a later write than its removal.
+    // Up to this many removed nodes are remembered, because their allocations are lost in a later write than the removal.
     private const int MaxRemoved = 10_000;
 
     private static readonly Trouble None = new(null, null, null);

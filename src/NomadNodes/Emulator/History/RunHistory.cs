@@ -73,7 +73,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
     {
         lock (_lock)
         {
-            // A registration creates the pool of its node.
+            // Pools are recorded before nodes, because the registration of a node can create its pool.
             foreach (var edit in write.Pools.Where(edit => (edit.After ?? edit.Before) is not null))
             {
                 Add(HistoryChange.Of(write, edit));
@@ -108,7 +108,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
             {
                 _run = earlier.Run;
                 Add(OfCluster(state, "restarted"));
-                // Someone can have replaced the data directory during the downtime.
+                // The index differs if the data directory was replaced during the downtime. The state is then loaded again.
                 if (earlier.Index == state.Index)
                 {
                     return;
@@ -131,7 +131,10 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
         }
     }
 
-    /// <summary>A document does not say which groups have run complete, but it shows those that have not started.</summary>
+    /// <summary>
+    /// Gets the watched groups that have a started allocation in the new state. A document does not record which groups have reached their
+    /// full count.
+    /// </summary>
     private List<GroupKey> StillWatchedIn(Snapshot state) =>
     [
         .. _run.Groups.Watched.Where(key => state.AllocsOfJob(new JobKey(key.Namespace, key.JobID))

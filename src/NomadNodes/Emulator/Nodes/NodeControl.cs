@@ -48,8 +48,8 @@ internal static class NodeControl
     private static async Task<ControlResult<IndexResponse>> HeartbeatAsync(ControlBody<NoRequest> _, NodeId node, NodeAgents agents) =>
         (await agents.HeartbeatAsync(node.Key)).ToResult();
 
-    // On a real cluster, seconds pass between a missed heartbeat and the next one. So the node's allocations are dealt with before the
-    // response.
+    // On a real cluster, seconds pass between a missed heartbeat and the next one. The simulation therefore handles the node's allocations
+    // before this call responds.
     private static async Task<ControlResult<IndexResponse>> ExpireAsync(
         ControlBody<NoRequest> _, NodeId node, NodeAgents agents, ClockDriver clock, CancellationToken aborted)
     {

@@ -40,7 +40,7 @@ internal sealed class IdSequence(SeededRandom random, StateStore store, NodeAgen
 
     public void OnReplaced(Replacement replacement)
     {
-        // A state from a seed has begun its sequence.
+        // For a start or a reset, BeginForSeed has already begun the sequence.
         if (replacement.Kind is ReplacementKind.Start or ReplacementKind.Reset)
         {
             AvoidIdsOf(replacement.State);
@@ -60,7 +60,7 @@ internal sealed class IdSequence(SeededRandom random, StateStore store, NodeAgen
         .Concat((document.ACL?.Roles ?? []).Select(role => role.ID))
         .Concat((document.ACL?.BindingRules ?? []).Select(rule => rule.ID));
 
-    // Without a seed, nothing asks.
+    // The set is built on first use, because only a seeded generator checks whether an ID is taken.
     private static Func<UuidKey, bool> Contains(IEnumerable<string> ids)
     {
         var keys = new Lazy<HashSet<UuidKey>>(() => [.. ids.Where(id => UuidKey.IsCanonical(id)).Select(UuidKey.Of)]);
@@ -76,7 +76,8 @@ internal sealed class IdSequence(SeededRandom random, StateStore store, NodeAgen
 
     private void AvoidIdsOf(Snapshot replaced)
     {
-        // No table is sorted by these. The list is a copy, because the replaced state must not stay in memory.
+        // These IDs are not keys of a table, so HasKey does not find them. They are copied, because the replaced state must not stay in
+        // memory.
         string[] others = !random.IsSeeded ? [] :
         [
             .. Tables.RecordsOf(replaced.Nodes).Select(node => node.SecretID),

@@ -110,7 +110,7 @@ internal sealed class StateReplacer(
         }
         catch
         {
-            // The old state stays, and a reset has begun the sequence of another one.
+            // The old state stays, so its sequence of IDs must continue. A reset has already begun the sequence for the new state.
             ids.Resume();
             throw;
         }

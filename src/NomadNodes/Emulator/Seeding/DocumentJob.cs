@@ -25,7 +25,8 @@ internal static class DocumentJob
         }
         else if (Decode(element, ref sent) is { } error)
         {
-            // Go's text has neither the whole position nor an example. It remains for members that only requests have.
+            // The serializer's error is preferred, because Go's has neither the whole position nor an example. Go's error is used for
+            // members that only requests have, which the serializer does not check.
             if (CheckedJson.Deserialize(element, ModelJson.Default.Job, place, errors) is not null)
             {
                 errors.Add($"{place}: {error}.");

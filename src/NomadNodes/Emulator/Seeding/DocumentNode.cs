@@ -94,7 +94,7 @@ internal sealed class DocumentNode
         return raw.Contains((byte)'\\') && Members.Contains(member.Name, StringComparer.OrdinalIgnoreCase);
     }
 
-    // The serializer would otherwise have to pass over the whole node.
+    // Copies the members into a small object, so that the serializer does not read the whole node.
     private static ReadOnlyMemory<byte> ObjectOf(List<JsonProperty> members)
     {
         var buffer = new ArrayBufferWriter<byte>();

@@ -11,10 +11,11 @@ internal static class SavedOutput
     public const string Nodes = nameof(StateDocument.Nodes);
     public const string NodePools = nameof(StateDocument.NodePools);
 
-    // Every version prints one of these for a node, and none for another object. So a node can also have members that are not known.
+    // Every version of Nomad prints one of these members for a node, and none of them for another object. A node is therefore recognized
+    // even if it has unknown members.
     private static readonly string[] OnlyOfNodes = [nameof(Node.SchedulingEligibility), nameof(Node.NodeClass), nameof(Node.Drain)];
 
-    // The same for a node pool. A seed also has a scheduler configuration, but no name.
+    // These members identify a node pool. A seed also has a scheduler configuration, but no name.
     private static readonly string[] OnlyOfPools = [nameof(NodePool.SchedulerConfiguration), nameof(NodePool.NodeIdentityTTL)];
 
     /// <summary>Gets the list of a seed in which a value belongs, or null if it is neither nodes nor node pools.</summary>

@@ -55,7 +55,8 @@ internal sealed class BodyWarnings(ClusterWarnings warnings, UrlSecrets secrets)
             return;
         }
 
-        // Only a node that was read has this member. A pool has it, too, but all members of a pool are known.
+        // CreateIndex marks a node that the client has read and sends back. A pool also has this member, but all members of a pool are
+        // known.
         var isNode = shape != Pool && value.TryGetProperty(nameof(Node.CreateIndex), out _);
         foreach (var member in value.EnumerateObject())
         {

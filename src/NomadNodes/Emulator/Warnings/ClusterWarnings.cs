@@ -62,7 +62,7 @@ internal sealed partial class ClusterWarnings(
 
     public object? SaveFor(ReplacementKind kind) => kind is ReplacementKind.Restart ? _lists : null;
 
-    /// <summary>Like the history, the warnings begin again only with a reset.</summary>
+    /// <summary>Clears the warnings at a reset. Like the history, they stay after any other replacement of the state.</summary>
     public void OnReplaced(Replacement replacement)
     {
         if (replacement.Kind is ReplacementKind.Reset)

@@ -37,7 +37,7 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         }
     }
 
-    /// <summary>No client has started the drains of a seed or an import.</summary>
+    /// <summary>Restores the saved drain requests. A seed or an import has none, because no client has started its drains.</summary>
     public void OnReplaced(Replacement replacement)
     {
         lock (_lock)
@@ -85,7 +85,8 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         node is { DrainStrategy: { } drain, Status: not NodeStatus.Down }
         && !(node.Status == NodeStatus.Disconnected && NodeStatusRules.MissedHeartbeatAt(node) < drain.StartedAt);
 
-    // A machine that was off when its drain or its purge arrived had nothing left to lose. One that ended during the drain had.
+    // A machine that was already off when its drain or its purge arrived has lost no work. A machine that was turned off during the drain
+    // has lost work, so it does not count as off here.
     private bool WasOffBefore(Node node) =>
         agents.Of(UuidKey.Of(node.ID)).Phase is AgentPhase.Off off
         && (node.DrainStrategy is not { } drain || off.InterruptedDrain != drain.StartedAt);
@@ -134,7 +135,7 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         }
     }
 
-    // The journal has no number for the calls of a test's fixture or of the dashboard.
+    // Calls of a test's fixture or of the dashboard are not in the journal, so they have no Sequence.
     private bool IsOfClient(WriteCause request) =>
         request.Path.StartsWith("/v1/node/", StringComparison.Ordinal) && (request.Sequence is not null || settings.Journal.Capacity == 0);
 

@@ -11,7 +11,7 @@ namespace NomadNodes.Emulator;
 internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, SimulatedClock clock, UrlSecrets secrets)
     : IDetector, IStatefulService
 {
-    // Far more than a right client sends in a burst, and a fraction of a second for a loop.
+    // A correct client repeats a read far less often in a burst. A loop reaches this limit in a fraction of a second.
     public const int ReadLimit = 200;
     public const int RetryLimit = 50;
 
@@ -26,10 +26,10 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
     private readonly LoopView _view = new(store, clock);
     private int _pauses;
 
-    /// <summary>Gets the moment that <see cref="OnEnded"/> needs of the beginning of a request.</summary>
+    /// <summary>Gets the current time. The caller reads it when a request begins, and passes it to <see cref="OnEnded"/>.</summary>
     public Instant Now => new(clock.Real.GetElapsedTime(_start), TimeSpan.FromTicks(_view.Now.Ticks));
 
-    /// <summary>Another state can have the same index.</summary>
+    /// <summary>Begins all counts again, because the new state can have the same index as the old one.</summary>
     public void OnReplaced(Replacement replacement) => NotePause();
 
     /// <summary>Begins all counts again, because the service has slept.</summary>
@@ -58,7 +58,7 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
         hash.AddBytes(body.Span);
         var now = Now;
         var rule = RuleFor(request, hasFailed);
-        // A watcher that sends an index again, although it has got a higher one, cannot block, whatever has changed.
+        // A watcher that sends an older index than the server's never blocks. Changes of the cluster therefore do not end its loop.
         var index = rule == Watches && exchange.ResponseIndex > request.Index ? 0 : _view.Now.Index;
         // An advance of a manual clock can be the end of a pause.
         var state = (index, clock.Mode is ClockMode.Manual ? now.Cluster.Ticks : 0, Volatile.Read(ref _pauses));
@@ -86,7 +86,7 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
         return AsksToBlock(request) ? Watches : Reads;
     }
 
-    // The client of a poller can send index=0 or a wait by default, but hardly both.
+    // The library of a polling client can send index=0 or wait by default. A request with both parameters is meant to block.
     private static bool AsksToBlock(ClassifiedRequest request) =>
         request.IsWatch
         || (request.Responder is not Responder.Agent

@@ -47,7 +47,7 @@ internal sealed class RepeatCounter
             run.Repeats = (int)(run.Repeats * (1 - (pause / rule.FullPause)));
             NoteProgress();
         }
-        // A client that reads the same node pool for each of its nodes has other requests in between.
+        // A repetition counts only if no other request came in between. A client can read the same node pool for each of its nodes.
         else if (progress == _progress)
         {
             run.Repeats = Math.Min(run.Repeats + 1, rule.Repeats);
@@ -104,7 +104,8 @@ internal sealed class RepeatCounter
 internal sealed record LoopRule(int Repeats, TimeSpan ShortestPause)
 {
     /// <summary>
-    /// Gets the pause after which the count begins again. A shorter one takes back only its part, because a busy machine also stops a loop.
+    /// Gets the pause after which the count begins again. A shorter pause only reduces the count in proportion to its length, because a
+    /// busy machine also interrupts a loop.
     /// </summary>
     public TimeSpan FullPause => 10 * ShortestPause;
 }

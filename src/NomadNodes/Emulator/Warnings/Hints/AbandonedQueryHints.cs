@@ -72,7 +72,8 @@ internal sealed class AbandonedQueryHints(ClusterWarnings warnings, StateStore s
         var wait = WaitOf(exchange.Request);
         lock (_lock)
         {
-            // With a shared clock, a client can leave before the server has its time. So only the times of arrivals are compared.
+            // With a shared clock, a client can close its query before the server's clock has reached the client's time. So only the times
+            // of arrivals are compared.
             if (!_runs.TryGetValue(key, out var run) || run.Index != exchange.Request.Index || begun.Since(run.FirstBegun) >= wait)
             {
                 Begin(key, new Run(exchange.Request.Index, RequestText.Of(exchange.Context, secrets), begun, Now, Count: 1));

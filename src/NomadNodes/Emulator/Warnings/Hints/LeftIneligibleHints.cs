@@ -27,7 +27,8 @@ internal sealed class LeftIneligibleHints(ClusterWarnings warnings, StateStore s
         }
     }
 
-    // A client that sets the eligibility has decided on it. Setting it to ineligible again causes no write.
+    // A client that sets the eligibility has chosen it on purpose, so the hint is withdrawn. The request is checked here, because setting
+    // an ineligible node to ineligible causes no write.
     public void OnEnded(ClientExchange exchange)
     {
         var target = exchange.Request.Target;

@@ -46,7 +46,7 @@ internal sealed class StaleReadHints(ClusterWarnings warnings, StateStore store,
         }
     }
 
-    // A client that blocks compares indexes, so it can know that a response is old.
+    // Blocking queries do not count. Their clients compare indexes, so they can detect an old response.
     private static bool IsStaleResponse(ClientExchange exchange) =>
         exchange is { End: RequestEnd.Answered, Request: { Responder: Responder.OwnCopy, IsWatch: false } }
         && exchange.Context.Response.StatusCode is StatusCodes.Status200OK or StatusCodes.Status404NotFound;

@@ -32,7 +32,7 @@ internal sealed class UnreadPageHints(ClusterWarnings warnings, UrlSecrets secre
                 Withdraw(page => page.Path == path);
             }
 
-            // A client that pages through more paths than are kept can no longer be judged.
+            // The set of paths is full, so it cannot show that a client never reads the next page. All hints are withdrawn.
             if (_pagedPaths.Count == MaxKept)
             {
                 Withdraw(_ => true);
@@ -55,7 +55,7 @@ internal sealed class UnreadPageHints(ClusterWarnings warnings, UrlSecrets secre
             var page = _pages.GetValueOrDefault(key);
             if (token.Length == 0)
             {
-                // A client that works off the first page until the list is short has seen all of it.
+                // The list fits on one page. A client that processes the first page until then has seen every element.
                 page?.Hint?.Withdraw();
                 _pages.Remove(key);
             }
@@ -101,7 +101,7 @@ internal sealed class UnreadPageHints(ClusterWarnings warnings, UrlSecrets secre
         }
     }
 
-    // Each read comes here, so the query is not parsed.
+    // This method runs for every read, so it searches the query without parsing it.
     private static bool HasValue(ClassifiedRequest request, string nameAndSign)
     {
         var query = RawTarget.Query(request.Target);
