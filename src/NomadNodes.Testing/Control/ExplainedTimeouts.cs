@@ -38,7 +38,7 @@ internal static class ExplainedTimeouts
         }
     }
 
-    // The server does not know the methods of the fixture.
+    // This advice names methods of the fixture, so it cannot come from the server.
     private static string? AdviceFor(Explanation server, bool isAdvancing) => server switch
     {
         { ClockMode: "manual" } when !isAdvancing =>

@@ -92,7 +92,7 @@ internal sealed class ServerProgress(HttpClient http, TimeSpan patience, TimePro
         catch (Exception error)
             when (error is HttpRequestException or OperationCanceledException or ObjectDisposedException or JsonException)
         {
-            // A server without a status shows no progress.
+            // The status could not be read, which counts as no progress.
             return null;
         }
     }

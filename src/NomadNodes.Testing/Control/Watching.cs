@@ -83,7 +83,7 @@ internal static class Watching
             }
             catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
             {
-                // The read below gets the present index.
+                // The blocking query has reached its time limit. The read below gets the current index.
             }
         }
 

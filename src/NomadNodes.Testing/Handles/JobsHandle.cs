@@ -10,7 +10,7 @@ public sealed class JobsHandle
 {
     private const string DefaultNamespace = "default";
 
-    // After that, a deployment has failed by Nomad's default deadline.
+    // The limit for the start of a job. With Nomad's default deadline, a deployment that takes longer has failed.
     private static readonly TimeSpan LongestStart = TimeSpan.FromMinutes(15);
 
     private readonly ServerLink _link;

@@ -289,7 +289,7 @@ public sealed class NodesHandle
     private async Task<bool> SendIfKnownAsync(HttpMethod method, string path, CancellationToken cancellationToken)
     {
         var response = await _link.ExchangeAsync(method, path, null, cancellationToken);
-        // A call that the server does not have gets 404, too.
+        // The status is not enough, because an unknown path also returns 404. Nomad's error text identifies a missing node.
         if (response.Status == HttpStatusCode.NotFound && response.Errors().Contains("node not found"))
         {
             return false;
@@ -299,7 +299,8 @@ public sealed class NodesHandle
         return true;
     }
 
-    // A machine can join between two of these reads.
+    // The node of a booting machine is read from the control API. If the machine joins between the first two reads, the third one finds its
+    // node.
     private async Task<NomadNode> GetAddedAsync(string id, CancellationToken cancellationToken) =>
         await FindOrNullAsync(id, cancellationToken)
         ?? (await _link.GetAsync<Machine>(ControlPathOf(id), cancellationToken)).Node

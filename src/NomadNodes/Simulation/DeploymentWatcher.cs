@@ -57,7 +57,7 @@ internal sealed class DeploymentWatcher(DeploymentWrites writes) : ISimulationCo
 
         if (IsBeingScheduled(context, id))
         {
-            // Steps that are due at the same time come first. The commit of the scheduler causes the next step.
+            // The deployment waits for the scheduler, whose commit causes the next step of this component.
             return StepResult.Until(_deadlines.Next);
         }
 

@@ -52,7 +52,7 @@ internal sealed partial class LocalClient(
     public void OnReplaced(Snapshot snapshot)
     {
         _id = LocalClients.IdOf(snapshot.Identity.ServerId);
-        // A registration would start a machine that is off.
+        // A machine that is off skips the registration, because a registration would start it.
         Enter(states.Of(_id).IsOff ? Stage.Ready : Stage.Coming);
     }
 

@@ -11,7 +11,7 @@ namespace NomadNodes.Simulation;
 /// </summary>
 internal sealed class ProgressWatch(StateStore store, NodeAgentStates agents)
 {
-    // Most instants have fewer steps. They are only counted, so they cost nothing else.
+    // Up to this many steps of one instant are only counted and not checked. Most instants have fewer.
     private const int FreeSteps = 500;
 
     // One object can have a step for each other object, as a deployment has for its allocations.
@@ -20,10 +20,11 @@ internal sealed class ProgressWatch(StateStore store, NodeAgentStates agents)
     // An allocation takes about ten steps from its evaluation to the end of the one that it replaces.
     private const int StepsPerObject = 50;
 
-    // A count that no node can take must not remove the limit.
+    // The count of a task group is capped here, because a huge count would make the limit of steps unreachable.
     private const int MaxCountOfGroup = 100_000;
 
-    // A running clock has no instants. If it is very fast, the simulation can be busy all the time, and still make progress.
+    // On a running clock, the steps within this time count as one instant. A very fast clock can keep the simulation busy all the time,
+    // although it makes progress.
     private static readonly TimeSpan LongestInstant = TimeSpan.FromMinutes(1);
 
     private Dictionary<(ISimulationComponent, StepSubject), long>? _repetitions;
@@ -69,7 +70,10 @@ internal sealed class ProgressWatch(StateStore store, NodeAgentStates agents)
         }
     }
 
-    /// <summary>Records that no component has work. At the same time, that is no progress, because an alarm can be due again.</summary>
+    /// <summary>
+    /// Records that no component has work. The count begins again only if the time has changed, because an alarm can be due again at the
+    /// same time.
+    /// </summary>
     public void OnIdle(DateTimeOffset now)
     {
         if (now != _since)

@@ -243,7 +243,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
         {
             LogStalled(_log, error.Message);
             runner.Stall(error, _store.OutsideWrites);
-            // The other components still have to handle its last write.
+            // The other components still have to handle the last write of the stalled component.
             return true;
         }
         catch (Exception error)

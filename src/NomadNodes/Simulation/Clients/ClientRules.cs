@@ -96,7 +96,7 @@ internal sealed class ClientRules
             });
     }
 
-    // The client never received a lost allocation that has no tasks.
+    // A lost allocation without task states never reached the client, so the client does not report on it.
     private static bool CanReport(Allocation alloc, Node node) =>
         alloc is { IsOverForClient: false } and not { ClientStatus: AllocClientStatus.Lost, TaskStates: null }
         && node.Status is not (NodeStatus.Down or NodeStatus.Disconnected);

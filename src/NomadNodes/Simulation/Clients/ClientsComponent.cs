@@ -201,7 +201,7 @@ internal sealed class ClientsComponent(ClientWrites writes, NodeAgentStates agen
 
             if (!reports.TryGetValue(node, out var updates))
             {
-                // The first report after a reboot is the only one that knows of it, so it has all allocations that have lost tasks.
+                // Only the first report after a reboot mentions the reboot, so it must contain all allocations that have lost tasks.
                 reports.Add(node, updates = ReportsAfterReboot(context, node));
             }
 

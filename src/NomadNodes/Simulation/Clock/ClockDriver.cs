@@ -133,7 +133,7 @@ internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop, Rel
         }
     }
 
-    // The requests that continue at this time must not see, or write at, a later one.
+    // Waits for the requests that continue at the current time. They must finish their reads and writes before the clock moves on.
     private async Task SettleAsync(CancellationToken cancellation)
     {
         await released.Done.WaitAsync(cancellation);

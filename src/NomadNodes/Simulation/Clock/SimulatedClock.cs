@@ -132,7 +132,8 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
     }
 
     /// <summary>
-    /// Schedules a callback that is no event. It is not <see cref="NextDue"/>, and an advance runs it at its first stop after the delay.
+    /// Schedules a callback at which an advance does not stop. It does not count for <see cref="NextDue"/>, and an advance runs it at its
+    /// first stop after the delay.
     /// </summary>
     public DueEntry ScheduleInPassing(TimeSpan after, Action callback)
     {
@@ -390,7 +391,8 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
 
     private TimeSpan SleepUntil(long due, long realTicks)
     {
-        // An advance runs the entries itself. It would not wait for one that the alarm runs.
+        // The alarm does not fire while the clock is held. An advance runs the due entries itself, and would not wait for one that the
+        // alarm runs.
         if (due <= _rate.TicksAt(realTicks) && !_rate.IsHeld)
         {
             return TimeSpan.Zero;

@@ -85,7 +85,7 @@ internal sealed class DrainWaits(Snapshot state)
 
     private static string Allocations(int count) => count == 1 ? "1 allocation is" : $"{count} allocations are";
 
-    // This is known before the scheduler has tried, for example while a manual clock stands still.
+    // A pool without an eligible node explains the wait before the scheduler has tried, for example while a manual clock is not advanced.
     private bool HasEligibleNode(string pool)
     {
         if (!_hasEligibleNode.TryGetValue(pool, out var has))

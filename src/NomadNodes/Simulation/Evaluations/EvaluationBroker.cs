@@ -38,7 +38,7 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
     {
         _changedEvals.UnionWith(changes.IdsIn(StateTable.Evals));
         _changedNodes.UnionWith(changes.IdsIn(StateTable.Nodes));
-        // One of the changed evaluations can be a blocked one.
+        // Freed resources matter only to blocked evaluations. A changed evaluation counts, too, because it can be blocked.
         if (_blocked.Count > 0 || _changedEvals.Count > 0)
         {
             AddFreedNodes(snapshot, changes);

@@ -15,8 +15,8 @@ internal sealed record GarbageThresholds(
     TimeSpan Evals, TimeSpan BatchEvals, TimeSpan Jobs, TimeSpan Deployments, TimeSpan Nodes, TimeSpan Tokens, bool IsForced)
 {
     /// <summary>
-    /// Gets the thresholds of a request. Nomad: the endpoint is /v1/system/gc. While a manual clock stands, the present instant is also
-    /// that of everything that has ended before the request.
+    /// Gets the thresholds of a requested collection. Nomad: the endpoint is /v1/system/gc. On a manual clock, objects that ended before
+    /// the request can have the same time as the request.
     /// </summary>
     public static readonly GarbageThresholds Forced =
         new(TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero, IsForced: true);

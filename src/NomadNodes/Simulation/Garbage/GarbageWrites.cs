@@ -58,7 +58,7 @@ internal sealed partial class GarbageRequests(GarbageWrites garbage, ILogger<Gar
         }
         catch (WaitFailedException)
         {
-            // A reset has come first.
+            // A reset has replaced the state before the collection could run.
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
