@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Sees to programs that checks need and a machine may lack, from Debian's packages where it may: build/tools.sh node npm python3 curl jq
+# Installs the given programs if they are missing. That needs root and apt-get; otherwise the script names them and fails.
+# Usage: build/tools.sh node npm python3 curl jq
 set -euo pipefail
 # Either form of Chromium will do. The headless one is smaller, and the tests take a quarter less time with it.
 declare -A packages=([node]=nodejs [npm]=npm [python3]=python3 [pytest]=python3-pytest [curl]=curl

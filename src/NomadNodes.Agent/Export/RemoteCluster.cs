@@ -8,7 +8,7 @@ namespace NomadNodes.Cli.Export;
 /// <summary>A client that only reads the public API of a cluster.</summary>
 internal sealed class RemoteCluster : IDisposable
 {
-    // Go's clients follow as many.
+    // Go's HTTP clients follow the same number of redirects.
     private const int MaxRedirects = 10;
 
     private const int MaxRetries = 4;
@@ -117,7 +117,7 @@ internal sealed class RemoteCluster : IDisposable
         }
         catch (ExportException)
         {
-            // The seed is complete without it.
+            // This response is optional for a seed, so the error is ignored.
             return null;
         }
     }

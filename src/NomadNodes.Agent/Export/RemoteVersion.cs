@@ -38,7 +38,7 @@ internal static class RemoteVersion
         }
         catch (ExportException)
         {
-            // The seed is complete without it.
+            // The version is optional for a seed, so the error is ignored.
             return null;
         }
     }

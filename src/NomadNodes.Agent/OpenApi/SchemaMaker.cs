@@ -98,7 +98,7 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         document.Components!.Schemas ??= new SortedDictionary<string, IOpenApiSchema>(StringComparer.Ordinal);
         if (!document.Components.Schemas.ContainsKey(name))
         {
-            // There already when a member refers to it.
+            // The schema is registered before its members are created, because a member can refer to it.
             document.Components.Schemas[name] = new OpenApiSchema();
             document.Components.Schemas[name] = make();
         }

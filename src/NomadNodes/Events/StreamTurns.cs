@@ -11,7 +11,7 @@ internal readonly struct StreamTurns : ICriticalNotifyCompletion
     // After this many lines, a thread first runs other work that has waited in the meantime.
     private const int LinesAtOnce = 16;
 
-    // The process has one, like the thread pool.
+    // All clusters of the process share this scheduler, as they share the thread pool.
     private static readonly TaskScheduler Turns = new ConcurrentExclusiveSchedulerPair(
         TaskScheduler.Default, Math.Max(1, Environment.ProcessorCount / 2), LinesAtOnce).ConcurrentScheduler;
 

@@ -7,7 +7,7 @@ namespace NomadNodes.State;
 /// <summary>Creates the snapshot from storage.</summary>
 internal sealed class SnapshotLoader(StoredState stored)
 {
-    // Every state has a row of these, but one that was saved before the table was kept does not.
+    // These tables always have a row, except in a state that was saved before the table existed.
     private static readonly ITableSchema[] NeverEmpty = [Schemas.Namespaces, Schemas.SchedulerConfig, Schemas.AutopilotConfig];
 
     private readonly SharedJobs _jobs = new();

@@ -75,7 +75,7 @@ internal static class ScalingPolicies
         },
     };
 
-    // The same history gives the same ID.
+    // The ID is not random, so that the same sequence of requests gives the same ID.
     private static string NewId(WriteTransaction write, Job job, TaskGroup group) =>
         new Guid(
             SHA256.HashData(Encoding.UTF8.GetBytes($"{write.Identity.ServerId} {write.Index} {job.Namespace} {job.ID} {group.Name}"))

@@ -82,7 +82,7 @@ internal static class JobValidation
             job.Priority < LowestPriority || job.Priority > limits.MaxPriority,
             $"job priority must be between [{LowestPriority}, {limits.MaxPriority}]");
 
-        // Not a sum of 64 bits, which two large counts would overflow.
+        // The sum is a decimal, because two large counts would overflow 64 bits.
         var count = (job.TaskGroups ?? []).Sum(group => (decimal)group.Count);
         errors.AddIf(count > limits.MaxCount, $"total count was greater than configured job_max_count: {count} > {limits.MaxCount}");
     }

@@ -209,7 +209,7 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
 
     private SavedAgents Save() => new(ToDictionary(), _ended, _boots);
 
-    // An agent goes on only after its write was saved, so that it repeats one that has failed.
+    // An agent enters its next phase only after its write was saved, so that it repeats a write that has failed.
     private void OnNodeSaved(UuidKey id, Node node)
     {
         _ended = _ended.Remove(id);

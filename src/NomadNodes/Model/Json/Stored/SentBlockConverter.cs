@@ -25,7 +25,7 @@ internal sealed class SentBlockConverter<T> : JsonConverter<T>
         }
         catch (JsonException)
         {
-            // The slower way follows.
+            // The block is read in the slower way below.
         }
 
         return ReadWhatFits(JsonNode.Parse(document.RootElement.GetRawText()), type);
