@@ -1,0 +1,111 @@
+"""Runs a real Nomad server that listens on loopback and contacts nothing else."""
+
+import contextlib
+import json
+import os
+import pathlib
+import re
+import shutil
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from typing import Any
+
+from raw_http import Request, send
+
+START_SECONDS = 60
+
+
+def find_program() -> str:
+    return shutil.which("nomad") or sys.exit("There is no program 'nomad' on the PATH.")
+
+
+def read_version() -> str:
+    output = subprocess.run([find_program(), "version"], capture_output=True, text=True, check=True).stdout
+    if "NomadNodes" in output or not (match := re.match(r"Nomad v(\d+\.\d+\.\d+)", output)):
+        sys.exit(f"{find_program()} is not a real Nomad:\n{output}")
+    return match[1]
+
+
+def free_ports(count: int) -> list[int]:
+    with contextlib.ExitStack() as stack:
+        return [stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1] for _ in range(count)]
+
+
+def merge(base: dict[str, Any], changes: dict[str, Any]) -> dict[str, Any]:
+    merged = dict(base)
+    for name, value in changes.items():
+        merged[name] = merge(base.get(name, {}), value) if isinstance(value, dict) else value
+    return merged
+
+
+class RealServer:
+    """The configuration and the data of a single server, in a folder."""
+
+    def __init__(self, folder: pathlib.Path, changes: dict[str, Any]) -> None:
+        self.folder = folder
+        self.port, self.rpc_port, serf_port = free_ports(3)
+        ports = {"http": self.port, "rpc": self.rpc_port, "serf": serf_port}
+        configuration = {
+            "name": "server-1",
+            "data_dir": str(folder / "data"),
+            "bind_addr": "127.0.0.1",
+            "ports": ports,
+            "advertise": {name: f"127.0.0.1:{port}" for name, port in ports.items()},
+            "limits": {"http_max_conns_per_client": 0, "rpc_max_conns_per_client": 0},
+            "server": {"enabled": True, "bootstrap_expect": 1, "raft_multiplier": 1, "heartbeat_grace": "1h"},
+            # By default, an agent looks for updates and Consul. With a client, it also looks for Docker and a cloud's metadata.
+            "disable_update_check": True,
+            "consul": {"auto_advertise": False, "server_auto_join": False, "client_auto_join": False},
+            "client": {
+                "network_interface": "lo0" if sys.platform == "darwin" else "lo",
+                "cpu_total_compute": 4000,
+                "options": {
+                    "fingerprint.denylist": "env_aws,env_gce,env_azure,env_digitalocean,consul,vault",
+                    "driver.allowlist": "raw_exec",
+                },
+            },
+        }
+        (folder / "config.json").write_text(json.dumps(merge(configuration, changes)))
+
+    def start(self) -> "subprocess.Popen[bytes]":
+        # The user's variables, such as those of Consul or a cloud, must not change the responses.
+        environment = {"PATH": os.environ["PATH"], "HOME": str(self.folder)}
+        with open(self.folder / "log", "wb") as log:
+            command = [find_program(), "agent", "-config", str(self.folder / "config.json")]
+            return subprocess.Popen(command, stdout=log, stderr=log, env=environment)
+
+    def wait_until_ready(self, process: "subprocess.Popen[bytes]") -> None:
+        """A server rejects nodes until it is the leader and has a signing key."""
+        end = time.monotonic() + START_SECONDS
+        while not self._has_signing_key():
+            if process.poll() is not None or time.monotonic() > end:
+                raise RuntimeError(f"Nomad did not start:\n{self._log()[-2000:]}")
+            time.sleep(0.1)
+
+    def _has_signing_key(self) -> bool:
+        try:
+            keys = send(self.port, Request("GET", "/.well-known/jwks.json"))
+        except OSError:
+            return False
+        # Nomad 1.6 lacks this path.
+        return "initialized keyring" in self._log() if keys.status == 404 else '"kid"' in keys.body
+
+    def _log(self) -> str:
+        return (self.folder / "log").read_text(errors="replace")
+
+
+@contextlib.contextmanager
+def new_server(changes: dict[str, Any]) -> Iterator[RealServer]:
+    """Runs an empty server with these changes of the configuration, and removes it afterwards."""
+    with tempfile.TemporaryDirectory(prefix="nomad-recorder-") as folder:
+        server = RealServer(pathlib.Path(folder), changes)
+        with server.start() as process:
+            try:
+                server.wait_until_ready(process)
+                yield server
+            finally:
+                process.kill()
