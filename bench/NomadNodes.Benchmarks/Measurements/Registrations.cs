@@ -12,8 +12,8 @@ internal static class Registrations
     private static Row[] Rows(int nodes, string when) =>
     [
         Row.Milliseconds($"generate {nodes:N0} nodes {when}, CPU time"),
-        Row.Milliseconds("send the same nodes as JSON, CPU time"),
-        Row.Factor("sent against generated"),
+        Row.Milliseconds($"send {nodes:N0} nodes as JSON {when}, CPU time"),
+        Row.Factor($"sent against generated, {when}"),
     ];
 
     private static async IAsyncEnumerable<double[]> RegisterFirstAsync(string folder, int nodes)
