@@ -6,7 +6,7 @@ internal static class SeedSchemaCommand
     {
         if (args is not [var file])
         {
-            Console.Error.WriteLine($"usage: {SeedSchemaMaker.Command}");
+            Console.Error.WriteLine($"The only argument is the file to write. {SeedSchemaMaker.Command} passes it.");
             return 2;
         }
 

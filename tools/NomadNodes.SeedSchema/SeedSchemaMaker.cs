@@ -13,7 +13,7 @@ namespace NomadNodes.SeedSchema;
 /// </summary>
 internal sealed class SeedSchemaMaker
 {
-    public const string Command = "dotnet run --project tools/NomadNodes.SeedSchema -- src/NomadNodes/Seeds/seed.schema.json";
+    public const string Command = "build/renew.sh";
 
     private const string OnlyExported = " Only an exported state can have this member.";
 

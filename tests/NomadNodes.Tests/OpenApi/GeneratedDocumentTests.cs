@@ -20,13 +20,10 @@ public sealed class GeneratedDocumentTests(ProgramHostTests.Factory program) : I
         await using var library = await TestServer.StartAsync();
         using var client = new HttpClient { BaseAddress = library.Address };
         var generated = await _client.GetStringAsync(Document);
-        var copy = Path.Combine(AppContext.BaseDirectory, "openapi-v1.json");
-        await File.WriteAllTextAsync(copy, generated);
 
         Assert.True(
             generated == await client.GetStringAsync(Document),
-            $"The endpoints have changed, and the embedded document has not. Look at the difference, and copy {copy} "
-                + $"(or {Document} of a running program) to {CheckedInDocument.Path}.");
+            $"The endpoints have changed, and {CheckedInDocument.Path} has not. Run build/renew.sh.");
     }
 
     // Without this test, the one above could compare the copy with itself.

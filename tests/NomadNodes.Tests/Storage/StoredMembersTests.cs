@@ -31,7 +31,7 @@ public sealed class StoredMembersTests
         }
 
         Assert.Equal(StateTables.All.Order(), Tables.Values.Order());
-        AssertNone(Changes(File.ReadAllLines(list)), "The stored members have changed. Run this test with RENEW_STORED_MEMBERS=1.");
+        AssertNone(Changes(File.ReadAllLines(list)), "The stored members have changed. Run build/renew.sh.");
     }
 
     [Fact]
