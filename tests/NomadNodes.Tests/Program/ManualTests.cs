@@ -15,7 +15,7 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
         "acls", "architecture", "aspire", "back-up-data", "ci", "clients", "commands", "compatibility", "container", "control-api",
         "dashboard", "drain-a-node", "filter-language", "find-nodes", "inject-faults", "install", "internals", "logs-and-metrics",
         "manual-clock", "node-pools", "nomad-agent", "nomad-command", "parallel-suites", "performance", "releasing", "seed-a-cluster",
-        "settings", "testing", "versions", "warnings", "watch-nodes",
+        "settings", "testing", "upgrade", "versions", "warnings", "watch-nodes",
     ];
 
     private readonly HttpClient _client = program.CreateDefaultClient();
