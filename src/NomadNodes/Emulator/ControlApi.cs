@@ -31,6 +31,7 @@ internal static class ControlApi
         control.MapPlacements();
         control.MapFaults();
         control.MapCondition();
+        control.MapSweep();
         control.MapRequests();
         control.MapRequestChecks();
         control.MapWatchers();

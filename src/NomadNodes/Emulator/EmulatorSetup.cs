@@ -18,6 +18,7 @@ internal static class EmulatorSetup
         .AddScoped<DelayedRequests>()
         .AddScoped<OpenWatches>()
         .AddScoped<ClientCalls>()
+        .AddScoped<ClusterPoints>()
         .AddScoped<RequestRecorder>()
         .AddScoped<RunHistory>()
         .AddScoped<Explainer>()

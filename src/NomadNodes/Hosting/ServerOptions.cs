@@ -28,6 +28,9 @@ internal sealed record ServerOptions(ServerSettings Settings)
     /// <summary>Gets the hints for the same time.</summary>
     public WarningList Hints { get; } = new();
 
+    /// <summary>Gets the points and the planned failure of a sweep's run.</summary>
+    public ServerSweep Sweep { get; } = new();
+
     /// <summary>Gets the kinds of requests and connections that the web server has refused since the first start.</summary>
     public RefusalList Refusals { get; } = new();
 

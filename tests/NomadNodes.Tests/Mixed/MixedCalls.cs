@@ -33,7 +33,7 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
             "", "/health", "/history", "/restart", "/condition", "/requests", "/requests/count", "/requests/check", "/feed", "/drains",
             "/warnings", "/warnings/check",
             "/seeds", "/schema/seed.json", "/docs", "/docs/{name}", "/snapshots", "/snapshots/{name}", "/node/{id}", "/clock", "/faults",
-            "/faults/check", "/clusters",
+            "/faults/check", "/clusters", "/sweep",
         ]).Select(path => ($"GET {path}", 1, (Func<string?>)None)),
         ("GET /state", 8, () => "?secrets=true"),
         ("GET /requests/wait", 1, () => "?timeout=1ms"),
@@ -83,6 +83,10 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
         ("DELETE /faults/{id}", 1, None),
         ("PUT /condition", 14, Condition),
         ("POST /election", 2, None),
+        ("PUT /sweep", 1, () => Pick("{}", """{"Run": "WRITE /v1/node/:id/drain#1:lost"}""", """{"Run": "GET /v1/nodes#1:errors"}""")),
+        ("GET /sweep/crash", 1, () => "?timeout=0s"),
+        ("POST /sweep/crash", 1, None),
+        ("DELETE /sweep/crash", 1, None),
         ("POST /clusters/{name}", 1, None),
         ("DELETE /clusters/{name}", 1, None),
     ];
@@ -162,6 +166,8 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
             """ "AfterWrite": true, "Drop": true """,
             """ "Truncate": 5 """,
             """ "Delay": "1ms" """,
+            """ "Status": 503, "For": "20s" """,
+            """ "Condition": {"Lagging": true, "For": "20s"} """,
             """ "IndexOffset": -1 """);
         return $$"""{"Count": {{random.Next(1, 4)}}, "Probability": {{Pick("1", "0.5")}}, {{effect}}}""";
     }

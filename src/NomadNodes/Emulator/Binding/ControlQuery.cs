@@ -32,6 +32,23 @@ internal sealed class ControlQuery(IQueryCollection query, List<string> errors, 
         return null;
     }
 
+    /// <param name="longest">A whole number of hours.</param>
+    public TimeSpan? Duration(string name, TimeSpan longest)
+    {
+        if (Text(name) is not { } text)
+        {
+            return null;
+        }
+
+        if (DurationText.Parse(text) is { } span && span <= longest)
+        {
+            return span;
+        }
+
+        errors.Add($"{name}: '{text}' is not a valid duration. Use 0s to {longest.TotalHours}h, such as 500ms or 30s.");
+        return null;
+    }
+
     /// <summary>Reports the parameters that are not known, empty or repeated.</summary>
     public void RejectOthers(params string[] known)
     {

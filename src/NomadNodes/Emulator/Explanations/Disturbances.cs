@@ -43,7 +43,7 @@ internal sealed class Disturbances([ClusterTime] TimeProvider clock, UrlSecrets 
                 return;
             }
 
-            var requests = RequestText.Of($"{rule.Method} {rule.Path}".Trim(), secrets);
+            var requests = RequestText.Of($"{rule.Method} {rule.Path ?? rule.Route}".Trim(), secrets);
             Add($"the fault rule {rule.Name} was applied{(requests.Length > 0 ? $" to {requests}" : "")}", rule);
         }
     }

@@ -88,9 +88,7 @@ internal static class ExplanationText
         string?[] silence =
         [
             $"The last request came at {TimeOf(last.Time)} on the cluster's clock{ago}: {NameOf(last)}{ResultOf(last)}",
-            requests.GaveUpAfter is { } failure
-                ? $"The service has no open request, and has not repeated request {failure}. It may have stopped at that error."
-                : requests is { OpenCount: 0, Open: [] } ? "The service has no open request." : null,
+            OfSilence(requests),
             unlisted > 0 && requests.Dropped > 0 ? $"{unlisted} open request(s) are older than the journal." : null,
         ];
         return
@@ -101,6 +99,14 @@ internal static class ExplanationText
             .. silence.OfType<string>(),
         ];
     }
+
+    private static string? OfSilence(ServiceRequests requests) => requests switch
+    {
+        { GaveUpAfter: { } failure } =>
+            $"The service has no open request, and has not repeated request {failure}. It may have stopped at that error.",
+        { OpenCount: 0, Open: [] } => "The service has no open request.",
+        _ => null,
+    };
 
     private static string OfFailure(RequestSummary request) =>
         $"{Repeated(request)}{ResultOf(request)}{(request.Recovered ? "; a later one has succeeded" : "")}";

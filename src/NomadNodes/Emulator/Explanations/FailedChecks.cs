@@ -8,14 +8,17 @@ internal sealed class FailedChecks(
     Disturbances disturbances, RequestJournal journal, OpenRequests open, ClusterWarnings warnings, SimulatedClock clock, CurrentMode mode)
 {
     /// <param name="lines">Why the check has failed.</param>
-    public ControlError Respond(IReadOnlyList<string> lines)
+    public ControlError Respond(IReadOnlyList<string> lines) => ControlError.Unmet(lines, Story(shown: lines));
+
+    /// <summary>Writes what has gone wrong in the run. The text is empty if nothing has.</summary>
+    /// <param name="shown">Lines that the reader gets anyway. Their warnings and hints are not repeated.</param>
+    public string Story(params IReadOnlyList<string> shown)
     {
         var requests = new RequestFindings(journal, clock.GetUtcNow(), open.Begun - open.Ended).ToView();
-        var explanation =
-            ExplanationText.OfRun(disturbances.Read(), requests, NotShown(warnings.Warnings), NotShown(warnings.Hints), mode.Value.Version);
-        return ControlError.Unmet(lines, explanation);
+        return ExplanationText.OfRun(
+            disturbances.Read(), requests, NotShown(warnings.Warnings), NotShown(warnings.Hints), mode.Value.Version);
 
         List<Warning> NotShown(WarningList list) =>
-            [.. list.Read().Where(warning => !lines.Any(line => line.EndsWith(warning.Text, StringComparison.Ordinal)))];
+            [.. list.Read().Where(warning => !shown.Any(line => line.EndsWith(warning.Text, StringComparison.Ordinal)))];
     }
 }

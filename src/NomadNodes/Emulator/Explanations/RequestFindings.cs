@@ -59,7 +59,7 @@ internal sealed class RequestFindings(RequestJournal journal, DateTimeOffset now
         path is "/v1/jobs" or "/v1/jobs/statuses" or "/v1/evaluations" or "/v1/allocations" or "/v1/deployments" or "/v1/event/stream"
         || (path.StartsWith("/v1/node/pool/") && path.EndsWith("/jobs"));
 
-    // Without a fault or a condition, the client itself has left.
+    // A request without a response has failed only if a fault or a condition applied. Otherwise, the client has closed it.
     private static bool HasFailed(JournalEntry entry) =>
         entry.Status >= StatusCodes.Status400BadRequest
         || (entry.Status is JournalEntry.NoResponse && (entry.Fault ?? entry.Condition) is not null);
@@ -71,10 +71,9 @@ internal sealed class RequestFindings(RequestJournal journal, DateTimeOffset now
 
     private static EndedWatch SummarizeEnd(JournalEntry entry) => new(Summarize([entry]), entry.WatchEnd!.Value);
 
-    // A watcher that lags is only woken later.
+    // Blocking queries do not count, because a lagging server only wakes them later.
     private static bool HasGotOldData(JournalEntry entry) =>
-        entry is { Status: StatusCodes.Status200OK, Condition: { } condition }
-        && (condition.Contains("lagging", StringComparison.Ordinal) || condition.Contains("no quorum", StringComparison.Ordinal))
+        entry is { Status: StatusCodes.Status200OK, WasServerBehind: true }
         && Classify(entry).Responder is Responder.OwnCopy
         && entry.Request.Parameter("index") is [];
 

@@ -32,6 +32,9 @@ internal sealed class ClassifiedRequest
     /// <summary>Gets the path and the query as the client sent them.</summary>
     public string Target { get; }
 
+    /// <summary>Gets or sets the route, or an empty string. <see cref="TrafficMiddleware"/> sets it for a client's request.</summary>
+    public string Route { get; set; } = "";
+
     /// <summary>Gets whether the path is one of Nomad's, and not an emulator path.</summary>
     public bool IsToNomad { get; }
 

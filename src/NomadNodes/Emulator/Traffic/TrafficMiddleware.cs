@@ -12,7 +12,10 @@ namespace NomadNodes.Emulator;
 /// </summary>
 internal sealed class TrafficMiddleware(
     RequestRecorder recorder,
+    RouteNames routes,
     FaultRules faults,
+    ClusterPoints points,
+    ConditionChanges condition,
     ClientCalls calls,
     OpenRequests open,
     LoopWarnings loops,
@@ -59,16 +62,11 @@ internal sealed class TrafficMiddleware(
             context.Features.Set(new Arrival(clock.GetTimestamp()));
         }
 
-        var token = recorder.TokenOf(context.Request);
-        if (faults.IsEmpty)
-        {
-            return RunAsync(context, request, arrived, token, fault: null, next);
-        }
-
-        var sent = new ArrivedRequest(0, context.Request.Method, request.Target, [.. context.Request.Headers], token);
-        return faults.NeedsBody(sent)
-            ? ReadBodyAndRunAsync(context, request, arrived, sent, next)
-            : RunAsync(context, request, arrived, token, faults.Match(request, sent), next);
+        request.Route = routes.Of(request.Target);
+        var planned = points.Arrive(context, request);
+        return planned is null && faults.IsEmpty
+            ? RunAsync(context, request, arrived, open.Begin(), fault: null, next)
+            : RunWithRulesAsync(context, request, arrived, planned, next);
     }
 
     private async Task RunAfterStepAsync(HttpContext context, ClassifiedRequest request, Instant arrived, RequestDelegate next)
@@ -77,21 +75,58 @@ internal sealed class TrafficMiddleware(
         await MatchAndRunAsync(context, request, arrived, next);
     }
 
-    private async Task ReadBodyAndRunAsync(
-        HttpContext context, ClassifiedRequest request, Instant arrived, ArrivedRequest sent, RequestDelegate next)
+    /// <param name="planned">The failure that a sweep has planned for the request, or null.</param>
+    private async Task RunWithRulesAsync(
+        HttpContext context, ClassifiedRequest request, Instant arrived, AppliedFault? planned, RequestDelegate next)
     {
-        var body = new SentBody(context, entry: null, detectors: null);
-        await UnreadBody.TakeAsync(context, body);
-        await RunAsync(context, request, arrived, sent.Token, faults.Match(request, sent, JournalBody.Of(body.Bytes)), next);
+        // A planned failure that only starts trouble leaves the response to the rules of the test.
+        var fault = planned is { Rule.StartsTrouble: false } ? planned : await MatchAsync(context, request);
+        var begun = open.Begin();
+        await StartTroubleAsync(planned);
+        await StartTroubleAsync(fault);
+        await RunAsync(context, request, arrived, begun, fault, next);
     }
 
-    private Task RunAsync(
-        HttpContext context, ClassifiedRequest request, Instant arrived, string token, AppliedFault? fault, RequestDelegate next)
+    private async ValueTask<AppliedFault?> MatchAsync(HttpContext context, ClassifiedRequest request)
     {
-        var begun = open.Begin();
+        var token = recorder.TokenOf(context.Request);
+        var sent = new ArrivedRequest(0, context.Request.Method, request.Target, [.. context.Request.Headers], token)
+        {
+            Route = request.Route,
+        };
+        if (!faults.NeedsBody(sent))
+        {
+            return faults.Match(request, sent);
+        }
+
+        var body = new SentBody(context, entry: null, detectors: null);
+        await UnreadBody.TakeAsync(context, body);
+        return faults.Match(request, sent, JournalBody.Of(body.Bytes));
+    }
+
+    private async ValueTask StartTroubleAsync(AppliedFault? fault)
+    {
+        if (fault is not { Rule.StartsTrouble: true })
+        {
+            return;
+        }
+
+        // The start fails if the cluster was reset or is stopping. The request then gets the usual error for that.
+        var start = condition.TryStartAsync(fault.Rule);
+        await ((Task)start).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (start.IsCompletedSuccessfully && await start)
+        {
+            fault.Confirm();
+        }
+    }
+
+    /// <param name="begun">The result of <see cref="OpenRequests.Begin"/>.</param>
+    private Task RunAsync(
+        HttpContext context, ClassifiedRequest request, Instant arrived, Moment? begun, AppliedFault? fault, RequestDelegate next)
+    {
         detectors.OnArrived(context, request);
         var call = calls.Begin(context, request, fault);
-        var entry = recorder.Begin(context, request, token, fault);
+        var entry = recorder.Begin(context, request, recorder.TokenOf(context.Request), fault);
         call?.Entry = entry;
         fault?.Entry = entry;
         var body = request.CanHaveBody ? new SentBody(context, entry, detectors) : null;
@@ -103,23 +138,23 @@ internal sealed class TrafficMiddleware(
         recorder.SetCause(context, request, entry);
         var exchange = new Exchange(context, request, entry, fault, body, begun, arrived, call);
         var response = call is not null ? calls.RunAsync(call, next)
-            : fault is not null ? FaultResponse.SendAsync(context, fault, fault.DelayAsync, next)
+            : fault is not null ? FaultResponse.SendAsync(context, fault, FaultDelays.InRealTime(fault), next)
             : next(context);
         if (!response.IsCompletedSuccessfully)
         {
-            return FollowAsync(response, exchange);
+            return EndAfterAsync(response, exchange);
         }
 
         End(exchange, isLost: false);
         return Task.CompletedTask;
     }
 
-    private async Task FollowAsync(Task response, Exchange exchange)
+    private async Task EndAfterAsync(Task response, Exchange exchange)
     {
         var (context, isStream) = (exchange.Context, exchange.Request.IsStream);
         if (isStream)
         {
-            open.Follow(context.Response);
+            open.AddStream(context.Response);
         }
 
         try
@@ -130,7 +165,7 @@ internal sealed class TrafficMiddleware(
         {
             if (isStream)
             {
-                open.Unfollow(context.Response);
+                open.RemoveStream(context.Response);
             }
 
             End(exchange, context.RequestAborted.IsCancellationRequested);
@@ -159,8 +194,8 @@ internal sealed class TrafficMiddleware(
             entry?.End();
             var sent = body is { Bytes.IsEmpty: false } ? body.Bytes : entry?.Body?.Bytes ?? default;
             detectors.OnEnded(new ClientExchange(context, request, arrived, sent, end) { Call = call });
-            // A repetition after an injected failure is a retry that needs no time to pass.
-            open.End(context, request, body?.Bytes ?? default, isInjected ? null : begun);
+            // A repetition after an injected failure is a retry that needs no time to pass, unless only time ends the rule.
+            open.End(context, request, body?.Bytes ?? default, isInjected && fault!.Rule.For is null ? null : begun);
         }
     }
 

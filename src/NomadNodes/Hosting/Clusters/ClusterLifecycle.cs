@@ -16,6 +16,7 @@ internal sealed partial class ClusterLifecycle(
     SimulationLoop simulation,
     ClockDriver clock,
     FaultRules faults,
+    ClusterPoints points,
     ConditionChanges condition,
     RequestJournal journal,
     RunHistory history,
@@ -87,6 +88,7 @@ internal sealed partial class ClusterLifecycle(
         }
 
         faults.End();
+        points.EndWaits();
         condition.EndWaits();
         journal.End();
         simulation.Stop();

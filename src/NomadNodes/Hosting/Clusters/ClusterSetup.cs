@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using NomadNodes.Agent;
 using NomadNodes.Authentication;
@@ -18,6 +19,7 @@ internal static class ClusterSetup
     public static IServiceCollection AddClusters(this IServiceCollection services, ServerOptions server) => services
         .AddSingleton(server)
         .AddSingleton(server.Restarts)
+        .AddSingleton(server.Sweep)
         .AddSingleton(new WarningLists(server.Warnings, server.Hints))
         .AddSingleton(new SeedCatalog(server.Settings))
         .AddSingleton<ClusterSelection, SelectionByName>()
@@ -34,7 +36,7 @@ internal static class ClusterSetup
         .AddStatefulServices()
         .AddDetectors();
 
-    // They are told of a replacement in this order. The clock, the mode and the agents come early, because others read them.
+    // The services learn of a replacement in this order. The clock, the mode and the agents come early, because others read them.
     private static IServiceCollection AddStatefulServices(this IServiceCollection services) => services
         .AddStateful<FailedParts>()
         .AddStateful<SimulatedClock>()
@@ -48,6 +50,7 @@ internal static class ClusterSetup
         .AddStateful<AgentSchedulers>()
         .AddStateful<RequestCounters>()
         .AddStateful<FaultRules>()
+        .AddStateful<ClusterPoints>()
         .AddStateful<ConditionChanges>()
         .AddStateful<RequestJournal>()
         .AddStateful<OpenRequests>()
@@ -89,8 +92,10 @@ internal static class ClusterSetup
             new BlockingQuery(cluster.Get<StateStore>().Watches, cluster.Get<WaitTime>(), cluster.Get<SeededRandom>().NewRandom()));
 
     private static IServiceCollection AddTraffic(this IServiceCollection services, ServerOptions server) => services
+        .AddSingleton(static root =>
+            new RouteNames(() => root.Get<EndpointDataSource>().Endpoints is [_, ..] own ? own : SharedPipeline.Endpoints))
         .AddScoped(cluster => new RequestJournal(cluster.Settings().Journal.Capacity, server.Time) { Secrets = cluster.Get<UrlSecrets>() })
-        .AddScoped(cluster => new FaultRules(cluster.Get<SeededRandom>().Fraction, server.Time)
+        .AddScoped(static cluster => new FaultRules(cluster.Get<SeededRandom>().Fraction, cluster.Get<SimulatedClock>())
         {
             Applied = cluster.Get<Disturbances>().NoteApplied,
         })

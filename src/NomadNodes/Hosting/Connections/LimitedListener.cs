@@ -127,7 +127,7 @@ internal sealed partial class LimitedListenerFactory(IOptions<SocketTransportOpt
 
         public override async ValueTask DisposeAsync()
         {
-            // A client can connect again as soon as it sees the end.
+            // The connection is uncounted before it closes, because its client can connect again at once.
             port.Remove();
             socket.Features.Get<ClientConnection>()?.SetCounted(false);
             try

@@ -41,14 +41,17 @@ internal sealed class GoPathMiddleware(RequestCounters counters, CurrentMode mod
         return next(context);
     }
 
-    /// <summary>Replaces Kestrel's path, which has lost its dot segments. Slashes and percent signs in a segment stay escaped.</summary>
+    /// <summary>Decodes a path. Slashes and percent signs in a segment stay escaped.</summary>
+    public static string ForRouting(string escaped) =>
+        string.Join('/', escaped.Split('/').Select(segment => Protect(PercentText.Decode(segment, plusIsSpace: false))));
+
+    /// <summary>Replaces Kestrel's path, which has lost its dot segments.</summary>
     private static void SetPath(HttpContext context, string path)
     {
         var isDecodedFirst = OlderRequest.VersionOf(context).Has(VersionRules.PathIsDecodedBeforeRouting);
         var escaped = isDecodedFirst ? GoPath.Escape(PercentText.Decode(path, plusIsSpace: false)) : GoPath.Escaped(path);
         var clean = GoPath.Clean(escaped);
-        var segments = clean.Split('/').Select(segment => PercentText.Decode(segment, plusIsSpace: false));
-        context.Request.Path = new PathString(string.Join('/', segments.Select(Protect)));
+        context.Request.Path = new PathString(ForRouting(clean));
         if (clean != escaped)
         {
             // Go escapes the path a second time here: /v1//a%20b redirects to /v1/a%2520b.

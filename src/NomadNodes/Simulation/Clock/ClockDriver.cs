@@ -136,7 +136,12 @@ internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop, Rel
     // Waits for the requests that continue at the current time. They must finish their reads and writes before the clock moves on.
     private async Task SettleAsync(CancellationToken cancellation)
     {
-        await released.Done.WaitAsync(cancellation);
+        // The end of a condition has a turn, and releases the requests that it has held.
+        while (released.Done is { IsCompleted: false } turns)
+        {
+            await turns.WaitAsync(cancellation);
+        }
+
         await loop.SettleAsync(cancellation);
         await blocking.WaitForWokenReadersAsync(cancellation);
     }

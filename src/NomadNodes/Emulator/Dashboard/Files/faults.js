@@ -24,6 +24,9 @@ const texts = /** @type {Record<string, (value: any) => string>} */ ({
   AfterWrite: () => "after the write",
   BytesPerSecond: value => `${value} bytes per second`,
   Delay: value => `${value} later`,
+  ResponseDelay: value => `response ${value} later`,
+  Election: () => "starts an election",
+  Condition: value => `starts ${Object.keys(value).filter(name => value[name] === true).join(", ")}${value.For ? ` for ${value.For}` : ""}`,
   Jitter: value => `up to ${value} more`,
   Text: value => `text “${value}”`,
   Headers: value => pairsText("header", value),
@@ -35,6 +38,8 @@ const texts = /** @type {Record<string, (value: any) => string>} */ ({
 
 /** The members that select requests, beside the method and the path. */
 const conditions = /** @type {Record<string, (value: any) => string>} */ ({
+  Route: value => `route ${value}`,
+  For: value => `for ${value}`,
   Token: value => `token ${value}`,
   Query: value => pairsText("query", value),
   RequestHeaders: value => pairsText("header", value),

@@ -23,7 +23,7 @@ internal sealed class ClientCall(
     /// <summary>Gets or sets the timestamp from which a wait for the leader counts.</summary>
     public required TimeSpan Arrival { get; set; }
 
-    /// <summary>Gets whether the delay of the fault rule follows the cluster's clock.</summary>
+    /// <summary>Gets whether the delays of the fault rule follow the cluster's clock.</summary>
     public required bool IsDelayedOnClock { get; init; }
 
     /// <summary>Gets or sets the entry in the journal, or null if there is none.</summary>

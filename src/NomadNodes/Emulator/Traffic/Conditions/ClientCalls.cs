@@ -32,7 +32,9 @@ internal sealed class ClientCalls(
     /// <param name="fault">The fault rule that applies, or null.</param>
     public ClientCall? Begin(HttpContext context, ClassifiedRequest request, AppliedFault? fault)
     {
-        var isDelayedOnClock = fault?.Delay > TimeSpan.Zero && waits.Waits is ClockWaits.Virtual;
+        var isDelayedOnClock = fault is not null
+            && fault.Delay + fault.Rule.ResponseDelay > TimeSpan.Zero
+            && (waits.Waits is ClockWaits.Virtual || fault.Rule.AlwaysFollowsClock);
         var isHealthy = ReferenceEquals(condition.Value, ServerCondition.Healthy) && fault?.Rule.NoLeader is not true;
         if (isHealthy && !request.IsWatch && !isDelayedOnClock)
         {
@@ -60,7 +62,8 @@ internal sealed class ClientCalls(
     {
         try
         {
-            await FaultResponse.SendAsync(call.Context, fault, call.IsDelayedOnClock ? DelayOnClockAsync : fault.DelayAsync, _ =>
+            var delays = call.IsDelayedOnClock ? new(DelayOnClockAsync, DelayResponseOnClockAsync) : FaultDelays.InRealTime(fault);
+            await FaultResponse.SendAsync(call.Context, fault, delays, _ =>
             {
                 call.EndDelay();
                 return ServeAsync(call, next);
@@ -74,7 +77,7 @@ internal sealed class ClientCalls(
 
         async Task<bool> DelayOnClockAsync(CancellationToken gone)
         {
-            if (await delayed.WaitAsync(fault, call.Arrival, gone) is { } turn)
+            if (fault.Delay > TimeSpan.Zero && await delayed.WaitAsync(fault, fault.Delay, call.Arrival, gone) is { } turn)
             {
                 call.TakeTurn(turn);
                 // The wait of a blocking query begins after the delay.
@@ -85,6 +88,14 @@ internal sealed class ClientCalls(
             }
 
             return !gone.IsCancellationRequested;
+        }
+
+        async Task DelayResponseOnClockAsync(CancellationToken gone)
+        {
+            var delay = delayed.WaitAsync(fault, fault.Rule.ResponseDelay, condition.Now, gone);
+            // The delay needs the clock, which waits for the turn.
+            call.Turn?.Dispose();
+            (await delay)?.Dispose();
         }
     }
 

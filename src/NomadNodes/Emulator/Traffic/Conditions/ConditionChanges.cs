@@ -15,9 +15,11 @@ internal sealed class ConditionChanges(
     SimulationLoop simulation,
     HeldRequests held,
     OpenWatches watches,
+    ReleasedRequests released,
     Disturbances disturbances) : IStatefulService
 {
     private readonly Lock _lock = new();
+    private readonly Dictionary<object, DueEntry> _ends = [];
     private DueEntry[] _phases = [];
     private bool _isLeaderless;
     private ulong _restoredAt;
@@ -29,34 +31,28 @@ internal sealed class ConditionChanges(
 
     public ConditionView View => ConditionView.Of(current.Value, current.Now);
 
+    /// <summary>Gets whether stale reads get an earlier state.</summary>
+    public bool IsBehind => current.Value.IsBehind;
+
     /// <summary>Replaces the condition. A part that was already set continues, and so does an election on a follower.</summary>
     public Task<ConditionView> SetAsync(ConditionRequest request) => store.WriteAsync(_ =>
     {
         lock (_lock)
         {
-            var (before, now) = (current.Value, current.Now);
-            var earlierLabel = Label;
-            var wasServing = before.PhaseAt(now) is LeaderPhase.Serving;
-            var loss = request.Gradual && wasServing ? QuorumLoss.Gradual(now, request.Follower) : new QuorumLoss(now, now);
-            Apply((request.Follower && before.IsFollower ? before : ServerCondition.Healthy) with
-            {
-                Leader = request.Follower ? Math.Max(1, before.Leader) : 0,
-                LaggingSince = request.Lagging ? before.LaggingSince ?? now : null,
-                Loss = request.NoQuorum ? before.Loss ?? loss : null,
-            });
-            if (Label != earlierLabel)
-            {
-                disturbances.Note(Label is { } label ? $"the condition was set: {label}" : "the condition was cleared");
-            }
-
-            if (wasServing && request is { NoQuorum: true, Follower: true })
-            {
-                watches.FailForwarded(Label!);
-            }
-
+            CancelEnds();
+            var parts = ConditionParts.Of(request);
+            Set(parts, request.Gradual);
+            ScheduleEnd(parts, request.For);
             return View;
         }
     });
+
+    /// <summary>Starts the condition and the election of a fault rule. Returns whether anything has begun.</summary>
+    public async Task<bool> TryStartAsync(FaultRule rule)
+    {
+        var hasBegun = rule.Condition is { } condition && await AddAsync(condition);
+        return (rule.Election && (await ElectAsync()).Succeeded(out _, out _)) || hasBegun;
+    }
 
     /// <summary>Ends the leader. If that is this server, it closes its watches and continues as a follower.</summary>
     public Task<Outcome<ConditionView>> ElectAsync() => store.WriteAsync<Outcome<ConditionView>>(_ =>
@@ -93,6 +89,7 @@ internal sealed class ConditionChanges(
             Volatile.Write(ref _restoredAt, replacement.Kind is ReplacementKind.RestoreAsNomad ? replacement.State.Index : 0);
             if (replacement.Kind is ReplacementKind.Reset)
             {
+                CancelEnds();
                 held.Fail();
                 Apply(ServerCondition.Healthy);
             }
@@ -101,6 +98,94 @@ internal sealed class ConditionChanges(
 
     /// <summary>Ends all waits for a leader, because the server is stopping.</summary>
     public void EndWaits() => held.End();
+
+    private Task<bool> AddAsync(ConditionRequest request) => store.WriteAsync(_ =>
+    {
+        lock (_lock)
+        {
+            var before = ConditionParts.Of(current.Value);
+            var added = ConditionParts.Of(request).Without(before);
+            if (added == default)
+            {
+                return false;
+            }
+
+            Set(before.With(added), request.Gradual);
+            ScheduleEnd(added, request.For);
+            return true;
+        }
+    });
+
+    private void Set(ConditionParts parts, bool isGradual)
+    {
+        var (before, now) = (current.Value, current.Now);
+        var earlierLabel = Label;
+        var wasServing = before.PhaseAt(now) is LeaderPhase.Serving;
+        var loss = isGradual && wasServing ? QuorumLoss.Gradual(now, parts.Follower) : new QuorumLoss(now, now);
+        Apply((parts.Follower && before.IsFollower ? before : ServerCondition.Healthy) with
+        {
+            Leader = parts.Follower ? Math.Max(1, before.Leader) : 0,
+            LaggingSince = parts.Lagging ? before.LaggingSince ?? now : null,
+            Loss = parts.NoQuorum ? before.Loss ?? loss : null,
+        });
+        if (Label != earlierLabel)
+        {
+            disturbances.Note(Label is { } label ? $"the condition was set: {label}" : "the condition was cleared");
+        }
+
+        if (wasServing && parts is { NoQuorum: true, Follower: true })
+        {
+            watches.FailForwarded(Label!);
+        }
+    }
+
+    private void ScheduleEnd(ConditionParts parts, string? after)
+    {
+        if (DurationText.Parse(after) is not { } span)
+        {
+            return;
+        }
+
+        var key = new object();
+        var end = clock.GetCaughtUpTimestamp() + span.Ticks;
+        // The second entry is the last one of its time, so the writer does not race with a held request that times out then.
+        _ends[key] = clock.ScheduleAt(end, () => clock.ScheduleAt(end, () => _ = EndAsync(key, parts)));
+    }
+
+    // An advance waits for the turn, so the condition ends at its time however far the advance goes.
+    private async Task EndAsync(object key, ConditionParts parts)
+    {
+        using var turn = released.Add();
+        try
+        {
+            await turn.Begun;
+            await store.WriteAsync(_ => TryEnd(key, parts));
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            // The cluster was reset or is stopping, which ends the condition, too.
+        }
+    }
+
+    private bool TryEnd(object key, ConditionParts parts)
+    {
+        lock (_lock)
+        {
+            if (!_ends.Remove(key))
+            {
+                return false;
+            }
+
+            Set(ConditionParts.Of(current.Value).Without(parts), isGradual: false);
+            return true;
+        }
+    }
+
+    private void CancelEnds()
+    {
+        _ends.Values.ToList().ForEach(end => end.Dispose());
+        _ends.Clear();
+    }
 
     private void Apply(ServerCondition next)
     {
@@ -151,4 +236,19 @@ internal sealed class ConditionChanges(
         ];
         return words.Where(word => word.Applies).Select(word => word.Word);
     }
+}
+
+/// <summary>The parts of a condition, which can begin and end separately.</summary>
+internal readonly record struct ConditionParts(bool Follower, bool Lagging, bool NoQuorum)
+{
+    public static ConditionParts Of(ConditionRequest request) => new(request.Follower, request.Lagging, request.NoQuorum);
+
+    public static ConditionParts Of(ServerCondition condition) =>
+        new(condition.IsFollower, condition.LaggingSince is not null, condition.Loss is not null);
+
+    public ConditionParts With(ConditionParts other) =>
+        new(Follower || other.Follower, Lagging || other.Lagging, NoQuorum || other.NoQuorum);
+
+    public ConditionParts Without(ConditionParts other) =>
+        new(Follower && !other.Follower, Lagging && !other.Lagging, NoQuorum && !other.NoQuorum);
 }

@@ -26,6 +26,7 @@ internal static class ConditionDocs
               leader then fail also without a valid token.
             * A member that is already set continues: `Lagging` keeps its moment, and `Follower` its leader. After an election, a condition
               without `Follower` makes this server the leader again.
+            * `For` ends the condition after a span on the cluster's clock, of at most 8760h. Each call cancels the ends of earlier ones.
             * A restore or an import keeps the condition, so `Lagging` still shows the earlier state.
             """,
     };

@@ -12,10 +12,15 @@ internal static class InterruptControl
         control.MapPost("/requests/interrupt", Interrupt).Describe(() => RequestDocs.Interrupt);
 
     private static ControlResult<InterruptResponse> Interrupt(
-        HttpRequest request, ControlBody<NoRequest> _, RequestJournal journal, OpenWatches watches, Disturbances disturbances)
+        HttpRequest request,
+        ControlBody<NoRequest> _,
+        RequestJournal journal,
+        RouteNames routes,
+        OpenWatches watches,
+        Disturbances disturbances)
     {
         var errors = new List<string>();
-        var query = RequestsQuery.Read(request.Query, errors);
+        var query = RequestsQuery.Read(request.Query, routes, errors);
         // Only filters need the journal.
         var isFiltered = request.Query.Count > 0;
         if (isFiltered && RequestControl.ErrorFor(journal, errors) is { } error)

@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Simulation;
 
 namespace NomadNodes.Emulator;
 
@@ -6,14 +7,15 @@ namespace NomadNodes.Emulator;
 /// <param name="rule">The rule with its name.</param>
 /// <param name="key">The key of the rule's random values.</param>
 /// <param name="draw">Returns a pseudo-random number from 0 to 1 (exclusive) for a key and a number.</param>
-/// <param name="time">The real time.</param>
+/// <param name="clock">The cluster's clock.</param>
 /// <param name="applied">Runs whenever the rule has had its effect.</param>
 internal sealed class ActiveFault(
-    FaultRule rule, UuidKey key, Func<UuidKey, long, double> draw, TimeProvider time, Action<FaultRule>? applied)
+    FaultRule rule, UuidKey key, Func<UuidKey, long, double> draw, SimulatedClock clock, Action<FaultRule>? applied)
 {
     private readonly Lock _lock = new();
     private readonly RequestSelector _selector = rule.ToSelector();
     private readonly TaskCompletionSource _removed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private RulePeriod? _period = rule is { For: { } span, Skip: 0 } ? new RulePeriod(clock, span) : null;
     private long _matched;
     private long _applied;
     private long _unaffected;
@@ -23,6 +25,8 @@ internal sealed class ActiveFault(
     private long _taken;
 
     public string Name => rule.Name;
+
+    private bool IsOver => Volatile.Read(ref _period)?.IsOver is true;
 
     public FaultCount Count()
     {
@@ -66,6 +70,11 @@ internal sealed class ActiveFault(
         lock (_lock)
         {
             number = _matched++;
+            if (number == rule.Skip && rule.For is { } span)
+            {
+                _period ??= new RulePeriod(clock, span);
+            }
+
             if (number < rule.Skip || _taken >= rule.Count || Draw(2 * number) >= rule.Probability)
             {
                 return null;
@@ -74,7 +83,8 @@ internal sealed class ActiveFault(
             _taken++;
         }
 
-        var fault = new AppliedFault(rule, rule.Delay + (rule.Jitter * Draw((2 * number) + 1)), _removed.Task, time, CountEffect);
+        var delay = rule.Delay + (rule.Jitter * Draw((2 * number) + 1));
+        var fault = new AppliedFault(rule, delay, _removed.Task, clock.Real, CountEffect);
         if (!rule.DependsOnResponse)
         {
             fault.Confirm();
@@ -88,16 +98,21 @@ internal sealed class ActiveFault(
         rule is { NoLeader: true, AfterWrite: false, Probability: >= 1 }
         && request.Responder is Responder.OwnCopy
         && Count() is var count && count.Matched >= rule.Skip && !(count.Applied >= rule.Count)
+        && !IsOver
         && _selector.MatchesHead(sent)
         && _selector.MatchesBody(body)
-            ? new AppliedFault(new FaultRule { Name = rule.Name, NoLeader = true }, TimeSpan.Zero, _removed.Task, time, count: null)
+            ? new AppliedFault(new FaultRule { Name = rule.Name, NoLeader = true }, TimeSpan.Zero, _removed.Task, clock.Real, count: null)
             : null;
 
     /// <summary>Ends the delays of the rule.</summary>
-    public void Remove() => _removed.TrySetResult();
+    public void Remove()
+    {
+        _removed.TrySetResult();
+        Volatile.Read(ref _period)?.Dispose();
+    }
 
     private bool Selects(ClassifiedRequest request, ArrivedRequest sent, JournalBody? body) =>
-        CanAffect(request) && _selector.MatchesHead(sent) && _selector.MatchesBody(body);
+        !IsOver && CanAffect(request) && _selector.MatchesHead(sent) && _selector.MatchesBody(body);
 
     private bool CanAffect(ClassifiedRequest request) =>
         (!rule.AfterWrite || request.IsWrite) && (!rule.NoLeader || request.Responder is Responder.Leader);
@@ -125,4 +140,24 @@ internal sealed class ActiveFault(
     }
 
     private double Draw(long number) => draw(key, number);
+
+    /// <summary>The time for which a rule lasts.</summary>
+    private sealed class RulePeriod : IDisposable
+    {
+        private readonly SimulatedClock _clock;
+        private readonly long _end;
+        private readonly DueEntry _event;
+
+        public RulePeriod(SimulatedClock clock, TimeSpan span)
+        {
+            _clock = clock;
+            _end = clock.GetCaughtUpTimestamp() + span.Ticks;
+            // The end is an event, so that a step stops there for a service that retries.
+            _event = clock.ScheduleAt(_end, static () => { });
+        }
+
+        public bool IsOver => _clock.GetCaughtUpTimestamp() >= _end;
+
+        public void Dispose() => _event.Dispose();
+    }
 }

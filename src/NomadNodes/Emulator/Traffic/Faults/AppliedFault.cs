@@ -45,6 +45,9 @@ internal sealed class AppliedFault(FaultRule rule, TimeSpan delay, Task removed,
         return !gone.IsCancellationRequested;
     }
 
+    /// <summary>Waits for the delay of the response in real time.</summary>
+    public Task DelayResponseAsync(CancellationToken gone) => WaitAsync(rule.ResponseDelay, gone);
+
     /// <summary>Waits for a time, or until the rule is removed or the client has closed the connection.</summary>
     public async Task WaitAsync(TimeSpan duration, CancellationToken gone)
     {

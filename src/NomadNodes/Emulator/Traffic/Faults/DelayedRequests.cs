@@ -27,23 +27,24 @@ internal sealed class DelayedRequests(SimulatedClock clock, TimeWithoutSteps wit
     }
 
     /// <summary>Waits until the delay is over, the rule is removed or the client has left.</summary>
-    /// <param name="fault">The rule with the delay of this request.</param>
-    /// <param name="arrival">The timestamp of the cluster's clock from which the delay counts.</param>
+    /// <param name="fault">The rule that applies to the request.</param>
+    /// <param name="delay">The length of the delay.</param>
+    /// <param name="start">The timestamp of the cluster's clock from which the delay counts.</param>
     /// <param name="gone">A token that is cancelled if the client closes the connection.</param>
     /// <returns>The turn of the request if the cluster's clock has ended the delay; otherwise null. The caller must dispose it.</returns>
-    public async Task<RequestTurn?> WaitAsync(AppliedFault fault, TimeSpan arrival, CancellationToken gone)
+    public async Task<RequestTurn?> WaitAsync(AppliedFault fault, TimeSpan delay, TimeSpan start, CancellationToken gone)
     {
         var end = new TaskCompletionSource<RequestTurn?>(TaskCreationOptions.RunContinuationsAsynchronously);
         DueEntry timer;
         lock (_lock)
         {
             _delayed.Add(fault, end);
-            timer = clock.ScheduleAt((arrival + fault.Delay).Ticks, () => End(fault, isOnClock: true));
+            timer = clock.ScheduleAt((start + delay).Ticks, () => End(fault, isOnClock: true));
         }
 
         using (timer)
         {
-            await WaitInRealTimeAsync(fault.Delay, Task.WhenAny(end.Task, fault.Removed), gone);
+            await WaitInRealTimeAsync(delay, Task.WhenAny(end.Task, fault.Removed), gone);
             End(fault, isOnClock: false);
         }
 

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Errors;
 using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
@@ -38,11 +39,17 @@ internal static class FaultControl
         return unused.Count > 0 ? checks.Respond(unused) : List(rules);
     }
 
-    private static ControlResult<FaultList> Replace(ControlBody<FaultsRequest> body, FaultRules rules) =>
-        rules.Replace(body.Value.Rules) is { } error ? error : List(rules);
+    private static ControlResult<FaultList> Replace(ControlBody<FaultsRequest> body, FaultRules rules, RouteNames routes) =>
+        (FindUnknownRoute(body.Value, routes) ?? rules.Replace(body.Value.Rules)) is { } error ? error : List(rules);
 
-    private static ControlResult<FaultList> Add(ControlBody<FaultsRequest> body, FaultRules rules) =>
-        rules.Add(body.Value.Rules) is { } error ? error : List(rules);
+    private static ControlResult<FaultList> Add(ControlBody<FaultsRequest> body, FaultRules rules, RouteNames routes) =>
+        (FindUnknownRoute(body.Value, routes) ?? rules.Add(body.Value.Rules)) is { } error ? error : List(rules);
+
+    private static ApiError? FindUnknownRoute(FaultsRequest request, RouteNames routes) => request.Rules
+        .Select(rule => routes.ErrorFor(nameof(rule.Route), rule.Route))
+        .OfType<string>()
+        .Select(text => new ApiError(400, text))
+        .FirstOrDefault();
 
     private static ControlResult<FaultList> Clear(FaultRules rules)
     {

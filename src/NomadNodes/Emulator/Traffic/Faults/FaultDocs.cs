@@ -13,18 +13,22 @@ internal static class FaultDocs
 
         * `Method`, in any letter case. `WRITE` is PUT or POST.
         * `Path`, as sent or with its escapes decoded. `*` matches any text. The default is every path of Nomad's API.
+        * `Route`, as the request journal shows it, such as `/v1/node/:id/drain`.
         * `Token`, an accessor ID.
         * `Query` and `RequestHeaders`. `*` is any value, and null is absent. A secret can only be present or absent. Names of headers are
           not case-sensitive.
         * `BodyPointer` with `EqualTo`, as `pointer` and `equals` of the request journal, and with its limit for the size.
         * `Skip`, `Count` and `Probability`. With a `Simulation:Seed`, a probability selects the same requests after each reset. A rule that
           lets a request pass leaves it to the next rule.
+        * `For`, a span on the cluster's clock, of at most 8760h. It begins when the rule is added, or with `Skip`, at the first request
+          that is not skipped. Afterwards, the rule stays in the list and selects nothing.
 
         These members change the response:
 
         * `Delay` and a random part of `Jitter`: 24h at most. The delay ends when the rule is removed, the client disconnects or the server
           stops. An event stream is delayed before it begins. The time is real. If the clock's `Waits` is `virtual`, the delay ends on the
           cluster's clock, or after the same span of real time without steps, whichever is first.
+        * `ResponseDelay` lets the request take effect, and then holds its response back. Its time passes like that of `Delay`.
         * `Status` (200 to 599) with `Text`, by default the usual phrase of the status. 429 also closes the connection, as in Nomad.
         * `Drop` closes the connection. As with `Status`, the server reads the body, and the request has no effect.
         * `NoLeader` fails a request that needs the leader at once; a real server takes 5s. Other requests are neither delayed nor counted.
@@ -37,12 +41,19 @@ internal static class FaultDocs
           never below 0. Bodies and blocking queries use the true index.
         * `Headers` sets headers, and an empty value removes one. `Content-Length` and `Transfer-Encoding` cannot be changed.
 
+        These members start trouble before the request is served:
+
+        * `Election`, as `POST /_emulator/election` does.
+        * `Condition`, with the members of `PUT /_emulator/condition`. It adds to the present condition, and its `For` ends only what it
+          has added.
+
         These requests get their usual response, and do not use up the `Count`:
 
         * with `AfterWrite`, a write that the server rejects;
         * with `NoLeader`, a request that fails before it needs the leader;
         * with `Truncate`, a shorter body;
-        * with a rule that only changes `X-Nomad-` headers, a response without them.
+        * with a rule that only changes `X-Nomad-` headers, a response without them;
+        * with a rule that only starts trouble, a request that finds the server in that trouble.
         """;
 
     private static readonly BodyDoc Rules = new(

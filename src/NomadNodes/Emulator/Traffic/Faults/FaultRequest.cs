@@ -18,6 +18,9 @@ internal class FaultRequest
     public string? Path { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Route { get; set; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Token { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -42,6 +45,9 @@ internal class FaultRequest
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Count { get; set; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? For { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Delay { get; set; }
@@ -85,12 +91,22 @@ internal class FaultRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? BytesPerSecond { get; set; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ResponseDelay { get; set; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Election { get; set; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ConditionRequest? Condition { get; set; }
+
     /// <summary>Creates the rule. The request must be valid.</summary>
     public FaultRule ToRule() => new()
     {
         Name = Name ?? "",
         Method = Method,
         Path = Path,
+        Route = Route,
         Token = Token,
         Query = Query,
         RequestHeaders = RequestHeaders,
@@ -99,6 +115,7 @@ internal class FaultRequest
         Probability = Probability ?? 1,
         Skip = Skip ?? 0,
         Count = Count,
+        For = DurationText.Parse(For),
         Delay = DurationText.Parse(Delay) ?? TimeSpan.Zero,
         Jitter = DurationText.Parse(Jitter) ?? TimeSpan.Zero,
         Status = Status,
@@ -113,6 +130,9 @@ internal class FaultRequest
         NoLeader = NoLeader ?? false,
         AfterWrite = AfterWrite ?? false,
         BytesPerSecond = BytesPerSecond,
+        ResponseDelay = DurationText.Parse(ResponseDelay) ?? TimeSpan.Zero,
+        Election = Election ?? false,
+        Condition = Condition,
     };
 }
 
@@ -125,6 +145,8 @@ internal sealed record FaultsRequest(IReadOnlyList<FaultRule> Rules) : IControlR
     private static readonly JsonTypeInfo<FaultRequest> Type =
         (JsonTypeInfo<FaultRequest>)ControlJson.Options.GetTypeInfo(typeof(FaultRequest));
     private static readonly string[] Members = [.. Type.Properties.Select(member => member.Name)];
+    private static readonly string[] ConditionMembers =
+        [.. ControlJson.Options.GetTypeInfo(typeof(ConditionRequest)).Properties.Select(member => member.Name)];
 
     public static FaultsRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors)
     {
@@ -174,6 +196,12 @@ internal sealed record FaultsRequest(IReadOnlyList<FaultRule> Rules) : IControlR
         if (element.ValueKind == JsonValueKind.Object)
         {
             CheckedJson.RejectOthers(element, Members, wrong);
+            if (CheckedJson.FindMember(element, nameof(FaultRequest.Condition)) is { ValueKind: JsonValueKind.Object } condition)
+            {
+                var unknown = new List<string>();
+                CheckedJson.RejectOthers(condition, ConditionMembers, unknown);
+                wrong.AddRange(unknown.Select(error => $"Condition.{error}"));
+            }
         }
 
         var request = CheckedJson.Read(element, Type, place, errors);
@@ -203,6 +231,7 @@ internal sealed class FaultView : FaultRequest
         Name = rule.Name,
         Method = rule.Method,
         Path = rule.Path,
+        Route = rule.Route,
         Token = rule.Token,
         Query = rule.Query,
         RequestHeaders = rule.RequestHeaders,
@@ -211,6 +240,7 @@ internal sealed class FaultView : FaultRequest
         Probability = rule.Probability < 1 ? rule.Probability : null,
         Skip = rule.Skip > 0 ? rule.Skip : null,
         Count = rule.Count,
+        For = rule.For is { } span ? DurationText.Of(span) : null,
         Delay = rule.Delay > TimeSpan.Zero ? DurationText.Of(rule.Delay) : null,
         Jitter = rule.Jitter > TimeSpan.Zero ? DurationText.Of(rule.Jitter) : null,
         Status = rule.Status,
@@ -225,6 +255,9 @@ internal sealed class FaultView : FaultRequest
         NoLeader = rule.NoLeader ? true : null,
         AfterWrite = rule.AfterWrite ? true : null,
         BytesPerSecond = rule.BytesPerSecond,
+        ResponseDelay = rule.ResponseDelay > TimeSpan.Zero ? DurationText.Of(rule.ResponseDelay) : null,
+        Election = rule.Election ? true : null,
+        Condition = rule.Condition,
         Matched = matched,
         Applied = applied,
     };

@@ -10,10 +10,9 @@ internal static class FaultResponse
     /// <summary>Sends the response.</summary>
     /// <param name="context">The request.</param>
     /// <param name="fault">The rule that applies.</param>
-    /// <param name="delay">Waits for the delay of the rule. It returns false if the client has closed the connection.</param>
+    /// <param name="delays">Waits for the delays of the rule.</param>
     /// <param name="next">The next middleware, which creates the normal response.</param>
-    internal static async Task SendAsync(
-        HttpContext context, AppliedFault fault, Func<CancellationToken, Task<bool>> delay, RequestDelegate next)
+    internal static async Task SendAsync(HttpContext context, AppliedFault fault, FaultDelays delays, RequestDelegate next)
     {
         try
         {
@@ -23,9 +22,9 @@ internal static class FaultResponse
             }
 
             // The delay ends when the client leaves. A write is then still applied.
-            if (await delay(context.RequestAborted) || !ClassifiedRequest.Of(context).IsRead)
+            if (await delays.OfRequest(context.RequestAborted) || !ClassifiedRequest.Of(context).IsRead)
             {
-                await RespondAsync(context, fault, next);
+                await RespondAsync(context, fault, delays, next);
             }
         }
         finally
@@ -34,12 +33,12 @@ internal static class FaultResponse
         }
     }
 
-    private static async Task RespondAsync(HttpContext context, AppliedFault fault, RequestDelegate next)
+    private static async Task RespondAsync(HttpContext context, AppliedFault fault, FaultDelays delays, RequestDelegate next)
     {
         var (rule, replacement) = (fault.Rule, FaultText.Of(fault.Rule));
         if (replacement is null && !rule.Drop)
         {
-            await PassAsync(context, fault, next);
+            await PassAsync(context, fault, delays, next);
             return;
         }
 
@@ -50,12 +49,13 @@ internal static class FaultResponse
 
         if (replacement is null)
         {
+            await (rule.BeforeDrop?.Invoke(context.RequestAborted) ?? Task.CompletedTask);
             fault.Entry?.RecordNoResponse();
             context.Abort();
         }
         else
         {
-            await PassAsync(context, fault, replacement);
+            await PassAsync(context, fault, delays, replacement);
         }
     }
 
@@ -76,7 +76,7 @@ internal static class FaultResponse
         return true;
     }
 
-    private static async Task PassAsync(HttpContext context, AppliedFault fault, RequestDelegate response)
+    private static async Task PassAsync(HttpContext context, AppliedFault fault, FaultDelays delays, RequestDelegate response)
     {
         var rule = fault.Rule;
         var headers = new FaultHeaders(rule, context.Response);
@@ -87,7 +87,8 @@ internal static class FaultResponse
             ApplyHeaders();
             return Task.CompletedTask;
         });
-        var send = hasBody && rule.Truncate is { } length ? _ => CutAsync(context, fault, length, response) : response;
+        var whole = rule.ResponseDelay > TimeSpan.Zero ? _ => HoldBackAsync(context, fault, delays, response) : response;
+        var send = hasBody && rule.Truncate is { } length ? _ => CutAsync(context, fault, length, whole) : whole;
         await (hasBody && rule.BytesPerSecond is { } rate ? SlowStream.SendAsync(context, rate, fault, send) : send(context));
         ApplyHeaders();
 
@@ -103,6 +104,23 @@ internal static class FaultResponse
             {
                 fault.Withdraw();
             }
+        }
+    }
+
+    private static async Task HoldBackAsync(HttpContext context, AppliedFault fault, FaultDelays delays, RequestDelegate response)
+    {
+        Task? delay = null;
+        context.Response.OnStarting(DelayOnce);
+        await response(context);
+        // A response without a body begins only after the request has left the pipeline.
+        await DelayOnce();
+
+        Task DelayOnce() => delay ??= context.RequestAborted.IsCancellationRequested ? Task.CompletedTask : DelayAsync();
+
+        Task DelayAsync()
+        {
+            fault.Confirm();
+            return delays.OfResponse(context.RequestAborted);
         }
     }
 
@@ -125,4 +143,12 @@ internal static class FaultResponse
             throw new CutOffException();
         }
     }
+}
+
+/// <summary>The waits of a request to which a fault rule applies, in real time or on the cluster's clock.</summary>
+/// <param name="OfRequest">Waits before the request is served. It returns false if the client has closed the connection.</param>
+/// <param name="OfResponse">Waits before the response is sent.</param>
+internal sealed record FaultDelays(Func<CancellationToken, Task<bool>> OfRequest, Func<CancellationToken, Task> OfResponse)
+{
+    public static FaultDelays InRealTime(AppliedFault fault) => new(fault.DelayAsync, fault.DelayResponseAsync);
 }

@@ -14,6 +14,9 @@ internal sealed record FaultRule
     /// <summary>Gets the path without the query, in which <c>*</c> stands for any text. Null stands for all paths under /v1.</summary>
     public string? Path { get; init; }
 
+    /// <summary>Gets the route, such as /v1/node/:id/drain, or null for all routes.</summary>
+    public string? Route { get; init; }
+
     /// <summary>Gets the accessor ID of the request's token, or null for all requests.</summary>
     public string? Token { get; init; }
 
@@ -37,6 +40,12 @@ internal sealed record FaultRule
 
     /// <summary>Gets how many times the rule applies, or null for no limit.</summary>
     public int? Count { get; init; }
+
+    /// <summary>
+    /// Gets how long the rule lasts on the cluster's clock, or null for no limit. With <see cref="Skip"/>, the time begins at the first
+    /// request that is not skipped.
+    /// </summary>
+    public TimeSpan? For { get; init; }
 
     /// <summary>Gets the time to wait before any other effect.</summary>
     public TimeSpan Delay { get; init; }
@@ -83,23 +92,44 @@ internal sealed record FaultRule
     /// <summary>Gets the rate at which the body is sent, in real time.</summary>
     public long? BytesPerSecond { get; init; }
 
+    /// <summary>Gets the time for which the response is held back after the request has taken effect.</summary>
+    public TimeSpan ResponseDelay { get; init; }
+
+    /// <summary>Gets whether an election begins before the request is served.</summary>
+    public bool Election { get; init; }
+
+    /// <summary>Gets what is added to the server's condition before the request is served, or null.</summary>
+    public ConditionRequest? Condition { get; init; }
+
+    /// <summary>Gets whether delays follow the cluster's clock, also if the waits of blocking queries do not.</summary>
+    public bool AlwaysFollowsClock { get; init; }
+
+    /// <summary>Gets what a request waits for before <see cref="Drop"/> closes its connection, or null.</summary>
+    public Func<CancellationToken, Task>? BeforeDrop { get; init; }
+
+    public bool StartsTrouble => Election || Condition is not null;
+
     public bool MakesRequestFail => Status is not null || Drop || Truncate is not null || NoLeader;
 
-    /// <summary>Gets whether only the server's response shows if the rule has an effect.</summary>
-    public bool DependsOnResponse => AfterWrite || NoLeader || (Status is null && !Drop && (Truncate is not null || OnlyEditsHeaders));
+    /// <summary>Gets whether only the course of the request shows if the rule has an effect.</summary>
+    public bool DependsOnResponse =>
+        AfterWrite || NoLeader || (Status is null && !Drop && (Truncate is not null || (HasUncertainEffect && !ChangesEveryResponse)));
 
-    /// <summary>Gets whether the rule does nothing but change X-Nomad headers, which not every response has.</summary>
-    public bool OnlyEditsHeaders =>
-        (Index is not null || IndexOffset is not null || KnownLeader is not null || LastContact is not null)
-        && !MakesRequestFail
-        && Delay + Jitter == TimeSpan.Zero
-        && Headers.Count == 0
-        && BytesPerSecond is null;
+    /// <summary>Gets whether the rule changes nothing in a response but X-Nomad headers, which not every response has.</summary>
+    public bool OnlyEditsHeaders => EditsNomadHeaders && !MakesRequestFail && !ChangesEveryResponse;
+
+    private bool EditsNomadHeaders => Index is not null || IndexOffset is not null || KnownLeader is not null || LastContact is not null;
+
+    // The server can already be in the trouble, and a watch may never get a response.
+    private bool HasUncertainEffect => EditsNomadHeaders || StartsTrouble || ResponseDelay > TimeSpan.Zero;
+
+    private bool ChangesEveryResponse => Delay + Jitter > TimeSpan.Zero || Headers.Count > 0 || BytesPerSecond is not null;
 
     public RequestSelector ToSelector() => new()
     {
         Method = Method,
-        Path = new PathPattern(Path ?? "/v1/*"),
+        Path = Path is null && Route is not null ? null : new PathPattern(Path ?? "/v1/*"),
+        Route = Route,
         Token = Token,
         Query = NamedCondition.ListOf(Query),
         Headers = NamedCondition.ListOf(RequestHeaders),

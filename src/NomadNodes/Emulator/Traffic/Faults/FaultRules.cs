@@ -1,6 +1,7 @@
 using System.Globalization;
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
@@ -9,8 +10,8 @@ namespace NomadNodes.Emulator;
 /// The fault rules of one cluster in their order. If there are none, the cost of a request is one comparison. This type is thread-safe.
 /// </summary>
 /// <param name="draw">Returns a pseudo-random number from 0 to 1 (exclusive) for a key and a number.</param>
-/// <param name="time">The real time, which delays use.</param>
-internal sealed class FaultRules(Func<UuidKey, long, double> draw, TimeProvider time) : IStatefulService
+/// <param name="clock">The cluster's clock.</param>
+internal sealed class FaultRules(Func<UuidKey, long, double> draw, SimulatedClock clock) : IStatefulService
 {
     /// <summary>The maximum number of rules.</summary>
     public const int MaxRules = 100;
@@ -142,7 +143,7 @@ internal sealed class FaultRules(Func<UuidKey, long, double> draw, TimeProvider 
     {
         _made++;
         var named = rule.Name.Length > 0 ? rule : rule with { Name = MakeName(names) };
-        return new ActiveFault(named, new UuidKey(Domain, _made), draw, time, Applied);
+        return new ActiveFault(named, new UuidKey(Domain, _made), draw, clock, Applied);
     }
 
     private static string MakeName(HashSet<string> names)
@@ -179,10 +180,15 @@ internal sealed record FaultCount(FaultRule Rule, long Matched, long Applied, lo
         $"The fault rule '{Rule.Name}' for requests {Rule.ToSelector().Describe()} was never applied"
         + (Matched == 0 ? "." : $": {Matched} matched, but {Reason}.");
 
-    private string Reason =>
-        Unaffected == 0 ? Rule.Skip > 0 || Rule.Probability < 1 ? "Skip or Probability let them pass" : "they have no response yet"
-        : Rule.AfterWrite ? "the server rejected them, so there was no write to fail"
-        : Rule.NoLeader ? "they were answered before they needed the leader"
-        : Rule.Truncate is not null ? "their responses were not longer than Truncate"
-        : "their responses did not have the header that the rule changes";
+    private string Reason => (Unaffected, Rule) switch
+    {
+        (0, { Skip: > 0 } or { Probability: < 1 }) => "Skip or Probability let them pass",
+        (0, _) => "they have no response yet",
+        (_, { AfterWrite: true }) => "the server rejected them, so there was no write to fail",
+        (_, { NoLeader: true }) => "they were answered before they needed the leader",
+        (_, { Truncate: not null }) => "their responses were not longer than Truncate",
+        (_, { StartsTrouble: true }) => "the server was already in that trouble",
+        (_, { OnlyEditsHeaders: true }) => "their responses did not have the header that the rule changes",
+        _ => "their clients left before there was a response",
+    };
 }

@@ -16,7 +16,7 @@ internal static class FaultText
     /// <summary>Returns null if the rule does not replace the response.</summary>
     internal static RequestDelegate? Of(FaultRule rule)
     {
-        // Otherwise, the endpoint fails when it asks for the leader.
+        // Without AfterWrite, the endpoint itself fails when it asks for the leader.
         if (rule is { NoLeader: true, AfterWrite: true })
         {
             return context => SendAsync(context, RequestErrors.NoLeader);

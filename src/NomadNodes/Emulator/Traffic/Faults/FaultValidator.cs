@@ -18,6 +18,7 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
         AddRequestRules();
         AddResponseRules();
         Include(new FaultHeadersValidator());
+        AddTroubleRules();
         AddCombinationRules();
     }
 
@@ -48,11 +49,30 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
             .WithMessage("Probability: {PropertyValue} is not between 0 and 1.");
         RuleFor(rule => rule.Skip).Must(skip => skip is null or >= 0).WithMessage("Skip: {PropertyValue} is negative. Use 0 or more.");
         RuleFor(rule => rule.Count).Must(count => count is null or > 0).WithMessage("Count: {PropertyValue} is too small. Use 1 or more.");
+        RuleFor(rule => rule.For).Must(ConditionRequest.IsSpan).WithMessage(ConditionRequest.NoSpan);
+    }
+
+    private void AddTroubleRules()
+    {
+        RuleFor(rule => rule.Condition).Custom((condition, context) =>
+        {
+            foreach (var error in condition is null ? [] : ConditionRequest.Rules.Validate(condition).Errors)
+            {
+                context.AddFailure($"Condition.{error.ErrorMessage}");
+            }
+        });
+        RuleFor(rule => rule.Condition)
+            .Must(condition => condition is not { Follower: false, Lagging: false, NoQuorum: false, For: null })
+            .WithMessage("Condition: starts nothing. Set Follower, Lagging or NoQuorum.");
+        RuleFor(rule => rule.Condition)
+            .Must(condition => condition is not { Election: true })
+            .WithMessage("Condition.Election: has no effect. Set Election in the rule itself.");
     }
 
     private void AddResponseRules()
     {
         RuleFor(rule => rule.Delay).Must(IsDelay).WithMessage("Delay: '{PropertyValue}' " + NoDuration);
+        RuleFor(rule => rule.ResponseDelay).Must(IsDelay).WithMessage("ResponseDelay: '{PropertyValue}' " + NoDuration);
         RuleFor(rule => rule.Jitter).Must(IsDelay).WithMessage("Jitter: '{PropertyValue}' " + NoDuration);
         RuleFor(rule => rule.Status)
             .Must(status => status is null or (>= 200 and <= 599))
@@ -88,11 +108,14 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
             .WithMessage("AfterWrite: applies only to writes, so Method cannot be GET.");
         RuleFor(rule => rule.Drop).Must((rule, drop) => drop is not true || !ChangesResponse(rule))
             .WithMessage("Drop: sends no response, so it can be combined only with Delay, Jitter and AfterWrite.");
-        RuleFor(rule => rule).Must(rule => rule.Drop is true || rule.Delay is not null || rule.Jitter is not null || ChangesResponse(rule))
+        RuleFor(rule => rule).Must(HasEffect)
             .WithMessage(
                 "The rule has no effect. Set at least one of Delay, Jitter, Status, Headers, Drop, Truncate, Index, IndexOffset, "
-                    + "KnownLeader, LastContact, NoLeader, BytesPerSecond.");
+                    + "KnownLeader, LastContact, NoLeader, BytesPerSecond, ResponseDelay, Election, Condition.");
     }
+
+    private static bool HasEffect(FaultRequest rule) =>
+        rule is not { Drop: not true, Delay: null, Jitter: null, Election: not true, Condition: null } || ChangesResponse(rule);
 
     private static bool ChangesResponse(FaultRequest rule) =>
         rule is not
@@ -102,6 +125,7 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
             Headers: null or { Count: 0 },
             Truncate: null,
             BytesPerSecond: null,
+            ResponseDelay: null,
             Index: null,
             IndexOffset: null,
             KnownLeader: null,

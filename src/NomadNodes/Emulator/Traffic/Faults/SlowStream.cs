@@ -44,7 +44,7 @@ internal sealed class SlowStream(Stream target, long bytesPerSecond, AppliedFaul
     public override async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {
         var (start, sent) = (fault.Time.GetTimestamp(), 0);
-        // The headers are not slow.
+        // The headers are sent at once, because the rule slows down only the body.
         await target.FlushAsync(cancellationToken);
         while (sent < buffer.Length && !gone.IsCancellationRequested)
         {

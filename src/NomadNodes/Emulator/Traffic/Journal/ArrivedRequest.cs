@@ -14,6 +14,9 @@ namespace NomadNodes.Emulator;
 internal readonly record struct ArrivedRequest(
     long Started, string Method, string Target, KeyValuePair<string, StringValues>[] Headers, string Token)
 {
+    /// <summary>Gets the route, such as /v1/node/:id, or an empty string if the path has none.</summary>
+    public string Route { get; init; } = "";
+
     public ReadOnlySpan<char> Path => RawTarget.Path(Target);
 
     /// <summary>Gets the query without its question mark.</summary>

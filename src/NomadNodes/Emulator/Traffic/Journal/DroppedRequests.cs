@@ -85,7 +85,7 @@ internal sealed class DroppedRequests
             _last > query.After
             && (_methodDiffers || query.HasMethod(example))
             && (_tokenDiffers || query.HasToken(example))
-            && (_pathDiffers ? query.Path?.MayMatch(example.Path[.._commonPath]) is not false : query.HasPath(example))
+            && (_pathDiffers ? query.MayHavePath(example.Path[.._commonPath]) : query.HasPath(example))
             && (_statusDiffers || (query.IsPending is not true && (query.Status ?? exampleStatus) == exampleStatus))
             && (_hasBody || query.Pointer is null)
             && query.Query.All(condition => _parameters.MayHold(condition, example.Parameter(condition.Name)))

@@ -23,7 +23,7 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
     private volatile int _status = None;
     private long _duration = None;
 
-    // Each request pays for this field, and ticks take a third of the memory of a nullable date.
+    // The time is stored as ticks, because every entry has this field, and a nullable date needs three times the memory.
     private long _watchEndTicks = None;
 
     /// <summary>Gets or sets the sequence number. Requests are numbered from 1.</summary>
@@ -39,6 +39,9 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
 
     /// <summary>Gets or sets the condition of the server that has affected the request, or null.</summary>
     public string? Condition { get; set; }
+
+    /// <summary>Gets or sets whether the server's own copy of the state was behind when the request arrived.</summary>
+    public bool WasServerBehind { get; set; }
 
     /// <summary>Gets or sets the cluster's time at which the server has ended a watch, or null. Set it before <see cref="End"/>.</summary>
     public DateTimeOffset? WatchEnd

@@ -22,8 +22,8 @@ internal sealed record JournalQuery : RequestSelector
         string?[] own =
         [
             entry.Sequence > After ? null : $"not after request {After}",
-            HasState(entry) ? null : IsPending is true ? "has its response" : "has no response yet",
-            HasStatus(entry) ? null : entry.Status is { } status ? $"status {status}, not {Status}" : "has no status yet",
+            HasState(entry) ? null : DescribeState(entry),
+            HasStatus(entry) ? null : DescribeStatus(entry),
         ];
         return base.Mismatches(entry).Concat(own.OfType<string>());
     }
@@ -38,6 +38,11 @@ internal sealed record JournalQuery : RequestSelector
         ];
         return base.Details().Concat(own.OfType<string>());
     }
+
+    private static string DescribeState(JournalEntry entry) => entry.Status is null ? "has no response yet" : "has its response";
+
+    private string DescribeStatus(JournalEntry entry) =>
+        entry.Status is { } status ? $"status {status}, not {Status}" : "has no status yet";
 
     private bool MatchesResponse(JournalEntry entry) => entry.Sequence > After && HasState(entry) && HasStatus(entry);
 

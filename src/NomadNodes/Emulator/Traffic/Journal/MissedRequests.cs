@@ -5,7 +5,7 @@ namespace NomadNodes.Emulator;
 /// <summary>Describes recorded requests after a timeout or a failed check, to help the user find the reason.</summary>
 internal static class MissedRequests
 {
-    // The user can list the others.
+    // A failed check shows at most this many requests. GET /_emulator/requests lists the others.
     public const int Shown = 10;
 
     /// <param name="journal">The journal whose latest requests are listed.</param>

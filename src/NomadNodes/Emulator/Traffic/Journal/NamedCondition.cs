@@ -45,10 +45,16 @@ internal sealed record NamedCondition(string Name, string? Value)
     };
 
     /// <summary>Says what a request has instead, or returns null if the condition holds.</summary>
-    public string? Mismatch(string kind, List<string> values) =>
-        HoldsFor(values) ? null
-        : values.Count == 0 ? $"no {kind} {Name}"
-        : $"the {kind} {Name} is '{Shorten(values[0])}', not {(Value is null ? "absent" : $"'{Value}'")}";
+    public string? Mismatch(string kind, List<string> values)
+    {
+        if (HoldsFor(values))
+        {
+            return null;
+        }
+
+        var expected = Value is null ? "absent" : $"'{Value}'";
+        return values.Count == 0 ? $"no {kind} {Name}" : $"the {kind} {Name} is '{Shorten(values[0])}', not {expected}";
+    }
 
     // The journal does not have secrets, so an assertion that no request has one would always pass.
     private string? ErrorIn(string place) =>

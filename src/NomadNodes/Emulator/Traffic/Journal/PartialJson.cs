@@ -126,8 +126,18 @@ internal readonly record struct BodyValue(bool? Exists, string? Text, int? CutLe
 
     /// <summary>Returns null if the stored part does not decide.</summary>
     /// <param name="wanted">The text, or null for any value.</param>
-    public bool? Matches(string? wanted) =>
-        Exists is not true || wanted is null ? Exists
-        : CutLength is { } length ? (length > (wanted.Length * LongestCharacter) + 1 ? false : null)
-        : Text == wanted;
+    public bool? Matches(string? wanted)
+    {
+        if (Exists is not true || wanted is null)
+        {
+            return Exists;
+        }
+
+        if (CutLength is not { } length)
+        {
+            return Text == wanted;
+        }
+
+        return length > (wanted.Length * LongestCharacter) + 1 ? false : null;
+    }
 }

@@ -14,10 +14,10 @@ internal static class RequestCheckControl
         control.MapGet("/requests/check", Check).Describe(() => RequestDocs.Check);
     }
 
-    private static ControlResult<RequestCount> Count(HttpRequest request, RequestJournal journal, FailedChecks checks)
+    private static ControlResult<RequestCount> Count(HttpRequest request, RequestJournal journal, RouteNames routes, FailedChecks checks)
     {
         var errors = new List<string>();
-        var query = RequestsQuery.Read(request.Query, errors);
+        var query = RequestsQuery.Read(request.Query, routes, errors);
         if (RequestControl.ErrorFor(journal, errors) is { } error)
         {
             return error;
@@ -27,10 +27,10 @@ internal static class RequestCheckControl
         return MissingEvidence(journal, query, checks) is { } missing ? missing : new RequestCount(page.Entries.Count);
     }
 
-    private static ControlResult<RequestList> Check(HttpRequest request, RequestJournal journal, FailedChecks checks)
+    private static ControlResult<RequestList> Check(HttpRequest request, RequestJournal journal, RouteNames routes, FailedChecks checks)
     {
         var errors = new List<string>();
-        var (query, count) = RequestsQuery.ReadCheck(request.Query, errors);
+        var (query, count) = RequestsQuery.ReadCheck(request.Query, routes, errors);
         if (RequestControl.ErrorFor(journal, errors) is { } error)
         {
             return error;
@@ -64,7 +64,7 @@ internal static class RequestCheckControl
                 [$"{unknown} The journal has redacted or not stored the part of request {partial.Sequence} that decides."]);
         }
 
-        // This comes last, because the journal can drop a request between two looks.
+        // Dropped requests are checked last, because the journal can drop one during the check above.
         return journal.FindDropped(query) is { } dropped
             ? checks.Respond(
             [

@@ -37,7 +37,9 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
     /// <param name="token">The accessor ID of the token, or an empty string.</param>
     /// <param name="fault">The name of the fault rule that applies, or null.</param>
     /// <param name="clusterTime">The time on the cluster's clock.</param>
-    public JournalEntry? Begin(HttpContext context, string target, string token, string? fault = null, DateTimeOffset clusterTime = default)
+    /// <param name="route">The route of the target.</param>
+    public JournalEntry? Begin(
+        HttpContext context, string target, string token, string? fault = null, DateTimeOffset clusterTime = default, string route = "")
     {
         if (capacity == 0)
         {
@@ -46,7 +48,10 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
 
         var shown = SecretQuery.Redact(target.Length > LongestTarget ? target[..LongestTarget] : target);
         var request = new ArrivedRequest(
-            time.GetTimestamp(), context.Request.Method, shown, RequestHeaders.Copy(context.Request.Headers, token), token);
+            time.GetTimestamp(), context.Request.Method, shown, RequestHeaders.Copy(context.Request.Headers, token), token)
+        {
+            Route = route,
+        };
         var entry = new JournalEntry(this, request, context.Response) { Fault = fault, ClusterTime = clusterTime };
         context.Response.OnStarting(
             static entry =>
@@ -161,7 +166,7 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
     /// <summary>Wakes the waiting readers after a change.</summary>
     public void NotifyWaiters()
     {
-        // Either a new reader sees the change, or this sees the reader. Without readers, the shared field is only read.
+        // With the barrier, either a new reader sees the change, or this method sees the reader. Without readers, nothing is written.
         Interlocked.MemoryBarrier();
         if (HasWaiters)
         {

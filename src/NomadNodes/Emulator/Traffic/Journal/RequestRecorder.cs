@@ -13,6 +13,7 @@ internal sealed class RequestRecorder(
     StateStore store,
     Callers callers,
     UrlSecrets secrets,
+    RouteNames routes,
     LoopWarnings loops,
     Detectors detectors,
     [ClusterTime] TimeProvider clock)
@@ -24,8 +25,9 @@ internal sealed class RequestRecorder(
     {
         var entry = journal.Capacity == 0
             ? null
-            : journal.Begin(context, secrets.Hide(request.Target), token, fault?.Rule.Name, clock.GetUtcNow());
+            : journal.Begin(context, secrets.Hide(request.Target), token, fault?.Rule.Name, clock.GetUtcNow(), request.Route);
         entry?.Condition = condition.Label;
+        entry?.WasServerBehind = condition.IsBehind;
         return entry;
     }
 
@@ -45,10 +47,12 @@ internal sealed class RequestRecorder(
     {
         context.Response.StatusCode = StatusCodes.Status429TooManyRequests;
         context.Features.Set(new ErrorText(RequestErrors.TooManyConnections.Text.TrimEnd()));
-        var entry = Begin(context, ClassifiedRequest.Of(context), TokenOf(context.Request), fault: null);
+        var request = ClassifiedRequest.Of(context);
+        request.Route = routes.Of(request.Target);
+        var entry = Begin(context, request, TokenOf(context.Request), fault: null);
         entry?.Condition = "connection limit";
         entry?.End();
-        detectors.OnEnded(new ClientExchange(context, ClassifiedRequest.Of(context), loops.Now, Body: default, RequestEnd.Broken));
+        detectors.OnEnded(new ClientExchange(context, request, loops.Now, Body: default, RequestEnd.Broken));
     }
 
     /// <summary>Gets the accessor ID of a request's token. It is empty if there is no token or if it is unknown.</summary>

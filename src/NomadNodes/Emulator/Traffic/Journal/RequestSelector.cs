@@ -13,6 +13,9 @@ internal record RequestSelector
 
     public PathPattern? Path { get; init; }
 
+    /// <summary>Gets the route, such as /v1/node/:id/drain.</summary>
+    public string? Route { get; init; }
+
     /// <summary>Gets the accessor ID of the token.</summary>
     public string? Token { get; init; }
 
@@ -33,7 +36,8 @@ internal record RequestSelector
     public bool MatchesBody(JournalBody? body) => Pointer is null || body?.Find(Pointer).Matches(Value) is true;
 
     /// <summary>Names the requests with all conditions, such as "GET /v1/nodes with the parameter index".</summary>
-    public string Describe() => $"{Method ?? "of any method"} {Path?.ToString() ?? "of any path"} {string.Join(", ", Details())}".TrimEnd();
+    public string Describe() =>
+        $"{Method ?? "of any method"} {Path?.ToString() ?? Route ?? "of any path"} {string.Join(", ", Details())}".TrimEnd();
 
     /// <summary>Describes each condition that does not hold for a request.</summary>
     public virtual IEnumerable<string> Mismatches(JournalEntry entry)
@@ -43,17 +47,19 @@ internal record RequestSelector
         [
             HasMethod(request) ? null : $"{request.Method}, not {Method}",
             HasPath(request) ? null : "another path",
-            HasToken(request) ? null : request.Token.Length == 0 ? "no known token" : $"the token {request.Token}",
+            HasToken(request) ? null : DescribeToken(request),
             .. Query.Select(condition => condition.Mismatch("parameter", request.Parameter(condition.Name))),
             .. Headers.Select(condition => condition.Mismatch("header", request.Header(condition.Name))),
-            MatchesBody(entry.Body) ? null
-            : entry.Body?.Find(Pointer!).Text is { } found ? $"{Pointer} is '{NamedCondition.Shorten(found)}', not '{Value}'"
-            : $"no {Pointer} in the body",
+            MatchesBody(entry.Body) ? null : DescribeOtherBody(entry.Body),
         ];
         return mismatches.OfType<string>();
     }
 
-    public bool HasPath(ArrivedRequest request) => Path is null || Path.Matches(request.Path);
+    public bool HasPath(ArrivedRequest request) => (Route is null || Route == request.Route) && Path?.Matches(request.Path) is not false;
+
+    /// <summary>Checks whether a path with this start can match.</summary>
+    public bool MayHavePath(ReadOnlySpan<char> start) =>
+        Path?.MayMatch(start) is not false && (Route is null || new PathPattern($"{Route.Split(':')[0]}*").MayMatch(start));
 
     /// <summary>Checks whether a recorded request meets all conditions that can be decided, and there are others.</summary>
     protected bool LacksEvidence(ArrivedRequest request, JournalBody? body)
@@ -74,12 +80,14 @@ internal record RequestSelector
 
     protected virtual IEnumerable<string> Details()
     {
+        var equalTo = Value is null ? "" : $" = '{Value}'";
         string?[] details =
         [
+            Route is null || Path is null ? null : $"with the route {Route}",
             Token is null ? null : $"with the token {Token}",
             .. Query.Select(condition => condition.Describe("parameter")),
             .. Headers.Select(condition => condition.Describe("header")),
-            Pointer is null ? null : $"with {Pointer}{(Value is null ? "" : $" = '{Value}'")} in the body",
+            Pointer is null ? null : $"with {Pointer}{equalTo} in the body",
         ];
         return details.OfType<string>();
     }
@@ -90,6 +98,13 @@ internal record RequestSelector
         || (request.Method is "PUT" or "POST" && Method.Equals(Write, StringComparison.OrdinalIgnoreCase));
 
     public bool HasToken(ArrivedRequest request) => Token is null || Token.Equals(request.Token, StringComparison.OrdinalIgnoreCase);
+
+    private static string DescribeToken(ArrivedRequest request) =>
+        request.Token.Length == 0 ? "no known token" : $"the token {request.Token}";
+
+    private string DescribeOtherBody(JournalBody? body) => body?.Find(Pointer!).Text is { } found
+        ? $"{Pointer} is '{NamedCondition.Shorten(found)}', not '{Value}'"
+        : $"no {Pointer} in the body";
 
     private bool HasQuery(ArrivedRequest request) => Query.All(condition => condition.HoldsFor(request.Parameter(condition.Name)));
 

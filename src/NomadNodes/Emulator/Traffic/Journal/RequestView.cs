@@ -25,7 +25,8 @@ internal sealed record RequestView(
     int? Status,
     string Error,
     ulong? Index,
-    string? Duration)
+    string? Duration,
+    string Route)
 {
     public static RequestView Of(JournalEntry entry, RequestJournal journal)
     {
@@ -46,7 +47,8 @@ internal sealed record RequestView(
             entry.Status,
             entry.Error ?? "",
             ulong.TryParse(entry.Index, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : null,
-            duration is { } time ? DurationText.Of(time) : null);
+            duration is { } time ? DurationText.Of(time) : null,
+            request.Route);
     }
 
     // Names that differ only in letter case belong to the same header.

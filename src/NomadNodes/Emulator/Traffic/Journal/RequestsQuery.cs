@@ -9,7 +9,7 @@ namespace NomadNodes.Emulator;
 internal sealed class RequestsQuery
 {
     private static readonly string[] Filters =
-        ["method", "path", "query", "headers", "status", "token", "pointer", "equals", "after", "pending"];
+        ["method", "path", "route", "query", "headers", "status", "token", "pointer", "equals", "after", "pending"];
     // For these parameters, an empty text is valid: it stands for the whole body or for an empty value.
     private static readonly string[] Emptiable = ["pointer", "equals"];
     private static readonly string[] Waits = [.. Filters, "count", "timeout"];
@@ -29,26 +29,28 @@ internal sealed class RequestsQuery
     }
 
     /// <summary>Parses the filter. If there are errors, the result must not be used.</summary>
-    public static JournalQuery Read(IQueryCollection query, List<string> errors)
+    public static JournalQuery Read(IQueryCollection query, RouteNames routes, List<string> errors)
     {
         var reader = new RequestsQuery(query, errors);
         reader._query.RejectOthers(Filters);
-        return reader.ReadFilters();
+        return reader.ReadFilters(routes);
     }
 
     /// <summary>Parses the filter, the number of requests to wait for and the timeout.</summary>
     /// <param name="query">The parameters.</param>
+    /// <param name="routes">The routes that exist.</param>
     /// <param name="most">The maximum number of requests.</param>
     /// <param name="errors">Receives the validation errors.</param>
-    public static (JournalQuery Query, int Count, TimeSpan Timeout) ReadWait(IQueryCollection query, int most, List<string> errors)
+    public static (JournalQuery Query, int Count, TimeSpan Timeout) ReadWait(
+        IQueryCollection query, RouteNames routes, int most, List<string> errors)
     {
         var reader = new RequestsQuery(query, errors);
         reader._query.RejectOthers(Waits);
-        return (reader.ReadFilters(), reader.ReadCount(most), reader.ReadTimeout());
+        return (reader.ReadFilters(routes), reader.ReadCount(most), reader.ReadTimeout());
     }
 
     /// <summary>Parses the filter and the exact number of requests, which is null for at least one.</summary>
-    public static (JournalQuery Query, long? Count) ReadCheck(IQueryCollection query, List<string> errors)
+    public static (JournalQuery Query, long? Count) ReadCheck(IQueryCollection query, RouteNames routes, List<string> errors)
     {
         var reader = new RequestsQuery(query, errors);
         reader._query.RejectOthers([.. Filters, "count"]);
@@ -59,7 +61,7 @@ internal sealed class RequestsQuery
             errors.Add($"method: '{method}' is not a known method.{suggestion}");
         }
 
-        return (reader.ReadFilters(), reader._query.Number("count", 0, int.MaxValue));
+        return (reader.ReadFilters(routes), reader._query.Number("count", 0, int.MaxValue));
     }
 
     /// <summary>Reads which watchers are waited for, how many and how long.</summary>
@@ -70,8 +72,13 @@ internal sealed class RequestsQuery
         return (reader.ReadPath(), reader.ReadCount(MaxWatchers), reader.ReadTimeout());
     }
 
-    private JournalQuery ReadFilters()
+    private JournalQuery ReadFilters(RouteNames routes)
     {
+        if (routes.ErrorFor("route", _query.Text("route")) is { } unknown)
+        {
+            _errors.Add(unknown);
+        }
+
         var pointer = _query.Text("pointer");
         if (pointer is null && _query.Text("equals") is not null)
         {
@@ -82,6 +89,7 @@ internal sealed class RequestsQuery
         {
             Method = _query.Text("method"),
             Path = ReadPath(),
+            Route = _query.Text("route"),
             Query = ReadConditions("query", """{"index": "*"}"""),
             Headers = ReadConditions("headers", """{"User-Agent": "*"}"""),
             Status = (int?)_query.Number("status", 0, 599),
@@ -144,21 +152,7 @@ internal sealed class RequestsQuery
 
     private int ReadCount(int most) => (int)(_query.Number("count", 1, most) ?? 1);
 
-    private TimeSpan ReadTimeout()
-    {
-        if (_query.Text("timeout") is not { } text)
-        {
-            return DefaultWait;
-        }
-
-        if (DurationText.Parse(text) is { } timeout && timeout <= LongestWait)
-        {
-            return timeout;
-        }
-
-        _errors.Add($"timeout: '{text}' is not a valid duration. Use 0s to {LongestWait.TotalHours}h, such as 500ms or 30s.");
-        return default;
-    }
+    private TimeSpan ReadTimeout() => _query.Duration("timeout", LongestWait) ?? DefaultWait;
 
     private T? Reject<T>(string error)
         where T : class

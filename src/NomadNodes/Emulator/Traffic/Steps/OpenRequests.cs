@@ -59,7 +59,7 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock) : ISt
     public void OnReplaced(Replacement replacement)
     {
         _replacements++;
-        // The next test may have another service.
+        // A reset forgets the polls, because the next test may have another service.
         if (replacement.Kind is ReplacementKind.Reset)
         {
             Repeated.ForgetPolls();
@@ -82,8 +82,8 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock) : ISt
         return clock.Mode is ClockMode.Manual ? Now : null;
     }
 
-    /// <summary>Follows the response of a stream until <see cref="Unfollow"/>.</summary>
-    public void Follow(HttpResponse response)
+    /// <summary>Counts the response of a stream until <see cref="RemoveStream"/>.</summary>
+    public void AddStream(HttpResponse response)
     {
         lock (_lock)
         {
@@ -91,7 +91,7 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock) : ISt
         }
     }
 
-    public void Unfollow(HttpResponse response)
+    public void RemoveStream(HttpResponse response)
     {
         lock (_lock)
         {

@@ -22,6 +22,7 @@ internal static class StepControl
         TimeWithoutSteps withoutSteps,
         LoopWarnings loops,
         ClockDriver driver,
+        ServerSweep sweep,
         CancellationToken aborted)
     {
         var step = body.Value;
@@ -30,6 +31,7 @@ internal static class StepControl
             return ClockRuns;
         }
 
+        sweep.NoteStep();
         withoutSteps.StopFor(step.ParsedTimeout + step.ParsedNextWithin);
         try
         {

@@ -1,18 +1,27 @@
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Emulator;
 using NomadNodes.Model;
+using NomadNodes.Settings;
+using NomadNodes.Simulation;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
-public sealed class FaultRulesTests
+public sealed class FaultRulesTests : IDisposable
 {
     private const string Token = "0a0a0a0a-0000-4000-8000-000000000001";
 
     private readonly FakeTimeProvider _time = new(TestTime.Start);
+    private readonly SimulatedClock _clock;
     private readonly FaultRules _rules;
 
-    public FaultRulesTests() => _rules = new FaultRules(new SeededRandom(7).Fraction, _time);
+    public FaultRulesTests()
+    {
+        _clock = new SimulatedClock(new ClockSettings(), _time, followed: null);
+        _rules = new FaultRules(new SeededRandom(7).Fraction, _clock);
+    }
+
+    public void Dispose() => _clock.Dispose();
 
     [Theory]
     [InlineData(null, null, null, true)]

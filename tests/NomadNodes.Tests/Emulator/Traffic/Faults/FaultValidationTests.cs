@@ -7,7 +7,7 @@ public sealed class FaultValidationTests : FaultTest
     private const string NoDuration = "is not a valid duration. Use 0s to 24h, such as 250ms or 1m30s.";
     private const string NoPath = "is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.";
     private const string NoEffect = "The rule has no effect. Set at least one of Delay, Jitter, Status, Headers, Drop, Truncate, Index, "
-        + "IndexOffset, KnownLeader, LastContact, NoLeader, BytesPerSecond.";
+        + "IndexOffset, KnownLeader, LastContact, NoLeader, BytesPerSecond, ResponseDelay, Election, Condition.";
     private const string DropAlone = "Drop: sends no response, so it can be combined only with Delay, Jitter and AfterWrite.";
 
     [Theory]

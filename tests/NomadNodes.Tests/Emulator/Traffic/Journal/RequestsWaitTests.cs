@@ -166,7 +166,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
         Assert.Equal(
             [
                 "count: is not a known parameter. The parameters are "
-                    + "method, path, query, headers, status, token, pointer, equals, after, pending.",
+                    + "method, path, route, query, headers, status, token, pointer, equals, after, pending.",
                 "after: '-1' is not a whole number between 0 and 9223372036854775807.",
             ],
             await _server.ErrorsAsync(HttpStatusCode.BadRequest, "GET", "/_emulator/requests?count=1&after=-1"));

@@ -1,0 +1,134 @@
+using System.Collections.Concurrent;
+using Microsoft.AspNetCore.Http;
+using NomadNodes.Http;
+using NomadNodes.Settings;
+using NomadNodes.Simulation;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>
+/// Counts the requests of a cluster by their shape since its last reset, and begins the planned failure at its point. The rule of that
+/// failure is not among the test's rules, so the test cannot remove it. This type is thread-safe.
+/// </summary>
+internal sealed class ClusterPoints(
+    ServerSweep sweep, SimulatedClock clock, ClusterName cluster, ClusterLifetime lifetime, Disturbances disturbances, UrlSecrets secrets)
+    : IStatefulService
+{
+    private readonly Lock _lock = new();
+    private volatile ConcurrentDictionary<RequestShape, int> _counts = [];
+    private volatile BegunFailure? _begun;
+
+    /// <summary>Counts a client's request. Returns the planned failure if it applies to the request, or null.</summary>
+    public AppliedFault? Arrive(HttpContext context, ClassifiedRequest request)
+    {
+        if (sweep.Crash.IsInProgress)
+        {
+            var rule = new FaultRule { Name = "sweep-crash", Drop = true, BeforeDrop = WaitForCancellationAsync };
+            return new AppliedFault(rule, TimeSpan.Zero, Task.CompletedTask, clock.Real, count: null);
+        }
+
+        if (RequestShape.Of(context.Request.Method, request) is not { } shape)
+        {
+            return null;
+        }
+
+        if (sweep.Planned is not { } run || run.Point.Shape != shape)
+        {
+            Count(shape, request);
+            return null;
+        }
+
+        // A request right after the point must find the rule.
+        lock (_lock)
+        {
+            var isPoint = Count(shape, request) == run.Point.Nth;
+            if (isPoint)
+            {
+                Replace(new BegunFailure(run, Begin(run, RequestText.Of(context, secrets))));
+            }
+
+            var lasts = run.Failure.Rule.For is not null && ReferenceEquals(_begun?.Run, run);
+            var sent = new ArrivedRequest(0, context.Request.Method, request.Target, [], "") { Route = request.Route };
+            return isPoint || lasts ? _begun!.Rule.Match(request, sent, body: null) : null;
+        }
+    }
+
+    /// <summary>Ends the delay of a request, because the cluster is stopping.</summary>
+    public void EndWaits() => _begun?.Rule.Remove();
+
+    public object? SaveFor(ReplacementKind kind) => kind is ReplacementKind.Restart ? new SavedCounts(_counts) : null;
+
+    public void OnReplaced(Replacement replacement)
+    {
+        lock (_lock)
+        {
+            if (replacement.Kind is ReplacementKind.Reset)
+            {
+                _counts = [];
+                Replace(null);
+            }
+            else if (replacement.Saved.Find<SavedCounts>() is { } saved)
+            {
+                _counts = saved.Counts;
+            }
+        }
+    }
+
+    /// <summary>Returns the number of the request, or 0 if it is beyond the deepest point.</summary>
+    private int Count(RequestShape shape, ClassifiedRequest request)
+    {
+        // Nearly all requests of a busy server end here, without a write.
+        if (_counts.GetValueOrDefault(shape) >= SweepPoint.MaxDepth)
+        {
+            return 0;
+        }
+
+        var nth = _counts.AddOrUpdate(shape, 1, static (_, count) => count + 1);
+        sweep.NotePoint(new SweepPoint(shape, Math.Min(nth, SweepPoint.MaxDepth)), request.IsWrite, clock.Mode);
+        return nth;
+    }
+
+    private ActiveFault Begin(PlannedRun run, string request)
+    {
+        var failure = run.Failure;
+        var rule = failure.Rule with
+        {
+            Name = $"sweep-{failure.Name}",
+            Route = run.Point.Shape.Route,
+            BeforeDrop = failure.IsCrash ? CrashAsync : null,
+        };
+        var applications = 0;
+        return new ActiveFault(rule, key: default, draw: static (_, _) => 0, clock, applied: _ =>
+        {
+            disturbances.NoteApplied(rule);
+            if (Interlocked.Increment(ref applications) == 1)
+            {
+                sweep.NoteInjection(new SweepInjection(cluster.Value, clock.GetUtcNow(), request, failure.Effect));
+            }
+        });
+    }
+
+    private void Replace(BegunFailure? next)
+    {
+        _begun?.Rule.Remove();
+        _begun = next;
+    }
+
+    private Task CrashAsync(CancellationToken gone)
+    {
+        sweep.Crash.Begin(cluster.Value);
+        return WaitForCancellationAsync(gone);
+    }
+
+    // The request is in progress until then, so the clock stays, and the service cannot react to the closed connection.
+    private async Task WaitForCancellationAsync(CancellationToken gone)
+    {
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(gone, lifetime.Stopping);
+        await sweep.Crash.Cancelled.WaitAsync(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private sealed record BegunFailure(PlannedRun Run, ActiveFault Rule);
+
+    private sealed record SavedCounts(ConcurrentDictionary<RequestShape, int> Counts);
+}

@@ -1,0 +1,48 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>A failure that a sweep injects at a point. Each one is a fault rule.</summary>
+/// <param name="Effect">What has happened, for the report.</param>
+/// <param name="Rule">The rule, which begins at the point.</param>
+internal sealed record SweepFailure(string Name, string Effect, FaultRule Rule)
+{
+    public static IReadOnlyList<SweepFailure> All { get; } =
+    [
+        new("error", "the response was 500", new() { Status = 500 }),
+        new("errors", "such requests got 500 for a minute", new() { Status = 500, For = TimeSpan.FromMinutes(1) }),
+        new("lost", "the write took effect, and the connection closed", new() { AfterWrite = true, Drop = true }),
+        new(
+            "slow",
+            "the request took effect, and its response came 45 s later",
+            new() { ResponseDelay = TimeSpan.FromSeconds(45), AlwaysFollowsClock = true }),
+        new("election", "an election began", new() { Election = true }),
+        new("no-quorum", "the cluster lost its quorum for a minute", new() { Condition = new() { NoQuorum = true, For = "1m" } }),
+        new("lag", "stale reads and event streams stood still for a minute", new() { Condition = new() { Lagging = true, For = "1m" } }),
+        new("crash-before", "the service crashed before the write took effect", new() { Drop = true }) { IsCrash = true },
+        new("crash-after", "the write took effect, and the service crashed", new() { AfterWrite = true, Drop = true }) { IsCrash = true },
+    ];
+
+    /// <summary>Gets whether the test must end the service, and start it again.</summary>
+    public bool IsCrash { get; private init; }
+
+    public bool NeedsWrite => IsCrash || Rule.AfterWrite;
+
+    /// <summary>Finds a failure by its name. Returns null after an error.</summary>
+    /// <param name="place">The member, parameter or option with the name.</param>
+    public static SweepFailure? Parse(string name, string place, List<string> errors)
+    {
+        var found = All.FirstOrDefault(failure => failure.Name == name);
+        if (found is null)
+        {
+            errors.Add(Suggestion.NotOneOf(place, name, [.. All.Select(failure => failure.Name)]));
+        }
+
+        return found;
+    }
+
+    /// <summary>Reads names with commas between them. Null stands for all failures except crashes.</summary>
+    public static List<SweepFailure> ParseList(string? names, string place, List<string> errors) => names is null
+        ? [.. All.Where(failure => !failure.IsCrash)]
+        : [.. names.Split(',').Select(name => Parse(name.Trim(), place, errors)).OfType<SweepFailure>().Distinct()];
+}
