@@ -17,6 +17,9 @@ public sealed record FaultRule
     /// </summary>
     public string? Path { get; init; }
 
+    /// <summary>Gets the route of the requests to match, such as <c>/v1/node/:id/drain</c>, or null for any route.</summary>
+    public string? Route { get; init; }
+
     /// <summary>Gets the accessor ID of the token of the requests to match, or null for any token.</summary>
     public string? Token { get; init; }
 
@@ -45,6 +48,12 @@ public sealed record FaultRule
 
     /// <summary>Gets how many times the rule applies, or null for no limit.</summary>
     public int? Count { get; init; }
+
+    /// <summary>
+    /// Gets how long the rule lasts on the cluster's clock, or null for no limit. The time begins when the rule is added, or with
+    /// <see cref="Skip"/>, at the first request that is not skipped.
+    /// </summary>
+    public TimeSpan? For { get; init; }
 
     /// <summary>Gets the time by which the response is delayed.</summary>
     /// <remarks>
@@ -97,6 +106,17 @@ public sealed record FaultRule
 
     /// <summary>Gets the rate at which the body of the response is sent, in real time.</summary>
     public long? BytesPerSecond { get; init; }
+
+    /// <summary>
+    /// Gets the time for which the response is held back after the request has taken effect. It passes like <see cref="Delay"/>.
+    /// </summary>
+    public TimeSpan? ResponseDelay { get; init; }
+
+    /// <summary>Gets whether an election begins before the request is served.</summary>
+    public bool? Election { get; init; }
+
+    /// <summary>Gets what is added to the server's condition before the request is served.</summary>
+    public ServerCondition? Condition { get; init; }
 
     /// <summary>Gets the number of requests that the rule has matched. The server sets it.</summary>
     public long? Matched { get; init; }

@@ -105,6 +105,11 @@ public sealed class NomadServer : IAsyncDisposable
     /// <summary>Gets a handle that manages additional, isolated clusters in the same process.</summary>
     public ClustersHandle Clusters { get; }
 
+    internal ServerLink Link => _link;
+
+    /// <summary>Gets or sets whether a sweep still needs the server, so that a disposal by the test body has no effect.</summary>
+    internal bool IsKeptBySweep { get; set; }
+
     internal string? Region { get; init; }
 
     /// <summary>
@@ -184,7 +189,7 @@ public sealed class NomadServer : IAsyncDisposable
     /// </exception>
     public async ValueTask DisposeAsync()
     {
-        if (Interlocked.Exchange(ref _disposed, 1) == 1)
+        if (IsKeptBySweep || Interlocked.Exchange(ref _disposed, 1) == 1)
         {
             return;
         }

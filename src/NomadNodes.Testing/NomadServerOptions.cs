@@ -153,6 +153,8 @@ public sealed class NomadServerOptions
     /// </summary>
     public Func<ServerSettings, ServerSettings>? Adjust { get; set; }
 
+    internal NomadServerOptions Copy() => (NomadServerOptions)MemberwiseClone();
+
     /// <summary>Creates the settings of the server.</summary>
     /// <exception cref="ArgumentException">Some options contradict each other.</exception>
     internal ServerSettings ToSettings()

@@ -9,6 +9,9 @@ public sealed record RequestFilter
     /// <summary>Gets the path, in which <c>*</c> stands for any text, such as <c>/v1/node/*/drain</c>.</summary>
     public string? Path { get; init; }
 
+    /// <summary>Gets the route, such as <c>/v1/node/:id/drain</c>. A route that does not exist is an error.</summary>
+    public string? Route { get; init; }
+
     /// <summary>
     /// Gets conditions on parameters by their names. The value <c>*</c> stands for any value, and null for a parameter that is absent.
     /// </summary>

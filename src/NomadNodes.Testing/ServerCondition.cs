@@ -22,6 +22,9 @@ public sealed record ServerCondition
     /// </summary>
     public bool Gradual { get; init; }
 
+    /// <summary>Gets how long the condition lasts on the cluster's clock, or null for no end. The server does not return it.</summary>
+    public TimeSpan? For { get; init; }
+
     /// <summary>Gets whether an election is in progress. The server sets it.</summary>
     public bool Election { get; init; }
 }

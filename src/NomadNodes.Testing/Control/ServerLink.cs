@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
@@ -49,6 +50,9 @@ internal sealed class ServerLink : IDisposable
 
     /// <summary>Gets what the tested service shares with the cluster's clock.</summary>
     public ServiceClock Clock => LazyInitializer.EnsureInitialized(ref _clock, () => new ServiceClock(this));
+
+    /// <summary>Gets the links of the server's further clusters by their names. It is null unless a sweep needs their clocks.</summary>
+    public ConcurrentDictionary<string, ServerLink>? Clusters { get; set; }
 
     /// <summary>Gets whether a call is in progress that does not wait for something to happen.</summary>
     public bool IsCalling => Volatile.Read(ref _calls) > 0;
@@ -149,7 +153,7 @@ internal sealed class ServerLink : IDisposable
 
     private static CallKind KindOf(string path)
     {
-        if (path.Contains("&wait=", StringComparison.Ordinal) || path.Contains("&timeout=", StringComparison.Ordinal))
+        if (path.Split('?', '&').Skip(1).Any(parameter => parameter.Split('=')[0] is "wait" or "timeout"))
         {
             return CallKind.Wait;
         }

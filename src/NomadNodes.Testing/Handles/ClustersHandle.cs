@@ -42,6 +42,8 @@ public sealed class ClustersHandle
             var isAclOn = options.Acl ?? (await link.GetAsync<ServerStatus>("/_emulator", cancellationToken)).Acl;
             var reseeding = new Reseeding(null, isAclOn, null);
             await reseeding.SeedAsync(link, cancellationToken);
+            link.Clusters = _link.Clusters;
+            link.Clusters?[name] = link;
             return new NomadServer(link, () => TryRemoveAsync(name), reseeding);
         }
         catch

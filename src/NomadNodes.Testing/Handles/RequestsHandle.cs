@@ -126,6 +126,7 @@ public sealed class RequestsHandle
     [
         ("method", filter.Method),
         ("path", filter.Path),
+        ("route", filter.Route),
         ("query", JsonOf(filter.Query)),
         ("headers", JsonOf(filter.Headers)),
         ("status", filter.Status?.ToString(CultureInfo.InvariantCulture)),
@@ -144,7 +145,8 @@ public sealed class RequestsHandle
 
     private static string Describe(RequestFilter filter, int count) => $"{count} request(s) {NameOf(filter)}";
 
-    private static string NameOf(RequestFilter filter) => $"{filter.Method ?? "of any method"} {filter.Path ?? "of any path"}";
+    private static string NameOf(RequestFilter filter) =>
+        $"{filter.Method ?? "of any method"} {filter.Path ?? filter.Route ?? "of any path"}";
 
     private sealed record Counted(int Count);
 

@@ -17,6 +17,9 @@ public sealed record RecordedRequest
     /// <summary>Gets the path as the client sent it, without the query.</summary>
     public string Path { get; init; } = "";
 
+    /// <summary>Gets the route, such as <c>/v1/node/:id/drain</c>, or an empty string for a path that the API does not have.</summary>
+    public string Route { get; init; } = "";
+
     /// <summary>Gets the query without the question mark and without secrets.</summary>
     public string Query { get; init; } = "";
 

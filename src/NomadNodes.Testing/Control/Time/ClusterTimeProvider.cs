@@ -28,7 +28,7 @@ internal sealed class ClusterTimeProvider : TimeProvider
         _reading = reading;
         _alarm = System.CreateTimer(_ => FireDue(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         FireDue();
-        _ = FollowAsync();
+        _ = ReadRegularlyAsync();
     }
 
     public ServiceTimers Timers { get; } = new();
@@ -172,7 +172,7 @@ internal sealed class ClusterTimeProvider : TimeProvider
         }
     }
 
-    private async Task FollowAsync()
+    private async Task ReadRegularlyAsync()
     {
         using var alarm = _alarm;
         while (!_link.IsEnded)

@@ -26,6 +26,9 @@ internal sealed class ServiceClock(ServerLink link)
     /// <summary>Gets whether the fixture knows more of the service than the server does.</summary>
     public bool IsInUse => _provider is not null || Holds.WasUsed;
 
+    /// <summary>Gets or sets whether a run has begun. It can end before its first step, if the service does.</summary>
+    public bool HasRun { get; set; }
+
     /// <summary>Gets whether the fixture is changing the clock, so that a reading can be out of date when it arrives.</summary>
     public bool IsChanging => !_change.IsCompleted;
 
@@ -113,7 +116,7 @@ internal sealed class ServiceClock(ServerLink link)
         }
         finally
         {
-            // A call that was cancelled has reached some time, too.
+            // The clock is read also after a cancelled call, which may have advanced it.
             await (_provider?.RenewAsync() ?? Task.CompletedTask);
         }
     });

@@ -65,7 +65,7 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
         }
     }
 
-    // A late look shows that the process had no CPU. The service has had none either.
+    // If a look is late, the process has had no CPU time, and neither has the service. So that time is no part of its pause.
     private TimeSpan PassedSince(long? lastLook) =>
         lastLook is { } start ? TimeSpan.FromTicks(Math.Min(Stopwatch.GetElapsedTime(start).Ticks, 2 * _interval.Ticks)) : TimeSpan.Zero;
 

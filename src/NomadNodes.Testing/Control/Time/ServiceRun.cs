@@ -45,6 +45,7 @@ internal sealed class ServiceRun
     public static async Task RunAsync(ServerLink link, RunGoal goal, CancellationToken cancellationToken)
     {
         ServiceThreads.Unmark();
+        link.Clock.HasRun = true;
         var run = new ServiceRun(link, goal, await ReadClockAsync(link, cancellationToken));
         try
         {

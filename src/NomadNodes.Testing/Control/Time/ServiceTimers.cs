@@ -110,7 +110,7 @@ internal sealed class ServiceTimers
             }
             catch (Exception error)
             {
-                // It fails the test that advances the clock. Unhandled, it would end all tests.
+                // The exception fails the test that advances the clock. If it were unhandled, it would end all tests.
                 Interlocked.CompareExchange(ref _failure, error, null);
             }
         }

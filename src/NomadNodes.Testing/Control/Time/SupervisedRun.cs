@@ -32,8 +32,7 @@ internal static class SupervisedRun
             }
             catch (Exception failure)
             {
-                var request = await DescribeLastErrorAsync(link, cancellationToken);
-                throw new NomadAssertionException($"The service has failed: {failure.Message}{request}", failure);
+                throw await ReportAsync(link, failure, cancellationToken);
             }
         }
 
@@ -46,14 +45,24 @@ internal static class SupervisedRun
         link.Clock.ThrowIfTimerHasFailed();
     }
 
+    /// <summary>Creates the exception for a service that has failed.</summary>
+    public static async Task<NomadAssertionException> ReportAsync(
+        ServerLink link, Exception failure, CancellationToken cancellationToken) =>
+        new($"The service has failed: {failure.Message}{await DescribeLastErrorAsync(link, cancellationToken)}", failure);
+
     private static async Task<string> DescribeLastErrorAsync(ServerLink link, CancellationToken cancellationToken)
     {
         try
         {
             var requests = await new RequestsHandle(link).ListAsync(null, cancellationToken);
             // A blocking query can fail long after later requests have begun.
-            return requests.LastOrDefault(request => request.Status is 0 or >= 400) is not { } failed ? ""
-                : failed == requests[^1] ? $"{Environment.NewLine}It gave up after the request {failed}"
+            if (requests.LastOrDefault(request => request.Status is 0 or >= 400) is not { } failed)
+            {
+                return "";
+            }
+
+            return failed == requests[^1]
+                ? $"{Environment.NewLine}It gave up after the request {failed}"
                 : $"{Environment.NewLine}The last request that failed was {failed}";
         }
         catch (NomadControlException)

@@ -1,0 +1,36 @@
+namespace NomadNodes.Testing;
+
+/// <summary>The failures that <see cref="NomadSweep"/> injects at a point. Their times pass on the cluster's clock.</summary>
+public static class SweepFailures
+{
+    /// <summary>The request gets status 500, and has no effect.</summary>
+    public const string Error = "error";
+
+    /// <summary>All requests of this shape get status 500 for a minute.</summary>
+    public const string Errors = "errors";
+
+    /// <summary>The write takes effect, and the connection closes without a response.</summary>
+    public const string Lost = "lost";
+
+    /// <summary>The request takes effect, and its response comes 45 s later.</summary>
+    public const string Slow = "slow";
+
+    /// <summary>An election begins.</summary>
+    public const string Election = "election";
+
+    /// <summary>The cluster has no quorum for a minute.</summary>
+    public const string NoQuorum = "no-quorum";
+
+    /// <summary>Stale reads and event streams stand still for a minute.</summary>
+    public const string Lag = "lag";
+
+    /// <summary>The service is cancelled before its write takes effect, and is started again 20 s later.</summary>
+    public const string CrashBefore = "crash-before";
+
+    /// <summary>The service is cancelled after its write has taken effect, and is started again 20 s later.</summary>
+    public const string CrashAfter = "crash-after";
+
+    internal static IReadOnlyList<string> Crashes { get; } = [CrashBefore, CrashAfter];
+
+    internal static IReadOnlyList<string> All { get; } = [Error, Errors, Lost, Slow, Election, NoQuorum, Lag, .. Crashes];
+}
