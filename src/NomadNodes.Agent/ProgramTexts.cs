@@ -20,6 +20,8 @@ internal static class ProgramTexts
         Usage: nomadnodes [--Key value]...        start a server; --Http:Port 4700 sets the port, for example
                nomadnodes agent [flags]           start it as `nomad agent`, with Nomad's flags (nomadnodes agent -help)
                nomadnodes exec -- COMMAND...      run a command with a server of its own, and print the mistakes of its requests
+               nomadnodes exec --sweep -- COMMAND...
+                                                  run it again for each failure at each of its first requests
                nomadnodes probe [URL]             check that a server responds: exit code 0
                nomadnodes export --from URL       save the nodes, node pools and jobs of a cluster as a seed, without secrets
                nomadnodes rehearse --seed FILE --drain FILTER

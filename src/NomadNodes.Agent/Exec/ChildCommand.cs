@@ -39,17 +39,25 @@ internal sealed class ChildCommand : IDisposable
     /// <summary>Gets whether the command has started, and this process has received no signal.</summary>
     public bool HasRunUndisturbed => _process is not null && _firstSignal is null;
 
+    /// <summary>Gets the exit code for the first signal that this process has received, or null.</summary>
+    public int? SignalledCode => Signalled + _firstSignal;
+
     /// <summary>Returns the exit code, which is 128 plus the number of the signal if a signal has ended the command.</summary>
     /// <param name="variables">Changes of the environment. Null removes a variable.</param>
-    public async Task<int> RunAsync(IReadOnlyDictionary<string, string?> variables)
+    /// <param name="output">Receives the output of a command that gets no input, or null to share the streams of this process.</param>
+    /// <param name="kill">A token that ends the command with all of its processes.</param>
+    public async Task<int> RunAsync(
+        IReadOnlyDictionary<string, string?> variables, CommandOutput? output = null, CancellationToken kill = default)
     {
+        var errors = output ?? _errors;
         if (ProgramPath.Find(_words[0]) is not { } program)
         {
-            await _errors.WriteEscapedLineAsync($"The command '{Credentials.HideIn(_words[0])}' was not found. Check its name and PATH.");
+            await errors.WriteEscapedLineAsync($"The command '{Credentials.HideIn(_words[0])}' was not found. Check its name and PATH.");
             return NotFound;
         }
 
         var start = new ProcessStartInfo(program, _words[1..]);
+        start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = output is not null;
         foreach (var (name, value) in variables)
         {
             start.Environment.Remove(name);
@@ -69,7 +77,9 @@ internal sealed class ChildCommand : IDisposable
             }
 
             orphans.CollectBeside(process.Id);
-            await process.WaitForExitAsync();
+            output?.ReadFrom(process);
+            await using var killing = kill.Register(() => Kill(process));
+            await process.WaitForExitAsync(CancellationToken.None);
             return process.ExitCode;
         }
         catch (Win32Exception error)
@@ -77,7 +87,7 @@ internal sealed class ChildCommand : IDisposable
             var advice = OperatingSystem.IsWindows()
                 ? "Write the interpreter before a script, as in python test.py."
                 : "A script must be executable, and its first line must name an interpreter that exists, as in #!/bin/sh.";
-            await _errors.WriteEscapedLineAsync(
+            await errors.WriteEscapedLineAsync(
                 $"The command '{_words[0]}' cannot run: {Marshal.GetPInvokeErrorMessage(error.NativeErrorCode).TrimEnd('.')}. {advice}");
             return CannotRun;
         }
@@ -111,10 +121,23 @@ internal sealed class ChildCommand : IDisposable
         }
     }
 
+    private static void Kill(Process process)
+    {
+        try
+        {
+            process.Kill(entireProcessTree: true);
+        }
+        catch (Exception error) when (error is AggregateException or Win32Exception)
+        {
+            // A process of another user cannot be ended.
+        }
+    }
+
     private Process? Start(ProcessStartInfo start)
     {
         lock (_lock)
         {
+            _process?.Dispose();
             return _process = _firstSignal is not null ? null
                 : OperatingSystem.IsWindows() ? Process.Start(start)
                 : UnixSignals.WithBrokenPipes(() => Process.Start(start));

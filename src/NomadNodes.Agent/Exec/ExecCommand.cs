@@ -7,14 +7,14 @@ using NomadNodes.Settings;
 namespace NomadNodes.Cli.Exec;
 
 /// <summary>
-/// <c>nomadnodes exec [SETTINGS] -- COMMAND…</c>: runs a command with a server of its own, prints the warnings and hints of the whole run,
+/// <c>nomadnodes exec [SETTINGS] -- COMMAND…</c>: runs a command with a server of its own, prints the warnings and hints of the run,
 /// and ends with the command's exit code. Standard input and output belong to the command alone.
 /// </summary>
 internal static class ExecCommand
 {
     public const string Name = "exec";
 
-    private const int Failure = 1;
+    public const int Failure = 1;
 
     private const string NoRequest = "No request has reached the server. Check that the command uses NOMAD_ADDR. "
         + "With go test, add -count=1, because a cached result runs no test.";
@@ -22,6 +22,7 @@ internal static class ExecCommand
     private const string About = """
         Starts a server in memory on a free port, and runs the command after -- with NOMAD_ADDR (and NOMAD_TOKEN, if ACLs are enabled).
         Prints the warnings and hints of the run, and ends with the command's exit code. Example: nomadnodes exec --Seed empty -- pytest
+        With --sweep, it runs the command again for each failure at each of its first requests, and reports the runs that fail.
         """;
 
     // The environment can describe a permanent server, as that of the container image does. Only the command line overrides the values.
@@ -39,24 +40,33 @@ internal static class ExecCommand
         var allow = new Option<string[]>("--allow") { HelpName = "KIND,…", Description = "Leave out warnings and hints of these kinds" };
         // The names of settings are not options of the parser, because it would split them at the colon.
         var settings = new Argument<string[]>("--Key value... -- COMMAND") { Description = "Settings of the server, and the command" };
+        var sweep = new SweepFlags();
         var command = new Command(Name, About) { strict, strictHints, allow, settings };
-        command.SetAction((parsed, _) => RunAsync(
-            parsed.GetValue(settings) ?? [],
-            words,
-            parsed.GetValue(strict) || parsed.GetValue(strictHints),
-            parsed.GetValue(strictHints),
-            [.. (parsed.GetValue(allow) ?? []).SelectMany(kinds => kinds.Split(','))]));
+        sweep.AddTo(command);
+        command.SetAction((parsed, _) =>
+        {
+            var rules = new MistakeRules(
+                WarningsFail: parsed.GetValue(strict) || parsed.GetValue(strictHints),
+                HintsFail: parsed.GetValue(strictHints),
+                Allowed: [.. (parsed.GetValue(allow) ?? []).SelectMany(kinds => kinds.Split(','))]);
+            var errors = new List<string>();
+            return RunAsync(parsed.GetValue(settings) ?? [], words, rules, sweep.Read(parsed, own, words, errors), errors);
+        });
         return CommandLine.RunAsync(command, own, Console.Out, Console.Error);
     }
 
-    private static async Task<int> RunAsync(string[] arguments, string[] words, bool isStrict, bool hintsFail, string[] allowed)
+    /// <param name="sweep">The sweep, or null to run the command once.</param>
+    /// <param name="mistakes">The errors of the options that were read so far.</param>
+    private static async Task<int> RunAsync(string[] arguments, string[] words, MistakeRules rules, SweepPlan? sweep, List<string> mistakes)
     {
-        var mistake = words.Length == 0
-            ? "The command is missing. Write it after two hyphens, as in nomadnodes exec -- pytest."
-            : allowed.Except(WarningKind.Allowable)
-                .Select(kind => Suggestion.NotOneOf("--allow", kind, WarningKind.Allowable))
-                .FirstOrDefault();
-        if (mistake is not null)
+        if (words.Length == 0)
+        {
+            mistakes.Insert(0, "The command is missing. Write it after two hyphens, as in nomadnodes exec -- pytest.");
+        }
+
+        var unknownKinds = rules.Allowed.Except(WarningKind.Allowable);
+        mistakes.AddRange(unknownKinds.Select(kind => Suggestion.NotOneOf("--allow", kind, WarningKind.Allowable)));
+        if (mistakes is [var mistake, ..])
         {
             await Console.Error.WriteEscapedLineAsync(mistake);
             return Failure;
@@ -65,15 +75,16 @@ internal static class ExecCommand
         try
         {
             var (settings, errors) = SettingsSources.Read(arguments, OwnSettings);
-            var options = errors.Count == 0 ? new ServerOptions(settings) : throw new SettingsException(errors);
-            // It receives the signals from before the start, so that none of them ends the process while the server runs.
+            if (errors.Count > 0)
+            {
+                throw new SettingsException(errors);
+            }
+
+            // The command handles signals before the server starts, so that no signal ends the process while the server runs.
             using var command = new ChildCommand(words, Console.Error);
-            var code = await RunWithServerAsync(options, command);
-            var hasWarned = await PrintAsync(options.Warnings, "warning", allowed);
-            var hasHinted = await PrintAsync(options.Hints, "hint", allowed);
-            await command.RepeatInterruptAsync(code);
-            var hasFailed = (isStrict && hasWarned) || (hintsFail && hasHinted);
-            return code == 0 && hasFailed ? Failure : code;
+            return sweep is null
+                ? await RunOnceAsync(new ServerOptions(settings), command, rules)
+                : await new CommandSweep(sweep, settings, command, rules).RunAsync();
         }
         catch (Exception error) when (ServeCommand.IsUserError(error))
         {
@@ -82,19 +93,23 @@ internal static class ExecCommand
         }
     }
 
+    private static async Task<int> RunOnceAsync(ServerOptions options, ChildCommand command, MistakeRules rules)
+    {
+        var code = await RunWithServerAsync(options, command);
+        var hasFailed = await rules.PrintAsync(options, Console.Error);
+        await command.RepeatInterruptAsync(code);
+        return code == 0 && hasFailed ? Failure : code;
+    }
+
     private static async Task<int> RunWithServerAsync(ServerOptions options, ChildCommand command)
     {
         var hasRequest = false;
         await using var server = await ProgramHost.StartAsync(options, logsToErrors: true, onRequest: () => hasRequest = true);
         var variables = await CommandEnvironment.CreateAsync(server);
-        if (CommandEnvironment.RemovedBy(variables) is { Count: > 0 } removed)
-        {
-            await NoteAsync($"The command does not get these variables of another cluster: {string.Join(", ", removed)}.");
-        }
-
+        await NoteRemovedAsync(variables);
         var code = await command.RunAsync(variables);
         var refusals = options.Refusals.Read();
-        // At the other levels, the log has shown them.
+        // At the other levels, the log has shown the refusals.
         if (options.Settings.Log.Level is LogDetail.Error or LogDetail.Off)
         {
             foreach (var refusal in refusals)
@@ -111,23 +126,9 @@ internal static class ExecCommand
         return code;
     }
 
-    private static Task NoteAsync(string text) => Console.Error.WriteLineAsync($"nomadnodes: note: {text}");
+    public static Task NoteRemovedAsync(Dictionary<string, string?> variables) => CommandEnvironment.RemovedBy(variables) is [_, ..] removed
+        ? NoteAsync($"The command does not get these variables of another cluster: {string.Join(", ", removed)}.")
+        : Task.CompletedTask;
 
-    /// <summary>Returns whether the list has a kind that is not allowed.</summary>
-    /// <param name="label">What the elements of the list are called.</param>
-    private static async Task<bool> PrintAsync(WarningList warnings, string label, string[] allowed)
-    {
-        var shown = warnings.Read().Where(warning => !allowed.Contains(warning.Kind)).ToList();
-        foreach (var warning in shown)
-        {
-            await Console.Error.WriteLineAsync($"nomadnodes: {label}: {warning.Line}");
-        }
-
-        if (shown.CountBy(warning => warning.Kind).Any(kind => kind.Value == WarningList.MaxOfKind) && warnings.Dropped > 0)
-        {
-            await Console.Error.WriteLineAsync($"nomadnodes: Only the first {WarningList.MaxOfKind} {label}s of each kind are shown.");
-        }
-
-        return shown.Count > 0;
-    }
+    public static Task NoteAsync(string text) => Console.Error.WriteLineAsync($"nomadnodes: note: {text}");
 }

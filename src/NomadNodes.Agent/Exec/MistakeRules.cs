@@ -1,0 +1,35 @@
+using NomadNodes.Emulator;
+using NomadNodes.Hosting;
+
+namespace NomadNodes.Cli.Exec;
+
+/// <summary>Which warnings and hints of a run are shown, and which of them fail it.</summary>
+/// <param name="Allowed">The kinds that are left out.</param>
+internal sealed record MistakeRules(bool WarningsFail, bool HintsFail, IReadOnlyList<string> Allowed)
+{
+    /// <summary>Prints the warnings and hints of a server. Returns whether they fail the run.</summary>
+    public async Task<bool> PrintAsync(ServerOptions server, TextWriter output)
+    {
+        var hasWarned = await PrintAsync(server.Warnings, "warning", output);
+        var hasHinted = await PrintAsync(server.Hints, "hint", output);
+        return (WarningsFail && hasWarned) || (HintsFail && hasHinted);
+    }
+
+    /// <summary>Returns whether the list has a kind that is not allowed.</summary>
+    /// <param name="label">What the elements of the list are called.</param>
+    private async Task<bool> PrintAsync(WarningList warnings, string label, TextWriter output)
+    {
+        var shown = warnings.Read().Where(warning => !Allowed.Contains(warning.Kind)).ToList();
+        foreach (var warning in shown)
+        {
+            await output.WriteLineAsync($"nomadnodes: {label}: {warning.Line}");
+        }
+
+        if (shown.CountBy(warning => warning.Kind).Any(kind => kind.Value == WarningList.MaxOfKind) && warnings.Dropped > 0)
+        {
+            await output.WriteLineAsync($"nomadnodes: Only the first {WarningList.MaxOfKind} {label}s of each kind are shown.");
+        }
+
+        return shown.Count > 0;
+    }
+}

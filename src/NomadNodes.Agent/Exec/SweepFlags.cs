@@ -1,0 +1,120 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using NomadNodes.Emulator;
+
+namespace NomadNodes.Cli.Exec;
+
+/// <summary>The options of <c>exec</c> for a sweep.</summary>
+internal sealed partial class SweepFlags
+{
+    public const string OnlyName = "--sweep-only";
+
+    private static readonly TimeSpan LongestRun = TimeSpan.FromHours(24);
+
+    private readonly Option<bool> _sweep = CommandLine.Switch("--sweep", "Run the command once for each failure at each point");
+    private readonly Option<string> _only = CommandLine.Text(OnlyName, "NAME", "Make only this run of a sweep");
+    private readonly Option<string> _failures = CommandLine.Text(
+        "--failures", "NAME,…", "The failures of a sweep (default: error,errors,lost,slow,election,no-quorum,lag)");
+    private readonly Option<string> _depth = CommandLine.Text(
+        "--depth", "N", "The points of each shape in a sweep (default: two writes, and one read or watch)");
+    private readonly Option<string> _timeout = CommandLine.Text(
+        "--run-timeout", "DURATION", "The real time after which a run of a sweep hangs (default: 2m and ten times the clean run)");
+
+    public static string CrashError(string place) =>
+        $"{place}: a crash needs NomadSweep in .NET, because exec does not know the process of the service.";
+
+    public void AddTo(Command command) => Array.ForEach<Option>([_sweep, _only, _failures, _depth, _timeout], command.Add);
+
+    /// <summary>Returns null if there is no sweep.</summary>
+    /// <param name="own">The arguments before the command.</param>
+    /// <param name="words">The command.</param>
+    public SweepPlan? Read(ParseResult parsed, string[] own, string[] words, List<string> errors)
+    {
+        var only = parsed.GetValue(_only);
+        if (only is null && !parsed.GetValue(_sweep))
+        {
+            Option<string>[] others = [_failures, _depth, _timeout];
+            errors.AddRange(others.Where(other => parsed.GetValue(other) is not null).Select(other => $"{other.Name}: needs --sweep."));
+            return null;
+        }
+
+        var failures = SweepFailure.ParseList(parsed.GetValue(_failures), _failures.Name, errors);
+        if (failures.Exists(failure => failure.IsCrash))
+        {
+            errors.Add(CrashError(_failures.Name));
+        }
+
+        string[] rest = [.. WithoutSelection(own), "--", .. words];
+        return new SweepPlan(only, failures, ReadDepth(parsed.GetValue(_depth), errors), ReadTimeout(parsed.GetValue(_timeout), errors))
+        {
+            HowToRepeat = run => $"nomadnodes exec {OnlyName} {Quote(run)} {string.Join(' ', rest.Select(Quote))}",
+        };
+    }
+
+    private static string Quote(string word)
+    {
+        if (PlainWord().IsMatch(word))
+        {
+            return word;
+        }
+
+        return OperatingSystem.IsWindows()
+            ? $"\"{word.Replace("\"", "\\\"", StringComparison.Ordinal)}\""
+            : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+    }
+
+    [GeneratedRegex(@"\A[A-Za-z0-9_./:=,@+-]+\z")]
+    private static partial Regex PlainWord();
+
+    /// <summary>Leaves out the options that select runs.</summary>
+    private IEnumerable<string> WithoutSelection(string[] own)
+    {
+        for (var i = 0; i < own.Length; i++)
+        {
+            var name = own[i].StartsWith('-') ? "--" + own[i].Split('=')[0].TrimStart('-') : "";
+            if (name == _only.Name || name == _failures.Name || name == _depth.Name)
+            {
+                i += own[i].Contains('=', StringComparison.Ordinal) ? 0 : 1;
+            }
+            else if (name != _sweep.Name)
+            {
+                yield return own[i];
+            }
+        }
+    }
+
+    private int? ReadDepth(string? text, List<string> errors)
+    {
+        if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var depth) && depth is >= 1 and <= SweepPoint.MaxDepth)
+        {
+            return depth;
+        }
+
+        if (text is not null)
+        {
+            errors.Add($"{_depth.Name}: '{text}' is not a whole number between 1 and {SweepPoint.MaxDepth}.");
+        }
+
+        return null;
+    }
+
+    private TimeSpan? ReadTimeout(string? text, List<string> errors)
+    {
+        var timeout = DurationText.Parse(text);
+        if (text is not null && !(timeout > TimeSpan.Zero && timeout <= LongestRun))
+        {
+            errors.Add($"{_timeout.Name}: '{text}' is not a valid duration. Use more than 0s and at most 24h, such as 90s.");
+        }
+
+        return timeout;
+    }
+}
+
+/// <summary>The sweep that the command line asks for.</summary>
+/// <param name="Only">The name of the only run, or null for all runs.</param>
+internal sealed record SweepPlan(string? Only, IReadOnlyList<SweepFailure> Failures, int? Depth, TimeSpan? RunTimeout)
+{
+    /// <summary>Gets the command line that repeats a run alone.</summary>
+    public required Func<string, string> HowToRepeat { get; init; }
+}

@@ -1,0 +1,96 @@
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Processes;
+
+public sealed class ExecSweepTests : IDisposable
+{
+    private const string Read = "curl -fsS --noproxy '*' -o /dev/null \"$NOMAD_ADDR/v1/nodes\"";
+
+    private static readonly string[] Scaled = ["--Clock:Mode", "scaled", "--Clock:Scale", "1000"];
+
+    private readonly AgentDirectory _directory = new();
+
+    public void Dispose() => _directory.Dispose();
+
+    [ToolsFact("sh", "curl")]
+    public async Task Report_HasTheFailingRuns_TheirOutput_AndALineThatRepeatsOne()
+    {
+        const string Script = $"echo starting; {Read}";
+
+        var (code, output, errors) = await ExecAsync(["--sweep", "--failures", "error,errors,lag", .. Scaled], Script);
+
+        Assert.Equal((1, ""), (code, output));
+        Assert.StartsWith(
+            """
+            The sweep has failed. 3 runs at 1 point: 2 failed, 1 passed, 0 not reached.
+
+            At GET /v1/nodes#1, 2 runs failed:
+              GET /v1/nodes#1:error
+              GET /v1/nodes#1:errors
+            Injected at
+            """.ReplaceLineEndings(),
+            errors,
+            StringComparison.Ordinal);
+        Assert.Contains("  starting", errors, StringComparison.Ordinal);
+        Assert.Contains("request 1: GET /v1/nodes: 500", errors, StringComparison.Ordinal);
+        Assert.Matches("exec --sweep-only .GET /v1/nodes#1:error. --Seed empty --Clock:Mode scaled --Clock:Scale 1000 -- sh", errors);
+        Assert.Equal(1, (await ExecAsync(["--sweep-only", "GET /v1/nodes#1:error", .. Scaled], Script)).Code);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task RightCommand_Passes_WithoutItsOutput_AndLearnsOfARealClock()
+    {
+        var (code, output, errors) = await ExecAsync(["--sweep", "--failures=error"], $"echo starting; {Read} || {Read}");
+
+        Assert.Equal((0, ""), (code, output));
+        Assert.Matches(@"\Anomadnodes: note: The clock is real, so failures take real minutes.*\nThe sweep has passed.*\n\z", errors);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task RunThatHangs_IsAFinding()
+    {
+        var (code, _, errors) = await ExecAsync(["--sweep-only", "GET /v1/nodes#1:error", "--run-timeout", "1s"], $"{Read} || sleep 600");
+
+        Assert.Equal(1, code);
+        Assert.Contains("The run hangs: it has not ended within 1 s of real time.", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task Sweep_ThatCannotGiveAVerdict_Fails()
+    {
+        (string[] Flags, string Script, string Expected)[] cases =
+        [
+            (["--sweep"], "echo broken; exit 3", "The clean run has failed"),
+            (["--sweep"], "true", "The sweep has no point"),
+            (["--sweep", "--Clock:Mode", "manual"], Read, "had a manual clock and took no step"),
+            (["--sweep-only", "GET /v1/jobs#1:error"], Read, "0 passed, 1 not reached"),
+            (["--sweep-only", "GET /v1/nodes"], Read, "--sweep-only: 'GET /v1/nodes' is not the name of a run."),
+            (["--sweep", "--failures", "crash-after"], Read, "--failures: a crash needs NomadSweep"),
+            (["--failures", "lost"], Read, "--failures: needs --sweep."),
+        ];
+
+        foreach (var (flags, script, expected) in cases)
+        {
+            var (code, _, errors) = await ExecAsync(flags, script);
+
+            Assert.Equal(1, code);
+            Assert.Contains(expected, errors, StringComparison.Ordinal);
+        }
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task Interrupt_PrintsWhatWasFoundSoFar()
+    {
+        // The clean run and two runs of the first failure come before the fourth run.
+        const string Script = $"echo >>runs; if [ $(wc -l <runs) = 4 ]; then kill -INT $PPID; exec sleep 600; fi; {Read}";
+
+        var (code, _, errors) = await ExecAsync(["--sweep", .. Scaled], Script);
+
+        Assert.Equal(130, code);
+        Assert.StartsWith("The sweep was stopped after 1 of 6 runs: 1 failed,", errors, StringComparison.Ordinal);
+        Assert.Contains("  GET /v1/nodes#1:error\n", errors, StringComparison.Ordinal);
+    }
+
+    private Task<(int Code, string Output, string Errors)> ExecAsync(string[] flags, string script) =>
+        AgentProcess.RunAsync(_directory, ["exec", "--Seed", "empty", .. flags, "--", "sh", "-c", script]);
+}
