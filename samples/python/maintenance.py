@@ -1,24 +1,47 @@
 """Takes a machine out of a Nomad cluster: nothing new comes to it, what runs on it moves away. Standard library only."""
 
+import http.client
 import json
 import os
 import time
+import urllib.error
 import urllib.parse
 import urllib.request
+from collections.abc import Callable
 from typing import Any
+
+# Together, they outlast a cluster that has no leader for two minutes.
+RETRY_SECONDS = (1, 2, 4, 8, 15, 30, 30, 30)
 
 
 class Nomad:
-    def __init__(self, address: str | None = None) -> None:
+    def __init__(self, address: str | None = None, sleep: Callable[[float], None] = time.sleep) -> None:
         self.address = address or os.environ.get("NOMAD_ADDR", "http://127.0.0.1:4646")
+        self.sleep = sleep
 
     def ask(self, method: str, path: str, body: object = None, **query: object) -> tuple[Any, int]:
-        """Returns the body and the index of the response."""
+        """Returns the body and the index of the response. It retries, so a write must be safe to repeat."""
         url = f"{self.address}{path}?{urllib.parse.urlencode(query)}"
         data = None if body is None else json.dumps(body).encode()
         request = urllib.request.Request(url, data, {"X-Nomad-Token": os.environ.get("NOMAD_TOKEN", "")}, method=method)
-        with urllib.request.urlopen(request, timeout=90) as response:
-            return json.load(response), int(response.headers.get("X-Nomad-Index", 0))
+        for seconds in RETRY_SECONDS:
+            try:
+                return self.send(request)
+            except (OSError, http.client.HTTPException) as error:
+                if isinstance(error, urllib.error.HTTPError) and error.code < 500:
+                    raise
+            self.sleep(seconds)
+        return self.send(request)
+
+    def send(self, request: urllib.request.Request) -> tuple[Any, int]:
+        try:
+            with urllib.request.urlopen(request, timeout=90) as response:
+                return json.load(response), int(response.headers.get("X-Nomad-Index", 0))
+        except urllib.error.HTTPError as error:
+            # Nomad: a write for a node that does not exist gets status 500.
+            if error.code == 500 and b"node not found" in error.read():
+                raise LookupError(f"The node of {request.selector} does not exist.") from error
+            raise
 
     def node(self, name: str) -> Any:
         nodes, _ = self.ask("GET", "/v1/nodes", filter=f'Name == "{name}"')

@@ -1,5 +1,6 @@
 """Retires the nodes of a class from a Nomad cluster: each is drained, ended and purged. Standard library only."""
 
+import contextlib
 import json
 import time
 from collections.abc import Callable
@@ -31,7 +32,9 @@ def retire(nomad: Nomad, node: Any, end_machine: EndMachine) -> None:
     wait_for_allocations(nomad, node["ID"])
     # A node whose agent still runs would register again.
     end_machine(node["ID"])
-    nomad.ask("POST", f"/v1/node/{node['ID']}/purge")
+    # If the response to a purge is lost, its retry finds no node.
+    with contextlib.suppress(LookupError):
+        nomad.ask("POST", f"/v1/node/{node['ID']}/purge")
 
 
 def retire_one_by_one(nomad: Nomad, node_class: str, end_machine: EndMachine) -> None:

@@ -1,4 +1,4 @@
-"""Tests rolling_drain.py: pytest"""
+"""Tests rolling_drain.py: pytest, or nomadnodes exec --sweep -- pytest -k right_worker"""
 
 import pytest
 from maintenance import Nomad
@@ -13,11 +13,12 @@ def fleet(nomad):
 
 
 def test_the_right_worker_passes(nomad):
-    nomad.run(lambda: retire_one_by_one(Nomad(nomad.address), "old", nomad.terminate))
+    nomad.run(lambda: retire_one_by_one(Nomad(nomad.address, nomad.sleep), "old", nomad.terminate))
     nomad.check("drained-at-most", count=1)
     nomad.check("unavailable-at-most", count=1)
     nomad.check("run-at-least", job="web", count=3)
-    nomad.check("below-at-most", job="web", time="1m")
+    # In a sweep, the cluster stands still for a minute without its quorum.
+    nomad.check("below-at-most", job="web", time="2m")
     nomad.check("drained-without-force")
     nomad.check("drained-before-removal")
 

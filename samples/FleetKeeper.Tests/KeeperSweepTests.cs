@@ -1,0 +1,45 @@
+using NomadNodes.Testing;
+
+namespace FleetKeeper.Tests;
+
+/// <summary>The upgrade of a fleet, with a failure at one request in each run.</summary>
+public sealed class KeeperSweepTests
+{
+    /// <summary>The whole sweep takes longer. Set the variable FULL_SUITE to true for it, as CI does.</summary>
+    private static readonly bool IsWhole = Environment.GetEnvironmentVariable("FULL_SUITE") == "true";
+
+    [Fact]
+    public async Task Upgrade_SurvivesEachFailure()
+    {
+        var result = await NomadSweep.RunAsync(UpgradeAsync, o =>
+        {
+            o.Server.Realistic = true;
+            if (!IsWhole)
+            {
+                o.Failures = [SweepFailures.Lost, SweepFailures.CrashAfter];
+                o.Depth = 1;
+            }
+        });
+
+        Assert.Contains("WRITE /v1/node/:id/purge#1:crash-after", result.Passed);
+        Assert.Empty(result.NotReached);
+    }
+
+    private static async Task UpgradeAsync(SweepRun run)
+    {
+        var nomad = run.Nomad;
+        await using var fleet = new TestFleet(nomad);
+        await fleet.LaunchAsync("v1");
+        await fleet.LaunchAsync("v1");
+        await nomad.Jobs.RunAsync("web", count: 4, j => j.WithResources(900, 64));
+
+        run.StartService(fleet.StartKeeper);
+        await nomad.Clock.RunUntilAsync(async () => (await nomad.Nodes.ListAsync("Meta.image == v1")).Count == 0, TimeSpan.FromHours(1));
+
+        Assert.Equal(["v2", "v2"], (await fleet.ListAsync()).Select(machine => machine.Image));
+        await nomad.History.ShouldHaveDrainedAtMostAsync(1);
+        await nomad.History.ShouldHaveRunAtLeastAsync("web", 3);
+        await nomad.History.ShouldHaveDrainedBeforeRemovalAsync();
+        await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+    }
+}
