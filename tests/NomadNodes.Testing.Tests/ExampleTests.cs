@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using NomadNodes.Filtering;
 using NomadNodes.Filtering.Description;
 using NomadNodes.Settings;
+using NomadNodes.Tests.Documents.Guides;
 
 namespace NomadNodes.Testing.Tests;
 
@@ -116,7 +117,16 @@ public sealed partial class ExampleTests
     }
 
     [Fact]
-    public async Task FailureOfTheReadme_IsReal()
+    public void FindingOfTheReadme_IsThatOfTheGuide()
+    {
+        var shown = string.Join('\n', LinesOf("README.md").SkipWhile(line => line != "```text").Skip(1).TakeWhile(line => line != "```"));
+
+        Assert.StartsWith("At WRITE", shown, StringComparison.Ordinal);
+        Assert.Contains(shown, Guide.RunsOf("sweep.md")[0].Failure, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task MachineThatEndsDuringItsDrain_IsNamedInTheFailure()
     {
         await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.SimulationSeed) = (ClockMode.Manual, 1));
         var old = await nomad.Nodes.AddAsync(n => n.Named("old-1"));
@@ -129,8 +139,16 @@ public sealed partial class ExampleTests
         await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(10));
 
         var failure = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.History.ShouldHaveRunAtLeastAsync("web", 2));
-        var shown = string.Join(' ', LinesOf("README.md").SkipWhile(line => line != "```text").Skip(1).TakeWhile(line => line != "```"));
-        Assert.True(Incidental().Replace(failure.Message, "") == Incidental().Replace(shown, ""), failure.Message);
+        const string Expected = """
+            Expected web.group never to run fewer than 2 allocation(s), but 0 ran at index 26, 00:00:30.165,
+            when one stopped on old-1. These drains and lost nodes caused it:
+              index 17, 00:00:01.700: node old-1: drain-started, by request 1: PUT /v1/node/db538f85-…/drain
+              index 22, 00:00:30.165: node old-1: down, during its drain
+            The server warns of these mistakes:
+              removed-while-running: The node old-1 went down during its drain. First request: PUT /v1/node/db538f85-…/drain.
+              Stop a machine only when its DrainStrategy is null, and the allocations of the node have ended: none is running or pending.
+            """;
+        Assert.True(Incidental().Replace(failure.Message, "") == Incidental().Replace(Expected, ""), failure.Message);
     }
 
     [Fact]

@@ -29,6 +29,7 @@ public sealed class GuideTests
     [Theory]
     [InlineData("first-test.md")]
     [InlineData("test-an-autoscaler.md")]
+    [InlineData("sweep.md")]
     public async Task Test_FailsAsThePageShows_AndThenPasses(string page)
     {
         var runs = Guide.RunsOf(page);
