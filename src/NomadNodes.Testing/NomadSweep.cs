@@ -56,7 +56,7 @@ public static class NomadSweep
             throw new NomadAssertionException(error.ReplaceLineEndings(), runner.ExceptionOf(null));
         }
 
-        if (clean.Seen.HasStoppedClock && options.Failures.Except(WithoutTime).Any())
+        if (clean.Seen.HasStoppedClock && !runner.HasRunTheClock && options.Failures.Except(WithoutTime).Any())
         {
             throw new NomadAssertionException(NoSteps);
         }

@@ -97,25 +97,28 @@ public sealed class NomadSweepTests
     }
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task CancelledRequest_FailsTheRun_OnlyIfTimePassesAfterIt(bool passesTime)
+    [InlineData(false, false)]
+    [InlineData(true, false)]
+    [InlineData(true, true)]
+    public async Task CancelledRequest_FailsTheRun_OnlyIfTimePassesAfterIt(bool passesTime, bool inOtherCluster)
     {
         var error = await Record.ExceptionAsync(() => NomadSweep.RunAsync(
             async run =>
             {
-                using (var http = run.Nomad.CreateClient())
+                await using var nomad = inOtherCluster ? await run.Nomad.Clusters.CreateAsync("other") : run.Nomad;
+                using (var http = nomad.CreateClient())
                 {
                     run.StartService(stop => http.GetAsync("/v1/nodes?index=1000", stop));
-                    await run.Nomad.Clock.RunForAsync(Minute);
+                    await nomad.Clock.RunForAsync(Minute);
                 }
 
                 await Record.ExceptionAsync(() => run.Service);
-                await run.Nomad.Clock.AdvanceAsync(passesTime ? Minute : TimeSpan.Zero);
+                await (passesTime ? nomad.Clock.RunForAsync(Minute) : Task.CompletedTask);
             },
             o => o.Only = "WATCH /v1/nodes#1:lag"));
 
-        Assert.Equal(passesTime, error is NomadAssertionException);
+        Assert.Equal(passesTime, error?.Message.Contains("The service has failed", StringComparison.Ordinal) is true);
+        Assert.Equal(passesTime, error is not null);
     }
 
     [Fact]

@@ -17,6 +17,10 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
 
     private readonly Lock _output = new();
     private readonly ConcurrentDictionary<string, Exception> _exceptions = [];
+    private volatile bool _hasRunTheClock;
+
+    /// <summary>Gets whether the test has run the clock. The server sees no step of that if the service ends at once.</summary>
+    public bool HasRunTheClock => _hasRunTheClock;
 
     /// <summary>Gets the first exception of a run, or null.</summary>
     public Exception? ExceptionOf(string? name) => _exceptions.GetValueOrDefault(name ?? "");
@@ -66,6 +70,7 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
 
             // The story is read first, because the end of the services would add to it.
             var seen = await ReadAsync(nomad.Link, services.IsAnyStarted, cancellationToken);
+            _hasRunTheClock |= nomad.Link.EndedRuns > 0;
             var ending = services.EndAsync();
             var hasEnded = first == body || first == watching || first == services.Failed;
             var error = await FindErrorAsync(nomad.Link, services, hasEnded ? first : null, limit, cancellationToken);
@@ -126,9 +131,7 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
         var path = LinkPath.WithQuery(Path, ("failures", string.Join(',', options.Failures)), ("depth", depth));
         var seen = await link.GetAsync<SweepView>(path, cancellationToken);
         var points = seen.Points.Select(point => point with { Runs = [.. point.Runs.Where(run => canCrash || !IsCrash(run))] });
-        // A run that has ended before its first step would take steps for a service that needs time.
-        var runs = link.Clusters!.Values.Append(link).Count(cluster => cluster.Clock.HasRun);
-        return seen with { Points = [.. points], Steps = Math.Max(seen.Steps, runs) };
+        return seen with { Points = [.. points] };
     }
 
     private NomadServerOptions CreateServerOptions()

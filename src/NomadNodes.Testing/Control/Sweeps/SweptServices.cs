@@ -6,7 +6,7 @@ internal sealed class SweptServices(NomadServer nomad)
     private readonly Lock _lock = new();
     private readonly List<Service> _services = [];
     private readonly TaskCompletionSource _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private (Exception Error, long Timestamp)? _disposalError;
+    private (Exception Error, int EndedRuns)? _disposalError;
     private bool _isOver;
 
     public bool IsAnyStarted => All.Count > 0;
@@ -57,7 +57,7 @@ internal sealed class SweptServices(NomadServer nomad)
         lock (_lock)
         {
             _isOver = true;
-            if (_disposalError is var (error, timestamp) && nomad.Clock.Provider.GetTimestamp() > timestamp)
+            if (_disposalError is var (error, endedRuns) && nomad.Link.EndedRuns > endedRuns)
             {
                 Failure ??= error;
             }
@@ -138,8 +138,8 @@ internal sealed class SweptServices(NomadServer nomad)
             service.Ended.TrySetException(failure);
             if (MayComeFromDisposal(failure))
             {
-                // It is a finding if the test lets more time pass.
-                _disposalError ??= (failure, nomad.Clock.Provider.GetTimestamp());
+                // The exception is a finding if a run of the clock ends after it, because the test was not over then.
+                _disposalError ??= (failure, nomad.Link.EndedRuns);
                 return;
             }
 

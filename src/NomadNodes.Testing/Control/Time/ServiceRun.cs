@@ -45,18 +45,19 @@ internal sealed class ServiceRun
     public static async Task RunAsync(ServerLink link, RunGoal goal, CancellationToken cancellationToken)
     {
         ServiceThreads.Unmark();
-        link.Clock.HasRun = true;
-        var run = new ServiceRun(link, goal, await ReadClockAsync(link, cancellationToken));
+        ServiceRun? run = null;
         try
         {
+            run = new ServiceRun(link, goal, await ReadClockAsync(link, cancellationToken));
             while (!await run.TryStepAsync(cancellationToken))
             {
             }
         }
         finally
         {
+            link.Clock.EndRun();
             link.Clock.Provider?.FireDue();
-            await run._looks.EndAsync();
+            await (run?._looks.EndAsync() ?? Task.CompletedTask);
         }
     }
 
