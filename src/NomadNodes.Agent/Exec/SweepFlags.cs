@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using NomadNodes.Emulator;
+using NomadNodes.Http;
 
 namespace NomadNodes.Cli.Exec;
 
@@ -45,11 +46,28 @@ internal sealed partial class SweepFlags
             errors.Add(CrashError(_failures.Name));
         }
 
-        string[] rest = [.. WithoutSelection(own), "--", .. words];
+        string[] rest = [.. WithoutSecrets([.. WithoutSelection(own)]), "--", .. words];
         return new SweepPlan(only, failures, ReadDepth(parsed.GetValue(_depth), errors), ReadTimeout(parsed.GetValue(_timeout), errors))
         {
             HowToRepeat = run => $"nomadnodes exec {OnlyName} {Quote(run)} {string.Join(' ', rest.Select(Quote))}",
         };
+    }
+
+    /// <summary>Hides the values of secret settings, because the report often ends in the log of a build.</summary>
+    private static IEnumerable<string> WithoutSecrets(string[] arguments)
+    {
+        for (var i = 0; i < arguments.Length; i++)
+        {
+            var parts = arguments[i].Split('=', 2);
+            if (!parts[0].StartsWith('-') || !SecretNames.Name(parts[0]))
+            {
+                yield return arguments[i];
+                continue;
+            }
+
+            yield return $"{parts[0]}={SecretNames.Redacted}";
+            i += parts.Length == 2 ? 0 : 1;
+        }
     }
 
     private static string Quote(string word)

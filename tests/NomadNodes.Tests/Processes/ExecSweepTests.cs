@@ -47,6 +47,19 @@ public sealed class ExecSweepTests : IDisposable
     }
 
     [ToolsFact("sh", "curl")]
+    public async Task LineThatRepeatsARun_HasNoSecretOfTheServer()
+    {
+        string[][] spellings = [["--Control:Token", "very-secret"], ["--control:token=very-secret"]];
+        foreach (var token in spellings)
+        {
+            var (_, _, errors) = await ExecAsync(["--sweep-only", "GET /v1/nodes#1:error", .. token], Read);
+
+            Assert.Matches("(?i)--control:token.redacted -- sh", errors);
+            Assert.DoesNotContain("very-secret", errors, StringComparison.Ordinal);
+        }
+    }
+
+    [ToolsFact("sh", "curl")]
     public async Task RunThatHangs_IsAFinding()
     {
         var (code, _, errors) = await ExecAsync(["--sweep-only", "GET /v1/nodes#1:error", "--run-timeout", "1s"], $"{Read} || sleep 600");
