@@ -19,7 +19,7 @@ internal sealed class ConditionChanges(
     Disturbances disturbances) : IStatefulService
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<object, DueEntry> _ends = [];
+    private readonly ConditionEnds _ends = new(clock, store, released);
     private DueEntry[] _phases = [];
     private bool _isLeaderless;
     private ulong _restoredAt;
@@ -39,7 +39,7 @@ internal sealed class ConditionChanges(
     {
         lock (_lock)
         {
-            CancelEnds();
+            _ends.CancelAll();
             var parts = ConditionParts.Of(request);
             Set(parts, request.Gradual);
             ScheduleEnd(parts, request.For);
@@ -89,7 +89,7 @@ internal sealed class ConditionChanges(
             Volatile.Write(ref _restoredAt, replacement.Kind is ReplacementKind.RestoreAsNomad ? replacement.State.Index : 0);
             if (replacement.Kind is ReplacementKind.Reset)
             {
-                CancelEnds();
+                _ends.CancelAll();
                 held.Fail();
                 Apply(ServerCondition.Healthy);
             }
@@ -141,50 +141,18 @@ internal sealed class ConditionChanges(
 
     private void ScheduleEnd(ConditionParts parts, string? after)
     {
-        if (DurationText.Parse(after) is not { } span)
+        if (DurationText.Parse(after) is { } span)
         {
-            return;
-        }
-
-        var key = new object();
-        var end = clock.GetCaughtUpTimestamp() + span.Ticks;
-        // The second entry is the last one of its time, so the writer does not race with a held request that times out then.
-        _ends[key] = clock.ScheduleAt(end, () => clock.ScheduleAt(end, () => _ = EndAsync(key, parts)));
-    }
-
-    // An advance waits for the turn, so the condition ends at its time however far the advance goes.
-    private async Task EndAsync(object key, ConditionParts parts)
-    {
-        using var turn = released.Add();
-        try
-        {
-            await turn.Begun;
-            await store.WriteAsync(_ => TryEnd(key, parts));
-        }
-        catch (Exception error) when (error is not OutOfMemoryException)
-        {
-            // The cluster was reset or is stopping, which ends the condition, too.
+            _ends.Schedule(span, () => End(parts));
         }
     }
 
-    private bool TryEnd(object key, ConditionParts parts)
+    private void End(ConditionParts parts)
     {
         lock (_lock)
         {
-            if (!_ends.Remove(key))
-            {
-                return false;
-            }
-
             Set(ConditionParts.Of(current.Value).Without(parts), isGradual: false);
-            return true;
         }
-    }
-
-    private void CancelEnds()
-    {
-        _ends.Values.ToList().ForEach(end => end.Dispose());
-        _ends.Clear();
     }
 
     private void Apply(ServerCondition next)
@@ -236,19 +204,4 @@ internal sealed class ConditionChanges(
         ];
         return words.Where(word => word.Applies).Select(word => word.Word);
     }
-}
-
-/// <summary>The parts of a condition, which can begin and end separately.</summary>
-internal readonly record struct ConditionParts(bool Follower, bool Lagging, bool NoQuorum)
-{
-    public static ConditionParts Of(ConditionRequest request) => new(request.Follower, request.Lagging, request.NoQuorum);
-
-    public static ConditionParts Of(ServerCondition condition) =>
-        new(condition.IsFollower, condition.LaggingSince is not null, condition.Loss is not null);
-
-    public ConditionParts With(ConditionParts other) =>
-        new(Follower || other.Follower, Lagging || other.Lagging, NoQuorum || other.NoQuorum);
-
-    public ConditionParts Without(ConditionParts other) =>
-        new(Follower && !other.Follower, Lagging && !other.Lagging, NoQuorum && !other.NoQuorum);
 }
