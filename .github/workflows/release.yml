@@ -1,4 +1,4 @@
-# docs/releasing.md describes the steps and the settings of the repository.
+# build/README.md describes the steps and the settings of the repository.
 name: Release
 
 on:

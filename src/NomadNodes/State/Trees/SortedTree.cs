@@ -5,6 +5,10 @@ namespace NomadNodes.State;
 /// <summary>
 /// An immutable sorted map. It is a B-tree whose versions share all unchanged nodes. Reads need no lock and no allocation.
 /// </summary>
+/// <remarks>
+/// Readers can keep a version as long as they like. The tree finds a lower bound quickly, copies little on a write, and keeps the joined
+/// bytes of neighbouring rows. The immutable and frozen collections of .NET do not offer this.
+/// </remarks>
 internal sealed class SortedTree<TKey, TRow>
     where TKey : struct, IComparable<TKey>
     where TRow : class, ITreeRow
