@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using NomadNodes.Settings;
+using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents;
@@ -7,6 +9,30 @@ namespace NomadNodes.Tests.Documents;
 /// <summary>The examples in the folder <c>requests</c>.</summary>
 public sealed partial class RequestFileTests
 {
+    public static TheoryData<string> Files =>
+        [.. Directory.GetFiles(Repository.PathOf("requests"), "*.http").Select(file => Path.GetFileName(file))];
+
+    [Theory]
+    [MemberData(nameof(Files))]
+    public async Task Examples_SucceedInTheirOrder_UnlessTheTitleEndsWithAStatus(string name)
+    {
+        var text = (await File.ReadAllTextAsync(Repository.PathOf("requests", name))).ReplaceLineEndings("\n");
+        using var directory = new StorageDirectory();
+        await using var server = await TestServer.StartAsync(settings => settings with
+        {
+            Seed = "demo",
+            Data = new DataSettings { Directory = directory.Path },
+            Acl = new AclSettings { Enabled = text.Contains("--Acl:Enabled true", StringComparison.Ordinal) },
+        });
+        var file = new RequestFile(text, new Dictionary<string, string> { ["host"] = "", ["wait"] = "1ms" });
+
+        await foreach (var (title, status) in file.SendAsync(server.Client))
+        {
+            var named = NamedStatus().Match(title);
+            Assert.True(named.Success ? named.Value == $": {status}" : status is >= 200 and < 300, $"'{title}' has the status {status}.");
+        }
+    }
+
     [Fact]
     public void EveryCallOfTheApiDocument_HasAnExample()
     {
@@ -36,6 +62,9 @@ public sealed partial class RequestFileTests
 
     [GeneratedRegex(@"^(?<method>[A-Z]+) \{\{host\}\}(?<path>[^\s?]*)", RegexOptions.Multiline)]
     private static partial Regex RequestLine();
+
+    [GeneratedRegex(@": \d{3}$")]
+    private static partial Regex NamedStatus();
 
     [GeneratedRegex(@"\{[^}]*\}")]
     private static partial Regex Parameter();
