@@ -29,6 +29,14 @@ public sealed class RecordTextTests
     }
 
     [Fact]
+    public void JobAndPool_HaveTheirNames()
+    {
+        Assert.Equal("web: running", new NomadJobStub { ID = "web", Status = "running" }.ToString());
+        Assert.Equal("web: dead, stopped", new NomadJobStub { ID = "web", Status = "dead", Stop = true }.ToString());
+        Assert.Equal("gpu", new NomadPool { Name = "gpu" }.ToString());
+    }
+
+    [Fact]
     public void Drain_NamesEachReason() =>
         Assert.Equal("The drain of old waits for web; db.", new NomadDrain { Name = "old", WaitsFor = ["web", "db"] }.ToString());
 

@@ -183,4 +183,22 @@ public sealed class RequestsHandleTests
             ("broken", 503),
             (await nomad.Requests.ListAsync()).Select(request => (request.Fault, request.Status!.Value)).Single());
     }
+
+    [Theory]
+    [ClassData(typeof(Servers))]
+    public async Task InterruptAsync_ClosesTheSelectedQueries_AndCountsThem(Reach reach)
+    {
+        await using var reached = await Reached.StartAsync(reach);
+        var requests = reached.Nomad.Requests;
+        using var client = reached.Nomad.CreateClient();
+        var nodes = client.GetAsync("/v1/nodes?index=1000");
+        var jobs = client.GetAsync("/v1/jobs?index=1000");
+        await requests.WaitForWatchersAsync("/v1/nodes");
+        await requests.WaitForWatchersAsync("/v1/jobs");
+
+        Assert.Equal(1, await requests.InterruptAsync(new RequestFilter { Path = "/v1/nodes" }));
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => nodes.WaitAsync(Timeouts.TooLong));
+        Assert.False(jobs.IsCompleted);
+    }
 }

@@ -219,6 +219,21 @@ public sealed class ServiceRunTests
         Assert.Contains("Steps need a manual clock", error.Message);
     }
 
+    [Fact]
+    public async Task FailedService_IsReported_AlsoWithoutAJournal()
+    {
+        await using var nomad = await NomadServer.StartAsync(o =>
+        {
+            o.Clock = ClockMode.Manual;
+            o.Adjust = settings => settings with { Journal = new JournalSettings { Capacity = 0 } };
+        });
+
+        var error = await Assert.ThrowsAsync<NomadAssertionException>(
+            () => nomad.Clock.RunAsync(Task.FromException(new InvalidOperationException("broken"))));
+
+        Assert.StartsWith("The service has failed: broken", error.Message, StringComparison.Ordinal);
+    }
+
     private static async Task<JsonNode> StepAsync(HttpClient client, string timeout)
     {
         using var response = await client.PostAsJsonAsync("/_emulator/clock/step", new { Timeout = timeout });

@@ -237,6 +237,49 @@ public sealed class NomadSweepTests
         directory.Delete(recursive: true);
     }
 
+    [Fact]
+    public async Task HostThatCannotStart_FailsTheRun_AndIsDisposed()
+    {
+        var startup = new FailingStartup();
+
+        var error = await FailAsync(
+            async run =>
+            {
+                var builder = Host.CreateEmptyApplicationBuilder(null);
+                builder.Services.AddHostedService(_ => startup);
+                run.StartService(builder.Build);
+                await run.Nomad.Clock.RunAsync(run.Service);
+            },
+            configure: null);
+
+        Assert.Contains("no connection string", error.Message, StringComparison.Ordinal);
+        Assert.True(startup.IsDisposed);
+    }
+
+    [Fact]
+    public async Task Crash_WithoutAService_SaysWhatItNeeds()
+    {
+        var error = await FailAsync(
+            async run =>
+            {
+                using var http = run.Nomad.CreateClient();
+                await http.PutAsJsonAsync("/v1/node/pools", new { Name = "web" }, run.CancellationToken);
+            },
+            o => o.Only = $"{Write}:crash-before");
+
+        Assert.Contains("Start it with StartService.", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Log_GetsTheRequestsOfTheRuns()
+    {
+        List<string> lines = [];
+
+        await NomadSweep.RunAsync(ReadAsync, o => (o.Failures, o.Server.Log) = ([SweepFailures.Error], lines.Add));
+
+        Assert.Contains(lines, line => line.Contains("/v1/nodes", StringComparison.Ordinal));
+    }
+
     private static Task<NomadAssertionException> FailAsync(Func<SweepRun, Task> test, Action<SweepOptions>? configure) =>
         Assert.ThrowsAsync<NomadAssertionException>(() => NomadSweep.RunAsync(test, configure));
 
@@ -263,6 +306,17 @@ public sealed class NomadSweepTests
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Services.AddHostedService(_ => new Worker(work));
         return builder.Build();
+    }
+
+    private sealed class FailingStartup : IHostedService, IDisposable
+    {
+        public bool IsDisposed { get; private set; }
+
+        public Task StartAsync(CancellationToken cancellationToken) => throw new InvalidOperationException("no connection string");
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public void Dispose() => IsDisposed = true;
     }
 
     private sealed class Worker(Func<CancellationToken, Task> work) : BackgroundService
