@@ -38,4 +38,13 @@ public sealed class BodyLimitTests : IAsyncLifetime
 
         Assert.Equal(8, (await _server.SendOkAsync("PUT", "/_emulator/nodes", body)).GetProperty("Index").GetInt32());
     }
+
+    [Fact]
+    public async Task FaultRule_Responds_AlsoIfTheBodyIsTooLarge()
+    {
+        await _server.SendOkAsync("PUT", "/_emulator/faults", """{"Status": 503}""");
+        using var connection = new RawHttp(_server.Port);
+
+        Assert.Equal(503, connection.Send("PUT /v1/node/pools", "Content-Length: 1001").Status);
+    }
 }

@@ -378,6 +378,20 @@ public sealed class MachineLifeTests : MachineTest
         Assert.Equal("2", (await Server.ReadNodeAsync()).GetProperty("Meta").GetProperty("boot").GetString());
     }
 
+    [Fact]
+    public async Task BootingMachine_DoesNotJoinAgain_IfARestoreAsNomadHasItsNode()
+    {
+        await AddAsync();
+        await Server.SendOkAsync("PUT", "/_emulator/snapshots/ready");
+        await Server.SendOkAsync("DELETE", Agent);
+        await Server.RegisterAsync(more: """, "JoinAfter": "90s", "NodeClass": "new" """);
+
+        await RestoreAsync("ready", asNomad: true);
+
+        Assert.Equal("ready", await StatusAfterAsync("1h"));
+        Assert.Equal("", (await Server.ReadNodeAsync()).GetProperty("NodeClass").GetString());
+    }
+
     private async Task<(bool Silent, bool Reachable)> SwitchesAsync()
     {
         var agent = await Server.SendOkAsync("GET", Agent);

@@ -87,5 +87,21 @@ public sealed class AddressedAgentTests : IAsyncLifetime, IDisposable
         Assert.Equal(TestServer.NodeId, NodeIdIn(await _machine.GetFromJsonAsync<JsonElement>("/v1/agent/self")));
     }
 
+    [SystemFact(Needs.AllLoopbackAddresses)]
+    public async Task Agent_ThatTheServerCannotReach_RespondsForItsAllocation()
+    {
+        await _server.SendOkAsync("PUT", "/_emulator/allocations", $$"""
+            {"NodeID": "{{TestServer.NodeId}}", "ClientStatus": "running",
+             "Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]} }
+            """);
+        var id = (await _server.SendOkAsync("GET", "/v1/allocations"))[0].GetProperty("ID").GetString();
+        await _server.SendOkAsync("PUT", Agent + "/reachable", """{"Reachable": false}""");
+
+        using var direct = await _machine.GetAsync($"/v1/client/allocation/{id}/stats");
+
+        Assert.Equal(HttpStatusCode.OK, direct.StatusCode);
+        Assert.Equal(HttpStatusCode.NotFound, (await _server.SendAsync("GET", $"/v1/client/allocation/{id}/stats")).Status);
+    }
+
     private static string? NodeIdIn(JsonElement self) => self.GetProperty("stats").GetProperty("client").GetProperty("node_id").GetString();
 }

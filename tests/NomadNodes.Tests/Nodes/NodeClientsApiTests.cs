@@ -145,4 +145,16 @@ public sealed class NodeClientsApiTests
         var unknown = (await server.SendOkAsync("GET", "/_emulator")).GetProperty("Requests").GetProperty("Unknown");
         Assert.Equal($$"""{"{{method}} {{path}}":1}""", unknown.GetRawText());
     }
+
+    [Fact]
+    public async Task Identity_HasTheClassOfItsNode_AndItsRenewalNeedsJson()
+    {
+        await using var server = await TestServer.StartAsync();
+        await server.RegisterAsync(more: """, "Status": "ready", "NodeClass": "large" """);
+
+        var identity = await server.SendOkAsync("GET", $"/v1/client/identity?node_id={Node}");
+
+        Assert.Equal("large", identity.GetProperty("Claims").GetProperty("nomad_node_class").GetString());
+        Assert.Equal(HttpStatusCode.BadRequest, (await server.SendAsync("PUT", $"/v1/client/identity/renew?node_id={Node}", "{")).Status);
+    }
 }

@@ -158,6 +158,20 @@ public sealed class FeedTests : ServerTest
         Assert.Equal((0, 0), (job.GetProperty("Running").GetInt32(), job.GetProperty("Missing").GetInt32()));
     }
 
+    [Fact]
+    public async Task LargeCluster_ArrivesInSeveralLines()
+    {
+        await Server.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 5001}""");
+        using var feed = await FeedReader.OpenAsync(Server.Client);
+
+        var first = await feed.ReadAsync(line => line.TryGetProperty("Nodes", out _));
+        var second = await feed.ReadAsync(line => line.TryGetProperty("Nodes", out _));
+
+        var nodes = first.GetProperty("Nodes").EnumerateArray().Concat(second.GetProperty("Nodes").EnumerateArray());
+        Assert.Equal(5000, first.GetProperty("Nodes").GetArrayLength());
+        Assert.Equal(5001, nodes.DistinctBy(node => node.GetProperty("ID").GetString()).Count());
+    }
+
     private static JsonElement Row(JsonElement line, string table, string member, string value) =>
         line.GetProperty(table).EnumerateArray().Single(row => row.GetProperty(member).GetString() == value);
 

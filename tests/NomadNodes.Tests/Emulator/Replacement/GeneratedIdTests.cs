@@ -1,5 +1,6 @@
 using NomadNodes.Settings;
 using NomadNodes.State;
+using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -9,11 +10,7 @@ public sealed class GeneratedIdTests : IAsyncLifetime
 {
     private const string TwoNodes = """{"Nodes": [{}, {}]}""";
 
-    private readonly TestServer _server = new(settings => settings with
-    {
-        Clock = new ClockSettings { Mode = ClockMode.Manual },
-        Simulation = new SimulationSettings { Seed = 1 },
-    });
+    private readonly TestServer _server = new(Seeded);
 
     public Task InitializeAsync() => _server.InitializeAsync();
 
@@ -82,6 +79,54 @@ public sealed class GeneratedIdTests : IAsyncLifetime
         Assert.Equal(2, _server.App.NodeCount);
         Assert.DoesNotContain(Tables.RecordsOf(_server.Cluster.Store.Current.Nodes), node => node.ID == id || node.SecretID == id);
     }
+
+    [Fact]
+    public async Task InASeedWhoseRoleAndBindingRuleHaveTheIdsOfEarlierNodes()
+    {
+        await _server.SendOkAsync("PUT", "/_emulator/state", TwoNodes);
+        var ids = Tables.RecordsOf(_server.Cluster.Store.Current.Nodes).Select(node => node.ID).ToList();
+        await _server.SendOkAsync("POST", "/_emulator/reset");
+
+        await _server.SendOkAsync("PUT", "/_emulator/state", $$"""
+            {"Nodes": [{}, {}], "ACL": {
+              "Policies": [{"Name": "read", "Rules": "node { policy = \"read\" }"}],
+              "Roles": [{"ID": "{{ids[0]}}", "Name": "reader", "Policies": [{"Name": "read"}]}],
+              "AuthMethods": [{"Name": "ci", "Type": "JWT", "TokenLocality": "local", "MaxTokenTTL": 3600000000000, "Config": {} }],
+              "BindingRules": [{"ID": "{{ids[1]}}", "AuthMethod": "ci", "BindType": "management"}]} }
+            """);
+        await AddTwoAsync();
+
+        await AssertFourNodesAsync();
+        var nodes = Tables.RecordsOf(_server.Cluster.Store.Current.Nodes);
+        Assert.DoesNotContain(nodes, node => ids.Contains(node.ID) || ids.Contains(node.SecretID));
+    }
+
+    [Fact]
+    public async Task AfterAStartFromAnExportedState()
+    {
+        const string Job = """
+            {"Job": {"ID": "NAME", "TaskGroups": [{"Name": "g", "Scaling": {"Max": 2}, "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}
+            """;
+        await _server.SendOkAsync("PUT", "/_emulator/nodes", """{"Fill": true, "Nodes": [{"Status": "ready"}]}""");
+        await _server.SendOkAsync("PUT", "/v1/jobs", Job.Replace("NAME", "old", StringComparison.Ordinal));
+        using var directory = new StorageDirectory();
+        var file = Path.Combine(Directory.CreateDirectory(directory.Path).FullName, "exported.json");
+        await File.WriteAllTextAsync(file, (await _server.SendAsync("GET", "/_emulator/state")).Text);
+        await using var other = await TestServer.StartAsync(settings => Seeded(settings) with { Seed = file });
+
+        await other.SendOkAsync("PUT", "/v1/jobs", Job.Replace("NAME", "new", StringComparison.Ordinal));
+
+        var state = await other.SendOkAsync("GET", "/_emulator/state");
+        string[] tables = ["Allocs", "Evals", "Deployments", "ScalingPolicies"];
+        var ids = tables.SelectMany(table => state.GetProperty(table).EnumerateArray()).Select(row => row.GetProperty("ID").GetString());
+        Assert.Equal(8, ids.Distinct().Count());
+    }
+
+    private static ServerSettings Seeded(ServerSettings settings) => settings with
+    {
+        Clock = new ClockSettings { Mode = ClockMode.Manual },
+        Simulation = new SimulationSettings { Seed = 1 },
+    };
 
     private async Task AddTwoAsync() => await _server.SendOkAsync("PUT", "/_emulator/nodes", TwoNodes);
 

@@ -206,6 +206,22 @@ public sealed class StateTests : IAsyncLifetime
         Assert.Equal(2, JsonSerializer.Deserialize<JsonElement>(await reader.Response).GetArrayLength());
     }
 
+    [Fact]
+    public async Task Import_KeepsTheSourceOfAJob()
+    {
+        await _server.SendOkAsync("PUT", "/v1/jobs", """
+            {"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]},
+             "Submission": {"Source": "job web {}", "Format": "hcl2"}}
+            """);
+        var (_, exported) = await _server.SendAsync("GET", State + "?secrets=true");
+        await _server.SendOkAsync("POST", "/_emulator/reset");
+
+        await _server.SendOkAsync("PUT", State, exported);
+
+        var submission = await _server.SendOkAsync("GET", "/v1/job/web/submission?version=0");
+        Assert.Equal("job web {}", submission.GetProperty("Source").GetString());
+    }
+
     private async Task<string> MakeRichStateAsync()
     {
         await _server.SendOkAsync("POST", "/_emulator/reset", """{"Seed": "demo"}""");

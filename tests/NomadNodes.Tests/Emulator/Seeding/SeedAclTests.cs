@@ -109,6 +109,20 @@ public sealed class SeedAclTests : ServerTest
         Assert.Equal(36, Assert.Single(Tables.RecordsOf(acl.BindingRules)).ID.Length);
     }
 
+    [Fact]
+    public async Task TokenWithATtl_ExpiresAfterIt()
+    {
+        await Server.SendOkAsync("POST", "/_emulator/reset", """{"Acl": true}""");
+        await Server.SendOkAsync("PUT", "/_emulator/state", $$"""
+            {"ACL": {"Tokens": [{"SecretID": "{{Root}}", "Type": "management", "ExpirationTTL": 3600000000000}]} }
+            """);
+
+        await Server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "30m"}""");
+        Assert.Equal(HttpStatusCode.OK, await StatusAsync("GET", "/v1/nodes", Root));
+        await Server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "31m"}""");
+        Assert.Equal(HttpStatusCode.Forbidden, await StatusAsync("GET", "/v1/nodes", Root));
+    }
+
     private async Task SeedAsync()
     {
         await Server.SendOkAsync("POST", "/_emulator/reset", """{"Acl": true}""");

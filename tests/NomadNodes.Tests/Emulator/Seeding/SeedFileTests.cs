@@ -168,6 +168,19 @@ public sealed class SeedFileTests : IDisposable
         await second.DisposeAsync();
     }
 
+    [Fact]
+    public async Task NewCluster_IsRejected_IfTheSeedHasBecomeUnreadable()
+    {
+        var file = Write("mine.json", OneNode);
+        await using var server = await TestServer.StartAsync(settings => settings with { Seed = file });
+        await using var locked = new FileStream(file, FileMode.Open, FileAccess.ReadWrite, FileShare.None);
+
+        var errors = await server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/clusters/other");
+
+        Assert.Contains("mine.json", Assert.Single(errors), StringComparison.Ordinal);
+        await server.ErrorsAsync(HttpStatusCode.NotFound, "DELETE", "/_emulator/clusters/other");
+    }
+
     private static async Task<IEnumerable<string?>> NamesAsync(TestServer server) =>
         [.. (await server.SendOkAsync("GET", "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("Name").GetString()).Order()];
 

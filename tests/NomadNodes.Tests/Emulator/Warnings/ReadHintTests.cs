@@ -83,6 +83,7 @@ public sealed class ReadHintTests : WarningTest
     [InlineData("drain lag stale", false)]
     [InlineData("drain stale", false)]
     [InlineData("lag drain consistent", false)]
+    [InlineData("job lag evaluate stale", false)]
     [InlineData("lag drain blocking", false)]
     [InlineData("lag drain stale-other", false)]
     [InlineData("lag drain-by-test stale", false)]
@@ -91,6 +92,9 @@ public sealed class ReadHintTests : WarningTest
     {
         var node = $"/v1/node/{Nodes[0]}";
         const string Drain = """{"DrainSpec": {}}""";
+        const string SystemJob = """
+            {"Job": {"ID": "logs", "Type": "system", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}
+            """;
 
         foreach (var step in steps.Split(' '))
         {
@@ -104,6 +108,8 @@ public sealed class ReadHintTests : WarningTest
                 "lag" => Server.SendOkAsync("PUT", "/_emulator/condition", """{"Lagging": true}"""),
                 "catch-up" => Server.SendOkAsync("PUT", "/_emulator/condition", "{}"),
                 "drain" or "drain-by-test" => Server.SendOkAsync("PUT", $"{node}/drain", Drain),
+                "job" => Server.SendOkAsync("PUT", "/v1/jobs", SystemJob),
+                "evaluate" => Server.SendOkAsync("PUT", $"{node}/evaluate"),
                 "create" => Server.SendOkAsync("PUT", "/v1/node/pool/gpu", """{"Name": "gpu"}"""),
                 "stale-pool" => Server.SendAsync("GET", "/v1/node/pool/gpu?stale"),
                 "stale" => Server.SendOkAsync("GET", $"{node}?stale"),

@@ -15,10 +15,12 @@ public sealed class FaultDelayTests : IAsyncLifetime
 
     public Task DisposeAsync() => _server.DisposeAsync();
 
-    [Fact]
-    public async Task Request_GetsItsResponse_WhenItsDelayIsOver()
+    [Theory]
+    [InlineData("Delay")]
+    [InlineData("ResponseDelay")]
+    public async Task Request_GetsItsResponse_WhenItsDelayIsOver(string member)
     {
-        var response = await DelayedAsync("""{"Delay": "1h"}""");
+        var response = await DelayedAsync($$"""{"{{member}}": "1h"}""");
 
         _time.Advance(TimeSpan.FromHours(1));
 

@@ -74,6 +74,20 @@ public sealed class FaultEffectTests : FaultTest
         Assert.Equal((HttpStatusCode.InternalServerError, "No cluster leader"), await delayed);
     }
 
+    [Theory]
+    [InlineData("""{"Skip": 1, "Status": 503}""", "Skip or Probability let them pass")]
+    [InlineData("""{"Condition": {"Follower": true}}""", "the server was already in that trouble")]
+    public async Task Check_SaysWhyARuleThatMatchedWasNotApplied(string rule, string reason)
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/condition", """{"Follower": true}""");
+        await PutAsync(rule);
+        await Server.SendOkAsync("GET", "/v1/nodes");
+
+        var errors = await Server.ErrorsAsync(HttpStatusCode.ExpectationFailed, "GET", "/_emulator/faults/check");
+
+        Assert.Contains($"1 matched, but {reason}.", errors[0], StringComparison.Ordinal);
+    }
+
     private Task<(HttpStatusCode Status, string Text)> SendAsync(string line) =>
         Server.SendAsync(line.Split(' ')[0], line.Split(' ')[1], line[0] == 'P' ? """{"Name": "a"}""" : null);
 }

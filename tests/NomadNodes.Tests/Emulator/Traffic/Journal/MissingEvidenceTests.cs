@@ -119,6 +119,39 @@ public sealed class MissingEvidenceTests
     public void CutBody_Decides_WhereItsStoredPartDoes(string place, string? value, bool? expected) =>
         Assert.Equal(expected, PartialJson.Find(Encoding.UTF8.GetBytes(Cut), JsonPointer.Parse(place)!.Steps).Matches(value));
 
+    [Theory]
+    [InlineData("""{"Meta": """, "/Meta/k", null)]
+    [InlineData("""{"Tags": ["a", "b""", "/Tags/2", null)]
+    [InlineData("""{"Name": web, "Meta": """, "/Meta", false)]
+    public void CutBody_DoesNotDecideAfterItsEnd_UnlessItIsNoJson(string start, string place, bool? expected) =>
+        Assert.Equal(expected, PartialJson.Find(Encoding.UTF8.GetBytes(start), JsonPointer.Parse(place)!.Steps).Matches(wanted: null));
+
+    [Fact]
+    public void Summary_RulesOutNoParameter_IfThereAreTooManyNames()
+    {
+        var journal = new RequestJournal(1, TimeProvider.System);
+        for (var i = 0; i < 50; i++)
+        {
+            journal.Begin(Requests.Get($"/v1/nodes?p{i}=1"), $"/v1/nodes?p{i}=1", "")!.End();
+        }
+
+        Assert.All(
+            Enumerable.Range(0, 49),
+            i => Assert.NotNull(journal.FindDropped(new JournalQuery { Query = [new NamedCondition($"p{i}", "1")] })));
+    }
+
+    [Fact]
+    public async Task CheckByBody_HasNoResult_IfTheEndpointDidNotWaitForTheBody()
+    {
+        await using var server = await TestServer.StartAsync();
+        using var connection = new RawHttp(server.Port);
+
+        Assert.Equal(405, connection.Send("PUT /v1/nodes", "Content-Length: 10").Status);
+
+        await server.SendOkAsync("GET", "/_emulator/requests/check?method=PUT&count=1");
+        await server.ErrorsAsync(HttpStatusCode.ExpectationFailed, "GET", "/_emulator/requests/check?pointer=/Name&count=0");
+    }
+
     [Fact]
     public async Task CheckByBody_Works_BesideALargeBody()
     {

@@ -58,6 +58,14 @@ public sealed class SecretBodyTests
         Assert.Equal("\"redacted\"", Redact(deep));
     }
 
+    [Fact]
+    public void SecretWithALongName_IsTakenOut()
+    {
+        var name = new string('a', 200) + "_password";
+
+        Assert.Equal($$"""{"{{name}}": "redacted"}""", Redact($$"""{"{{name}}": "abc"}"""));
+    }
+
     private static string Redact(string body, bool isCut = false) =>
         Encoding.UTF8.GetString(SecretBody.Redact(Encoding.UTF8.GetBytes(body), isCut).Span);
 }
