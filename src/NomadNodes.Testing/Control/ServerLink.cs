@@ -54,8 +54,8 @@ internal sealed class ServerLink : IDisposable
     /// <summary>Gets the links of the server's further clusters by their names. It is null unless a sweep needs their clocks.</summary>
     public ConcurrentDictionary<string, ServerLink>? Clusters { get; set; }
 
-    /// <summary>Gets the number of runs that have ended in this cluster and in <see cref="Clusters"/>.</summary>
-    public int EndedRuns => Clock.EndedRuns + (Clusters?.Values.Sum(cluster => cluster.Clock.EndedRuns) ?? 0);
+    /// <summary>Gets the counter that this link shares with those of the clusters that it has created.</summary>
+    public EndedAdvances Advances { get; init; } = new();
 
     /// <summary>Gets whether a call is in progress that does not wait for something to happen.</summary>
     public bool IsCalling => Volatile.Read(ref _calls) > 0;

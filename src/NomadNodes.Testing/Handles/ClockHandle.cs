@@ -77,7 +77,13 @@ public sealed class ClockHandle
         {
             await _link.Clock.WaitForCallbacksAsync(cancellationToken);
             var body = new JsonObject { ["By"] = GoDurationText.Of(by) };
-            return await _link.PostAsync<NomadClock>(ClockSteps.AdvancePath, body, cancellationToken);
+            var clock = await _link.PostAsync<NomadClock>(ClockSteps.AdvancePath, body, cancellationToken);
+            if (by > TimeSpan.Zero)
+            {
+                _link.Advances.Add();
+            }
+
+            return clock;
         }
     }
 

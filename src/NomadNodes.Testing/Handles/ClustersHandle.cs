@@ -36,7 +36,12 @@ public sealed class ClustersHandle
         var target = options.Port is null
             ? _link.Target with { Cluster = name, Dashboard = dashboard }
             : _link.Target with { Address = new Uri(created.Address), Cluster = null, Dashboard = dashboard };
-        var link = new ServerLink(target) { Patience = _link.Patience, TimeProvider = options.Clock is null ? _link.TimeProvider : null };
+        var link = new ServerLink(target)
+        {
+            Patience = _link.Patience,
+            TimeProvider = options.Clock is null ? _link.TimeProvider : null,
+            Advances = _link.Advances,
+        };
         try
         {
             var isAclOn = options.Acl ?? (await link.GetAsync<ServerStatus>("/_emulator", cancellationToken)).Acl;

@@ -97,10 +97,13 @@ public sealed class NomadSweepTests
     }
 
     [Theory]
-    [InlineData(false, false)]
-    [InlineData(true, false)]
-    [InlineData(true, true)]
-    public async Task CancelledRequest_FailsTheRun_OnlyIfTimePassesAfterIt(bool passesTime, bool inOtherCluster)
+    [InlineData("settle", false, false)]
+    [InlineData("advance", false, true)]
+    [InlineData("run", false, true)]
+    [InlineData("settle", true, false)]
+    [InlineData("advance", true, true)]
+    [InlineData("run", true, true)]
+    public async Task CancelledRequest_FailsTheRun_OnlyIfTimePassesAfterIt(string call, bool inOtherCluster, bool passesTime)
     {
         var error = await Record.ExceptionAsync(() => NomadSweep.RunAsync(
             async run =>
@@ -113,7 +116,12 @@ public sealed class NomadSweepTests
                 }
 
                 await Record.ExceptionAsync(() => run.Service);
-                await (passesTime ? nomad.Clock.RunForAsync(Minute) : Task.CompletedTask);
+                await (call switch
+                {
+                    "settle" => nomad.Clock.SettleAsync(),
+                    "advance" => nomad.Clock.AdvanceAsync(Minute),
+                    _ => nomad.Clock.RunForAsync(Minute),
+                });
             },
             o => o.Only = "WATCH /v1/nodes#1:lag"));
 

@@ -6,7 +6,7 @@ internal sealed class SweptServices(NomadServer nomad)
     private readonly Lock _lock = new();
     private readonly List<Service> _services = [];
     private readonly TaskCompletionSource _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private (Exception Error, int EndedRuns)? _disposalError;
+    private (Exception Error, int Advances)? _disposalError;
     private bool _isOver;
 
     public bool IsAnyStarted => All.Count > 0;
@@ -57,7 +57,7 @@ internal sealed class SweptServices(NomadServer nomad)
         lock (_lock)
         {
             _isOver = true;
-            if (_disposalError is var (error, endedRuns) && nomad.Link.EndedRuns > endedRuns)
+            if (_disposalError is var (error, advances) && nomad.Link.Advances.Count > advances)
             {
                 Failure ??= error;
             }
@@ -135,11 +135,13 @@ internal sealed class SweptServices(NomadServer nomad)
                 return;
             }
 
+            // The count is read first, because the service's task can end a run of the clock.
+            var advances = nomad.Link.Advances.Count;
             service.Ended.TrySetException(failure);
             if (MayComeFromDisposal(failure))
             {
-                // The exception is a finding if a run of the clock ends after it, because the test was not over then.
-                _disposalError ??= (failure, nomad.Link.EndedRuns);
+                // The exception is a finding if an advance ends after it, because the test was not over then.
+                _disposalError ??= (failure, advances);
                 return;
             }
 

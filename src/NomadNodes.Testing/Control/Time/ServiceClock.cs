@@ -15,7 +15,6 @@ internal sealed class ServiceClock(ServerLink link)
     private int _restarts;
     private int _begunWaits;
     private int _endedWaits;
-    private int _endedRuns;
 
     public ClockHolds Holds { get; } = new();
 
@@ -27,9 +26,6 @@ internal sealed class ServiceClock(ServerLink link)
     /// <summary>Gets whether the fixture knows more of the service than the server does.</summary>
     public bool IsInUse => _provider is not null || Holds.WasUsed;
 
-    /// <summary>Gets the number of runs and advances in steps that have ended.</summary>
-    public int EndedRuns => Volatile.Read(ref _endedRuns);
-
     /// <summary>Gets whether the fixture is changing the clock, so that a reading can be out of date when it arrives.</summary>
     public bool IsChanging => !_change.IsCompleted;
 
@@ -39,8 +35,6 @@ internal sealed class ServiceClock(ServerLink link)
     public int OpenWaits => Volatile.Read(ref _begunWaits) - EndedWaits;
 
     public int EndedWaits => Volatile.Read(ref _endedWaits);
-
-    public void EndRun() => Interlocked.Increment(ref _endedRuns);
 
     public void BeginWait() => Interlocked.Increment(ref _begunWaits);
 

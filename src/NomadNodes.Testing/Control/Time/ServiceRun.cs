@@ -55,7 +55,7 @@ internal sealed class ServiceRun
         }
         finally
         {
-            link.Clock.EndRun();
+            link.Advances.AddInSteps();
             link.Clock.Provider?.FireDue();
             await (run?._looks.EndAsync() ?? Task.CompletedTask);
         }
