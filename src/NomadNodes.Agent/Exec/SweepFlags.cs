@@ -53,13 +53,13 @@ internal sealed partial class SweepFlags
         };
     }
 
-    /// <summary>Hides the values of secret settings, because the report often ends in the log of a build.</summary>
+    /// <summary>Hides the only secret setting, because the report often ends in the log of a build.</summary>
     private static IEnumerable<string> WithoutSecrets(string[] arguments)
     {
         for (var i = 0; i < arguments.Length; i++)
         {
             var parts = arguments[i].Split('=', 2);
-            if (!parts[0].StartsWith('-') || !SecretNames.Name(parts[0]))
+            if (!parts[0].StartsWith('-') || !parts[0].EndsWith("Control:Token", StringComparison.OrdinalIgnoreCase))
             {
                 yield return arguments[i];
                 continue;

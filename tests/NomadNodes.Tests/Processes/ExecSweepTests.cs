@@ -49,12 +49,13 @@ public sealed class ExecSweepTests : IDisposable
     [ToolsFact("sh", "curl")]
     public async Task LineThatRepeatsARun_HasNoSecretOfTheServer()
     {
+        const string Harmless = "--Simulation:AclTokenGcThreshold=2h";
         string[][] spellings = [["--Control:Token", "very-secret"], ["--control:token=very-secret"]];
         foreach (var token in spellings)
         {
-            var (_, _, errors) = await ExecAsync(["--sweep-only", "GET /v1/nodes#1:error", .. token], Read);
+            var (_, _, errors) = await ExecAsync(["--sweep-only", "GET /v1/nodes#1:error", .. token, Harmless], Read);
 
-            Assert.Matches("(?i)--control:token.redacted -- sh", errors);
+            Assert.Matches($"(?i)--control:token=redacted {Harmless} -- sh", errors);
             Assert.DoesNotContain("very-secret", errors, StringComparison.Ordinal);
         }
     }
