@@ -15,7 +15,7 @@ public sealed class SweepReportTests
             report.Add(run, new SweepOutcome(Error: null, new SweepView([], run, Injections: [], Clocks: [], Steps: 0, Story: "")));
         }
 
-        var text = report.ToString();
+        var text = report.ToString().ReplaceLineEndings("\n");
         Assert.StartsWith("The sweep was stopped after 12 of 15 runs: 0 failed, 0 passed, 12 not reached.", text, StringComparison.Ordinal);
         Assert.EndsWith("  GET /v1/nodes#10:error\n  and 2 more", text, StringComparison.Ordinal);
     }
