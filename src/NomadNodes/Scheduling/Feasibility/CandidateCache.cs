@@ -7,6 +7,7 @@ namespace NomadNodes.Scheduling;
 /// Keeps the candidate nodes and their usage from one evaluation to the next, so that an evaluation does not read all nodes and
 /// allocations. It compares the states of both evaluations to find what is outdated. This type is not thread-safe.
 /// </summary>
+/// <remarks>It only saves time, and must never change a decision.</remarks>
 internal sealed class CandidateCache
 {
     // Most clusters have few combinations of node pool and datacenters.

@@ -4,6 +4,7 @@ namespace NomadNodes.Scheduling;
 /// The nodes that have room for a group and that the evaluation has not touched. Most evaluations place few allocations, so such a node is
 /// only a score until it is among the best ones or the plan changes it.
 /// </summary>
+/// <remarks>It only saves time, and must never change a decision.</remarks>
 internal sealed class UnrankedNodes
 {
     private readonly PlacementContext _context;
