@@ -72,7 +72,7 @@ public sealed class NomadServerOptions
 
     /// <summary>
     /// Gets or sets whether nodes behave as on a real cluster: clients obey the times in jobs, a purged node joins again, and metadata
-    /// reaches the servers after a delay. It turns nothing off that another option has turned on.
+    /// reaches the servers after a delay. With false, a behaviour that another option has turned on stays on.
     /// </summary>
     public bool Realistic { get; set; }
 

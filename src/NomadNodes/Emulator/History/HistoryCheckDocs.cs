@@ -36,13 +36,15 @@ internal static class HistoryCheckDocs
 
     public static readonly EndpointDoc RunAtLeast = Check(
         "Check how many allocations always ran",
-        "A group counts from when it first ran complete. Fails with the drains and lost nodes that stopped the allocations.",
+        "The check of a group begins when all its allocations run for the first time. "
+            + "It fails with the drains and lost nodes that stopped the allocations.",
         "Expected web.g never to run fewer than 3 allocation(s), but it has never run complete: 0 of 3 run.",
         [ParameterDoc.Number("count", "The lowest number that is allowed in each group. Required.", "1").Prefilled(), .. Groups]);
 
     public static readonly EndpointDoc BelowAtMost = Check(
         "Check for how long a job was below its count",
-        "A group counts from when it first ran complete. Fails with the longest times, their causes, and why no node had room.",
+        "The check of a group begins when all its allocations run for the first time. "
+            + "It fails with the longest times, their causes, and why no node had room.",
         "Expected web.g to be below its count for at most 1m0s, but it was for 2m0.5s. The longest times:",
         [ParameterDoc.Text("time", "The longest time that is allowed for each group, in total. Required.", "1m").Prefilled(), .. Groups]);
 

@@ -22,8 +22,8 @@ internal static class HistoryDocs
 
             * `Count` is the group's count. For batch and system jobs, it is the number of allocations that have not ended. `TimeBelow` is
               the time with fewer running allocations.
-            * `Lowest` is the fewest running allocations since the group first ran complete, or null. An allocation that should stop does
-              not count, so stopping the job makes it 0.
+            * `Lowest` is the fewest running allocations after all of the group had first been running, or null. An allocation that
+              should stop does not count, so stopping the job makes it 0.
             * `LowestAt` is the first such moment. It has the open `Drains`, and the `Causes`: the drains and lost nodes that stopped the
               missing allocations.
 
