@@ -121,11 +121,13 @@ withPage("jobs are registered, scaled, failed, placed and stopped", async (page,
   await submitDialog(page, { Job: JSON.stringify({ ...web, ID: "own" }) }, "Register");
   const row = main(page).getByRole("row", { name: /^own (.* )?default default/ });
   await page.getByRole("button", { name: "+1m" }).click();
-  await row.getByText("2 of 2").waitFor();
+  await row.getByText("2 of 2", { exact: true }).waitFor();
+  // A job cannot be scaled during its deployment.
+  await row.getByText("Deployment is running").waitFor({ state: "detached" });
   await row.getByRole("button", { name: "Scale…" }).click();
   await submitDialog(page, { g: "3" }, "Scale");
   await page.getByRole("button", { name: "+1m" }).click();
-  await row.getByText("3 of 3").waitFor();
+  await row.getByText("3 of 3", { exact: true }).waitFor();
   await row.getByRole("button", { name: "own" }).click();
   await page.getByRole("button", { name: "Fail…", exact: true }).first().click();
   await submitDialog(page, {}, "Fail");

@@ -10,7 +10,7 @@ withPage("a pool shows its nodes, its use and its jobs, and the search finds an 
   await pool(page, "spare").waitFor();
   assert.deepEqual(await main(page).getByRole("heading", { level: 3 }).allInnerTexts(), ["spare", "default", "all"]);
   await pool(page, "default").getByText(/^200 MHz of \d/).waitFor();
-  await pool(page, "default").getByRole("listitem").filter({ hasText: "web" }).getByText("2 of 2").waitFor();
+  await pool(page, "default").getByRole("listitem").filter({ hasText: "web" }).getByText("2 of 2", { exact: true }).waitFor();
   await pool(page, "all").getByText(/^256 MB of \d/).waitFor();
   await pool(page, "default").getByRole("link", { name: "3 ready" }).click();
   await page.getByText("3 nodes match").waitFor();

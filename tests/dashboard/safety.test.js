@@ -44,7 +44,7 @@ withPage("whatever removes or replaces says how much, and can be canceled", asyn
   };
 
   await page.goto(`${server.address}/_emulator/ui/#jobs?node=${NodeID}`);
-  await main(page).getByText("2 of 2").waitFor();
+  await main(page).getByText("2 of 2", { exact: true }).waitFor();
   for (const [button, text] of [
     ["Stop…", "Stops 2 allocations"], ["Set down", /loses [12] allocation/], ["Miss a heartbeat", /loses [12] allocation/],
     ["Purge…", /Removes 1 node with [12] allocation/],
