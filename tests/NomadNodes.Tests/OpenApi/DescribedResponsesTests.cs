@@ -67,7 +67,8 @@ public sealed class DescribedResponsesTests
     {
         if (template.Split('{', '}') is not [var start, _, var end])
         {
-            return [template];
+            // Without a timeout, this read waits half a minute for a crash.
+            return [template == "/_emulator/sweep/crash" ? template + "?timeout=0s" : template];
         }
 
         List<string?> ids = ["00000000-0000-0000-0000-000000000000"];
