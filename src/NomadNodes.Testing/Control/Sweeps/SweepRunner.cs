@@ -70,7 +70,7 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
 
             // The story is read first, because the end of the services would add to it.
             var seen = await ReadAsync(nomad.Link, services.IsAnyStarted, cancellationToken);
-            _hasRunTheClock |= nomad.Link.Advances.IsAnyInSteps;
+            _hasRunTheClock |= nomad.Link.Advances.HasBegunSteps;
             var ending = services.EndAsync();
             var hasEnded = first == body || first == watching || first == services.Failed;
             var error = await FindErrorAsync(nomad.Link, services, hasEnded ? first : null, limit, cancellationToken);

@@ -4,18 +4,11 @@ namespace NomadNodes.Testing.Control;
 internal sealed class EndedAdvances
 {
     private int _count;
-    private volatile bool _isAnyInSteps;
 
     public int Count => Volatile.Read(ref _count);
 
-    /// <summary>Gets whether one of the calls was made to take steps. It may have ended before the first one.</summary>
-    public bool IsAnyInSteps => _isAnyInSteps;
+    /// <summary>Gets or sets whether a call that takes steps has begun. It can end before its first step, if the service does.</summary>
+    public bool HasBegunSteps { get; set; }
 
     public void Add() => Interlocked.Increment(ref _count);
-
-    public void AddInSteps()
-    {
-        _isAnyInSteps = true;
-        Add();
-    }
 }

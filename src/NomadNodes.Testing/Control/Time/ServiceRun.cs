@@ -45,19 +45,19 @@ internal sealed class ServiceRun
     public static async Task RunAsync(ServerLink link, RunGoal goal, CancellationToken cancellationToken)
     {
         ServiceThreads.Unmark();
-        ServiceRun? run = null;
+        link.Advances.HasBegunSteps = true;
+        var run = new ServiceRun(link, goal, await ReadClockAsync(link, cancellationToken));
         try
         {
-            run = new ServiceRun(link, goal, await ReadClockAsync(link, cancellationToken));
             while (!await run.TryStepAsync(cancellationToken))
             {
             }
         }
         finally
         {
-            link.Advances.AddInSteps();
+            link.Advances.Add();
             link.Clock.Provider?.FireDue();
-            await (run?._looks.EndAsync() ?? Task.CompletedTask);
+            await run._looks.EndAsync();
         }
     }
 
