@@ -11,6 +11,7 @@ public abstract class MachineTest : IAsyncLifetime
     protected const string Agent = $"/_emulator/node/{TestServer.NodeId}";
     protected const string Node = $"/v1/node/{TestServer.NodeId}";
     protected const string Absent = "absent";
+    protected const string Times = """{"JoinAfter": "90s", "ReadyAfter": "10s"}""";
 
     internal TestServer Server { get; private set; } = new(Manual);
 
