@@ -48,7 +48,7 @@ public sealed class HistoryHandle
         int count, string? pool = null, string? datacenter = null, CancellationToken cancellationToken = default) =>
         CheckAtMostAsync("unavailable-at-most", count, pool, datacenter, cancellationToken);
 
-    /// <summary>Checks that a job never ran fewer than a number of allocations, after all of them had first been running.</summary>
+    /// <summary>Checks that a job never ran fewer than a number of allocations, since the first time that all were running.</summary>
     /// <param name="job">The ID of the job.</param>
     /// <param name="count">The lowest number that is allowed in each group.</param>
     /// <param name="group">The name of one task group, or null for all groups.</param>
@@ -65,7 +65,7 @@ public sealed class HistoryHandle
             cancellationToken);
     }
 
-    /// <summary>Checks for how long a job ran fewer allocations than its count, after all of them had first been running.</summary>
+    /// <summary>Checks for how long a job ran fewer allocations than its count, since the first time that all were running.</summary>
     /// <param name="job">The ID of the job.</param>
     /// <param name="time">The longest time on the cluster's clock that is allowed for each group, in total.</param>
     /// <param name="group">The name of one task group, or null for all groups.</param>

@@ -18,12 +18,12 @@ public sealed record GroupHistory
     /// <summary>Gets the number of allocations that run.</summary>
     public int Running { get; init; }
 
-    /// <summary>Gets the fewest allocations that ran after all had first been running, or null if they never were.</summary>
+    /// <summary>Gets the fewest allocations that ran since the first time that all were running, or null if they never were.</summary>
     public int? Lowest { get; init; }
 
     /// <summary>Gets the first time at which so few ran, or null.</summary>
     public LowestPoint? LowestAt { get; init; }
 
-    /// <summary>Gets for how long fewer allocations ran than should, after all had first been running.</summary>
+    /// <summary>Gets for how long fewer allocations ran than should, since the first time that all were running.</summary>
     public TimeSpan TimeBelow { get; init; }
 }

@@ -26,7 +26,10 @@ public sealed partial class RequestFileTests
         });
         var file = new RequestFile(text, new Dictionary<string, string> { ["host"] = "", ["wait"] = "1ms" });
 
-        await foreach (var (title, status) in file.SendAsync(server.Client))
+        var results = await file.SendAsync(server.Client).ToListAsync();
+
+        Assert.Equal(RequestLine().Count(text), results.Count);
+        foreach (var (title, status) in results)
         {
             var named = NamedStatus().Match(title);
             Assert.True(named.Success ? named.Value == $": {status}" : status is >= 200 and < 300, $"'{title}' has the status {status}.");

@@ -130,9 +130,9 @@ internal sealed record GroupKey(string Namespace, string JobID, string TaskGroup
 /// <param name="TaskGroup">The group's name.</param>
 /// <param name="Count">The number of allocations that should run.</param>
 /// <param name="Running">The number that run.</param>
-/// <param name="Lowest">The fewest that ran after all had first been running; null if they never were.</param>
+/// <param name="Lowest">The fewest that ran since the first time that all were running; null if they never were.</param>
 /// <param name="LowestAt">The first time at which so few ran.</param>
-/// <param name="TimeBelow">For how long fewer ran than should, after all had first been running.</param>
+/// <param name="TimeBelow">For how long fewer ran than should, since the first time that all were running.</param>
 internal sealed record GroupView(
     string Namespace, string JobID, string TaskGroup, int Count, int Running, int? Lowest, LowestPoint? LowestAt, string TimeBelow)
 {

@@ -55,7 +55,7 @@ public sealed class RehearseTests
     [InlineData("{}", "Filter: is missing.")]
     [InlineData("""{"Filter": "Name == nobody"}""", "Filter: no node matches 'Name == nobody'.")]
     [InlineData("""{"Filter": "Name =="}""", "Filter: ")]
-    [InlineData("""{"Filter": "Drain == maybe"}""", "Filter: ")]
+    [InlineData("""{"Filter": "Drain == maybe"}""", "Filter: failed to read result page")]
     [InlineData("""{"Nodes": ["x"]}""", "Nodes[0]: the node 'x' does not exist.")]
     [InlineData("""{"Filter": "Name == a", "Deadline": "soon"}""", "Deadline: 'soon' is not a valid duration.")]
     [InlineData(
