@@ -9,6 +9,7 @@ namespace NomadNodes.Testing.Control;
 /// <param name="rule">The rule with the lengths of the pauses.</param>
 internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind kind, PauseRule rule)
 {
+    // Threads are only sampled. A late look counts as two intervals at most, so a process without CPU does not use up its pause.
     private const int LooksInAPause = 10;
 
     // The run checks its condition and its patience at this interval while the service works.

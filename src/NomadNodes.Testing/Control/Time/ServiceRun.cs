@@ -3,16 +3,21 @@ using System.Net;
 namespace NomadNodes.Testing.Control;
 
 /// <summary>
-/// Advances the cluster's clock step by step, each time when the service under test waits. docs/internals.md describes a step, the modes
-/// and the constants.
+/// Advances the cluster's clock step by step, each time when the service under test waits. docs/internals.md describes a step and the
+/// modes.
 /// </summary>
 internal sealed class ServiceRun
 {
     // Each tick of a service costs a pause, so the day of a run that cannot succeed would take a quarter of an hour or more.
     private const int PatiencesWithoutChange = 8;
 
+    // Covers the time from a response to the service's next request.
     private static readonly TimeSpan UsualPause = TimeSpan.FromMilliseconds(50);
+
+    // A service in the background may have nothing to do, or may still be starting.
     private static readonly TimeSpan BackgroundSilence = TimeSpan.FromSeconds(1);
+
+    // Nothing signals that a server is back, or that something has become due.
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(10);
 
     private readonly ServerLink _link;

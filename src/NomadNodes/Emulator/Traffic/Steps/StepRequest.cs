@@ -38,6 +38,7 @@ internal sealed class StepRequest : IControlRequest<StepRequest>
 
     public TimeSpan? ParsedPollingAfter => DurationText.Parse(PollingAfter);
 
+    // The server cannot see the end of a loop of steps, so it assumes the end after this time.
     public TimeSpan ParsedNextWithin => DurationText.Parse(NextWithin) ?? TimeSpan.FromSeconds(1);
 
     public static StepRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) => ControlBody.ParseObject(body, errors, Rules);
