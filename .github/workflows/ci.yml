@@ -13,7 +13,6 @@ env:
   DOTNET_CLI_TELEMETRY_OPTOUT: 1
   DOTNET_NOLOGO: 1
   FULL_SUITE: true
-  StrictBuild: true
 
 jobs:
   linux:
@@ -31,6 +30,8 @@ jobs:
         with:
           node-version: 22
           package-manager-cache: false
+      - name: Install pytest, which the image lacks
+        run: sudo build/tools.sh pytest
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v6
@@ -46,6 +47,8 @@ jobs:
         os: [windows-latest, macos-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
+    env:
+      StrictBuild: true
     steps:
       - uses: actions/checkout@v6
         with:
