@@ -34,7 +34,7 @@ public sealed class KeeperTests
     {
         var first = await UpgradeAsync();
 
-        for (var run = 1; run < int.Parse(Environment.GetEnvironmentVariable("UPGRADES") ?? "2", null); run++)
+        for (var run = 1; run < int.Parse(Environment.GetEnvironmentVariable("TEST_ROUNDS") ?? "2", null); run++)
         {
             Assert.Equal(first, await UpgradeAsync());
         }

@@ -4,6 +4,7 @@ using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Records;
 using NomadNodes.Testing.Tests.Support;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Testing.Tests.Handles;
 
@@ -18,7 +19,7 @@ public sealed class ServiceRunTests
         var first = await RunAsync();
 
         Assert.Equal(50, first.Count(change => change.Change == "drain-completed"));
-        for (var run = 1; run < int.Parse(Environment.GetEnvironmentVariable("ROLLING_DRAINS") ?? "2", null); run++)
+        for (var run = 1; run < TestRounds.Or(2); run++)
         {
             Assert.Equal(first, await RunAsync());
         }

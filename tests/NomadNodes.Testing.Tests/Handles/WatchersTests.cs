@@ -1,16 +1,13 @@
 using System.Globalization;
 using System.Text.Json;
 using NomadNodes.Testing.Tests.Support;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Testing.Tests.Handles;
 
 /// <summary>Waiting for clients that watch with blocking queries.</summary>
 public sealed class WatchersTests
 {
-    // WATCHER_ROUNDS=500 repeats the test as often as it takes to trust it.
-    private static readonly int Rounds =
-        int.TryParse(Environment.GetEnvironmentVariable("WATCHER_ROUNDS"), CultureInfo.InvariantCulture, out var rounds) ? rounds : 20;
-
     [Fact]
     public async Task WaitForWatchersAsync_ReturnsWhenTheWatcherKnowsEveryChange()
     {
@@ -18,7 +15,7 @@ public sealed class WatchersTests
         await using var watcher = new NodeWatcher(nomad.CreateClient());
         await nomad.Requests.WaitForWatchersAsync("/v1/nodes");
 
-        for (var round = 1; round <= Rounds; round++)
+        for (var round = 1; round <= TestRounds.Or(20); round++)
         {
             await nomad.Nodes.AddAsync();
             await nomad.Requests.WaitForWatchersAsync("/v1/nodes");

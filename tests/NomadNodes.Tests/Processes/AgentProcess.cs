@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
-using NomadNodes.Tests.Simulation;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
@@ -40,9 +39,6 @@ internal sealed class AgentProcess : IDisposable
             start.CreateNewProcessGroup = true;
         }
 
-        // They are for the tests, and not settings of the server.
-        start.Environment.Remove(Histories.First);
-        start.Environment.Remove(Histories.Number);
         // The developer's shell can describe a cluster, for which exec would print a note.
         foreach (var name in start.Environment.Keys.Where(name => name.StartsWith("NOMAD_", StringComparison.Ordinal)).ToList())
         {

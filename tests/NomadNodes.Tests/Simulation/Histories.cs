@@ -4,18 +4,17 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Simulation;
 
 /// <summary>
-/// How many random histories a test plays: a few, or all in the <see cref="FullSuite"/>. NOMADNODES_HISTORIES sets another number, and
-/// NOMADNODES_HISTORY the first seed, to repeat one that failed.
+/// How many random histories a test plays: a few, all in the <see cref="FullSuite"/>, or <see cref="TestRounds"/>.
 /// </summary>
 internal static class Histories
 {
-    /// <summary>The variable with the first seed.</summary>
-    public const string First = "NOMADNODES_HISTORY";
+    /// <summary>The variable with the first seed, to repeat a history that failed.</summary>
+    public const string First = "TEST_SEED";
 
-    /// <summary>The variable with the number of histories.</summary>
-    public const string Number = "NOMADNODES_HISTORIES";
+    private static int FirstSeed =>
+        Environment.GetEnvironmentVariable(First) is { Length: > 0 } text ? int.Parse(text, CultureInfo.InvariantCulture) : 1;
 
-    public static IEnumerable<int> Seeds(int quick, int full) => Enumerable.Range(Read(First, 1), Count(quick, full));
+    public static IEnumerable<int> Seeds(int quick, int full) => Enumerable.Range(FirstSeed, Count(quick, full));
 
     /// <summary>Some elements of a list, evenly distributed.</summary>
     public static IEnumerable<T> Some<T>(IReadOnlyList<T> all, int quick, int full)
@@ -25,8 +24,5 @@ internal static class Histories
     }
 
     /// <summary>Gets the number of histories.</summary>
-    public static int Count(int quick, int full) => Read(Number, FullSuite.Cases(quick, full));
-
-    private static int Read(string variable, int usual) =>
-        Environment.GetEnvironmentVariable(variable) is { Length: > 0 } text ? int.Parse(text, CultureInfo.InvariantCulture) : usual;
+    public static int Count(int quick, int full) => TestRounds.Or(FullSuite.Cases(quick, full));
 }
