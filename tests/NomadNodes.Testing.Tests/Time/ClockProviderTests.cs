@@ -71,6 +71,19 @@ public sealed class ClockProviderTests
     }
 
     [Fact]
+    public async Task Timer_ThatIsDueLessThanAMillisecondAgo_FiresAtOnce()
+    {
+        await using var nomad = await NomadServer.StartAsync(Manual);
+        var time = nomad.Clock.Provider;
+        DateTimeOffset? fired = null;
+        await using var timer = time.CreateTimer(_ => fired = time.GetUtcNow(), null, TimeSpan.FromMicroseconds(-500), TimeSpan.Zero);
+
+        await nomad.Clock.AdvanceAsync(Tick);
+
+        Assert.Equal(Midnight, fired);
+    }
+
+    [Fact]
     public async Task Timers_OfEveryKind_FireInOrder()
     {
         await using var nomad = await NomadServer.StartAsync(Manual);

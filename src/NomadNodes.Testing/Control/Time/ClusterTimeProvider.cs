@@ -155,7 +155,9 @@ internal sealed class ClusterTimeProvider : TimeProvider
         // The lock puts the timer either before an announcement, which then stops at it, or after the announced time.
         lock (_lock)
         {
-            Timers.Set(timer, dueTime < TimeSpan.Zero ? null : ForService.Elapsed + dueTime, period);
+            // As with the system's provider, a time less than 1 ms in the past is due at once.
+            var delay = dueTime < TimeSpan.Zero ? TimeSpan.Zero : dueTime;
+            Timers.Set(timer, dueTime == Timeout.InfiniteTimeSpan ? null : ForService.Elapsed + delay, period);
             SetAlarm();
         }
     }
