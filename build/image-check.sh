@@ -60,8 +60,11 @@ for instruction in "${instructions[@]}"; do
         "sdk ARG TARGETARCH") environment+=("TARGETARCH=$architecture") ;;
         "sdk WORKDIR "*) folder=$scratch/build${words[1]} ;;
         "sdk COPY "*) copy "${words[@]:1}" ;;
-        # A container does not get the variable CI, which makes a build strict.
-        "sdk RUN "*) env -C "$folder" -u CI "${environment[@]}" sh -c "${instruction#RUN }" >"$scratch/log" 2>&1 || fail "$instruction" ;;
+        # A container does not get the variables that make a build strict.
+        "sdk RUN "*)
+            env -C "$folder" -u CI -u StrictBuild "${environment[@]}" sh -c "${instruction#RUN }" >"$scratch/log" 2>&1 ||
+                fail "$instruction"
+            ;;
         "file COPY --from=single-file "* | "image COPY --from=build "*) cp -a "$scratch/build${words[-2]}" "$scratch/$stage${words[-1]}" ;;
         "image "@(USER|WORKDIR|VOLUME|EXPOSE|HEALTHCHECK|ENTRYPOINT)" "*) ;;
         *) fail "this script cannot follow: $instruction" ;;
@@ -76,6 +79,8 @@ done
 env -i PATH=/usr/bin:/bin HOME="$scratch" "$scratch/file/nomadnodes" exec --Data:Directory "$scratch/data" -- \
     sh -c '"$0" probe "$NOMAD_ADDR/v1/nodes" && ! grep Microsoft.NETCore.App "/proc/$PPID/maps"' "$scratch/file/nomadnodes" \
     >"$scratch/log" 2>&1 || fail "the program of the target file does not run without .NET"
+
+[[ $("$scratch/image/app/nomadnodes" --version) == *"NomadNodes v"+([^+]) ]] || fail "a build without Git does not print the plain version"
 
 as_user=()
 user=$(id -u)

@@ -83,7 +83,7 @@ cd "$scratch/tools"
 export NUGET_PACKAGES=$scratch/packages
 dotnet tool install nomadnodes --tool-path . --source "$packages"
 answers "$scratch/tools/nomadnodes"
-[ "$(./nomadnodes --version | sed -n 2p)" = "NomadNodes v$version" ]
+[ "$(./nomadnodes --version | sed -n 2p)" = "NomadNodes v$version+$(git -C "$repository" rev-parse HEAD)" ]
 dotnet "$scratch/bin/Debug/net10.0/PackageCheck.dll" "$packages" "$(dirname "$(find .store -name nomadnodes.dll)")"
 [[ $(dotnet dnx "nomadnodes@$version" --yes --source "$packages" version) == *"Nomad v"* ]]
 

@@ -43,7 +43,9 @@ internal static class ProgramTexts
     public static int PrintBothVersions()
     {
         PrintNomadVersion();
-        Console.Out.WriteLine($"NomadNodes v{ProductVersion.Text}");
+        // The project file records the commit. A build without a Git repository has none.
+        var suffix = AppContext.GetData("NomadNodes.Commit") is string commit ? "+" + commit : "";
+        Console.Out.WriteLine($"NomadNodes v{ProductVersion.Text}{suffix}");
         return 0;
     }
 
