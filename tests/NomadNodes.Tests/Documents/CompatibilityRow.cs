@@ -2,7 +2,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents;
 
-/// <summary>An endpoint in docs/compatibility.md.</summary>
+/// <summary>An endpoint in docs/compatibility.md or docs/node-api.md.</summary>
 /// <param name="Methods">The HTTP methods, in capitals.</param>
 /// <param name="Path">With <c>:id</c> where the ID goes.</param>
 /// <param name="Parameters">The query parameters, apart from those of all endpoints. Null if only the API document has them.</param>
@@ -17,8 +17,9 @@ internal sealed record CompatibilityRow(IReadOnlyList<string> Methods, string Pa
     internal IEnumerable<string> Endpoints => Methods.Select(method => $"{method} {Path}");
 
     private static IEnumerable<CompatibilityRow> OfNodesAndPools() =>
-        from cells in ManualTable.RowsOf(Page, "| Method | Path | Parameters | Status |")
-        select new CompatibilityRow(cells[0].Split(", "), cells[1], ParametersOf(cells[2]), cells[3]);
+        from cells in ManualTable.RowsOf("node-api.md", "| Method | Path | Parameters | Purpose |")
+        let path = cells[1].Replace(":name", ":id", StringComparison.Ordinal)
+        select new CompatibilityRow(cells[0].Split(", "), path, ParametersOf(cells[2]), "yes");
 
     private static IEnumerable<CompatibilityRow> WithNotes() =>
         from cells in ManualTable.RowsOf(Page, "| Method | Paths | Status |")
