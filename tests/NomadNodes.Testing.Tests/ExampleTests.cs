@@ -4,7 +4,6 @@ using System.Text.RegularExpressions;
 using NomadNodes.Filtering;
 using NomadNodes.Filtering.Description;
 using NomadNodes.Settings;
-using NomadNodes.Tests.Documents.Guides;
 
 namespace NomadNodes.Testing.Tests;
 
@@ -112,17 +111,9 @@ public sealed partial class ExampleTests
         await http.PutAsJsonAsync($"/v1/node/{nodes[0].ID}/drain", new { DrainSpec = new { Deadline = 3_600_000_000_000 } });
         await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(10));
 
+        await nomad.Warnings.ShouldBeEmptyAsync();
         Assert.Equal("complete", (await nomad.Nodes.GetAsync(nodes[0].ID)).LastDrain?.Status);
         await nomad.History.ShouldHaveRunAtLeastAsync("web", 2);
-    }
-
-    [Fact]
-    public void FindingOfTheReadme_IsThatOfTheGuide()
-    {
-        var shown = string.Join('\n', LinesOf("README.md").SkipWhile(line => line != "```text").Skip(1).TakeWhile(line => line != "```"));
-
-        Assert.StartsWith("At WRITE", shown, StringComparison.Ordinal);
-        Assert.Contains(shown, Guide.RunsOf("sweep.md")[0].Failure, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -10,7 +10,7 @@ internal static class ManualFiles
 
     private const string Prefix = "Manual.";
 
-    private static readonly string[] ProgramPages = ["CHANGELOG.md", "CONTRIBUTING.md"];
+    private static readonly string[] ProgramPages = ["CHANGELOG.md", "CONTRIBUTING.md", "docs/README.md"];
 
     public static IEnumerable<(string Path, string Markdown)> Pages() => DocumentationControl.Names()
         .Select(name => (PathOf(name), DocumentationControl.Read(name)))

@@ -49,13 +49,14 @@ public sealed partial class StartPageTests : IAsyncLifetime
         using var client = new HttpClient { BaseAddress = _server.Address };
         var links = Links().Matches(await client.GetStringAsync("/_emulator/docs")).Select(match => match.Groups[1].Value).ToList();
 
-        var files = Directory.GetFiles(Repository.PathOf("docs"), "*.md").Append(Repository.PathOf("README.md")).ToList();
+        var files = Directory.GetFiles(Repository.PathOf("docs"), "*.md");
         Assert.Equal(
             files.Select(file => "/_emulator/docs/" + Path.GetFileName(file)).Order(StringComparer.Ordinal),
             links.Order(StringComparer.Ordinal));
         Assert.Equal(
             await File.ReadAllTextAsync(Repository.PathOf("docs", "control-api.md")),
             await client.GetStringAsync("/_emulator/docs/control-api.md"));
+        Assert.Equal(await File.ReadAllTextAsync(Repository.PathOf("README.md")), await client.GetStringAsync("/_emulator/docs/README.md"));
         using var missing = await client.GetAsync("/_emulator/docs/control-ap.md");
         Assert.Equal(HttpStatusCode.NotFound, missing.StatusCode);
         Assert.Contains("Did you mean control-api.md?", await missing.Content.ReadAsStringAsync());
