@@ -30,7 +30,7 @@ fi
 run() {
     case $1 in
         */settings.sh) "${namespace[@]}" "$1" "$program" ;;
-        */settings.py) "$1" "$program" ;;
+        */settings.py | */samples.py) "$1" "$program" ;;
         */check.py) "$1" --program "$program" ;;
         */control.py) with_server "$1" ;;
         */api.py) "$1" ../.. ;;
@@ -47,7 +47,7 @@ in_turn() {
 }
 
 # Three at a time keep two cores busy. With more, the checks that have time limits can fail.
-in_turn ./*/settings.sh >"$scratch/1.txt" &
+in_turn ./*/settings.sh ./*/samples.py >"$scratch/1.txt" &
 pids=($!)
 in_turn ./*/settings.py ./*/api.py >"$scratch/2.txt" &
 pids+=($!)
