@@ -45,6 +45,29 @@ public sealed class HoldTests
     }
 
     [Fact]
+    public async Task Delay_EndsInRealTime_DuringAHold()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        await nomad.Faults.AddAsync(new FaultRule { Path = "/v1/nodes", Delay = TimeSpan.FromMilliseconds(20) });
+        using var http = nomad.CreateClient();
+        var time = nomad.Clock.Provider;
+        var tick = TickAsync();
+
+        await nomad.Clock.RunAsync(tick);
+
+        Assert.Equal(TimeSpan.Zero, await tick);
+
+        async Task<TimeSpan> TickAsync()
+        {
+            await Task.Delay(TimeSpan.FromSeconds(30), time);
+            using var hold = nomad.Clock.Hold();
+            var start = time.GetTimestamp();
+            await http.GetStringAsync("/v1/nodes");
+            return time.GetElapsedTime(start);
+        }
+    }
+
+    [Fact]
     public async Task Reset_EndsTheHolds()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);

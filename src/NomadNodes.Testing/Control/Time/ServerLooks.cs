@@ -14,11 +14,12 @@ internal sealed class ServerLooks(ServerLink link, bool isEarlierServer)
 
     private TimeSpan Patience => link.Patience < LongestDurationOfAStep ? link.Patience : LongestDurationOfAStep;
 
-    /// <summary>Takes a look. Until <see cref="EndAsync"/>, the server does not end delays in real time.</summary>
+    /// <summary>Takes a look. Until <see cref="EndAsync"/>, the server ends delays in real time only during a hold.</summary>
     public Task<ServiceStep> TakeAsync()
     {
         _hasLooked = true;
-        return SendAsync(nextWithin: Patience);
+        // A hold around a delayed request keeps the clock from ever reaching the end of the delay.
+        return SendAsync(nextWithin: link.Clock.Holds.Places is [] ? Patience : TimeSpan.Zero);
     }
 
     /// <summary>Tells the server that the run is over.</summary>
