@@ -23,6 +23,7 @@ internal enum Needs
     ProcFiles,
     Signals,
     SymbolicLinks,
+    TcpInfo,
     Tls13,
     UnixSockets,
 }
@@ -45,6 +46,7 @@ internal static class MissingFeatures
         Needs.ProcFiles when !IsLinux => "This system has no /proc.",
         Needs.Signals when IsWindows => "Windows cannot send SIGTERM or SIGHUP.",
         Needs.SymbolicLinks when IsWindows => "Windows does not let ordinary users create symbolic links.",
+        Needs.TcpInfo when !IsLinux => "This system does not have the socket options of Linux.",
         Needs.Tls13 when OperatingSystem.IsMacOS() => ".NET has no TLS 1.3 for servers on macOS.",
         Needs.Tls13 when IsWindows && !OperatingSystem.IsWindowsVersionAtLeast(10, 0, 20348) => "Windows 10 has no TLS 1.3.",
         Needs.UnixSockets when !Socket.OSSupportsUnixDomainSockets => "This system has no Unix sockets.",

@@ -124,6 +124,11 @@ internal sealed class TrafficMiddleware(
     private Task RunAsync(
         HttpContext context, ClassifiedRequest request, Instant arrived, Moment? begun, AppliedFault? fault, RequestDelegate next)
     {
+        if (begun is not null)
+        {
+            open.Queues.Observe(context);
+        }
+
         detectors.OnArrived(context, request);
         var call = calls.Begin(context, request, fault);
         var entry = recorder.Begin(context, request, recorder.TokenOf(context.Request), fault);

@@ -29,6 +29,8 @@ internal sealed class OpenRequests(StateStore store, SimulatedClock clock) : ISt
 
     public RepeatedRequests Repeated { get; } = new(clock.Real);
 
+    public SendQueues Queues { get; } = new();
+
     public Moment Now => new(store.Current.Index, clock.GetTimestamp(), _replacements);
 
     /// <summary>Gets whether the service has sent the same request twice without an effect since the last change.</summary>

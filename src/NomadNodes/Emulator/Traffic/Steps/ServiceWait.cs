@@ -25,6 +25,8 @@ internal sealed class ServiceWait(
     private long? _pauseStart;
     private long? _beginsAndEnds;
     private long _lastRequest;
+    private ulong? _nodesAndJobsIndex;
+    private long _sleepsBeforeChange;
 
     /// <summary>Returns as soon as the service waits, or after the timeout of the step.</summary>
     public async Task<Outcome<ServiceState>> WaitAsync(StepRequest step, CancellationToken cancellation)
@@ -64,6 +66,7 @@ internal sealed class ServiceWait(
                 _lastWait = null;
                 _pauseStart = null;
                 _beginsAndEnds = null;
+                _nodesAndJobsIndex = null;
             }
         }
     }
@@ -82,22 +85,32 @@ internal sealed class ServiceWait(
     private ServiceState Look(long begun, long ended, StepRequest step)
     {
         var waiting = CountWaiting();
-        var look = new ServiceLook(requests.Now, waiting, store.Events.Progress);
+        var look = new ServiceLook(requests.Now, waiting, store.Events.Progress) { BegunSleeps = sleepers.Begun };
+        var isSending = requests.Queues.IsAnySending;
+        var nodesAndJobsIndex = Math.Max(store.Current.Nodes.Index, store.Current.Jobs.Index);
         var hasChanged = requests.Begun != begun || requests.Ended != ended || store.Watches.IsWaking;
         lock (_lock)
         {
-            if (_beginsAndEnds != begun + ended)
+            if (_beginsAndEnds != begun + ended || isSending)
             {
                 _beginsAndEnds = begun + ended;
                 _lastRequest = _real.GetTimestamp();
+            }
+
+            if (_nodesAndJobsIndex != nodesAndJobsIndex)
+            {
+                _nodesAndJobsIndex = nodesAndJobsIndex;
+                _sleepsBeforeChange = look.BegunSleeps;
             }
 
             var seen = new ServiceObservation(look, _lastWait)
             {
                 Open = begun - ended,
                 HasChangedMeanwhile = hasChanged,
+                IsSending = isSending,
                 IsPolling = requests.IsPolling,
                 HasSlept = sleepers.HasSlept,
+                SleepsSinceChange = look.BegunSleeps - _sleepsBeforeChange,
                 SinceRequest = _real.GetElapsedTime(_lastRequest),
                 SincePauseBegan = _pauseStart is { } start ? _real.GetElapsedTime(start) : TimeSpan.Zero,
             };
@@ -116,7 +129,7 @@ internal sealed class ServiceWait(
             var events = waiting.Streams > 0 ? look.Events : 0;
             var last = requests.Repeated.LastAt(look.Moment);
             var countsPolls = step.PollingAfter is null;
-            return new ServiceState(reason, waiting.Total, heartbeats.Count, Math.Max(store.Current.Nodes.Index, store.Current.Jobs.Index))
+            return new ServiceState(reason, waiting.Total, heartbeats.Count, nodesAndJobsIndex)
             {
                 Activity = (countsPolls ? begun + ended : requests.EndedWithoutPolls) + events,
                 IsPolling = countsPolls ? last is not Repetition.None : last is Repetition.Poll,
@@ -127,6 +140,7 @@ internal sealed class ServiceWait(
     private string? ReasonToStay(WaitVerdict verdict, StepRequest step) => verdict switch
     {
         WaitVerdict.RequestInProgress => "A request of the service is neither answered nor blocked.",
+        WaitVerdict.ResponseOnItsWay => "A response is on its way to the service.",
         WaitVerdict.Silent => "The service has no blocking query or event stream, and does not poll.",
         WaitVerdict.Pausing => "The service may be at work between two requests.",
         _ when step.ParsedBy > TimeSpan.Zero && driver.Clock.NextDue is null => "Nothing is due on the cluster's clock.",

@@ -9,6 +9,7 @@ internal sealed class Sleepers(SimulatedClock clock, OpenRequests requests, Loop
     private readonly Lock _lock = new();
     private readonly HashSet<TaskCompletionSource<bool>> _sleeping = [];
     private volatile bool _hasSlept;
+    private long _begun;
 
     public int Count
     {
@@ -20,6 +21,8 @@ internal sealed class Sleepers(SimulatedClock clock, OpenRequests requests, Loop
             }
         }
     }
+
+    public long Begun => Volatile.Read(ref _begun);
 
     /// <summary>Gets whether the service has slept since the last reset.</summary>
     public bool HasSlept => _hasSlept;
@@ -34,6 +37,7 @@ internal sealed class Sleepers(SimulatedClock clock, OpenRequests requests, Loop
         lock (_lock)
         {
             _hasSlept = true;
+            _begun++;
             _sleeping.Add(end);
             timer = clock.Schedule(span, () => Wake(end, hasPassed: true));
         }

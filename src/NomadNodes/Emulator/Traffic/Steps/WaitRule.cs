@@ -3,6 +3,9 @@ namespace NomadNodes.Emulator;
 /// <summary>Decides whether the service under test waits. It reads no clock and keeps no state.</summary>
 internal static class WaitRule
 {
+    // With a pause for each sleep, an hour of polls would take minutes. The pauses of these sleeps give other threads five seconds.
+    private const int SleepsWithAPause = 100;
+
     /// <param name="seen">What the server sees of the service.</param>
     /// <param name="pause">The real time that the service gets when it may be at work between two requests.</param>
     /// <param name="silence">The real time after which a silent service waits, or null if such a service is at work.</param>
@@ -11,6 +14,11 @@ internal static class WaitRule
         if (seen.HasChangedMeanwhile || seen.Open > seen.Look.Waiting.Total)
         {
             return WaitVerdict.RequestInProgress;
+        }
+
+        if (seen.IsSending)
+        {
+            return WaitVerdict.ResponseOnItsWay;
         }
 
         var isSilent = seen.Look.Waiting.Total == 0 && !seen.IsPolling;
@@ -48,6 +56,13 @@ internal static class WaitRule
             return true;
         }
 
+        // A thread has woken and sleeps again, as it has many times without an effect.
+        var sleepsAgain = look.Waiting.Sleeps > 0 && look.Waiting == last.Waiting && look.BegunSleeps > last.BegunSleeps;
+        if (sleepsAgain && seen.SleepsSinceChange > SleepsWithAPause * look.Waiting.Sleeps)
+        {
+            return false;
+        }
+
         // Without this pause, a day of garbage collections would pass in milliseconds while the service is at work.
         return look.Moment != last.Moment && (isSilent || look.Moment.Index == last.Moment.Index);
     }
@@ -63,6 +78,9 @@ internal enum WaitVerdict
 
     /// <summary>A request of the service is neither answered nor blocked.</summary>
     RequestInProgress,
+
+    /// <summary>A request has ended, but the operating system has not sent all of its response.</summary>
+    ResponseOnItsWay,
 
     /// <summary>The service has no waiting request, and does not poll.</summary>
     Silent,
@@ -82,13 +100,19 @@ internal sealed record ServiceObservation(ServiceLook Look, ServiceLook? LastWai
     /// <summary>Gets whether a request began, ended or woke during the look, so that its counts do not fit together.</summary>
     public bool HasChangedMeanwhile { get; init; }
 
+    /// <summary>Gets whether the operating system holds back data that the service is ready to receive.</summary>
+    public bool IsSending { get; init; }
+
     /// <summary>Gets whether the service has repeated a request without an effect since the last change.</summary>
     public bool IsPolling { get; init; }
 
     /// <summary>Gets whether the service has slept on the cluster's clock since the last reset.</summary>
     public bool HasSlept { get; init; }
 
-    /// <summary>Gets the real time since a request began or ended.</summary>
+    /// <summary>Gets the number of sleeps that have begun since the last change of a node or a job.</summary>
+    public long SleepsSinceChange { get; init; }
+
+    /// <summary>Gets the real time since a request began or ended, or a response was on its way.</summary>
     public TimeSpan SinceRequest { get; init; }
 
     /// <summary>Gets the real time since the first verdict <see cref="WaitVerdict.Pausing"/> after the last wait, or zero.</summary>
@@ -97,7 +121,10 @@ internal sealed record ServiceObservation(ServiceLook Look, ServiceLook? LastWai
 
 /// <summary>The requests of the service at one moment of the cluster.</summary>
 /// <param name="Events">A number that grows when a stream has an event to send.</param>
-internal sealed record ServiceLook(Moment Moment, WaitingRequests Waiting, long Events);
+internal sealed record ServiceLook(Moment Moment, WaitingRequests Waiting, long Events)
+{
+    public long BegunSleeps { get; init; }
+}
 
 /// <summary>The numbers of open requests that only a change of the cluster, or of its time, can end.</summary>
 internal readonly record struct WaitingRequests

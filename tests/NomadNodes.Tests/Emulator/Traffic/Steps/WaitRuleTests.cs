@@ -27,6 +27,12 @@ public sealed class WaitRuleTests
         ["a request in progress"] = (Quiet with { Open = 1 }, WaitVerdict.RequestInProgress),
         ["a request beside a blocking query"] = (Watcher with { Open = 2 }, WaitVerdict.RequestInProgress),
         ["a request during the look"] = (Watcher with { HasChangedMeanwhile = true }, WaitVerdict.RequestInProgress),
+        ["a response on its way"] = (Watcher with { IsSending = true }, WaitVerdict.ResponseOnItsWay),
+
+        ["a few sleeps without an effect"] = (Sleeping(threads: 1, sinceChange: 100, sinceLastWait: 1), WaitVerdict.Pausing),
+        ["many sleeps without an effect"] = (Sleeping(threads: 1, sinceChange: 101, sinceLastWait: 1), WaitVerdict.Waits),
+        ["a few sleeps of many threads"] = (Sleeping(threads: 50, sinceChange: 101, sinceLastWait: 1), WaitVerdict.Pausing),
+        ["a long sleep after many"] = (Sleeping(threads: 1, sinceChange: 101, sinceLastWait: 0), WaitVerdict.Pausing),
 
         ["a short silence"] = (Quiet with { SinceRequest = Silence / 2 }, WaitVerdict.Silent),
         ["a long silence"] = (Quiet with { SinceRequest = Silence }, WaitVerdict.Pausing),
@@ -59,6 +65,13 @@ public sealed class WaitRuleTests
 
     private static ServiceObservation With(WaitingRequests waiting) =>
         new(new ServiceLook(Changed, waiting, Events: 0), new ServiceLook(Earlier, waiting, Events: 0)) { Open = waiting.Total };
+
+    private static ServiceObservation Sleeping(int threads, int sinceChange, int sinceLastWait)
+    {
+        var seen = With(new() { Sleeps = threads });
+        var look = seen.Look with { Moment = Earlier with { Timestamp = 1 }, BegunSleeps = sinceLastWait };
+        return seen with { Look = look, HasSlept = true, SleepsSinceChange = sinceChange };
+    }
 
     private static ServiceObservation At(Moment moment) => Watcher with { Look = Watcher.Look with { Moment = moment } };
 }
