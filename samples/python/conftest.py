@@ -1,15 +1,18 @@
 """Gives each test that has the parameter `nomad` its own cluster with a manual clock. Copy this file beside your tests.
 
-It uses the NomadNodes server at NOMAD_ADDR, or else starts `nomadnodes` from the PATH. It needs pytest 7 or later.
+It uses the server of `nomadnodes exec` or the NomadNodes server at NOMAD_ADDR, or else starts `nomadnodes` from the PATH.
+It needs pytest 7 or later. If you have a conftest.py, name this file nomad_fixture.py, and add pytest_plugins = ["nomad_fixture"] to yours.
 """
 
 from __future__ import annotations
 
+import contextlib
 import http.client
 import json
 import os
 import re
 import shutil
+import ssl
 import subprocess
 import sys
 import threading
@@ -18,8 +21,10 @@ import urllib.error
 import urllib.parse
 import urllib.request
 import uuid
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Callable, Generator, Iterator, Mapping
 from concurrent.futures import Future
+from contextvars import ContextVar
+from datetime import datetime, timedelta
 from typing import Any, TypeVar
 
 import pytest
@@ -28,16 +33,20 @@ T = TypeVar("T")
 
 # No client can use this address, and its error shows the scheme.
 NO_CLUSTER = "use-the-nomad-fixture://127.0.0.1:0"
-CLIENT_VARIABLES = (
-    "NOMAD_TOKEN", "NOMAD_REGION", "NOMAD_NAMESPACE", "NOMAD_HTTP_AUTH", "NOMAD_CACERT", "NOMAD_CAPATH",
-    "NOMAD_CLIENT_CERT", "NOMAD_CLIENT_KEY", "NOMAD_TLS_SERVER_NAME", "NOMAD_SKIP_VERIFY",
-)
+# `nomadnodes exec` sets these two: the address of its server, and the setting Control:Token.
+SERVER_VARIABLE = "NOMAD_EMULATOR_ADDR"
+CONTROL_TOKEN_VARIABLE = "NOMAD_EMULATOR_TOKEN"
+CLIENT_VARIABLES = ("NOMAD_TOKEN", "NOMAD_REGION", "NOMAD_NAMESPACE", "NOMAD_HTTP_AUTH")
+TLS_VARIABLES = ("NOMAD_CACERT", "NOMAD_CAPATH", "NOMAD_CLIENT_CERT", "NOMAD_CLIENT_KEY", "NOMAD_TLS_SERVER_NAME", "NOMAD_SKIP_VERIFY")
 MISSING_PROGRAM = """The program nomadnodes is not on the PATH, and no NomadNodes server responds at NOMAD_ADDR.
 To get it, run one of these lines in a clone of NomadNodes, and add ~/.dotnet/tools or ~/.local/bin to the PATH:
   dotnet pack -o packages && dotnet tool install --global nomadnodes --source packages
-  docker build --target file -o ~/.local/bin ."""
+  docker build --target file -o ~/.local/bin .   # on Linux"""
 SLEEP = "/_emulator/clock/sleep"
-WITHOUT_PROXY = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+# The default limits of `run`, in seconds of real time.
+PATIENCE = 30
+LONGEST_RUN = 300
+IS_OWN_REQUEST = ContextVar("IS_OWN_REQUEST", default=False)
 
 
 class Cluster:
@@ -45,19 +54,25 @@ class Cluster:
         self.address = address.rstrip("/")
         self.token = os.environ.get("NOMAD_TOKEN", "") if token is None else token
         self.allowed: list[str] = []
+        self._control_token = os.environ.get(CONTROL_TOKEN_VARIABLE, "").encode()
+        self._opener = opener_without_proxy(tls_context() if address.startswith("https:") else None)
 
     def call(self, method: str, path: str, body: object = None, **query: object) -> Any:
         """Sends a request that does not count as the worker's. An error or a failed check raises the server's text."""
         __tracebackhide__ = True
         data = None if body is None else json.dumps(body).encode()
-        headers = {"X-Emulator-Unseen": "true", "X-Nomad-Token": self.token}
+        headers: dict[str, Any] = {"X-Emulator-Unseen": "true", "X-Nomad-Token": self.token, "X-Emulator-Token": self._control_token}
         url = f"{self.address}{path}?{urllib.parse.urlencode(query)}" if query else self.address + path
         timeout = None if path == SLEEP else 90
+        mark = IS_OWN_REQUEST.set(True)
         try:
-            with WITHOUT_PROXY.open(urllib.request.Request(url, data, headers, method=method), timeout=timeout) as response:
+            with self._opener.open(urllib.request.Request(url, data, headers, method=method), timeout=timeout) as response:
                 return json.loads(response.read() or "null")
         except urllib.error.HTTPError as error:
-            text = error.read().decode()
+            with error:
+                text = error.read().decode()
+        finally:
+            IS_OWN_REQUEST.reset(mark)
         raise AssertionError("\n  ".join(json.loads(text)["Errors"]) if text.startswith('{"Errors"') else f"{method} {path}: {text}")
 
     def check(self, rule: str, **query: object) -> None:
@@ -94,8 +109,11 @@ class Cluster:
         """Waits until `run` or `advance` has moved the clock that far. Give it to the worker in place of time.sleep."""
         self.call("POST", SLEEP, {"By": f"{max(seconds, 0):.6f}s"})
 
-    def run(self, worker: Callable[[], T], timeout: float = 30) -> T:
-        """Lets time pass while the worker waits for the cluster. Returns its result, or raises its exception at once."""
+    def run(self, worker: Callable[[], T], timeout: float | None = None) -> T:
+        """Lets time pass while the worker waits for the cluster. Returns its result, or raises its exception at once.
+
+        The timeout is in seconds of real time. Without one, the worker gets 30 seconds, and up to five minutes while the clock moves.
+        """
         result: Future[T] = Future()
 
         def work() -> None:
@@ -105,47 +123,177 @@ class Cluster:
                 result.set_exception(error)
 
         threading.Thread(target=work, daemon=True).start()
-        end = time.monotonic() + timeout
-        while not result.done():
-            if time.monotonic() > end:
-                advice = "If it sleeps, give it nomad.sleep in place of time.sleep."
-                raise TimeoutError(f"The worker has not ended within {timeout} s. {advice}\n{self.explain()}")
-            self.call("POST", "/_emulator/clock/step")
-        return result.result()
+        limit = RunLimit(timeout)
+        # Even the fastest worker gets a step, because a sweep refuses a test without steps.
+        while True:
+            limit.note(self.call("POST", "/_emulator/clock/step"))
+            if result.done():
+                return result.result()
+            if limit.elapsed() > limit.seconds:
+                advice = "If it sleeps, give it nomad.sleep in place of time.sleep. If it needs longer, pass a timeout."
+                text = f"The worker has not ended within {round(limit.seconds, 1)} s, in which the clock has moved by {limit.moved}."
+                raise TimeoutError(f"{text} {advice}\n{self.explain()}")
 
     def explain(self) -> str:
         """Lists the applied faults, the failed and open requests of the worker, the warnings and hints, and what jobs and drains wait for."""
         return str(self.call("GET", "/_emulator/explanation")["Text"])
 
 
+class RunLimit:
+    """The real time that a worker gets."""
+
+    def __init__(self, timeout: float | None) -> None:
+        self.seconds = PATIENCE if timeout is None else timeout
+        self.moved = timedelta()
+        self._can_grow = timeout is None
+        self._start = time.monotonic()
+        self._clock_start: datetime | None = None
+
+    def elapsed(self) -> float:
+        return time.monotonic() - self._start
+
+    def note(self, step: dict[str, Any]) -> None:
+        now = datetime.fromisoformat(step["Now"][:19])
+        self._clock_start = self._clock_start or now
+        before, self.moved = self.moved, now - self._clock_start
+        if self._can_grow and before < self.moved < timedelta(days=1):
+            # A worker that doubles its pauses in real time can be silent for as long as it has run.
+            self.seconds = min(self.elapsed() + max(PATIENCE, self.elapsed()), LONGEST_RUN)
+
+
+class Guard:
+    """An audit hook that keeps this process from an address, which a module can have read before pytest loaded this file."""
+
+    def __init__(self, address: str, name: str, is_active: bool) -> None:
+        self.is_active = is_active
+        self._name = name
+        self._environment = dict(os.environ)
+        url = urllib.parse.urlsplit(address if "://" in address else f"http://{address}")
+        loopback = {"localhost", "127.0.0.1", "::1"}
+        self._hosts = loopback if url.hostname in loopback else {url.hostname or ""}
+        self._port = str(url.port or (443 if url.scheme == "https" else 80))
+        self._socket_file = url.path if url.scheme == "unix" else None
+        host = r"\[?(" + "|".join(map(re.escape, self._hosts)) + r")\]?"
+        place = f"{host}(:{self._port})?" if self._port in ("80", "443") else f"{host}:{self._port}"
+        self._in_request = re.compile(rf"^CONNECT {place} |\r\nHost: {place}\r\n".encode(), re.IGNORECASE)
+        text = re.escape(self._socket_file) if self._socket_file else rf"(//|@){place}|(?<![\w.-]){host}:{self._port}"
+        self._in_text = re.compile(rf"({text})(?![\w.:-])", re.IGNORECASE)
+
+    def __call__(self, event: str, arguments: tuple[Any, ...]) -> None:
+        __tracebackhide__ = True
+        if self.is_active and self._is_reached(event, arguments) and not IS_OWN_REQUEST.get():
+            text = f"The fixture has refused {event} with the address of {self._name}. Read NOMAD_ADDR during the test, not at an import."
+            REFUSALS.add(text)
+            # This is no Exception, so a worker does not retry.
+            pytest.fail(text)
+
+    def _is_reached(self, event: str, arguments: tuple[Any, ...]) -> bool:
+        if event == "socket.getaddrinfo":
+            return self._is_target(arguments)
+        if event == "socket.connect":
+            return self._is_target(arguments[1])
+        if event == "http.client.send":
+            # The connection can lead to a proxy, or be older than this hook.
+            return isinstance(arguments[1], bytes) and bool(self._in_request.search(arguments[1]))
+        if event == "os.system":
+            return self._is_given(arguments, os.environ)
+        if event in ("subprocess.Popen", "os.exec", "os.posix_spawn", "os.spawn"):
+            return self._is_given(arguments[:-1], arguments[-1] or os.environ)
+        return False
+
+    def _is_target(self, target: object) -> bool:
+        if isinstance(target, tuple) and len(target) > 1:
+            return isinstance(target[0], (str, bytes)) and os.fsdecode(target[0]).lower() in self._hosts and str(target[1]) == self._port
+        return isinstance(target, (str, bytes)) and os.fsdecode(target) == self._socket_file
+
+    def _is_given(self, command: object, environment: Mapping[Any, Any]) -> bool:
+        # Another variable of the shell can have the same address, and must not stop every subprocess.
+        changed = [value for name, value in environment.items() if self._environment.get(os.fsdecode(name)) != os.fsdecode(value)]
+        return bool(self._in_text.search(repr((command, changed))))
+
+
 CLUSTER = pytest.StashKey[Cluster]()
+DEFAULT_CLUSTER_GUARD = pytest.StashKey[Guard]()
+NOTE = pytest.StashKey[str]()
+# A refusal fails its test also if it happens in another thread, or is caught.
+REFUSALS: set[str] = set()
+
+
+def opener_without_proxy(tls: ssl.SSLContext | None = None) -> urllib.request.OpenerDirector:
+    return urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=tls))
+
+
+def tls_context() -> ssl.SSLContext:
+    """Reads the variables of Nomad's clients."""
+    context = ssl.create_default_context(cafile=os.environ.get("NOMAD_CACERT") or None)
+    # From Python 3.13, the default refuses certificates that Nomad's clients accept.
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+    if certificate := os.environ.get("NOMAD_CLIENT_CERT"):
+        context.load_cert_chain(certificate, os.environ.get("NOMAD_CLIENT_KEY"))
+    if os.environ.get("NOMAD_SKIP_VERIFY", "").lower() in ("1", "t", "true"):
+        context.check_hostname = False
+        context.verify_mode = ssl.CERT_NONE
+    return context
 
 
 def is_emulator(address: str) -> bool:
-    """The address can be that of a real cluster, so the request has no token."""
+    """The address can be that of a real cluster, so the request has no token and no certificate."""
     try:
-        with WITHOUT_PROXY.open(f"{address.rstrip('/')}/_emulator/health", timeout=5) as response:
-            return bool(json.load(response) == {"Status": "ok"})
+        try:
+            with opener_without_proxy().open(f"{address.rstrip('/')}/_emulator/health", timeout=5) as response:
+                health = json.load(response)
+            return isinstance(health, dict) and health.get("Status") == "ok"
+        except urllib.error.HTTPError as error:
+            with error:
+                return b"X-Emulator-Token" in error.read()
     except (OSError, ValueError, http.client.HTTPException):
         return False
 
 
-def pytest_configure() -> None:
-    """Hides a real cluster before the tests are imported, because a module can read NOMAD_ADDR at its import."""
-    if is_emulator(os.environ.get("NOMAD_ADDR", "")):
-        return
+def pytest_configure(config: pytest.Config) -> None:
+    """Hides NOMAD_ADDR from the modules that are not yet imported, and guards it against the others."""
+    inherited = os.environ.get("NOMAD_ADDR", "")
     os.environ["NOMAD_ADDR"] = NO_CLUSTER
-    for name in CLIENT_VARIABLES:
-        os.environ.pop(name, None)
+    server = os.environ.get(SERVER_VARIABLE) or (inherited if is_emulator(inherited) else "")
+    if server:
+        # The workers of pytest-xdist inherit the variable.
+        os.environ[SERVER_VARIABLE] = server
+        config.stash[DEFAULT_CLUSTER_GUARD] = Guard(server, "the server's default cluster", is_active=False)
+        sys.addaudithook(config.stash[DEFAULT_CLUSTER_GUARD])
+    has_other_cluster = inherited.rstrip("/") not in ("", NO_CLUSTER, server.rstrip("/"))
+    if has_other_cluster or not server:
+        for name in CLIENT_VARIABLES if server.startswith("https:") else CLIENT_VARIABLES + TLS_VARIABLES:
+            os.environ.pop(name, None)
+    if has_other_cluster:
+        config.stash[NOTE] = f"NomadNodes: NOMAD_ADDR was hidden from the tests, which use {server or 'their own server'}."
+        # No client can use a malformed address.
+        with contextlib.suppress(ValueError):
+            sys.addaudithook(Guard(inherited, "the cluster of your shell", is_active=True))
     hosts = os.environ.get("no_proxy") or os.environ.get("NO_PROXY")
     if hosts != "*":
         os.environ["no_proxy"] = f"{hosts},127.0.0.1" if hosts else "127.0.0.1"
 
 
+def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
+    if NOTE in config.stash:
+        terminalreporter.write_line(config.stash[NOTE])
+
+
+def connect(address: str) -> Cluster:
+    try:
+        server = Cluster(address)
+        server.call("GET", "/_emulator/health")
+        return server
+    except (OSError, ValueError, AssertionError, http.client.HTTPException) as error:
+        reason = str(error)
+    advice = f"A control token belongs in {CONTROL_TOKEN_VARIABLE}. For TLS, set NOMAD_CACERT, NOMAD_CLIENT_CERT and NOMAD_CLIENT_KEY."
+    pytest.fail(f"The fixture cannot use the NomadNodes server at {address}: {reason}\n{advice}", pytrace=False)
+
+
 @pytest.fixture(scope="session")
 def nomad_server() -> Iterator[Cluster]:
-    if os.environ["NOMAD_ADDR"] != NO_CLUSTER:
-        yield Cluster(os.environ["NOMAD_ADDR"])
+    if given := os.environ.get(SERVER_VARIABLE):
+        yield connect(given)
         return
     program = shutil.which("nomadnodes")
     if program is None:
@@ -186,6 +334,8 @@ def nomad(
         if cluster.call("GET", "/_emulator")["Acl"]:
             cluster.token = cluster.call("POST", "/v1/acl/bootstrap")["SecretID"]
             monkeypatch.setenv("NOMAD_TOKEN", cluster.token)
+        if guard := request.config.stash.get(DEFAULT_CLUSTER_GUARD, None):
+            monkeypatch.setattr(guard, "is_active", True)
         request.node.stash[CLUSTER] = cluster
         yield cluster
     finally:
@@ -194,8 +344,10 @@ def nomad(
 
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_call(item: pytest.Item) -> None:
-    """Checks warnings and hints after a test has passed. In the fixture, pytest would report an error beside a passed test."""
+    """Checks refusals, warnings and hints after a test has passed. In the fixture, pytest would report an error beside a passed test."""
     __tracebackhide__ = True
+    if REFUSALS:
+        pytest.fail("\n".join(sorted(REFUSALS)), pytrace=False)
     if cluster := item.stash.get(CLUSTER, None):
         cluster.call("GET", "/_emulator/warnings/check", hints="true", allow=",".join(cluster.allowed))
 
@@ -204,6 +356,9 @@ def pytest_runtest_call(item: pytest.Item) -> None:
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
     """Adds the explanation to the report of a failure."""
     report = (yield).get_result()
+    if REFUSALS and not report.passed:
+        report.sections.append(("Refusals of the fixture", "\n".join(sorted(REFUSALS))))
+        REFUSALS.clear()
     cluster = item.stash.get(CLUSTER, None)
     if cluster and report.failed and report.when != "teardown":
         try:

@@ -38,8 +38,10 @@ class Nomad:
             with urllib.request.urlopen(request, timeout=90) as response:
                 return json.load(response), int(response.headers.get("X-Nomad-Index", 0))
         except urllib.error.HTTPError as error:
+            with error:
+                text = error.read()
             # Nomad: a write for a node that does not exist gets status 500.
-            if error.code == 500 and b"node not found" in error.read():
+            if error.code == 500 and b"node not found" in text:
                 raise LookupError(f"The node of {request.selector} does not exist.") from error
             raise
 

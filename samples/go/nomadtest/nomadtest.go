@@ -1,6 +1,6 @@
 // Package nomadtest gives each test its own cluster with a manual clock. Copy this file into a folder nomadtest of your module.
 //
-// It uses the NomadNodes server at NOMAD_ADDR, or else starts nomadnodes from the PATH.
+// It uses the server of nomadnodes exec or the NomadNodes server at NOMAD_ADDR, or else starts nomadnodes from the PATH.
 package nomadtest
 
 import (
@@ -8,6 +8,8 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -17,13 +19,25 @@ import (
 	"os/exec"
 	"regexp"
 	"runtime"
+	"strconv"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 )
 
-const callTimeout = 90 * time.Second
+const (
+	callTimeout    = 90 * time.Second
+	defaultTimeout = 30 * time.Second
+	longestRun     = 5 * time.Minute
+
+	// nomadnodes exec sets these two: the address of its server, and the setting Control:Token.
+	serverVariable       = "NOMAD_EMULATOR_ADDR"
+	controlTokenVariable = "NOMAD_EMULATOR_TOKEN"
+	// After the restart of the test binary, this variable has the former NOMAD_ADDR.
+	inheritedVariable = "NOMADTEST_INHERITED_ADDR"
+)
 
 // Object is a JSON object.
 type Object = map[string]any
@@ -34,7 +48,7 @@ type Cluster struct {
 	Address string
 	// Token is a management token, or empty without ACLs.
 	Token string
-	// Timeout limits Run in real time. The default is 30 seconds.
+	// Timeout limits Run in real time. The default of 30 seconds grows up to five minutes while the clock moves. Other values do not.
 	Timeout time.Duration
 
 	t       testing.TB
@@ -46,7 +60,7 @@ type Cluster struct {
 // At the end of the test, a warning or a hint of the cluster fails the test, and a failed test logs the explanation.
 func New(t testing.TB, options ...Object) *Cluster {
 	t.Helper()
-	findServer.Do(func() { serverAddress, serverError = findOrStartServer() })
+	findServer.Do(func() { serverAddress, serverError = findOrStartServer(t) })
 	if serverError != nil {
 		t.Fatal(serverError)
 	}
@@ -61,7 +75,7 @@ func New(t testing.TB, options ...Object) *Cluster {
 	path := "/_emulator/clusters/" + clusterName(t)
 	var created struct{ Address string }
 	server.Call("POST", path, body, &created)
-	c := &Cluster{Address: created.Address, Timeout: 30 * time.Second, t: t}
+	c := &Cluster{Address: created.Address, Timeout: defaultTimeout, t: t}
 	t.Cleanup(func() {
 		t.Helper()
 		c.finish()
@@ -104,6 +118,9 @@ func (c *Cluster) Try(ctx context.Context, method, path string, body, result any
 	request.Header.Set("X-Emulator-Unseen", "true")
 	if c.Token != "" {
 		request.Header.Set("X-Nomad-Token", c.Token)
+	}
+	if controlToken != "" {
+		request.Header.Set("X-Emulator-Token", controlToken)
 	}
 	response, err := client.Do(request)
 	if err != nil {
@@ -212,20 +229,53 @@ func (c *Cluster) Run(worker func(context.Context) error) {
 		err = worker(ctx)
 	}()
 
-	timeout := time.NewTimer(c.Timeout)
-	defer timeout.Stop()
+	start := time.Now()
+	limit := runLimit{length: c.Timeout, canGrow: c.Timeout == defaultTimeout}
+	// Even the fastest worker gets a step, because a sweep refuses a test without steps.
 	for {
+		var step struct{ Now time.Time }
+		c.Call("POST", "/_emulator/clock/step", nil, &step)
+		limit.note(step.Now, time.Since(start))
 		select {
 		case err := <-done:
 			if err != nil {
 				c.t.Fatalf("The worker has failed: %v", err)
 			}
 			return
-		case <-timeout.C:
-			c.t.Fatalf("The worker has not ended within %v. If it sleeps, give it the cluster's Sleep.", c.Timeout)
 		default:
-			c.Call("POST", "/_emulator/clock/step", nil, nil)
 		}
+		if time.Since(start) > limit.length {
+			advice := "If it sleeps, give it the cluster's Sleep. If it needs longer, set Timeout."
+			length := limit.length.Round(time.Millisecond)
+			c.t.Fatalf("The worker has not ended within %v, in which the clock has moved by %v. %s", length, limit.moved, advice)
+		}
+	}
+}
+
+// runLimit is the real time that a worker gets.
+type runLimit struct {
+	length     time.Duration
+	canGrow    bool
+	clockStart time.Time
+	moved      time.Duration
+}
+
+func (l *runLimit) note(clock time.Time, elapsed time.Duration) {
+	if l.clockStart.IsZero() {
+		l.clockStart = clock
+	}
+	before := l.moved
+	l.moved = clock.Sub(l.clockStart)
+	if !l.canGrow || l.moved <= before || l.moved >= 24*time.Hour {
+		return
+	}
+	l.length = elapsed + defaultTimeout
+	// A worker that doubles its pauses in real time can be silent for as long as it has run.
+	if elapsed > defaultTimeout {
+		l.length = 2 * elapsed
+	}
+	if l.length > longestRun {
+		l.length = longestRun
 	}
 }
 
@@ -263,16 +313,16 @@ func clusterName(t testing.TB) string {
 const missingProgram = `the program nomadnodes is not on the PATH, and no NomadNodes server responds at NOMAD_ADDR.
 To get it, run one of these lines in a clone of NomadNodes, and add ~/.dotnet/tools or ~/.local/bin to the PATH:
   dotnet pack -o packages && dotnet tool install --global nomadnodes --source packages
-  docker build --target file -o ~/.local/bin .`
+  docker build --target file -o ~/.local/bin .   # on Linux`
 
 var (
 	// Unlike the default transport, this one uses no proxy.
-	client           = &http.Client{Transport: &http.Transport{}}
-	inheritedAddress = strings.TrimRight(os.Getenv("NOMAD_ADDR"), "/")
+	client = &http.Client{Transport: &http.Transport{}}
 
 	findServer    sync.Once
 	serverAddress string
 	serverError   error
+	controlToken  string
 	// The garbage collector would close the pipe without this reference.
 	serverInput io.Closer
 )
@@ -280,25 +330,111 @@ var (
 // Parallel tests cannot have their own environment. Code that reads it must not reach a real cluster or a shared one, so it gets an
 // address that no client can use.
 func init() {
+	inherited := os.Getenv("NOMAD_ADDR")
 	os.Setenv("NOMAD_ADDR", "use-the-address-of-nomadtest://127.0.0.1:0")
-	for _, name := range []string{
-		"NOMAD_TOKEN", "NOMAD_REGION", "NOMAD_NAMESPACE", "NOMAD_HTTP_AUTH", "NOMAD_CACERT", "NOMAD_CAPATH",
-		"NOMAD_CLIENT_CERT", "NOMAD_CLIENT_KEY", "NOMAD_TLS_SERVER_NAME", "NOMAD_SKIP_VERIFY",
-	} {
+	hidden := []string{"NOMAD_TOKEN", "NOMAD_REGION", "NOMAD_NAMESPACE", "NOMAD_HTTP_AUTH"}
+	if !strings.HasPrefix(os.Getenv(serverVariable), "https:") {
+		hidden = append(hidden,
+			"NOMAD_CACERT", "NOMAD_CAPATH", "NOMAD_CLIENT_CERT", "NOMAD_CLIENT_KEY", "NOMAD_TLS_SERVER_NAME", "NOMAD_SKIP_VERIFY")
+	}
+	hadCluster := inherited != ""
+	for _, name := range hidden {
+		hadCluster = hadCluster || os.Getenv(name) != ""
 		os.Unsetenv(name)
+	}
+
+	// Go can initialize other packages first, and their variables keep what they have read.
+	if _, hasRestarted := os.LookupEnv(inheritedVariable); hadCluster && !hasRestarted {
+		os.Setenv(inheritedVariable, inherited)
+		err := restart()
+		fmt.Fprintf(os.Stderr, "nomadtest cannot restart the tests without the variables NOMAD_*. Unset them. %v\n", err)
+		os.Exit(1)
 	}
 }
 
-func findOrStartServer() (string, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
-	defer cancel()
-	// The address can be that of a real cluster, so the request has no token.
-	inherited := &Cluster{Address: inheritedAddress}
-	var health struct{ Status string }
-	if inherited.Try(ctx, "GET", "/_emulator/health", nil, &health) == nil && health.Status == "ok" {
-		return inheritedAddress, nil
+// restart runs the test binary again with the present environment. It returns only if that fails.
+func restart() error {
+	binary, err := os.Executable()
+	if err != nil {
+		return err
 	}
-	return startServer()
+	if runtime.GOOS != "windows" {
+		return syscall.Exec(binary, os.Args, os.Environ())
+	}
+	command := exec.Command(binary, os.Args[1:]...)
+	command.Stdin, command.Stdout, command.Stderr = os.Stdin, os.Stdout, os.Stderr
+	err = command.Run()
+	if command.ProcessState != nil {
+		os.Exit(command.ProcessState.ExitCode())
+	}
+	return err
+}
+
+func findOrStartServer(t testing.TB) (string, error) {
+	address := strings.TrimRight(os.Getenv(serverVariable), "/")
+	if inherited := strings.TrimRight(os.Getenv(inheritedVariable), "/"); address == "" && inherited != "" {
+		// The address can be that of a real cluster, so the token and the certificate are not yet set.
+		if err := checkHealth(inherited, 5*time.Second); err == nil || strings.Contains(err.Error(), "X-Emulator-Token") {
+			address = inherited
+		} else {
+			t.Log("NomadNodes: NOMAD_ADDR was hidden from the tests, which use their own server.")
+		}
+	}
+	controlToken = os.Getenv(controlTokenVariable)
+	if address == "" {
+		return startServer()
+	}
+	if err := connect(address); err != nil {
+		advice := "A control token belongs in " + controlTokenVariable + ". For TLS, set NOMAD_CACERT, NOMAD_CLIENT_CERT and NOMAD_CLIENT_KEY."
+		return "", fmt.Errorf("the fixture cannot use the NomadNodes server at %s: %w\n%s", address, err, advice)
+	}
+	return address, nil
+}
+
+func connect(address string) error {
+	config, err := tlsConfig()
+	if err != nil {
+		return err
+	}
+	client.CloseIdleConnections()
+	client.Transport = &http.Transport{TLSClientConfig: config}
+	return checkHealth(address, callTimeout)
+}
+
+func checkHealth(address string, timeout time.Duration) error {
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	defer cancel()
+	server := &Cluster{Address: address}
+	var health struct{ Status string }
+	if err := server.Try(ctx, "GET", "/_emulator/health", nil, &health); err != nil {
+		return err
+	}
+	if health.Status != "ok" {
+		return fmt.Errorf("its status is %q", health.Status)
+	}
+	return nil
+}
+
+// tlsConfig reads the variables of Nomad's clients.
+func tlsConfig() (*tls.Config, error) {
+	skipsVerify, _ := strconv.ParseBool(os.Getenv("NOMAD_SKIP_VERIFY"))
+	config := &tls.Config{InsecureSkipVerify: skipsVerify}
+	if file := os.Getenv("NOMAD_CACERT"); file != "" {
+		authorities, err := os.ReadFile(file)
+		if err != nil {
+			return nil, err
+		}
+		config.RootCAs = x509.NewCertPool()
+		config.RootCAs.AppendCertsFromPEM(authorities)
+	}
+	if file := os.Getenv("NOMAD_CLIENT_CERT"); file != "" {
+		certificate, err := tls.LoadX509KeyPair(file, os.Getenv("NOMAD_CLIENT_KEY"))
+		if err != nil {
+			return nil, err
+		}
+		config.Certificates = []tls.Certificate{certificate}
+	}
+	return config, nil
 }
 
 // startServer runs a server until the input of its command is closed. So it ends with the tests, also after a panic, and needs

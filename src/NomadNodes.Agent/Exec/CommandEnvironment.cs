@@ -17,6 +17,9 @@ internal static class CommandEnvironment
         var changes = new Dictionary<string, string?>
         {
             ["NOMAD_ADDR"] = address.GetLeftPart(UriPartial.Authority),
+            // With these two, a fixture knows that it must use this server. The prefix NOMADNODES_ is for settings only.
+            ["NOMAD_EMULATOR_ADDR"] = address.GetLeftPart(UriPartial.Authority),
+            ["NOMAD_EMULATOR_TOKEN"] = server.Settings.Control.Token is { Length: > 0 } token ? token : null,
             ["NOMAD_REGION"] = server.Settings.Agent.Region,
             ["NOMAD_TOKEN"] = server.Settings.Acl.Enabled ? await FindTokenAsync(server.Cluster) : null,
             ["NOMAD_HTTP_AUTH"] = null,

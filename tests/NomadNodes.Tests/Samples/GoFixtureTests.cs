@@ -7,12 +7,12 @@ public sealed class GoFixtureTests : LanguageFixtureTests
     private const string Tests = """
         package nomadtest
 
-        import ("context"; "net/http"; "os"; "testing")
+        import ("context"; "net/http"; "os"; "testing"; "time")
 
         func get(nomad *Cluster, path string) {
             request, _ := http.NewRequest("GET", nomad.Address+path, nil)
             request.Header.Set("X-Nomad-Token", nomad.Token)
-            http.DefaultClient.Do(request)
+            client.Do(request)
         }
 
         func TestWarning(t *testing.T) {
@@ -58,7 +58,43 @@ public sealed class GoFixtureTests : LanguageFixtureTests
             nomad.Timeout = 0
             nomad.Run(func(ctx context.Context) error { <-ctx.Done(); return nil })
         }
+
+        func TestLimit(t *testing.T) {
+            // The seconds of real time, of the clock, and of the limit.
+            for _, row := range [][3]time.Duration{{20, 5, 50}, {70, 5, 140}, {200, 5, 300}, {20, 0, 30}, {20, 90000, 30}} {
+                limit, start := runLimit{length: defaultTimeout, canGrow: true}, time.Unix(0, 0)
+                limit.note(start, 0)
+                limit.note(start.Add(row[1]*time.Second), row[0]*time.Second)
+                if limit.length != row[2]*time.Second {
+                    t.Error(row, limit.length)
+                }
+            }
+        }
         """;
+
+    private const string Config = """
+        package config
+
+        import "os"
+
+        var Address, Token = os.Getenv("NOMAD_ADDR"), os.Getenv("NOMAD_TOKEN")
+        """;
+
+    private const string EarlyReader = """
+        package drain
+
+        import ("drain/config"; "drain/nomadtest"; "net/http"; "testing")
+
+        func TestEarly(t *testing.T) {
+            nomadtest.New(t)
+            if _, err := http.Post(config.Address+"/v1/system/gc", "", nil); err != nil {
+                t.Fatalf("token '%s': %v", config.Token, err)
+            }
+        }
+        """;
+
+    private static readonly string Fixture = Repository.PathOf("samples", "go", "nomadtest", "nomadtest.go");
+    private static readonly string[] GoTest = ["go", "test", "-count=1", "-v", "-vet=off"];
 
     [ToolsFact("go")]
     public Task RealCluster_GetsOnlyAHealthCheck_AndAServerIsStartedAndEnded() => RunBesideARealClusterAsync();
@@ -72,18 +108,49 @@ public sealed class GoFixtureTests : LanguageFixtureTests
     [ToolsFact("go")]
     public Task FailedStart_ShowsItsReason() => RunWithAWrongSettingAsync();
 
-    protected override async Task<(int Code, string Output)> RunAsync(Dictionary<string, string> environment)
+    [ToolsFact("go")]
+    public Task EarlyReader_DoesNotReachTheRealCluster() => RunEarlyReadersBesideARealClusterAsync();
+
+    [ToolsFact("go")]
+    public Task EarlyReader_DoesNotReachTheDefaultCluster() => RunEarlyReadersWithAServerAsync();
+
+    [ToolsFact("go")]
+    public Task ServerOfExec_IsUsed_WithAControlTokenAndTls() => RunUnderExecWithATokenAndTlsAsync();
+
+    [ToolsFact("go")]
+    public Task ServerOfExec_ThatCannotBeUsed_FailsTheTests() => RunUnderExecWithoutCertificatesAsync();
+
+    [ToolsFact("go")]
+    public Task MissingControlToken_FailsTheTests() => RunWithoutTheControlTokenAsync();
+
+    protected override async Task RunEarlyReadersAsync(Dictionary<string, string> environment)
     {
-        File.Copy(Repository.PathOf("samples", "go", "nomadtest", "nomadtest.go"), Path.Combine(Folder, "nomadtest.go"));
-        await File.WriteAllTextAsync(Path.Combine(Folder, "fixture_test.go"), Tests);
+        await WriteAsync("go.mod", "module drain\n\ngo 1.19\n");
+        await WriteAsync("nomadtest/nomadtest.go", await File.ReadAllTextAsync(Fixture));
+        await WriteAsync("config/config.go", Config);
+        await WriteAsync("early_test.go", EarlyReader);
+
+        var (code, output) = await SampleRun.RunAsync(SampleRun.TestRunnerLimit, Folder, environment, GoTest);
+
+        Assert.Equal(1, code);
+        Assert.Matches("token '': .*use-the-address-of-nomadtest", output);
+    }
+
+    protected override async Task<(int Code, string Output)> RunAsync(Dictionary<string, string> environment, params string[] prefix)
+    {
+        File.Copy(Fixture, Path.Combine(Folder, "nomadtest.go"));
+        await WriteAsync("fixture_test.go", Tests);
         return await SampleRun.RunAsync(
-            SampleRun.TestRunnerLimit, Folder, environment, "go", "test", "-count=1", "-v", "-vet=off", "nomadtest.go", "fixture_test.go");
+            SampleRun.TestRunnerLimit, Folder, environment, [.. prefix, .. GoTest, "nomadtest.go", "fixture_test.go"]);
     }
 
     protected override void AssertVerdicts(string output)
     {
         string[] verdicts =
-            ["FAIL: TestWarning", "FAIL: TestHint", "PASS: TestAllowed", "PASS: TestEnvironment", "FAIL: TestCheck", "FAIL: TestTimeout"];
+        [
+            "FAIL: TestWarning", "FAIL: TestHint", "FAIL: TestCheck", "FAIL: TestTimeout",
+            "PASS: TestAllowed", "PASS: TestEnvironment", "PASS: TestLimit",
+        ];
         Assert.True(verdicts.All(verdict => output.Contains(verdict, StringComparison.Ordinal)), output);
     }
 }

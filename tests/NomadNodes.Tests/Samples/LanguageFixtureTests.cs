@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Hosting;
+using NomadNodes.Tests.Http;
 using NomadNodes.Tests.Processes;
 using NomadNodes.Tests.Support;
 
@@ -23,7 +24,17 @@ public abstract class LanguageFixtureTests : IDisposable
     }
 
     /// <summary>Writes and runs the tests. One of them saves the server's address in the file "server".</summary>
-    protected abstract Task<(int Code, string Output)> RunAsync(Dictionary<string, string> environment);
+    protected abstract Task<(int Code, string Output)> RunAsync(Dictionary<string, string> environment, params string[] prefix);
+
+    /// <summary>Runs tests whose code has read NOMAD_ADDR before the fixture was loaded, and asserts that its requests fail.</summary>
+    protected abstract Task RunEarlyReadersAsync(Dictionary<string, string> environment);
+
+    protected async Task WriteAsync(string name, string text)
+    {
+        var path = Path.Combine(Folder, name);
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        await File.WriteAllTextAsync(path, text);
+    }
 
     /// <summary>Asserts that exactly the tests for a warning, a hint, a failed check and a timeout have failed.</summary>
     protected abstract void AssertVerdicts(string output);
@@ -59,6 +70,65 @@ public abstract class LanguageFixtureTests : IDisposable
         Assert.DoesNotContain("test", (await server.SendAsync("GET", "/_emulator/clusters")).Text, StringComparison.Ordinal);
     }
 
+    protected async Task RunEarlyReadersBesideARealClusterAsync()
+    {
+        var requests = new ConcurrentQueue<string>();
+        await using var real = await StartMockAsync(requests);
+        var environment = UserEnvironment.WithProgram();
+        environment["NOMAD_ADDR"] = environment["TF_VAR_nomad"] = real.Urls.Single();
+        environment["NOMAD_TOKEN"] = "secret";
+
+        await RunEarlyReadersAsync(environment);
+
+        Assert.Equal("GET /_emulator/health, token ''", Assert.Single(requests));
+    }
+
+    protected async Task RunEarlyReadersWithAServerAsync()
+    {
+        await using var server = await TestServer.StartAsync();
+        var environment = UserEnvironment.WithoutProgram();
+        environment["NOMAD_ADDR"] = server.Address.ToString().TrimEnd('/');
+
+        await RunEarlyReadersAsync(environment);
+
+        Assert.Equal(0, (await server.SendOkAsync("GET", "/_emulator/requests")).GetProperty("Requests").GetArrayLength());
+    }
+
+    protected async Task RunUnderExecWithATokenAndTlsAsync()
+    {
+        using var certificates = new TestCertificates();
+        var environment = UserEnvironment.WithoutProgram();
+        environment["NOMAD_CACERT"] = certificates.RootFile;
+        environment["NOMAD_CLIENT_CERT"] = certificates.LeafFile;
+        environment["NOMAD_CLIENT_KEY"] = certificates.LeafKeyFile;
+
+        var (_, output) = await RunAsync(environment, ExecWith(certificates));
+
+        AssertFailures(output);
+    }
+
+    protected async Task RunUnderExecWithoutCertificatesAsync()
+    {
+        using var certificates = new TestCertificates();
+
+        var (code, output) = await RunAsync(UserEnvironment.WithProgram(), ExecWith(certificates));
+
+        Assert.Equal(1, code);
+        Assert.Matches("cannot use the NomadNodes server at https:.*certificate", output);
+    }
+
+    protected async Task RunWithoutTheControlTokenAsync()
+    {
+        await using var server = await TestServer.StartAsync(settings => settings with { Control = settings.Control with { Token = "t" } });
+        var environment = UserEnvironment.WithProgram();
+        environment["NOMAD_ADDR"] = server.Address.ToString();
+
+        var (code, output) = await RunAsync(environment);
+
+        Assert.Equal(1, code);
+        Assert.Matches(@"X-Emulator-Token is missing.*\s+A control token belongs in NOMAD_EMULATOR_TOKEN", output);
+    }
+
     protected async Task RunWithoutTheProgramAsync()
     {
         var (code, output) = await RunAsync(UserEnvironment.WithoutProgram());
@@ -79,6 +149,13 @@ public abstract class LanguageFixtureTests : IDisposable
         Assert.Contains("nomadnodes has not started", output, StringComparison.Ordinal);
         Assert.Contains("'sundial'", output, StringComparison.Ordinal);
     }
+
+    private string[] ExecWith(TestCertificates certificates) =>
+    [
+        .. _directory.Program, "exec", "--Control:Token", "control", "--Http:Tls:VerifyClient", "true",
+        "--Http:Tls:CertFile", certificates.LeafFile, "--Http:Tls:KeyFile", certificates.LeafKeyFile,
+        "--Http:Tls:CaFile", certificates.RootFile, "--",
+    ];
 
     private void AssertFailures(string output)
     {

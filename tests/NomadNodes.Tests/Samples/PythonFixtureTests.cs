@@ -6,12 +6,14 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
 {
     private const string Tests = """
         import contextlib, json, os, pathlib, threading, urllib.request
+        import conftest
 
         AT_IMPORT = os.environ["NOMAD_ADDR"]
 
         def get(path, address=None):
             headers = {"X-Nomad-Token": os.environ.get("NOMAD_TOKEN", "")}
-            return json.load(urllib.request.urlopen(urllib.request.Request((address or os.environ["NOMAD_ADDR"]) + path, None, headers)))
+            request = urllib.request.Request((address or os.environ["NOMAD_ADDR"]) + path, None, headers)
+            return json.load(urllib.request.urlopen(request, context=conftest.tls_context()))
 
         def test_warning(nomad):
             get("/v1/nodes?per-page=1")
@@ -28,7 +30,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
         def test_environment(nomad, nomad_server):
             pathlib.Path("server").write_text(nomad_server.address)
             assert nomad.add_nodes("mine") == [node["ID"] for node in get("/v1/nodes")]
-            assert "NOMAD_REGION" not in os.environ
+            assert os.environ.get("NOMAD_REGION") != "eu"
             with contextlib.suppress(OSError):
                 get("/v1/nodes", AT_IMPORT)
 
@@ -40,6 +42,47 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
 
         def test_timeout(nomad):
             nomad.run(threading.Event().wait, timeout=0)
+
+        def limit_after(timeout, seconds, clock):
+            limit = conftest.RunLimit(timeout)
+            limit.elapsed = lambda: seconds
+            limit.note({"Now": "2026-01-01T00:00:00+00:00"})
+            limit.note({"Now": f"2026-01-{clock}+00:00"})
+            return limit.seconds
+
+        def test_limit():
+            assert [limit_after(None, seconds, "01T00:00:05.5") for seconds in (20, 70, 200)] == [50, 140, 300]
+            assert limit_after(None, 20, "01T00:00:00") == limit_after(None, 20, "02T00:00:05") == 30
+            assert limit_after(25, 20, "01T00:00:05") == 25
+        """;
+
+    private const string EarlyReaders = """
+        import asyncio, contextlib, http.client, os, socket, subprocess, sys, urllib.parse
+        from urllib.request import urlopen
+        import pytest
+        from config import ADDRESS
+
+        URL, PLACE = ADDRESS + "/v1/system/gc", urllib.parse.urlsplit(ADDRESS)
+        SEND = "import os, sys, urllib.request as u; u.urlopen([os.environ['NOMAD_ADDR'], *sys.argv[1:]][-1] + '/v1/nodes')"
+        SCRIPT = [sys.executable, "-c", SEND]
+        WAYS = {
+            "urllib": lambda: urlopen(URL, b""),
+            "socket": lambda: socket.socket().connect(("localhost", PLACE.port)),
+            "asyncio": lambda: asyncio.run(asyncio.open_connection("localhost", PLACE.port)),
+            "proxy": lambda: http.client.HTTPConnection(urllib.parse.urlsplit(os.environ["NOMAD_ADDR"]).netloc).request("PUT", URL),
+            "argument": lambda: subprocess.run([*SCRIPT, ADDRESS]),
+            "environment": lambda: subprocess.run(SCRIPT, env={**os.environ, "NOMAD_ADDR": ADDRESS}),
+            "shell": lambda: os.system(f"echo {URL}"),
+        }
+
+        @pytest.mark.parametrize("way", WAYS)
+        def test_early(nomad, way):
+            with contextlib.suppress(BaseException):
+                nomad.run(WAYS[way])
+
+        def test_ordinary(nomad):
+            subprocess.run(SCRIPT, check=True)
+            subprocess.run([*SCRIPT, nomad.address], env=dict(os.environ), check=True)
         """;
 
     [ToolsFact("pytest")]
@@ -54,16 +97,45 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
     [ToolsFact("pytest")]
     public Task FailedStart_ShowsItsReason() => RunWithAWrongSettingAsync();
 
-    protected override async Task<(int Code, string Output)> RunAsync(Dictionary<string, string> environment)
+    [ToolsFact("pytest")]
+    public Task EarlyReader_DoesNotReachTheRealCluster() => RunEarlyReadersBesideARealClusterAsync();
+
+    [ToolsFact("pytest")]
+    public Task EarlyReader_DoesNotReachTheDefaultCluster() => RunEarlyReadersWithAServerAsync();
+
+    [ToolsFact("pytest")]
+    public Task ServerOfExec_IsUsed_WithAControlTokenAndTls() => RunUnderExecWithATokenAndTlsAsync();
+
+    [ToolsFact("pytest")]
+    public Task ServerOfExec_ThatCannotBeUsed_FailsTheTests() => RunUnderExecWithoutCertificatesAsync();
+
+    [ToolsFact("pytest")]
+    public Task MissingControlToken_FailsTheTests() => RunWithoutTheControlTokenAsync();
+
+    protected override async Task RunEarlyReadersAsync(Dictionary<string, string> environment)
+    {
+        File.Copy(Repository.PathOf("samples", "python", "conftest.py"), Path.Combine(Folder, "nomad_fixture.py"));
+        await WriteAsync("conftest.py", "import config\npytest_plugins = ['nomad_fixture']");
+        await WriteAsync("config.py", "import os\nADDRESS = os.environ['NOMAD_ADDR']");
+        await WriteAsync("test_early.py", EarlyReaders);
+
+        var (_, output) = await SampleRun.RunAsync(SampleRun.TestRunnerLimit, Folder, environment, "pytest", "-v");
+
+        Assert.True(output.Contains("7 failed, 1 passed", StringComparison.Ordinal), output);
+        Assert.Contains("test_ordinary PASSED", output, StringComparison.Ordinal);
+        Assert.Contains("Read NOMAD_ADDR during the test", output, StringComparison.Ordinal);
+    }
+
+    protected override async Task<(int Code, string Output)> RunAsync(Dictionary<string, string> environment, params string[] prefix)
     {
         File.Copy(Repository.PathOf("samples", "python", "conftest.py"), Path.Combine(Folder, "conftest.py"));
-        await File.WriteAllTextAsync(Path.Combine(Folder, "test_fixture.py"), Tests);
-        return await SampleRun.RunAsync(SampleRun.TestRunnerLimit, Folder, environment, "pytest", "-v", "--tb=short");
+        await WriteAsync("test_fixture.py", Tests);
+        return await SampleRun.RunAsync(SampleRun.TestRunnerLimit, Folder, environment, [.. prefix, "pytest", "-v", "--tb=short"]);
     }
 
     protected override void AssertVerdicts(string output)
     {
-        Assert.True(output.Contains("4 failed, 2 passed in", StringComparison.Ordinal), output);
+        Assert.True(output.Contains("4 failed, 3 passed in", StringComparison.Ordinal), output);
         Assert.Contains("test_allowed PASSED", output, StringComparison.Ordinal);
         Assert.Contains("test_environment PASSED", output, StringComparison.Ordinal);
     }

@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Guides;
 
-/// <summary>Saves the files of docs/other-languages.md, and runs its commands.</summary>
+/// <summary>Saves the files of docs/other-languages.md, and runs its commands. Only the full suite runs its sweeps.</summary>
 public sealed class OtherLanguagesTests
 {
     private const string Clone = "../nomadnodes/";
@@ -29,6 +29,12 @@ public sealed class OtherLanguagesTests
         var last = "";
         foreach (var run in Guide.RunsOf("other-languages.md").Where(run => run.Command.Contains(runner, StringComparison.Ordinal)))
         {
+            var isSweep = run.Command.Contains("--sweep", StringComparison.Ordinal);
+            if (isSweep && !FullSuite.IsOn)
+            {
+                continue;
+            }
+
             foreach (var (name, content) in run.Files)
             {
                 await File.WriteAllTextAsync(Path.Combine(directory.Path, name), content);
@@ -44,7 +50,7 @@ public sealed class OtherLanguagesTests
             var (code, output) = await RunAsync(directory, lines[^1]);
 
             run.ShouldHaveEnded(code == 0, output);
-            last = output;
+            last = isSweep ? last : output;
         }
 
         Assert.Contains(sign, last, StringComparison.Ordinal);
