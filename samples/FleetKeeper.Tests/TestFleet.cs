@@ -28,5 +28,5 @@ internal sealed class TestFleet(NomadServer nomad) : WebApplicationFactory<Progr
     }
 
     public Task TerminateAsync(Machine machine, CancellationToken stop) =>
-        _nodeIds.TryRemove(machine, out var id) ? nomad.Nodes.TerminateAsync(id, stop) : Task.CompletedTask;
+        _nodeIds.TryRemove(machine, out var id) ? nomad.Nodes.TerminateAsync(id, byService: true, stop) : Task.CompletedTask;
 }

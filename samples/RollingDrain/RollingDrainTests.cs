@@ -75,5 +75,6 @@ public sealed class RollingDrainTests : IAsyncLifetime
     }
 
     // Time passes only while the worker waits for the cluster.
-    private Task RunWorkerAsync() => _nomad.Clock.RunAsync(CreateWorker(_client, id => _nomad.Nodes.TerminateAsync(id)).RunAsync());
+    private Task RunWorkerAsync() =>
+        _nomad.Clock.RunAsync(CreateWorker(_client, id => _nomad.Nodes.TerminateAsync(id, byService: true)).RunAsync());
 }

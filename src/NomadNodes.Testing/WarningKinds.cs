@@ -21,6 +21,8 @@ public static class WarningKinds
     /// <summary>A deadline has stopped allocations of services, and the service had not asked for force.</summary>
     public const string ForcedDrain = "forced-drain";
 
-    /// <summary>The service has purged a node that ran services or batch jobs, or a node went down during its drain.</summary>
+    /// <summary>
+    /// The service has purged a node or ended a machine that ran services or batch jobs, or a node went down during its drain.
+    /// </summary>
     public const string RemovedWhileRunning = "removed-while-running";
 }

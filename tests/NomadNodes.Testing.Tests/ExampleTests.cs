@@ -126,7 +126,7 @@ public sealed partial class ExampleTests
 
         using var http = nomad.CreateClient();
         await http.PutAsJsonAsync($"/v1/node/{old.ID}/drain", new { DrainSpec = new { Deadline = 3_600_000_000_000 } });
-        await nomad.Nodes.TerminateAsync(old.ID);
+        await nomad.Nodes.TerminateAsync(old.ID, byService: true);
         await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(10));
 
         var failure = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.History.ShouldHaveRunAtLeastAsync("web", 2));
@@ -136,8 +136,9 @@ public sealed partial class ExampleTests
               index 17, 00:00:01.700: node old-1: drain-started, by request 1: PUT /v1/node/db538f85-…/drain
               index 22, 00:00:30.165: node old-1: down, during its drain
             The server warns of these mistakes:
-              removed-while-running: The node old-1 went down during its drain. First request: PUT /v1/node/db538f85-…/drain.
-              Stop a machine only when its DrainStrategy is null, and the allocations of the node have ended: none is running or pending.
+              removed-while-running: The machine of old-1 was turned off during its drain, while it ran 3 allocation(s) of web.
+              First request: PUT /v1/node/db538f85-…/drain.
+              Wait until its DrainStrategy is null, and the allocations of the node have ended: none is running or pending.
             """;
         Assert.True(Incidental().Replace(failure.Message, "") == Incidental().Replace(Expected, ""), failure.Message);
     }

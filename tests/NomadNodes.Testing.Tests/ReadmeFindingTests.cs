@@ -18,7 +18,7 @@ public sealed class ReadmeFindingTests
 
         using var http = nomad.CreateClient();
         await http.PutAsJsonAsync($"/v1/node/{node.ID}/drain", new { DrainSpec = new { Deadline = 3_600_000_000_000 } });
-        await nomad.Nodes.TerminateAsync(node.ID);
+        await nomad.Nodes.TerminateAsync(node.ID, byService: true);
         await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(10));
 
         var failure = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Warnings.ShouldBeEmptyAsync());

@@ -33,11 +33,11 @@ public sealed class HistoryHandle
     /// <exception cref="NomadAssertionException">More nodes drained at once, or no node is in the pool or datacenter.</exception>
     public Task ShouldHaveDrainedAtMostAsync(
         int count, string? pool = null, string? datacenter = null, CancellationToken cancellationToken = default) =>
-        CheckAtMostAsync("drained-at-most", count, pool, datacenter, cancellationToken);
+        CheckNodesAsync("drained-at-most", count, pool, datacenter, cancellationToken);
 
     /// <summary>
-    /// Checks that at most a number of nodes were unavailable at a time. A node counts while it drains, is ineligible or is not ready. It
-    /// does not count during its first boot, and after its removal.
+    /// Checks that at most a number of nodes were unavailable at a time. A node counts while it drains, is ineligible or is not ready, and
+    /// while its machine is off. It does not count during its first boot, and after its removal.
     /// </summary>
     /// <param name="count">The highest number that is allowed.</param>
     /// <param name="pool">Counts only the nodes of this node pool. With <c>*</c>, the limit applies to each pool.</param>
@@ -46,7 +46,20 @@ public sealed class HistoryHandle
     /// <exception cref="NomadAssertionException">More nodes were unavailable at once, or no node is in the pool or datacenter.</exception>
     public Task ShouldHaveBeenUnavailableAtMostAsync(
         int count, string? pool = null, string? datacenter = null, CancellationToken cancellationToken = default) =>
-        CheckAtMostAsync("unavailable-at-most", count, pool, datacenter, cancellationToken);
+        CheckNodesAsync("unavailable-at-most", count, pool, datacenter, cancellationToken);
+
+    /// <summary>
+    /// Checks that at least a number of nodes were always available, since the first time that there were so many. A node counts while it
+    /// is ready and eligible, and its machine runs.
+    /// </summary>
+    /// <param name="count">The lowest number that is allowed.</param>
+    /// <param name="pool">Counts only the nodes of this node pool. With <c>*</c>, the limit applies to each pool.</param>
+    /// <param name="datacenter">Counts only the nodes of this datacenter. With <c>*</c>, the limit applies to each datacenter.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <exception cref="NomadAssertionException">Fewer nodes were available, or there have never been so many.</exception>
+    public Task ShouldHaveBeenAvailableAtLeastAsync(
+        int count, string? pool = null, string? datacenter = null, CancellationToken cancellationToken = default) =>
+        CheckNodesAsync("available-at-least", count, pool, datacenter, cancellationToken);
 
     /// <summary>Checks that a job never ran fewer than a number of allocations, since the first time that all were running.</summary>
     /// <param name="job">The ID of the job.</param>
@@ -122,7 +135,7 @@ public sealed class HistoryHandle
 
     private static string TextOf(int count) => count.ToString(CultureInfo.InvariantCulture);
 
-    private async Task CheckAtMostAsync(string rule, int count, string? pool, string? datacenter, CancellationToken cancellationToken)
+    private async Task CheckNodesAsync(string rule, int count, string? pool, string? datacenter, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(count);
         if (pool is not null && datacenter is not null)

@@ -1,4 +1,6 @@
 using System.Net;
+using System.Runtime.CompilerServices;
+using System.Text;
 using System.Text.Json.Nodes;
 using NomadNodes.Testing.Builders;
 using NomadNodes.Testing.Control;
@@ -152,11 +154,22 @@ public sealed class NodesHandle
     /// <summary>
     /// Ends the machine, as a cloud does. A node that has joined stays: it is silent and unreachable, and goes down when its heartbeat TTL
     /// expires. A machine that still boots never joins, and neither does one whose node was purged. The machine stays off until
-    /// <see cref="RebootAsync"/>, a registration, or the end of its silence.
+    /// a reboot, a registration, or the end of its silence.
     /// </summary>
     /// <returns>False if the cluster has no such machine, for example after a purge of its node.</returns>
     public Task<bool> TerminateAsync(string id, CancellationToken cancellationToken = default) =>
-        SendIfKnownAsync(HttpMethod.Put, ControlPathOf(id) + "/terminate", cancellationToken);
+        SendIfKnownAsync(HttpMethod.Put, ControlPathOf(id) + "/terminate", null, cancellationToken);
+
+    /// <summary>Ends the machine like <see cref="TerminateAsync(string, CancellationToken)"/>, and says who has ordered it.</summary>
+    /// <param name="id">The node's ID.</param>
+    /// <param name="byService">
+    /// True in a fake cloud: the end of a busy machine then gets the warning <see cref="WarningKinds.RemovedWhileRunning"/>. False for the
+    /// test's own trouble, which gets no warning and no hint.
+    /// </param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <returns>False if the cluster has no such machine, for example after a purge of its node.</returns>
+    public Task<bool> TerminateAsync(string id, bool byService, CancellationToken cancellationToken = default) =>
+        SendIfKnownAsync(HttpMethod.Put, ControlPathOf(id) + "/terminate", new JsonObject { ["ByService"] = byService }, cancellationToken);
 
     /// <summary>
     /// Turns the machine off and on, and returns at once. Its node keeps its ID, name, pool, metadata and eligibility. It goes down if the
@@ -173,13 +186,29 @@ public sealed class NodesHandle
         TimeSpan joinAfter = default,
         TimeSpan readyAfter = default,
         IReadOnlyDictionary<string, string>? meta = null,
-        CancellationToken cancellationToken = default)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThan(joinAfter, TimeSpan.Zero);
-        ArgumentOutOfRangeException.ThrowIfLessThan(readyAfter, TimeSpan.Zero);
-        var request = LinkJson.NodeOf(new { JoinAfter = joinAfter, ReadyAfter = readyAfter, Meta = meta });
-        return _link.PutAsync<NomadAgent>(ControlPathOf(id) + "/reboot", request, cancellationToken);
-    }
+        CancellationToken cancellationToken = default) =>
+        SendRebootAsync(id, byService: null, joinAfter, readyAfter, meta, cancellationToken);
+
+    /// <summary>Turns the machine off and on, and says who has ordered it. It returns at once.</summary>
+    /// <param name="id">The node's ID.</param>
+    /// <param name="byService">
+    /// True in a fake cloud: the end of a busy machine then gets the warning <see cref="WarningKinds.RemovedWhileRunning"/>. False for the
+    /// test's own trouble, which gets no warning and no hint.
+    /// </param>
+    /// <param name="joinAfter">The time on the cluster's clock for which the machine is off.</param>
+    /// <param name="readyAfter">The time for which the node is then <c>initializing</c>.</param>
+    /// <param name="meta">The new static metadata, or null to keep it. It replaces all values that were not set at run time.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <exception cref="ArgumentOutOfRangeException">A time is negative.</exception>
+    [OverloadResolutionPriority(-1)] // The literal default as the second argument means joinAfter.
+    public Task<NomadAgent> RebootAsync(
+        string id,
+        bool byService,
+        TimeSpan joinAfter = default,
+        TimeSpan readyAfter = default,
+        IReadOnlyDictionary<string, string>? meta = null,
+        CancellationToken cancellationToken = default) =>
+        SendRebootAsync(id, byService, joinAfter, readyAfter, meta, cancellationToken);
 
     /// <summary>
     /// Sets a value of the node's dynamic metadata, as <c>nomad node meta apply</c> does. It outlasts a reboot. With a
@@ -247,7 +276,7 @@ public sealed class NodesHandle
         ArgumentNullException.ThrowIfNull(isIt);
         var hasJoined = true;
         var node = await WaitAsync();
-        if (node is null && await SendIfKnownAsync(HttpMethod.Get, ControlPathOf(id), cancellationToken))
+        if (node is null && await SendIfKnownAsync(HttpMethod.Get, ControlPathOf(id), null, cancellationToken))
         {
             hasJoined = false;
             node = await WaitAsync();
@@ -286,9 +315,24 @@ public sealed class NodesHandle
     private Task<ulong> ActAsync(string id, string call, JsonNode? body, CancellationToken cancellationToken) =>
         _link.WriteAsync(HttpMethod.Put, $"{ControlPathOf(id)}/{call}", body, cancellationToken);
 
-    private async Task<bool> SendIfKnownAsync(HttpMethod method, string path, CancellationToken cancellationToken)
+    private Task<NomadAgent> SendRebootAsync(
+        string id,
+        bool? byService,
+        TimeSpan joinAfter,
+        TimeSpan readyAfter,
+        IReadOnlyDictionary<string, string>? meta,
+        CancellationToken cancellationToken)
     {
-        var response = await _link.ExchangeAsync(method, path, null, cancellationToken);
+        ArgumentOutOfRangeException.ThrowIfLessThan(joinAfter, TimeSpan.Zero);
+        ArgumentOutOfRangeException.ThrowIfLessThan(readyAfter, TimeSpan.Zero);
+        var request = LinkJson.NodeOf(new { JoinAfter = joinAfter, ReadyAfter = readyAfter, Meta = meta, ByService = byService });
+        return _link.PutAsync<NomadAgent>(ControlPathOf(id) + "/reboot", request, cancellationToken);
+    }
+
+    private async Task<bool> SendIfKnownAsync(HttpMethod method, string path, JsonNode? body, CancellationToken cancellationToken)
+    {
+        var bytes = body is null ? null : Encoding.UTF8.GetBytes(body.ToJsonString());
+        var response = await _link.ExchangeAsync(method, path, bytes, cancellationToken);
         // The status is not enough, because an unknown path also returns 404. Nomad's error text identifies a missing node.
         if (response.Status == HttpStatusCode.NotFound && response.Errors().Contains("node not found"))
         {

@@ -22,6 +22,9 @@ internal sealed record HistoryChange(
     public const string Registered = "registered";
     public const string Removed = "removed";
 
+    /// <summary>The end of a machine is no write. So it is not in the list of changes, and only failed checks show it.</summary>
+    public const string TurnedOff = "turned-off";
+
     public static IReadOnlyList<string> OfNodes { get; } =
     [
         Registered, Removed, DrainStarted, "drain-updated", DrainCompleted, DrainCanceled, NodeEligibility.Eligible,
@@ -39,6 +42,9 @@ internal sealed record HistoryChange(
     /// <summary>For a drain that its deadline has ended, the deadline as it was requested.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Deadline { get; init; }
+
+    /// <summary>Gets, for a removal, whether the service had ended the busy machine before its last drain could move the work.</summary>
+    internal bool IsDrainTooLate { get; init; }
 
     /// <summary>Gets whether the node was lost while it drained.</summary>
     internal bool IsLossInDrain { get; private init; }
@@ -79,6 +85,10 @@ internal sealed record HistoryChange(
     /// <summary>Describes a drain that began before the history.</summary>
     public static HistoryChange OfOpenDrain(Node node) =>
         new(node.ModifyIndex, node.DrainStrategy!.StartedAt.ToDateTimeOffset(), "node", node.ID, node.Name, DrainStarted, Request: null);
+
+    /// <summary>Describes what no write has caused.</summary>
+    public static HistoryChange Of(Node node, string name, ulong index, DateTimeOffset time) =>
+        new(index, time, "node", node.ID, node.Name, name, Request: null);
 
     /// <summary>Names what one write has done to a node.</summary>
     public static IEnumerable<string> NamesOf(RowEdit<Node> edit)

@@ -14,6 +14,7 @@ internal static class HistoryCheckControl
     {
         Map("drained-at-most", DrainedAtMost).Describe(() => HistoryCheckDocs.DrainedAtMost);
         Map("unavailable-at-most", UnavailableAtMost).Describe(() => HistoryCheckDocs.UnavailableAtMost);
+        Map("available-at-least", AvailableAtLeast).Describe(() => HistoryCheckDocs.AvailableAtLeast);
         Map("run-at-least", RunAtLeast).Describe(() => HistoryCheckDocs.RunAtLeast);
         Map("below-at-most", BelowAtMost).Describe(() => HistoryCheckDocs.BelowAtMost);
         Map("drained-before-removal", DrainedBeforeRemoval).Describe(() => HistoryCheckDocs.DrainedBeforeRemoval);
@@ -58,6 +59,12 @@ internal static class HistoryCheckControl
     {
         var limit = ReadLimit(query);
         return (history, state) => HistoryRules.UnavailableAtMost(history, state, limit);
+    }
+
+    private static Rule AvailableAtLeast(ControlQuery query)
+    {
+        var limit = ReadLimit(query);
+        return (history, state) => HistoryRules.AvailableAtLeast(history, state, limit);
     }
 
     private static Rule RunAtLeast(ControlQuery query)

@@ -29,10 +29,18 @@ internal static class HistoryCheckDocs
 
     public static readonly EndpointDoc UnavailableAtMost = Check(
         "Check how many nodes were unavailable at a time",
-        "A node counts while it drains, is ineligible or is not ready. It does not count during its first boot, and after its removal. "
+        "A node counts while it drains, is ineligible or is not ready, and while its machine is off. "
+            + "It does not count during its first boot, and after its removal. "
             + "In a seed or an import, an initializing node without allocations and without a LastDrain is in its first boot.",
         "Expected at most 1 node(s) to be unavailable at a time, but 2 were unavailable at once at index 23:",
         [ParameterDoc.Number("count", "The highest number that is allowed. Required.", "10").Prefilled(), .. Places]);
+
+    public static readonly EndpointDoc AvailableAtLeast = Check(
+        "Check how many nodes were always available",
+        "A node counts while it is ready and eligible, and its machine runs. The check begins when there are that many for the first time, "
+            + "and fails if there never were. After a restore of fewer nodes, it begins again.",
+        "Expected at least 2 node(s) in web to stay available, but this change left 1:",
+        [ParameterDoc.Number("count", "The lowest number that is allowed. Required.", "1").Prefilled(), .. Places]);
 
     public static readonly EndpointDoc RunAtLeast = Check(
         "Check how many allocations always ran",
@@ -50,7 +58,8 @@ internal static class HistoryCheckDocs
 
     public static readonly EndpointDoc DrainedBeforeRemoval = Check(
         "Check that nodes were drained before their removal",
-        "It also fails if no node was removed, or if the history has dropped changes that could change the result.",
+        "A drain does not count if the service had ended the busy machine before it. "
+            + "The check also fails if no node was removed, or if the history has dropped changes that could change the result.",
         "The node web-1 was removed before a drain of it was complete:",
         Node);
 

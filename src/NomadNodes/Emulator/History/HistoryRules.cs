@@ -13,6 +13,34 @@ internal static class HistoryRules
     public static IReadOnlyList<string>? UnavailableAtMost(HistoryView history, Snapshot state, NodeLimit limit) =>
         AtMost(history.UnavailablePeaks, state, limit, "to be unavailable", "were unavailable");
 
+    public static IReadOnlyList<string>? AvailableAtLeast(HistoryView history, Snapshot state, NodeLimit limit)
+    {
+        var places = history.Available
+            .Where(place => limit.Selects(place.NodePool, place.Datacenter))
+            .OrderBy(place => place.NodePool ?? place.Datacenter, StringComparer.Ordinal)
+            .ToList();
+        if (places.Count == 0 && UnknownPlace(state, limit) is { } unknown)
+        {
+            return unknown;
+        }
+
+        foreach (var place in places.DefaultIfEmpty(new Availability(limit.Pool, limit.Datacenter, 0, [])))
+        {
+            var expected = $"Expected at least {limit.Count} node(s){In(place.NodePool ?? place.Datacenter)} to stay available, but";
+            if (place.Falls.TryGetValue(limit.Count, out var fall))
+            {
+                return Failure($"{expected} this change left {fall.Left}:", [fall.Cause]);
+            }
+
+            if (place.Count < limit.Count)
+            {
+                return [$"{expected} there have never been that many since the start or the last restore. {place.Count} are available."];
+            }
+        }
+
+        return null;
+    }
+
     public static IReadOnlyList<string>? RanAtLeast(HistoryView history, GroupSelector selector, long count) =>
         FirstFailure(history, selector, group =>
         {
@@ -56,7 +84,10 @@ internal static class HistoryRules
             .ToList();
         if (removed.Find(changes => changes.Any(change => change is { Change: HistoryChange.Removed, Drained: not true })) is { } early)
         {
-            return Failure($"The node {early.First().Name} was removed before a drain of it was complete:", early.TakeLast(MaxListed));
+            var result = early.Any(change => change.IsDrainTooLate)
+                ? $"The service turned off the busy machine of {early.First().Name} before its drain could move the work:"
+                : $"The node {early.First().Name} was removed before a drain of it was complete:";
+            return Failure(result, early.TakeLast(MaxListed));
         }
 
         if (removed.Count == 0)
@@ -117,20 +148,19 @@ internal static class HistoryRules
 
     private static List<string>? AtMost(IReadOnlyList<DrainPeak> all, Snapshot state, NodeLimit limit, string expected, string found)
     {
-        static bool Selects(string? wanted, string? place) => wanted == "*" ? place is not null : wanted == place;
-        var (count, pool, datacenter) = limit;
-        var peaks = all.Where(peak => Selects(pool, peak.NodePool) && Selects(datacenter, peak.Datacenter)).ToList();
-        if (peaks.Find(peak => peak.Count > count) is { } broken)
+        var peaks = all.Where(peak => limit.Selects(peak.NodePool, peak.Datacenter)).ToList();
+        if (peaks.Find(peak => peak.Count > limit.Count) is { } broken)
         {
-            var place = (broken.NodePool ?? broken.Datacenter) is { } name ? $" in {name}" : "";
             return Failure(
-                $"Expected at most {count} node(s){place} {expected} at a time, "
+                $"Expected at most {limit.Count} node(s){In(broken.NodePool ?? broken.Datacenter)} {expected} at a time, "
                     + $"but {broken.Count} {found} at once at index {broken.Index}:",
                 broken.Drains);
         }
 
         return peaks.Count == 0 ? UnknownPlace(state, limit) : null;
     }
+
+    private static string In(string? place) => place is null or "*" ? "" : $" in {place}";
 
     // With a misspelled name of a pool or a datacenter, a check would always pass.
     private static List<string>? UnknownPlace(Snapshot state, NodeLimit limit)
@@ -207,10 +237,15 @@ internal static class HistoryRules
             : [];
 }
 
-/// <param name="Count">The highest number of nodes that is allowed.</param>
+/// <param name="Count">The highest or lowest number of nodes that is allowed.</param>
 /// <param name="Pool">The pool whose nodes count, * for each pool, or null.</param>
 /// <param name="Datacenter">The datacenter whose nodes count, * for each datacenter, or null.</param>
-internal sealed record NodeLimit(long Count, string? Pool, string? Datacenter);
+internal sealed record NodeLimit(long Count, string? Pool, string? Datacenter)
+{
+    public bool Selects(string? pool, string? datacenter) => Matches(Pool, pool) && Matches(Datacenter, datacenter);
+
+    private static bool Matches(string? wanted, string? place) => wanted == "*" ? place is not null : wanted == place;
+}
 
 /// <param name="Group">The name of one task group, or null for all groups of the job.</param>
 internal sealed record GroupSelector(string Namespace, string Job, string? Group)

@@ -36,6 +36,8 @@ internal sealed record HistoryView(
     /// <summary>Gets the same as <see cref="Peaks"/> for the nodes that were unavailable.</summary>
     internal IReadOnlyList<DrainPeak> UnavailablePeaks { get; init; } = [];
 
+    internal IReadOnlyList<Availability> Available { get; init; } = [];
+
     private Dictionary<string, int> CountsBy(Func<DrainPeak, string?> place) =>
         Peaks.Where(peak => place(peak) is not null).ToDictionary(peak => place(peak)!, peak => peak.Count);
 }

@@ -5,8 +5,7 @@ namespace NomadNodes.Emulator;
 /// <summary>
 /// The highest number of nodes that were in a state at once, such as a drain: in the cluster, in each node pool and in each datacenter.
 /// </summary>
-/// <param name="counts">Whether a node is in the state.</param>
-internal sealed class NodePeaks(Func<Node, bool> counts)
+internal sealed class NodePeaks
 {
     // A failed check lists at most this many nodes of a peak. Copying all nodes at each new peak would take quadratic time.
     private const int MaxShown = 20;
@@ -22,6 +21,7 @@ internal sealed class NodePeaks(Func<Node, bool> counts)
     /// <summary>Gets the changes from which some of the present nodes count.</summary>
     public IReadOnlyList<HistoryChange> OpenStarts() => _cluster.Shown();
 
+    /// <param name="after">The node if it is in the state after the change, and otherwise null.</param>
     /// <param name="change">The change from which the node counts, if it has not before.</param>
     public void Record(Node? before, Node? after, HistoryChange change)
     {
@@ -31,7 +31,7 @@ internal sealed class NodePeaks(Func<Node, bool> counts)
             scope.Open.Remove(change.ID);
         }
 
-        foreach (var scope in ScopesOf(after is not null && counts(after) ? after : null))
+        foreach (var scope in ScopesOf(after))
         {
             scope.Open[change.ID] = start;
             if (scope.Open.Count > (scope.Peak?.Count ?? 0))

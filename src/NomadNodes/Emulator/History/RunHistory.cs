@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.State;
 
@@ -8,7 +9,8 @@ namespace NomadNodes.Emulator;
 /// What has happened since the start or the last reset. It follows every write, so its extremes are exact, even if the list of changes has
 /// dropped the writes that reached them. This type is thread-safe.
 /// </summary>
-internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider clock, ServerSettings settings)
+internal sealed class RunHistory(
+    StateStore store, NodeAgentStates agents, MachineEndWarnings ends, [ClusterTime] TimeProvider clock, ServerSettings settings)
     : IWriteObserver, IStatefulService
 {
     private readonly Lock _lock = new();
@@ -34,6 +36,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
             {
                 DrainEnds = _run.DrainEnds,
                 UnavailablePeaks = [.. _run.Unavailable.Peaks.All],
+                Available = [.. _run.Available.All],
             };
         }
     }
@@ -48,7 +51,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
             var firstBoots = _run.Unavailable.FirstBoots;
             _run = new Run(store.Current.Index, clock.GetUtcNow()) { Drained = _run.Drained, Troubles = _run.Troubles };
             Load(store.Current, clock.GetUtcNow(), watched);
-            _run.Unavailable.Load(store.Current, clock.GetUtcNow(), firstBoots);
+            LoadAvailability(store.Current, firstBoots);
         }
 
         return 0;
@@ -84,7 +87,23 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
                 Record(write, edit);
             }
 
+            _run.Available.Observe();
             _run.Groups.Record(write, store.Current);
+        }
+    }
+
+    /// <summary>Called by the writer before a machine turns off. Its next start is a write of its node.</summary>
+    public void OnTurningOff(MachineEnd end)
+    {
+        lock (_lock)
+        {
+            var change = HistoryChange.Of(end.Node, HistoryChange.TurnedOff, store.Current.Index, clock.GetUtcNow());
+            RecordAvailability(end.Node, end.Node, isAvailable: false, change);
+            _run.Available.Observe();
+            if (end is { ByService: true, IsBusy: true, Node.DrainStrategy: not null })
+            {
+                _run.Drained.MarkTooLate(end.Node.ID);
+            }
         }
     }
 
@@ -94,7 +113,7 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
         {
             return kind is ReplacementKind.Restart
                 ? new SavedRun(_run, store.Current.Index)
-                : new SavedProgress(_run.Groups.Watched, _run.Unavailable.FirstBoots);
+                : new SavedProgress(_run.Groups.Watched, _run.Unavailable.FirstBoots, _run.Drained.TooLate);
         }
     }
 
@@ -123,10 +142,10 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
                 Add(OfCluster(state, "restored"));
             }
 
-            _run.Drained.Load(state);
             _run.Troubles.Load(state);
             var saved = replacement.Saved.Find<SavedProgress>();
-            _run.Unavailable.Load(state, clock.GetUtcNow(), saved?.FirstBoots);
+            _run.Drained.Load(state, saved?.LateDrains ?? []);
+            LoadAvailability(state, saved?.FirstBoots);
             Load(state, replacement.Before, saved?.WatchedGroups ?? StillWatchedIn(state));
         }
     }
@@ -164,6 +183,29 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
         _run.Groups.Load(state, before, clock.GetUtcNow(), watched);
     }
 
+    private void LoadAvailability(Snapshot state, IReadOnlyList<string>? firstBoots)
+    {
+        var now = clock.GetUtcNow();
+        _run.Unavailable.Begin(state, firstBoots);
+        _run.Available.ForgetPresent();
+        foreach (var node in Tables.RecordsOf(state.Nodes))
+        {
+            var reason = WhyUnavailable(node);
+            RecordAvailability(null, node, isAvailable: reason is null, HistoryChange.Of(node, reason ?? node.Status, state.Index, now));
+        }
+
+        _run.Available.Observe();
+    }
+
+    private string? WhyUnavailable(Node? node) =>
+        node is null ? HistoryChange.Removed : UnavailableNodes.ReasonOf(node, agents.Of(UuidKey.Of(node.ID)).IsOff);
+
+    private void RecordAvailability(Node? before, Node? after, bool isAvailable, HistoryChange change)
+    {
+        _run.Unavailable.Record(before, isAvailable ? null : after, change);
+        _run.Available.Record(before, after, isAvailable, change);
+    }
+
     private void Record(WriteRecord write, RowEdit<Node> edit)
     {
         List<HistoryChange> changes =
@@ -178,11 +220,20 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
             }
         }
 
-        if (changes.Count > 0)
+        var start = changes.Find(change => change.Change == HistoryChange.DrainStarted);
+        if (start is not null && ends.IsBlamedOnService(UuidKey.Of(start.ID)))
         {
-            _run.Drains.Record(edit.Before, edit.After, changes.Find(change => change.Change == HistoryChange.DrainStarted) ?? changes[0]);
-            _run.Unavailable.Record(edit, changes);
+            _run.Drained.MarkTooLate(start.ID);
         }
+
+        // The start of a machine can leave its node as it was, so a write without changes counts, too.
+        var reason = WhyUnavailable(edit.After);
+        var cause = changes.Find(change => change.Change == reason)
+            ?? changes.FirstOrDefault()
+            ?? HistoryChange.Of(write, edit, reason ?? NodeStatus.Ready);
+        _run.Drains.Record(edit.Before, edit.After?.DrainStrategy is null ? null : edit.After, start ?? cause);
+        _run.Unavailable.FollowBoot(edit);
+        RecordAvailability(edit.Before, edit.After, isAvailable: reason is null, cause);
     }
 
     private void Add(HistoryChange change)
@@ -197,9 +248,11 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
 
     private sealed record Run(ulong Index, DateTimeOffset Since)
     {
-        public NodePeaks Drains { get; } = new(node => node.DrainStrategy is not null);
+        public NodePeaks Drains { get; } = new();
 
         public UnavailableNodes Unavailable { get; } = new();
+
+        public AvailableNodes Available { get; } = new();
 
         public DrainedNodes Drained { get; init; } = new();
 
@@ -217,5 +270,6 @@ internal sealed class RunHistory(StateStore store, [ClusterTime] TimeProvider cl
     /// <param name="Index">The index of the state that the run has followed.</param>
     private sealed record SavedRun(Run Run, ulong Index);
 
-    private sealed record SavedProgress(IReadOnlyList<GroupKey> WatchedGroups, IReadOnlyList<string> FirstBoots);
+    private sealed record SavedProgress(
+        IReadOnlyList<GroupKey> WatchedGroups, IReadOnlyList<string> FirstBoots, IReadOnlyList<string> LateDrains);
 }

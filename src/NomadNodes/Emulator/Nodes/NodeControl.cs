@@ -69,12 +69,13 @@ internal static class NodeControl
     private static async Task<ControlResult<HostUsage>> SetUsageAsync(ControlBody<UsageRequest> body, NodeId node, NodeAgents agents) =>
         (await agents.SetUsageAsync(node.Key, body.Value.ToUsage())).ToResult(view => view.Agent.Usage);
 
-    private static async Task<ControlResult<IndexResponse>> TerminateAsync(ControlBody<NoRequest> _, NodeId node, NodeAgents agents) =>
-        (await agents.TerminateAsync(node.Key)).ToResult();
+    private static async Task<ControlResult<IndexResponse>> TerminateAsync(
+        ControlBody<TerminateRequest> body, NodeId node, NodeAgents agents) =>
+        (await agents.TerminateAsync(node.Key, body.Value.ByService)).ToResult();
 
     private static async Task<ControlResult<NodeAgentResponse>> RebootAsync(
         ControlBody<RebootRequest> body, NodeId node, NodeAgents agents) =>
-        (await agents.RebootAsync(node.Key, body.Value.Times, body.Value.Meta)).ToResult(NodeAgentResponse.Of);
+        (await agents.RebootAsync(node.Key, body.Value.Times, body.Value.Meta, body.Value.ByService)).ToResult(NodeAgentResponse.Of);
 
     private static async Task<ControlResult<IndexResponse>> RemoveAsync(NodeId node, NodeAgents agents) =>
         (await agents.RemoveAsync(node.Key)).ToResult();

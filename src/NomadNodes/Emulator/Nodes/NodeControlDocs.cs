@@ -10,6 +10,9 @@ internal static class NodeControlDocs
     // Another node of the demo cluster, so that the other examples still work afterwards.
     private const string SpareNode = "787796f7-c28d-76f4-f9e4-ee3488a175a2";
 
+    private const string ByService = "ByService is true if the tested service has ordered this, and false if it is the test's own trouble. "
+        + "It decides whether the end of a busy machine gets the warning removed-while-running.";
+
     private const string View =
         """{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "Status": "ready", "Silent": false, "Reachable": true, "LastHeartbeat": null}""";
 
@@ -101,7 +104,7 @@ internal static class NodeControlDocs
     public static readonly EndpointDoc Terminate = ControlDocs.Node(
         "End a node's machine",
         "A node that has joined becomes silent and unreachable, and goes down when its TTL is over. A machine that boots never joins.",
-        new BodyDoc("An empty object or no body.", "{}", Required: false),
+        new BodyDoc(ByService, new Example("""{"ByService": false}""", typeof(TerminateRequest)), Required: false),
         ControlDocs.Index("Done.")) with
     {
         Parameters = [ControlDocs.NodeId with { Example = SpareNode }],
@@ -116,8 +119,9 @@ internal static class NodeControlDocs
         "The machine is off for JoinAfter, such as 90s. Then its node is initializing for ReadyAfter, and then ready. It keeps its ID, "
             + "name, pool, metadata and eligibility. Meta replaces its static metadata.",
         new BodyDoc(
-            "The times of the boot, and the new static metadata. All are optional.",
-            new Example("""{"JoinAfter": "90s", "ReadyAfter": "10s", "Meta": {"kernel": "6.12"}}""", typeof(RebootRequest)),
+            "The times of the boot, the new static metadata, and ByService. All are optional. " + ByService,
+            new Example(
+                """{"JoinAfter": "90s", "ReadyAfter": "10s", "Meta": {"kernel": "6.12"}, "ByService": false}""", typeof(RebootRequest)),
             Required: false),
         ControlDocs.Response("The client.", View)) with
     {

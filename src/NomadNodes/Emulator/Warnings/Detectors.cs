@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Model;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
@@ -24,7 +23,7 @@ internal sealed class Detectors(IEnumerable<IDetector> detectors, FailedParts fa
 
     public void OnWritten(WriteRecord write) => Notify(write, static (detector, write) => detector.OnWritten(write));
 
-    public void OnTurningOff(Node node) => Notify(node, static (detector, node) => detector.OnTurningOff(node));
+    public void OnTurningOff(MachineEnd end) => Notify(end, static (detector, end) => detector.OnTurningOff(end));
 
     public void OnCleared() => Notify(0, static (detector, _) => detector.OnCleared());
 

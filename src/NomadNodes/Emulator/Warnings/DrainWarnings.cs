@@ -53,7 +53,7 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         {
             CheckPurge(before, purge);
         }
-        else if (after?.Status == NodeStatus.Down && WasAliveInItsDrain(before) && !WasOffBefore(before))
+        else if (after?.Status == NodeStatus.Down && WasAliveInItsDrain(before) && !IsOff(before))
         {
             warnings.Report(WarningKind.RemovedWhileRunning, "down", (before, drain), static seen => new Mistake(
                 $"The node {NodeText.NameOf(seen.before)} went down during its drain.",
@@ -85,11 +85,8 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         node is { DrainStrategy: { } drain, Status: not NodeStatus.Down }
         && !(node.Status == NodeStatus.Disconnected && NodeStatusRules.MissedHeartbeatAt(node) < drain.StartedAt);
 
-    // A machine that was already off when its drain or its purge arrived has lost no work. A machine that was turned off during the drain
-    // has lost work, so it does not count as off here.
-    private bool WasOffBefore(Node node) =>
-        agents.Of(UuidKey.Of(node.ID)).Phase is AgentPhase.Off off
-        && (node.DrainStrategy is not { } drain || off.InterruptedDrain != drain.StartedAt);
+    // MachineEndWarnings judges a machine when it turns off.
+    private bool IsOff(Node node) => agents.Of(UuidKey.Of(node.ID)).IsOff;
 
     private static (string Subject, string Advice) AdviceForPurge(Node node) => node switch
     {
@@ -102,11 +99,7 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
 
     private void CheckPurge(Node node, WriteCause purge)
     {
-        // The allocations of a node that is down are lost, even if the scheduler has not said so yet.
-        var running = node.Status == NodeStatus.Down || WasOffBefore(node) ? [] : store.Current.AllocsOnNode(UuidKey.Of(node.ID))
-            .Where(alloc => alloc is { ClientStatus: AllocClientStatus.Running, Job.Type: JobType.Service or JobType.Batch })
-            .Where(alloc => !DrainPlanner.StopsLast(alloc.Job))
-            .ToList();
+        var running = IsOff(node) ? [] : MachineEnd.WorkOn(node, store.Current);
         if (running.Count > 0)
         {
             var (subject, advice) = AdviceForPurge(node);

@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Model;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
@@ -31,7 +30,7 @@ internal interface IDetector
     }
 
     /// <summary>Called by the writer before a running machine is terminated or rebooted. That changes nothing in the store.</summary>
-    void OnTurningOff(Node node)
+    void OnTurningOff(MachineEnd end)
     {
     }
 

@@ -30,7 +30,10 @@ internal static class WarningDocs
             * If a read asks to block, a pause is 50 ms or more. It asks with an `index` above 0, or with `index` and `wait`.
             * Requests are not a loop if they overlap, if the service sends other, new requests between them, or if the cluster changes
               between them. Changes do not matter in such a step, or for a read that asks to block with an index that it has seen passed.
-            * A machine that was off before its drain began, or before a purge without a drain, has not been removed while running.
+            * `removed-while-running` judges a busy machine at its `terminate` or `reboot`. It is busy if services or batch jobs run on it,
+              and it is neither off, silent nor disconnected. `ByService` true always warns, and false never. Without the member, the end
+              warns if the drain of a client is open, or if its last drain request has had no effect. It also warns if a client has made the
+              node ineligible before the end, and purges it while it is still ready.
             * Names are checked under `/v1/nodes` and `/v1/node/`, in bodies of up to 64 KiB. What Nomad's own client sends, members of a
               response that is sent back, and null values do not count.
 
@@ -49,7 +52,7 @@ internal static class WarningDocs
             * `deadline-moved`: a third equal drain follows two successful ones, and the deadline has moved by a second or more.
             * `purged-while-alive`: the node is neither down nor disconnected, and its agent is neither off nor silenced.
             * `ended-while-stopping`: `terminate` or `reboot` follows the drain of a client, while allocations of services or batch jobs
-              that the drain has stopped are still running.
+              that the drain has stopped are still running. With `ByService` true, any drain counts, and with false, none.
             """,
     };
 

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using NomadNodes.Emulator;
+using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
@@ -9,6 +10,7 @@ namespace NomadNodes.Hosting;
 
 /// <summary>Starts and stops the parts of a cluster that act without a request.</summary>
 internal sealed partial class ClusterLifecycle(
+    ServerOptions server,
     ClusterOptions options,
     StateStore store,
     NodeAgentStates agents,
@@ -37,7 +39,7 @@ internal sealed partial class ClusterLifecycle(
     public void StartSimulation()
     {
         agents.Changed = simulation.OnAgentChanged;
-        agents.TurningOff = detectors.OnTurningOff;
+        agents.TurningOff = OnTurningOff;
         replacer.Begin(options.Handover);
         store.Observe(new StateObservers(failed, options.IsRehearsal ? [history] : [history, detectors], agents, simulation));
         simulation.Start();
@@ -98,6 +100,18 @@ internal sealed partial class ClusterLifecycle(
 
     // The scope disposes this service before those that it uses.
     public void Dispose() => EndWaits();
+
+    private void OnTurningOff(Node node, bool? byService)
+    {
+        // The observers have seen only the saved state. The node of the write can have further changes of its batch.
+        var (state, id) = (store.Current, UuidKey.Of(node.ID));
+        if (state.Nodes.Find(id) is { } saved)
+        {
+            var end = MachineEnd.Of(saved.Record, agents.Of(id), state, server.MachinesEndByService ? byService ?? true : byService);
+            detectors.OnTurningOff(end);
+            failed.Notify(history, end, static (observer, seen) => observer.OnTurningOff(seen));
+        }
+    }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
     private static partial void LogUnused(ILogger logger, string warning);

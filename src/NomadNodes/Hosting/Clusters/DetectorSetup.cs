@@ -13,6 +13,7 @@ internal static class DetectorSetup
         .AddDetector<ParameterWarnings>()
         .AddDetector<BodyWarnings>()
         .AddDetector<DrainWarnings>()
+        .AddDetector<MachineEndWarnings>()
         .AddDetector<AbandonedQueryHints>()
         .AddDetector<UnreadPageHints>()
         .AddDetector<StaleReadHints>()

@@ -9,7 +9,7 @@ internal sealed class Machines(NodeAgentStates states, NodeStatusWrites statuses
 {
     /// <summary>Reboots the machine of a known node, or one that is still to join, with the configuration that it has.</summary>
     /// <param name="meta">The new static metadata, or null to keep it.</param>
-    public void Reboot(WriteTransaction write, UuidKey id, BootTimes times, IReadOnlyDictionary<string, string>? meta)
+    public void Reboot(WriteTransaction write, UuidKey id, BootTimes times, IReadOnlyDictionary<string, string>? meta, bool? byService = null)
     {
         var agent = states.Of(id);
         var planned = (agent.Phase as AgentPhase.Off)?.Boot?.Node;
@@ -27,18 +27,18 @@ internal sealed class Machines(NodeAgentStates states, NodeStatusWrites statuses
         }
 
         var hasLayers = meta is not null || layers.Dynamic.Count > 0 || node.DynamicMeta is not null;
-        Reboot(write, hasLayers ? layers.ApplyTo(node) : node, times);
+        Reboot(write, hasLayers ? layers.ApplyTo(node) : node, times, byService);
     }
 
     /// <summary>Reboots a machine with a new configuration.</summary>
     /// <param name="sent">The node that its agent will register, with all its metadata.</param>
-    public void Reboot(WriteTransaction write, Node sent, BootTimes times)
+    public void Reboot(WriteTransaction write, Node sent, BootTimes times, bool? byService = null)
     {
         var id = UuidKey.Of(sent.ID);
         var joining = times.Joining(sent);
         if (write.Nodes.Find(id) is { } known)
         {
-            states.TurnOff(known, (joining, times));
+            states.TurnOff(known, byService, (joining, times));
         }
         else
         {

@@ -124,10 +124,9 @@ internal record AgentPhase
     public sealed record Purged(Node Node, DateTimeOffset At, bool NoticesAtOnce) : AgentPhase;
 
     /// <summary>The agent has run, and does not run at present.</summary>
-    /// <param name="InterruptedDrain">The start of the drain that was open when the machine ended, or null.</param>
     /// <param name="Boot">The start that a reboot has planned, or null if the machine stays off.</param>
     /// <param name="PurgedNode">The node with which it joins again at its next start, or null if the servers know the node.</param>
-    public sealed record Off(Timestamp? InterruptedDrain, Booting? Boot = null, Node? PurgedNode = null) : AgentPhase;
+    public sealed record Off(Booting? Boot = null, Node? PurgedNode = null) : AgentPhase;
 }
 
 /// <summary>What an agent does next, and when. Steps with the same time occur in their <paramref name="Order"/>.</summary>

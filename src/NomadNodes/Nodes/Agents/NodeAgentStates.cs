@@ -22,7 +22,8 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     public Action<UuidKey>? Changed { get; set; }
 
     /// <summary>Gets or sets a callback that the writer runs before it turns off the running machine of a known node.</summary>
-    public Action<Node>? TurningOff { get; set; }
+    /// <remarks>Its second argument is <c>byService</c> of <see cref="TurnOff"/>.</remarks>
+    public Action<Node, bool?>? TurningOff { get; set; }
 
     /// <summary>Gets the number of nodes whose agent state differs from the default.</summary>
     public int Count => _states.Count;
@@ -69,19 +70,20 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     }
 
     /// <summary>Turns off the machine of a known node. The faults of its agent end with it.</summary>
+    /// <param name="byService">Whether the tested service has ordered it, or null if the caller has not said so.</param>
     /// <param name="next">The node that it registers in its next boot, and the times of this boot. Null leaves it off.</param>
-    public void TurnOff(Node node, (Node Node, BootTimes Times)? next = null)
+    public void TurnOff(Node node, bool? byService, (Node Node, BootTimes Times)? next = null)
     {
         if (Of(UuidKey.Of(node.ID)).IsRunning)
         {
-            TurningOff?.Invoke(node);
+            TurningOff?.Invoke(node, byService);
         }
 
         var now = clock.GetUtcNow();
         var boot = next is var (sent, times) ? new AgentPhase.Booting(sent, now + times.JoinAfter, times.ReadyAfter, ++_boots) : null;
         Change(UuidKey.Of(node.ID), state => state with
         {
-            Phase = (state.Phase as AgentPhase.Off ?? new AgentPhase.Off(node.DrainStrategy?.StartedAt)) with { Boot = boot },
+            Phase = (state.Phase as AgentPhase.Off ?? new AgentPhase.Off()) with { Boot = boot },
             IsSilenced = false,
             ForcedReachable = null,
             ReportedStatus = null,

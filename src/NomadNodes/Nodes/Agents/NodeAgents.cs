@@ -124,17 +124,18 @@ internal sealed class NodeAgents(
 
     /// <summary>Turns a machine off and on.</summary>
     /// <param name="meta">The new static metadata, or null to keep it.</param>
-    public Task<Outcome<NodeAgentView>> RebootAsync(UuidKey id, BootTimes times, IReadOnlyDictionary<string, string>? meta) =>
-        ChangeAgentAsync(id, write => machines.Reboot(write, id, times, meta));
+    public Task<Outcome<NodeAgentView>> RebootAsync(
+        UuidKey id, BootTimes times, IReadOnlyDictionary<string, string>? meta, bool? byService = null) =>
+        ChangeAgentAsync(id, write => machines.Reboot(write, id, times, meta, byService));
 
     /// <summary>
     /// Ends a machine. A node that has joined stays, and misses its heartbeats. A node that the servers do not know never joins.
     /// </summary>
-    public Task<Outcome<ulong>> TerminateAsync(UuidKey id) => store.WriteAsync<Outcome<ulong>>(write =>
+    public Task<Outcome<ulong>> TerminateAsync(UuidKey id, bool? byService = null) => store.WriteAsync<Outcome<ulong>>(write =>
     {
         if (write.Nodes.Find(id) is { } node)
         {
-            states.TurnOff(node);
+            states.TurnOff(node, byService);
         }
         else if (states.Of(id).AbsentNode is not null)
         {

@@ -23,7 +23,7 @@ internal sealed record SavedAgents(IReadOnlyDictionary<UuidKey, NodeAgentState> 
         foreach (var (id, row) in restored.Nodes.Rows)
         {
             states[id] = ended.Remove(id)
-                ? new NodeAgentState { Phase = new AgentPhase.Off(InterruptedDrain: null), Since = now }
+                ? new NodeAgentState { Phase = new AgentPhase.Off(), Since = now }
                 : WithNode(States.GetValueOrDefault(id, NodeAgentState.Default), previous.Nodes.Find(id)?.Record, row.Record, now);
         }
 

@@ -152,37 +152,6 @@ public sealed class DrainWarningTests : WarningTest
     }
 
     [Theory]
-    [InlineData("terminate drain wait", 0)]
-    [InlineData("terminate purge", 0)]
-    [InlineData("terminate drain purge", 0)]
-    [InlineData("reboot drain wait", 0)]
-    [InlineData("drain terminate wait", 1)]
-    [InlineData("drain terminate drain wait", 1)]
-    [InlineData("drain terminate purge", 1)]
-    [InlineData("drain reboot wait", 1)]
-    [InlineData("terminate drain start terminate wait", 1)]
-    public async Task EndOfAMachine_IsReported_OnlyDuringItsDrain(string steps, int count)
-    {
-        await RunAsync("service", count: 6, canMove: false);
-        var agent = $"/_emulator/node/{Nodes[0]}";
-
-        foreach (var step in steps.Split(' '))
-        {
-            await (step switch
-            {
-                "drain" => DrainAsync(60 * Minute),
-                "purge" => Server.SendOkAsync("PUT", $"/v1/node/{Nodes[0]}/purge"),
-                "terminate" => Server.SendOkAsync("PUT", agent + "/terminate"),
-                "reboot" => Server.SendOkAsync("PUT", agent + "/reboot", """{"JoinAfter": "5m"}"""),
-                "start" => Server.SendOkAsync("PUT", agent + "/reboot"),
-                _ => AdvanceAsync("1m"),
-            });
-        }
-
-        Assert.Equal(count, (await WarningsAsync()).Length);
-    }
-
-    [Theory]
     [InlineData(null, "Drain the node, and purge it only when the allocations of the node have ended")]
     [InlineData(Minute, "Wait until its DrainStrategy is null, and the allocations of the node have ended")]
     [InlineData(-1L, "A forced or expired drain ends while tasks still stop. Wait until the allocations of the node have ended")]

@@ -29,9 +29,9 @@ const actionsOf = id => ({
   heard: () => act("PUT", `/_emulator/node/${id}/silence`, { Silent: false }),
   reboot: async () => {
     const times = await askReboot(listOf(id));
-    return times && act("PUT", `/_emulator/node/${id}/reboot`, times);
+    return times && act("PUT", `/_emulator/node/${id}/reboot`, { ...times, ByService: false });
   },
-  terminate: async () => await confirmDown(listOf(id)) && act("PUT", `/_emulator/node/${id}/terminate`),
+  terminate: async () => await confirmDown(listOf(id)) && act("PUT", `/_emulator/node/${id}/terminate`, { ByService: false }),
   unreachable: () => act("PUT", `/_emulator/node/${id}/reachable`, { Reachable: false }),
   reachable: () => act("PUT", `/_emulator/node/${id}/reachable`, { Reachable: true }),
   event: async () => {

@@ -54,7 +54,7 @@ internal sealed class LeftIneligibleHints(ClusterWarnings warnings, StateStore s
         }
     }
 
-    public void OnTurningOff(Node node) => Withdraw(UuidKey.Of(node.ID));
+    public void OnTurningOff(MachineEnd end) => Withdraw(end.Id);
 
     public object? SaveFor(ReplacementKind kind)
     {

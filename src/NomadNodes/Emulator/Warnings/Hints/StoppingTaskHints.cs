@@ -1,12 +1,10 @@
 using NomadNodes.Model;
-using NomadNodes.Nodes;
-using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Finds machines that end after the forced or expired drain of a client, while their tasks still stop.</summary>
-internal sealed class StoppingTaskHints(ClusterWarnings warnings, StateStore store, NodeAgentStates agents) : IDetector, IStatefulService
+/// <summary>Finds machines that a service ends after a forced or expired drain, while their tasks still stop.</summary>
+internal sealed class StoppingTaskHints(ClusterWarnings warnings) : IDetector, IStatefulService
 {
     private readonly Lock _lock = new();
 
@@ -27,22 +25,16 @@ internal sealed class StoppingTaskHints(ClusterWarnings warnings, StateStore sto
         }
     }
 
-    public void OnTurningOff(Node node)
+    public void OnTurningOff(MachineEnd end)
     {
-        var id = UuidKey.Of(node.ID);
-        // A client cannot wait for the tasks of a node that no longer reports on them.
-        if (node is not { DrainStrategy: null, Status: NodeStatus.Ready } || agents.Of(id).Silent || DrainOf(id) is not { } drain)
+        var drain = DrainOf(end.Id);
+        var isOfService = end.ByService ?? drain is not null;
+        if (isOfService && end.Stopping.Count > 0)
         {
-            return;
-        }
-
-        var stopping = store.Current.AllocsOnNode(id).Where(IsStopping).ToList();
-        if (stopping.Count > 0)
-        {
-            warnings.Report(HintKind.EndedWhileStopping, subject: "", (node, stopping, drain), static seen => new Mistake(
-                $"The machine of {NodeText.NameOf(seen.node)} was ended after a forced or expired drain, "
-                    + $"while {NodeText.Of(seen.stopping)} still stopped.",
-                RequestText.Of(seen.drain),
+            warnings.Report(HintKind.EndedWhileStopping, subject: "", (end, drain), static seen => new Mistake(
+                $"The machine of {NodeText.NameOf(seen.end.Node)} was ended after a forced or expired drain, "
+                    + $"while {NodeText.Of(seen.end.Stopping)} still stopped.",
+                seen.drain is null ? null : RequestText.Of(seen.drain),
                 $"Such a drain ends before its tasks. Wait until {NodeText.AllocationsHaveEnded}"));
         }
     }
@@ -62,10 +54,6 @@ internal sealed class StoppingTaskHints(ClusterWarnings warnings, StateStore sto
             _drains = new(replacement.Saved.Find<SavedDrains>()?.Requests ?? []);
         }
     }
-
-    private static bool IsStopping(Allocation alloc) =>
-        alloc is { ClientStatus: AllocClientStatus.Running, IsMigrating: true, Job.Type: JobType.Service or JobType.Batch }
-        && !DrainPlanner.StopsLast(alloc.Job);
 
     private static bool IsForced(Node node) => node.Events is [.., var last] && NodeEvents.IsDeadlineReached(last);
 

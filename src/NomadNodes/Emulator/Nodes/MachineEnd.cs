@@ -1,0 +1,40 @@
+using NomadNodes.Model;
+using NomadNodes.Nodes;
+using NomadNodes.Simulation;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>A running machine that is terminated or rebooted, and the work that ends with it.</summary>
+/// <param name="ByService">Whether the tested service has ordered the end, or null if that is not known.</param>
+/// <param name="Running">The work that no drain has dealt with. A machine that has some is busy.</param>
+/// <param name="Stopping">The work that still stops after a forced or expired drain.</param>
+internal sealed record MachineEnd(Node Node, bool? ByService, List<Allocation> Running, List<Allocation> Stopping)
+{
+    public UuidKey Id => UuidKey.Of(Node.ID);
+
+    public bool IsBusy => Running.Count > 0;
+
+    /// <param name="agent">The agent before the end.</param>
+    public static MachineEnd Of(Node node, NodeAgentState agent, Snapshot state, bool? byService)
+    {
+        // A client cannot wait for the tasks of a node that does not report on them.
+        var work = agent.Silent || node.Status == NodeStatus.Disconnected ? [] : WorkOn(node, state);
+        var stops = work.ToLookup(alloc => StopsAfterDrain(node, alloc));
+        return new MachineEnd(node, byService, [.. stops[false]], [.. stops[true]]);
+    }
+
+    /// <summary>Gets the running allocations that a service has to wait for before it ends a machine or purges its node.</summary>
+    public static List<Allocation> WorkOn(Node node, Snapshot state) =>
+        // The allocations of a node that is down are lost, even if the scheduler has not said so yet.
+        node.Status == NodeStatus.Down ? [] : [.. state.AllocsOnNode(UuidKey.Of(node.ID)).Where(IsWork)];
+
+    private static bool IsWork(Allocation alloc) =>
+        alloc is { ClientStatus: AllocClientStatus.Running, Job.Type: JobType.Service or JobType.Batch }
+        && !DrainPlanner.StopsLast(alloc.Job);
+
+    // A drain that ends by itself leaves no work. A deadline does not move an allocation that its job has stopped already.
+    private static bool StopsAfterDrain(Node node, Allocation alloc) =>
+        node is { DrainStrategy: null, LastDrain.Status: DrainStatus.Complete }
+        && (alloc.IsMigrating || (alloc.IsServerTerminal && node.SchedulingEligibility == NodeEligibility.Ineligible));
+}

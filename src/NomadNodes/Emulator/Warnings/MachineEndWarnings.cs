@@ -1,0 +1,198 @@
+using Microsoft.AspNetCore.Http;
+using NomadNodes.Model;
+using NomadNodes.Nodes;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>
+/// Warns of a service that turns off a busy machine. If the call does not say who has ordered the end, the requests that clients have
+/// sent for the node decide. This type is thread-safe.
+/// </summary>
+internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore store, NodeAgentStates agents) : IDetector, IStatefulService
+{
+    private const string DrainFirst = $"Drain the node, and end its machine only when {NodeText.AllocationsHaveEnded}";
+    private const string IfIntended = " If the test itself ends the machine, send ByService: false.";
+
+    private readonly Lock _lock = new();
+    private Dictionary<UuidKey, ClientRequests> _requests = [];
+
+    // The last end of each machine that was busy then. An entry counts only while its machine is off.
+    private Dictionary<UuidKey, BusyEnd> _ends = [];
+
+    /// <summary>Gets whether a machine is off because the service has ended it while it was busy.</summary>
+    public bool IsBlamedOnService(UuidKey id)
+    {
+        lock (_lock)
+        {
+            return EndOf(id) is { IsBlamed: true };
+        }
+    }
+
+    // A drain counts as failed until its write. The end of the request is too late: the client can act on the error before it.
+    public void OnArrived(HttpContext context, ClassifiedRequest request)
+    {
+        if (request.IsWrite && NodePaths.Of(request.Target) is NodePath.Drain && NodePaths.NodeOf(request.Target) is { } id)
+        {
+            lock (_lock)
+            {
+                if (store.Current.Nodes.Find(id) is not null)
+                {
+                    var sent = $"{NamedCondition.Shorten(context.Request.Method)} /v1/node/{id}/drain";
+                    _requests[id] = RequestsOf(id) with { FailedDrain = sent };
+                }
+            }
+        }
+    }
+
+    // A request beyond the limit for connections ends without an arrival.
+    public void OnEnded(ClientExchange exchange)
+    {
+        if (exchange is { End: RequestEnd.Broken, Context.Response.StatusCode: StatusCodes.Status429TooManyRequests })
+        {
+            OnArrived(exchange.Context, exchange.Request);
+        }
+    }
+
+    public void OnWritten(WriteRecord write)
+    {
+        var request = write.Request is { IsOfClient: true } cause && NodePaths.NodeOf(cause.Path) is not null ? cause : null;
+        lock (_lock)
+        {
+            foreach (var (before, after, _) in write.Nodes)
+            {
+                if (before is not null && after is not null)
+                {
+                    OnNodeChanged(request, before, after);
+                }
+                else if (before is not null)
+                {
+                    OnNodeRemoved(request, before);
+                }
+            }
+        }
+    }
+
+    public void OnTurningOff(MachineEnd end)
+    {
+        lock (_lock)
+        {
+            _ends.Remove(end.Id);
+            if (!end.IsBusy || end.ByService is false)
+            {
+                return;
+            }
+
+            var (sent, work) = (RequestsOf(end.Id), NodeText.Of(end.Running));
+            var isBlamed = end.ByService is true || sent.OpenDrain is not null || sent.FailedDrain is not null;
+            _ends[end.Id] = new BusyEnd(work, isBlamed, sent.MadeIneligible);
+            if (isBlamed)
+            {
+                var (moment, request, advice) = Describe(end.Node, sent);
+                Report($"off {moment}", new Mistake(
+                    $"The machine of {NodeText.NameOf(end.Node)} was turned off {moment}, while it ran {work}.",
+                    request,
+                    end.ByService is null ? advice + IfIntended : advice));
+            }
+        }
+    }
+
+    public object? SaveFor(ReplacementKind kind)
+    {
+        lock (_lock)
+        {
+            return new SavedEnds(new(_requests), new(_ends));
+        }
+    }
+
+    public void OnReplaced(Replacement replacement)
+    {
+        var saved = replacement.Saved.Find<SavedEnds>();
+        lock (_lock)
+        {
+            _requests = new(saved?.Requests ?? []);
+            // Machines do not notice a restore as Nomad.
+            _ends = replacement.Kind is ReplacementKind.RestoreAsNomad
+                ? new(_ends.Where(end => agents.Of(end.Key).IsOff))
+                : new(saved?.Ends ?? []);
+        }
+    }
+
+    private static (string Moment, string? Request, string Advice) Describe(Node node, ClientRequests sent)
+    {
+        if (node.DrainStrategy is not null)
+        {
+            return ("during its drain", sent.OpenDrain, $"Wait until its DrainStrategy is null, and {NodeText.AllocationsHaveEnded}");
+        }
+
+        return sent.FailedDrain is null
+            ? ("without a drain", null, DrainFirst)
+            : ("after its drain request had failed", sent.FailedDrain, $"Check the status of the response. {DrainFirst}");
+    }
+
+    private ClientRequests RequestsOf(UuidKey id) => _requests.GetValueOrDefault(id, ClientRequests.None);
+
+    private BusyEnd? EndOf(UuidKey id) => agents.Of(id).IsOff ? _ends.GetValueOrDefault(id) : null;
+
+    /// <param name="request">The request of a client that has changed the node, or null.</param>
+    private void OnNodeChanged(WriteCause? request, Node before, Node after)
+    {
+        var id = UuidKey.Of(before.ID);
+        var sent = RequestsOf(id);
+        if (request is not null && NodePaths.Of(request.Path) is NodePath.Drain)
+        {
+            sent = sent with { OpenDrain = after.DrainStrategy is null ? null : RequestText.Of(request), FailedDrain = null };
+        }
+        else if (before.DrainStrategy is not null && after.DrainStrategy is null)
+        {
+            sent = sent with { OpenDrain = null, FailedDrain = null };
+        }
+
+        if (before.SchedulingEligibility != after.SchedulingEligibility)
+        {
+            // A node that is eligible again has left its maintenance.
+            sent = after.SchedulingEligibility == NodeEligibility.Eligible
+                ? ClientRequests.None
+                : sent with { MadeIneligible = request is not null };
+        }
+
+        if (sent == ClientRequests.None)
+        {
+            _requests.Remove(id);
+        }
+        else
+        {
+            _requests[id] = sent;
+        }
+    }
+
+    private void OnNodeRemoved(WriteCause? purge, Node node)
+    {
+        var id = UuidKey.Of(node.ID);
+        // A client that purges a node before it is down knows of the end, so it has ordered it.
+        if (purge is not null && node.Status == NodeStatus.Ready && EndOf(id) is { IsBlamed: false, WasMadeIneligible: true } end)
+        {
+            Report("off and purged", new Mistake(
+                $"The node {NodeText.NameOf(node)} was made ineligible, turned off while it ran {end.Work}, and purged.",
+                RequestText.Of(purge),
+                $"An ineligible node keeps its allocations. {DrainFirst}{IfIntended}"));
+        }
+
+        _requests.Remove(id);
+        _ends.Remove(id);
+    }
+
+    private void Report(string subject, Mistake mistake) =>
+        warnings.Report(WarningKind.RemovedWhileRunning, subject, mistake, static mistake => mistake);
+
+    /// <param name="OpenDrain">The last request for the open drain, or null.</param>
+    /// <param name="FailedDrain">The last drain request if it has had no effect, or null.</param>
+    private sealed record ClientRequests(string? OpenDrain, string? FailedDrain, bool MadeIneligible)
+    {
+        public static ClientRequests None { get; } = new(null, null, false);
+    }
+
+    private sealed record BusyEnd(string Work, bool IsBlamed, bool WasMadeIneligible);
+
+    private sealed record SavedEnds(Dictionary<UuidKey, ClientRequests> Requests, Dictionary<UuidKey, BusyEnd> Ends);
+}

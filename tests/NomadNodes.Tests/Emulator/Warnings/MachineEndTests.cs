@@ -1,0 +1,169 @@
+using System.Net;
+using System.Text.Json;
+
+namespace NomadNodes.Tests.Emulator;
+
+/// <summary>In the steps, <c>terminate:true</c> sends ByService, and <c>test-</c> hides a request. A restart takes no time.</summary>
+public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
+{
+    private const string InDrain = "was turned off during its drain, while it ran 2 allocation(s) of web";
+    private const string NoDrain = "was turned off without a drain";
+    private const string Failed = "after its drain request had failed";
+    private const string Purged = "was made ineligible, turned off while it ran 2 allocation(s) of web, and purged";
+
+    [Theory]
+    [InlineData("terminate:true", NoDrain)]
+    [InlineData("restart:true", NoDrain)]
+    [InlineData("cordon terminate:true terminate:true purge", NoDrain)]
+    [InlineData("test-drain reboot:true 1m", InDrain)]
+    [InlineData("drain terminate", InDrain)]
+    [InlineData("drain terminate drain 1m", InDrain)]
+    [InlineData("drain terminate force 3s purge", InDrain)]
+    [InlineData("drain restart", InDrain)]
+    [InlineData("drain reboot 1m", InDrain)]
+    [InlineData("drain long-reboot 1m", InDrain)]
+    [InlineData("drain save cancel restore terminate", InDrain)]
+    [InlineData("terminate restart 30s drain terminate", InDrain)]
+    [InlineData("failed-drain 5m terminate", Failed)]
+    [InlineData("failed-drain cordon reboot", Failed)]
+    [InlineData("cordon terminate purge", Purged)]
+    [InlineData("cordon terminate save 1m restore purge", Purged)]
+    [InlineData("cordon save terminate restore-as-nomad purge", Purged)]
+    public async Task EndOfABusyMachine_IsReportedOnce(string steps, string text)
+    {
+        await PlayAsync(steps);
+
+        var warning = await SingleAsync("removed-while-running");
+        Assert.Equal(1, warning.Count);
+        Assert.Contains(text, warning.Text, StringComparison.Ordinal);
+        Assert.Equal(
+            !steps.Contains(":true", StringComparison.Ordinal), warning.Text.Contains("ByService: false", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("drain 5m terminate:true purge")]
+    [InlineData("failed-drain drain 5m terminate purge")]
+    [InlineData("failed-drain drain cancel terminate purge")]
+    [InlineData("save failed-drain restore terminate")]
+    [InlineData("drain terminate:false 1m purge")]
+    [InlineData("drain terminate:false terminate:true purge")]
+    [InlineData("failed-drain reboot:false")]
+    [InlineData("cordon terminate:false purge")]
+    [InlineData("force 3s terminate:false purge")]
+    [InlineData("silence drain terminate:true 1m")]
+    [InlineData("terminate purge")]
+    [InlineData("terminate drain purge")]
+    [InlineData("long-reboot drain 1m")]
+    [InlineData("test-drain terminate 1m")]
+    [InlineData("test-cordon terminate purge")]
+    [InlineData("cordon terminate test-purge")]
+    [InlineData("cordon terminate 1m purge")]
+    public async Task OtherEnd_HasNoWarningAndNoHint(string steps)
+    {
+        await PlayAsync(steps);
+
+        Assert.Empty(await WarningsAsync());
+        Assert.Empty(await HintsAsync());
+    }
+
+    [Theory]
+    [InlineData("force 3s terminate purge")]
+    [InlineData("force 3s terminate:true purge")]
+    [InlineData("test-force 3s reboot:true")]
+    public async Task TasksThatOnlyStop_AreAHint(string steps)
+    {
+        await PlayAsync(steps);
+
+        Assert.Empty(await WarningsAsync());
+        Assert.Equal("ended-while-stopping", Assert.Single(await HintsAsync()).Kind);
+    }
+
+    [Theory]
+    [InlineData("terminate:true drain 5m purge", false)]
+    [InlineData("terminate:true drain 5m save restore purge", false)]
+    [InlineData("terminate:true save restore drain 5m purge", false)]
+    [InlineData("failed-drain terminate drain 5m purge", false)]
+    [InlineData("reboot:true drain 5m purge", false)]
+    [InlineData("drain terminate:true 5m purge", false)]
+    [InlineData("terminate drain 5m purge", true)]
+    [InlineData("terminate:false drain 5m terminate:true purge", true)]
+    [InlineData("reboot:true 1m drain 5m terminate:true purge", true)]
+    [InlineData("drain 5m terminate:true drain 1m purge", true)]
+    public async Task Drain_DoesNotCount_AfterTheServiceHasEndedTheWork(string steps, bool counts)
+    {
+        const string Check = "/_emulator/history/check/drained-before-removal";
+        await PlayAsync(steps);
+
+        if (counts)
+        {
+            await Server.SendOkAsync("GET", Check);
+            return;
+        }
+
+        var errors = await Server.ErrorsAsync(HttpStatusCode.ExpectationFailed, "GET", Check);
+        Assert.StartsWith("The service turned off the busy machine", errors[0], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("terminate")]
+    [InlineData("reboot")]
+    public async Task ByService_MustBeTrueOrFalse(string call)
+    {
+        var errors =
+            await Server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", $"/_emulator/node/{Nodes[0]}/{call}", """{"ByService": "yes"}""");
+
+        Assert.Matches("^ByService: .*true or false", Assert.Single(errors));
+    }
+
+    private async Task PlayAsync(string steps)
+    {
+        var task = new { Name = "t", Driver = "docker", KillTimeout = 25_000_000_000, Config = new { kill_after = "20s" } };
+        var job = new { ID = "web", TaskGroups = new[] { new { Name = "g", Count = 6, Tasks = new[] { task } } } };
+        await Server.SendOkAsync("PUT", "/v1/jobs", JsonSerializer.Serialize(new { Job = job }));
+        await AdvanceAsync("1m");
+        foreach (var step in steps.Split(' '))
+        {
+            if (step.StartsWith("test-", StringComparison.Ordinal))
+            {
+                Server.Client.DefaultRequestHeaders.Add("X-Emulator-Unseen", "true");
+            }
+
+            var parts = step.Replace("test-", "", StringComparison.Ordinal).Split(':');
+            await TakeAsync(parts[0], parts is [_, var byService] ? byService : "null");
+            Server.Client.DefaultRequestHeaders.Remove("X-Emulator-Unseen");
+        }
+    }
+
+    private Task TakeAsync(string step, string byService)
+    {
+        var (node, agent) = ($"/v1/node/{Nodes[0]}", $"/_emulator/node/{Nodes[0]}");
+        return step switch
+        {
+            "drain" => Server.SendOkAsync("PUT", node + "/drain", """{"DrainSpec": {"Deadline": 0}}"""),
+            "force" => Server.SendOkAsync("PUT", node + "/drain", """{"DrainSpec": {"Deadline": -1}}"""),
+            "cancel" => Server.SendOkAsync("PUT", node + "/drain", """{"MarkEligible": true}"""),
+            "failed-drain" => FailAsync(node + "/drain"),
+            "cordon" => Server.SendOkAsync("PUT", node + "/eligibility", """{"Eligibility": "ineligible"}"""),
+            "purge" => Server.SendOkAsync("PUT", node + "/purge"),
+            "silence" => Server.SendOkAsync("PUT", agent + "/silence", """{"Silent": true}"""),
+            "terminate" => Server.SendOkAsync("PUT", agent + "/terminate", $$"""{"ByService": {{byService}}}"""),
+            "restart" => RebootAsync("0s"),
+            "reboot" => RebootAsync("15s"),
+            "long-reboot" => RebootAsync("5m"),
+            "save" => Server.SendOkAsync("PUT", "/_emulator/snapshots/saved"),
+            "restore" => Server.SendOkAsync("POST", "/_emulator/snapshots/saved/restore"),
+            "restore-as-nomad" => Server.SendOkAsync("POST", "/_emulator/snapshots/saved/restore", """{"AsNomad": true}"""),
+            _ => AdvanceAsync(step),
+        };
+
+        Task RebootAsync(string time) =>
+            Server.SendOkAsync("PUT", agent + "/reboot", $$"""{"JoinAfter": "{{time}}", "ByService": {{byService}}}""");
+    }
+
+    private async Task FailAsync(string path)
+    {
+        using var body = new StringContent("""{"DrainSpec": {"Deadline": "1h"}}""");
+        using var response = await Server.Client.PutAsync(new Uri(path, UriKind.Relative), body);
+        Assert.False(response.IsSuccessStatusCode);
+    }
+}
