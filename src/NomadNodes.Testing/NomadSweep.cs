@@ -7,11 +7,9 @@ namespace NomadNodes.Testing;
 /// <summary>Runs a test once without a failure, and then once for each failure at each of the service's first requests.</summary>
 public static class NomadSweep
 {
-    private const string NoSteps =
-        "The sweep cannot begin, because the clean run took no step of the clock, and most failures end only when time passes. "
-        + "Let the service work inside Clock.RunAsync, Clock.RunForAsync or Clock.RunUntilAsync.";
-
-    private static readonly string[] WithoutTime = [SweepFailures.Error, SweepFailures.Lost];
+    private static readonly SweepTerms Terms = new(
+        HowToRepeat: run => $"NomadSweep.RunAsync(…, o => o.Only = \"{run}\")",
+        HowToMoveTheClock: "Let the service work inside Clock.RunAsync, Clock.RunForAsync or Clock.RunUntilAsync.");
 
     /// <summary>Runs a sweep. Each run has a new server with a manual clock, and several runs are in progress at a time.</summary>
     /// <param name="test">An ordinary test body. It must create all that it changes, because it runs many times.</param>
@@ -29,44 +27,22 @@ public static class NomadSweep
         configure?.Invoke(options);
         options.Validate();
         var runner = new SweepRunner(test, options);
-        var report = options.Only is { } only
-            ? await RunOnlyAsync(runner, only, cancellationToken)
-            : await RunAllAsync(runner, options, cancellationToken);
+        var setup = new SweepSetup(Terms)
+        {
+            Only = options.Only,
+            RunTimeout = options.RunTimeout ?? (Debugger.IsAttached ? Timeout.InfiniteTimeSpan : null),
+            ParallelRuns = options.ParallelRuns,
+            Progress = runner.ShowProgress,
+        };
+        var loop = new SweepLoop(setup, runner.RunAsync);
+        if (await loop.RunAsync(cancellationToken) is { } refusal)
+        {
+            throw new NomadAssertionException(refusal.ReplaceLineEndings(), runner.ExceptionOf(null));
+        }
+
+        var report = loop.Report!;
         return report.HasPassed
             ? new SweepResult(report)
             : throw new NomadAssertionException(report.ToString(), report.Failed is [var first, ..] ? runner.ExceptionOf(first) : null);
-    }
-
-    private static string HowToRepeat(string run) => $"NomadSweep.RunAsync(…, o => o.Only = \"{run}\")";
-
-    private static async Task<SweepReport> RunOnlyAsync(SweepRunner runner, string run, CancellationToken cancellationToken)
-    {
-        var outcome = await runner.RunAsync(run, SweepReport.LimitAfter(null), cancellationToken);
-        var report = SweepReport.ForOnly(run, HowToRepeat);
-        runner.ShowProgress(report.Add(run, outcome));
-        return report;
-    }
-
-    private static async Task<SweepReport> RunAllAsync(SweepRunner runner, SweepOptions options, CancellationToken cancellationToken)
-    {
-        var start = Stopwatch.GetTimestamp();
-        var clean = await runner.RunAsync(name: null, SweepReport.LimitAfter(null), cancellationToken);
-        if (SweepReport.ErrorOf(clean) is { } error)
-        {
-            throw new NomadAssertionException(error.ReplaceLineEndings(), runner.ExceptionOf(null));
-        }
-
-        if (clean.Seen.HasStoppedClock && !runner.HasRunTheClock && options.Failures.Except(WithoutTime).Any())
-        {
-            throw new NomadAssertionException(NoSteps);
-        }
-
-        var limit = SweepReport.LimitAfter(Stopwatch.GetElapsedTime(start));
-        var report = new SweepReport(clean.Seen.Points, HowToRepeat);
-        await Parallel.ForEachAsync(
-            report.Runs,
-            new ParallelOptions { MaxDegreeOfParallelism = options.ParallelRuns, CancellationToken = cancellationToken },
-            async (run, stop) => runner.ShowProgress(await report.RunAsync(run, name => runner.RunAsync(name, limit, stop))));
-        return report;
     }
 }

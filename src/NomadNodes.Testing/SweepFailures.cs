@@ -30,7 +30,5 @@ public static class SweepFailures
     /// <summary>The service is cancelled after its write has taken effect, and is started again 20 s later.</summary>
     public const string CrashAfter = "crash-after";
 
-    internal static IReadOnlyList<string> Crashes { get; } = [CrashBefore, CrashAfter];
-
-    internal static IReadOnlyList<string> All { get; } = [Error, Errors, Lost, Slow, Election, NoQuorum, Lag, .. Crashes];
+    internal static IReadOnlyList<string> All { get; } = [Error, Errors, Lost, Slow, Election, NoQuorum, Lag, CrashBefore, CrashAfter];
 }

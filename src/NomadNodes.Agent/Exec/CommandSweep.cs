@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using NomadNodes.Emulator;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
@@ -12,23 +11,20 @@ namespace NomadNodes.Cli.Exec;
 /// </summary>
 internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, ChildCommand command, MistakeRules rules)
 {
-    private const string NoSteps =
-        "The sweep cannot begin: the clean run had a manual clock and took no step, so the time of a failure would never pass. "
-        + "Let the test call POST /_emulator/clock/step while the service works, or use --Clock:Mode scaled --Clock:Scale 100.";
+    private const string HowToMoveTheClock =
+        "Let the service work inside nomad.run in Python, or Run in Go. In another language, call POST /_emulator/clock/step "
+        + "while the service works.";
 
-    private const string RealMinutes =
-        "The clock is real, so failures take real minutes. A manual clock with steps, or --Clock:Mode scaled --Clock:Scale 100, is faster.";
+    private const string RealMinutes = "The clock is real, so failures take real minutes. A manual clock with steps is faster.";
 
     private const string EraseLine = "\r\e[K";
-
-    private static readonly TimeSpan LongerWithRealClock = TimeSpan.FromMinutes(3);
 
     private readonly ServerSettings _settings = settings with
     {
         Simulation = settings.Simulation with { Seed = settings.Simulation.Seed ?? 1 },
     };
 
-    private SweepReport? _report;
+    private SweepLoop? _loop;
 
     /// <summary>Returns the exit code.</summary>
     /// <exception cref="SettingsException">The settings or the name of the only run are not valid.</exception>
@@ -39,10 +35,12 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
             throw new SettingsException(["Data:Directory: cannot be set for a sweep, because each run must begin with the same state."]);
         }
 
+        var setup = new SweepSetup(new SweepTerms(plan.HowToRepeat, HowToMoveTheClock)) { Only = plan.Only, RunTimeout = plan.RunTimeout };
+        _loop = new SweepLoop(setup, (order, _) => RunWithProgressAsync(order));
         string? refusal = null;
         try
         {
-            refusal = plan.Only is { } only ? await RunOnlyAsync(only) : await RunAllAsync();
+            refusal = await _loop.RunAsync(CancellationToken.None);
         }
         catch (OperationCanceledException) when (command.SignalledCode is not null)
         {
@@ -50,58 +48,41 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
         }
 
         await ShowProgressAsync("");
-        await Console.Error.WriteLineAsync(refusal ?? _report?.ToString() ?? "The sweep was stopped during its clean run.");
+        await Console.Error.WriteLineAsync(refusal ?? _loop.Report?.ToString() ?? "The sweep was stopped during its clean run.");
         if (command.SignalledCode is { } code)
         {
             await command.RepeatInterruptAsync(code);
             return code;
         }
 
-        return _report is { HasPassed: true } ? 0 : ExecCommand.Failure;
+        return _loop.Report is { HasPassed: true } ? 0 : ExecCommand.Failure;
     }
 
     private static Task ShowProgressAsync(string line) =>
         Console.IsErrorRedirected ? Task.CompletedTask : Console.Error.WriteAsync(EraseLine + line);
 
-    private async Task<string?> RunOnlyAsync(string run)
+    /// <exception cref="OperationCanceledException">This process has received a signal.</exception>
+    private async Task<SweepOutcome> RunWithProgressAsync(RunOrder order)
     {
-        _report = SweepReport.ForOnly(run, plan.HowToRepeat);
-        _report.Add(run, await RunOnceAsync(run, SweepReport.LimitAfter(null)));
-        return null;
-    }
-
-    /// <summary>Returns why the sweep cannot begin, or null.</summary>
-    private async Task<string?> RunAllAsync()
-    {
-        var start = Stopwatch.GetTimestamp();
-        var clean = await RunOnceAsync(run: null, SweepReport.LimitAfter(null));
-        if ((SweepReport.ErrorOf(clean) ?? (clean.Seen.HasStoppedClock ? NoSteps : null)) is { } refusal)
+        if (_loop?.Report is { } report && plan.Only is null)
         {
-            return refusal;
+            var number = report.Runs.TakeWhile(run => run != order.Name).Count() + 1;
+            await ShowProgressAsync($"{number}/{report.Runs.Count}, {report.Failed.Count} failed: {order.Name}");
         }
 
-        var limit = SweepReport.LimitAfter(Stopwatch.GetElapsedTime(start));
-        if (clean.Seen.HasRealClock)
+        var outcome = await RunOnceAsync(order);
+        if (order.Name is null && outcome is { Error: null, Seen.HasRealClock: true })
         {
             await ShowProgressAsync("");
             await ExecCommand.NoteAsync(RealMinutes);
-            limit += LongerWithRealClock;
         }
 
-        _report = new SweepReport(clean.Seen.Points, plan.HowToRepeat);
-        foreach (var (done, run) in _report.Runs.Index())
-        {
-            await ShowProgressAsync($"{done + 1}/{_report.Runs.Count}, {_report.Failed.Count} failed: {run}");
-            await _report.RunAsync(run, name => RunOnceAsync(name, limit));
-        }
-
-        return null;
+        return outcome;
     }
 
-    /// <param name="run">The name of the run, or null for the clean run.</param>
-    /// <exception cref="OperationCanceledException">This process has received a signal.</exception>
-    private async Task<SweepOutcome> RunOnceAsync(string? run, TimeSpan usualLimit)
+    private async Task<SweepOutcome> RunOnceAsync(RunOrder order)
     {
+        var (run, limit) = order;
         var options = new ServerOptions(_settings);
         await using var output = new CommandOutput();
         // The routes are built once for all runs, and the log belongs to the output of its run.
@@ -115,7 +96,6 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
             await ShowProgressAsync(run ?? "clean run");
         }
 
-        var limit = plan.RunTimeout ?? usualLimit;
         using var hang = new CancellationTokenSource(limit);
         var code = await command.RunAsync(variables, output, hang.Token);
         var isHanging = hang.IsCancellationRequested;

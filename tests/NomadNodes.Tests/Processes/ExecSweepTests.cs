@@ -76,7 +76,8 @@ public sealed class ExecSweepTests : IDisposable
         [
             (["--sweep"], "echo broken; exit 3", "The clean run has failed"),
             (["--sweep"], "true", "The sweep has no point"),
-            (["--sweep", "--Clock:Mode", "manual"], Read, "had a manual clock and took no step"),
+            (["--sweep", "--Clock:Mode", "manual"], Read, "inside nomad.run in Python, or Run in Go"),
+            (["--sweep", "--failures", "error,lost", "--Clock:Mode", "manual"], Read, "1 run at 1 point: 1 failed"),
             (["--sweep-only", "GET /v1/jobs#1:error"], Read, "0 passed, 1 not reached"),
             (["--sweep-only", "GET /v1/nodes"], Read, "--sweep-only: 'GET /v1/nodes' is not the name of a run."),
             (["--sweep", "--failures", "crash-after"], Read, "--failures: a crash needs NomadSweep"),

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using NomadNodes.Emulator;
@@ -17,27 +16,15 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
 
     private readonly Lock _output = new();
     private readonly ConcurrentDictionary<string, Exception> _exceptions = [];
-    private volatile bool _hasRunTheClock;
-
-    /// <summary>Gets whether the test has run the clock. The server sees no step of that if the service ends at once.</summary>
-    public bool HasRunTheClock => _hasRunTheClock;
 
     /// <summary>Gets the first exception of a run, or null.</summary>
     public Exception? ExceptionOf(string? name) => _exceptions.GetValueOrDefault(name ?? "");
 
     public void ShowProgress(string line) => Write(options.Progress, line);
 
-    /// <param name="name">The name of the run, or null for the clean run.</param>
-    /// <param name="usualLimit">The limit in real time, if the options have none.</param>
-    /// <param name="cancellationToken">A token that cancels the sweep.</param>
-    public Task<SweepOutcome> RunAsync(string? name, TimeSpan usualLimit, CancellationToken cancellationToken)
-    {
-        var limit = options.RunTimeout ?? (Debugger.IsAttached ? Timeout.InfiniteTimeSpan : usualLimit);
-        // The synchronization context of a test framework may run only one operation at a time.
-        return Task.Run(() => RunWithServerAsync(name, limit, cancellationToken), cancellationToken);
-    }
-
-    private static bool IsCrash(string run) => SweepFailures.Crashes.Contains(run.Split(':')[^1]);
+    // The synchronization context of a test framework may run only one operation at a time.
+    public Task<SweepOutcome> RunAsync(RunOrder order, CancellationToken cancellationToken) =>
+        Task.Run(() => RunWithServerAsync(order.Name, order.Limit, cancellationToken), cancellationToken);
 
     private static async Task PlanAsync(ServerLink link, string name, CancellationToken cancellationToken)
     {
@@ -63,21 +50,20 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
         {
             await (name is null ? Task.CompletedTask : PlanAsync(nomad.Link, name, cancellationToken));
             var crashes = new CrashWatcher(nomad.Link, services);
-            var watching = name is not null && IsCrash(name) ? crashes.RunAsync(over.Token) : Task.Delay(Timeout.Infinite, over.Token);
+            var watching = name is not null && RunName.IsCrash(name) ? crashes.RunAsync(over.Token) : Task.Delay(Timeout.Infinite, over.Token);
             body = Task.Run(() => test(new SweepRun(nomad, name, services, over.Token)), CancellationToken.None);
             var first = await Task.WhenAny(body, services.Failed, watching, Task.Delay(limit, over.Token));
             cancellationToken.ThrowIfCancellationRequested();
 
             // The story is read first, because the end of the services would add to it.
             var seen = await ReadAsync(nomad.Link, services.IsAnyStarted, cancellationToken);
-            _hasRunTheClock |= nomad.Link.Advances.HasBegunSteps;
             var ending = services.EndAsync();
             var hasEnded = first == body || first == watching || first == services.Failed;
             var error = await FindErrorAsync(nomad.Link, services, hasEnded ? first : null, limit, cancellationToken);
             await ending.WaitAsync(LongestCleanup, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (error is null)
             {
-                return new SweepOutcome(null, seen);
+                return new SweepOutcome(null, seen) { HasRunTheClock = nomad.Link.Advances.HasBegunSteps };
             }
 
             _exceptions.TryAdd(name ?? "", error);
@@ -130,7 +116,7 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
         var depth = options.Depth?.ToString(CultureInfo.InvariantCulture);
         var path = LinkPath.WithQuery(Path, ("failures", string.Join(',', options.Failures)), ("depth", depth));
         var seen = await link.GetAsync<SweepView>(path, cancellationToken);
-        var points = seen.Points.Select(point => point with { Runs = [.. point.Runs.Where(run => canCrash || !IsCrash(run))] });
+        var points = seen.Points.Select(point => point with { Runs = [.. point.Runs.Where(run => canCrash || !RunName.IsCrash(run))] });
         return seen with { Points = [.. points] };
     }
 

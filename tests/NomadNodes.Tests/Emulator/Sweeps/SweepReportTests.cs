@@ -8,7 +8,7 @@ public sealed class SweepReportTests
     public void StoppedSweep_SaysHowFarItCame_AndListsTenRunsThatTestedNothing()
     {
         var points = Enumerable.Range(1, 15).Select(n => new PointView($"GET /v1/nodes#{n}", [$"GET /v1/nodes#{n}:error"]));
-        var report = new SweepReport([.. points], run => run);
+        var report = new SweepReport([.. points], new SweepSetup(new SweepTerms(run => run, "")));
 
         foreach (var run in report.Runs.Take(12))
         {

@@ -3,13 +3,10 @@ using System.Text;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>
-/// Collects the results of a sweep's runs, and writes its verdict. The fixture compiles this file, too, so both loops have one report.
-/// This type is thread-safe.
-/// </summary>
+/// <summary>Collects the results of a sweep's runs, and writes its verdict. This type is thread-safe.</summary>
 /// <param name="points">The points of the clean run.</param>
-/// <param name="howToRepeat">Gets the line that repeats a run alone.</param>
-internal sealed class SweepReport(IReadOnlyList<PointView> points, Func<string, string> howToRepeat)
+/// <param name="setup">The options of the sweep.</param>
+internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup setup)
 {
     private const int MaxUntestedShown = 10;
 
@@ -31,44 +28,10 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, Func<string, 
     public bool HasPassed => Failed.Count == 0 && Tested.Count > 0;
 
     /// <summary>Creates the report of a sweep that has only one run.</summary>
-    public static SweepReport ForOnly(string run, Func<string, string> howToRepeat) =>
-        new([new PointView(run[..Math.Max(0, run.LastIndexOf(':'))], [run])], howToRepeat);
-
-    /// <summary>Gets the real time after which a run counts as hanging, if the user has set no limit.</summary>
-    /// <param name="cleanRun">The duration of the clean run, or null if there was none yet.</param>
-    public static TimeSpan LimitAfter(TimeSpan? cleanRun) =>
-        cleanRun is { } time ? TimeSpan.FromSeconds(120 + (10 * Math.Ceiling(time.TotalSeconds))) : TimeSpan.FromMinutes(10);
+    public static SweepReport ForOnly(string run, SweepSetup setup) => new([new PointView(RunName.PointOf(run), [run])], setup);
 
     public static string DescribeHang(TimeSpan limit) =>
         string.Create(CultureInfo.InvariantCulture, $"The run hangs: it has not ended within {limit.TotalSeconds:0.###} s of real time.");
-
-    /// <summary>Returns why a sweep cannot follow a clean run, or null if it can.</summary>
-    public static string? ErrorOf(SweepOutcome clean)
-    {
-        if (clean.Error is not null)
-        {
-            return $"The clean run has failed, without an injected failure. A sweep needs a test that passes.\n{Indent(clean.Text)}";
-        }
-
-        if (clean.Seen.Points.Count == 0)
-        {
-            return "The sweep has no point, because no request of a service has reached the server. Hidden requests are no points.";
-        }
-
-        return clean.Seen.Points.Any(point => point.Runs.Count > 0)
-            ? null
-            : "The sweep has no run, because none of its failures applies to a point. A lost response needs a write, "
-                + "and a crash needs a write of a service that StartService has started.";
-    }
-
-    /// <summary>Makes a run, and repeats it once if it fails. Returns a line of progress.</summary>
-    public async Task<string> RunAsync(string run, Func<string, Task<SweepOutcome>> once)
-    {
-        var outcome = await once(run);
-        // An interrupt during the repetition must not lose the finding.
-        var progress = Add(run, outcome);
-        return outcome.Error is not null && (await once(run)).Error is null ? Add(run, outcome with { HasPassedAgain = true }) : progress;
-    }
 
     /// <summary>Records the result of a run. Returns a line of progress.</summary>
     public string Add(string run, SweepOutcome outcome)
@@ -96,7 +59,7 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, Func<string, 
         }
     }
 
-    private static string Indent(string text) => "  " + text.TrimEnd().ReplaceLineEndings("\n  ");
+    public static string Indent(string text) => "  " + text.TrimEnd().ReplaceLineEndings("\n  ");
 
     private static string Count(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
 
@@ -138,7 +101,7 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, Func<string, 
         var first = _outcomes[runs[0]];
         var injections = first.Seen.Injections.Select(Describe).DefaultIfEmpty("The run failed before it got its failure.");
         text.AppendJoin('\n', injections);
-        text.Append(CultureInfo.InvariantCulture, $"\n{Indent(first.Text)}\nTo repeat this run alone: {howToRepeat(runs[0])}\n");
+        text.Append(CultureInfo.InvariantCulture, $"\n{Indent(first.Text)}\nTo repeat this run alone: {setup.Terms.HowToRepeat(runs[0])}\n");
     }
 
     private void AppendUntested(StringBuilder text)
@@ -165,6 +128,9 @@ internal sealed record SweepOutcome(string? Error, SweepView Seen)
 {
     /// <summary>Gets whether the run has failed, and then passed when it was repeated.</summary>
     public bool HasPassedAgain { get; init; }
+
+    /// <summary>Gets whether the test has run the clock. The server sees no step of that if the service ends at once.</summary>
+    public bool HasRunTheClock { get; init; }
 
     public bool IsInjected => Seen.Injections.Count > 0;
 

@@ -1,0 +1,21 @@
+namespace NomadNodes.Emulator;
+
+/// <summary>The options of a sweep that its loop and its report need.</summary>
+internal sealed record SweepSetup(SweepTerms Terms)
+{
+    /// <summary>Gets the name of the only run, or null for all runs.</summary>
+    public string? Only { get; init; }
+
+    /// <summary>Gets the real time after which a run hangs, or null for the default.</summary>
+    public TimeSpan? RunTimeout { get; init; }
+
+    public int ParallelRuns { get; init; } = 1;
+
+    /// <summary>Gets what receives a line after each run.</summary>
+    public Action<string> Progress { get; init; } = static _ => { };
+}
+
+/// <summary>The parts of a report that differ between .NET and the command line.</summary>
+/// <param name="HowToRepeat">Gets the line that repeats a run alone.</param>
+/// <param name="HowToMoveTheClock">The advice for a test that takes no steps.</param>
+internal sealed record SweepTerms(Func<string, string> HowToRepeat, string HowToMoveTheClock);
