@@ -40,7 +40,7 @@ public sealed class SweepRun
     public void StartService(Func<CancellationToken, Task> factory)
     {
         ArgumentNullException.ThrowIfNull(factory);
-        _services.Start(stop => Task.FromResult(ServiceInstance.Of(factory(stop))));
+        _services.Start(stop => Task.FromResult(new ServiceInstance(factory(stop))));
     }
 
     /// <summary>
@@ -51,6 +51,6 @@ public sealed class SweepRun
     public void StartService(Func<IHost> factory)
     {
         ArgumentNullException.ThrowIfNull(factory);
-        _services.Start(stop => ServiceInstance.StartAsync(factory(), stop));
+        _services.Start(factory);
     }
 }

@@ -128,8 +128,11 @@ public sealed class ClockHandle
     /// <exception cref="NomadTimeoutException">A service has not ended after the longest advance, or does not wait.</exception>
     public Task RunAsync(IHost host, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default)
     {
-        var workers = HostedWorkers.Join(host, needsOne: true);
-        return SupervisedRun.RunAsync(_link, workers, UntilEnded(workers, atMost, pause), cancellationIsFailure: true, cancellationToken);
+        var service = ServiceHost.Of(host);
+        var workers = service.Join();
+        return service.HasWorkers
+            ? RunWithHostAsync(service, UntilEnded(workers, atMost, pause), cancellationToken)
+            : throw new ArgumentException("The host has no BackgroundService. Use RunUntilAsync or RunForAsync.", nameof(host));
     }
 
     /// <summary>
@@ -194,7 +197,7 @@ public sealed class ClockHandle
         TimeSpan? atMost = null,
         TimeSpan? pause = null,
         CancellationToken cancellationToken = default) =>
-        RunUntilAsync(HostedWorkers.Join(host), condition, atMost, pause, cancellationToken);
+        RunWithHostAsync(ServiceHost.Of(host), Until(condition, atMost, pause), cancellationToken);
 
     /// <summary>
     /// Lets a span of time pass in the same way as <c>RunAsync</c>, for a service that runs in the background. When the task
@@ -235,7 +238,7 @@ public sealed class ClockHandle
     /// <exception cref="NomadAssertionException">A background service has failed. Its exception is the inner exception.</exception>
     /// <exception cref="NomadTimeoutException">The service does not wait.</exception>
     public Task RunForAsync(IHost host, TimeSpan span, TimeSpan? pause = null, CancellationToken cancellationToken = default) =>
-        RunForAsync(HostedWorkers.Join(host), span, pause, cancellationToken);
+        RunWithHostAsync(ServiceHost.Of(host), For(span, pause), cancellationToken);
 
     /// <summary>
     /// Advances the clock from one event to the next until a condition is met, as fast as possible. If the condition depends on a running
@@ -320,6 +323,9 @@ public sealed class ClockHandle
         ArgumentOutOfRangeException.ThrowIfLessThan(span, TimeSpan.Zero);
         return new RunGoal(RunKind.Background, span, "the end of the run") { Pause = pause };
     }
+
+    private Task RunWithHostAsync(ServiceHost host, RunGoal goal, CancellationToken cancellationToken) =>
+        SupervisedRun.RunAsync(_link, host.Join(), goal with { Host = host }, cancellationIsFailure: true, cancellationToken);
 
     private async Task<NomadClock> AdvanceInStepsAsync(RunGoal goal, CancellationToken cancellationToken)
     {

@@ -73,6 +73,53 @@ public sealed class HostTests : IAsyncLifetime
         Assert.Equal(Tick, Passed);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task StopApplication_StopsEachWorkerOnce(bool runsItself)
+    {
+        using var host = await StartAsync(stop => Task.Delay(100 * Tick, _time, stop));
+        var worker = host.Services.GetServices<IHostedService>().OfType<Worker>().Single();
+        var lifetime = host.Services.GetRequiredService<IHostApplicationLifetime>();
+        var shutdown = runsItself ? host.WaitForShutdownAsync() : Task.CompletedTask;
+        await using var timer = _time.CreateTimer(_ => lifetime.StopApplication(), null, Tick, Timeout.InfiniteTimeSpan);
+
+        await _nomad.Clock.RunAsync(host);
+        await shutdown;
+
+        Assert.Equal(Tick, Passed);
+        await _nomad.Clock.AdvanceAsync(Tick);
+        Assert.Equal(1, worker.Stops);
+    }
+
+    [Fact]
+    public async Task ExceptionOfAWorker_OutlivesItsHost()
+    {
+        var host = await StartAsync(async stop =>
+        {
+            await Task.Delay(2 * Tick, _time, stop);
+            throw new InvalidOperationException("broken");
+        });
+        await _nomad.Clock.RunForAsync(host, Tick);
+        await _nomad.Clock.AdvanceAsync(Tick);
+        host.Dispose();
+
+        var error = await Assert.ThrowsAsync<NomadAssertionException>(() => _nomad.Clock.RunForAsync(host, Tick));
+
+        Assert.Equal("broken", error.InnerException?.Message);
+    }
+
+    [Fact]
+    public async Task UnknownHostThatWasDisposed_SaysThatItHasStopped()
+    {
+        var host = await StartAsync();
+        host.Dispose();
+
+        var error = await Assert.ThrowsAsync<ObjectDisposedException>(() => _nomad.Clock.RunForAsync(host, Tick));
+
+        Assert.StartsWith("The host has stopped", error.Message);
+    }
+
     [Fact]
     public async Task Span_Passes_AfterAServiceHasEnded()
     {
@@ -121,6 +168,14 @@ public sealed class HostTests : IAsyncLifetime
         private readonly TaskCompletionSource _begun = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         public Task Begun => _begun.Task;
+
+        public int Stops { get; private set; }
+
+        public override Task StopAsync(CancellationToken cancellationToken)
+        {
+            Stops++;
+            return base.StopAsync(cancellationToken);
+        }
 
         protected override Task ExecuteAsync(CancellationToken stoppingToken)
         {

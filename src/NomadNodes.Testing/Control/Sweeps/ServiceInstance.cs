@@ -1,60 +1,51 @@
-using Microsoft.Extensions.DependencyInjection;
+using System.Runtime.ExceptionServices;
 using Microsoft.Extensions.Hosting;
 
 namespace NomadNodes.Testing.Control;
 
 /// <summary>A service of a sweep between its start and its crash.</summary>
 /// <param name="Work">Completes when the service ends or fails.</param>
-/// <param name="StopAsync">Stops the service after its token was cancelled. Its task completes at the end, and never fails.</param>
-internal sealed record ServiceInstance(Task Work, Func<Task> StopAsync)
+/// <param name="Host">The host, which can serve requests after its work has ended, or null for a task.</param>
+internal sealed record ServiceInstance(Task Work, ServiceHost? Host = null)
 {
-    /// <summary>Gets whether the service is a host, which can serve requests after its work has ended.</summary>
-    public bool IsHost { get; private init; }
+    private const string NeedsNewHost =
+        "The factory of StartService has used a host that was disposed. A crash disposes the host, so each call must build a new one, "
+        + "for example with WithWebHostBuilder.";
 
-    /// <param name="work">The work of a service that its token ends.</param>
-    public static ServiceInstance Of(Task work) => new(work, () => SuppressAsync(() => work));
-
-    public static async Task<ServiceInstance> StartAsync(IHost host, CancellationToken stop)
+    /// <param name="factory">Builds the host, and may start it.</param>
+    /// <param name="built">Receives the host as early as possible.</param>
+    /// <param name="stop">A token that cancels the start.</param>
+    public static async Task<ServiceInstance> StartAsync(Func<IHost> factory, Action<ServiceHost> built, CancellationToken stop)
     {
+        ServiceHost? host = null;
         try
         {
-            if (!host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStarted.IsCancellationRequested)
+            // The factory gets no token, and a crash can come while it starts the host.
+            using (stop.Register(() => host?.CancelStart()))
             {
-                await host.StartAsync(stop);
+                Keep(new BuiltHosts(Keep).Call(factory));
             }
 
-            var workers = host.Services.GetServices<IHostedService>().OfType<BackgroundService>().ToList();
-            return new ServiceInstance(HostedWorkers.Join(host), () => StopHostAsync(host, workers)) { IsHost = true };
+            ObjectDisposedException.ThrowIf(host!.IsEnded, typeof(IHost));
+            await host.StartAsync(stop);
+            return new ServiceInstance(host.Join(), host);
         }
-        catch
+        catch (Exception error)
         {
-            await StopHostAsync(host, []);
+            var isOldHost = error is ObjectDisposedException && host is null or { IsEnded: true };
+            var cause = isOldHost ? new InvalidOperationException(NeedsNewHost, error) : host?.Failure ?? error;
+            await (host?.EndAsync() ?? Task.CompletedTask);
+            ExceptionDispatchInfo.Throw(cause);
             throw;
         }
-    }
 
-    private static async Task StopHostAsync(IHost host, List<BackgroundService> workers)
-    {
-        // A host stops its workers one after the other, but a crash ends all at once.
-        await Task.WhenAll(workers.Select(worker => SuppressAsync(() => worker.StopAsync(CancellationToken.None))));
-        await SuppressAsync(() => host.StopAsync());
-        await SuppressAsync(async () =>
+        void Keep(IHost next)
         {
-            if (host is IAsyncDisposable disposable)
-            {
-                await disposable.DisposeAsync();
-                return;
-            }
-
-            host.Dispose();
-        });
+            host = ServiceHost.Of(next);
+            built(host);
+        }
     }
 
-    // What a service throws while it is ended is no finding. The test may also have disposed its host.
-    private static async Task SuppressAsync(Func<Task> action)
-    {
-        await CallAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-
-        async Task CallAsync() => await action();
-    }
+    /// <summary>Stops the service after its token was cancelled. The task completes at its end, and never fails.</summary>
+    public async Task StopAsync() => await (Host?.EndAsync() ?? Work).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 }

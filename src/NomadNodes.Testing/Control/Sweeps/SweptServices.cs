@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Hosting;
+
 namespace NomadNodes.Testing.Control;
 
 /// <summary>The services of one run of a sweep, which crash and start again together. This type is thread-safe.</summary>
@@ -31,6 +33,8 @@ internal sealed class SweptServices(NomadServer nomad)
             }
         }
     }
+
+    public void Start(Func<IHost> factory) => Start(stop => ServiceInstance.StartAsync(factory, Supervise, stop));
 
     public void Start(Func<CancellationToken, Task<ServiceInstance>> start)
     {
@@ -74,6 +78,8 @@ internal sealed class SweptServices(NomadServer nomad)
         _ => MayComeFromDisposal(error.InnerException),
     };
 
+    private void Supervise(ServiceHost host) => host.Supervise(() => nomad.Link.Clock.Holds.Add("the stop of a host"));
+
     private void Launch(Service service, ServerLink cluster)
     {
         var started = new TaskCompletionSource<ServiceInstance>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -114,7 +120,7 @@ internal sealed class SweptServices(NomadServer nomad)
         catch (Exception error)
         {
             failure = error;
-            started.TrySetResult(ServiceInstance.Of(Task.CompletedTask));
+            started.TrySetResult(new ServiceInstance(Task.CompletedTask));
         }
 
         NoteEnd(service, started.Task, failure);
@@ -166,7 +172,7 @@ internal sealed class SweptServices(NomadServer nomad)
             using var stop = service.Stop!;
             var cancelled = stop.CancelAsync();
             var instance = await current;
-            service.HasCrashed = isCrash && (!hadEnded || instance.IsHost);
+            service.HasCrashed = isCrash && (!hadEnded || instance.Host is { IsStopping: false });
             await Task.WhenAll(cancelled, instance.StopAsync()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }

@@ -12,6 +12,9 @@ internal sealed record RunGoal(RunKind Kind, TimeSpan Span, string What)
     /// <summary>Gets whether the run also ends if no node or job changes for a long time, because the test has set no limit.</summary>
     public bool NeedsChanges { get; init; }
 
+    /// <summary>Gets the host of the service, or null if the test has passed none.</summary>
+    public ServiceHost? Host { get; init; }
+
     /// <summary>Gets the real time that the service gets in unclear cases, or null for the default.</summary>
     public TimeSpan? Pause { get; init; }
 }

@@ -14,6 +14,7 @@ internal static class SupervisedRun
     public static async Task RunAsync(
         ServerLink link, Task service, RunGoal goal, bool cancellationIsFailure, CancellationToken cancellationToken)
     {
+        using var supervision = goal.Host?.Supervise(() => link.Clock.Holds.Add("the stop of a host"));
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var steps = ServiceRun.RunAsync(link, goal, ending.Token);
         await Task.WhenAny(service, steps);
