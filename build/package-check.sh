@@ -53,7 +53,7 @@ done
 # A new test project with the manual's examples of the library.
 dotnet new xunit -o "$scratch/DrainTests" --no-restore --debug:ephemeral-hive >/dev/null
 sed -i 's|</Project>|<ItemGroup><PackageReference Include="NomadNodes.Testing" Version="*-*" /><PackageReference Include="Microsoft.Extensions.TimeProvider.Testing" Version="10.11.1" /></ItemGroup></Project>|' "$scratch/DrainTests/DrainTests.csproj"
-python3 build/package-check/examples.py "$scratch/DrainTests" docs/{testing,time,inject-faults,checks}.md
+python3 build/package-check/examples.py "$scratch/DrainTests" docs/{testing,time,inject-faults,checks,clutter}.md
 
 # The same tests, for a project that references the clone.
 cp -r "$scratch/DrainTests" "$scratch/CloneTests"

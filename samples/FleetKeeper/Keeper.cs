@@ -36,7 +36,8 @@ internal sealed partial class Keeper(NomadClient nomad, ICloud cloud, TimeProvid
     {
         var nodes = await nomad.ListNodesAsync(_pool, stop);
         var machines = await cloud.ListAsync(stop);
-        Node? NodeOf(Machine machine) => nodes.FirstOrDefault(node => node.Name == machine.Name);
+        // A machine that is installed again leaves a dead node with its name.
+        Node? NodeOf(Machine machine) => nodes.Where(node => node.Name == machine.Name).MinBy(node => node.Status == "down");
         bool IsBooting(Machine machine) => NodeOf(machine)?.Status is null or "initializing";
         bool IsBroken(Machine machine) =>
             NodeOf(machine)?.Status == "down" || (IsBooting(machine) && time.GetUtcNow() - machine.Launched > BootTimeout);

@@ -3,7 +3,7 @@ namespace FleetKeeper;
 /// <summary>The calls to Nomad that the service needs.</summary>
 internal sealed class NomadClient(HttpClient http)
 {
-    private static readonly TimeSpan DrainDeadline = TimeSpan.FromHours(1);
+    private static readonly TimeSpan DrainDeadline = TimeSpan.FromMinutes(10);
 
     public Task<Node[]> ListNodesAsync(string pool, CancellationToken stop) => ListAsync<Node>($"/v1/node/pool/{pool}/nodes", stop);
 

@@ -56,6 +56,20 @@ public sealed class PoolsHandle
         return await load.OccupyAsync([.. nodes.Where(node => node.Status == "ready")], cpu, cancellationToken);
     }
 
+    /// <summary>
+    /// Makes a node pool as untidy as a real one: it gets other jobs, and nodes that are not the service's. Call it after the test has
+    /// arranged its nodes and jobs. With <see cref="ClutterKinds.LongBatch"/>, the test must wait longer than the deadlines of its drains.
+    /// </summary>
+    /// <param name="name">The name of the node pool.</param>
+    /// <param name="kinds">Values of <see cref="ClutterKinds"/>, or null for all.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <exception cref="NomadControlException">The node pool or a kind does not exist. Nothing was added.</exception>
+    public Task<NomadClutter> AddClutterAsync(string name, IEnumerable<string>? kinds = null, CancellationToken cancellationToken = default)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        return _link.PutAsync<NomadClutter>("/_emulator/clutter", LinkJson.NodeOf(new { Pool = name, Kinds = kinds }), cancellationToken);
+    }
+
     /// <summary>Removes a node pool.</summary>
     /// <exception cref="NomadControlException">The node pool does not exist, or it still has nodes or jobs.</exception>
     public Task RemoveAsync(string name, CancellationToken cancellationToken = default) =>

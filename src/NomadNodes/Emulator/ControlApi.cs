@@ -19,6 +19,7 @@ internal static class ControlApi
         control.MapSnapshots();
         control.MapNodeAgents();
         control.MapFleet();
+        control.MapClutter();
         control.MapClock();
         control.MapStep();
         control.MapSleep();

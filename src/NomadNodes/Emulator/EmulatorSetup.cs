@@ -11,6 +11,7 @@ internal static class EmulatorSetup
         .AddScoped<ModeKeeper>()
         .AddScoped<NamedSnapshots>()
         .AddScoped<Fleet>()
+        .AddScoped<PoolClutter>()
         .AddScoped<Rehearsal>()
         .AddTransient<ClusterFeed>()
         .AddScoped<ConditionChanges>()

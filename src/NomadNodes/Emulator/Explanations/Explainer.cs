@@ -25,6 +25,7 @@ internal sealed class Explainer(
         var waits = new JobWaits(state);
         var jobs =
             from job in state.Jobs.Rows.Records()
+            where ClutterMarks.KindOf(job) is null
             let reasons = waits.Of(job)
             where reasons.Count > 0
             let isBlocked = reasons.Any(wait => wait.IsBlocked)

@@ -13,8 +13,8 @@ internal sealed record DrainEnds(long Completed, long Forced, IReadOnlyList<Hist
     public DrainEnds With(HistoryChange? start, HistoryChange end)
     {
         HistoryChange[] kept = Forced >= MaxKept ? [] : start is null ? [end] : [start, end];
-        return end.EndedBy is DrainEnder.Itself
-            ? this with { Completed = Completed + 1 }
-            : new DrainEnds(Completed + 1, Forced + 1, [.. FirstForced, .. kept]);
+        return end.IsForced
+            ? new DrainEnds(Completed + 1, Forced + 1, [.. FirstForced, .. kept])
+            : this with { Completed = Completed + 1 };
     }
 }

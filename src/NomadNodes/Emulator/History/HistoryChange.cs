@@ -46,6 +46,12 @@ internal sealed record HistoryChange(
     /// <summary>Gets, for a removal, whether the service had ended the busy machine before its last drain could move the work.</summary>
     internal bool IsDrainTooLate { get; init; }
 
+    /// <summary>Gets whether this is the removal of a dead node of clutter, or the end of a drain that only clutter has held up.</summary>
+    internal bool IsDueToClutter { get; init; }
+
+    /// <summary>Gets whether a deadline or force has ended a drain, and that counts against the service.</summary>
+    internal bool IsForced => EndedBy is DrainEnder.Deadline or DrainEnder.Force && !IsDueToClutter;
+
     /// <summary>Gets whether the node was lost while it drained.</summary>
     internal bool IsLossInDrain { get; private init; }
 

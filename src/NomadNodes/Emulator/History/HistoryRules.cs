@@ -78,11 +78,12 @@ internal static class HistoryRules
     /// <param name="node">The ID of one node, or null for all nodes that were removed.</param>
     public static IReadOnlyList<string>? DrainedBeforeRemoval(HistoryView history, string? node)
     {
+        static bool IsEarly(HistoryChange change) => change is { Change: HistoryChange.Removed, Drained: not true, IsDueToClutter: false };
         var removed = ChangesOf(history, node)
             .GroupBy(change => change.ID)
-            .Where(changes => changes.Any(change => change.Change == HistoryChange.Removed))
+            .Where(changes => changes.Any(change => change.Change == HistoryChange.Removed && (node is not null || !change.IsDueToClutter)))
             .ToList();
-        if (removed.Find(changes => changes.Any(change => change is { Change: HistoryChange.Removed, Drained: not true })) is { } early)
+        if (removed.Find(changes => changes.Any(IsEarly)) is { } early)
         {
             var result = early.Any(change => change.IsDrainTooLate)
                 ? $"The service turned off the busy machine of {early.First().Name} before its drain could move the work:"
@@ -114,7 +115,7 @@ internal static class HistoryRules
         }
 
         var own = ends.FirstForced.Where(change => IsOf(change, node)).Union(ChangesOf(history, node)).ToList();
-        if (own.FindIndex(change => change.EndedBy is DrainEnder.Deadline or DrainEnder.Force) is >= 0 and var forced)
+        if (own.FindIndex(change => change.IsForced) is >= 0 and var forced)
         {
             return Failure($"{Expected} a deadline or force ended one of {own[forced].Name}:", own.Take(forced + 1).TakeLast(MaxListed));
         }

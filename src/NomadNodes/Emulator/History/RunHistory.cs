@@ -166,6 +166,8 @@ internal sealed class RunHistory(
         .Select(steps => steps.Last() with { Before = steps.First().Before })
         .Where(edit => (edit.After ?? edit.Before) is not null);
 
+    private static bool IsDraining(Node? node) => node is { DrainStrategy: not null } && !ClutterMarks.HasOwnDrain(node);
+
     private HistoryChange OfCluster(Snapshot state, string change) =>
         new(state.Index, clock.GetUtcNow(), "cluster", ID: "", Name: "", change, Request: null);
 
@@ -174,7 +176,7 @@ internal sealed class RunHistory(
         _run.Drains.ForgetOpen();
         foreach (var (_, row) in state.Nodes.Rows)
         {
-            if (row.Record is { DrainStrategy: not null } node)
+            if (row.Record is var node && IsDraining(node))
             {
                 _run.Drains.Record(null, node, HistoryChange.OfOpenDrain(node));
             }
@@ -202,14 +204,26 @@ internal sealed class RunHistory(
 
     private void RecordAvailability(Node? before, Node? after, bool isAvailable, HistoryChange change)
     {
-        _run.Unavailable.Record(before, isAvailable ? null : after, change);
-        _run.Available.Record(before, after, isAvailable, change);
+        var isUnavailable = !isAvailable && after is not null && !ClutterMarks.IsUnavailableByItself(after);
+        _run.Unavailable.Record(before, isUnavailable ? after : null, change);
+        if (!ClutterIds.Contains((after ?? before)!))
+        {
+            _run.Available.Record(before, after, isAvailable, change);
+        }
+    }
+
+    private HistoryChange ChangeOf(WriteRecord write, RowEdit<Node> edit, string name)
+    {
+        var change = HistoryChange.Of(write, edit, name);
+        var isDueToClutter = name is HistoryChange.Removed
+            ? ClutterMarks.IsDead(edit.Before!)
+            : change.EndedBy is DrainEnder.Deadline && ClutterMarks.HoldsDrain(store.Current.AllocsOnNode(UuidKey.Of(change.ID)));
+        return isDueToClutter ? change with { IsDueToClutter = true } : change;
     }
 
     private void Record(WriteRecord write, RowEdit<Node> edit)
     {
-        List<HistoryChange> changes =
-            [.. HistoryChange.NamesOf(edit).Select(name => _run.Drained.Record(HistoryChange.Of(write, edit, name)))];
+        List<HistoryChange> changes = [.. HistoryChange.NamesOf(edit).Select(name => _run.Drained.Record(ChangeOf(write, edit, name)))];
         foreach (var change in changes)
         {
             Add(change);
@@ -231,7 +245,7 @@ internal sealed class RunHistory(
         var cause = changes.Find(change => change.Change == reason)
             ?? changes.FirstOrDefault()
             ?? HistoryChange.Of(write, edit, reason ?? NodeStatus.Ready);
-        _run.Drains.Record(edit.Before, edit.After?.DrainStrategy is null ? null : edit.After, start ?? cause);
+        _run.Drains.Record(edit.Before, IsDraining(edit.After) ? edit.After : null, start ?? cause);
         _run.Unavailable.FollowBoot(edit);
         RecordAvailability(edit.Before, edit.After, isAvailable: reason is null, cause);
     }

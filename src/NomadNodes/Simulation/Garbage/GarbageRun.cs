@@ -1,5 +1,6 @@
 using NomadNodes.Jobs;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Scheduling;
 using NomadNodes.State;
 
@@ -196,6 +197,8 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
     // enough.
     private bool IsGarbage(Node node) =>
         node.Status == NodeStatus.Down
+        // The dead nodes of clutter stay for the whole test.
+        && (thresholds.IsForced || !ClutterIds.Contains(node))
         && IsOlder(node.StatusUpdatedAt * 1_000_000_000, thresholds.Nodes)
         && write.AllocsOnNode(UuidKey.Of(node.ID)).All(alloc => alloc.IsTerminal);
 
