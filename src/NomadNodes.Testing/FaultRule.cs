@@ -9,11 +9,12 @@ public sealed record FaultRule
     /// <summary>Gets the name of the rule. The server generates one if it is null.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Gets the method of the requests to match, or null for any method. <c>WRITE</c> is PUT or POST.</summary>
+    /// <summary>Gets the method, or null for any. <c>WRITE</c> is PUT or POST; <c>WATCH</c> is a blocking query or stream.</summary>
     public string? Method { get; init; }
 
     /// <summary>
-    /// Gets the path of the requests to match, such as <c>/v1/node/*</c>, where <c>*</c> stands for any text. Null matches any path.
+    /// Gets the path of the requests to match, such as <c>/v1/node/*</c>, where <c>*</c> stands for any text, and <c>:id</c> or
+    /// <c>{id}</c> for one segment. Null matches any path.
     /// </summary>
     public string? Path { get; init; }
 

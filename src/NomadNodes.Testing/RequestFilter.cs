@@ -3,10 +3,13 @@ namespace NomadNodes.Testing;
 /// <summary>A filter for the request journal. A request matches if it meets all conditions that are set.</summary>
 public sealed record RequestFilter
 {
-    /// <summary>Gets the HTTP method. It is not case-sensitive. <c>WRITE</c> is PUT or POST, which are the same to Nomad.</summary>
+    /// <summary>
+    /// Gets the HTTP method. It is not case-sensitive. <c>WRITE</c> is PUT or POST, which are the same to Nomad. <c>WATCH</c> is a read
+    /// with an index above 0, or a stream.
+    /// </summary>
     public string? Method { get; init; }
 
-    /// <summary>Gets the path, in which <c>*</c> stands for any text, such as <c>/v1/node/*/drain</c>.</summary>
+    /// <summary>Gets the path, in which <c>*</c> stands for any text, and <c>:id</c> or <c>{id}</c> for one segment.</summary>
     public string? Path { get; init; }
 
     /// <summary>Gets the route, such as <c>/v1/node/:id/drain</c>. A route that does not exist is an error.</summary>

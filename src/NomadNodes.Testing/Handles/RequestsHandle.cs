@@ -25,8 +25,8 @@ public sealed class RequestsHandle
     /// Waits until the journal contains a number of matching requests, including earlier ones. A blocking query counts while it is still
     /// waiting.
     /// </summary>
-    /// <param name="method">The HTTP method, or <c>WRITE</c> for PUT and POST.</param>
-    /// <param name="path">The path, in which <c>*</c> stands for any text.</param>
+    /// <param name="method">The HTTP method, <c>WRITE</c> for PUT and POST, or <c>WATCH</c> for blocking queries and streams.</param>
+    /// <param name="path">The path, in which <c>*</c> stands for any text, and <c>:id</c> or <c>{id}</c> for one segment.</param>
     /// <param name="count">The number of requests.</param>
     /// <param name="timeout">The timeout in real time, or null to use <see cref="NomadServerOptions.Patience"/> (30 s by default).</param>
     /// <param name="cancellationToken">A token that cancels the wait.</param>
@@ -58,7 +58,7 @@ public sealed class RequestsHandle
     /// Waits until clients that watch a path with blocking queries have seen every earlier change and wait for the next one. Call it after
     /// a change, so that the tested service has processed it, and call it before the first change, so that the service watches.
     /// </summary>
-    /// <param name="path">The path, in which <c>*</c> stands for any text.</param>
+    /// <param name="path">The path, in which <c>*</c> stands for any text, and <c>:id</c> or <c>{id}</c> for one segment.</param>
     /// <param name="count">The number of clients.</param>
     /// <param name="timeout">The timeout in real time, or null to use <see cref="NomadServerOptions.Patience"/> (30 s by default).</param>
     /// <param name="cancellationToken">A token that cancels the wait.</param>
@@ -82,8 +82,8 @@ public sealed class RequestsHandle
     }
 
     /// <summary>Checks that the journal contains a request. The exception lists the nearest requests and how they differ.</summary>
-    /// <param name="method">The HTTP method, or <c>WRITE</c> for PUT and POST.</param>
-    /// <param name="path">The path, in which <c>*</c> stands for any text.</param>
+    /// <param name="method">The HTTP method, <c>WRITE</c> for PUT and POST, or <c>WATCH</c> for blocking queries and streams.</param>
+    /// <param name="path">The path, in which <c>*</c> stands for any text, and <c>:id</c> or <c>{id}</c> for one segment.</param>
     /// <param name="count">The exact number of requests, or null for one or more.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <returns>The matching requests, oldest first.</returns>

@@ -21,6 +21,7 @@ internal static class EmulatorSetup
         .AddScoped<ClientCalls>()
         .AddScoped<ClusterPoints>()
         .AddScoped<RequestRecorder>()
+        .AddScoped<SelectorCheck>()
         .AddScoped<RunHistory>()
         .AddScoped<Explainer>()
         .AddScoped<Disturbances>()

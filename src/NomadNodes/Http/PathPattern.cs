@@ -1,24 +1,44 @@
+using System.Text.RegularExpressions;
 using NomadNodes.Model;
 
 namespace NomadNodes.Http;
 
 /// <summary>
-/// A pattern for paths, in which <c>*</c> stands for any text. A path matches in its original form or in its decoded form.
+/// A pattern for paths, in which <c>*</c> stands for any text, and a placeholder such as <c>:id</c> or <c>{id}</c> for one segment. A path
+/// matches in its original form or in its decoded form.
 /// </summary>
-internal sealed class PathPattern(string pattern)
+internal sealed partial class PathPattern(string pattern)
 {
+    // No pattern has this character, because it would begin a query.
+    private const char Segment = '?';
+
+    private readonly string _glob = Placeholder().Replace(pattern, $"{Segment}");
+    private readonly string? _route = Placeholder().IsMatch(pattern) ? Placeholder().Replace(pattern, ":id") : null;
+
+    public bool HasPlaceholder => _route is not null;
+
+    /// <summary>Gets the text before the first star or placeholder.</summary>
+    public string Start => _glob.Split('*', Segment)[0];
+
     /// <summary>Checks whether a path matches.</summary>
     /// <param name="path">The path in its original form, without the query.</param>
-    public bool Matches(ReadOnlySpan<char> path) =>
-        StarGlob.Matches(pattern, path)
-        || (path.Contains('%') && PercentText.IsValid(path) && StarGlob.Matches(pattern, PercentText.Decode(path, plusIsSpace: false)));
+    /// <param name="route">Its route. The name of a route matches all its paths, also if the ID of a job or variable has slashes.</param>
+    public bool Matches(ReadOnlySpan<char> path, string route = "") =>
+        route == _route
+        || MatchesText(path)
+        || (path.Contains('%') && PercentText.IsValid(path) && MatchesText(PercentText.Decode(path, plusIsSpace: false)));
 
     /// <summary>Checks whether a path with this start can match. One with escapes can, because its decoded form is not known.</summary>
     public bool MayMatch(ReadOnlySpan<char> start)
     {
-        var literal = pattern.AsSpan(0, pattern.Contains('*') ? pattern.IndexOf('*') : pattern.Length);
-        return start.Contains('%') || literal.StartsWith(start) || (literal.Length < pattern.Length && start.StartsWith(literal));
+        var literal = Start.AsSpan();
+        return start.Contains('%') || literal.StartsWith(start) || (literal.Length < _glob.Length && start.StartsWith(literal));
     }
 
     public override string ToString() => pattern;
+
+    private bool MatchesText(ReadOnlySpan<char> path) => StarGlob.Matches(_glob, path, Segment);
+
+    [GeneratedRegex(@"(?<=/)(?::[A-Za-z_][\w-]*|\{[A-Za-z_][\w-]*\})(?=[/*]|\z)")]
+    private static partial Regex Placeholder();
 }

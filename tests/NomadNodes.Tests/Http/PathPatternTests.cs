@@ -19,6 +19,15 @@ public sealed class PathPatternTests
     [InlineData("/v1/job/a/b", "/v1/job/a%2Fb", true)]
     [InlineData("/v1/job/a%", "/v1/job/a%", true)]
     [InlineData("/v1/job/a", "/v1/job/a%2", false)]
+    [InlineData("/v1/node/:id", "/v1/node/abc", true)]
+    [InlineData("/v1/node/:id", "/v1/node/", false)]
+    [InlineData("/v1/node/:id", "/v1/node/abc/drain", false)]
+    [InlineData("/v1/node/{id}/drain", "/v1/node/abc/drain", true)]
+    [InlineData("/v1/node/:node_id/drain", "/v1/node//drain", false)]
+    [InlineData("*/:id/drain", "/v1/node/abc/drain", true)]
+    [InlineData("/v1/node/:id*", "/v1/node/abc/drain", true)]
+    [InlineData("/v1/job/:id", "/v1/job/a%2Fb", true)]
+    [InlineData("/v1/job/a:id", "/v1/job/ab", false)]
     public void Pattern_FitsThePathAsSentAndAsDecoded(string pattern, string path, bool fits) =>
         Assert.Equal(fits, new PathPattern(pattern).Matches(path));
 }

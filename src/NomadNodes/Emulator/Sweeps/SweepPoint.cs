@@ -14,7 +14,7 @@ internal readonly record struct RequestShape(string Kind, string Route)
     {
         var kind = method switch
         {
-            _ when request.IsStream || request.Index > 0 => "WATCH",
+            _ when request.AsksToWait => RequestSelector.Watch,
             "GET" or "HEAD" => HttpMethods.Get,
             "PUT" or "POST" => RequestSelector.Write,
             "DELETE" => HttpMethods.Delete,

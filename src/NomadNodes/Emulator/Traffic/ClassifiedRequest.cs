@@ -58,6 +58,9 @@ internal sealed class ClassifiedRequest
     /// <summary>Gets the index of a blocking query, or 0.</summary>
     public ulong Index { get; }
 
+    /// <summary>Gets whether the request is a <see cref="RequestSelector.Watch"/> for sweeps, checks and fault rules.</summary>
+    public bool AsksToWait => IsStream || Index > 0;
+
     /// <summary>Gets whether the request waits for changes of the state: a blocking query or an event stream.</summary>
     public bool IsWatch => Responder is Responder.EventStream || (Index > 0 && Responder is not Responder.Agent);
 

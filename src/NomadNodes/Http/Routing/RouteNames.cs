@@ -37,6 +37,9 @@ internal sealed class RouteNames(Func<IEnumerable<Endpoint>> endpoints)
         return $"{place}: '{name}' is not a route. Use the Route of a request in the journal, such as /v1/node/:id/drain.{advice}";
     }
 
+    /// <summary>Checks whether a path with this start can have a route.</summary>
+    public bool HasStart(string start) => _table.Value.Names.Any(name => new PathPattern(name).MayMatch(start));
+
     private sealed class Table
     {
         private readonly HashSet<string>.AlternateLookup<ReadOnlySpan<char>> _exact;

@@ -58,7 +58,7 @@ customElements.define("nn-faults", class extends HTMLElement {
   connectedCallback() {
     this.innerHTML = `
       <form class="card" aria-label="Add a fault rule">
-        <label>Method <select name="Method"><option value="">any</option><option>GET</option><option value="WRITE">PUT or POST</option><option>PUT</option><option>POST</option><option>DELETE</option></select></label>
+        <label>Method <select name="Method"><option value="">any</option><option>GET</option><option>WATCH</option><option value="WRITE">PUT or POST</option><option>PUT</option><option>POST</option><option>DELETE</option></select></label>
         <label class="wide">Path <input name="Path" placeholder="all, or /v1/node/*" list="paths"></label><datalist id="paths"></datalist>
         <label>Response <select name="Effect"><option value="status">an error status</option><option value="leader">No cluster leader</option><option value="drop">closed connection</option>
           <option value="truncate">cut off after 100 bytes</option><option value="none">as usual</option></select></label>

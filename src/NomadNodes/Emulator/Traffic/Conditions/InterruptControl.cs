@@ -15,12 +15,12 @@ internal static class InterruptControl
         HttpRequest request,
         ControlBody<NoRequest> _,
         RequestJournal journal,
-        RouteNames routes,
+        SelectorCheck selectors,
         OpenWatches watches,
         Disturbances disturbances)
     {
         var errors = new List<string>();
-        var query = RequestsQuery.Read(request.Query, routes, errors);
+        var query = RequestsQuery.Read(request.Query, selectors, errors);
         // Only filters need the journal.
         var isFiltered = request.Query.Count > 0;
         if (isFiltered && RequestControl.ErrorFor(journal, errors) is { } error)

@@ -39,14 +39,16 @@ internal static class FaultControl
         return unused.Count > 0 ? checks.Respond(unused) : List(rules);
     }
 
-    private static ControlResult<FaultList> Replace(ControlBody<FaultsRequest> body, FaultRules rules, RouteNames routes) =>
-        (FindUnknownRoute(body.Value, routes) ?? rules.Replace(body.Value.Rules)) is { } error ? error : List(rules);
+    private static ControlResult<FaultList> Replace(ControlBody<FaultsRequest> body, FaultRules rules, SelectorCheck selectors) =>
+        (FindUnmatchable(body.Value, selectors) ?? rules.Replace(body.Value.Rules)) is { } error ? error : List(rules);
 
-    private static ControlResult<FaultList> Add(ControlBody<FaultsRequest> body, FaultRules rules, RouteNames routes) =>
-        (FindUnknownRoute(body.Value, routes) ?? rules.Add(body.Value.Rules)) is { } error ? error : List(rules);
+    private static ControlResult<FaultList> Add(ControlBody<FaultsRequest> body, FaultRules rules, SelectorCheck selectors) =>
+        (FindUnmatchable(body.Value, selectors) ?? rules.Add(body.Value.Rules)) is { } error ? error : List(rules);
 
-    private static ApiError? FindUnknownRoute(FaultsRequest request, RouteNames routes) => request.Rules
-        .Select(rule => routes.ErrorFor(nameof(rule.Route), rule.Route))
+    private static ApiError? FindUnmatchable(FaultsRequest request, SelectorCheck selectors) => request.Rules
+        .Select(rule => selectors.OfRoute(nameof(rule.Route), rule.Route)
+            ?? selectors.OfPlaceholders(nameof(rule.Path), rule.ToSelector().Path)
+            ?? selectors.OfToken(nameof(rule.Token), rule.Token))
         .OfType<string>()
         .Select(text => new ApiError(400, text))
         .FirstOrDefault();

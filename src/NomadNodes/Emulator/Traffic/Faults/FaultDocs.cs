@@ -11,8 +11,9 @@ internal static class FaultDocs
 
         These members select requests:
 
-        * `Method`, in any letter case. `WRITE` is PUT or POST.
-        * `Path`, as sent or with its escapes decoded. `*` matches any text. The default is every path of Nomad's API.
+        * `Method`, in any letter case. `WRITE` is PUT or POST. `WATCH` is a read with an `index` above 0, or a stream.
+        * `Path`, as sent or with its escapes decoded. `*` matches any text, and `:id` or `{id}` one segment. The default is every
+          path of Nomad's API.
         * `Route`, as the request journal shows it, such as `/v1/node/:id/drain`.
         * `Token`, an accessor ID.
         * `Query` and `RequestHeaders`. `*` is any value, and null is absent. A secret can only be present or absent. Names of headers are

@@ -8,10 +8,10 @@ internal sealed record FaultRule
     /// <summary>Gets the name, which is unique in the cluster. If it is empty, a name is generated.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>Gets the method, which is not case-sensitive, WRITE for PUT and POST, or null for all methods.</summary>
+    /// <summary>Gets the <see cref="RequestSelector.Method"/>, or null for all methods.</summary>
     public string? Method { get; init; }
 
-    /// <summary>Gets the path without the query, in which <c>*</c> stands for any text. Null stands for all paths under /v1.</summary>
+    /// <summary>Gets the text of a <see cref="PathPattern"/>. Null stands for all paths under /v1.</summary>
     public string? Path { get; init; }
 
     /// <summary>Gets the route, such as /v1/node/:id/drain, or null for all routes.</summary>

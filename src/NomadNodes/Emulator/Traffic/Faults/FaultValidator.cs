@@ -26,11 +26,8 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
     {
         RuleFor(rule => rule.Name).Must(name => name is null || IsName(name))
             .WithMessage($"Name: '{{PropertyValue}}' is not a valid name. Use up to {LongestName} letters, digits, '-', '_' and '.'.");
-        RuleFor(rule => rule.Method).Must(method => method is null || (method.Length > 0 && method.All(char.IsAsciiLetter)))
-            .WithMessage("Method: '{PropertyValue}' is not a valid HTTP method. Use GET, DELETE, or WRITE for PUT and POST.");
-        RuleFor(rule => rule.Path).Must(path => path is null || (path.Length > 0 && path[0] is '/' or '*' && !path.Contains('?')))
-            .WithMessage(
-                "Path: '{PropertyValue}' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.");
+        RuleFor(rule => rule.Method).Custom((method, context) => Report(context, SelectorCheck.OfMethod("Method", method)));
+        RuleFor(rule => rule.Path).Custom((path, context) => Report(context, SelectorCheck.OfPathForm("Path", path)));
         RuleFor(rule => rule.Path).Must(path => path is null || !EmulatorPaths.Contains(path))
             .WithMessage(
                 "Path: '{PropertyValue}' is not a path of Nomad's API. Faults affect only requests to Nomad's API, such as /v1/nodes.");
@@ -104,14 +101,22 @@ internal sealed class FaultValidator : AbstractValidator<FaultRequest>
             .Must((rule, after) => after is not true || rule.Status is not null || rule.NoLeader is true || rule.Drop is true)
             .WithMessage("AfterWrite: needs the error to send. Set Status, NoLeader or Drop.");
         RuleFor(rule => rule.AfterWrite)
-            .Must((rule, after) => after is not true || !"GET".Equals(rule.Method, StringComparison.OrdinalIgnoreCase))
-            .WithMessage("AfterWrite: applies only to writes, so Method cannot be GET.");
+            .Must((rule, after) => after is not true || rule.Method?.ToUpperInvariant() is not ("GET" or RequestSelector.Watch))
+            .WithMessage(rule => $"AfterWrite: applies only to writes, so Method cannot be {rule.Method?.ToUpperInvariant()}.");
         RuleFor(rule => rule.Drop).Must((rule, drop) => drop is not true || !ChangesResponse(rule))
             .WithMessage("Drop: sends no response, so it can be combined only with Delay, Jitter and AfterWrite.");
         RuleFor(rule => rule).Must(HasEffect)
             .WithMessage(
                 "The rule has no effect. Set at least one of Delay, Jitter, Status, Headers, Drop, Truncate, Index, IndexOffset, "
                     + "KnownLeader, LastContact, NoLeader, BytesPerSecond, ResponseDelay, Election, Condition.");
+    }
+
+    private static void Report(ValidationContext<FaultRequest> context, string? error)
+    {
+        if (error is not null)
+        {
+            context.AddFailure(error);
+        }
     }
 
     private static bool HasEffect(FaultRequest rule) =>

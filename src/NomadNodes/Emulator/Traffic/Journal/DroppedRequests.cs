@@ -83,7 +83,7 @@ internal sealed class DroppedRequests
 
         public bool MayMatch(JournalQuery query) =>
             _last > query.After
-            && (_methodDiffers || query.HasMethod(example))
+            && (_methodDiffers || query.HasMethod(example) || (query.SelectsWatches && (_pathDiffers || _parameters.Includes("index"))))
             && (_tokenDiffers || query.HasToken(example))
             && (_pathDiffers ? query.MayHavePath(example.Path[.._commonPath]) : query.HasPath(example))
             && (_statusDiffers || (query.IsPending is not true && (query.Status ?? exampleStatus) == exampleStatus))
@@ -137,6 +137,8 @@ internal sealed class DroppedRequests
                 (IsUnknown, _names) = (true, null);
             }
         }
+
+        public bool Includes(string name) => IsUnknown || _names?.ContainsKey(name) is true;
 
         public bool MayHold(NamedCondition condition, List<string> example) =>
             IsUnknown

@@ -14,10 +14,11 @@ internal static class RequestCheckControl
         control.MapGet("/requests/check", Check).Describe(() => RequestDocs.Check);
     }
 
-    private static ControlResult<RequestCount> Count(HttpRequest request, RequestJournal journal, RouteNames routes, FailedChecks checks)
+    private static ControlResult<RequestCount> Count(
+        HttpRequest request, RequestJournal journal, SelectorCheck selectors, FailedChecks checks)
     {
         var errors = new List<string>();
-        var query = RequestsQuery.Read(request.Query, routes, errors);
+        var query = RequestsQuery.Read(request.Query, selectors, errors);
         if (RequestControl.ErrorFor(journal, errors) is { } error)
         {
             return error;
@@ -27,10 +28,11 @@ internal static class RequestCheckControl
         return MissingEvidence(journal, query, checks) is { } missing ? missing : new RequestCount(page.Entries.Count);
     }
 
-    private static ControlResult<RequestList> Check(HttpRequest request, RequestJournal journal, RouteNames routes, FailedChecks checks)
+    private static ControlResult<RequestList> Check(
+        HttpRequest request, RequestJournal journal, SelectorCheck selectors, FailedChecks checks)
     {
         var errors = new List<string>();
-        var (query, count) = RequestsQuery.ReadCheck(request.Query, routes, errors);
+        var (query, count) = RequestsQuery.ReadCheck(request.Query, selectors, errors);
         if (RequestControl.ErrorFor(journal, errors) is { } error)
         {
             return error;

@@ -20,14 +20,14 @@ internal static class RequestControl
         requests.MapDelete("", Clear).Describe(() => RequestDocs.Clear);
     }
 
-    private static ControlResult<RequestList> List(HttpRequest request, RequestJournal journal, RouteNames routes)
+    private static ControlResult<RequestList> List(HttpRequest request, RequestJournal journal, SelectorCheck selectors)
     {
         var errors = new List<string>();
-        var query = RequestsQuery.Read(request.Query, routes, errors);
+        var query = RequestsQuery.Read(request.Query, selectors, errors, isList: true);
         return ErrorFor(journal, errors) is { } error ? error : RequestList.Of(journal.Read(query), journal);
     }
 
-    private static ControlResult<RequestList> Clear(HttpRequest request, RequestJournal journal, RouteNames routes)
+    private static ControlResult<RequestList> Clear(HttpRequest request, RequestJournal journal, SelectorCheck selectors)
     {
         // A request with parameters expects that only some entries are deleted.
         if (request.Query.Count > 0)
@@ -36,14 +36,14 @@ internal static class RequestControl
         }
 
         journal.Clear();
-        return List(request, journal, routes);
+        return List(request, journal, selectors);
     }
 
     private static async Task<ControlResult<RequestList>> WaitAsync(
-        HttpRequest request, RequestJournal journal, RouteNames routes, CancellationToken aborted)
+        HttpRequest request, RequestJournal journal, SelectorCheck selectors, CancellationToken aborted)
     {
         var errors = new List<string>();
-        var (query, count, timeout) = RequestsQuery.ReadWait(request.Query, routes, Math.Max(journal.Capacity, 1), errors);
+        var (query, count, timeout) = RequestsQuery.ReadWait(request.Query, selectors, Math.Max(journal.Capacity, 1), errors);
         if (ErrorFor(journal, errors) is { } error)
         {
             return error;

@@ -17,8 +17,9 @@ internal static class RequestDocs
 
     private static readonly ParameterDoc[] Filters =
     [
-        ParameterDoc.Text("method", "Requests with this method, in any letter case. WRITE is PUT or POST.", "WRITE"),
-        ParameterDoc.Text("path", "Requests for these paths; * matches any text.", "/v1/node/*"),
+        ParameterDoc.Text(
+            "method", "Requests with this method, in any letter case. WRITE is PUT or POST; WATCH is a blocking query or stream.", "WRITE"),
+        ParameterDoc.Text("path", "Requests for these paths; * matches any text, and :id or {id} one segment.", "/v1/node/*"),
         ParameterDoc.Text("route", "Requests with this Route. A route that does not exist is an error.", "/v1/node/:id/drain"),
         ParameterDoc.Text("query", "Parameters as a JSON object. * is any value, and null is absent.", """{"index": "*"}"""),
         ParameterDoc.Text("headers", "Headers as a JSON object. * is any value, and null is absent.", """{"User-Agent": "*"}"""),

@@ -8,8 +8,13 @@ internal record RequestSelector
     /// <summary>The method that stands for PUT and POST, which are the same to Nomad.</summary>
     public const string Write = "WRITE";
 
-    /// <summary>Gets the method, which is not case-sensitive, or <see cref="Write"/>.</summary>
+    /// <summary>The method that stands for blocking queries and streams.</summary>
+    public const string Watch = "WATCH";
+
+    /// <summary>Gets the method, which is not case-sensitive, <see cref="Write"/> or <see cref="Watch"/>.</summary>
     public string? Method { get; init; }
+
+    public bool SelectsWatches => Watch.Equals(Method, StringComparison.OrdinalIgnoreCase);
 
     public PathPattern? Path { get; init; }
 
@@ -55,22 +60,24 @@ internal record RequestSelector
         return mismatches.OfType<string>();
     }
 
-    public bool HasPath(ArrivedRequest request) => (Route is null || Route == request.Route) && Path?.Matches(request.Path) is not false;
+    public bool HasPath(ArrivedRequest request) =>
+        (Route is null || Route == request.Route) && Path?.Matches(request.Path, request.Route) is not false;
 
     /// <summary>Checks whether a path with this start can match.</summary>
     public bool MayHavePath(ReadOnlySpan<char> start) =>
-        Path?.MayMatch(start) is not false && (Route is null || new PathPattern($"{Route.Split(':')[0]}*").MayMatch(start));
+        Path?.MayMatch(start) is not false && (Route is null || new PathPattern(Route).MayMatch(start));
 
     /// <summary>Checks whether a recorded request meets all conditions that can be decided, and there are others.</summary>
     protected bool LacksEvidence(ArrivedRequest request, JournalBody? body)
     {
-        if (!HasMethod(request) || !HasToken(request) || !HasPath(request))
+        if (!HasToken(request) || !HasPath(request))
         {
             return false;
         }
 
         bool?[] results =
         [
+            JudgeMethod(request),
             .. Query.Select(condition => request.IsCut ? null : condition.Judge(request.Parameter(condition.Name))),
             .. Headers.Select(condition => condition.Judge(request.Header(condition.Name))),
             JudgeBody(request, body),
@@ -95,7 +102,8 @@ internal record RequestSelector
     public bool HasMethod(ArrivedRequest request) =>
         Method is null
         || Method.Equals(request.Method, StringComparison.OrdinalIgnoreCase)
-        || (request.Method is "PUT" or "POST" && Method.Equals(Write, StringComparison.OrdinalIgnoreCase));
+        || (request.Method is "PUT" or "POST" && Method.Equals(Write, StringComparison.OrdinalIgnoreCase))
+        || (SelectsWatches && new ClassifiedRequest(request.Method, request.Target).AsksToWait);
 
     public bool HasToken(ArrivedRequest request) => Token is null || Token.Equals(request.Token, StringComparison.OrdinalIgnoreCase);
 
@@ -109,6 +117,12 @@ internal record RequestSelector
     private bool HasQuery(ArrivedRequest request) => Query.All(condition => condition.HoldsFor(request.Parameter(condition.Name)));
 
     private bool HasHeaders(ArrivedRequest request) => Headers.All(condition => condition.HoldsFor(request.Header(condition.Name)));
+
+    /// <summary>Returns null if an index can be in the part of the target that the journal has not stored.</summary>
+    private bool? JudgeMethod(ArrivedRequest request) =>
+        HasMethod(request) ? true
+        : SelectsWatches && request.IsCut ? null
+        : false;
 
     /// <summary>Returns null if the result depends on a part of the body that the journal has redacted or not stored.</summary>
     private bool? JudgeBody(ArrivedRequest request, JournalBody? body)

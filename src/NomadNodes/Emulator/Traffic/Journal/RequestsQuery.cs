@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
-using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
 
@@ -13,72 +12,68 @@ internal sealed class RequestsQuery
     // For these parameters, an empty text is valid: it stands for the whole body or for an empty value.
     private static readonly string[] Emptiable = ["pointer", "equals"];
     private static readonly string[] Waits = [.. Filters, "count", "timeout"];
-    private static readonly string[] Methods = ["GET", "HEAD", "PUT", "POST", "PATCH", "DELETE", "OPTIONS", RequestSelector.Write];
     private static readonly string[] Watchers = ["path", "count", "timeout"];
     private const int MaxWatchers = 1_000_000;
     private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan LongestWait = TimeSpan.FromHours(1);
 
     private readonly ControlQuery _query;
+    private readonly SelectorCheck _check;
     private readonly List<string> _errors;
 
-    private RequestsQuery(IQueryCollection query, List<string> errors)
+    private RequestsQuery(IQueryCollection query, SelectorCheck check, List<string> errors)
     {
         _query = new ControlQuery(query, errors, Emptiable);
+        _check = check;
         _errors = errors;
     }
 
+    private bool AllowsEmulatorPaths { get; init; }
+
     /// <summary>Parses the filter. If there are errors, the result must not be used.</summary>
-    public static JournalQuery Read(IQueryCollection query, RouteNames routes, List<string> errors)
+    /// <param name="isList">Whether the requests are only listed. An empty list is the right result for an emulator path.</param>
+    public static JournalQuery Read(IQueryCollection query, SelectorCheck check, List<string> errors, bool isList = false)
     {
-        var reader = new RequestsQuery(query, errors);
+        var reader = new RequestsQuery(query, check, errors) { AllowsEmulatorPaths = isList };
         reader._query.RejectOthers(Filters);
-        return reader.ReadFilters(routes);
+        return reader.ReadFilters();
     }
 
     /// <summary>Parses the filter, the number of requests to wait for and the timeout.</summary>
     /// <param name="query">The parameters.</param>
-    /// <param name="routes">The routes that exist.</param>
+    /// <param name="check">Finds conditions that no request meets.</param>
     /// <param name="most">The maximum number of requests.</param>
     /// <param name="errors">Receives the validation errors.</param>
     public static (JournalQuery Query, int Count, TimeSpan Timeout) ReadWait(
-        IQueryCollection query, RouteNames routes, int most, List<string> errors)
+        IQueryCollection query, SelectorCheck check, int most, List<string> errors)
     {
-        var reader = new RequestsQuery(query, errors);
+        var reader = new RequestsQuery(query, check, errors);
         reader._query.RejectOthers(Waits);
-        return (reader.ReadFilters(routes), reader.ReadCount(most), reader.ReadTimeout());
+        return (reader.ReadFilters(), reader.ReadCount(most), reader.ReadTimeout());
     }
 
     /// <summary>Parses the filter and the exact number of requests, which is null for at least one.</summary>
-    public static (JournalQuery Query, long? Count) ReadCheck(IQueryCollection query, RouteNames routes, List<string> errors)
+    public static (JournalQuery Query, long? Count) ReadCheck(IQueryCollection query, SelectorCheck check, List<string> errors)
     {
-        var reader = new RequestsQuery(query, errors);
+        var reader = new RequestsQuery(query, check, errors);
         reader._query.RejectOthers([.. Filters, "count"]);
-        if (reader._query.Text("method") is { } method
-            && !Methods.Contains(method, StringComparer.OrdinalIgnoreCase)
-            && Suggestion.Sentence(method, Methods) is { Length: > 0 } suggestion)
-        {
-            errors.Add($"method: '{method}' is not a known method.{suggestion}");
-        }
-
-        return (reader.ReadFilters(routes), reader._query.Number("count", 0, int.MaxValue));
+        return (reader.ReadFilters(), reader._query.Number("count", 0, int.MaxValue));
     }
 
     /// <summary>Reads which watchers are waited for, how many and how long.</summary>
-    public static (PathPattern? Path, int Count, TimeSpan Timeout) ReadWatchers(IQueryCollection query, List<string> errors)
+    public static (PathPattern? Path, int Count, TimeSpan Timeout) ReadWatchers(
+        IQueryCollection query, SelectorCheck check, List<string> errors)
     {
-        var reader = new RequestsQuery(query, errors);
+        var reader = new RequestsQuery(query, check, errors);
         reader._query.RejectOthers(Watchers);
         return (reader.ReadPath(), reader.ReadCount(MaxWatchers), reader.ReadTimeout());
     }
 
-    private JournalQuery ReadFilters(RouteNames routes)
+    private JournalQuery ReadFilters()
     {
-        if (routes.ErrorFor("route", _query.Text("route")) is { } unknown)
-        {
-            _errors.Add(unknown);
-        }
-
+        Report(SelectorCheck.OfMethod("method", _query.Text("method")));
+        Report(_check.OfRoute("route", _query.Text("route")));
+        Report(_check.OfToken("token", _query.Text("token")));
         var pointer = _query.Text("pointer");
         if (pointer is null && _query.Text("equals") is not null)
         {
@@ -128,10 +123,16 @@ internal sealed class RequestsQuery
             return null;
         }
 
-        return path.Length > 0 && path[0] is '/' or '*' && !path.Contains('?')
-            ? new PathPattern(path)
-            : Reject<PathPattern>(
-                $"path: '{path}' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.");
+        if (SelectorCheck.OfPathForm("path", path) is { } error)
+        {
+            return Reject<PathPattern>(error);
+        }
+
+        var pattern = new PathPattern(path);
+        Report(EmulatorPaths.Contains(path) && !AllowsEmulatorPaths
+            ? $"path: '{path}' is not a path of Nomad's API. Only requests to Nomad's API are recorded, such as /v1/nodes."
+            : _check.OfPlaceholders("path", pattern));
+        return pattern;
     }
 
     private bool? ReadPending()
@@ -153,6 +154,14 @@ internal sealed class RequestsQuery
     private int ReadCount(int most) => (int)(_query.Number("count", 1, most) ?? 1);
 
     private TimeSpan ReadTimeout() => _query.Duration("timeout", LongestWait) ?? DefaultWait;
+
+    private void Report(string? error)
+    {
+        if (error is not null)
+        {
+            _errors.Add(error);
+        }
+    }
 
     private T? Reject<T>(string error)
         where T : class

@@ -16,12 +16,14 @@ internal static class WatcherControl
         HttpRequest request,
         BlockingQuery blocking,
         RequestJournal journal,
+        SelectorCheck selectors,
+        RouteNames routes,
         UrlSecrets secrets,
         ClusterLifetime lifetime,
         CancellationToken aborted)
     {
         var errors = new List<string>();
-        var (path, count, timeout) = RequestsQuery.ReadWatchers(request.Query, errors);
+        var (path, count, timeout) = RequestsQuery.ReadWatchers(request.Query, selectors, errors);
         if (errors.Count > 0)
         {
             return new ControlError(errors);
@@ -29,7 +31,8 @@ internal static class WatcherControl
 
         using var end = CancellationTokenSource.CreateLinkedTokenSource(aborted, lifetime.Stopping);
         end.CancelAfter(timeout);
-        var targets = await blocking.WaitForReadersAsync(target => path?.Matches(RawTarget.Path(target)) ?? true, count, end.Token);
+        var targets = await blocking.WaitForReadersAsync(
+            target => path?.Matches(RawTarget.Path(target), routes.Of(target)) ?? true, count, end.Token);
         if (targets.Count >= count)
         {
             return new WatcherList(targets.Select(secrets.Hide).Select(WatcherView.Of));

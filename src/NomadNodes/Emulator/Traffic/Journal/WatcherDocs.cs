@@ -11,7 +11,7 @@ internal static class WatcherDocs
             + "Call it after a change to let a watching client process it. The timeout is in real time, also with a manual clock.",
         Parameters =
         [
-            ParameterDoc.Text("path", "Blocking queries for these paths; * matches any text.", "/v1/nodes"),
+            ParameterDoc.Text("path", "Blocking queries for these paths; * matches any text, and :id or {id} one segment.", "/v1/nodes"),
             ParameterDoc.Number("count", "The number of clients.", "1"),
             ParameterDoc.Text("timeout", "How long to wait: 30s by default, at most 1h.", "500ms").Prefilled(),
         ],

@@ -5,7 +5,7 @@ namespace NomadNodes.Tests.Emulator;
 public sealed class FaultValidationTests : FaultTest
 {
     private const string NoDuration = "is not a valid duration. Use 0s to 24h, such as 250ms or 1m30s.";
-    private const string NoPath = "is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.";
+    private const string PathAdvice = "Use a form such as /v1/node/:id/drain or /v1/node/*.";
     private const string NoEffect = "The rule has no effect. Set at least one of Delay, Jitter, Status, Headers, Drop, Truncate, Index, "
         + "IndexOffset, KnownLeader, LastContact, NoLeader, BytesPerSecond, ResponseDelay, Election, Condition.";
     private const string DropAlone = "Drop: sends no response, so it can be combined only with Delay, Jitter and AfterWrite.";
@@ -25,9 +25,11 @@ public sealed class FaultValidationTests : FaultTest
     [InlineData("""{"Name": "a/b", "Drop": true}""", "Name: 'a/b' is not a valid name. Use up to 100 letters, digits, '-', '_' and '.'.")]
     [InlineData("""{"Name": "", "Drop": true}""", "Name: '' is not a valid name. Use up to 100 letters, digits, '-', '_' and '.'.")]
     [InlineData(
-        """{"Method": "G ET", "Drop": true}""", "Method: 'G ET' is not a valid HTTP method. Use GET, DELETE, or WRITE for PUT and POST.")]
-    [InlineData("""{"Path": "v1/nodes", "Drop": true}""", "Path: 'v1/nodes' " + NoPath)]
-    [InlineData("""{"Path": "/v1/nodes?index=1", "Drop": true}""", "Path: '/v1/nodes?index=1' " + NoPath)]
+        """{"Method": "G ET", "Drop": true}""",
+        "Method: 'G ET' is not a valid HTTP method. Use GET, WATCH, DELETE, or WRITE for PUT and POST. Leave it out for all methods.")]
+    [InlineData("""{"Path": "v1/nodes", "Drop": true}""", "Path: 'v1/nodes' is not a valid path. It lacks its first slash. " + PathAdvice)]
+    [InlineData(
+        """{"Path": "/v1/nodes?index=1", "Drop": true}""", "Path: '/v1/nodes?index=1' is not a valid path. It has a query. " + PathAdvice)]
     [InlineData(
         """{"Path": "/_emulator/*", "Drop": true}""",
         "Path: '/_emulator/*' is not a path of Nomad's API. Faults affect only requests to Nomad's API, such as /v1/nodes.")]

@@ -152,10 +152,11 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     [InlineData("?pointer=Node", "pointer: 'Node' is not a valid JSON pointer. Use a form such as /Node/ID or /Nodes/0/Name.")]
     [InlineData("?method=&path=", "method: is empty. Give it a value or leave it out.", "path: is empty. Give it a value or leave it out.")]
     [InlineData("?equals=5", "equals: needs a pointer. Add pointer=/Some/Member.")]
-    [InlineData("?path=v1", "path: 'v1' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.")]
+    [InlineData(
+        "?path=v1", "path: 'v1' is not a valid path. It lacks its first slash. Use a form such as /v1/node/:id/drain or /v1/node/*.")]
     [InlineData(
         "?path=/v1/nodes%3Findex=1",
-        "path: '/v1/nodes?index=1' is not a valid path. Use a path without a query, such as /v1/node/*, where * matches any text.")]
+        "path: '/v1/nodes?index=1' is not a valid path. It has a query. Use a form such as /v1/node/:id/drain or /v1/node/*.")]
     [InlineData("?method=GET&method=PUT", "method: occurs 2 times. Send it once.")]
     [InlineData("?methods=GET", "methods: is not a known parameter. Did you mean method?")]
     public async Task Wait_IsRejected_IfItsParametersDoNotFit(string query, params string[] errors) =>
