@@ -44,11 +44,6 @@ internal static class AgentEndpoints
 
     private static Response ReadSelf(PlainRequest request, AgentSelf self, NodeClientFinder finder, Callers callers)
     {
-        if (!request.ReachAgent(finder, out var node))
-        {
-            return ClientErrors.NoPath;
-        }
-
         if (!request.AuthorizeInAnyRegion(Permission.AgentRead, ServerErrors.BadToken, out var error))
         {
             return error;
@@ -66,14 +61,14 @@ internal static class AgentEndpoints
         // A socket for both families reports 127.0.0.1 as ::ffff:127.0.0.1.
         var host = local.IsIPv4MappedToIPv6 ? local.MapToIPv4() : local;
         var http = (host.ToString(), connection.LocalPort);
-        return Response.Json(node is null ? self.Describe(http) : self.DescribeClient(node, http));
+        return Response.Json(request.Receiver(finder) is { } node ? self.DescribeClient(node, http) : self.Describe(http));
     }
 
     private static Response ListMembers(ReadRequest request, AgentSelf self) =>
         request.AuthorizeInAnyRegion(Permission.NodeRead, out var error) ? Response.Json(self.Members()) : error;
 
-    /// <summary>Nomad: a server is healthy if it can find the leader.</summary>
-    private static Response ReadHealth(ReadRequest request, AgentSelf self, ServerSet servers)
+    /// <summary>Nomad: a server is healthy if it can find the leader. A client is healthy also without its servers.</summary>
+    private static Response ReadHealth(ReadRequest request, AgentSelf self, ServerSet servers, NodeClientFinder finder)
     {
         string? FindLeaderError()
         {
@@ -86,7 +81,9 @@ internal static class AgentEndpoints
         }
 
         var types = request.Query.Has("type") ? request.Query.All("type") : null;
-        var report = AgentHealth.Report(types, self.HasClient, out var isHealthy, FindLeaderError);
+        var report = request.Receiver(finder) is null
+            ? AgentHealth.Report(types, self.HasClient, out var isHealthy, FindLeaderError)
+            : AgentHealth.ReportOfClient(types, out isHealthy);
         return isHealthy ? Response.Json(report) : ServerErrors.Unhealthy(System.Text.Encoding.UTF8.GetString(report));
     }
 
@@ -128,13 +125,15 @@ internal static class AgentEndpoints
         return schedulers.Configure(body) is { } invalid ? invalid : Response.Json(schedulers.Configuration());
     }
 
-    private static Response ListServers(PlainRequest request, AgentSelf self) =>
-        self.HasClient ? Read(request, () => StatusEndpoints.ListOf([self.RpcAddress])) : ServerErrors.NoClient;
+    private static Response ListServers(PlainRequest request, AgentSelf self, ServerSet servers, NodeClientFinder finder) =>
+        self.HasClient || request.Receiver(finder) is not null
+            ? Read(request, () => StatusEndpoints.ListOf([.. servers.Describe().Peers.Select(peer => peer.Address)]))
+            : ServerErrors.NoClient;
 
-    /// <summary>The client always uses its own server, so the new list has no effect.</summary>
-    private static Response SetServers(WriteRequest request, AgentSelf self)
+    /// <summary>A client always uses the servers of its cluster, so the new list has no effect.</summary>
+    private static Response SetServers(WriteRequest request, AgentSelf self, NodeClientFinder finder)
     {
-        if (!self.HasClient)
+        if (!self.HasClient && request.Receiver(finder) is null)
         {
             return ServerErrors.NoClient;
         }

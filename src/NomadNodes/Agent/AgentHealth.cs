@@ -30,6 +30,10 @@ internal static class AgentHealth
         });
     }
 
+    /// <summary>Reports on an agent that is only a client.</summary>
+    public static byte[] ReportOfClient(IReadOnlyList<string>? types, out bool isHealthy) =>
+        Report(types ?? [Client], hasClient: true, out isHealthy, static () => "server not enabled");
+
     private static void Write(GoWriter w, string message, bool messageFirst)
     {
         w.BeginObject();

@@ -13,6 +13,7 @@ internal static class NodeSetup
         .AddScoped<NodeRegistrar>()
         .AddScoped<NodeAgents>()
         .AddScoped<NodeClientFinder>()
+        .AddScoped<MachineFacts>()
         .AddScoped<NodeLoad>()
         .AddScoped<HostStats>()
         .AddScoped<AllocationStats>()

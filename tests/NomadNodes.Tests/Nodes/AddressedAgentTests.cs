@@ -80,8 +80,10 @@ public sealed class AddressedAgentTests : IAsyncLifetime, IDisposable
     {
         await _server.SendOkAsync("PUT", Agent + "/reboot", """{"JoinAfter": "1m"}""");
 
-        await Assert.ThrowsAsync<HttpRequestException>(() => _machine.GetAsync("/v1/agent/self"));
-        await Assert.ThrowsAsync<HttpRequestException>(() => _machine.GetAsync("/v1/client/stats"));
+        foreach (var path in (string[])["agent/self", "agent/health", "client/stats", "status/leader", "nodes", "none"])
+        {
+            await Assert.ThrowsAsync<HttpRequestException>(() => _machine.GetAsync($"/v1/{path}"));
+        }
 
         await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
         Assert.Equal(TestServer.NodeId, NodeIdIn(await _machine.GetFromJsonAsync<JsonElement>("/v1/agent/self")));
@@ -101,6 +103,69 @@ public sealed class AddressedAgentTests : IAsyncLifetime, IDisposable
 
         Assert.Equal(HttpStatusCode.OK, direct.StatusCode);
         Assert.Equal(HttpStatusCode.NotFound, (await _server.SendAsync("GET", $"/v1/client/allocation/{id}/stats")).Status);
+    }
+
+    [SystemFact(Needs.AllLoopbackAddresses)]
+    public async Task Machine_ThatIsOff_TakesNoWriteAndNoFault_ButControlCalls()
+    {
+        await _server.SendOkAsync("PUT", Agent + "/terminate");
+        await _server.SendOkAsync("PUT", "/_emulator/faults", """{"Path": "/v1/nodes", "Status": 503}""");
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => _machine.GetAsync("/v1/nodes"));
+        await Assert.ThrowsAsync<HttpRequestException>(() => _machine.PutAsync($"/v1/node/{TestServer.NodeId}/purge", null));
+        _machine.DefaultRequestHeaders.Add("X-Emulator-Unseen", "true");
+        await Assert.ThrowsAsync<HttpRequestException>(() => _machine.GetAsync("/v1/nodes"));
+
+        await _server.ReadNodeAsync();
+        var journal = await _machine.GetFromJsonAsync<JsonElement>("/_emulator/requests?method=PUT&status=0");
+        Assert.Equal("machine off", journal.GetProperty("Requests")[0].GetProperty("Condition").GetString());
+    }
+
+    [SystemFact(Needs.AllLoopbackAddresses)]
+    public async Task Machine_StaysOff_AfterThePurgeOfItsNode()
+    {
+        await _server.SendOkAsync("PUT", Agent + "/terminate");
+        await _server.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/purge");
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => _machine.GetAsync("/v1/agent/health"));
+    }
+
+    [SystemFact(Needs.AllLoopbackAddresses)]
+    public async Task Reboot_ClosesOnlyTheWatchesAtTheMachine()
+    {
+        var watch = $"/v1/node/pool/new?index={_server.Index}";
+        var (atMachine, atServer) = (_machine.GetAsync(watch), _server.SendOkAsync("GET", watch));
+        await _server.SendOkAsync("GET", "/_emulator/requests/watchers?count=2");
+
+        await _server.SendOkAsync("PUT", Agent + "/reboot", """{"JoinAfter": "1m"}""");
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => atMachine);
+        await _server.SendOkAsync("PUT", "/v1/node/pools", """{"Name": "new"}""");
+        await atServer;
+    }
+
+    // The responses are those of a client of Nomad 1.11.3.
+    [SystemFact(Needs.AllLoopbackAddresses)]
+    public async Task HealthAndServers_AreThoseOfAClient_AlsoWithoutALeader()
+    {
+        await _server.SendOkAsync("PUT", "/_emulator/condition", """{"NoQuorum": true}""");
+
+        using var asServer = await _machine.GetAsync("/v1/agent/health?type=server");
+
+        Assert.Equal("""{"client":{"message":"ok","ok":true}}""", await _machine.GetStringAsync("/v1/agent/health"));
+        Assert.Equal(HttpStatusCode.InternalServerError, asServer.StatusCode);
+        Assert.Equal("""{"server":{"ok":false,"message":"server not enabled"}}""", await asServer.Content.ReadAsStringAsync());
+        Assert.Equal((await _server.SendAsync("GET", "/v1/status/peers?stale")).Text, await _machine.GetStringAsync("/v1/agent/servers"));
+    }
+
+    [SystemFact(Needs.AllLoopbackAddresses)]
+    public async Task Metrics_AreThoseOfTheMachine()
+    {
+        var gauges = (await _machine.GetFromJsonAsync<JsonElement>("/v1/metrics")).GetProperty("Gauges").EnumerateArray().ToList();
+
+        Assert.Single(gauges, gauge => gauge.GetProperty("Name").ValueEquals("nomad.client.allocations.running"));
+        Assert.All(gauges, gauge => Assert.Matches(@"^nomad\.(runtime|client\.(un)?allocat)", gauge.GetProperty("Name").GetString()));
+        Assert.All(gauges, gauge => Assert.Equal("web", gauge.GetProperty("Labels").GetProperty("host").GetString()));
     }
 
     private static string? NodeIdIn(JsonElement self) => self.GetProperty("stats").GetProperty("client").GetProperty("node_id").GetString();

@@ -1,6 +1,5 @@
 using NomadNodes.Model;
 using NomadNodes.Nodes;
-using NomadNodes.State;
 
 namespace NomadNodes.Agent;
 
@@ -9,10 +8,10 @@ internal static class AllocationMetrics
 {
     private const long MiB = 1L << 20;
 
-    public static IEnumerable<Metric> Of(Snapshot state, NodeLoad load)
+    public static IEnumerable<Metric> Of(IEnumerable<Allocation> allocs, NodeLoad load)
     {
         var metrics = new List<Metric>();
-        foreach (var alloc in state.Allocs.Rows.Records())
+        foreach (var alloc in allocs)
         {
             if (alloc.ClientStatus != AllocClientStatus.Running)
             {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.State;
@@ -25,6 +26,19 @@ internal sealed class MetricReader(
         };
     }
 
+    /// <summary>Reads the metrics of an agent that is only a client.</summary>
+    public MetricSnapshot ReadOfClient(Node node)
+    {
+        var allocs = store.Current.AllocsOnNode(UuidKey.Of(node.ID));
+        Metric[] gauges =
+        [
+            .. ProcessMetrics.Gauges().Select(gauge => gauge with { Labels = [new(Metric.Host, node.Name)] }),
+            .. NodeMetrics.OfClient(node, allocs, settings.Telemetry.PublishNodeMetrics ? HostFigures.Of(node, load) : null),
+            .. settings.Telemetry.PublishAllocationMetrics ? AllocationMetrics.Of(allocs, load) : [],
+        ];
+        return new(clock.GetUtcNow(), Stopwatch.GetElapsedTime(_start), Sorted(gauges), Counters: []);
+    }
+
     private static List<Metric> Sorted(IEnumerable<Metric> metrics) => [.. metrics.OrderBy(metric => metric.Name, StringComparer.Ordinal)];
 
     private IEnumerable<Metric> Gauges(Snapshot state) =>
@@ -34,7 +48,7 @@ internal sealed class MetricReader(
         .. BlockedResourceMetrics.Of(state),
         .. JobMetrics.Of(state),
         .. settings.Telemetry.PublishNodeMetrics ? NodeMetrics.Of(state, load) : [],
-        .. settings.Telemetry.PublishAllocationMetrics ? AllocationMetrics.Of(state, load) : [],
+        .. settings.Telemetry.PublishAllocationMetrics ? AllocationMetrics.Of(state.Allocs.Rows.Records(), load) : [],
     ];
 
     private IEnumerable<Metric> Counters(long requests) =>

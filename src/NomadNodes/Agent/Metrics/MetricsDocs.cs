@@ -10,7 +10,8 @@ internal static class MetricsDocs
         AcceptsAnyToken = true,
         Description = "The values are those of this process: requests, query runs, blocked queries, commits, nodes by status, "
             + "and jobs with their groups. With Telemetry:PublishNodeMetrics and Telemetry:PublishAllocationMetrics, "
-            + "the metrics of all nodes and tasks are included. Counters are totals since the start.",
+            + "the metrics of all nodes and tasks are included. Counters are totals since the start. "
+            + "At the address of a node, the metrics are those of its client.",
         Parameters =
         [
             ParameterDoc.Text(

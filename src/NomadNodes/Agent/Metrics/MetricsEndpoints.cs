@@ -4,10 +4,11 @@ using Microsoft.AspNetCore.Routing;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 
 namespace NomadNodes.Agent;
 
-/// <summary>The endpoint for the metrics of the server. See https://developer.hashicorp.com/nomad/api-docs/metrics.</summary>
+/// <summary>The endpoint for the metrics of an agent. See https://developer.hashicorp.com/nomad/api-docs/metrics.</summary>
 internal static class MetricsEndpoints
 {
     public static readonly ApiError NoPrometheus = new(415, "Prometheus is not enabled");
@@ -18,11 +19,13 @@ internal static class MetricsEndpoints
         group.MapGet("/metrics", Read).Describe(() => MetricsDocs.Read);
     }
 
-    private static Response Read(PlainRequest request, MetricReader metrics, RequestCounters counters)
+    private static Response Read(PlainRequest request, MetricReader metrics, RequestCounters counters, NodeClientFinder finder)
     {
+        MetricSnapshot ReadAll() => request.Receiver(finder) is { } node ? metrics.ReadOfClient(node) : metrics.Read(counters.Requests);
+
         if (request.Query.Get("format") != "prometheus")
         {
-            return Response.Json(WireBytes.Of(metrics.Read(counters.Requests), MetricsForm.Write));
+            return Response.Json(WireBytes.Of(ReadAll(), MetricsForm.Write));
         }
 
         return metrics.HasPrometheus
@@ -30,7 +33,7 @@ internal static class MetricsEndpoints
                 ResponseWriter.WriteAsync(
                     context,
                     PrometheusText.ContentType,
-                    PrometheusText.Of(metrics.Read(counters.Requests), ProcessMetrics.OfPrometheus())))
+                    PrometheusText.Of(ReadAll(), ProcessMetrics.OfPrometheus())))
             : NoPrometheus;
     }
 }

@@ -9,20 +9,19 @@ namespace NomadNodes.Agent;
 /// </summary>
 internal static class NodeMetrics
 {
-    public static IEnumerable<Metric> Of(Snapshot state, NodeLoad load)
+    public static IEnumerable<Metric> Of(Snapshot state, NodeLoad load) => state.Nodes.Rows.Records()
+        .Where(node => node.Status != NodeStatus.Down)
+        .SelectMany(node => OfClient(node, state.AllocsOnNode(UuidKey.Of(node.ID)), HostFigures.Of(node, load)));
+
+    /// <param name="host">Null without the setting. Nomad: a client then still reports its allocations and their resources.</param>
+    public static IEnumerable<Metric> OfClient(Node node, IEnumerable<Allocation> allocs, HostFigures? host)
     {
         var metrics = new List<Metric>();
-        foreach (var (key, row) in state.Nodes.Rows)
+        var labels = LabelsOf(node);
+        AddRoom(metrics, labels, node, allocs);
+        if (host is { } figures)
         {
-            var node = row.Record;
-            if (node.Status == NodeStatus.Down)
-            {
-                continue;
-            }
-
-            var labels = LabelsOf(node);
-            AddRoom(metrics, labels, node, state.AllocsOnNode(key));
-            AddHost(metrics, labels, HostFigures.Of(node, load));
+            AddHost(metrics, labels, figures);
         }
 
         return metrics;

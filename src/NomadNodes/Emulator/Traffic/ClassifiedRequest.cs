@@ -35,6 +35,9 @@ internal sealed class ClassifiedRequest
     /// <summary>Gets or sets the route, or an empty string. <see cref="TrafficMiddleware"/> sets it for a client's request.</summary>
     public string Route { get; set; } = "";
 
+    /// <summary>Gets or sets the node at whose address the request has arrived, or null. <see cref="TrafficMiddleware"/> sets it.</summary>
+    public UuidKey? Machine { get; set; }
+
     /// <summary>Gets whether the path is one of Nomad's, and not an emulator path.</summary>
     public bool IsToNomad { get; }
 

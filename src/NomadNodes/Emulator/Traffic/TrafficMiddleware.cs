@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
@@ -13,6 +14,7 @@ namespace NomadNodes.Emulator;
 internal sealed class TrafficMiddleware(
     RequestRecorder recorder,
     RouteNames routes,
+    NodeClientFinder machines,
     FaultRules faults,
     ClusterPoints points,
     ConditionChanges condition,
@@ -39,10 +41,17 @@ internal sealed class TrafficMiddleware(
             store.RejectWritesAfterReset();
         }
 
+        request.Machine = request.IsToNomad ? machines.MachineAt(context.Connection.LocalIpAddress) : null;
         if (request.IsOfClient)
         {
             // The time for which a step holds the request is no pause of the client.
             return MatchAndRunAsync(context, request, loops.Now, next);
+        }
+
+        if (machines.IsOff(request.Machine))
+        {
+            context.Abort();
+            return Task.CompletedTask;
         }
 
         recorder.SetCause(context, request, entry: null);
@@ -63,6 +72,12 @@ internal sealed class TrafficMiddleware(
         }
 
         request.Route = routes.Of(request.Target);
+        if (machines.IsOff(request.Machine))
+        {
+            // The call closes the connection. No rule responds in its place, and no planned failure is used up.
+            return RunAsync(context, request, arrived, open.Begin(), fault: null, next);
+        }
+
         var planned = points.Arrive(context, request);
         return planned is null && faults.IsEmpty
             ? RunAsync(context, request, arrived, open.Begin(), fault: null, next)

@@ -14,6 +14,8 @@ internal sealed partial class ClusterLifecycle(
     ClusterOptions options,
     StateStore store,
     NodeAgentStates agents,
+    MachineFacts machines,
+    OpenWatches watches,
     IEnumerable<ISimulationComponent> components,
     SimulationLoop simulation,
     ClockDriver clock,
@@ -40,8 +42,9 @@ internal sealed partial class ClusterLifecycle(
     {
         agents.Changed = simulation.OnAgentChanged;
         agents.TurningOff = OnTurningOff;
+        agents.TurnedOff = watches.CloseAt;
         replacer.Begin(options.Handover);
-        store.Observe(new StateObservers(failed, options.IsRehearsal ? [history] : [history, detectors], agents, simulation));
+        store.Observe(new StateObservers(failed, options.IsRehearsal ? [history] : [history, detectors, machines], agents, simulation));
         simulation.Start();
     }
 

@@ -44,6 +44,7 @@ internal static class ClusterSetup
         .AddStateful<ModeKeeper>()
         .AddStateful<ClusterLifetime>()
         .AddStateful<NodeAgentStates>()
+        .AddStateful<MachineFacts>()
         .AddStateful<IdSequence>()
         .AddStateful<SigningKey>()
         .AddStateful<AgentSelf>()

@@ -16,7 +16,11 @@ internal static class LoopbackAddress
     private const uint CountOfOthers = 15_540_731;
 
     /// <summary>Gets whether a generated node can have an IPv4 address.</summary>
-    public static bool Contains(IPAddress address) => address.GetAddressBytes() is [127, > 0, _, _];
+    public static bool Contains(IPAddress address)
+    {
+        Span<byte> bytes = stackalloc byte[4];
+        return address.TryWriteBytes(bytes, out _) && bytes is [127, > 0, _, _];
+    }
 
     /// <summary>Gets the address of a node in the fleet. Each number has a different one.</summary>
     public static string OfNumber(int number) => $"127.{1 + (number >> 16)}.{number >> 8 & 0xff}.{number & 0xff}";

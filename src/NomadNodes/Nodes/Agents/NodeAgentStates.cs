@@ -28,6 +28,9 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     /// <summary>Gets the number of nodes whose agent state differs from the default.</summary>
     public int Count => _states.Count;
 
+    /// <summary>Gets or sets a callback that the writer runs after it has turned off a machine, with or without a node.</summary>
+    public Action<UuidKey>? TurnedOff { get; set; }
+
     /// <summary>Gets the nodes whose agent state differs from the default, in the order of their IDs.</summary>
     public IEnumerable<UuidKey> Ids => _states.Keys.Order();
 
@@ -35,6 +38,9 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     public IEnumerable<Node> AbsentNodes => _states.Select(agent => agent.Value.AbsentNode).OfType<Node>();
 
     public NodeAgentState Of(UuidKey id) => _states.GetValueOrDefault(id, NodeAgentState.Default);
+
+    /// <summary>Gets whether a machine is off for good, and has no node.</summary>
+    public bool HasEnded(UuidKey id) => _ended.Contains(id);
 
     public void SetSilent(UuidKey id, bool silent)
     {
@@ -102,6 +108,7 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
             ForcedReachable = state.ForcedReachable is false ? false : null,
             Since = now,
             StartIndex = index,
+            StartedAt = now,
             LastHeartbeat = state.LastHeartbeat,
             Usage = state.Usage,
         });
@@ -134,6 +141,7 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     {
         _ended = _ended.Add(id);
         Remove(id);
+        TurnedOff?.Invoke(id);
     }
 
     /// <summary>Records a heartbeat.</summary>
@@ -272,5 +280,9 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
         }
 
         Changed?.Invoke(id);
+        if (before.IsRunning && !after.IsRunning)
+        {
+            TurnedOff?.Invoke(id);
+        }
     }
 }

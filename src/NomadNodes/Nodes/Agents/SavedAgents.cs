@@ -12,8 +12,8 @@ internal sealed record SavedAgents(IReadOnlyDictionary<UuidKey, NodeAgentState> 
 {
     public static SavedAgents None { get; } = new(ImmutableDictionary<UuidKey, NodeAgentState>.Empty, [], 0);
 
-    /// <summary>A restart of the server ends the faults that a test has set, and the snapshots that could bring a node back.</summary>
-    public SavedAgents ForRestart() => new(States.ToDictionary(agent => agent.Key, agent => WithoutFaults(agent.Value)), [], Boots);
+    /// <summary>A restart of the server ends the faults that a test has set.</summary>
+    public SavedAgents ForRestart() => this with { States = States.ToDictionary(agent => agent.Key, agent => WithoutFaults(agent.Value)) };
 
     /// <summary>Returns the agents after only the state of the servers was restored.</summary>
     public SavedAgents AfterRestoreAsNomad(Snapshot previous, Snapshot restored, DateTimeOffset now)
@@ -52,6 +52,7 @@ internal sealed record SavedAgents(IReadOnlyDictionary<UuidKey, NodeAgentState> 
         Since = state.IsOff ? state.Since : null,
         ReportedStatus = state.ReportedStatus,
         StartIndex = state.StartIndex,
+        StartedAt = state.StartedAt,
         Metadata = state.MetadataDueAt is null ? null : state.Metadata,
         MetadataDueAt = state.MetadataDueAt,
     };

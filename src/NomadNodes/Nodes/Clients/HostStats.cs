@@ -87,9 +87,6 @@ internal readonly record struct HostFigures(
 
     private const long MiB = 1L << 20;
 
-    // The seconds between the start of a machine and the start of its client.
-    private const long UptimeBefore = 600;
-
     public long MemoryAvailable => MemoryTotal - MemoryUsed;
 
     public long MemoryFree => MemoryAvailable / 2;
@@ -106,7 +103,6 @@ internal readonly record struct HostFigures(
         var resources = node.NodeResources;
         var total = (resources?.Memory?.MemoryMB ?? 0) * MiB;
         var disk = (resources?.Disk?.DiskMB ?? 0) * MiB;
-        var now = load.Now.ToUnixTimeSeconds();
         return new HostFigures(
             cpu,
             Math.Max(1, (int)(resources?.Cpu?.TotalCpuCores ?? 1)),
@@ -116,6 +112,6 @@ internal readonly record struct HostFigures(
             node.Attributes?.GetValueOrDefault("unique.storage.volume") ?? "/dev/sda1",
             disk,
             (long)(diskShare * disk),
-            Math.Max(1, (node.StatusUpdatedAt == 0 ? 1 : now - node.StatusUpdatedAt) + UptimeBefore));
+            load.UptimeOf(node));
     }
 }

@@ -40,14 +40,14 @@ internal static class NodeClientDocs
     };
 
     public static readonly EndpointDoc Identity = Of(
-        "Read the claims of a node's identity", "The identity is generated for each request.",
+        "Read the claims of a node's identity", "An agent renews it after two thirds of the TTL of its node pool.",
         """{"Claims": {"aud": "nomadproject.io", "exp": 1795398475.0, "iat": 1795312075.0, "jti": "f7476465-4d6e-c0de-26d0-e383c49be941", "nbf": 1795312075.0, "nomad_node_datacenter": "dc1", "nomad_node_id": "f7476465-4d6e-c0de-26d0-e383c49be941", "nomad_node_pool": "default", "sub": "node:global:default:f7476465-4d6e-c0de-26d0-e383c49be941:default"}}""",
         500);
 
     public static readonly EndpointDoc RenewIdentity = Identity with
     {
         Summary = "Renew a node's identity",
-        Description = "Identities are generated for each request, so nothing happens.",
+        Description = "Nothing happens. An agent renews its identity by itself.",
         Body = new(
             "The node, if the query does not contain it.",
             new Example($$"""{"NodeID": "{{Id}}"}""", typeof(NodeIdentityRequest)),

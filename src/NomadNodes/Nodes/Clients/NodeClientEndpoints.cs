@@ -31,25 +31,13 @@ internal static class NodeClientEndpoints
         group.MapMethods("/acl/identity/client-introduction-token", PutOrPost, IntroduceAsync).Describe(() => NodeClientDocs.Introduce);
     }
 
-    /// <summary>Returns false, and closes the connection, if the request has arrived at a machine that is off or boots.</summary>
-    /// <param name="request">The request.</param>
-    /// <param name="finder">The clients of the cluster.</param>
-    /// <param name="receiver">The node whose agent has received the request, or null for the server's own agent.</param>
-    public static bool ReachAgent(this EndpointRequest request, NodeClientFinder finder, out Node? receiver)
-    {
-        receiver = finder.NodeAt(request.Context.Connection.LocalIpAddress);
-        if (receiver is null || finder.IsRunning(receiver))
-        {
-            return true;
-        }
-
-        request.Context.Abort();
-        return false;
-    }
+    /// <summary>Gets the node whose agent has received a request, or null for the server's own agent.</summary>
+    public static Node? Receiver(this EndpointRequest request, NodeClientFinder finder) =>
+        finder.NodeAt(request.Context.Connection.LocalIpAddress);
 
     /// <summary>Finds the allocation of a request to a client.</summary>
     public static Outcome<Allocation> ReachAllocation(this EndpointRequest request, NodeClientFinder finder, string id) =>
-        request.ReachAgent(finder, out var receiver) ? finder.FindAllocation(id, receiver) : ClientErrors.NoPath;
+        finder.FindAllocation(id, request.Receiver(finder));
 
     private static Response ReadStats(ReadRequest request, NodeClientFinder finder, HostStats hostStats) =>
         FindNode(request, finder, Permission.NodeRead, ClientErrors.NodeMissing, unknownStatus: 404).Succeeded(out var node, out var error)
@@ -150,11 +138,7 @@ internal static class NodeClientEndpoints
         string idInBody = "",
         int unknownStatus = 500)
     {
-        if (!request.ReachAgent(finder, out var receiver))
-        {
-            return ClientErrors.NoPath;
-        }
-
+        var receiver = request.Receiver(finder);
         var id = request.Query.Get("node_id") is { Length: > 0 } named ? named
             : idInBody.Length > 0 ? idInBody : receiver?.ID ?? finder.LocalClientId;
         if (id.Length == 0)

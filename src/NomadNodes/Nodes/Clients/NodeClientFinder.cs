@@ -7,7 +7,7 @@ using NomadNodes.State;
 namespace NomadNodes.Nodes;
 
 /// <summary>Finds the client for which a request is meant.</summary>
-internal sealed class NodeClientFinder(StateStore store, NodeAgentStates agents, ServerSettings settings)
+internal sealed class NodeClientFinder(StateStore store, NodeAgentStates agents, MachineFacts machines, ServerSettings settings)
 {
     /// <summary>
     /// Gets the ID of the local client, to which requests without a node refer. It is empty if the agent has no local client.
@@ -61,8 +61,7 @@ internal sealed class NodeClientFinder(StateStore store, NodeAgentStates agents,
     /// </summary>
     public Node? NodeAt(IPAddress? local)
     {
-        var address = local is { IsIPv4MappedToIPv6: true } ? local.MapToIPv4() : local;
-        if (address is null || !LoopbackAddress.Contains(address) || IsOfServer(address))
+        if (AddressOfMachine(local) is not { } address)
         {
             return null;
         }
@@ -73,11 +72,28 @@ internal sealed class NodeClientFinder(StateStore store, NodeAgentStates agents,
         return Tables.RecordsOf(store.Current.Nodes)
             .Concat(agents.AbsentNodes)
             .Where(node => node.HTTPAddr.StartsWith(host, StringComparison.Ordinal) && node.ID != localClient)
-            .MaxBy(node => (IsRunning(node), node.CreateIndex));
+            .MaxBy(node => (agents.Of(UuidKey.Of(node.ID)).IsRunning, node.CreateIndex));
     }
 
-    /// <summary>Gets whether the agent can respond. That of a machine that is off or boots cannot.</summary>
-    public bool IsRunning(Node node) => agents.Of(UuidKey.Of(node.ID)).IsRunning;
+    /// <summary>Gets the ID of <see cref="NodeAt"/>, or of a node that had the address until its removal.</summary>
+    public UuidKey? MachineAt(IPAddress? local)
+    {
+        if (AddressOfMachine(local) is not { } address)
+        {
+            return null;
+        }
+
+        return NodeAt(address) is { } node ? UuidKey.Of(node.ID) : machines.RemovedFrom(address.ToString());
+    }
+
+    /// <summary>Gets whether there is a machine, and it cannot respond, because it is off or boots.</summary>
+    public bool IsOff(UuidKey? machine) => machine is { } id && (!agents.Of(id).IsRunning || agents.HasEnded(id));
+
+    private IPAddress? AddressOfMachine(IPAddress? local)
+    {
+        var address = local is { IsIPv4MappedToIPv6: true } ? local.MapToIPv4() : local;
+        return address is not null && LoopbackAddress.Contains(address) && !IsOfServer(address) ? address : null;
+    }
 
     private bool IsOfServer(IPAddress address) => IPAddress.TryParse(settings.Http.Address, out var own) && own.Equals(address);
 }

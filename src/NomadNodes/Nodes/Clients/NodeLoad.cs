@@ -4,7 +4,8 @@ using NomadNodes.State;
 namespace NomadNodes.Nodes;
 
 /// <summary>Calculates the load of a simulated machine from its allocations and a value that changes with the cluster's clock.</summary>
-internal sealed class NodeLoad(StateStore store, [ClusterTime] TimeProvider clock, SeededRandom random, NodeAgentStates agents)
+internal sealed class NodeLoad(
+    StateStore store, [ClusterTime] TimeProvider clock, SeededRandom random, NodeAgentStates agents, MachineFacts machines)
 {
     private const double Idle = 0.06;
     private const double DiskShare = 0.31;
@@ -28,6 +29,14 @@ internal sealed class NodeLoad(StateStore store, [ClusterTime] TimeProvider cloc
 
     /// <summary>Gets the share of its requested resources that an allocation uses, from 0 to 1.</summary>
     public double Of(Allocation alloc) => 0.5 + (5 * WaveOf(UuidKey.Of(alloc.ID)));
+
+    /// <summary>Gets the seconds since the boot of a node's machine, at least one.</summary>
+    public long UptimeOf(Node node)
+    {
+        // A node of an imported state can lack its time. Its machine has not run since 1970.
+        var now = node.StatusUpdatedAt == 0 ? 1 : Now.ToUnixTimeSeconds();
+        return Math.Max(1, now - machines.BootOf(node));
+    }
 
     private static double Share(long requested, long all, double wave) =>
         Math.Clamp(Idle + wave + (all > 0 ? 0.7 * requested / all : 0), 0.01, 0.99);

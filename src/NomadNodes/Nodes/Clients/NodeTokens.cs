@@ -8,7 +8,13 @@ namespace NomadNodes.Nodes;
 /// Creates the signed tokens of clients: introduction tokens, with which a client can join, and the claims of identities.
 /// </summary>
 internal sealed class NodeTokens(
-    StateStore store, SigningKey key, [ClusterTime] TimeProvider clock, Func<Guid> newId, ServerSettings settings)
+    StateStore store,
+    SigningKey key,
+    NodeAgentStates agents,
+    MachineFacts machines,
+    [ClusterTime] TimeProvider clock,
+    Func<Guid> newId,
+    ServerSettings settings)
 {
     private const long DefaultTtl = 5 * GoDuration.Minute;
     private const long LongestTtl = 30 * GoDuration.Minute;
@@ -51,22 +57,28 @@ internal sealed class NodeTokens(
 
     /// <summary>
     /// Gets the claims of a node's identity. Nomad: the identity is created at the registration of the node and is valid for the TTL of the
-    /// node pool.
+    /// node pool. A heartbeat renews it after two thirds of that time. A drain or a restart of the agent does not.
     /// </summary>
     public byte[] IdentityOf(Node node)
     {
         var ttl = store.Current.NodePools.Find(new TextKey(node.NodePool))?.Record.NodeIdentityTTL ?? NodePool.DefaultIdentityTTL;
-        return WireBytes.Of((Node: node, Ttl: ttl / GoDuration.Second, Region: settings.Agent.Region), static (w, identity) =>
+        var seconds = ttl / GoDuration.Second;
+        var (joined, period) = (machines.JoinOf(node), Math.Max(1, seconds * 2 / 3));
+        var lastContact = agents.Of(UuidKey.Of(node.ID)) is { Silent: true, Since: { } since } ? since : clock.GetUtcNow();
+        var renewals = Math.Max(0, lastContact.ToUnixTimeSeconds() - joined) / period;
+        var id = HashedId.Of(renewals == 0 ? $"identity of {node.ID}" : $"identity {renewals} of {node.ID}");
+        var claims = (Node: node, Id: id, Issued: joined + (renewals * period), Ttl: seconds, settings.Agent.Region);
+        return WireBytes.Of(claims, static (w, identity) =>
         {
             var node = identity.Node;
             w.BeginObject();
             w.Name("Claims"u8);
             w.BeginObject();
             w.Member("aud"u8, "nomadproject.io");
-            w.Member("exp"u8, (double?)(node.StatusUpdatedAt + identity.Ttl));
-            w.Member("iat"u8, (double?)node.StatusUpdatedAt);
-            w.Member("jti"u8, HashedId.Of($"identity of {node.ID}").ToString());
-            w.Member("nbf"u8, (double?)node.StatusUpdatedAt);
+            w.Member("exp"u8, (double?)(identity.Issued + identity.Ttl));
+            w.Member("iat"u8, (double?)identity.Issued);
+            w.Member("jti"u8, identity.Id.ToString());
+            w.Member("nbf"u8, (double?)identity.Issued);
             if (node.NodeClass.Length > 0)
             {
                 w.Member("nomad_node_class"u8, node.NodeClass);

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
@@ -19,6 +20,7 @@ internal sealed class ClientCalls(
     HeldRequests held,
     DelayedRequests delayed,
     OpenWatches watches,
+    NodeClientFinder machines,
     RequestCounters counters,
     ServerSettings settings)
 {
@@ -36,7 +38,7 @@ internal sealed class ClientCalls(
             && fault.Delay + fault.Rule.ResponseDelay > TimeSpan.Zero
             && (waits.Waits is ClockWaits.Virtual || fault.Rule.AlwaysFollowsClock);
         var isHealthy = ReferenceEquals(condition.Value, ServerCondition.Healthy) && fault?.Rule.NoLeader is not true;
-        if (isHealthy && !request.IsWatch && !isDelayedOnClock)
+        if (isHealthy && !request.IsWatch && !isDelayedOnClock && request.Machine is null)
         {
             return null;
         }
@@ -105,6 +107,12 @@ internal sealed class ClientCalls(
         call.MakeCurrent();
         try
         {
+            if (machines.IsOff(request.Machine))
+            {
+                call.Close(OpenWatches.MachineOff);
+                return;
+            }
+
             // Go's and .NET's clients repeat a read whose connection was closed. A real leader that has ended does not take it either.
             if (request is { IsWatch: true, Responder: not Responder.Leader } && condition.Value.IsDownAt(condition.Now))
             {

@@ -60,8 +60,8 @@ internal static class RequestDocs
             * `Body` is the part that the server has read, up to 64 KB. `BodyTruncated` is true if there was more. A `pointer` matches names
               in any letter case, and finds values in the stored part.
             * `Token` is the accessor ID of a known token, and `Fault` the name of the applied rule.
-            * `Condition` lists the trouble that the request met: `follower`, `lagging`, `no quorum`, `election`, `interrupted` or
-              `connection limit`. It has `restored` until the first write after a restore with `AsNomad`.
+            * `Condition` lists the trouble that the request met: `follower`, `lagging`, `no quorum`, `election`, `interrupted`,
+              `machine off` or `connection limit`. It has `restored` until the first write after a restore with `AsNomad`.
             * `Status` is set before the client receives it. It is 0 if the connection closed without a response; a write can still have
               taken effect.
             * `Error` is the text of a response with status 400 or more, up to 2 KB. `Index` is its `X-Nomad-Index`, as sent.
