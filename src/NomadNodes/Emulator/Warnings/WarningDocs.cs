@@ -46,7 +46,9 @@ internal static class WarningDocs
               `reverse=true` and a `prefix` do not count. The hint is withdrawn when a client sends a token, or when the list fits into one
               page.
             * `stale-own-write`: while the server is behind, a read with `stale` and without an index follows a successful write with the
-              same token. Both have the same path and namespace, or the read is that of the node that the write has changed.
+              same token. It reads the changed object, also as a 404, or a list whose namespace and `prefix` include it. A list with a
+              `filter` counts only for a node that matches it. The hint is withdrawn when the client reads the object again without
+              `stale`, or blocks on the same path, before it changes the object or another one of that list.
             * `left-ineligible`: the node was eligible before its drain. The hint is withdrawn when the eligibility is set, or when the
               node drains again, goes down, is turned off or is removed.
             * `deadline-moved`: a third equal drain follows two successful ones, and the deadline has moved by a second or more.

@@ -123,6 +123,58 @@ public sealed class ReadHintTests : WarningTest
         Assert.Equal(hasHint ? ["stale-own-write"] : [], (await HintsAsync()).Select(hint => hint.Kind));
     }
 
+    [Theory]
+    [InlineData("drain nodes?stale", 1)]
+    [InlineData("drain nodes?stale nodes?stale", 2)]
+    [InlineData("drain node/pool/default/nodes?stale", 1)]
+    [InlineData("drain nodes?stale&filter=SchedulingEligibility==eligible", 1)]
+    [InlineData("drain nodes?stale&filter=NodePool==gpu", 0)]
+    [InlineData("drain nodes?stale&prefix=OTHER", 0)]
+    [InlineData("drain jobs?stale node/pools?stale node/ID/allocations?stale", 0)]
+    [InlineData("pool node/pool/gpu?stale", 1)]
+    [InlineData("pool node/pools?stale", 1)]
+    [InlineData("pool node/pool/other?stale node/pools?stale&prefix=d", 0)]
+    [InlineData("job job/web?stale", 1)]
+    [InlineData("job job/web/summary?stale", 1)]
+    [InlineData("job jobs?stale&namespace=*", 1)]
+    [InlineData("job jobs?stale&namespace=other job/web/allocations?stale", 0)]
+    [InlineData("namespace namespace/prod?stale", 1)]
+    [InlineData("variable vars?stale&prefix=a/", 1)]
+    [InlineData("variable vars?stale&prefix=b/", 0)]
+    [InlineData("drain nodes?stale nodes", 0)]
+    [InlineData("drain nodes?stale node/ID", 0)]
+    [InlineData("drain nodes?stale nodes?stale&index=1", 0)]
+    [InlineData("drain node/ID?stale catch-up node/ID", 0)]
+    [InlineData("drain node/ID?stale drain-other node/ID", 0)]
+    [InlineData("job job/web/summary?stale job/web/summary", 0)]
+    [InlineData("drain node/ID?stale node/OTHER nodes?index=1", 1)]
+    [InlineData("drain nodes?stale nodes nodes?stale", 1)]
+    [InlineData("drain nodes?stale drain-other nodes", 1)]
+    public async Task StaleOwnWrite_IsAlsoAListOrA404_UnlessTheClientReadsAgainBeforeItActs(string steps, long count)
+    {
+        const string Job = """{"Job": {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}}""";
+        await Server.SendOkAsync("PUT", "/_emulator/condition", """{"Lagging": true}""");
+
+        foreach (var step in steps.Split(' '))
+        {
+            var read = step.Replace("ID", Nodes[0], StringComparison.Ordinal).Replace("OTHER", Nodes[1], StringComparison.Ordinal);
+            await (step switch
+            {
+                "catch-up" => Server.SendOkAsync("PUT", "/_emulator/condition", "{}"),
+                "drain" => Server.SendOkAsync("PUT", $"/v1/node/{Nodes[0]}/drain", """{"DrainSpec": {}}"""),
+                "drain-other" => Server.SendOkAsync("PUT", $"/v1/node/{Nodes[1]}/drain", """{"DrainSpec": {}}"""),
+                "pool" => Server.SendOkAsync("PUT", "/v1/node/pools", """{"Name": "gpu"}"""),
+                "job" => Server.SendOkAsync("PUT", "/v1/jobs", Job),
+                "namespace" => Server.SendOkAsync("PUT", "/v1/namespace", """{"Name": "prod"}"""),
+                "variable" => Server.SendOkAsync("PUT", "/v1/var/a/b", """{"Items": {"c": "d"}}"""),
+                _ => (Task)Server.SendAsync("GET", $"/v1/{read}"),
+            });
+        }
+
+        (string, long)[] expected = count > 0 ? [("stale-own-write", count)] : [];
+        Assert.Equal(expected, (await HintsAsync()).Select(hint => (hint.Kind, hint.Count)));
+    }
+
     private Task PassAsync(int seconds)
     {
         RealTime.Advance(TimeSpan.FromSeconds(seconds));

@@ -1,40 +1,86 @@
+using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Finds clients that change an object, and then get its earlier state from a server that is behind.</summary>
-internal sealed class StaleReadHints(ClusterWarnings warnings, StateStore store, UrlSecrets secrets) : IDetector, IStatefulService
+/// <summary>
+/// Finds clients that change an object, get its earlier state from a server that is behind, and do not read it again. A client can send its
+/// next request before the last one has ended here, so reads are ordered by their arrival.
+/// </summary>
+internal sealed class StaleReadHints(ClusterWarnings warnings, StateStore store, CurrentMode mode, UrlSecrets secrets)
+    : IDetector, IStatefulService
 {
-    private const int MaxWrites = 1000;
+    private const int MaxKept = 1000;
 
     private readonly Lock _lock = new();
 
-    // The last write to each object while the server was behind.
-    private readonly Dictionary<int, OwnWrite> _writes = [];
+    // What the requests in progress have changed.
+    private readonly ConditionalWeakTable<WriteCause, List<WrittenObject>> _changes = [];
 
-    public void OnEnded(ClientExchange exchange)
+    // The newest writes while the server was behind, oldest first.
+    private readonly List<OwnWrite> _writes = [];
+    private readonly List<StaleRead> _reads = [];
+    private volatile bool _hasUndecidedReads;
+
+    public void OnWritten(WriteRecord write)
     {
-        if (store.Frozen.OwnCopyIndex is not { } copyIndex)
+        if (store.Frozen.OwnCopyIndex is not null && write.Request is { IsOfClient: true } request)
+        {
+            _changes.GetOrCreateValue(request).AddRange(WrittenObject.AllOf(write));
+        }
+    }
+
+    public void OnArrived(HttpContext context, ClassifiedRequest request)
+    {
+        var copyIndex = store.Frozen.OwnCopyIndex;
+        if ((copyIndex is null && !_hasUndecidedReads) || !HttpMethods.IsGet(context.Request.Method))
         {
             return;
         }
 
-        if (exchange is { Request.IsWrite: true, HasSucceeded: true, ResponseIndex: { } index } && index > copyIndex)
+        var (client, path, query) = (ClientOf(context), WrittenObject.PathOf(request), GoQuery.Parse(request.Target));
+        bool Shows(OwnWrite write) => write.Client == client && write.Object.IsShownBy(path, query, mode.ApiVersion);
+        bool ShowsPart(OwnWrite write) => write.Client == client && write.Object.HasPart(path, request.Route, query);
+        lock (_lock)
+        {
+            if (request.IsWatch || request.Responder is Responder.Leader)
+            {
+                // A client that goes on to a blocking query compares indexes, so it gets the change.
+                Withdraw(read => read.Path == path ? Shows(read.Missed) || ShowsPart(read.Missed) : !request.IsWatch && Shows(read.Missed));
+            }
+            else if (_writes.FindLast(write => write.Index > copyIndex && (Shows(write) || ShowsPart(write))) is { } missed)
+            {
+                var read = new StaleRead(path, missed, isOfPart: !Shows(missed));
+                Keep(_reads, read);
+                _hasUndecidedReads = true;
+                context.Features.Set(read);
+            }
+        }
+    }
+
+    public void OnEnded(ClientExchange exchange)
+    {
+        if (exchange.Request.Responder is Responder.OwnCopy && exchange.Context.Features.Get<StaleRead>() is { } read)
+        {
+            Judge(read, exchange);
+        }
+        else if (store.Frozen.OwnCopyIndex is { } copyIndex
+            && exchange is { Request.IsWrite: true, End: RequestEnd.Answered, ResponseIndex: { } index }
+            && exchange.Context.Response.StatusCode is StatusCodes.Status200OK or StatusCodes.Status204NoContent
+            && index > copyIndex)
         {
             Remember(exchange, index);
         }
-        else if (IsStaleResponse(exchange) && Find(exchange) is { } write && write.Index > copyIndex)
+    }
+
+    public void OnCleared()
+    {
+        lock (_lock)
         {
-            warnings.Report(
-                HintKind.StaleOwnWrite,
-                RequestText.SubjectOf(exchange.Request),
-                (exchange.Context, secrets, write),
-                static seen => new Mistake(
-                    $"A read with stale got a state from before the service's own write {seen.write.Request} at index {seen.write.Index}.",
-                    RequestText.Of(seen.Context, seen.secrets),
-                    "After a write, read without stale, or block until X-Nomad-Index has reached the index of the write."));
+            _reads.Clear();
         }
     }
 
@@ -43,55 +89,100 @@ internal sealed class StaleReadHints(ClusterWarnings warnings, StateStore store,
         lock (_lock)
         {
             _writes.Clear();
+            _reads.Clear();
         }
     }
 
-    // Blocking queries do not count. Their clients compare indexes, so they can detect an old response.
-    private static bool IsStaleResponse(ClientExchange exchange) =>
-        exchange is { End: RequestEnd.Answered, Request: { Responder: Responder.OwnCopy, IsWatch: false } }
-        && exchange.Context.Response.StatusCode is StatusCodes.Status200OK or StatusCodes.Status404NotFound;
+    /// <summary>Gets a hash of the token.</summary>
+    private static int ClientOf(HttpContext context) => HashCode.Combine(RequestToken.Of(context.Request));
 
-    /// <summary>Gets a hash of the client's token and the object. A node has several paths, and any other object has one.</summary>
-    private static int KeyOf(ClientExchange exchange)
+    private static void Keep<T>(List<T> list, T item)
     {
-        var target = exchange.Request.Target;
-        var token = RequestToken.Of(exchange.Context.Request);
-        if (NodePaths.NodeOf(target) is { } node && (exchange.Request.IsWrite || RawTarget.Path(target).Count('/') == 3))
+        if (list.Count == MaxKept)
         {
-            return HashCode.Combine(token, node);
+            list.RemoveAt(0);
         }
 
-        var name = GoQuery.Parse(target).Get("namespace");
-        return HashCode.Combine(token, string.GetHashCode(RawTarget.Path(target)), name.Length == 0 ? "default" : name);
+        list.Add(item);
     }
 
     private void Remember(ClientExchange exchange, ulong index)
     {
-        // An evaluation of a node has an index, but does not change the node.
-        if (RawTarget.Path(exchange.Request.Target).EndsWith("/evaluate"))
+        List<WrittenObject> changed = store.Cause.Value is { } cause && _changes.TryGetValue(cause, out var saved) ? [.. saved] : [];
+        // A write to the path of a list has changed only the object in its body.
+        if (exchange.Request.Route is not ("/v1/jobs" or "/v1/node/pools"))
         {
-            return;
+            changed.Add(WrittenObject.Of(exchange));
         }
 
-        var write = new OwnWrite(RequestText.Of(exchange.Context, secrets), index);
+        var (client, request) = (ClientOf(exchange.Context), RequestText.Of(exchange.Context, secrets));
         lock (_lock)
         {
-            if (_writes.Count == MaxWrites)
+            foreach (var one in changed)
             {
-                _writes.Clear();
+                Keep(_writes, new OwnWrite(client, one, request, index));
+                foreach (var read in _reads.Where(read => read.Missed.Client == client))
+                {
+                    read.WasActedOn |= read.Missed.Object.Path == one.Path || one.Lists.Contains(read.Path);
+                }
+            }
+        }
+    }
+
+    private void Judge(StaleRead read, ClientExchange exchange)
+    {
+        // An empty part of a new object, such as the allocations of a job, can be up to date. A 404 cannot.
+        var status = exchange.Context.Response.StatusCode;
+        var isOld = exchange.End is RequestEnd.Answered
+            && (status is StatusCodes.Status404NotFound || (status is StatusCodes.Status200OK && !read.IsOfPart));
+        lock (_lock)
+        {
+            if (!_reads.Remove(read) || !isOld)
+            {
+                return;
             }
 
-            _writes[KeyOf(exchange)] = write;
+            if (_reads.Find(one => one.Hint is not null && one.Path == read.Path && one.Missed.Client == read.Missed.Client) is { } first)
+            {
+                first.Hint!.CountAgain();
+                return;
+            }
+
+            var mistake = new Mistake(
+                $"A read with stale got a state from before the service's own write {read.Missed.Request} at index {read.Missed.Index}.",
+                RequestText.Of(exchange.Context, secrets),
+                "After a write, read without stale, or block until X-Nomad-Index has reached the index of the write.");
+            read.Hint = warnings.ReportProvisionally(HintKind.StaleOwnWrite, mistake);
+            _reads.Add(read);
         }
     }
 
-    private OwnWrite? Find(ClientExchange exchange)
+    private void Withdraw(Func<StaleRead, bool> isRepeated)
     {
-        lock (_lock)
+        foreach (var read in _reads.FindAll(read => !read.WasActedOn && isRepeated(read)))
         {
-            return _writes.GetValueOrDefault(KeyOf(exchange));
+            read.Hint?.Withdraw();
+            _reads.Remove(read);
         }
+
+        _hasUndecidedReads = _reads.Exists(read => !read.WasActedOn);
     }
 
-    private sealed record OwnWrite(string Request, ulong Index);
+    private sealed record OwnWrite(int Client, WrittenObject Object, string Request, ulong Index);
+
+    /// <summary>A read with stale that has arrived after a write which the server's copy lacks.</summary>
+    private sealed class StaleRead(string path, OwnWrite missed, bool isOfPart)
+    {
+        public string Path => path;
+
+        public OwnWrite Missed => missed;
+
+        public bool IsOfPart => isOfPart;
+
+        /// <summary>Gets or sets the hint, which is null until the response.</summary>
+        public ProvisionalHint? Hint { get; set; }
+
+        /// <summary>Gets or sets whether the client has changed what it has read since then. A further read comes too late.</summary>
+        public bool WasActedOn { get; set; }
+    }
 }
