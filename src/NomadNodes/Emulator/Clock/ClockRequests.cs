@@ -47,6 +47,7 @@ internal sealed class AdvanceRequest : IControlRequest<AdvanceRequest>
 
     public static IValidator<AdvanceRequest> Rules { get; } = new Validator();
 
+    [Duration]
     public string? By { get; set; }
 
     /// <summary>"next": the time at which something happens next.</summary>

@@ -21,11 +21,13 @@ internal sealed class RehearseRequest : IControlRequest<RehearseRequest>
     public IReadOnlyList<string>? Nodes { get; set; }
 
     /// <summary>The deadline of the drain; 0s for none.</summary>
+    [Duration]
     public string? Deadline { get; set; }
 
     public bool IgnoreSystemJobs { get; set; }
 
     /// <summary>The longest time to rehearse, on the cluster's clock.</summary>
+    [Duration]
     public string? Longest { get; set; }
 
     internal long DeadlineNanoseconds => DurationText.ParseNanoseconds(Deadline ?? Hour)!.Value;

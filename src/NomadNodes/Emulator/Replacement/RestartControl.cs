@@ -51,6 +51,7 @@ internal sealed class RestartRequest : IControlRequest<RestartRequest>
     public static IValidator<RestartRequest> Rules { get; } = new Validator();
 
     /// <summary>The real time for which the port is closed.</summary>
+    [Duration]
     public string? Downtime { get; set; }
 
     public static RestartRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) => ControlBody.ParseObject(body, errors, Rules);

@@ -11,25 +11,25 @@ internal static class DocumentJob
     private const string DefaultNamespace = "default";
 
     // Earlier versions accepted any value within these blocks, so existing seeds can have values that are not valid. Such a member gets its
-    // default.
+    // default, and a warning.
     private static readonly HashSet<string> LenientBlocks =
         ["Services", "Templates", "Artifacts", "Volumes", "VolumeMounts", "Scaling", "ScalingPolicies", "CSIPluginConfig", "Actions", "UI"];
 
     /// <returns>The canonical job, or null after an error.</returns>
-    public static Job? Read(JsonElement element, string region, string place, List<string> errors)
+    public static Job? Read(JsonElement element, string region, string place, DocumentErrors errors)
     {
         var sent = new JobRequest();
         if (element.ValueKind != JsonValueKind.Object)
         {
             errors.Add($"{place}: is not an object. Use a job, such as {{\"ID\": \"web\", \"TaskGroups\": […]}}.");
         }
-        else if (Decode(element, ref sent) is { } error)
+        else if (Decode(element, ref sent, place, errors) is { } error)
         {
             // The serializer's error is preferred, because Go's has neither the whole position nor an example. Go's error is used for
             // members that only requests have, which the serializer does not check.
             if (CheckedJson.Deserialize(element, ModelJson.Default.Job, place, errors) is not null)
             {
-                errors.Add($"{place}: {error}.");
+                errors.Add($"{place}: {error}.{WantedType.DepthAdvice(element)}");
             }
         }
         else if (string.IsNullOrEmpty(sent.ID))
@@ -38,14 +38,15 @@ internal static class DocumentJob
         }
         else
         {
-            return WithoutUnsupportedBlocks(
-                JobCanonical.Of(sent, region, string.IsNullOrEmpty(sent.Namespace) ? DefaultNamespace : sent.Namespace));
+            var job = JobCanonical.Of(sent, region, string.IsNullOrEmpty(sent.Namespace) ? DefaultNamespace : sent.Namespace);
+            IgnoredJobValues.FindInConfigs(job, place, errors);
+            return WithoutUnsupportedBlocks(job);
         }
 
         return null;
     }
 
-    private static string? Decode(JsonElement element, ref JobRequest sent)
+    private static string? Decode(JsonElement element, ref JobRequest sent, string place, DocumentErrors errors)
     {
         if (GoJson.Decode(JsonMarshal.GetRawUtf8Value(element).ToArray(), JobRequest.Form, sent) is null)
         {
@@ -53,9 +54,15 @@ internal static class DocumentJob
         }
 
         sent = new JobRequest();
-        var error = GoJson.Decode(SavedValues.Convert(element, ModelJson.Default.Job).ToArray(), JobRequest.Form, sent, out var path);
-        var isInLenientBlock = path.SkipLast(1).Any(LenientBlocks.Contains);
-        return isInLenientBlock ? null : error;
+        var converted = SavedValues.Convert(element, ModelJson.Default.Job);
+        var error = GoJson.Decode(converted, JobRequest.Form, sent, out var path);
+        if (!path.SkipLast(1).Any(LenientBlocks.Contains))
+        {
+            return error;
+        }
+
+        IgnoredJobValues.FindWrongTypes(JsonElement.Parse(converted), ModelJson.Default.Job, member: null, place, errors);
+        return null;
     }
 
     /// <summary>Removes the blocks that the type of the job does not support. A registration would reject them.</summary>

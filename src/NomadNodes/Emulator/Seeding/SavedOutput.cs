@@ -5,7 +5,7 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Recognizes the nodes and node pools that the HTTP API and the <c>nomad</c> command print, as a list or as one object.</summary>
+/// <summary>Recognizes the nodes, node pools and jobs that the HTTP API and the <c>nomad</c> command print, in a list or alone.</summary>
 internal static class SavedOutput
 {
     public const string Nodes = nameof(StateDocument.Nodes);
@@ -18,7 +18,7 @@ internal static class SavedOutput
     // These members identify a node pool. A seed also has a scheduler configuration, but no name.
     private static readonly string[] OnlyOfPools = [nameof(NodePool.SchedulerConfiguration), nameof(NodePool.NodeIdentityTTL)];
 
-    /// <summary>Gets the list of a seed in which a value belongs, or null if it is neither nodes nor node pools.</summary>
+    /// <summary>Gets the list of a seed in which a value belongs, or null if it is not nodes, node pools or jobs.</summary>
     public static string? ListOf(JsonElement value) => value.ValueKind switch
     {
         JsonValueKind.Object => ListOfRecord(value),
@@ -62,6 +62,26 @@ internal static class SavedOutput
         return JsonDocument.Parse(buffer.WrittenMemory);
     }
 
+    /// <summary>Returns the error for an object that has a name, and is neither recognized nor a seed. Otherwise returns null.</summary>
+    /// <param name="source">The name of the document.</param>
+    public static string? DescribeUnknown(JsonElement root, string source)
+    {
+        var pool = ModelJson.Default.NodePool;
+        List<string> others = [.. root.EnumerateObject().Select(CheckedJson.NameOf).Where(name => !pool.HasMember(name))];
+        if (CheckedJson.FindMember(root, nameof(NodePool.Name)) is null
+            || others.Intersect([.. StateDocumentReader.Members, SeedJobs.Job], StringComparer.OrdinalIgnoreCase).Any())
+        {
+            return null;
+        }
+
+        List<string> known = [.. pool.Properties.Concat(ModelJson.Default.Node.Properties).Select(member => member.Name)];
+        var misspelling = others.Find(name => !ModelJson.Default.Node.HasMember(name)) is { } unknown
+            ? $" {unknown} is a member of neither.{Suggestion.Sentence(unknown, known)}"
+            : "";
+        return $"{source} has a Name, but does not show whether it is a node pool or a node. "
+            + $"Put it into {{\"{NodePools}\": […]}} or {{\"{Nodes}\": […]}}.{misspelling}";
+    }
+
     private static bool IsAlone((string Name, JsonElement Value) member) =>
         member.Name.Equals(ListOfRecord(member.Value), StringComparison.OrdinalIgnoreCase);
 
@@ -76,6 +96,11 @@ internal static class SavedOutput
         if (names.Overlaps([Nodes, NodePools]) || !names.Overlaps([nameof(Node.Name), nameof(Node.ID)]))
         {
             return null;
+        }
+
+        if (CheckedJson.FindMember(record, nameof(Job.TaskGroups)) is { ValueKind: JsonValueKind.Array })
+        {
+            return nameof(StateDocument.Jobs);
         }
 
         var canBeNode = names.Overlaps(OnlyOfNodes) || names.All(ModelJson.Default.Node.HasMember);

@@ -6,7 +6,7 @@ namespace NomadNodes.Emulator;
 /// <summary>
 /// Reads and validates a document. A document with an Index is an exported state, which contains everything and is restored unchanged
 /// (<see cref="ExportedState"/>). Any other document is a seed, which contains what clients would send. <see cref="SeededState"/> creates a
-/// state from it. Saved nodes and node pools (<see cref="SavedOutput"/>, <see cref="PoolFile"/>) are seeds, too, and so are several
+/// state from it. Saved objects (<see cref="SavedOutput"/>, <see cref="PoolFile"/>) are seeds, too, and so are several
 /// documents in one file (<see cref="SeedParts"/>).
 /// </summary>
 internal static class StateDocumentReader
@@ -63,6 +63,12 @@ internal static class StateDocumentReader
 
     private static StateDocument? Read(JsonElement root, DocumentErrors errors, string source)
     {
+        if (SavedOutput.DescribeUnknown(root, source) is { } unknown)
+        {
+            errors.Add(unknown);
+            return null;
+        }
+
         CheckedJson.RejectOthers(root, Members, errors, Schema, SeedJobs.Job);
         if (CheckedJson.Read(root, ModelJson.Default.StateDocument, "", errors, source) is not { } document)
         {

@@ -18,7 +18,7 @@ internal sealed partial record ACLAuthMethod
     public string TokenNameFormat { get; init => field = value ?? ""; } = "";
 
     /// <summary>Gets the maximum TTL in nanoseconds.</summary>
-    public long MaxTokenTTL { get; init; }
+    [Duration] public long MaxTokenTTL { get; init; }
 
     [JsonOnly(nameof(MaxTokenTTL)), ResponseOrder(-1)]
     internal string MaxTokenTTLText => GoDuration.Format(MaxTokenTTL);
@@ -47,17 +47,17 @@ internal sealed partial record ACLAuthMethod
 internal sealed partial record ACLAuthMethodConfig
 {
     /// <summary>The value is in nanoseconds, and so are the other leeways.</summary>
-    public long ExpirationLeeway { get; init; }
+    [Duration] public long ExpirationLeeway { get; init; }
 
     [JsonOnly(nameof(ExpirationLeeway))]
     internal string ExpirationLeewayText => Leeway(ExpirationLeeway);
 
-    public long NotBeforeLeeway { get; init; }
+    [Duration] public long NotBeforeLeeway { get; init; }
 
     [JsonOnly(nameof(NotBeforeLeeway))]
     internal string NotBeforeLeewayText => Leeway(NotBeforeLeeway);
 
-    public long ClockSkewLeeway { get; init; }
+    [Duration] public long ClockSkewLeeway { get; init; }
 
     [JsonOnly(nameof(ClockSkewLeeway))]
     internal string ClockSkewLeewayText => Leeway(ClockSkewLeeway);

@@ -39,7 +39,7 @@ internal sealed partial record ACLToken
     public Timestamp ExpirationTime { get; init; }
 
     /// <summary>Gets the TTL in nanoseconds with which the token was created.</summary>
-    public long ExpirationTTL { get; init; }
+    [Duration] public long ExpirationTTL { get; init; }
 
     [JsonOnly(nameof(ExpirationTTL)), ResponseOrder(-1)]
     internal string ExpirationTTLText => ExpirationTTL == 0 ? "" : GoDuration.Format(ExpirationTTL);

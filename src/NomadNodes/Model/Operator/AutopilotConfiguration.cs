@@ -5,13 +5,13 @@ namespace NomadNodes.Model;
 internal sealed partial record AutopilotConfiguration
 {
     /// <summary>The value is in nanoseconds.</summary>
-    public long LastContactThreshold { get; init; }
+    [Duration] public long LastContactThreshold { get; init; }
 
     [JsonOnly(nameof(LastContactThreshold))]
     internal string LastContactThresholdText => GoDuration.Format(LastContactThreshold);
 
     /// <summary>The value is in nanoseconds.</summary>
-    public long ServerStabilizationTime { get; init; }
+    [Duration] public long ServerStabilizationTime { get; init; }
 
     [JsonOnly(nameof(ServerStabilizationTime))]
     internal string ServerStabilizationTimeText => GoDuration.Format(ServerStabilizationTime);

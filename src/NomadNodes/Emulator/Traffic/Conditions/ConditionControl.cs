@@ -47,6 +47,7 @@ internal sealed class ConditionRequest : IControlRequest<ConditionRequest>
 
     /// <summary>How long the condition lasts on the cluster's clock. By default, it has no end.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Duration]
     public string? For { get; set; }
 
     /// <summary>Has no effect. It lets a client send back what GET has returned.</summary>

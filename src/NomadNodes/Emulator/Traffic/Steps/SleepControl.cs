@@ -35,6 +35,7 @@ internal sealed class SleepRequest : IControlRequest<SleepRequest>
 {
     private static readonly Validator Rules = new();
 
+    [Duration]
     public string? By { get; set; }
 
     /// <summary>Gets the duration. The request must be valid.</summary>

@@ -11,21 +11,27 @@ internal sealed class StepRequest : IControlRequest<StepRequest>
     public static IValidator<StepRequest> Rules { get; } = new Validator();
 
     /// <summary>The longest advance. With 0s, the call only waits for the service.</summary>
+    [Duration]
     public string? By { get; set; }
 
     /// <summary>How long to wait for the service, in real time.</summary>
+    [Duration]
     public string? Timeout { get; set; }
 
     /// <summary>The real time that the service gets where the server cannot see whether it is at work.</summary>
+    [Duration]
     public string? Pause { get; set; }
 
     /// <summary>The real time without requests after which a service counts as waiting, even if it does not watch or poll.</summary>
+    [Duration]
     public string? Silence { get; set; }
 
     /// <summary>The real time for which a request must repeat before the response reports it as polling.</summary>
+    [Duration]
     public string? PollingAfter { get; set; }
 
     /// <summary>The real time within which the next step follows. Until then, real time does not end delays on the clock.</summary>
+    [Duration]
     public string? NextWithin { get; set; }
 
     public TimeSpan ParsedBy => DurationText.Parse(By) ?? TimeSpan.FromDays(1);

@@ -86,7 +86,7 @@ internal static class CheckedJson
         }
         catch (JsonException error)
         {
-            var advice = WantedType.Advice(type, error.Path);
+            var advice = WantedType.Advice(type, error.Path, element);
             errors.Add($"{Named(Join(place, error.Path), source)}: has the wrong type or is out of range.{advice}");
             return null;
         }

@@ -8,7 +8,7 @@ namespace NomadNodes.Model;
 
 /// <summary>
 /// Compares a document with its record type. Null in a list or map is an error, because the serializer would accept it, but the record
-/// could not be written again. Unknown and duplicate members, which the serializer ignores, cause warnings.
+/// could not be written again. Unknown and duplicate members, which the serializer ignores, cause warnings, and so do tiny durations.
 /// </summary>
 internal static class MemberCheck
 {
@@ -80,6 +80,18 @@ internal static class MemberCheck
     public static bool HasMember(this JsonTypeInfo type, string name) =>
         MembersOf(type).Known.ContainsKey(name) || type.IsReadElsewhere(name);
 
+    /// <summary>Warns of a duration below a millisecond. Its author has probably meant another unit.</summary>
+    public static void WarnOfShortDuration(long nanoseconds, string name, string place, DocumentErrors errors)
+    {
+        if (nanoseconds is > 0 and < 1_000_000)
+        {
+            errors.Warn(
+                $"{name} is short",
+                () => $"{Below(place, name)}: is only {GoDuration.Format(nanoseconds)}, because a number counts nanoseconds. "
+                    + $"For seconds, use \"{nanoseconds}s\".");
+        }
+    }
+
     private static void FindInMembers(JsonElement element, TypeMembers members, string place, DocumentErrors errors)
     {
         Span<bool> seen = stackalloc bool[members.Known.Count];
@@ -103,6 +115,13 @@ internal static class MemberCheck
             }
 
             seen[known.At] = true;
+            if (member.Value.ValueKind is JsonValueKind.Number
+                && members.Durations.Contains(name)
+                && member.Value.TryGetInt64(out var sent))
+            {
+                WarnOfShortDuration(sent, name, place, errors);
+            }
+
             // Only objects and arrays can contain null.
             if (known.Type is { } type && member.Value.ValueKind is JsonValueKind.Object or JsonValueKind.Array)
             {
@@ -170,7 +189,7 @@ internal static class MemberCheck
     private static JsonTypeInfo ElementOf(JsonTypeInfo type) => type.Options.GetTypeInfo(type.ElementType!);
 
     private static TypeMembers MembersOf(JsonTypeInfo type) =>
-        Members.GetOrAdd(type, static type => new(type.Type, ReadElsewhere(type), type.Properties
+        Members.GetOrAdd(type, static type => new(type.Type, ReadElsewhere(type), DurationsOf(type), type.Properties
             .Select((member, at) => (member.Name, At: at, Type: HoldsNulls(member) ? null : type.Options.GetTypeInfo(member.PropertyType)))
             .ToDictionary(member => member.Name, member => (member.At, member.Type), StringComparer.OrdinalIgnoreCase)));
 
@@ -181,12 +200,18 @@ internal static class MemberCheck
     private static IReadOnlyList<string> ReadElsewhere(JsonTypeInfo type) =>
         type.Type.GetCustomAttribute<ReadElsewhereAttribute>()?.Members ?? [];
 
+    // The scheduler measures its own time, which is microseconds.
+    private static HashSet<string> DurationsOf(JsonTypeInfo type) => type.Properties
+        .Where(member => SavedValues.IsNanoseconds(member) && member.Name != nameof(AllocMetric.AllocationTime))
+        .Select(member => member.Name)
+        .ToHashSet(StringComparer.OrdinalIgnoreCase);
+
     private static bool HoldsNulls(JsonPropertyInfo member) =>
         member.AttributeProvider?.IsDefined(typeof(HoldsNullsAttribute), inherit: false) is true;
 
     /// <summary>The members of a record by name, with their positions and the types that must be checked.</summary>
     private sealed record TypeMembers(
-        Type Type, IReadOnlyList<string> ReadElsewhere, Dictionary<string, (int At, JsonTypeInfo? Type)> Known);
+        Type Type, IReadOnlyList<string> ReadElsewhere, HashSet<string> Durations, Dictionary<string, (int At, JsonTypeInfo? Type)> Known);
 }
 
 /// <summary>Marks a list or map that can contain null, so that <see cref="MemberCheck"/> does not report it.</summary>

@@ -29,9 +29,11 @@ internal static class SavedValues
     public static JsonPropertyInfo? FindMember(JsonTypeInfo type, string name) =>
         type.Properties.FirstOrDefault(member => member.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 
-    public static bool IsDuration(JsonPropertyInfo member) =>
-        member.AttributeProvider?.GetCustomAttributes(typeof(GoTypeAttribute), inherit: false) is [GoTypeAttribute goType]
-        && goType.Name.TrimStart('*') == Duration;
+    public static bool IsDuration(JsonPropertyInfo member) => (member.AttributeProvider?.GetCustomAttributes(inherit: false) ?? [])
+        .Any(attribute => attribute is DurationAttribute or GoTypeAttribute { Name: Duration or $"*{Duration}" });
+
+    /// <summary>Gets whether a member is a duration that is kept as a number. Those of control calls are texts.</summary>
+    public static bool IsNanoseconds(JsonPropertyInfo member) => member.PropertyType != typeof(string) && IsDuration(member);
 
     private static void Write(Utf8JsonWriter writer, JsonElement element, JsonTypeInfo? type)
     {
@@ -70,7 +72,7 @@ internal static class SavedValues
         }
 
         writer.WritePropertyName(name);
-        if (value.ValueKind == JsonValueKind.String && member is not null && IsDuration(member) && TryRead(value, out var nanoseconds))
+        if (value.ValueKind == JsonValueKind.String && member is not null && IsNanoseconds(member) && TryRead(value, out var nanoseconds))
         {
             writer.WriteNumberValue(nanoseconds);
         }
@@ -95,3 +97,7 @@ internal static class SavedValues
         }
     }
 }
+
+/// <summary>Marks a duration in documents that has no <see cref="GoTypeAttribute"/> to say so.</summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class DurationAttribute : Attribute;

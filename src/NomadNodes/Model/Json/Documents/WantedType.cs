@@ -1,17 +1,24 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
+using System.Text;
+using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using System.Text.RegularExpressions;
 
 namespace NomadNodes.Model;
 
 /// <summary>Describes the type that a value in a document must have, with an example.</summary>
-internal static class WantedType
+internal static partial class WantedType
 {
+    private const string Depth = " PowerShell's ConvertTo-Json writes such a text for a value that is too deep: add -Depth 100.";
+
     /// <summary>Gets the sentence for a path, with a space before it, or an empty string if any type is valid there.</summary>
     /// <param name="root">The type of the document.</param>
     /// <param name="path">The path in the serializer's exception.</param>
-    public static string Advice(JsonTypeInfo root, string? path)
+    /// <param name="document">The document.</param>
+    public static string Advice(JsonTypeInfo root, string? path, JsonElement document)
     {
-        var type = root;
+        var (type, value) = (root, document);
         JsonPropertyInfo? member = null;
         foreach (var step in JsonPath.Steps(path ?? ""))
         {
@@ -21,14 +28,37 @@ internal static class WantedType
                 return "";
             }
 
-            type = type.Options.GetTypeInfo(next);
+            (type, value) = (type.Options.GetTypeInfo(next), Below(value, step));
         }
 
-        var wanted = member is not null && SavedValues.IsDuration(member)
-            ? "a duration, such as \"1h30m\", or a whole number of nanoseconds"
-            : Describe(type);
-        return wanted is null ? "" : $" Use {wanted}.";
+        return Advice(type, member, value);
     }
+
+    /// <param name="member">The member that has the type, or null for an element.</param>
+    /// <param name="value">The wrong value, if it is known.</param>
+    public static string Advice(JsonTypeInfo type, JsonPropertyInfo? member, JsonElement value)
+    {
+        var wanted = member is null || !SavedValues.IsDuration(member) ? Describe(type)
+            : SavedValues.IsNanoseconds(member) ? "a duration, such as \"1h30m\", or a whole number of nanoseconds"
+            : "a duration with its unit in quotes, such as \"60s\" or \"250ms\"";
+        // A list of custom objects that is cut off has only the spaces between them.
+        var isBlankList = type.Kind is JsonTypeInfoKind.Enumerable && TextOf(value) is ['"', .. var text, '"'] && text.Trim().Length == 0;
+        return (wanted is null ? "" : $" Use {wanted}.") + (isBlankList ? Depth : DepthAdvice(value));
+    }
+
+    /// <summary>Gets a sentence, with a space before it, if a value has the texts that PowerShell writes for deep objects.</summary>
+    public static string DepthAdvice(JsonElement value) => CutObject().IsMatch(TextOf(value)) ? Depth : "";
+
+    private static string TextOf(JsonElement value) =>
+        value.ValueKind is JsonValueKind.Undefined ? "" : Encoding.UTF8.GetString(JsonMarshal.GetRawUtf8Value(value));
+
+    private static JsonElement Below(JsonElement value, string step) => value.ValueKind switch
+    {
+        JsonValueKind.Object => CheckedJson.FindMember(value, step) ?? default,
+        JsonValueKind.Array when int.TryParse(step, CultureInfo.InvariantCulture, out var at) =>
+            value.EnumerateArray().ElementAtOrDefault(at),
+        _ => default,
+    };
 
     private static string? Describe(JsonTypeInfo type)
     {
@@ -77,4 +107,7 @@ internal static class WantedType
     private static bool IsTime(Type type) => type == typeof(Timestamp) || type == typeof(DateTimeOffset);
 
     private static bool IsTextMap(Type type) => type.IsAssignableTo(typeof(IReadOnlyDictionary<string, string>));
+
+    [GeneratedRegex("""["](?:System\.Collections\.|System\.Object\[\]|@\{)""")]
+    private static partial Regex CutObject();
 }
