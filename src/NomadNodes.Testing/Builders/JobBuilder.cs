@@ -122,6 +122,20 @@ public sealed class JobBuilder
         return this;
     }
 
+    /// <summary>Makes the task go on running after its stop, for some time on the cluster's clock. By default, it ends at once.</summary>
+    /// <param name="time">The time that the task needs to end after its kill signal.</param>
+    /// <param name="killTimeout">
+    /// The time after which the client kills the task, or null for <paramref name="time"/>. As in Nomad, the client's
+    /// <c>max_kill_timeout</c> limits it, to 30 s by default, and that of a service cannot exceed its progress deadline.
+    /// </param>
+    public JobBuilder StoppingSlowly(TimeSpan time, TimeSpan? killTimeout = null)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.Zero);
+        _config["kill_after"] = GoDurationText.Of(time);
+        _task["KillTimeout"] = (killTimeout ?? time).Ticks * TimeSpan.NanosecondsPerTick;
+        return this;
+    }
+
     /// <summary>Sets a member of the job by its name in Nomad's API. The handle rejects a misspelled name.</summary>
     public JobBuilder With(string member, JsonNode? value)
     {

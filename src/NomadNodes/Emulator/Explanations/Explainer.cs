@@ -1,3 +1,4 @@
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
@@ -14,6 +15,8 @@ internal sealed class Explainer(
     OpenRequests open,
     ClusterWarnings warnings,
     Disturbances disturbances,
+    ServerSweep sweep,
+    NodeAgentStates agents,
     SimulationLoop simulation,
     FailedParts failed)
 {
@@ -38,6 +41,8 @@ internal sealed class Explainer(
                 requests.ListsThatMiss(job.Namespace));
         var drains = DrainView.AllOf(state)
             .OrderByDescending(drain => (drain.ID.Equals(about, StringComparison.OrdinalIgnoreCase), drain.Stuck));
+        var drained = LeftNode.AllOf(state, agents)
+            .OrderByDescending(node => (node.ID.Equals(about, StringComparison.OrdinalIgnoreCase), node.Time));
         var explanation = new Explanation(
             Text: "",
             now,
@@ -45,10 +50,12 @@ internal sealed class Explainer(
             mode.Value.Simulation.ToString().ToLowerInvariant(),
             condition.View,
             [.. simulation.Failures, .. failed.Reasons],
+            sweep.Planned?.ToString(),
             disturbances.Read(),
             journal.Capacity == 0 ? null : requests.ToView(),
             [.. jobs],
             [.. drains],
+            [.. drained],
             warnings.Warnings.Read(),
             warnings.Hints.Read());
         return explanation with { Text = ExplanationText.Of(explanation, mode.Value.Version) };
@@ -62,10 +69,12 @@ internal sealed class Explainer(
 /// <param name="Simulation">auto or manual.</param>
 /// <param name="Condition">The condition of the server.</param>
 /// <param name="Errors">The parts of the server that have failed.</param>
+/// <param name="PlannedFailure">The run of a sweep that is planned; otherwise null.</param>
 /// <param name="Disturbances">The newest faults and conditions that the test has applied, oldest first.</param>
 /// <param name="Requests">What the journal shows of the service; null if the journal is off.</param>
 /// <param name="Jobs">The jobs that do not run as they should, blocked ones first.</param>
 /// <param name="Drains">The drains that have not ended, stuck ones first.</param>
+/// <param name="Drained">The drained nodes that are still ineligible, newest first.</param>
 /// <param name="Warnings">The mistakes of clients.</param>
 /// <param name="Hints">Their likely mistakes.</param>
 internal sealed record Explanation(
@@ -75,10 +84,12 @@ internal sealed record Explanation(
     string Simulation,
     ConditionView Condition,
     IReadOnlyList<string> Errors,
+    string? PlannedFailure,
     IReadOnlyList<Disturbance> Disturbances,
     ServiceRequests? Requests,
     IReadOnlyList<WaitingJob> Jobs,
     IReadOnlyList<DrainView> Drains,
+    IReadOnlyList<LeftNode> Drained,
     IReadOnlyList<Warning> Warnings,
     IReadOnlyList<Warning> Hints);
 

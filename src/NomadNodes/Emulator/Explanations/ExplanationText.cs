@@ -21,6 +21,7 @@ internal static class ExplanationText
                 : ["Nothing is known of the service's requests, because Journal:Capacity is 0."],
             .. List("These jobs wait:", explanation.Jobs, OfJob),
             .. List("These drains have not ended:", explanation.Drains, drain => [OfDrain(drain)]),
+            .. List("These nodes remain after their drain:", explanation.Drained, node => [OfLeft(node)]),
             .. OfMistakes(explanation.Warnings, explanation.Hints),
         ];
         return string.Join('\n', lines.Select(PrintableText.Escape));
@@ -64,6 +65,7 @@ internal static class ExplanationText
     private static IEnumerable<string> OfServer(Explanation explanation)
     {
         const string Leaderless = "Requests that need the leader wait or fail, and the scheduler, drains and clients stand still.";
+        const string Unplan = "A reset keeps the plan; PUT /_emulator/sweep with {} removes it.";
         var condition = explanation.Condition;
         (bool Applies, string Text)[] lines =
         [
@@ -72,6 +74,7 @@ internal static class ExplanationText
             (condition.Lagging, "The server lags. Reads with stale and event streams see no change since the lag began."),
             (condition.Follower, "The server is a follower."),
             (explanation.Simulation == "manual", "The simulation is in manual mode, so nodes and clients do nothing by themselves."),
+            (explanation.PlannedFailure is not null, $"The failure {explanation.PlannedFailure} of a sweep is planned. {Unplan}"),
         ];
         return lines.Where(line => line.Applies).Select(line => line.Text);
     }
@@ -145,6 +148,25 @@ internal static class ExplanationText
     {
         var until = drain.Deadline is { } deadline ? $" until its deadline at {TimeOf(deadline)}" : " without a deadline";
         return $"The drain of {drain.Name} {(drain.Stuck ? $"is stuck{until}. It " : "")}waits for {string.Join("; ", drain.WaitsFor)}.";
+    }
+
+    private static string OfLeft(LeftNode node)
+    {
+        string[] rest = node.Jobs.Count > MaxListed ? [$"and {node.Jobs.Count - MaxListed} more"] : [];
+        var state = node switch
+        {
+            { Off: true } => "its machine is off",
+            { Status: not NodeStatus.Ready } => $"it is {node.Status}",
+            { Jobs: [] } => "nothing runs on it",
+            _ => string.Join("; ", node.Jobs.Take(MaxListed).Select(OfRemaining).Concat(rest)),
+        };
+        return $"{node.Name} was drained at {TimeOf(node.Time)} and is still ineligible; {state}.";
+    }
+
+    private static string OfRemaining(RemainingJob job)
+    {
+        var name = job.Namespace == "default" ? job.ID : $"{job.Namespace}/{job.ID}";
+        return $"the {job.Type} job {name} {(job.Stopping ? "is stopping" : "runs")} on it";
     }
 
     private static string[] List<T>(string heading, IReadOnlyList<T> items, Func<T, IEnumerable<string>> describe)

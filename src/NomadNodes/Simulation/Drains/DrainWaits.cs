@@ -24,7 +24,7 @@ internal sealed class DrainWaits(Snapshot state)
                 .Select(group => Explain([.. group]))
                 .OrderBy(wait => wait.Text, StringComparer.Ordinal),
         ];
-        return waits.Count > 0 ? waits : [new DrainWait("no allocation is left to move; the drainer has not ended the drain", false)];
+        return waits.Count > 0 ? waits : [new DrainWait("the drainer to end it: no allocation is left to move", false)];
     }
 
     private AllocMetric? FailureOf(JobKey job, string group)

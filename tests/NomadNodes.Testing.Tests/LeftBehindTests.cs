@@ -1,0 +1,60 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using NomadNodes.Settings;
+
+namespace NomadNodes.Testing.Tests;
+
+/// <summary>The explanation names what a service or an earlier test has left behind.</summary>
+public sealed class LeftBehindTests
+{
+    [Theory]
+    [InlineData(null, 25)]
+    [InlineData(15, 15)]
+    public async Task DrainedNode_IsNamedWithItsJobs_UntilItIsEligible(int? killTimeout, int seconds)
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        var node = await nomad.Nodes.AddAsync();
+        var second = TimeSpan.FromSeconds(1);
+        await nomad.Jobs.RegisterAsync("logs", j => j.OfType("system"));
+        await nomad.Jobs.RunAsync("web", 1, j => j.StoppingSlowly(25 * second, killTimeout * second));
+        var drained = $"{node.Name} was drained at [0-9:]+ and is still ineligible; the system job logs runs on it";
+
+        await PutAsync(client, $"/v1/node/{node.ID}/drain", """{"DrainSpec": {"Deadline": -1, "IgnoreSystemJobs": true}}""");
+        await nomad.Clock.AdvanceAsync((seconds - 1) * second);
+        Assert.Matches($"{drained}; the service job web is stopping on it[.]", await ExplainAsync(client));
+
+        await nomad.Clock.AdvanceAsync(5 * second);
+        Assert.Matches($"{drained}[.]", await ExplainAsync(client));
+
+        await nomad.Nodes.TerminateAsync(node.ID);
+        Assert.Contains("is still ineligible; its machine is off.", await ExplainAsync(client), StringComparison.Ordinal);
+
+        await PutAsync(client, $"/v1/node/{node.ID}/eligibility", """{"Eligibility": "eligible"}""");
+        Assert.DoesNotContain("is still ineligible", await ExplainAsync(client), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task PlannedFailure_IsNamed_UntilItIsRemoved()
+    {
+        const string Run = "WRITE /v1/node/:id/drain#1:lost";
+        await using var nomad = await NomadServer.StartAsync();
+        using var client = nomad.CreateClient();
+
+        await PutAsync(client, "/_emulator/sweep", $$"""{"Run": "{{Run}}"}""");
+        await nomad.State.ResetAsync();
+        Assert.Contains(Run, await ExplainAsync(client), StringComparison.Ordinal);
+
+        await PutAsync(client, "/_emulator/sweep", "{}");
+        Assert.DoesNotContain("sweep", await ExplainAsync(client), StringComparison.Ordinal);
+    }
+
+    private static async Task PutAsync(HttpClient client, string path, string body)
+    {
+        using var response = await client.PutAsync(path, new StringContent(body));
+        response.EnsureSuccessStatusCode();
+    }
+
+    private static async Task<string> ExplainAsync(HttpClient client) =>
+        (await client.GetFromJsonAsync<JsonElement>("/_emulator/explanation")).GetProperty("Text").GetString()!;
+}
