@@ -34,7 +34,7 @@ internal static class AllocationDocs
 
     public static readonly EndpointDoc Stop = new("Stop an allocation")
     {
-        Description = "Stops the allocation. The scheduler then replaces it.",
+        Description = "Stops the allocation. The scheduler replaces it; in a system job, only at the next evaluation.",
         Parameters =
         [
             // Another allocation of the demo cluster, so that the other examples still work afterwards.

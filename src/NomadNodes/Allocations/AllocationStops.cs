@@ -1,19 +1,20 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Scheduling;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Allocations;
 
-/// <summary>Stops single allocations. The scheduler replaces them as during a drain.</summary>
-internal sealed class AllocationStops(StateStore store, Func<Guid> newId)
+/// <summary>Stops single allocations. The scheduler handles them as during a drain.</summary>
+internal sealed class AllocationStops(StateStore store, Func<Guid> newId, CurrentMode mode)
 {
     /// <summary>Gets the namespace of an allocation, or null if it does not exist.</summary>
     public string? NamespaceOf(string id) => UuidKey.OfOrNull(id) is { } key ? store.Current.Allocs.Find(key)?.Record.Namespace : null;
 
     /// <param name="id">The full ID.</param>
     /// <param name="noShutdownDelay">Whether the tasks are stopped without their shutdown delay.</param>
-    /// <param name="reschedule">Whether the transition is marked as a rescheduling. Nomad: the allocation is replaced in any case.</param>
+    /// <param name="reschedule">Whether the transition is marked as a rescheduling. It does not affect the replacement.</param>
     public Task<Outcome<AllocationStopResponse>> StopAsync(string id, bool noShutdownDelay, bool reschedule = false) =>
         store.WriteAsync<Outcome<AllocationStopResponse>>(write =>
         {
@@ -30,8 +31,14 @@ internal sealed class AllocationStops(StateStore store, Func<Guid> newId)
             var index = write.NextIndex();
             var stopped = alloc with
             {
-                DesiredTransition =
-                    alloc.DesiredTransition with { Migrate = true, Reschedule = reschedule, NoShutdownDelay = noShutdownDelay },
+                DesiredTransition = alloc.DesiredTransition with
+                {
+                    Migrate = true,
+                    Reschedule = mode.ApiVersion.Has(VersionRules.StopDoesNotSetReschedule) && !reschedule
+                        ? alloc.DesiredTransition.Reschedule
+                        : reschedule,
+                    NoShutdownDelay = noShutdownDelay,
+                },
                 ModifyIndex = index,
                 AllocModifyIndex = index,
                 ModifyTime = write.Now.ToUnixNanoseconds(),

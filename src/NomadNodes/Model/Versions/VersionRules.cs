@@ -83,6 +83,9 @@ internal static class VersionRules
     // The allocations of a node.
     public const ApiVersion DrainedBatchIsReplaced = V1_6 | V1_7 | V1_9;
     public const ApiVersion NextEvaluationReplacesDrainedBatch = V1_11;
+    public const ApiVersion StoppedBatchCountsAsFinished = V1_6 | V1_7 | V1_9;
+    public const ApiVersion StopDoesNotSetReschedule = V1_6 | V1_7 | V1_9;
+    public const ApiVersion MaxRunDurationIsIgnored = V1_6 | V1_7 | V1_9 | V1_11;
     public const ApiVersion DrainMovesUnknownAllocations = V1_6 | V1_7 | V1_9;
     public const ApiVersion RescheduledAllocationsHaveDescription = V1_6 | V1_7 | V1_9;
     public const ApiVersion StoppedAllocationsKeepStates = V1_6 | V1_7 | V1_9;

@@ -66,11 +66,7 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
             return IsNeverReplaced(alloc) ? AllocAction.FulfilledAndLost : AllocAction.LostWhileStopping;
         }
 
-        var done = alloc.ClientStatus == AllocClientStatus.Complete
-            && alloc.TaskStates is { } tasks
-            && tasks.Values.All(task => task is { State: "dead", Failed: false });
-        var isFinishedWork = _isBatch && done && !WasStoppedByDrain(alloc) && alloc.NextAllocation.Length == 0 && IsCurrent(alloc, job);
-        if (IsNeverReplaced(alloc) || isFinishedWork)
+        if (IsNeverReplaced(alloc) || CountsAsFinished(alloc))
         {
             return AllocAction.Fulfilled;
         }
@@ -84,6 +80,15 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
     /// </summary>
     private bool IsNeverReplaced(Allocation alloc) =>
         _isBatch && WasStoppedByDrain(alloc) && IsCurrent(alloc, job) && !version.Has(VersionRules.NextEvaluationReplacesDrainedBatch);
+
+    /// <summary>Nomad: older versions take batch work that was lost or stopped for a success, once its client has ended it.</summary>
+    private bool CountsAsFinished(Allocation alloc) =>
+        _isBatch
+        && version.Has(VersionRules.StoppedBatchCountsAsFinished)
+        && alloc is { ClientStatus: AllocClientStatus.Complete, NextAllocation: "", TaskStates: { } tasks }
+        && tasks.Values.All(task => task is { State: "dead", Failed: false })
+        && !WasStoppedByDrain(alloc)
+        && IsCurrent(alloc, job);
 
     private static bool WasStoppedByDrain(Allocation alloc) => alloc.DesiredTransition.MigrateDisablePlacement == true;
 

@@ -236,18 +236,26 @@ internal sealed class SystemGroup(
 
     private void Check(PlacementNode node, List<Allocation> allocs)
     {
-        foreach (var marked in allocs.FindAll(alloc => alloc is { IsTerminal: false, IsMigrating: true }))
+        var marked = allocs.FindAll(alloc => alloc is { IsTerminal: false, IsMigrating: true });
+        foreach (var alloc in marked)
         {
-            Migrate(marked);
+            Migrate(alloc);
         }
 
-        var live = allocs.Find(alloc => !alloc.IsTerminal && !alloc.IsMigrating);
-        var last = allocs.Where(alloc => alloc.IsTerminal).MaxBy(alloc => alloc.CreateIndex);
-        if (live is not null)
+        if (allocs.Find(alloc => !alloc.IsTerminal && !alloc.IsMigrating) is { } live)
         {
             Keep(node, live);
+            return;
         }
-        else if (last is not null && IsDone(last))
+
+        // Nomad: the evaluation that stops an allocation does not replace it. The next one does.
+        if (marked.Count > 0)
+        {
+            return;
+        }
+
+        var last = allocs.MaxBy(alloc => alloc.CreateIndex);
+        if (last is not null && IsDone(last))
         {
             Ignore();
             _ended++;
@@ -271,14 +279,17 @@ internal sealed class SystemGroup(
     }
 
     /// <summary>
-    /// Nomad: a sysbatch job runs only once on each node, even if it fails. During a deployment, this also applies to system jobs, because
-    /// each new allocation would continue the deployment without an end.
+    /// Nomad: a sysbatch job runs only once on each node, even if it fails or is stopped. A deployment does not replace an allocation of a
+    /// system job that has ended by itself, because each new allocation would continue the deployment without an end.
     /// </summary>
-    private bool IsDone(Allocation last) =>
-        (IsSysbatch || run.Eval.TriggeredBy == EvalTrigger.DeploymentWatcher)
-        && last.ClientStatus is AllocClientStatus.Complete or AllocClientStatus.Failed
-        && !last.IsServerTerminal
-        && AllocClassifier.IsCurrent(last, job);
+    private bool IsDone(Allocation last)
+    {
+        var hasExited = last is { IsOverForClient: true, IsServerTerminal: false };
+        var isFinal = IsSysbatch
+            ? hasExited || last.DesiredStatus == AllocDesiredStatus.Stop
+            : hasExited && run.Eval.TriggeredBy == EvalTrigger.DeploymentWatcher;
+        return isFinal && AllocClassifier.IsCurrent(last, job);
+    }
 
     private void Keep(PlacementNode node, Allocation alloc)
     {

@@ -28,7 +28,7 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
     private readonly KeyedPriorityQueue<UuidKey, (long, ulong, UuidKey)> _ready = new();
     private readonly KeyedPriorityQueue<UuidKey, DateTimeOffset> _delayed = new();
     private readonly BlockedEvaluations _blocked = new();
-    private readonly UsableNodes _usable = new();
+    private readonly ReadyNodes _readyNodes = new();
     private CandidateCache _candidates = new();
     private Snapshot? _latest;
 
@@ -56,7 +56,7 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
         _delayed.Clear();
         _blocked.Clear();
         _latest = snapshot;
-        _usable.Reset(snapshot);
+        _readyNodes.Reset(snapshot);
         _candidates = new CandidateCache();
         foreach (var (key, _) in snapshot.Evals.Rows)
         {
@@ -116,18 +116,22 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
         return StepResult.ActedOn("evaluation", id);
     }
 
-    // An allocation frees its resources only when it ends, and not with later changes.
     private void AddFreedNodes(Snapshot snapshot, IReadOnlyList<StateChange> changes)
     {
         foreach (var id in changes.IdsIn(StateTable.Allocs))
         {
             if (snapshot.Allocs.Find(id)?.Record is { IsClientTerminal: true } alloc
-                && _latest?.Allocs.Find(id)?.Record.IsClientTerminal != true)
+                && _latest?.Allocs.Find(id)?.Record.ClientStatus != alloc.ClientStatus
+                && !IsLostWithItsNode(snapshot, alloc))
             {
                 _freedNodes.Add(UuidKey.Of(alloc.NodeID));
             }
         }
     }
+
+    // Nomad: such a loss wakes no blocked evaluation. The report of the client does, when the node is back.
+    private static bool IsLostWithItsNode(Snapshot snapshot, Allocation alloc) =>
+        alloc.ClientStatus == AllocClientStatus.Lost && snapshot.Nodes.Find(UuidKey.Of(alloc.NodeID))?.Record.Status != NodeStatus.Ready;
 
     private async ValueTask<StepResult> CancelAsync()
     {
@@ -154,7 +158,7 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
         HashSet<string> classes = [];
         foreach (var id in _changedNodes)
         {
-            if (_usable.Check(id, snapshot.Nodes.Find(id)?.Record) is { } computedClass)
+            if (_readyNodes.Check(id, snapshot.Nodes.Find(id)?.Record) is { } computedClass)
             {
                 nodes.Add(id);
                 classes.Add(computedClass);
@@ -250,13 +254,10 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
         eval is { Status: EvalStatus.Pending, DelayedUntil: null } && _takenAt is not null ? eval.ModifyIndex : _takenAt;
 }
 
-/// <summary>
-/// The nodes that can receive allocations, with their classes and resources. They are compared with later versions to find nodes that have
-/// become usable.
-/// </summary>
-internal sealed class UsableNodes
+/// <summary>The ready nodes with their classes and resources. Later versions are compared with them to find new room.</summary>
+internal sealed class ReadyNodes
 {
-    private readonly Dictionary<UuidKey, (string Class, Amount Room)> _known = [];
+    private readonly Dictionary<UuidKey, (string Class, Amount Room, bool IsUsable)> _known = [];
 
     public void Reset(Snapshot snapshot)
     {
@@ -267,22 +268,21 @@ internal sealed class UsableNodes
         }
     }
 
-    /// <summary>Returns the class of a node that has become usable or has changed its class or size. Otherwise, returns null.</summary>
+    /// <summary>
+    /// Returns the class of a node that has become usable or has changed its class or size, and otherwise null. Nomad: a node that becomes
+    /// ready counts even if it is ineligible.
+    /// </summary>
     public string? Check(UuidKey id, Node? node)
     {
-        if (node is null || !CandidateNodes.IsUsable(node))
+        if (node is not { Status: NodeStatus.Ready })
         {
             _known.Remove(id);
             return null;
         }
 
-        var (computedClass, room) = (node.ComputedClass, NodeCapacity.RoomOf(node));
-        if (_known.TryGetValue(id, out var known) && known == (computedClass, room))
-        {
-            return null;
-        }
-
-        _known[id] = (computedClass, room);
-        return computedClass;
+        var current = (node.ComputedClass, NodeCapacity.RoomOf(node), IsUsable: CandidateNodes.IsUsable(node));
+        var mayHaveRoom = !_known.TryGetValue(id, out var known) || (current.IsUsable && known != current);
+        _known[id] = current;
+        return mayHaveRoom ? node.ComputedClass : null;
     }
 }
