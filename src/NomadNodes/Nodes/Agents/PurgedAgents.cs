@@ -5,7 +5,7 @@ using NomadNodes.State;
 
 namespace NomadNodes.Nodes;
 
-/// <summary>Lets the agents of purged nodes join again, if the settings ask for it.</summary>
+/// <summary>Lets the agents of purged and collected nodes join again.</summary>
 internal static class PurgedAgents
 {
     /// <summary>
@@ -23,13 +23,30 @@ internal static class PurgedAgents
 
         if (states.Of(id).Phase is AgentPhase.Off off)
         {
-            states.SetPhase(id, off with { PurgedNode = off.Boot is null ? node : null });
+            KeepForNextStart(node, off, states);
             return;
         }
 
         // Nomad: a client that has had allocations is back at once, and any other with its next heartbeat.
         var noticesAtOnce = !write.AllocsOnNode(id).IsEmpty && !mode.ApiVersion.Has(VersionRules.PurgeIsNoticedOnlyByHeartbeat);
         states.SetPhase(id, new AgentPhase.Purged(node, write.Now.ToDateTimeOffset(), noticesAtOnce));
+    }
+
+    /// <summary>
+    /// Records that the garbage collection removes a node. A machine that is off can start with any settings, and a silent agent acts as
+    /// after a purge.
+    /// </summary>
+    public static void RememberCollected(WriteTransaction write, Node node, NodeAgentStates states, CurrentMode mode)
+    {
+        var agent = states.Of(UuidKey.Of(node.ID));
+        if (agent.Phase is AgentPhase.Off off && UuidKey.Of(node.ID) != LocalClients.IdOf(write.Identity.ServerId))
+        {
+            KeepForNextStart(node, off, states);
+        }
+        else if (agent.IsSilenced)
+        {
+            Remember(write, node, states, mode);
+        }
     }
 
     /// <summary>
@@ -54,4 +71,7 @@ internal static class PurgedAgents
         states.RecordHeartbeat(id);
         return index;
     }
+
+    private static void KeepForNextStart(Node node, AgentPhase.Off off, NodeAgentStates states) =>
+        states.SetPhase(UuidKey.Of(node.ID), off with { PurgedNode = off.Boot is null ? node : null });
 }

@@ -2,6 +2,7 @@ using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Scheduling;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Simulation;
@@ -112,7 +113,7 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
         }
     }
 
-    public void CollectNodes()
+    public void CollectNodes(NodeAgentStates agents, CurrentMode mode)
     {
         var nodes = Where(write.Nodes.Rows(), IsGarbage);
         if (nodes.Count == 0)
@@ -123,6 +124,7 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
         var index = write.NextIndex();
         foreach (var node in nodes)
         {
+            PurgedAgents.RememberCollected(write, node, agents, mode);
             write.Nodes.Remove(UuidKey.Of(node.ID), index);
         }
 

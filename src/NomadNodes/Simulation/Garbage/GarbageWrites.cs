@@ -1,12 +1,14 @@
 using Microsoft.Extensions.Logging;
 using NomadNodes.Errors;
+using NomadNodes.Nodes;
 using NomadNodes.Scheduling;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Simulation;
 
 /// <summary>Runs the garbage collection.</summary>
-internal sealed class GarbageWrites(StateStore store, NodeEvaluations evaluations)
+internal sealed class GarbageWrites(StateStore store, NodeEvaluations evaluations, NodeAgentStates agents, CurrentMode mode)
 {
     /// <summary>
     /// Runs the garbage collection as one write with several indexes. Nomad: dead jobs are removed first with all their objects, then
@@ -28,7 +30,7 @@ internal sealed class GarbageWrites(StateStore store, NodeEvaluations evaluation
             run.CollectDeployments();
             run.CollectTokens();
             run.CollectOneTimeTokens();
-            run.CollectNodes();
+            run.CollectNodes(agents, mode);
         }
 
         return write.Index == before ? 0ul : write.Index;

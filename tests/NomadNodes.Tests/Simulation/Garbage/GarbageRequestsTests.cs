@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Scheduling;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
@@ -21,8 +22,9 @@ public sealed class GarbageRequestsTests : IDisposable
     public GarbageRequestsTests()
     {
         _logs = new LoggerFactory([_log]);
+        var mode = new CurrentMode(new());
         _requests = new GarbageRequests(
-            new GarbageWrites(_store, new NodeEvaluations(Guid.NewGuid, new CurrentMode(new()))),
+            new GarbageWrites(_store, new NodeEvaluations(Guid.NewGuid, mode), new NodeAgentStates(TimeProvider.System), mode),
             _logs.CreateLogger<GarbageRequests>());
     }
 
