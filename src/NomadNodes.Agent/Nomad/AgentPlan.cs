@@ -66,8 +66,13 @@ internal sealed class AgentPlan
             throw new AgentConfigException($"Error starting agent: {wrong}");
         }
 
-        return ConfigRules.ServerError(tree) is { } serverError
-            ? throw new AgentConfigException($"Error starting agent: server config setup failed: {serverError}")
+        if (ConfigRules.ServerError(tree) is { } serverError)
+        {
+            throw new AgentConfigException($"Error starting agent: server config setup failed: {serverError}");
+        }
+
+        return plan.IsClient && ConfigRules.ClientSetupError(tree) is { } clientError
+            ? throw new AgentConfigException($"Error starting agent: client setup failed: {clientError}")
             : plan;
     }
 

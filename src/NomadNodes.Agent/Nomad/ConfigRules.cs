@@ -77,6 +77,12 @@ internal static class ConfigRules
         return null;
     }
 
+    /// <summary>Returns the error that a client reports at its start, or null.</summary>
+    public static string? ClientSetupError(ConfigTree tree) =>
+        tree.Text("client", "max_kill_timeout") is { } text && !GoDuration.TryParse(text, out _, out var error)
+            ? $"Error parsing max kill timeout: {error}"
+            : null;
+
     private static string? DirectoryError(ConfigTree tree)
     {
         foreach (var (name, path) in Directories)

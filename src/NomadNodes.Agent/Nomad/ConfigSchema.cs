@@ -316,6 +316,7 @@ internal static class ConfigSchema
             "leave_on_terminate=LeaveOnTerm",
             "enable_syslog"),
         Keys(Switch, "disable_update_check?", "disable_anonymous_signature"),
+        Keys(Switch, "http_disable_http2", "http_disable_websocket_origin_check"),
         Keys(Number, "log_rotate_bytes", "log_rotate_max_files"),
         Keys(Map, "http_api_response_headers"),
         Blocks(new(Keys(Number, "http", "rpc", "serf")), "ports"),

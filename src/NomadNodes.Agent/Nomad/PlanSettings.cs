@@ -142,11 +142,21 @@ internal static class PlanSettings
             values["Client:Enabled"] = "true";
         }
 
+        AddMaxKillTimeout(plan.Tree, values);
         AddData(plan, values);
         AddTelemetry(plan, values);
         AddTls(plan.Tree, values);
         AddMeta(plan.Tree, values);
         return values;
+    }
+
+    // Nomad: a negative limit kills at once, and an agent without a client ignores a malformed one.
+    private static void AddMaxKillTimeout(ConfigTree tree, Dictionary<string, string?> values)
+    {
+        if (tree.Text("client", "max_kill_timeout") is { } text && GoDuration.TryParse(text, out var nanoseconds, out _))
+        {
+            values["Simulation:MaxKillTimeout"] = nanoseconds < 0 ? "0s" : text;
+        }
     }
 
     // Nomad: an agent in development mode does not store its data.

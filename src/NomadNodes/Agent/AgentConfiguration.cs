@@ -37,6 +37,7 @@ internal static class AgentConfiguration
         config["ACL"]!["Enabled"] = acl;
         config["Server"]!["EventBufferSize"] = settings.Events.BufferSize;
         config["Client"]!["Enabled"] = settings.Client.Enabled;
+        ShowMaxKillTimeout(config["Client"]!, settings.Simulation.MaxKillTimeout);
         config["Telemetry"]!["PrometheusMetrics"] = settings.Telemetry.PrometheusMetrics;
         config["Telemetry"]!["PublishNodeMetrics"] = settings.Telemetry.PublishNodeMetrics;
         config["Telemetry"]!["PublishAllocationMetrics"] = settings.Telemetry.PublishAllocationMetrics;
@@ -96,6 +97,16 @@ internal static class AgentConfiguration
             {
                 config[member] = value?.DeepClone();
             }
+        }
+    }
+
+    // Nomad: the limit is shown as the file spells it.
+    private static void ShowMaxKillTimeout(JsonNode client, TimeSpan limit)
+    {
+        var nanoseconds = long.CreateSaturating(limit.TotalNanoseconds);
+        if (GoDuration.TryParse($"{client["MaxKillTimeout"]}", out var shown, out _) && Math.Max(0, shown) != nanoseconds)
+        {
+            client["MaxKillTimeout"] = GoDuration.Format(nanoseconds);
         }
     }
 

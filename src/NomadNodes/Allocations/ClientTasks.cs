@@ -13,9 +13,6 @@ internal static class ClientTasks
     private const string StartedType = "Started";
     private const string KillingType = "Killing";
 
-    // Nomad: this is the default of a client's max_kill_timeout.
-    private const long MaxKillTimeout = 30_000_000_000;
-
     private const int SigKill = 9;
 
     // Nomad: a task keeps only its latest events.
@@ -28,13 +25,14 @@ internal static class ClientTasks
         ForEach(alloc, task => Settled(task, now));
 
     /// <summary>Gets the states after the main tasks have exited, or were stopped if the allocation should stop.</summary>
-    public static IReadOnlyDictionary<string, TaskState> Ended(Allocation alloc, Timestamp now, int exitCode) => ForEach(alloc, task =>
-        (alloc.TaskStates?.GetValueOrDefault(task.Name) ?? Settled(task, now)) switch
+    public static IReadOnlyDictionary<string, TaskState> Ended(Allocation alloc, Timestamp now, int exitCode, TimeSpan maxKillTimeout) =>
+        ForEach(alloc, task => (alloc.TaskStates?.GetValueOrDefault(task.Name) ?? Settled(task, now)) switch
         {
             { State: Dead } known => known,
             { State: Pending, KillingSince: not null } known => known.EndKill(task, now),
             { State: Pending } known => known.Start(now).Exit(0, now),
-            var known when task.IsSidecar || (alloc.IsServerTerminal && exitCode == 0) => known.BeginKill(task, now).EndKill(task, now),
+            var known when task.IsSidecar || (alloc.IsServerTerminal && exitCode == 0) =>
+                known.BeginKill(task, now, maxKillTimeout).EndKill(task, now),
             var known => known.Exit(exitCode, now),
         });
 
@@ -55,7 +53,8 @@ internal static class ClientTasks
     };
 
     /// <summary>Gets the nanoseconds that a client waits for a task after its kill signal.</summary>
-    public static long KillTimeoutOf(JobTask task) => Math.Min(task.KillTimeout, MaxKillTimeout);
+    public static long KillTimeoutOf(JobTask task, TimeSpan maxKillTimeout) =>
+        Math.Min(task.KillTimeout, long.CreateSaturating(maxKillTimeout.TotalNanoseconds));
 
     public static TaskEvent Event(string type, string message, Timestamp now) =>
         new() { Type = type, DisplayMessage = message, Details = NoDetails, Time = now.ToUnixNanoseconds() };
@@ -90,8 +89,11 @@ internal static class ClientTasks
             state.Add(Terminated(exitCode, signal: 0, now)) with { State = Dead, Failed = exitCode != 0, FinishedAt = now };
 
         /// <summary>Nomad: a task that has not started is dead at once.</summary>
-        public TaskState BeginKill(JobTask task, Timestamp now) =>
-            state.State == Pending ? state.Add(Killing(task, now)) with { State = Dead, FinishedAt = now } : state.Add(Killing(task, now));
+        public TaskState BeginKill(JobTask task, Timestamp now, TimeSpan maxKillTimeout)
+        {
+            var killing = state.Add(Killing(KillTimeoutOf(task, maxKillTimeout), now));
+            return state.State == Pending ? killing with { State = Dead, FinishedAt = now } : killing;
+        }
 
         /// <summary>Ends the task like a process that does not handle its kill signal.</summary>
         public TaskState EndKill(JobTask task, Timestamp now) => Killed(state, SignalOf(task), now);
@@ -119,11 +121,10 @@ internal static class ClientTasks
         _ => 2,
     };
 
-    private static TaskEvent Killing(JobTask task, Timestamp now)
+    private static TaskEvent Killing(long timeout, Timestamp now)
     {
-        var timeout = KillTimeoutOf(task);
         var text = GoDuration.Format(timeout);
-        return Event(KillingType, $"Sent interrupt. Waiting {text} before force killing", now) with
+        return Event(KillingType, timeout == 0 ? "Sent interrupt" : $"Sent interrupt. Waiting {text} before force killing", now) with
         {
             KillTimeout = timeout,
             Details = new Dictionary<string, string> { ["kill_timeout"] = text },

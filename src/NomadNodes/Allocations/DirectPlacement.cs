@@ -6,7 +6,7 @@ using NomadNodes.State;
 namespace NomadNodes.Allocations;
 
 /// <summary>Creates allocations without the scheduler, in one write at one index, and updates their jobs.</summary>
-internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId)
+internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId, TimeSpan maxKillTimeout)
 {
     private readonly JobEffects _effects = new(write);
     private readonly Dictionary<(JobKey Job, string Group), NameIndex> _names = [];
@@ -156,7 +156,7 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId)
     }
 
     /// <summary>Adds what the client would have reported.</summary>
-    private static Allocation Reported(Allocation alloc) => alloc with
+    private Allocation Reported(Allocation alloc) => alloc with
     {
         TaskStates = StatesOf(alloc),
         ClientDescription = alloc.ClientDescription.Length > 0 ? alloc.ClientDescription : ClientTasks.DescriptionOf(alloc.ClientStatus),
@@ -168,13 +168,16 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId)
     /// <summary>Tasks that end by themselves count their time from their start. With a saved start, they would end at once.</summary>
     private Allocation StartedNow(Allocation alloc) => alloc with
     {
+        // The same holds for max_run_duration, which counts from the creation.
+        CreateTime = alloc.Group?.MaxRunDuration > 0 ? write.Now.ToUnixNanoseconds() : alloc.CreateTime,
+        ModifyTime = alloc.Group?.MaxRunDuration > 0 ? write.Now.ToUnixNanoseconds() : alloc.ModifyTime,
         TaskStates = (alloc.TaskStates is { Count: 0 } ? StatesOf(alloc) : alloc.TaskStates)?.ToDictionary(
             task => task.Key,
             task => task.Value.State == ClientTasks.Running ? task.Value with { StartedAt = write.Now } : task.Value,
             StringComparer.Ordinal),
     };
 
-    private static IReadOnlyDictionary<string, TaskState>? StatesOf(Allocation alloc)
+    private IReadOnlyDictionary<string, TaskState>? StatesOf(Allocation alloc)
     {
         if (alloc.ClientStatus == AllocClientStatus.Pending)
         {
@@ -185,8 +188,8 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId)
         var end = Timestamp.FromUnixNanoseconds(alloc.ModifyTime);
         return alloc.ClientStatus switch
         {
-            AllocClientStatus.Complete => ClientTasks.Ended(started, end, exitCode: 0),
-            AllocClientStatus.Failed => ClientTasks.Ended(started, end, exitCode: 1),
+            AllocClientStatus.Complete => ClientTasks.Ended(started, end, exitCode: 0, maxKillTimeout),
+            AllocClientStatus.Failed => ClientTasks.Ended(started, end, exitCode: 1, maxKillTimeout),
             _ => started.TaskStates,
         };
     }

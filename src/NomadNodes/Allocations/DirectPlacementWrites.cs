@@ -1,11 +1,12 @@
 using NomadNodes.Jobs;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Allocations;
 
 /// <summary>Creates allocations without the scheduler, which considers them at the next evaluation of their job.</summary>
-internal sealed class DirectPlacementWrites(StateStore store, Func<Guid> newId)
+internal sealed class DirectPlacementWrites(StateStore store, Func<Guid> newId, SimulationSettings settings)
 {
     /// <summary>Creates either all allocations or none.</summary>
     /// <param name="requests">The requests. Without any, nothing is written.</param>
@@ -21,7 +22,7 @@ internal sealed class DirectPlacementWrites(StateStore store, Func<Guid> newId)
             [.. RequestedAllocationRules.Validate(requests, ExistingRecords.Of(write), place), .. ValidateJob(write, requests, place)];
         return errors.Count > 0
             ? new PlacedAllocations(0, [], errors)
-            : new PlacedAllocations(write.Index + 1, new DirectPlacement(write, newId).Place(requests), []);
+            : new PlacedAllocations(write.Index + 1, new DirectPlacement(write, newId, settings.MaxKillTimeout).Place(requests), []);
     });
 
     private static IEnumerable<string> ValidateJob(WriteTransaction write, IReadOnlyList<RequestedAllocation> requests, string place)

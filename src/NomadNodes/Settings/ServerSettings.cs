@@ -184,6 +184,9 @@ public sealed record SimulationSettings
     /// <summary>Gets the time until a client stops an allocation that should stop.</summary>
     public TimeSpan StopDelay { get; init; } = TimeSpan.FromMilliseconds(300);
 
+    /// <summary>Gets the limit of all clients for the kill_timeout of a task. Nomad: the setting is max_kill_timeout.</summary>
+    public TimeSpan MaxKillTimeout { get; init; } = TimeSpan.FromSeconds(30);
+
     /// <summary>
     /// Gets whether clients obey the times in jobs: min_healthy_time and healthy_deadline in place of <see cref="HealthyDelay"/>, and
     /// shutdown_delay in addition to <see cref="StopDelay"/>. A reset can override this setting.

@@ -104,6 +104,7 @@ public static class SettingsBinder
         StartDelay = reader.Duration("Simulation:StartDelay", defaults.StartDelay),
         HealthyDelay = reader.Duration("Simulation:HealthyDelay", defaults.HealthyDelay),
         StopDelay = reader.Duration("Simulation:StopDelay", defaults.StopDelay),
+        MaxKillTimeout = reader.Duration("Simulation:MaxKillTimeout", defaults.MaxKillTimeout),
         UseJobTimes = reader.Switch("Simulation:UseJobTimes", defaults.UseJobTimes),
         BatchDuration = reader.Duration("Simulation:BatchDuration", defaults.BatchDuration),
         Jitter = reader.Fraction("Simulation:Jitter", defaults.Jitter),

@@ -105,6 +105,7 @@ public sealed class SettingsBinderTests
     [InlineData("Simulation:Seed", "x", "Simulation:Seed: 'x' is not a whole number.")]
     [InlineData("Simulation:MetaDelay", "241h", "Simulation:MetaDelay: is not between 0s and 240h.")]
     [InlineData("Simulation:MinHeartbeatTtl", "0s", "Simulation:MinHeartbeatTtl: is not above 0 and at most 240h.")]
+    [InlineData("Simulation:MaxKillTimeout", "-1s", "Simulation:MaxKillTimeout: is negative. Use 0s or more.")]
     [InlineData("Simulation:HeartbeatGrace", "-1s", "Simulation:HeartbeatGrace: is not between 0s and 240h.")]
     [InlineData("Simulation:MaxHeartbeatsPerSecond", "0", "Simulation:MaxHeartbeatsPerSecond: is below 0.1.")]
     [InlineData("Simulation:MaxHeartbeatsPerSecond", "NaN", "Simulation:MaxHeartbeatsPerSecond: 'NaN' is not a number.")]

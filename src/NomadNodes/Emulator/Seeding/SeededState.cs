@@ -71,7 +71,7 @@ internal static class SeededState
             write.Variables.Put(VariableWrites.Stored(write, WithNamespace(variable), known: null, index), index);
         }
 
-        PutJobs(write, seed.Jobs ?? [], seed.Allocs ?? [], newId);
+        PutJobs(write, seed.Jobs ?? [], seed.Allocs ?? [], newId, settings.Simulation);
         return write.ToSnapshot();
     }
 
@@ -92,7 +92,8 @@ internal static class SeededState
             .Select(number => FleetNames.Create(number, template, newId, settings.Agent.Release, settings.Integrations));
     }
 
-    private static void PutJobs(WriteTransaction write, IReadOnlyList<Job> jobs, IReadOnlyList<Allocation> allocs, Func<Guid> newId)
+    private static void PutJobs(
+        WriteTransaction write, IReadOnlyList<Job> jobs, IReadOnlyList<Allocation> allocs, Func<Guid> newId, SimulationSettings settings)
     {
         var unplaced = jobs.ToDictionary(KeyOf);
         List<RequestedAllocation> requests = [];
@@ -103,7 +104,7 @@ internal static class SeededState
 
         if (requests.Count > 0)
         {
-            new DirectPlacement(write, newId).Place(requests);
+            new DirectPlacement(write, newId, settings.MaxKillTimeout).Place(requests);
         }
 
         foreach (var job in jobs.Where(job => unplaced.ContainsKey(KeyOf(job))))

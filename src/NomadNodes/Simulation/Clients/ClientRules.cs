@@ -21,7 +21,7 @@ internal sealed class ClientRules
     private ClientRules(Allocation alloc, SimulationContext context, SimulationSettings settings)
     {
         (_alloc, _context, _settings, _now) = (alloc, context, settings, Timestamp.FromDateTimeOffset(context.Now));
-        _tasks = new TaskRun(alloc, _now, settings.BatchDuration, context.UseJobTimes);
+        _tasks = new TaskRun(alloc, _now, settings, context.UseJobTimes, RunLimit.Of(alloc, context.Version));
     }
 
     private bool AwaitsHealth =>
@@ -107,9 +107,10 @@ internal sealed class ClientRules
 
     private PlannedReport Start()
     {
+        var delay = _tasks.TimeToLimit is { } left && left < _settings.StartDelay ? left : _settings.StartDelay;
         _tasks.Begin();
         var isHealthy = AwaitsHealth && !_context.UseJobTimes && _settings.HealthyDelay == TimeSpan.Zero && _tasks.HasStarted;
-        return Planned(_settings.StartDelay, isHealthy ? true : null);
+        return Planned(delay, isHealthy ? true : null);
     }
 
     private PlannedReport Reconnect()
@@ -201,12 +202,19 @@ internal sealed class ClientRules
         var shown = !IsFinal(status) && _alloc.ClientStatus == AllocClientStatus.Lost ? AllocClientStatus.Lost : status;
         return new(_alloc.ID, shown, healthy, _tasks.States)
         {
-            Description = shown == AllocClientStatus.Pending ? "No tasks have started" : ClientTasks.DescriptionOf(shown),
+            Description = DescriptionOf(shown),
             Time = _now,
             NetworkStatus = shown == AllocClientStatus.Running ? HostNetwork : null,
             RemovesServices = _alloc.IsServerTerminal,
         };
     }
+
+    private string DescriptionOf(string status) => status switch
+    {
+        AllocClientStatus.Pending => "No tasks have started",
+        AllocClientStatus.Complete when _tasks.HasExceededLimit => RunLimit.Description,
+        _ => ClientTasks.DescriptionOf(status),
+    };
 
     private static bool IsFinal(string status) => status is AllocClientStatus.Complete or AllocClientStatus.Failed;
 

@@ -1,5 +1,6 @@
 using NomadNodes.Allocations;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Simulation;
 
@@ -9,9 +10,10 @@ namespace NomadNodes.Simulation;
 /// </summary>
 /// <param name="alloc">The allocation. The states of its tasks show how far it is.</param>
 /// <param name="now">The current time.</param>
-/// <param name="batchDuration">The time that the main tasks of a batch job run if their config does not say it.</param>
+/// <param name="settings">The settings with the default time of batch tasks, and the limit of a kill_timeout.</param>
 /// <param name="usesJobTimes">Whether tasks wait for their shutdown_delay.</param>
-internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDuration, bool usesJobTimes)
+/// <param name="limit">The max_run_duration, or null.</param>
+internal sealed class TaskRun(Allocation alloc, Timestamp now, SimulationSettings settings, bool usesJobTimes, RunLimit? limit)
 {
     private readonly IReadOnlyList<JobTask> _tasks = alloc.Group?.Tasks ?? [];
     private Dictionary<string, TaskState>? _changed;
@@ -26,6 +28,13 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
 
     /// <summary>Gets whether a task has started and not ended.</summary>
     public bool HasProcesses => _tasks.Any(HasProcess);
+
+    /// <summary>Gets whether the max_run_duration has ended before the work.</summary>
+    public bool HasExceededLimit => limit is not null && limit.End <= now.ToDateTimeOffset() && Outlasts(limit);
+
+    /// <summary>Gets the time until the max_run_duration ends the work, or null if that is not to come.</summary>
+    public TimeSpan? TimeToLimit =>
+        limit is not null && limit.End > now.ToDateTimeOffset() && Outlasts(limit) ? limit.End - now.ToDateTimeOffset() : null;
 
     /// <summary>Gets the status of the allocation that the states of its tasks result in.</summary>
     public string Status
@@ -60,7 +69,7 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
     /// <summary>Gets the time until the next change of a task, or null if none will change.</summary>
     public TimeSpan? NextChange()
     {
-        TimeSpan? next = null;
+        var next = TimeToLimit;
         foreach (var change in IsSteady() ? [] : Changes())
         {
             next = next <= change.After ? next : change.After;
@@ -102,12 +111,13 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
     public void RecoverFromReboot()
     {
         _changed ??= Copy();
+        var mustEnd = alloc.IsServerTerminal || limit?.End <= now.ToDateTimeOffset();
         foreach (var task in _tasks.Where(HasProcess))
         {
             var state = StateOf(task);
-            if (alloc.IsServerTerminal)
+            if (mustEnd)
             {
-                _changed[task.Name] = state.Lose(now).BeginKill(task, now);
+                _changed[task.Name] = state.Lose(now).BeginKill(task, now, settings.MaxKillTimeout);
             }
             else
             {
@@ -142,15 +152,32 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
     private List<TaskChange> Changes()
     {
         var failed = _tasks.FirstOrDefault(task => !task.IsPoststop && StateOf(task) is { State: ClientTasks.Dead, Failed: true });
-        if (failed is null && !alloc.IsServerTerminal && _tasks.Any(task => IsWorking(task) && !task.IsSidecar))
+        // A kill goes on even if an update of the job has raised the limit.
+        var mustEnd = alloc.IsServerTerminal || HasExceededLimit || (limit is not null && IsStopping);
+        if (failed is null && !mustEnd && _tasks.Any(task => IsWorking(task) && !task.IsSidecar))
         {
             return Progress();
         }
 
-        return _tasks.Any(IsWorking)
-            ? Kills(failed)
-            : [.. from task in _tasks where !IsDead(task) select StateOf(task).State == ClientTasks.Pending ? Start(task) : Exit(task)];
+        return _tasks.Any(IsWorking) ? Kills(failed) : [.. _tasks.Where(task => !IsDead(task)).Select(Poststop)];
     }
+
+    // Nomad: poststop tasks do not start after the max_run_duration has ended the work.
+    private TaskChange Poststop(JobTask task)
+    {
+        if (StateOf(task).State != ClientTasks.Pending)
+        {
+            return Exit(task);
+        }
+
+        return HasExceededLimit ? new(task, TimeSpan.Zero, state => BeginKill(task, state, reason: null)) : Start(task);
+    }
+
+    private bool Outlasts(RunLimit runLimit) =>
+        _tasks.Any(task => !task.IsSidecar && !task.IsPoststop && runLimit.Interrupts(StateOf(task), ExitTimeOf(task)));
+
+    private DateTimeOffset ExitTimeOf(JobTask task) =>
+        DueTime.After(StartOf(task).ToDateTimeOffset(), (task.IsMain ? DurationOf(task) : TaskConfig.RunFor(task)) ?? TimeSpan.Zero);
 
     private List<TaskChange> Progress()
     {
@@ -194,7 +221,7 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
     }
 
     private TimeSpan? DurationOf(JobTask main) =>
-        TaskConfig.RunFor(main) ?? (alloc.Job?.Type is JobType.Batch or JobType.Sysbatch ? batchDuration : null);
+        TaskConfig.RunFor(main) ?? (alloc.Job?.Type is JobType.Batch or JobType.Sysbatch ? settings.BatchDuration : null);
 
     private TaskChange Start(JobTask task) => new(task, TimeSpan.Zero, state => state.Start(now));
 
@@ -226,7 +253,8 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
 
     private TaskChange EndKill(JobTask task, Timestamp since)
     {
-        var (needed, timeout) = (TaskConfig.KillAfter(task) ?? TimeSpan.Zero, DueTime.Delay(ClientTasks.KillTimeoutOf(task)));
+        var needed = TaskConfig.KillAfter(task) ?? TimeSpan.Zero;
+        var timeout = DueTime.Delay(ClientTasks.KillTimeoutOf(task, settings.MaxKillTimeout));
         var isForced = needed > timeout;
         return new(
             task,
@@ -252,7 +280,7 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, TimeSpan batchDur
 
     private TaskState BeginKill(JobTask task, TaskState state, TaskEvent? reason)
     {
-        var killing = (reason is null ? state : state.Add(reason)).BeginKill(task, now);
+        var killing = (reason is null ? state : state.Add(reason)).BeginKill(task, now, settings.MaxKillTimeout);
         if (killing.State == ClientTasks.Dead || !usesJobTimes || task.ShutdownDelay <= 0)
         {
             return killing;

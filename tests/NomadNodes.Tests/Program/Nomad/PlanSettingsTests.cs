@@ -45,6 +45,10 @@ public sealed class PlanSettingsTests : IDisposable
         { "-server --Http:Port 0 -data-dir /var/x", "ports { http = 4700 }", s => s.Http.Port, 0 },
         { "-dev -acl-enabled", "", s => s.Acl.Enabled, true },
         { "-dev", "acl { enabled = true }", s => s.Acl.Enabled, true },
+        { "-dev", "client { max_kill_timeout = \"5m\" }", s => s.Simulation.MaxKillTimeout.TotalSeconds, 300.0 },
+        { "-dev", "client { max_kill_timeout = \"-1s\" }", s => s.Simulation.MaxKillTimeout.TotalSeconds, 0.0 },
+        { "-server -data-dir /var/x", "client { max_kill_timeout = \"x\" }", s => s.Simulation.MaxKillTimeout.TotalSeconds, 30.0 },
+        { "-dev", "http_disable_http2 = true http_disable_websocket_origin_check = true name = \"n\"", s => s.Agent.Name, "n" },
         { "-dev -log-json", "", s => s.Log.Json, true },
         { "-dev -region eu -dc dc2 -node n", "", s => $"{s.Agent.Region} {s.Agent.Datacenter} {s.Agent.Name}", "eu dc2 n" },
         {

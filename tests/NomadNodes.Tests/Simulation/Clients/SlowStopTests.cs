@@ -1,6 +1,7 @@
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.State;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Simulation.Clients;
 
@@ -32,6 +33,35 @@ public sealed class SlowStopTests
         var task = Only(cluster).TaskStates!["t"];
         Assert.Equal(("stop", "complete"), cluster.AllocState());
         Assert.Equal((false, exitCode, "Killed"), (task.Failed, task.Events![^2].ExitCode, task.Events[^1].Type));
+    }
+
+    [Theory]
+    [InlineData(300, 120, "Sent interrupt. Waiting 2m0s before force killing")]
+    [InlineData(2, 2, "Sent interrupt. Waiting 2s before force killing")]
+    [InlineData(0, 0, "Sent interrupt")]
+    public async Task MaxKillTimeout_LimitsTheKillTimeout(int limit, int seconds, string message)
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 1, new() { MaxKillTimeout = TimeSpan.FromSeconds(limit) });
+        await cluster.RegisterAsync("", task: """ "Config": {"kill_after": "1h"}, "KillTimeout": 120000000000""");
+        await StopAsync(cluster);
+
+        await cluster.AdvanceAsync(seconds + 0.2);
+        Assert.False(Only(cluster).IsClientTerminal);
+        await cluster.AdvanceAsync(0.1);
+
+        var events = Only(cluster).TaskStates!["t"].Events!;
+        Assert.Equal((message, 137), (events[^3].DisplayMessage, events[^2].ExitCode));
+    }
+
+    [Fact]
+    public async Task MaxKillTimeout_IsInTheConfigurationOfTheAgent()
+    {
+        await using var server = await TestServer.StartAsync(
+            settings => settings with { Simulation = new() { MaxKillTimeout = TimeSpan.FromMinutes(5) } });
+
+        var agent = await server.SendOkAsync("GET", "/v1/agent/self");
+
+        Assert.Equal("5m0s", agent.GetProperty("config").GetProperty("Client").GetProperty("MaxKillTimeout").GetString());
     }
 
     [Fact]
