@@ -72,6 +72,52 @@ public sealed class RebootedWorkTests : MachineTest
         Assert.Equal($"Started, {Lost}, Killing", EventsOf(Allocs[0]));
     }
 
+    [Theory]
+    [InlineData("2.0", "stop complete, run running")]
+    [InlineData("1.11", "stop complete, run running")]
+    [InlineData("1.9", "stop complete")]
+    public async Task LongReboot_RunsLostBatchWorkAgain_SinceVersion1_11(string version, string statuses)
+    {
+        await Server.SendOkAsync("POST", "/_emulator/reset", $$"""{"NomadVersion": "{{version}}"}""");
+        await RunAsync("batch");
+
+        await ActAsync("reboot", Times);
+
+        Assert.Equal(("ready", statuses), (await StatusAfterAsync("5m"), Statuses));
+    }
+
+    [Fact]
+    public async Task Service_IsPending_UntilItsOnlyNodeIsBack()
+    {
+        await RunAsync("service");
+
+        await ActAsync("reboot", Long);
+
+        Assert.Equal(("down", ("pending", 1)), (await StatusAfterAsync("59s"), JobAndDeployments()));
+        Assert.Equal(("ready", ("running", 2)), (await StatusAfterAsync("10s"), JobAndDeployments()));
+
+        (string, int) JobAndDeployments()
+        {
+            var state = Server.Cluster.Store.Current;
+            return (Assert.Single(Tables.RecordsOf(state.Jobs)).Status, state.Deployments.Count);
+        }
+    }
+
+    [Theory]
+    [InlineData("system", "stop complete, run running")]
+    [InlineData("sysbatch", "stop complete")]
+    public async Task StoppedAllocation_IsReplacedAtTheNextEvaluation_OnlyInASystemJob(string type, string statuses)
+    {
+        await RunAsync(type);
+
+        await Server.SendOkAsync("PUT", $"/v1/allocation/{Allocs[0].ID}/stop");
+        Assert.Equal(("ready", "stop complete"), (await StatusAfterAsync("1m"), Statuses));
+        await Server.SendOkAsync("PUT", "/v1/job/web/evaluate");
+
+        Assert.Equal(("ready", statuses), (await StatusAfterAsync("1m"), Statuses));
+        Assert.Equal(Allocs.ElementAtOrDefault(1)?.ID ?? "", Allocs[0].NextAllocation);
+    }
+
     [Fact]
     public async Task LongReboot_ReconnectsAnAllocationThatMayDisconnect()
     {
