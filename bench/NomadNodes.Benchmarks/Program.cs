@@ -10,6 +10,7 @@ Measurement[] measurements =
     Registrations.OnNewServer(nodes),
     Registrations.Repeated(nodes),
     Drains.Growth(nodes: isShort ? 20 : 100),
+    Reboots.Growth(nodes: isShort ? 20 : 500),
     ServiceTicks.For(TimeSpan.FromMinutes(isShort ? 1 : 60)),
     BlockedReaders.WakeAll(readers: isShort ? 100 : 10_000),
     Reads.EachNode(nodes, isShort),

@@ -6,21 +6,14 @@ namespace NomadNodes.Scheduling;
 internal sealed class EvaluationRun
 {
     private readonly Dictionary<string, Node?> _nodes = [];
-    private readonly JobPresence _presence = new();
+    private readonly JobPresence _presence;
 
     internal EvaluationRun(Evaluation eval, ISchedulerState state, Timestamp now, SchedulerInputs inputs)
     {
         (Eval, State, Now, Inputs) = (eval, state, now, inputs);
         Job = state.FindJob(eval.Namespace, eval.JobID);
         Allocs = state.AllocsOfJob(eval.Namespace, eval.JobID);
-        foreach (var alloc in Allocs)
-        {
-            if (!alloc.IsTerminal)
-            {
-                _presence.Add(alloc.TaskGroup, alloc.NodeID);
-            }
-        }
-
+        _presence = new JobPresence(Allocs);
         if (Job is not { } job)
         {
             return;
@@ -165,7 +158,9 @@ internal sealed class EvaluationRun
         HasContext = true;
         var configuration = State.Configuration.Within(State.FindPool(job.NodePool));
         var context = new PlacementContext(job, State.CandidatesFor(job), Inputs.Random, configuration, _presence, FindNode, UsageOf);
-        foreach (var alloc in Allocs)
+        // A system job ranks no nodes, so only those that the plan has changed matter.
+        var ranksNodes = Eval.Type is not (JobType.System or JobType.Sysbatch);
+        foreach (var alloc in Allocs.Where(alloc => ranksNodes || Plan.Ends(alloc.ID)))
         {
             var node = context.Candidate(alloc.NodeID);
             node?.Involve();

@@ -37,7 +37,7 @@ internal static class Scheduler
             }
         }
 
-        return DecisionMaker.Make(run);
+        return DecisionMaker.Make(run) with { DependsOnNodeOrder = run.HasContext && run.Context.Feasibility.DependsOnNodeOrder };
     }
 }
 

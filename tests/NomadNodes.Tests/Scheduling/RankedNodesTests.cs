@@ -11,7 +11,7 @@ public sealed class RankedNodesTests
 
     private readonly List<PlacementNode> _changes = [];
     private readonly List<string> _scored = [];
-    private readonly JobPresence _presence = new();
+    private readonly JobPresence _presence = new([]);
     private readonly PlacementNode[] _nodes;
     private readonly RankedNodes _ranked;
 

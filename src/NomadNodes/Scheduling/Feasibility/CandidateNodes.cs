@@ -6,20 +6,17 @@ namespace NomadNodes.Scheduling;
 internal sealed class CandidateNodes
 {
     private readonly Dictionary<string, long> _perDatacenter = [];
-    private readonly Dictionary<string, int> _indexes = [];
+    private readonly UuidKey[] _keys;
 
     /// <param name="job">The job.</param>
     /// <param name="nodes">All nodes, ordered by ID.</param>
     internal CandidateNodes(Job job, IEnumerable<KnownNode> nodes)
     {
         Nodes = [.. nodes.Where(known => IsCandidate(job, known.Node))];
-        Kinds = new int[Nodes.Length];
-        var firstOfKind = new Dictionary<string, int>();
-        for (var i = 0; i < Nodes.Length; i++)
+        _keys = Array.ConvertAll(Nodes, known => known.Key);
+        foreach (var known in Nodes)
         {
-            Kinds[i] = firstOfKind.TryAdd(Nodes[i].Kind, i) ? i : firstOfKind[Nodes[i].Kind];
-            var node = Nodes[i].Node;
-            _indexes[node.ID] = i;
+            var node = known.Node;
             _perDatacenter[node.Datacenter] = _perDatacenter.GetValueOrDefault(node.Datacenter) + 1;
         }
     }
@@ -27,7 +24,7 @@ internal sealed class CandidateNodes
     internal KnownNode[] Nodes { get; }
 
     /// <summary>Gets for each node the index of the first node with the same <see cref="KnownNode.Kind"/>.</summary>
-    internal int[] Kinds { get; }
+    internal int[] Kinds => field ??= FindKinds();
 
     internal IReadOnlyDictionary<string, long> PerDatacenter => _perDatacenter;
 
@@ -38,13 +35,28 @@ internal sealed class CandidateNodes
         node is { Status: NodeStatus.Ready, DrainStrategy: null, SchedulingEligibility: NodeEligibility.Eligible };
 
     /// <summary>Gets the index of a node in <see cref="Nodes"/>, or null if it is not a candidate.</summary>
-    internal int? IndexOf(string nodeId) => _indexes.TryGetValue(nodeId, out var index) ? index : null;
+    internal int? IndexOf(string nodeId) =>
+        UuidKey.OfOrNull(nodeId) is { } key && _keys.AsSpan().BinarySearch(key) is >= 0 and var index ? index : null;
+
+    private int[] FindKinds()
+    {
+        var kinds = new int[Nodes.Length];
+        var firstOfKind = new Dictionary<string, int>();
+        for (var i = 0; i < Nodes.Length; i++)
+        {
+            kinds[i] = firstOfKind.TryAdd(Nodes[i].Kind, i) ? i : firstOfKind[Nodes[i].Kind];
+        }
+
+        return kinds;
+    }
 }
 
 /// <summary>A stored node with the values that are the same for all evaluations.</summary>
 internal sealed class KnownNode(Node node)
 {
     internal Node Node => node;
+
+    internal UuidKey Key { get; } = UuidKey.Of(node.ID);
 
     internal NodeCapacity Capacity => field ??= new NodeCapacity(node);
 

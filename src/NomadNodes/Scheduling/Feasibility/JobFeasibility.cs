@@ -26,6 +26,9 @@ internal sealed class JobFeasibility
 
     internal ClassMemo Memo => _memo;
 
+    /// <summary>Gets or sets whether a node has ruled out its class for a lack that other nodes of the class may not share.</summary>
+    internal bool DependsOnNodeOrder { get; set; }
+
     internal bool IsOnEveryNode => Job.Type is JobType.System or JobType.Sysbatch;
 
     internal GroupFeasibility Group(TaskGroup group)
@@ -115,7 +118,13 @@ internal sealed class GroupFeasibility
                 return Drivers.Missing(_drivers, node) ?? _host.Missing(node);
         }
 
-        var unmet = Drivers.Missing(_drivers, node) ?? _constraints.Unmet(node) ?? _host.Missing(node);
+        var unmet = Drivers.Missing(_drivers, node) ?? _constraints.Unmet(node);
+        if (unmet is null && _host.Missing(node) is { } missing)
+        {
+            unmet = missing;
+            _job.DependsOnNodeOrder = true;
+        }
+
         if (unmet != Drivers.MissingText || !_job.IsOnEveryNode)
         {
             // Nomad: a node whose driver is not healthy does not keep a system job from other nodes of its class.

@@ -1,24 +1,37 @@
+using NomadNodes.Model;
+
 namespace NomadNodes.Scheduling;
 
 /// <summary>The nodes of a job's live allocations: those that stay and those that the plan places.</summary>
-internal sealed class JobPresence
+/// <param name="stored">The allocations of the job. They are counted on demand, because few system jobs need the counts.</param>
+internal sealed class JobPresence(IReadOnlyList<Allocation> stored)
 {
     private readonly Dictionary<string, int> _perNode = [];
     private readonly Dictionary<(string Group, string NodeId), int> _perGroup = [];
     private readonly List<PropertyCounts> _counts = [];
+    private bool _hasCountedStored;
 
     internal void Add(string group, string nodeId) => Move(group, nodeId, 1);
 
     internal void Remove(string group, string nodeId) => Move(group, nodeId, -1);
 
-    internal int OnNode(string nodeId) => _perNode.GetValueOrDefault(nodeId);
+    internal int OnNode(string nodeId)
+    {
+        CountStored();
+        return _perNode.GetValueOrDefault(nodeId);
+    }
 
-    internal int OnNode(string nodeId, string group) => _perGroup.GetValueOrDefault((group, nodeId));
+    internal int OnNode(string nodeId, string group)
+    {
+        CountStored();
+        return _perGroup.GetValueOrDefault((group, nodeId));
+    }
 
     /// <summary>Creates counts, which are updated with each later placement.</summary>
     /// <remarks><paramref name="group"/>: the name of the group, or null for all groups.</remarks>
     internal PropertyCounts Count(string target, string? group, Func<string, string?> valueOnNode)
     {
+        CountStored();
         var counts = new PropertyCounts(target, group, valueOnNode);
         foreach (var ((name, nodeId), number) in _perGroup)
         {
@@ -27,6 +40,20 @@ internal sealed class JobPresence
 
         _counts.Add(counts);
         return counts;
+    }
+
+    private void CountStored()
+    {
+        if (_hasCountedStored)
+        {
+            return;
+        }
+
+        _hasCountedStored = true;
+        foreach (var alloc in stored.Where(alloc => !alloc.IsTerminal))
+        {
+            Add(alloc.TaskGroup, alloc.NodeID);
+        }
     }
 
     private void Move(string group, string nodeId, int by)

@@ -38,19 +38,29 @@ internal sealed class SystemGroup(
 
     internal void Reconcile()
     {
-        var perNode = run.Allocs.Where(alloc => alloc.TaskGroup == group.Name).ToLookup(alloc => alloc.NodeID);
-        foreach (var onNode in perNode)
+        var byPosition = new Allocation[]?[run.Context.Count];
+        List<Allocation> onOtherNodes = [];
+        foreach (var alloc in run.Allocs.Where(alloc => alloc.TaskGroup == group.Name))
         {
-            if (run.Context.Candidate(onNode.Key) is null)
+            if (run.Context.Candidate(alloc.NodeID) is { } node)
             {
-                CheckOtherNode(onNode, run.FindNode(onNode.Key));
+                byPosition[node.Position] = [.. byPosition[node.Position] ?? [], alloc];
             }
+            else
+            {
+                onOtherNodes.Add(alloc);
+            }
+        }
+
+        foreach (var onNode in onOtherNodes.GroupBy(alloc => alloc.NodeID))
+        {
+            CheckOtherNode(onNode, run.FindNode(onNode.Key));
         }
 
         foreach (var node in run.Context.Nodes)
         {
             run.Inputs.Cancellation.ThrowIfCancellationRequested();
-            Check(node, [.. perNode[node.Node.ID]]);
+            Check(node, byPosition[node.Position] ?? []);
         }
 
         var desiredCanaries = PlaceCanaries();
@@ -234,22 +244,22 @@ internal sealed class SystemGroup(
         Changes.Stop++;
     }
 
-    private void Check(PlacementNode node, List<Allocation> allocs)
+    private void Check(PlacementNode node, Allocation[] allocs)
     {
-        var marked = allocs.FindAll(alloc => alloc is { IsTerminal: false, IsMigrating: true });
+        var marked = Array.FindAll(allocs, alloc => alloc is { IsTerminal: false, IsMigrating: true });
         foreach (var alloc in marked)
         {
             Migrate(alloc);
         }
 
-        if (allocs.Find(alloc => !alloc.IsTerminal && !alloc.IsMigrating) is { } live)
+        if (Array.Find(allocs, alloc => !alloc.IsTerminal && !alloc.IsMigrating) is { } live)
         {
             Keep(node, live);
             return;
         }
 
         // Nomad: the evaluation that stops an allocation does not replace it. The next one does.
-        if (marked.Count > 0)
+        if (marked.Length > 0)
         {
             return;
         }

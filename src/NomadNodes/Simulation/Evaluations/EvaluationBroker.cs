@@ -30,6 +30,7 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
     private readonly BlockedEvaluations _blocked = new();
     private readonly ReadyNodes _readyNodes = new();
     private CandidateCache _candidates = new();
+    private IdleSystemJobs _idleJobs = new();
     private Snapshot? _latest;
 
     public string Name => "scheduler";
@@ -58,6 +59,7 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
         _latest = snapshot;
         _readyNodes.Reset(snapshot);
         _candidates = new CandidateCache();
+        _idleJobs = new IdleSystemJobs();
         foreach (var (key, _) in snapshot.Evals.Rows)
         {
             _changedEvals.Add(key);
@@ -240,7 +242,13 @@ internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettin
 
         SchedulingDecision Decide(Snapshot state, Evaluation current)
         {
+            if (_idleJobs.Repeat(current, state, context.Version, TakenAt(current)) is { } repeated)
+            {
+                return repeated;
+            }
+
             var decision = Scheduler.Process(_blocked.WithLatestClasses(id, current), state, TakenAt(current), now, inputs, _candidates);
+            _idleJobs.Note(current, state, context.Version, decision);
             if (decision.Reblocked is { } reblocked)
             {
                 _blocked.Put(id, reblocked);

@@ -38,7 +38,7 @@ public sealed class CollectedMachineTests : MachineTest
 
         await Server.SendOkAsync(method, Agent + call);
 
-        Assert.Equal(404, (await Server.SendAsync("PUT", Agent + "/reboot")).Status);
+        Assert.Equal(404, (int)(await Server.SendAsync("PUT", Agent + "/reboot")).Status);
     }
 
     [Fact]
