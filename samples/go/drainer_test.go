@@ -11,7 +11,7 @@ import (
 var old = nomadtest.Object{"NodeClass": "old"}
 
 func newDrainer(nomad *nomadtest.Cluster) *Drainer {
-	drainer := New(Nomad{Address: nomad.Address, Token: nomad.Token}, nomad.Terminate)
+	drainer := New(Nomad{Address: nomad.Address, Token: nomad.Token}, nomad.TerminateByService)
 	drainer.Sleep = nomad.Sleep
 	return drainer
 }

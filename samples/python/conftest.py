@@ -25,6 +25,7 @@ from collections.abc import Callable, Generator, Iterator, Mapping
 from concurrent.futures import Future
 from contextvars import ContextVar
 from datetime import datetime, timedelta
+from enum import Enum
 from typing import Any, TypeVar
 
 import pytest
@@ -47,6 +48,21 @@ SLEEP = "/_emulator/clock/sleep"
 PATIENCE = 30
 LONGEST_RUN = 300
 IS_OWN_REQUEST = ContextVar("IS_OWN_REQUEST", default=False)
+
+
+class Clutter(str, Enum):
+    """The kinds of `add_clutter`. To run a test with each, use @pytest.mark.parametrize("kind", list(Clutter))."""
+
+    SYSTEM_JOB = "system-job"
+    LONG_BATCH = "long-batch"
+    ENDED_WORK = "ended-work"
+    FULL_DISK = "full-disk"
+    FOREIGN = "foreign"
+    DOWN = "down"
+    INELIGIBLE = "ineligible"
+    DRAINING = "draining"
+    INITIALIZING = "initializing"
+    SAME_NAME = "same-name"
 
 
 class Cluster:
@@ -89,9 +105,29 @@ class Cluster:
         nodes = [{"Name": name, "Status": "ready", **members} for name in names]
         return [node["ID"] for node in self.call("PUT", "/_emulator/nodes", {"Nodes": nodes, "Fill": True})["Nodes"]]
 
+    def add_clutter(self, pool: str, *kinds: str) -> Any:
+        """Makes a pool as untidy as a real one, with these kinds of Clutter or else with all. The result lists its Nodes and Jobs."""
+        return self.call("PUT", "/_emulator/clutter", {"Pool": pool, "Kinds": kinds or None})
+
     def terminate(self, node_id: str) -> None:
-        """Ends the machine of a node. Give it to the worker in place of the call to its cloud."""
+        """Ends the machine of a node, and does not say who has ordered that. Prefer the next two methods."""
         self.call("PUT", f"/_emulator/node/{node_id}/terminate")
+
+    def terminate_by_service(self, node_id: str) -> None:
+        """Ends a machine, with a warning if it is busy. Give it to the worker in place of the call to its cloud."""
+        self.call("PUT", f"/_emulator/node/{node_id}/terminate", {"ByService": True})
+
+    def terminate_by_test(self, node_id: str) -> None:
+        """Ends a machine as trouble for which the worker is not blamed."""
+        self.call("PUT", f"/_emulator/node/{node_id}/terminate", {"ByService": False})
+
+    def reboot_by_service(self, node_id: str, **members: object) -> None:
+        """Reboots a machine for the worker, with a warning if it is busy. Members are those of the call, such as JoinAfter="2m"."""
+        self.call("PUT", f"/_emulator/node/{node_id}/reboot", {**members, "ByService": True})
+
+    def reboot_by_test(self, node_id: str, **members: object) -> None:
+        """Reboots a machine as trouble for which the worker is not blamed."""
+        self.call("PUT", f"/_emulator/node/{node_id}/reboot", {**members, "ByService": False})
 
     def run_job(self, name: str, count: int) -> None:
         """Registers a service, and lets a minute pass. Fails if the job does not run then."""

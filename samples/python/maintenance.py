@@ -49,17 +49,20 @@ class Nomad:
         nodes, _ = self.ask("GET", "/v1/nodes", filter=f'Name == "{name}"')
         if not nodes:
             raise LookupError(f"There is no node called {name}.")
-        return nodes[0]
+        # A machine that was replaced leaves a dead node with the same name.
+        return next((node for node in nodes if node["Status"] != "down"), nodes[0])
 
     def drain(self, name: str, deadline_seconds: int = 3600) -> list[str]:
         """Drains a node and waits until it is done; gives the names of what then still runs there."""
-        node_id = self.node(name)["ID"]
+        return self.drain_by_id(self.node(name)["ID"], deadline_seconds)
+
+    def drain_by_id(self, node_id: str, deadline_seconds: int = 3600) -> list[str]:
         self.ask("PUT", f"/v1/node/{node_id}/drain", {"DrainSpec": {"Deadline": deadline_seconds * 10**9}})
         node, index = self.ask("GET", f"/v1/node/{node_id}")
         limit = time.monotonic() + deadline_seconds + 600
         while node["DrainStrategy"] is not None:
             if time.monotonic() > limit:
-                raise TimeoutError(f"{name} still drains ten minutes after its deadline.")
+                raise TimeoutError(f"{node['Name']} still drains ten minutes after its deadline.")
             node, index = self.ask("GET", f"/v1/node/{node_id}", index=index, wait="60s")
         allocs, _ = self.ask("GET", f"/v1/node/{node_id}/allocations")
         return [alloc["Name"] for alloc in allocs or [] if alloc["ClientStatus"] == "running"]

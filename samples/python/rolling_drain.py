@@ -28,7 +28,7 @@ def wait_for_allocations(nomad: Nomad, node_id: str, seconds: int = 600) -> None
 
 
 def retire(nomad: Nomad, node: Any, end_machine: EndMachine) -> None:
-    nomad.drain(node["Name"])
+    nomad.drain_by_id(node["ID"])
     wait_for_allocations(nomad, node["ID"])
     # A node whose agent still runs would register again.
     end_machine(node["ID"])

@@ -13,7 +13,7 @@ def test_three_nodes_take_two_cooldowns(nomad):
     nomad.run_job("web", 2)
     nomad.add_nodes("new-1", NodeClass="new")
 
-    nomad.run(lambda: retire_with_cooldown(Nomad(sleep=nomad.sleep), "old", nomad.terminate, sleep=nomad.sleep))
+    nomad.run(lambda: retire_with_cooldown(Nomad(sleep=nomad.sleep), "old", nomad.terminate_by_service, sleep=nomad.sleep))
 
     drains = [change for change in nomad.call("GET", "/_emulator/history")["Changes"] if change["Change"] == "drain-started"]
     first, second, third = (datetime.fromisoformat(drain["Time"][:19]) for drain in drains)

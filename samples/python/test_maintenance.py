@@ -1,6 +1,7 @@
 """Tests maintenance.py: pytest"""
 
 import pytest
+from conftest import Clutter
 from maintenance import Nomad
 
 
@@ -21,6 +22,12 @@ def test_a_job_moves_to_the_other_node(nomad, client):
     assert nomad.run(lambda: client.drain("web-1")) == []
     allocs = nomad.call("GET", "/v1/job/web/allocations")
     assert [alloc["NodeName"] for alloc in allocs if alloc["DesiredStatus"] == "run"] == ["web-2", "web-2"]
+
+
+def test_a_dead_node_with_the_same_name_is_left_alone(nomad, client):
+    [dead] = nomad.add_clutter("default", Clutter.SAME_NAME)["Nodes"]
+    nomad.run(lambda: client.drain(dead["Name"]))
+    assert [node["Status"] for node in nomad.call("GET", "/v1/nodes") if node["LastDrain"]] == ["ready"]
 
 
 def test_an_exception_of_the_worker_reaches_the_test(nomad, client):

@@ -13,7 +13,7 @@ def fleet(nomad):
 
 
 def test_the_right_worker_passes(nomad):
-    nomad.run(lambda: retire_one_by_one(Nomad(nomad.address, nomad.sleep), "old", nomad.terminate))
+    nomad.run(lambda: retire_one_by_one(Nomad(nomad.address, nomad.sleep), "old", nomad.terminate_by_service))
     nomad.check("drained-at-most", count=1)
     nomad.check("unavailable-at-most", count=1)
     nomad.check("run-at-least", job="web", count=3)
@@ -24,6 +24,6 @@ def test_the_right_worker_passes(nomad):
 
 
 def test_the_wrong_worker_is_caught(nomad):
-    nomad.run(lambda: retire_all_at_once(Nomad(nomad.address), "old", nomad.terminate))
+    nomad.run(lambda: retire_all_at_once(Nomad(nomad.address), "old", nomad.terminate_by_service))
     with pytest.raises(AssertionError, match=r"but \d drained at once"):
         nomad.check("drained-at-most", count=1)

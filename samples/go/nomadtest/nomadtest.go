@@ -42,6 +42,34 @@ const (
 // Object is a JSON object.
 type Object = map[string]any
 
+// The kinds of AddClutter.
+const (
+	ClutterSystemJob    = "system-job"
+	ClutterLongBatch    = "long-batch"
+	ClutterEndedWork    = "ended-work"
+	ClutterFullDisk     = "full-disk"
+	ClutterForeign      = "foreign"
+	ClutterDown         = "down"
+	ClutterIneligible   = "ineligible"
+	ClutterDraining     = "draining"
+	ClutterInitializing = "initializing"
+	ClutterSameName     = "same-name"
+)
+
+// ClutterKinds has all kinds, for a subtest with each.
+var ClutterKinds = []string{
+	ClutterSystemJob, ClutterLongBatch, ClutterEndedWork, ClutterFullDisk,
+	ClutterForeign, ClutterDown, ClutterIneligible, ClutterDraining, ClutterInitializing, ClutterSameName,
+}
+
+// Clutter is what AddClutter has added.
+type Clutter struct {
+	Nodes []struct{ ID, Name, Kind string }
+	Jobs  []struct{ ID, Namespace, Kind string }
+	// Skipped has the kinds that the pool had already, or for which it has no node.
+	Skipped []string
+}
+
 // Cluster is the cluster of one test.
 type Cluster struct {
 	// Address is the address for the code under test.
@@ -65,12 +93,7 @@ func New(t testing.TB, options ...Object) *Cluster {
 		t.Fatal(serverError)
 	}
 
-	body := Object{"Port": 0, "Seed": "empty", "UseJobTimes": true, "Clock": Object{"Mode": "manual"}}
-	for _, option := range options {
-		for name, value := range option {
-			body[name] = value
-		}
-	}
+	body := with(Object{"Port": 0, "Seed": "empty", "UseJobTimes": true, "Clock": Object{"Mode": "manual"}}, options...)
 	server := &Cluster{Address: serverAddress, t: t}
 	path := "/_emulator/clusters/" + clusterName(t)
 	var created struct{ Address string }
@@ -160,11 +183,7 @@ func (c *Cluster) AddNodes(members Object, names ...string) []string {
 	c.t.Helper()
 	var nodes []Object
 	for _, name := range names {
-		node := Object{"Name": name, "Status": "ready"}
-		for member, value := range members {
-			node[member] = value
-		}
-		nodes = append(nodes, node)
+		nodes = append(nodes, with(Object{"Name": name, "Status": "ready"}, members))
 	}
 	var added struct{ Nodes []struct{ ID string } }
 	c.Call("PUT", "/_emulator/nodes", Object{"Nodes": nodes, "Fill": true}, &added)
@@ -175,9 +194,39 @@ func (c *Cluster) AddNodes(members Object, names ...string) []string {
 	return ids
 }
 
-// Terminate ends the machine of a node. Give it to the worker in place of the call to its cloud.
+// AddClutter makes a pool as untidy as a real one, with these kinds or else with all.
+func (c *Cluster) AddClutter(pool string, kinds ...string) Clutter {
+	c.t.Helper()
+	var added Clutter
+	c.Call("PUT", "/_emulator/clutter", Object{"Pool": pool, "Kinds": kinds}, &added)
+	return added
+}
+
+// Terminate ends the machine of a node, and does not say who has ordered that. Prefer TerminateByService and TerminateByTest.
 func (c *Cluster) Terminate(ctx context.Context, id string) error {
 	return c.Try(ctx, "PUT", "/_emulator/node/"+id+"/terminate", nil, nil)
+}
+
+// TerminateByService ends a machine, with a warning if it is busy. Give it to the worker in place of the call to its cloud.
+func (c *Cluster) TerminateByService(ctx context.Context, id string) error {
+	return c.Try(ctx, "PUT", "/_emulator/node/"+id+"/terminate", Object{"ByService": true}, nil)
+}
+
+// TerminateByTest ends a machine as trouble for which the worker is not blamed.
+func (c *Cluster) TerminateByTest(id string) {
+	c.t.Helper()
+	c.Call("PUT", "/_emulator/node/"+id+"/terminate", Object{"ByService": false}, nil)
+}
+
+// RebootByService reboots a machine for the worker, with a warning if it is busy. Members, such as Object{"JoinAfter": "2m"}, can be nil.
+func (c *Cluster) RebootByService(ctx context.Context, id string, members Object) error {
+	return c.Try(ctx, "PUT", "/_emulator/node/"+id+"/reboot", with(Object{"ByService": true}, members), nil)
+}
+
+// RebootByTest reboots a machine as trouble for which the worker is not blamed. Members can be nil.
+func (c *Cluster) RebootByTest(id string, members Object) {
+	c.t.Helper()
+	c.Call("PUT", "/_emulator/node/"+id+"/reboot", with(Object{"ByService": false}, members), nil)
 }
 
 // RunJob registers a service, and lets a minute pass. The test ends if the job does not run then.
@@ -298,6 +347,16 @@ func (c *Cluster) finish() {
 	for _, cancelWorker := range c.cancels {
 		cancelWorker()
 	}
+}
+
+// with adds the members of other objects to an object, and returns it.
+func with(object Object, others ...Object) Object {
+	for _, other := range others {
+		for name, value := range other {
+			object[name] = value
+		}
+	}
+	return object
 }
 
 func clusterName(t testing.TB) string {

@@ -7,7 +7,7 @@ public sealed class GoFixtureTests : LanguageFixtureTests
     private const string Tests = """
         package nomadtest
 
-        import ("context"; "net/http"; "os"; "testing"; "time")
+        import ("context"; "net/http"; "os"; "strings"; "testing"; "time")
 
         func get(nomad *Cluster, path string) {
             request, _ := http.NewRequest("GET", nomad.Address+path, nil)
@@ -57,6 +57,43 @@ public sealed class GoFixtureTests : LanguageFixtureTests
             nomad := New(t)
             nomad.Timeout = 0
             nomad.Run(func(ctx context.Context) error { <-ctx.Done(); return nil })
+        }
+
+        func TestBusyMachine(t *testing.T) {
+            t.Parallel()
+            for name, end := range map[string]func(*Cluster, string){
+                "service terminates": func(c *Cluster, id string) { c.TerminateByService(context.Background(), id) },
+                "service reboots": func(c *Cluster, id string) { c.RebootByService(context.Background(), id, nil) },
+                "test terminates": (*Cluster).TerminateByTest,
+                "test reboots": func(c *Cluster, id string) { c.RebootByTest(id, Object{"JoinAfter": "2m"}) },
+            } {
+                nomad, byService := New(t, Object{"Acl": false}), strings.HasPrefix(name, "service")
+                id := nomad.AddNodes(nil, "a")[0]
+                nomad.RunJob("web", 2)
+                nomad.Allow("removed-while-running")
+                if !byService {
+                    client.Post(nomad.Address+"/v1/node/"+id+"/drain", "", strings.NewReader(`{"DrainSpec": {"Deadline": 3600000000000}}`))
+                }
+                end(nomad, id)
+                if err := nomad.Try(context.Background(), "GET", "/_emulator/warnings/check", nil, nil); (err != nil) != byService {
+                    t.Error(name, err)
+                }
+            }
+        }
+
+        func TestClutter(t *testing.T) {
+            t.Parallel()
+            nomad := New(t)
+            nomad.AddNodes(nil, "a")
+            nomad.RunJob("web", 1)
+            for _, kind := range ClutterKinds {
+                if added := nomad.AddClutter("default", kind); len(added.Nodes)+len(added.Jobs) == 0 {
+                    t.Error(kind, added)
+                }
+            }
+            if rest := nomad.AddClutter("default"); len(rest.Nodes)+len(rest.Jobs) > 0 || len(rest.Skipped) != len(ClutterKinds) {
+                t.Error(rest)
+            }
         }
 
         func TestLimit(t *testing.T) {
@@ -149,7 +186,7 @@ public sealed class GoFixtureTests : LanguageFixtureTests
         string[] verdicts =
         [
             "FAIL: TestWarning", "FAIL: TestHint", "FAIL: TestCheck", "FAIL: TestTimeout",
-            "PASS: TestAllowed", "PASS: TestEnvironment", "PASS: TestLimit",
+            "PASS: TestAllowed", "PASS: TestEnvironment", "PASS: TestLimit", "PASS: TestBusyMachine", "PASS: TestClutter",
         ];
         Assert.True(verdicts.All(verdict => output.Contains(verdict, StringComparison.Ordinal)), output);
     }

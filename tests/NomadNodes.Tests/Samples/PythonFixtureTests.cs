@@ -6,42 +6,59 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
 {
     private const string Tests = """
         import contextlib, json, os, pathlib, threading, urllib.request
-        import conftest
+        import conftest, pytest
 
         AT_IMPORT = os.environ["NOMAD_ADDR"]
 
-        def get(path, address=None):
+        def send(path, address=None, body=None):
             headers = {"X-Nomad-Token": os.environ.get("NOMAD_TOKEN", "")}
-            request = urllib.request.Request((address or os.environ["NOMAD_ADDR"]) + path, None, headers)
+            request = urllib.request.Request((address or os.environ["NOMAD_ADDR"]) + path, body, headers)
             return json.load(urllib.request.urlopen(request, context=conftest.tls_context()))
 
         def test_warning(nomad):
-            get("/v1/nodes?per-page=1")
+            send("/v1/nodes?per-page=1")
 
         def test_hint(nomad):
             nomad.add_nodes("a", "b", "c")
             for _ in range(3):
-                get("/v1/nodes?per_page=2")
+                send("/v1/nodes?per_page=2")
 
         def test_allowed(nomad):
             nomad.allow("ignored-parameter")
-            get("/v1/nodes?per-page=1")
+            send("/v1/nodes?per-page=1")
 
         def test_environment(nomad, nomad_server):
             pathlib.Path("server").write_text(nomad_server.address)
-            assert nomad.add_nodes("mine") == [node["ID"] for node in get("/v1/nodes")]
+            assert nomad.add_nodes("mine") == [node["ID"] for node in send("/v1/nodes")]
             assert os.environ.get("NOMAD_REGION") != "eu"
             with contextlib.suppress(OSError):
-                get("/v1/nodes", AT_IMPORT)
+                send("/v1/nodes", AT_IMPORT)
 
         def test_check(nomad):
             nomad.call("PUT", "/_emulator/condition", {"Follower": True})
             with contextlib.suppress(OSError):
-                get("/v1/node/pool/missing")
+                send("/v1/node/pool/missing")
             nomad.check("drained-without-force")
 
         def test_timeout(nomad):
             nomad.run(threading.Event().wait, timeout=0)
+
+        @pytest.mark.parametrize("method", ["terminate_by_service", "reboot_by_service", "terminate_by_test", "reboot_by_test"])
+        def test_busy_machine(nomad, method):
+            [node] = nomad.add_nodes("a")
+            nomad.run_job("web", 2)
+            nomad.allow("removed-while-running")
+            if method.endswith("test"):
+                send(f"/v1/node/{node}/drain", body=b'{"DrainSpec": {"Deadline": 3600000000000}}')
+            getattr(nomad, method)(node)
+            assert bool(nomad.call("GET", "/_emulator/warnings")["Warnings"]) == method.endswith("service")
+
+        def test_clutter(nomad):
+            nomad.add_nodes("a")
+            nomad.run_job("web", 1)
+            assert {node["Kind"] for node in nomad.add_clutter("default", conftest.Clutter.DOWN)["Nodes"]} == {"down"}
+            rest = nomad.add_clutter("default")
+            assert {"down", *(added["Kind"] for added in rest["Nodes"] + rest["Jobs"])} == {kind.value for kind in conftest.Clutter}
 
         def limit_after(timeout, seconds, clock):
             limit = conftest.RunLimit(timeout)
@@ -135,7 +152,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
 
     protected override void AssertVerdicts(string output)
     {
-        Assert.True(output.Contains("4 failed, 3 passed in", StringComparison.Ordinal), output);
+        Assert.True(output.Contains("4 failed, 8 passed in", StringComparison.Ordinal), output);
         Assert.Contains("test_allowed PASSED", output, StringComparison.Ordinal);
         Assert.Contains("test_environment PASSED", output, StringComparison.Ordinal);
     }
