@@ -28,7 +28,7 @@ internal sealed record WrittenObject(string Path, string Id, string? Namespace, 
     ];
 
     /// <summary>Gets the node before and after the change, for filters. A filtered list of other objects proves nothing.</summary>
-    private IReadOnlyList<Node> Nodes { get; init; } = [];
+    private List<Node> Nodes { get; init; } = [];
 
     private bool IsNew { get; init; }
 
