@@ -1,4 +1,5 @@
 using System.Text.Json;
+using NomadNodes.Emulator;
 using NomadNodes.Model;
 using NomadNodes.State;
 
@@ -30,7 +31,9 @@ internal sealed class ExtremesOracle
 
     public void Count(Snapshot state)
     {
-        var draining = Tables.RecordsOf(state.Nodes).Where(node => node.DrainStrategy is not null).ToList();
+        var draining = Tables.RecordsOf(state.Nodes)
+            .Where(node => node.DrainStrategy is not null && !ClutterMarks.HasOwnDrain(node))
+            .ToList();
         foreach (var (place, count) in draining.CountBy(node => $"pool {node.NodePool}").Append(new("cluster", draining.Count)))
         {
             _extremes[place] = Math.Max(count, _extremes.GetValueOrDefault(place));
