@@ -51,7 +51,7 @@ internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
             return work;
         }
 
-        var isSilent = seen is { HasTimer: false, Watchers: 0, HandleWaits: 0, IsPolling: false };
+        var isSilent = seen is { HasTimer: false, Watchers: 0, HandleWaits: 0, IsPolling: false, IsInRealTime: false };
         if (isSilent && Silence is null)
         {
             return "The service has no timer, blocking query or event stream, and does not poll.";
@@ -96,6 +96,9 @@ internal sealed record ServiceSigns
     public int HandleWaits { get; init; }
 
     public bool IsPolling { get; init; }
+
+    /// <summary>Gets whether the clock keeps to real time, in which a silent service may sleep.</summary>
+    public bool IsInRealTime { get; init; }
 
     /// <summary>Gets the number of timers that have fired, plus the holds and the waits of handles that have ended.</summary>
     public int WakeUps { get; init; }

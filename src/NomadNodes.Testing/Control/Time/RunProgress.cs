@@ -51,7 +51,7 @@ internal sealed class RunProgress(DateTimeOffset now, TimeSpan span, TimeSpan pa
     public void Note(ServiceStep step)
     {
         var index = step.NodesAndJobsIndex ?? step.Index;
-        if (index != _changeIndex)
+        if (index != _changeIndex || step.RealTimeMs is not null)
         {
             _changeIndex = index;
             _lastChange = real.GetTimestamp();

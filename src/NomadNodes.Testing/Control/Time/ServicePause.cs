@@ -84,6 +84,7 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
             Watchers = look.Watchers,
             HandleWaits = _clock.OpenWaits,
             IsPolling = look.Polling,
+            IsInRealTime = look.RealTimeMs is not null,
             // A running clock can fire timers more often than once in a pause.
             WakeUps = mode is RunMode.RunningClock ? 0 : _clock.Holds.Ended + _clock.EndedWaits + (timers?.Fired ?? 0),
             Activity = look.Activity,

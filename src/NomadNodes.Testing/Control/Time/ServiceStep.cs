@@ -25,6 +25,11 @@ internal sealed record ServiceStep(bool Waiting, string Reason, DateTimeOffset N
     /// <summary>Gets the number of empty lines that event streams have sent by the cluster's clock.</summary>
     public long EmptyLines { get; init; }
 
+    public long? RealTimeMs { get; init; }
+
+    /// <summary>Gets how far the clock can advance at once while a failure of a sweep takes real time, or null.</summary>
+    public TimeSpan? AllowedByRealTime => RealTimeMs is { } milliseconds ? TimeSpan.FromMilliseconds(milliseconds) : null;
+
     /// <summary>Gets whether no change of the cluster can wake the service.</summary>
     public bool IsSilent => Watchers == 0 && !Polling;
 

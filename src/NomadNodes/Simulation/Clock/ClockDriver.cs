@@ -115,13 +115,19 @@ internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop, Rel
         {
             // The work that is due now comes first, because it can cause more work on the way.
             await SettleAsync(cancellation);
-            while (clock.RunNext(target, epoch))
+            while (true)
             {
-                await SettleAsync(cancellation);
-                target = toNext ? clock.GetTimestamp() : target;
+                var limit = await clock.Pace.LimitAsync(target, cancellation);
+                if (clock.RunNext(limit, epoch))
+                {
+                    await SettleAsync(cancellation);
+                    target = toNext ? clock.GetTimestamp() : target;
+                }
+                else if (limit == target || epoch != clock.Epoch)
+                {
+                    return clock.GetUtcNow();
+                }
             }
-
-            return clock.GetUtcNow();
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {

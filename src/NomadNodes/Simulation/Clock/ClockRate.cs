@@ -16,6 +16,9 @@ internal sealed record ClockRate
     /// <summary>Gets whether the clock is held, in any mode, while it is being advanced.</summary>
     public bool IsHeld { get; init; }
 
+    /// <summary>Gets whether a scaled clock runs no faster than real time.</summary>
+    public bool IsPaced { get; init; }
+
     /// <summary>Gets the real time of the last change.</summary>
     public required long RealTicks { get; init; }
 
@@ -32,6 +35,8 @@ internal sealed record ClockRate
     /// <summary>Gets whether the clock shows the date of the system, which can be corrected, or change while the machine sleeps.</summary>
     public bool ShowsRealDate => Mode is ClockMode.Real && !IsHeld;
 
+    private double Speed => IsPaced ? Math.Min(Scale, 1) : Scale;
+
     public long TicksAt(long realTicks)
     {
         if (StandsStill)
@@ -40,13 +45,13 @@ internal sealed record ClockRate
         }
 
         var passed = realTicks - RealTicks;
-        return Ticks + (Mode is ClockMode.Scaled ? (long)(passed * Scale) : passed);
+        return Ticks + (Mode is ClockMode.Scaled ? (long)(passed * Speed) : passed);
     }
 
     /// <summary>Gets the real time until the clock reaches a later time. The clock must be running.</summary>
     public TimeSpan RealTimeUntil(long ticks, long realTicks)
     {
         var ahead = ticks - TicksAt(realTicks);
-        return TimeSpan.FromTicks(Mode is ClockMode.Scaled ? (long)Math.Min(ahead / Scale, TimeSpan.MaxValue.Ticks / 2) : ahead);
+        return TimeSpan.FromTicks(Mode is ClockMode.Scaled ? (long)Math.Min(ahead / Speed, TimeSpan.MaxValue.Ticks / 2) : ahead);
     }
 }

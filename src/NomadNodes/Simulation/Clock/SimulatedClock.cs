@@ -37,12 +37,15 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
         _followed = followed;
         _start = real.GetTimestamp();
         _rate = Initial(0, 0);
+        Pace = new RealTimePace(this);
         _alarm = real.CreateTimer(
             static clock => ((SimulatedClock)clock!).OnAlarm(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
     /// <summary>Gets the source of real time.</summary>
     public TimeProvider Real => _real;
+
+    public RealTimePace Pace { get; }
 
     public ClockMode Mode => _rate.Mode;
 
@@ -241,6 +244,14 @@ internal sealed class SimulatedClock : TimeProvider, IStatefulService, IDisposab
         {
             Continue(_rate with { IsHeld = true });
             return _rate.Ticks;
+        }
+    }
+
+    internal void SetPaced(bool isPaced)
+    {
+        lock (_lock)
+        {
+            Continue(_rate with { IsPaced = isPaced });
         }
     }
 

@@ -47,12 +47,20 @@ internal static class StepControl
         StepRequest step, ServiceWait service, OpenRequests requests, LoopWarnings loops, ClockDriver driver, CancellationToken aborted)
     {
         var clock = driver.Clock;
+        // Real time passes also for a service that is silent, because it can sleep in real time.
+        if (clock.Pace.Allowed is not null)
+        {
+            step.Silence = "0s";
+        }
+
         if (!(await service.WaitAsync(step, aborted)).Succeeded(out var state, out var error))
         {
             return error;
         }
 
-        Task<Outcome<DateTimeOffset>> AdvanceAsync() => driver.AdvanceAsync(step.ParsedBy, aborted, toNext: true);
+        // A step holds new requests, so it does not wait for real time.
+        var by = clock.Pace.Allowed is { } allowed && allowed < step.ParsedBy ? allowed : step.ParsedBy;
+        Task<Outcome<DateTimeOffset>> AdvanceAsync() => driver.AdvanceAsync(by, aborted, toNext: true);
         Task<Outcome<DateTimeOffset>> TakeStepAsync() => requests.IsPolling ? loops.IgnoreStepAsync(AdvanceAsync) : AdvanceAsync();
         if (state.Reason is null && !(await requests.HoldDuringAsync(TakeStepAsync)).Succeeded(out _, out error))
         {
@@ -70,7 +78,8 @@ internal static class StepControl
             state.Watchers,
             state.IsPolling,
             state.EmptyLines,
-            state.NodesAndJobsIndex);
+            state.NodesAndJobsIndex,
+            (long?)clock.Pace.Allowed?.TotalMilliseconds);
     }
 }
 
@@ -86,6 +95,7 @@ internal static class StepControl
 /// <param name="Polling">Whether its last request without an effect was a repetition.</param>
 /// <param name="EmptyLines">The number of empty lines that event streams have sent by the cluster's clock before the advance.</param>
 /// <param name="NodesAndJobsIndex">The index of the last change of a node or a job before the advance.</param>
+/// <param name="RealTimeMs">While a failure of a sweep takes real time, how far the clock can advance at once; otherwise null.</param>
 internal sealed record StepResponse(
     bool Waiting,
     string Reason,
@@ -97,4 +107,5 @@ internal sealed record StepResponse(
     int Watchers,
     bool Polling,
     long EmptyLines,
-    ulong NodesAndJobsIndex);
+    ulong NodesAndJobsIndex,
+    long? RealTimeMs);

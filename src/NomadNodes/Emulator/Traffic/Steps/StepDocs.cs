@@ -16,7 +16,7 @@ internal static class StepDocs
         ControlDocs.Response("The clock after the step.", new Example(
             """
             {"Waiting": true, "Reason": "", "Index": 22, "Now": "2026-01-01T00:00:01+00:00", "Next": "2026-01-01T00:00:02+00:00",
-             "Requests": 3, "Activity": 5, "Watchers": 1, "Polling": false, "EmptyLines": 0, "NodesAndJobsIndex": 21}
+             "Requests": 3, "Activity": 5, "Watchers": 1, "Polling": false, "EmptyLines": 0, "NodesAndJobsIndex": 21, "RealTimeMs": null}
             """,
             typeof(StepResponse))),
         "Pause: 'short' is not a valid duration. Use 0s to 1h, such as 500ms.") with
