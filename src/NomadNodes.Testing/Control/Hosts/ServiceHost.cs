@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace NomadNodes.Testing.Control;
@@ -34,10 +35,14 @@ internal sealed class ServiceHost
         _host = host;
         _lifetime = lifetime;
         _options = host.Services.GetService<IOptions<HostOptions>>()?.Value;
+        // Other factories, such as that of Serilog, ignore or refuse a further provider.
+        (host.Services.GetService<ILoggerFactory>() as LoggerFactory)?.AddProvider(Log);
         // A worker that fails at once can end the host before its start returns.
         lifetime.ApplicationStarted.Register(KeepWorkers);
         lifetime.ApplicationStopping.Register(KeepWorkers);
     }
+
+    public HostLog Log { get; } = new();
 
     public bool HasWorkers => _workers.Length > 0;
 
@@ -111,6 +116,8 @@ internal sealed class ServiceHost
     public async Task EndAsync()
     {
         IsEnded = true;
+        // A process that has crashed logs nothing.
+        Log.Dispose();
         // A host stops its workers one after the other, but a crash ends all at once.
         _options?.ServicesStopConcurrently = true;
         await StopOnceAsync(waitsForOthers: !_isStartedHere, hold: null);
