@@ -7,16 +7,13 @@ namespace NomadNodes.Testing;
 /// <summary>Runs a test once without a failure, and then once for each failure at each of the service's first requests.</summary>
 public static class NomadSweep
 {
-    private static readonly SweepTerms Terms = new(
-        HowToRepeat: run => $"NomadSweep.RunAsync(…, o => o.Only = \"{run}\")",
-        HowToMoveTheClock: "Let the service work inside Clock.RunAsync, Clock.RunForAsync or Clock.RunUntilAsync.");
-
     /// <summary>Runs a sweep. Each run has a new server with a manual clock, and several runs are in progress at a time.</summary>
     /// <param name="test">An ordinary test body. It must create all that it changes, because it runs many times.</param>
     /// <param name="configure">Changes the options.</param>
     /// <param name="cancellationToken">A token that cancels the sweep.</param>
     /// <exception cref="NomadAssertionException">
-    /// A run has failed, or no run has tested anything. The message is the report, and the inner exception is that of the first failure.
+    /// A run has failed, or no run has passed, or one has not passed with <see cref="SweepOptions.RequireAll"/>. The message is the
+    /// report, and the inner exception is that of the first failure.
     /// </exception>
     /// <exception cref="ArgumentException">An option is not valid.</exception>
     public static async Task<SweepResult> RunAsync(
@@ -26,23 +23,32 @@ public static class NomadSweep
         var options = new SweepOptions();
         configure?.Invoke(options);
         options.Validate();
-        var runner = new SweepRunner(test, options);
-        var setup = new SweepSetup(Terms)
+        var terms = new SweepTerms(
+            HowToRepeat: run => options.RealTime
+                ? $"NomadSweep.RunAsync(…, o => (o.Only, o.RealTime) = (\"{run}\", true))"
+                : $"NomadSweep.RunAsync(…, o => o.Only = \"{run}\")",
+            HowToMoveTheClock: "Let the service work inside Clock.RunAsync, Clock.RunForAsync or Clock.RunUntilAsync.",
+            RequireAll: $"the option {nameof(options.RequireAll)}",
+            RealTime: $"the option {nameof(options.RealTime)}");
+        var runner = new SweepRunner(test, options, terms);
+        var setup = new SweepSetup(terms)
         {
             Only = options.Only,
             RunTimeout = options.RunTimeout ?? (Debugger.IsAttached ? Timeout.InfiniteTimeSpan : null),
+            RequireAll = options.RequireAll,
+            RealTime = options.RealTime,
             ParallelRuns = options.ParallelRuns,
             Progress = runner.ShowProgress,
         };
         var loop = new SweepLoop(setup, runner.RunAsync);
         if (await loop.RunAsync(cancellationToken) is { } refusal)
         {
-            throw new NomadAssertionException(refusal.ReplaceLineEndings(), runner.ExceptionOf(null));
+            throw new NomadAssertionException(refusal.ReplaceLineEndings(), loop.CleanException);
         }
 
         var report = loop.Report!;
         return report.HasPassed
             ? new SweepResult(report)
-            : throw new NomadAssertionException(report.ToString(), report.Failed is [var first, ..] ? runner.ExceptionOf(first) : null);
+            : throw new NomadAssertionException(report.ToString(), report.FirstException);
     }
 }

@@ -28,20 +28,30 @@ public sealed class SweepOptions
     /// </summary>
     public int ParallelRuns { get; set; } = Math.Min(8 * Environment.ProcessorCount, 32);
 
+    /// <summary>Gets or sets whether a run that was not reached or not tested fails the sweep.</summary>
+    public bool RequireAll { get; set; }
+
+    /// <summary>
+    /// Gets or sets whether failures take real time, up to 90 s in a run. This tests timeouts and retries that do not use
+    /// <c>Clock.Provider</c>, such as <see cref="HttpClient.Timeout"/>.
+    /// </summary>
+    public bool RealTime { get; set; }
+
     /// <summary>
     /// Gets or sets a delegate that receives a line after each run. It can be called from any thread, but not concurrently.
     /// </summary>
     public Action<string>? Progress { get; set; }
 
     /// <summary>
-    /// Gets or sets the name of one run, such as <c>WRITE /v1/node/:id/drain#1:lost</c>. Only this run is made, once and without a clean
-    /// run.
+    /// Gets or sets the name of one run, such as <c>WRITE /v1/node/:id/drain#1:lost</c>. Only this run is made. If a
+    /// <c>RunUntilAsync</c> ends before the service could react, the two clean runs follow, and the run is made again.
     /// </summary>
     public string? Only { get; set; }
 
     /// <summary>
     /// Gets or sets the real time after which a run fails because it hangs. The default is two minutes plus ten times the duration of the
-    /// clean run, and ten minutes for the clean run and for <see cref="Only"/>. With a debugger, there is no default.
+    /// clean run, and three minutes more with <see cref="RealTime"/>. It is ten minutes for the clean run and for <see cref="Only"/>.
+    /// With a debugger, there is no default.
     /// </summary>
     public TimeSpan? RunTimeout { get; set; }
 

@@ -9,7 +9,8 @@ public sealed class SweepResult
 
     internal SweepResult(SweepReport report)
     {
-        Passed = report.Tested;
+        Passed = report.Passed;
+        NotTested = report.NotTested;
         NotReached = report.NotReached;
         _text = report.ToString();
     }
@@ -19,6 +20,11 @@ public sealed class SweepResult
 
     /// <summary>Gets the names of the runs that have tested nothing: no request reached the point, or the failure had no effect.</summary>
     public IReadOnlyList<string> NotReached { get; }
+
+    /// <summary>
+    /// Gets the names of the runs that have got their failure, but do not show how the service reacts. The report has the reasons.
+    /// </summary>
+    public IReadOnlyList<string> NotTested { get; }
 
     /// <summary>Returns the report.</summary>
     public override string ToString() => _text;

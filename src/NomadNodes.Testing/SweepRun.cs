@@ -47,7 +47,10 @@ public sealed class SweepRun
     /// Starts a host. The exception of one of its <see cref="BackgroundService"/>s fails the run. In a crash, the host is stopped and
     /// disposed, and the factory is called again 20 s later on the cluster's clock. The call counts as a use of <c>Clock.Provider</c>.
     /// </summary>
-    /// <param name="factory">Builds a new host. The run starts it, unless it has been started.</param>
+    /// <param name="factory">
+    /// Builds a new host. The run starts it, unless it has been started. If the factory blocks in a start that waits for the cluster's
+    /// clock, this method moves the clock.
+    /// </param>
     public void StartService(Func<IHost> factory)
     {
         ArgumentNullException.ThrowIfNull(factory);

@@ -35,7 +35,13 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
             throw new SettingsException(["Data:Directory: cannot be set for a sweep, because each run must begin with the same state."]);
         }
 
-        var setup = new SweepSetup(new SweepTerms(plan.HowToRepeat, HowToMoveTheClock)) { Only = plan.Only, RunTimeout = plan.RunTimeout };
+        var setup = new SweepSetup(new SweepTerms(plan.HowToRepeat, HowToMoveTheClock, SweepFlags.RequireAllName, SweepFlags.RealTimeName))
+        {
+            Only = plan.Only,
+            RunTimeout = plan.RunTimeout,
+            RequireAll = plan.RequireAll,
+            RealTime = plan.RealTime,
+        };
         _loop = new SweepLoop(setup, (order, _) => RunWithProgressAsync(order));
         string? refusal = null;
         try
@@ -48,7 +54,8 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
         }
 
         await ShowProgressAsync("");
-        await Console.Error.WriteLineAsync(refusal ?? _loop.Report?.ToString() ?? "The sweep was stopped during its clean run.");
+        var report = Console.IsErrorRedirected ? _loop.Report?.ToString() : _loop.Report?.WithSummaryLast();
+        await Console.Error.WriteLineAsync(refusal ?? report ?? "The sweep was stopped during its clean run.");
         if (command.SignalledCode is { } code)
         {
             await command.RepeatInterruptAsync(code);
@@ -87,7 +94,7 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
         await using var output = new CommandOutput();
         // The routes are built once for all runs, and the log belongs to the output of its run.
         await using var server = await ServerApp.StartAsync(options, output.WriteLine);
-        options.Sweep.Plan(run is null ? null : Parse(run, server.Cluster.Get<RouteNames>()));
+        options.Sweep.Plan(run is null ? null : Parse(run, server.Cluster.Get<RouteNames>()), plan.RealTime);
         var variables = await CommandEnvironment.CreateAsync(server);
         var isFirst = run == plan.Only;
         if (isFirst)
@@ -96,16 +103,22 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
             await ShowProgressAsync(run ?? "clean run");
         }
 
-        using var hang = new CancellationTokenSource(limit);
-        var code = await command.RunAsync(variables, output, hang.Token);
-        var isHanging = hang.IsCancellationRequested;
+        using var kill = new CancellationTokenSource(limit);
+        var stalls = new StallWatch(order.LongestStall, HowToMoveTheClock);
+        var stalled = stalls.WaitAsync(() => Task.FromResult<RunLook?>(new(ViewOf(server, options))), kill.Token);
+        var running = command.RunAsync(variables, output, kill.Token);
+        var isStalled = await Task.WhenAny(running, stalled) == stalled && stalled.IsCompletedSuccessfully;
+        var isHanging = kill.IsCancellationRequested;
+        await kill.CancelAsync();
+        var code = await running;
         if (command.SignalledCode is not null)
         {
             throw new OperationCanceledException();
         }
 
         await output.CompleteAsync();
-        var hasMistakes = await rules.PrintAsync(options, output);
+        // The report lists the warnings and hints.
+        var hasMistakes = await rules.PrintAsync(options, TextWriter.Null);
         var verdict = (isHanging, code, hasMistakes) switch
         {
             (true, _, _) => SweepReport.DescribeHang(limit),
@@ -113,8 +126,30 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
             (_, _, true) => "The command has succeeded, but a warning or a hint fails the run.",
             _ => null,
         };
-        var seen = options.Sweep.View(plan.Failures, plan.Depth, server.Cluster.Get<FailedChecks>().Story());
-        return new SweepOutcome(verdict is null ? null : $"{verdict}\n{output}", seen);
+        var untested = isStalled ? await stalled : null;
+        untested ??= isHanging ? stalls.JudgeAtLimit() : null;
+        var text = await ShowOrKeepAsync(output);
+        return new SweepOutcome(verdict is null ? null : $"{verdict}\n{text}", ViewOf(server, options)) { Untested = untested };
+    }
+
+    /// <summary>Prints the output of the only run, whatever its result. Returns what is left for the report.</summary>
+    private async Task<string> ShowOrKeepAsync(CommandOutput output)
+    {
+        var text = output.ToString();
+        if (plan.Only is null || text.Length == 0)
+        {
+            return text;
+        }
+
+        await ShowProgressAsync("");
+        await Console.Error.WriteLineAsync(text.TrimEnd());
+        return "";
+    }
+
+    private SweepView ViewOf(ServerApp server, ServerOptions options)
+    {
+        var seen = options.Sweep.View(plan.Failures, plan.Depth, server.Cluster.Get<FailedChecks>(), new(options.Warnings, options.Hints));
+        return seen with { Mistakes = [.. seen.Mistakes.Where(mistake => !rules.Allowed.Contains(mistake.Kind))] };
     }
 
     private static PlannedRun Parse(string name, RouteNames routes)

@@ -11,6 +11,10 @@ internal sealed partial class SweepFlags
 {
     public const string OnlyName = "--sweep-only";
 
+    public const string RequireAllName = "--require-all";
+
+    public const string RealTimeName = "--real-time";
+
     private static readonly TimeSpan LongestRun = TimeSpan.FromHours(24);
 
     private readonly Option<bool> _sweep = CommandLine.Switch("--sweep", "Run the command once for each failure at each point");
@@ -21,11 +25,15 @@ internal sealed partial class SweepFlags
         "--depth", "N", "The points of each shape in a sweep (default: two writes, and one read or watch)");
     private readonly Option<string> _timeout = CommandLine.Text(
         "--run-timeout", "DURATION", "The real time after which a run of a sweep hangs (default: 2m and ten times the clean run)");
+    private readonly Option<bool> _requireAll = CommandLine.Switch(RequireAllName, "Fail a sweep if a run was not reached or not tested");
+    private readonly Option<bool> _realTime = CommandLine.Switch(
+        RealTimeName, "Let the failures of a sweep take real time, which tests real timeouts and retries");
 
     public static string CrashError(string place) =>
         $"{place}: a crash needs NomadSweep in .NET, because exec does not know the process of the service.";
 
-    public void AddTo(Command command) => Array.ForEach<Option>([_sweep, _only, _failures, _depth, _timeout], command.Add);
+    public void AddTo(Command command) =>
+        Array.ForEach<Option>([_sweep, _only, _failures, _depth, _timeout, _requireAll, _realTime], command.Add);
 
     /// <summary>Returns null if there is no sweep.</summary>
     /// <param name="own">The arguments before the command.</param>
@@ -35,8 +43,9 @@ internal sealed partial class SweepFlags
         var only = parsed.GetValue(_only);
         if (only is null && !parsed.GetValue(_sweep))
         {
-            Option<string>[] others = [_failures, _depth, _timeout];
-            errors.AddRange(others.Where(other => parsed.GetValue(other) is not null).Select(other => $"{other.Name}: needs --sweep."));
+            Option[] others = [_failures, _depth, _timeout, _requireAll, _realTime];
+            var given = others.Where(other => parsed.GetResult(other) is { Implicit: false });
+            errors.AddRange(given.Select(other => $"{other.Name}: needs --sweep."));
             return null;
         }
 
@@ -49,6 +58,8 @@ internal sealed partial class SweepFlags
         string[] rest = [.. WithoutSecrets([.. WithoutSelection(own)]), "--", .. words];
         return new SweepPlan(only, failures, ReadDepth(parsed.GetValue(_depth), errors), ReadTimeout(parsed.GetValue(_timeout), errors))
         {
+            RequireAll = parsed.GetValue(_requireAll),
+            RealTime = parsed.GetValue(_realTime),
             HowToRepeat = run => $"nomadnodes exec {OnlyName} {Quote(run)} {string.Join(' ', rest.Select(Quote))}",
         };
     }
@@ -133,6 +144,10 @@ internal sealed partial class SweepFlags
 /// <param name="Only">The name of the only run, or null for all runs.</param>
 internal sealed record SweepPlan(string? Only, IReadOnlyList<SweepFailure> Failures, int? Depth, TimeSpan? RunTimeout)
 {
+    public bool RequireAll { get; init; }
+
+    public bool RealTime { get; init; }
+
     /// <summary>Gets the command line that repeats a run alone.</summary>
     public required Func<string, string> HowToRepeat { get; init; }
 }

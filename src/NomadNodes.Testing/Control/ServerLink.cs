@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
@@ -51,11 +50,8 @@ internal sealed class ServerLink : IDisposable
     /// <summary>Gets what the tested service shares with the cluster's clock.</summary>
     public ServiceClock Clock => LazyInitializer.EnsureInitialized(ref _clock, () => new ServiceClock(this));
 
-    /// <summary>Gets the links of the server's further clusters by their names. It is null unless a sweep needs their clocks.</summary>
-    public ConcurrentDictionary<string, ServerLink>? Clusters { get; set; }
-
-    /// <summary>Gets the counter that this link shares with those of the clusters that it has created.</summary>
-    public EndedAdvances Advances { get; init; } = new();
+    /// <summary>Gets or sets what a run of a sweep shares between the clusters of its server, or null outside of a sweep.</summary>
+    public SweptClocks? Sweep { get; set; }
 
     /// <summary>Gets whether a call is in progress that does not wait for something to happen.</summary>
     public bool IsCalling => Volatile.Read(ref _calls) > 0;

@@ -66,7 +66,7 @@ internal static class Watching
             ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(given, TimeSpan.Zero, nameof(timeout));
         }
 
-        return timeout ?? link.Patience;
+        return timeout ?? link.Patience + (link.Sweep?.ExtraPatience ?? TimeSpan.Zero);
     }
 
     // The fixture ends the query itself, because the parameter wait can follow the cluster's clock.

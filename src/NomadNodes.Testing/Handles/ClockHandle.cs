@@ -56,7 +56,7 @@ public sealed class ClockHandle
     public IDisposable Hold([CallerFilePath] string file = "", [CallerLineNumber] int line = 0)
     {
         _link.Clock.Threads.Mark();
-        return _link.Clock.Holds.Add($"{file}:line {line}");
+        return _link.Clock.Holds.Add($"{file}:line {line}", isOfUser: true);
     }
 
     /// <summary>
@@ -80,7 +80,7 @@ public sealed class ClockHandle
             var clock = await _link.PostAsync<NomadClock>(ClockSteps.AdvancePath, body, cancellationToken);
             if (by > TimeSpan.Zero)
             {
-                _link.Advances.Add();
+                _link.Sweep?.NoteAdvance();
             }
 
             return clock;

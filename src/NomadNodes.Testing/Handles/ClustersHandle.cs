@@ -40,15 +40,14 @@ public sealed class ClustersHandle
         {
             Patience = _link.Patience,
             TimeProvider = options.Clock is null ? _link.TimeProvider : null,
-            Advances = _link.Advances,
+            Sweep = _link.Sweep,
         };
         try
         {
             var isAclOn = options.Acl ?? (await link.GetAsync<ServerStatus>("/_emulator", cancellationToken)).Acl;
             var reseeding = new Reseeding(null, isAclOn, null);
             await reseeding.SeedAsync(link, cancellationToken);
-            link.Clusters = _link.Clusters;
-            link.Clusters?[name] = link;
+            link.Sweep?.AddCluster(name, link);
             return new NomadServer(link, () => TryRemoveAsync(name), reseeding);
         }
         catch

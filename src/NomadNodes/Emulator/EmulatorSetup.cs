@@ -20,6 +20,7 @@ internal static class EmulatorSetup
         .AddScoped<OpenWatches>()
         .AddScoped<ClientCalls>()
         .AddScoped<ClusterPoints>()
+        .AddScoped<ClusterFailure>()
         .AddScoped<RequestRecorder>()
         .AddScoped<SelectorCheck>()
         .AddScoped<RunHistory>()

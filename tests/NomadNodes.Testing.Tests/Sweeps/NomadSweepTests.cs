@@ -1,17 +1,13 @@
 using System.Collections.Concurrent;
-using System.Net.Http.Json;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
+using System.Text.RegularExpressions;
 using NomadNodes.Settings;
+using static NomadNodes.Testing.Tests.SweepKit;
 
 namespace NomadNodes.Testing.Tests;
 
 public sealed class NomadSweepTests
 {
-    private const string Write = "WRITE /v1/node/pools#1";
     private const string ReadError = "GET /v1/nodes#1:error";
-
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
     [Fact]
     public async Task Runs_HaveTheSameIds_AndNoCrashWithoutAService()
@@ -32,36 +28,7 @@ public sealed class NomadSweepTests
         Assert.Equal(["error", "errors", "lost", "slow", "election", "no-quorum", "lag"], result.Passed.Select(run => run.Split(':')[1]));
         Assert.Single(ids.Distinct());
         Assert.Equal(7, progress.Count);
-        Assert.Equal("The sweep has passed. 7 runs at 1 point: 0 failed, 7 passed, 0 not reached.", result.ToString());
-    }
-
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Crash_StartsTheServiceAgainAfter20Seconds_AndItsShutdownRepairsNothing(bool inOtherCluster)
-    {
-        List<TimeSpan> starts = [];
-
-        await NomadSweep.RunAsync(
-            async run =>
-            {
-                await using var other = inOtherCluster ? await run.Nomad.Clusters.CreateAsync("other") : null;
-                var nomad = other ?? run.Nomad;
-                using var http = nomad.CreateClient();
-                run.StartService(async stop =>
-                {
-                    starts.Add(nomad.Clock.Provider.GetUtcNow().TimeOfDay);
-                    using var shutdown = stop.Register(() => http.PutAsJsonAsync("/v1/node/pools", new { Name = "web" }).Wait());
-                    await (starts.Count == 1 ? AddPoolAsync(http, nomad.Clock.Provider, stop) : Task.CompletedTask);
-                });
-                await nomad.Clock.RunAsync(run.Service);
-
-                Assert.Null(await nomad.Pools.FindOrNullAsync("web"));
-                Assert.Equal(2, await nomad.Requests.CountAsync(new RequestFilter { Route = "/v1/node/pools" }));
-            },
-            o => o.Only = $"{Write}:crash-before");
-
-        Assert.Equal([TimeSpan.Zero, TimeSpan.FromSeconds(20)], starts);
+        Assert.StartsWith("The sweep has passed. 7 runs at 1 point: 0 failed, 7 passed, 0 not reached.", result.ToString());
     }
 
     [Fact]
@@ -71,14 +38,17 @@ public sealed class NomadSweepTests
             async run =>
             {
                 using var http = run.Nomad.CreateClient();
-                run.StartService(() => HostOf(stop => http.GetStringAsync("/v1/nodes", stop)));
+                run.StartService(() => HostOf(new Worker(async stop => await http.GetStringAsync("/v1/nodes", stop))));
                 await run.Nomad.Clock.RunForAsync(Minute);
             },
             o => o.Failures = [SweepFailures.Error, SweepFailures.Errors, SweepFailures.Lag]);
 
+        // The host logs the exception at the same time as the run ends.
+        var withoutLog = Regex.Replace(error.Message, "(?s)  The service has logged:.*(?=To repeat)", "");
         Assert.Equal(
             """
             The sweep has failed. 3 runs at 1 point: 2 failed, 1 passed, 0 not reached.
+            Timeouts and retries in real time were not tested. To test them, use the option RealTime.
 
             At GET /v1/nodes#1, 2 runs failed:
               GET /v1/nodes#1:error
@@ -86,13 +56,14 @@ public sealed class NomadSweepTests
             Injected at 00:00:00, at GET /v1/nodes: the response was 500.
               The service has failed: Response status code does not indicate success: 500 (Internal Server Error).
               It gave up after the request 1: GET /v1/nodes: 500 Internal Server Error
+              The exception is HttpRequestException at PLACE.
               The test has caused this trouble:
                 at 00:00:00: the fault rule sweep-error was applied to /v1/nodes
               These requests have failed, with Nomad 2.0:
                 at 00:00:00: request 1: GET /v1/nodes: 500 Internal Server Error (fault rule sweep-error)
             To repeat this run alone: NomadSweep.RunAsync(…, o => o.Only = "GET /v1/nodes#1:error")
             """.ReplaceLineEndings(),
-            error.Message);
+            Regex.Replace(withoutLog, @"(?<=Exception at ).*NomadSweepTests\.cs:line \d+", "PLACE"));
         Assert.IsType<HttpRequestException>(error.GetBaseException());
     }
 
@@ -190,7 +161,7 @@ public sealed class NomadSweepTests
     }
 
     [Fact]
-    public async Task Sweep_Begins_IfTheServiceHasEndedBeforeTheFirstStep()
+    public async Task FailureOutsideARunOfTheClock_IsNotTested_AndTheReportNamesTheMethods()
     {
         var result = await NomadSweep.RunAsync(
             async run =>
@@ -198,9 +169,54 @@ public sealed class NomadSweepTests
                 await ReadAsync(run);
                 await run.Nomad.Clock.RunAsync(Task.CompletedTask);
             },
-            o => o.Failures = [SweepFailures.Errors]);
+            o => o.Failures = [SweepFailures.Error, SweepFailures.NoQuorum]);
 
-        Assert.Equal(["GET /v1/nodes#1:errors"], result.Passed);
+        Assert.Equal([ReadError], result.Passed);
+        Assert.Equal(["GET /v1/nodes#1:no-quorum"], result.NotTested);
+        Assert.Contains("nothing moves that clock. Let the service work inside Clock.RunAsync", result.ToString());
+    }
+
+    [Fact]
+    public async Task TestThatCannotWait_IsNotTested_AlsoAlone()
+    {
+        string[] failures = [SweepFailures.Error, SweepFailures.Lost];
+
+        var result = await NomadSweep.RunAsync(TestAsync, o => o.Failures = failures);
+        var required = await FailAsync(TestAsync, o => (o.Failures, o.RequireAll) = (failures, true));
+        var alone = await FailAsync(TestAsync, o => o.Only = $"{Write}:lost");
+
+        Assert.Equal([$"{Write}:lost"], result.NotTested);
+        Assert.Contains("0 failed, 1 passed, 0 not reached, 1 not tested.", required.Message);
+        Assert.Contains("0 failed, 0 passed, 0 not reached, 1 not tested.", alone.Message);
+        Assert.Contains("even the clean run then fails: too late", alone.Message);
+
+        static async Task TestAsync(SweepRun run)
+        {
+            var time = run.Nomad.Clock.Provider;
+            using var http = run.Nomad.CreateClient();
+            run.StartService(stop => Task.WhenAll(AddPoolAsync(http, time, stop), Task.Delay(TimeSpan.FromHours(1), time, stop)));
+            await run.Nomad.Clock.RunUntilAsync(async () => await run.Nomad.Pools.FindOrNullAsync("web") is not null);
+            Assert.True(time.GetUtcNow().TimeOfDay < Minute, "too late");
+        }
+    }
+
+    [Fact]
+    public async Task SecondCluster_TellsItsStory_AndEndsWithItsRun()
+    {
+        NomadServer? other = null;
+
+        var error = await FailAsync(
+            async run =>
+            {
+                other = await run.Nomad.Clusters.CreateAsync("other");
+                using var http = other.CreateClient();
+                await http.GetStringAsync("/v1/nodes");
+            },
+            o => o.Only = ReadError);
+
+        Assert.Contains("request 1: GET /v1/nodes: 500", error.Message);
+        Assert.Matches(@"The exception is HttpRequestException at .*NomadSweepTests\.cs:line \d+\.", error.Message);
+        Assert.True(other!.Link.IsEnded);
     }
 
     [Fact]
@@ -228,54 +244,24 @@ public sealed class NomadSweepTests
             {
                 Assert.Empty(await run.Nomad.Nodes.ListAsync());
                 await run.Nomad.Nodes.AddAsync();
-                await run.Nomad.RestartAsync();
                 using var http = run.Nomad.CreateClient();
                 run.StartService(stop => AddPoolAsync(http, run.Nomad.Clock.Provider, stop));
+                // The server restarts while the service pauses before its retry, or is down.
+                await run.Nomad.Clock.RunForAsync(TimeSpan.FromSeconds(10));
+                await run.Nomad.RestartAsync();
                 await run.Nomad.Clock.RunAsync(run.Service);
+                await run.Nomad.Pools.GetAsync("web");
             },
             o =>
             {
                 o.Server.DataDirectory = directory.FullName;
                 o.Server.Acl = true;
                 o.Server.NomadVersion = "1.9";
-                o.Failures = [SweepFailures.CrashAfter];
+                o.Failures = [SweepFailures.Error, SweepFailures.CrashBefore];
             });
 
-        Assert.Equal([$"{Write}:crash-after"], result.Passed);
+        Assert.Equal([$"{Write}:error", $"{Write}:crash-before"], result.Passed);
         directory.Delete(recursive: true);
-    }
-
-    [Fact]
-    public async Task HostThatCannotStart_FailsTheRun_AndIsDisposed()
-    {
-        var startup = new FailingStartup();
-
-        var error = await FailAsync(
-            async run =>
-            {
-                var builder = Host.CreateEmptyApplicationBuilder(null);
-                builder.Services.AddHostedService(_ => startup);
-                run.StartService(builder.Build);
-                await run.Nomad.Clock.RunAsync(run.Service);
-            },
-            configure: null);
-
-        Assert.Contains("no connection string", error.Message, StringComparison.Ordinal);
-        Assert.True(startup.IsDisposed);
-    }
-
-    [Fact]
-    public async Task Crash_WithoutAService_SaysWhatItNeeds()
-    {
-        var error = await FailAsync(
-            async run =>
-            {
-                using var http = run.Nomad.CreateClient();
-                await http.PutAsJsonAsync("/v1/node/pools", new { Name = "web" }, run.CancellationToken);
-            },
-            o => o.Only = $"{Write}:crash-before");
-
-        Assert.Contains("Start it with StartService.", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -288,47 +274,11 @@ public sealed class NomadSweepTests
         Assert.Contains(lines, line => line.Contains("/v1/nodes", StringComparison.Ordinal));
     }
 
-    private static Task<NomadAssertionException> FailAsync(Func<SweepRun, Task> test, Action<SweepOptions>? configure) =>
-        Assert.ThrowsAsync<NomadAssertionException>(() => NomadSweep.RunAsync(test, configure));
-
     private static async Task ReadAsync(SweepRun run)
     {
         // A body that was an ordinary test still disposes its server.
         await using var nomad = run.Nomad;
         using var http = nomad.CreateClient();
         using var response = await http.GetAsync("/v1/nodes");
-    }
-
-    private static async Task AddPoolAsync(HttpClient http, TimeProvider time, CancellationToken stop)
-    {
-        while (await Record.ExceptionAsync(SendAsync) is not null)
-        {
-            await Task.Delay(TimeSpan.FromSeconds(20), time, stop);
-        }
-
-        async Task SendAsync() => (await http.PutAsJsonAsync("/v1/node/pools", new { Name = "web" }, stop)).EnsureSuccessStatusCode();
-    }
-
-    private static IHost HostOf(Func<CancellationToken, Task> work)
-    {
-        var builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Services.AddHostedService(_ => new Worker(work));
-        return builder.Build();
-    }
-
-    private sealed class FailingStartup : IHostedService, IDisposable
-    {
-        public bool IsDisposed { get; private set; }
-
-        public Task StartAsync(CancellationToken cancellationToken) => throw new InvalidOperationException("no connection string");
-
-        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public void Dispose() => IsDisposed = true;
-    }
-
-    private sealed class Worker(Func<CancellationToken, Task> work) : BackgroundService
-    {
-        protected override Task ExecuteAsync(CancellationToken stoppingToken) => work(stoppingToken);
     }
 }

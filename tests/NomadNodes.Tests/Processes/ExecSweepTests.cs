@@ -23,6 +23,7 @@ public sealed class ExecSweepTests : IDisposable
         Assert.StartsWith(
             """
             The sweep has failed. 3 runs at 1 point: 2 failed, 1 passed, 0 not reached.
+            Timeouts and retries in real time were not tested. To test them, use --real-time.
 
             At GET /v1/nodes#1, 2 runs failed:
               GET /v1/nodes#1:error
@@ -44,6 +45,30 @@ public sealed class ExecSweepTests : IDisposable
 
         Assert.Equal((0, ""), (code, output));
         Assert.Matches(@"\Anomadnodes: note: The clock is real, so failures take real minutes.*\nThe sweep has passed.*\n\z", errors);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task OnlyRun_ShowsItsOutputAndItsWarnings_AlsoIfItPasses()
+    {
+        const string Script = $"{Read} || echo carrying $((1 + 1)) on; {Read}?perpage=1";
+
+        var (code, _, errors) = await ExecAsync(["--sweep-only", "GET /v1/nodes#1:error"], Script);
+
+        Assert.Equal(0, code);
+        Assert.Contains("carrying 2 on\n", errors, StringComparison.Ordinal);
+        Assert.Contains("the warning ignored-parameter:\n  GET /v1/nodes#1:error\n", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task RequestOutsideTheSteps_IsNotTested_AndFailsWithRequireAll()
+    {
+        const string Script = $"curl -fsS --noproxy '*' -X POST \"$NOMAD_ADDR/_emulator/clock/step\"; {Read}";
+
+        var (code, _, errors) = await ExecAsync(["--sweep", "--require-all", "--failures=no-quorum,lag", "--Clock:Mode=manual"], Script);
+
+        Assert.Equal(1, code);
+        Assert.Contains("0 failed, 1 passed, 0 not reached, 1 not tested.", errors, StringComparison.Ordinal);
+        Assert.Contains("nothing moves that clock. Let the service work inside nomad.run", errors, StringComparison.Ordinal);
     }
 
     [ToolsFact("sh", "curl")]
@@ -82,6 +107,7 @@ public sealed class ExecSweepTests : IDisposable
             (["--sweep-only", "GET /v1/nodes"], Read, "--sweep-only: 'GET /v1/nodes' is not the name of a run."),
             (["--sweep", "--failures", "crash-after"], Read, "--failures: a crash needs NomadSweep"),
             (["--failures", "lost"], Read, "--failures: needs --sweep."),
+            (["--real-time"], Read, "--real-time: needs --sweep."),
         ];
 
         foreach (var (flags, script, expected) in cases)

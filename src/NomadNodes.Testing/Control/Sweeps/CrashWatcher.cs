@@ -1,19 +1,30 @@
+using NomadNodes.Emulator;
+
 namespace NomadNodes.Testing.Control;
 
 /// <summary>Carries out the crashes that the server begins: it cancels the services, and starts them again after a time.</summary>
-internal sealed class CrashWatcher(ServerLink link, SweptServices services)
+internal sealed class CrashWatcher(ServerLink link, SweptClocks clocks, SweptServices services)
 {
     private const string Path = "/_emulator/sweep/crash";
     private const string Holder = "the crash of a sweep";
 
-    private static readonly TimeSpan Downtime = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(10);
 
     // A shutdown can retry its requests on the cluster's clock, so the clock waits for it only this long.
-    private static readonly TimeSpan LongestHold = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan FirstHold = TimeSpan.FromSeconds(1);
 
-    /// <summary>Gets whether a crashed service has not ended yet.</summary>
-    public bool IsServiceEnding { get; private set; }
+    // A shutdown can also take real time, especially on a busy machine.
+    private static readonly TimeSpan LastHold = TimeSpan.FromSeconds(5);
+
+    private volatile Task? _ended;
+    private volatile bool _isRestarted;
+
+    public CrashPhase Phase => _ended switch
+    {
+        null => CrashPhase.None,
+        { IsCompleted: false } => CrashPhase.Ending,
+        _ => _isRestarted ? CrashPhase.Restarted : CrashPhase.Down,
+    };
 
     /// <summary>Runs until the token is cancelled.</summary>
     /// <exception cref="InvalidOperationException">A crash has begun, and there is no service.</exception>
@@ -27,7 +38,7 @@ internal sealed class CrashWatcher(ServerLink link, SweptServices services)
                 throw new InvalidOperationException("A crash needs a service that the run can start again. Start it with StartService.");
             }
 
-            await CrashAsync(link.Clusters!.GetValueOrDefault(name, link), stop);
+            await CrashAsync(clocks.LinkOf(name), stop);
         }
     }
 
@@ -51,33 +62,49 @@ internal sealed class CrashWatcher(ServerLink link, SweptServices services)
         }
     }
 
+    private static async Task WaitAtMostAsync(Task task, TimeSpan longest, CancellationToken stop) =>
+        await task.WaitAsync(longest, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
     private async Task CrashAsync(ServerLink cluster, CancellationToken stop)
     {
+        var holds = cluster.Clock.Holds;
         Task downtime, ended;
-        using (cluster.Clock.Holds.Add(Holder))
+        using (holds.Add(Holder))
         {
             downtime = DelayAsync(cluster, stop);
-            IsServiceEnding = true;
-            ended = services.CrashAsync();
+            ended = _ended = services.CrashAsync();
+            _isRestarted = false;
+            // The server holds the requests until the POST, so a worker that is not cancelled yet has no error to react to.
+            await WaitAtMostAsync(ended, FirstHold, stop);
             await cluster.SendAsync(HttpMethod.Post, Path, null, stop);
-            await ended.WaitAsync(LongestHold, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await WaitAtMostAsync(ended, FirstHold, stop);
         }
 
-        await ended.WaitAsync(stop);
-        IsServiceEnding = false;
-        using (cluster.Clock.Holds.Add(Holder))
-        {
-            await cluster.SendAsync(HttpMethod.Delete, Path, null, stop);
-        }
-
-        // This continues inside the timer's callback, so the clock stays until the start has its hold.
+        // This continues inside the timer's callback, so the clock stays until the next hold begins.
         await downtime.ConfigureAwait(false);
+        using var patience = holds.Add(Holder);
+        await WaitAtMostAsync(ended, LastHold < cluster.Patience / 2 ? LastHold : cluster.Patience / 2, stop);
+        if (!ended.IsCompleted)
+        {
+            patience.Dispose();
+            await ended.WaitAsync(stop);
+        }
+
+        using (holds.Add(Holder))
+        {
+            patience.Dispose();
+            await cluster.SendAsync(HttpMethod.Delete, Path, null, stop);
+            // The start takes its own hold, which it can give up. Until then, this thread counts as a service at work.
+            cluster.Clock.Threads.Mark();
+        }
+
+        _isRestarted = true;
         services.Restart(cluster);
     }
 
     // The provider marks the calling method as code of the service, which the loop of this class is not.
     private static async Task DelayAsync(ServerLink cluster, CancellationToken stop) =>
-        await Task.Delay(Downtime, cluster.Clock.GetProvider(), stop).ConfigureAwait(false);
+        await Task.Delay(RunName.Downtime, cluster.Clock.GetProvider(), stop).ConfigureAwait(false);
 
     private sealed record CrashView(bool Crash, string Cluster);
 }

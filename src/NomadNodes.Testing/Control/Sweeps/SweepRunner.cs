@@ -1,4 +1,4 @@
-using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using NomadNodes.Emulator;
@@ -6,31 +6,25 @@ using NomadNodes.Emulator;
 namespace NomadNodes.Testing.Control;
 
 /// <summary>Makes the single runs of a sweep, each with a new server. This type is thread-safe.</summary>
-internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions options)
+internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions options, SweepTerms terms)
 {
-    private const string Path = "/_emulator/sweep";
-    private const string StillEnding = "The crashed service has not ended, so it was not started again. It must end when it is cancelled.";
-
     // Code that ignores its cancellation cannot be ended, and must not stop the sweep.
     private static readonly TimeSpan LongestCleanup = TimeSpan.FromSeconds(5);
 
     private readonly Lock _output = new();
-    private readonly ConcurrentDictionary<string, Exception> _exceptions = [];
-
-    /// <summary>Gets the first exception of a run, or null.</summary>
-    public Exception? ExceptionOf(string? name) => _exceptions.GetValueOrDefault(name ?? "");
 
     public void ShowProgress(string line) => Write(options.Progress, line);
 
     // The synchronization context of a test framework may run only one operation at a time.
     public Task<SweepOutcome> RunAsync(RunOrder order, CancellationToken cancellationToken) =>
-        Task.Run(() => RunWithServerAsync(order.Name, order.Limit, cancellationToken), cancellationToken);
+        Task.Run(() => RunWithServerAsync(order, cancellationToken), cancellationToken);
 
-    private static async Task PlanAsync(ServerLink link, string name, CancellationToken cancellationToken)
+    private async Task PlanAsync(ServerLink link, string name, CancellationToken cancellationToken)
     {
         try
         {
-            await link.SendAsync(HttpMethod.Put, Path, LinkJson.NodeOf(new { Run = name }), cancellationToken);
+            var plan = LinkJson.NodeOf(new { Run = name, options.RealTime });
+            await link.SendAsync(HttpMethod.Put, SweptClocks.Path, plan, cancellationToken);
         }
         catch (NomadControlException error) when (error.StatusCode is HttpStatusCode.BadRequest)
         {
@@ -38,42 +32,44 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
         }
     }
 
-    private async Task<SweepOutcome> RunWithServerAsync(string? name, TimeSpan limit, CancellationToken cancellationToken)
+    private async Task<SweepOutcome> RunWithServerAsync(RunOrder order, CancellationToken cancellationToken)
     {
+        var (name, limit) = order;
         var nomad = await InProcessServer.StartAsync(CreateServerOptions(), cancellationToken);
-        nomad.Link.Clusters = new(StringComparer.OrdinalIgnoreCase);
+        var clocks = nomad.Link.Sweep = new SweptClocks(nomad.Link, order, options.RealTime);
         nomad.IsKeptBySweep = true;
-        var services = new SweptServices(nomad);
+        var services = new SweptServices(nomad, clocks);
+        var crashes = new CrashWatcher(nomad.Link, clocks, services);
+        var longestStall = name is null || Debugger.IsAttached ? Timeout.InfiniteTimeSpan : order.LongestStall;
+        var stalls = new StallWatch(longestStall, terms.HowToMoveTheClock);
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var stop = over.Token;
         var body = Task.CompletedTask;
         try
         {
             await (name is null ? Task.CompletedTask : PlanAsync(nomad.Link, name, cancellationToken));
-            var crashes = new CrashWatcher(nomad.Link, services);
-            var watching = name is not null && RunName.IsCrash(name) ? crashes.RunAsync(over.Token) : Task.Delay(Timeout.Infinite, over.Token);
-            body = Task.Run(() => test(new SweepRun(nomad, name, services, over.Token)), CancellationToken.None);
-            var first = await Task.WhenAny(body, services.Failed, watching, Task.Delay(limit, over.Token));
+            var watching = name is not null && RunName.IsCrash(name) ? crashes.RunAsync(stop) : Task.Delay(Timeout.Infinite, stop);
+            var stalled = stalls.WaitAsync(() => clocks.LookAsync(stop), stop);
+            var hung = Task.Delay(limit, stop);
+            body = Task.Run(() => test(new SweepRun(nomad, name, services, stop)), CancellationToken.None);
+            var first = await Task.WhenAny(body, services.Failed, watching, stalled, hung);
             cancellationToken.ThrowIfCancellationRequested();
 
-            // The story is read first, because the end of the services would add to it.
-            var seen = await ReadAsync(nomad.Link, services.IsAnyStarted, cancellationToken);
+            // The facts are read first, because the end of the services would change them.
+            var outcome = await ObserveAsync(nomad.Link, clocks, services, crashes.Phase, cancellationToken);
             var ending = services.EndAsync();
-            var hasEnded = first == body || first == watching || first == services.Failed;
-            var error = await FindErrorAsync(nomad.Link, services, hasEnded ? first : null, limit, cancellationToken);
+            var untested = first == stalled ? await stalled : null;
+            untested ??= first == hung ? stalls.JudgeAtLimit() : null;
+            var cluster = clocks.LinkOf(outcome.Seen) is { IsEnded: false } failed ? failed : nomad.Link;
+            var error = await FindErrorAsync(cluster, services, first == hung ? null : first, limit, cancellationToken);
             await ending.WaitAsync(LongestCleanup, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (error is null)
-            {
-                return new SweepOutcome(null, seen) { HasRunTheClock = nomad.Link.Advances.HasBegunSteps };
-            }
-
-            _exceptions.TryAdd(name ?? "", error);
-            return new SweepOutcome(crashes.IsServiceEnding ? $"{error.Message}\n{StillEnding}" : error.Message, seen);
+            return outcome with { Error = error is null ? null : ExceptionText.Of(error), Exception = error, Untested = untested };
         }
         catch (Exception error) when (error is NomadControlException or NomadTimeoutException)
         {
             // The server is down or stuck, so only this run fails.
-            _exceptions.TryAdd(name ?? "", error);
-            return new SweepOutcome((services.Failure ?? error).Message, new SweepView([], name, [], [], Steps: 0, Story: ""));
+            var nothing = new SweepView([], name, [], [], Steps: 0, Story: "");
+            return new SweepOutcome((services.Failure ?? error).Message, nothing) { Exception = error };
         }
         finally
         {
@@ -82,6 +78,8 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
             nomad.IsKeptBySweep = false;
             // The verdict already has a failed callback of a timer.
             await nomad.DisposeAsync().AsTask().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            // The provider of a cluster that the test has not disposed would read its clock for ever.
+            clocks.Links.ToList().ForEach(link => link.Dispose());
             await body.WaitAsync(LongestCleanup, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
@@ -103,7 +101,9 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
         try
         {
             await ended;
-            return await link.Clock.FindUnreportedFailureAsync();
+            var clusters = link.Sweep!.Links.Where(cluster => !cluster.IsEnded);
+            var failures = await Task.WhenAll(clusters.Select(cluster => cluster.Clock.FindUnreportedFailureAsync()));
+            return Array.Find(failures, one => one is not null);
         }
         catch (Exception error)
         {
@@ -111,13 +111,25 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
         }
     }
 
-    private async Task<SweepView> ReadAsync(ServerLink link, bool canCrash, CancellationToken cancellationToken)
+    private async Task<SweepOutcome> ObserveAsync(
+        ServerLink link, SweptClocks clocks, SweptServices services, CrashPhase crash, CancellationToken cancellationToken)
     {
+        var isServiceRunning = clocks.WasServiceRunning || services.IsAnyRunning;
+        var log = HostLog.Describe(clocks.Hosts.Select(host => host.Log));
         var depth = options.Depth?.ToString(CultureInfo.InvariantCulture);
-        var path = LinkPath.WithQuery(Path, ("failures", string.Join(',', options.Failures)), ("depth", depth));
+        var path = LinkPath.WithQuery(SweptClocks.Path, ("failures", string.Join(',', options.Failures)), ("depth", depth));
         var seen = await link.GetAsync<SweepView>(path, cancellationToken);
+        var canCrash = services.IsAnyStarted;
         var points = seen.Points.Select(point => point with { Runs = [.. point.Runs.Where(run => canCrash || !RunName.IsCrash(run))] });
-        return seen with { Points = [.. points] };
+        return new SweepOutcome(Error: null, seen with { Points = [.. points] })
+        {
+            HasRunTheClock = clocks.HasBegunSteps,
+            IsServiceRunning = isServiceRunning,
+            Crash = crash,
+            UntilCalls = clocks.UntilCalls,
+            HasEndedEarly = clocks.HasEndedEarly,
+            Log = log,
+        };
     }
 
     private NomadServerOptions CreateServerOptions()

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Hosting;
 namespace NomadNodes.Testing.Control;
 
 /// <summary>The services of one run of a sweep, which crash and start again together. This type is thread-safe.</summary>
-internal sealed class SweptServices(NomadServer nomad)
+internal sealed class SweptServices(NomadServer nomad, SweptClocks clocks)
 {
     private readonly Lock _lock = new();
     private readonly List<Service> _services = [];
@@ -12,6 +12,8 @@ internal sealed class SweptServices(NomadServer nomad)
     private bool _isOver;
 
     public bool IsAnyStarted => All.Count > 0;
+
+    public bool IsAnyRunning => All.Exists(service => !service.Ended.Task.IsCompletedSuccessfully);
 
     /// <summary>Gets a task that completes when <see cref="Failure"/> is certain.</summary>
     public Task Failed => _failed.Task;
@@ -46,6 +48,7 @@ internal sealed class SweptServices(NomadServer nomad)
             _services.Add(service);
         }
 
+        clocks.AddWork(service.Ended.Task, isOfStartService: true);
         Launch(service, nomad.Link);
     }
 
@@ -61,7 +64,7 @@ internal sealed class SweptServices(NomadServer nomad)
         lock (_lock)
         {
             _isOver = true;
-            if (_disposalError is var (error, advances) && nomad.Link.Advances.Count > advances)
+            if (_disposalError is var (error, advances) && clocks.EndedAdvances > advances)
             {
                 Failure ??= error;
             }
@@ -78,7 +81,12 @@ internal sealed class SweptServices(NomadServer nomad)
         _ => MayComeFromDisposal(error.InnerException),
     };
 
-    private void Supervise(ServiceHost host) => host.Supervise(() => nomad.Link.Clock.Holds.Add("the stop of a host"));
+    private void Supervise(ServiceHost host)
+    {
+        clocks.AddHost(host);
+        // The service uses the clock of the newest cluster whose provider the test has taken.
+        host.Supervise(() => clocks.Links.First(link => link.Clock.IsInUse).Clock.Holds.Add("the stop of a host"));
+    }
 
     private void Launch(Service service, ServerLink cluster)
     {
@@ -106,13 +114,8 @@ internal sealed class SweptServices(NomadServer nomad)
         try
         {
             cluster.Clock.Threads.Mark();
-            Task<ServiceInstance> start;
             // The hold covers only the synchronous part, because the rest of a start can wait for the cluster or its clock.
-            using (cluster.Clock.Holds.Add(nameof(SweepRun.StartService)))
-            {
-                start = service.Start(stop);
-            }
-
+            var start = BlockedStart.Call(clocks, cluster, () => service.Start(stop), error => NoteEnd(service, started.Task, error));
             var instance = await start;
             started.SetResult(instance);
             await instance.Work;
@@ -142,7 +145,7 @@ internal sealed class SweptServices(NomadServer nomad)
             }
 
             // The count is read first, because the service's task can end a run of the clock.
-            var advances = nomad.Link.Advances.Count;
+            var advances = clocks.EndedAdvances;
             service.Ended.TrySetException(failure);
             if (MayComeFromDisposal(failure))
             {

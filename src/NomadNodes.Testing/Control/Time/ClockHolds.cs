@@ -25,12 +25,24 @@ internal sealed class ClockHolds
         }
     }
 
-    public IDisposable Add(string place)
+    /// <summary>Gets whether the test or its service holds the clock, and not only the fixture.</summary>
+    public bool IsHeldByUser
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _holds.Exists(hold => hold.IsOfUser);
+            }
+        }
+    }
+
+    public IDisposable Add(string place, bool isOfUser = false)
     {
         lock (_lock)
         {
             _wasUsed = true;
-            _holds.Add(new ClockHold(this, place));
+            _holds.Add(new ClockHold(this, place, isOfUser));
             return _holds[^1];
         }
     }
@@ -65,9 +77,11 @@ internal sealed class ClockHolds
         }
     }
 
-    private sealed class ClockHold(ClockHolds holds, string place) : IDisposable
+    private sealed class ClockHold(ClockHolds holds, string place, bool isOfUser) : IDisposable
     {
         public string Place => place;
+
+        public bool IsOfUser => isOfUser;
 
         public void Dispose() => holds.End(this);
     }

@@ -12,6 +12,12 @@ internal sealed record RunGoal(RunKind Kind, TimeSpan Span, string What)
     /// <summary>Gets whether the run also ends if no node or job changes for a long time, because the test has set no limit.</summary>
     public bool NeedsChanges { get; init; }
 
+    /// <summary>Gets what can end a run before its longest advance, which is no timeout then, or null.</summary>
+    public Func<bool>? EndsEarly { get; init; }
+
+    /// <summary>Gets the work of the service, or null if the test has passed none.</summary>
+    public Task? Service { get; init; }
+
     /// <summary>Gets the host of the service, or null if the test has passed none.</summary>
     public ServiceHost? Host { get; init; }
 

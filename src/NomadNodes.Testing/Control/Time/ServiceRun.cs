@@ -20,6 +20,9 @@ internal sealed class ServiceRun
     // Nothing signals that a server is back, or that something has become due.
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(10);
 
+    // While a failure of a sweep takes real time, the clock follows in steps of this length.
+    private static readonly TimeSpan StepInRealTime = TimeSpan.FromMilliseconds(100);
+
     private readonly ServerLink _link;
     private readonly ServiceClock _clock;
     private readonly RunGoal _goal;
@@ -47,10 +50,13 @@ internal sealed class ServiceRun
 
     /// <exception cref="NomadTimeoutException">The service has not waited in time, or the longest advance is over.</exception>
     /// <exception cref="NomadAssertionException">The callback of a timer has failed.</exception>
-    public static async Task RunAsync(ServerLink link, RunGoal goal, CancellationToken cancellationToken)
+    public static Task RunAsync(ServerLink link, RunGoal goal, CancellationToken cancellationToken) =>
+        link.Sweep is { } sweep ? sweep.RunAsync(link, goal, cancellationToken) : TakeStepsAsync(link, goal, cancellationToken);
+
+    /// <summary>Takes the steps, which a sweep does not count as a call of the test.</summary>
+    public static async Task TakeStepsAsync(ServerLink link, RunGoal goal, CancellationToken cancellationToken)
     {
         ServiceThreads.Unmark();
-        link.Advances.HasBegunSteps = true;
         var run = new ServiceRun(link, goal, await ReadClockAsync(link, cancellationToken));
         try
         {
@@ -60,7 +66,6 @@ internal sealed class ServiceRun
         }
         finally
         {
-            link.Advances.Add();
             link.Clock.Provider?.FireDue();
             await run._looks.EndAsync();
         }
@@ -144,7 +149,7 @@ internal sealed class ServiceRun
 
         // 4. Check the goal.
         var isSpanOver = step.Waiting && _progress.Left <= TimeSpan.Zero;
-        if (_goal.IsDone is null ? isSpanOver : await _goal.IsDone())
+        if (_goal.IsDone is null ? isSpanOver || _goal.EndsEarly?.Invoke() is true : await _goal.IsDone())
         {
             return true;
         }
@@ -236,12 +241,24 @@ internal sealed class ServiceRun
             return step;
         }
 
+        // The service sees the new time before the advance, so the server must not have to wait for real time.
+        if (step.AllowedByRealTime is { } allowed && allowed < _progress.Left)
+        {
+            var next = await ClockSteps.AdvanceAsync(_link, step, allowed, stopsAtClusterEvents, cancellationToken);
+            await Task.Delay(next.Now - step.Now < allowed ? TimeSpan.Zero : StepInRealTime, cancellationToken);
+            return next;
+        }
+
         return await ClockSteps.AdvanceAsync(_link, step, _progress.Left, stopsAtClusterEvents, cancellationToken);
     }
 
     private Task<ServiceStep> AskForStepAsync(TimeSpan by, CancellationToken cancellationToken) =>
         _link.PostAsync<ServiceStep>(ServiceStep.Path, LinkJson.NodeOf(new { By = by, _goal.Pause, _rule.Silence }), cancellationToken);
 
-    private Task<NomadTimeoutException> TimeoutAsync(string time, string state, CancellationToken cancellationToken) =>
-        _link.TimeoutAsync($"Waited {time} for {_goal.What}. {state}", cancellationToken);
+    private Task<NomadTimeoutException> TimeoutAsync(string time, string state, CancellationToken cancellationToken)
+    {
+        // The report of a sweep has the logs of all its hosts.
+        var log = _goal.Host is { } host && _link.Sweep is null ? HostLog.Describe(host.Log) : "";
+        return _link.TimeoutAsync($"Waited {time} for {_goal.What}. {state}{Environment.NewLine}{log}".TrimEnd(), cancellationToken);
+    }
 }

@@ -12,8 +12,13 @@ namespace NomadNodes.Emulator;
 /// failure is not among the test's rules, so the test cannot remove it. This type is thread-safe.
 /// </summary>
 internal sealed class ClusterPoints(
-    ServerSweep sweep, SimulatedClock clock, ClusterName cluster, ClusterLifetime lifetime, Disturbances disturbances, UrlSecrets secrets)
-    : IStatefulService
+    ServerSweep sweep,
+    ClusterFailure course,
+    SimulatedClock clock,
+    ClusterName cluster,
+    ClusterLifetime lifetime,
+    Disturbances disturbances,
+    UrlSecrets secrets) : IStatefulService
 {
     private readonly Lock _lock = new();
     private volatile ConcurrentDictionary<RequestShape, int> _counts = [];
@@ -42,10 +47,14 @@ internal sealed class ClusterPoints(
         // A request right after the point must find the rule.
         lock (_lock)
         {
-            var isPoint = Count(shape, request) == run.Point.Nth;
+            var isPoint = Count(shape, request) == run.Point.Nth || (_begun is { IsPostponed: true } && ReferenceEquals(_begun.Run, run));
             if (isPoint)
             {
-                Replace(new BegunFailure(run, Begin(run, RequestText.Of(context, secrets))));
+                Replace(new BegunFailure(run, Begin(run, context)));
+            }
+            else
+            {
+                course.NoteRetry();
             }
 
             var lasts = run.Failure.Rule.For is not null && ReferenceEquals(_begun?.Run, run);
@@ -54,8 +63,22 @@ internal sealed class ClusterPoints(
         }
     }
 
+    /// <summary>Leaves the failure to the next request of its shape, because a rule of the test refuses this one.</summary>
+    public void Postpone()
+    {
+        lock (_lock)
+        {
+            _begun = _begun is { } begun ? begun with { IsPostponed = true } : null;
+            clock.Pace.End();
+        }
+    }
+
     /// <summary>Ends the delay of a request, because the cluster is stopping.</summary>
-    public void EndWaits() => _begun?.Rule.Remove();
+    public void EndWaits()
+    {
+        course.Stop();
+        _begun?.Rule.Remove();
+    }
 
     public object? SaveFor(ReplacementKind kind) => kind is ReplacementKind.Restart ? new SavedCounts(_counts) : null;
 
@@ -89,9 +112,20 @@ internal sealed class ClusterPoints(
         return nth;
     }
 
-    private ActiveFault Begin(PlannedRun run, string request)
+    private ActiveFault Begin(PlannedRun run, HttpContext context)
     {
         var failure = run.Failure;
+        var request = RequestText.Of(context, secrets);
+        course.Prepare(failure);
+        if (failure.IsSlow)
+        {
+            context.Response.OnCompleted(() =>
+            {
+                course.NoteEndOfSlowRequest();
+                return Task.CompletedTask;
+            });
+        }
+
         var rule = failure.Rule with
         {
             Name = $"sweep-{failure.Name}",
@@ -104,7 +138,7 @@ internal sealed class ClusterPoints(
             disturbances.NoteApplied(rule);
             if (Interlocked.Increment(ref applications) == 1)
             {
-                sweep.NoteInjection(new SweepInjection(cluster.Value, clock.GetUtcNow(), request, failure.Effect));
+                course.NoteInjection(failure, request);
             }
         });
     }
@@ -128,7 +162,7 @@ internal sealed class ClusterPoints(
         await sweep.Crash.Cancelled.WaitAsync(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    private sealed record BegunFailure(PlannedRun Run, ActiveFault Rule);
+    private sealed record BegunFailure(PlannedRun Run, ActiveFault Rule, bool IsPostponed = false);
 
     private sealed record SavedCounts(ConcurrentDictionary<RequestShape, int> Counts);
 }

@@ -23,13 +23,13 @@ internal static class SweepControl
         sweep.MapDelete("/crash", EndCrash).Describe(() => SweepDocs.EndCrash);
     }
 
-    private static ControlResult<SweepView> Show(HttpRequest request, ServerSweep sweep, FailedChecks checks)
+    private static ControlResult<SweepView> Show(HttpRequest request, ServerSweep sweep, FailedChecks checks, WarningLists mistakes)
     {
         var query = new ControlQuery(request.Query, []);
         query.RejectOthers("failures", "depth");
         var failures = SweepFailure.ParseList(query.Text("failures"), "failures", query.Errors);
         var depth = (int?)query.Number("depth", 1, SweepPoint.MaxDepth);
-        return query.Errors.Count > 0 ? new ControlError(query.Errors) : sweep.View(failures, depth, checks.Story());
+        return query.Errors.Count > 0 ? new ControlError(query.Errors) : sweep.View(failures, depth, checks, mistakes);
     }
 
     private static ControlResult<PlanRequest> Plan(ControlBody<PlanRequest> body, ServerSweep sweep, RouteNames routes)
@@ -41,7 +41,7 @@ internal static class SweepControl
             return new ControlError(errors);
         }
 
-        sweep.Plan(run);
+        sweep.Plan(run, body.Value.RealTime);
         return body.Value;
     }
 
@@ -87,6 +87,9 @@ internal sealed class PlanRequest : IControlRequest<PlanRequest>
 {
     /// <summary>The name of the run. Without it, the run is clean.</summary>
     public string? Run { get; set; }
+
+    /// <summary>Whether the cluster's clock goes no faster than real time while the failure lasts.</summary>
+    public bool RealTime { get; set; }
 
     public static PlanRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) =>
         ControlBody.ParseObject<PlanRequest>(body, errors);

@@ -5,7 +5,7 @@ namespace NomadNodes.Emulator;
 /// <summary>The API document of the endpoints for one run of a sweep.</summary>
 internal static class SweepDocs
 {
-    private const string Planned = """{"Run": "WRITE /v1/node/:id/drain#1:lost"}""";
+    private const string Planned = """{"Run": "WRITE /v1/node/:id/drain#1:lost", "RealTime": false}""";
 
     private static readonly ResponseDoc Crash = ControlDocs.Response("The state of the crash.", """{"Crash": false, "Cluster": ""}""");
 
@@ -21,7 +21,7 @@ internal static class SweepDocs
         [
             ControlDocs.Response(
                 "The run so far.",
-                """{"Points": [{"Name": "WRITE /v1/node/:id/drain#1", "Runs": ["WRITE /v1/node/:id/drain#1:lost"]}], "Run": "WRITE /v1/node/:id/drain#1:lost", "Injections": [{"Cluster": "", "Time": "2026-01-01T00:00:30+00:00", "Request": "PUT /v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Effect": "the write took effect, and the connection closed"}], "Clocks": ["manual"], "Steps": 12, "Story": ""}"""),
+                """{"Points": [{"Name": "WRITE /v1/node/:id/drain#1", "Runs": ["WRITE /v1/node/:id/drain#1:lost"]}], "Run": "WRITE /v1/node/:id/drain#1:lost", "Injections": [{"Cluster": "", "Time": "2026-01-01T00:00:30+00:00", "Request": "PUT /v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Effect": "the write took effect, and the connection closed"}], "Clocks": ["manual"], "Steps": 12, "Story": "", "Course": {"Seconds": 10.5, "NeedsClock": false, "Requests": 0, "Waiting": 0, "Held": 0}, "Mistakes": [{"Level": "warning", "Kind": "short-deadline", "Key": 1, "Text": "A drain has a deadline of 600ns."}]}"""),
             ControlDocs.Invalid("depth: '0' is not a whole number between 1 and 100."),
             ControlDocs.Rejected,
         ],
@@ -43,7 +43,9 @@ internal static class SweepDocs
             * The plan belongs to the server. It outlives resets and restarts, and applies in every cluster, once for each count from a
               reset. This call does not reset the counts.
             * The failure goes before the fault rules of the test, and is not in their list. Its times pass on the cluster's clock,
-              whatever `Waits` is.
+              whatever `Waits` is. If a rule of the test refuses the request, `lost`, `slow` and `crash-after` take the next one.
+            * With `RealTime`, every clock goes no faster than real time while the failure lasts, and then until the client repeats its
+              request, for at most 30 s. `slow` ends when the client gives up.
             * A failure can have no effect: `lost` and `crash-after` on a write that the server rejects, `slow` on a watch without a
               response, and trouble that the server is already in. The run then has no injection.
             """,
@@ -60,7 +62,7 @@ internal static class SweepDocs
     public static readonly EndpointDoc DropRequests = ControlDocs.Call(
         "Drop the requests of a crashed service",
         "Closes its connections in this cluster, and those of its further requests, so that a clean shutdown repairs nothing. "
-            + "When the service has ended, send DELETE. Without a crash, the call has no effect.",
+            + "Before the service starts again, send DELETE. Without a crash, the call has no effect.",
         null,
         Crash);
 

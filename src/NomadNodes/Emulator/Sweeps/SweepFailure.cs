@@ -1,30 +1,45 @@
 using NomadNodes.Model;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
 /// <summary>A failure that a sweep injects at a point. Each one is a fault rule.</summary>
 /// <param name="Effect">What has happened, for the report.</param>
+/// <param name="Duration">How long the failure lasts on the cluster's clock.</param>
 /// <param name="Rule">The rule, which begins at the point.</param>
-internal sealed record SweepFailure(string Name, string Effect, FaultRule Rule)
+internal sealed record SweepFailure(string Name, string Effect, TimeSpan Duration, FaultRule Rule)
 {
+    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan SlowResponse = TimeSpan.FromSeconds(45);
+
     public static IReadOnlyList<SweepFailure> All { get; } =
     [
-        new("error", "the response was 500", new() { Status = 500 }),
-        new("errors", "such requests got 500 for a minute", new() { Status = 500, For = TimeSpan.FromMinutes(1) }),
-        new("lost", "the write took effect, and the connection closed", new() { AfterWrite = true, Drop = true }),
+        new("error", "the response was 500", TimeSpan.Zero, new() { Status = 500 }),
+        new("errors", "such requests got 500 for a minute", Minute, new() { Status = 500, For = Minute }),
+        new("lost", "the write took effect, and the connection closed", TimeSpan.Zero, new() { AfterWrite = true, Drop = true }),
         new(
             "slow",
             "the request took effect, and its response came 45 s later",
-            new() { ResponseDelay = TimeSpan.FromSeconds(45), AlwaysFollowsClock = true }),
-        new("election", "an election began", new() { Election = true }),
-        new("no-quorum", "the cluster lost its quorum for a minute", new() { Condition = new() { NoQuorum = true, For = "1m" } }),
-        new("lag", "stale reads and event streams stood still for a minute", new() { Condition = new() { Lagging = true, For = "1m" } }),
-        new("crash-before", "the service crashed before the write took effect", new() { Drop = true }) { IsCrash = true },
-        new("crash-after", "the write took effect, and the service crashed", new() { AfterWrite = true, Drop = true }) { IsCrash = true },
+            SlowResponse,
+            new() { ResponseDelay = SlowResponse, AlwaysFollowsClock = true }),
+        new("election", "an election began", new Election(TimeSpan.Zero, Ended: 0).Over, new() { Election = true }),
+        new("no-quorum", "the cluster lost its quorum for a minute", Minute, new() { Condition = new() { NoQuorum = true, For = "1m" } }),
+        new(
+            "lag",
+            "stale reads and event streams stood still for a minute",
+            Minute,
+            new() { Condition = new() { Lagging = true, For = "1m" } }),
+        new("crash-before", "the service crashed before the write took effect", RunName.Downtime, new() { Drop = true }),
+        new("crash-after", "the write took effect, and the service crashed", RunName.Downtime, new() { AfterWrite = true, Drop = true }),
     ];
 
     /// <summary>Gets whether the test must end the service, and start it again.</summary>
-    public bool IsCrash { get; private init; }
+    public bool IsCrash => RunName.IsCrash(Name);
+
+    public bool IsSlow => Rule.ResponseDelay > TimeSpan.Zero;
+
+    /// <summary>Gets whether a client that goes on gets errors, and so may pause before a retry.</summary>
+    public bool CausesRetries => !IsCrash && !IsSlow && Rule.Condition is not { Lagging: true };
 
     public bool NeedsWrite => IsCrash || Rule.AfterWrite;
 

@@ -10,6 +10,9 @@ namespace NomadNodes.Emulator;
 /// <param name="Time">When it was first seen, on the cluster's clock.</param>
 internal sealed record Warning(string Kind, long Count, string Text, string? Request, DateTimeOffset Time)
 {
+    /// <summary>Gets what tells it from other warnings of its kind.</summary>
+    internal string Subject { get; init; } = "";
+
     /// <summary>Gets the warning as one printable line.</summary>
     [JsonIgnore]
     public string Line => Count == 1 ? $"{Kind}: {Text}" : $"{Kind} ({Count} times): {Text}";

@@ -66,7 +66,7 @@ internal sealed class WarningList
                 return false;
             }
 
-            _inOrder.Add(_bySubject[(warning.Kind, subject)] = new Entry(warning));
+            _inOrder.Add(_bySubject[(warning.Kind, subject)] = new Entry(warning with { Subject = subject }));
             return others == 0;
         }
     }

@@ -52,6 +52,7 @@ internal static class ClusterSetup
         .AddStateful<RequestCounters>()
         .AddStateful<FaultRules>()
         .AddStateful<ClusterPoints>()
+        .AddStateful<ClusterFailure>()
         .AddStateful<ConditionChanges>()
         .AddStateful<RequestJournal>()
         .AddStateful<OpenRequests>()

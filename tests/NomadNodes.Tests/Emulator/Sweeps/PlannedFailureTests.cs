@@ -128,6 +128,77 @@ public sealed class PlannedFailureTests : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData("lost")]
+    [InlineData("slow")]
+    [InlineData("crash-after")]
+    public async Task RuleOfTheTest_RefusesTheRequest_AndTheFailureTakesTheNextOne(string failure)
+    {
+        await PlanAsync($"{Write}:{failure}");
+        await _server.Control.SendOkAsync("PUT", "/_emulator/faults", """{"Method": "WRITE", "Status": 403, "Count": 1}""");
+
+        Assert.Equal(403, (await _server.SendAsync("POST", Eligibility, TroubledServer.Ineligible)).Status);
+        Assert.Equal("eligible", (await _server.GetAsync("/v1/nodes")).Json[0].GetProperty("SchedulingEligibility").GetString());
+        Assert.Empty((await ShowAsync()).Injections);
+
+        _ = Record.ExceptionAsync(() => _server.SendAsync("POST", Eligibility, TroubledServer.Ineligible));
+        await Timeouts.WaitUntilAsync(() => _server.Control.Cluster.Get<ClusterFailure>().ReadCourse().NeedsClock);
+    }
+
+    [Fact]
+    public async Task Election_HitsItsRequest_HoweverFastTheClockRuns()
+    {
+        await _server.Control.SendOkAsync("PUT", "/_emulator/clock", """{"Mode": "scaled", "Scale": 10000}""");
+        await PlanAsync("GET /v1/nodes#1:election");
+
+        Assert.Equal(500, await ListAsync());
+    }
+
+    [Fact]
+    public async Task RealTime_OfASlowResponse_EndsWhenTheClientGivesUpAndRetries()
+    {
+        await _server.Control.SendOkAsync("PUT", "/_emulator/sweep", """{"Run": "GET /v1/nodes#1:slow", "RealTime": true}""");
+        using var timeout = new CancellationTokenSource();
+        var reply = _server.Control.Client.GetAsync("/v1/nodes", timeout.Token);
+        await Timeouts.WaitUntilAsync(() => _server.Control.Cluster.Get<DelayedRequests>().Count == 1);
+        Assert.True(await IsInRealTimeAsync());
+
+        await timeout.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => reply);
+        await Timeouts.WaitUntilAsync(() => _server.Control.Cluster.Get<DelayedRequests>().Count == 0);
+        Assert.True(await IsInRealTimeAsync());
+
+        // The first retry can arrive before the server has ended the slow request.
+        for (var retries = 0; await IsInRealTimeAsync(); retries++)
+        {
+            Assert.InRange(retries, 0, 1000);
+            await ListAsync();
+        }
+    }
+
+    [Fact]
+    public async Task RealTime_EndsAtAReset()
+    {
+        await _server.Control.SendOkAsync("PUT", "/_emulator/sweep", """{"Run": "GET /v1/nodes#1:errors", "RealTime": true}""");
+        Assert.Equal((500, 500, true), (await ListAsync(), await ListAsync(), await IsInRealTimeAsync()));
+
+        await _server.Control.SendOkAsync("POST", "/_emulator/reset");
+
+        Assert.False(await IsInRealTimeAsync());
+    }
+
+    [Fact]
+    public async Task Story_OutlivesTheClusterWithTheFailure()
+    {
+        await PlanAsync("GET /v1/nodes#1:error");
+        await _server.Control.SendOkAsync("POST", "/_emulator/clusters/other");
+        await ListAsync(("X-Emulator-Cluster", "other"));
+
+        await _server.Control.SendOkAsync("DELETE", "/_emulator/clusters/other");
+
+        Assert.Contains("the fault rule sweep-error was applied", (await ShowAsync()).Story, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("crash-before", "eligible")]
     [InlineData("crash-after", "ineligible")]
     public async Task Crash_HoldsTheService_AndThenDropsItsRequests_UntilItHasEnded(string failure, string expected)
@@ -158,6 +229,12 @@ public sealed class PlannedFailureTests : IAsyncLifetime
         StringComparison.Ordinal);
 
     private Task<JsonElement> PlanAsync(string run) => _server.Control.SendOkAsync("PUT", "/_emulator/sweep", $$"""{"Run": "{{run}}"}""");
+
+    private async Task<bool> IsInRealTimeAsync()
+    {
+        var step = await _server.Control.SendOkAsync("POST", "/_emulator/clock/step", """{"By": "0s", "Timeout": "0s"}""");
+        return step.GetProperty("RealTimeMs").ValueKind is JsonValueKind.Number;
+    }
 
     private async Task<SweepView> ShowAsync(string query = "") =>
         (await _server.Control.SendOkAsync("GET", "/_emulator/sweep" + query)).Deserialize<SweepView>()!;

@@ -4,19 +4,78 @@ namespace NomadNodes.Tests.Emulator;
 
 public sealed class SweepReportTests
 {
+    private static readonly SweepSetup Setup = new(new SweepTerms(run => run, "", "--require-all", "--real-time"));
+    private static readonly SweepView Injected = new([], null, [new("", default, "GET /v1/nodes", "500")], ["real"], Steps: 0, Story: "");
+
     [Fact]
     public void StoppedSweep_SaysHowFarItCame_AndListsTenRunsThatTestedNothing()
     {
-        var points = Enumerable.Range(1, 15).Select(n => new PointView($"GET /v1/nodes#{n}", [$"GET /v1/nodes#{n}:error"]));
-        var report = new SweepReport([.. points], new SweepSetup(new SweepTerms(run => run, "")));
-
-        foreach (var run in report.Runs.Take(12))
-        {
-            report.Add(run, new SweepOutcome(Error: null, new SweepView([], run, Injections: [], Clocks: [], Steps: 0, Story: "")));
-        }
+        var report = ReportOf(15, Setup, [.. Enumerable.Repeat(new SweepOutcome(null, Injected with { Injections = [] }), 12)]);
 
         var text = report.ToString().ReplaceLineEndings("\n");
         Assert.StartsWith("The sweep was stopped after 12 of 15 runs: 0 failed, 0 passed, 12 not reached.", text, StringComparison.Ordinal);
-        Assert.EndsWith("  GET /v1/nodes#10:error\n  and 2 more", text, StringComparison.Ordinal);
+        Assert.Contains("  GET /v1/nodes#10:error\n  and 2 more\n", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void RunsThatTestedNothing_FailTheSweep_OnlyWithRequireAll(bool requireAll)
+    {
+        SweepOutcome passed = new(null, Injected);
+        SweepOutcome[] others = [new(null, Injected with { Injections = [] }), passed with { Untested = "no steps" }];
+
+        var setup = Setup with { RequireAll = requireAll };
+        Assert.All(others, other => Assert.Equal(!requireAll, ReportOf(2, setup, passed, other).HasPassed));
+    }
+
+    [Theory]
+    [InlineData("manual", false, true)]
+    [InlineData("scaled", false, true)]
+    [InlineData("real", false, false)]
+    [InlineData("manual", true, false)]
+    public void Summary_NamesTheOption_IfRealTimeWasSkipped(string clock, bool realTime, bool expected)
+    {
+        var report = ReportOf(1, Setup with { RealTime = realTime }, new SweepOutcome(null, Injected with { Clocks = [clock] }));
+
+        Assert.Equal(expected, report.ToString().Contains("use --real-time.", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Terminal_GetsEachMistakeOnce_AndTheSummaryLast()
+    {
+        var report = ReportOf(
+            2,
+            Setup,
+            new(null, Injected with { Mistakes = [new("hint", "unread-page", Key: 1, "At one time.")] }),
+            new("broken", Injected with { Mistakes = [new("hint", "unread-page", Key: 1, "At another time.")] }));
+
+        Assert.EndsWith(
+            """
+            To repeat this run alone: GET /v1/nodes#2:error
+
+            These runs have the hint unread-page:
+              GET /v1/nodes#1:error
+              GET /v1/nodes#2:error
+            At one time.
+
+            These runs have failed:
+              GET /v1/nodes#2:error
+            The sweep has failed. 2 runs at 2 points: 1 failed, 1 passed, 0 not reached.
+            """.ReplaceLineEndings(),
+            report.WithSummaryLast(),
+            StringComparison.Ordinal);
+    }
+
+    private static SweepReport ReportOf(int runs, SweepSetup setup, params SweepOutcome[] outcomes)
+    {
+        var points = Enumerable.Range(1, runs).Select(n => new PointView($"GET /v1/nodes#{n}", [$"GET /v1/nodes#{n}:error"]));
+        var report = new SweepReport([.. points], setup);
+        foreach (var (run, outcome) in report.Runs.Zip(outcomes))
+        {
+            report.Add(run, outcome);
+        }
+
+        return report;
     }
 }

@@ -13,42 +13,92 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
     private static readonly TimeSpan ShortestLimit = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan LongerInRealTime = TimeSpan.FromMinutes(3);
 
+    // A test can work for a while without steps. The clean run shows for how long, and this time is added.
+    private static readonly TimeSpan ShortestStall = TimeSpan.FromSeconds(5);
+
     /// <summary>Gets the results so far, or null before the first run with a failure.</summary>
     public SweepReport? Report { get; private set; }
+
+    /// <summary>Gets the exception of a clean run that has failed, or null.</summary>
+    public Exception? CleanException { get; private set; }
+
+    private RunOrder FirstOrder => new(Name: null, setup.RunTimeout ?? FirstLimit) { LongestStall = 2 * ShortestStall };
 
     /// <summary>Returns why the sweep cannot begin, or null if <see cref="Report"/> is complete.</summary>
     public async Task<string?> RunAsync(CancellationToken cancellationToken)
     {
-        var first = new RunOrder(setup.Only, setup.RunTimeout ?? FirstLimit);
         if (setup.Only is { } only)
         {
             Report = SweepReport.ForOnly(only, setup);
-            setup.Progress(Report.Add(only, await runOnce(first, cancellationToken)));
+            setup.Progress(Report.Add(only, await RunOnlyAsync(only, cancellationToken)));
             return null;
         }
 
         var start = Stopwatch.GetTimestamp();
-        var clean = await runOnce(first, cancellationToken);
+        var clean = await runOnce(FirstOrder, cancellationToken);
         if (RefusalAfter(clean) is { } refusal)
         {
+            CleanException = clean.Exception;
             return refusal;
         }
 
         var order = OrderAfter(clean, Stopwatch.GetElapsedTime(start));
-        var report = Report = new SweepReport(clean.Seen.Points, setup);
+        // The first run that needs the second clean run makes it, while other runs go on.
+        var waiting = new Lazy<Task<Waiting>>(() => TryWaitingAsync(clean, order, cancellationToken));
+        var report = Report = new SweepReport(clean.Seen.Points, setup) { CleanMistakes = clean.Seen.Mistakes };
         await Parallel.ForEachAsync(
             report.Runs,
             new ParallelOptions { MaxDegreeOfParallelism = setup.ParallelRuns, CancellationToken = cancellationToken },
-            async (run, stop) => setup.Progress(await RunAndRepeatAsync(report, run, order with { Name = run }, stop)));
+            async (run, stop) =>
+            {
+                var (call, error) = RunName.IsProlonged(run) ? await waiting.Value : default;
+                var own = order with { Name = run, ProlongedCall = call };
+                var outcome = await runOnce(own, stop) with { ErrorAfterWaiting = error };
+                // An interrupt during the repetition must not lose the finding.
+                var progress = report.Add(run, outcome);
+                var passesAgain = RunVerdict.Of(run, outcome).Result is RunResult.Failed
+                    && RunVerdict.Of(run, await runOnce(own, stop)).Result is RunResult.Passed;
+                setup.Progress(passesAgain ? report.Add(run, outcome with { HasPassedAgain = true }) : progress);
+            });
         return null;
+    }
+
+    /// <summary>Makes the clean runs only if they can change the result.</summary>
+    private async Task<SweepOutcome> RunOnlyAsync(string run, CancellationToken stop)
+    {
+        var outcome = await runOnce(FirstOrder with { Name = run }, stop);
+        if (!outcome.HasEndedEarly)
+        {
+            return outcome;
+        }
+
+        var (call, error) = await TryWaitingAsync(await runOnce(FirstOrder, stop), FirstOrder, stop);
+        return call is null
+            ? outcome with { ErrorAfterWaiting = error }
+            : await runOnce(FirstOrder with { Name = run, ProlongedCall = call }, stop);
+    }
+
+    /// <summary>Makes the second clean run, which shows whether the test still passes if its last RunUntilAsync goes on.</summary>
+    private async Task<Waiting> TryWaitingAsync(SweepOutcome clean, RunOrder order, CancellationToken stop)
+    {
+        if (clean.UntilCalls == 0)
+        {
+            return default;
+        }
+
+        var error = (await runOnce(order with { ProlongedCall = clean.UntilCalls }, stop)).Error;
+        return new Waiting(error is null ? clean.UntilCalls : null, error);
     }
 
     private string? RefusalAfter(SweepOutcome clean)
     {
         if (clean.Error is not null)
         {
+            var text = clean.Explain(clean.Error);
+            // The story has only the mistakes of the default cluster.
+            var others = clean.Seen.Mistakes.Where(mistake => !text.Contains(mistake.Text, StringComparison.Ordinal));
             return "The clean run has failed, without an injected failure. A sweep needs a test that passes.\n"
-                + SweepReport.Indent(clean.Text);
+                + SweepReport.Indent(string.Join('\n', [text, .. others.Select(one => $"{one.Level}: {one.Kind}: {one.Text}")]));
         }
 
         if (clean.Seen.Points.Count == 0)
@@ -72,27 +122,27 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
     private RunOrder OrderAfter(SweepOutcome clean, TimeSpan duration)
     {
         var limit = ShortestLimit + TimeSpan.FromSeconds(10 * Math.Ceiling(duration.TotalSeconds));
-        if (clean.Seen.HasRealClock)
+        if (clean.Seen.HasRealClock || setup.RealTime)
         {
             limit += LongerInRealTime;
         }
 
-        return new RunOrder(Name: null, setup.RunTimeout ?? limit);
+        return new RunOrder(Name: null, setup.RunTimeout ?? limit) { LongestStall = ShortestStall + duration };
     }
 
-    /// <summary>Makes a run, and repeats it once if it fails. Returns a line of progress.</summary>
-    private async Task<string> RunAndRepeatAsync(SweepReport report, string run, RunOrder order, CancellationToken stop)
-    {
-        var outcome = await runOnce(order, stop);
-        // An interrupt during the repetition must not lose the finding.
-        var progress = report.Add(run, outcome);
-        return outcome.Error is not null && (await runOnce(order, stop)).Error is null
-            ? report.Add(run, outcome with { HasPassedAgain = true })
-            : progress;
-    }
+    /// <param name="Call">The number of the call of RunUntilAsync that can go on, or null.</param>
+    /// <param name="Error">The message of a test that cannot wait, or null.</param>
+    private readonly record struct Waiting(int? Call, string? Error);
 }
 
 /// <summary>What the loop asks of one run.</summary>
 /// <param name="Name">The name of the run, or null for a clean run.</param>
 /// <param name="Limit">The real time after which the run hangs.</param>
-internal sealed record RunOrder(string? Name, TimeSpan Limit);
+internal sealed record RunOrder(string? Name, TimeSpan Limit)
+{
+    /// <summary>Gets the real time for which a failure can wait for a clock that nothing moves.</summary>
+    public required TimeSpan LongestStall { get; init; }
+
+    /// <summary>Gets the number, from 1, of the call of RunUntilAsync that goes on after its condition is met, or null.</summary>
+    public int? ProlongedCall { get; init; }
+}

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 
 namespace NomadNodes.Emulator;
 
@@ -8,24 +7,41 @@ namespace NomadNodes.Emulator;
 /// <param name="setup">The options of the sweep.</param>
 internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup setup)
 {
-    private const int MaxUntestedShown = 10;
+    private const int MaxListed = 10;
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, SweepOutcome> _outcomes = [];
+    private readonly Dictionary<string, JudgedRun> _results = [];
 
     /// <summary>Gets the names of all runs, in their order.</summary>
     public IReadOnlyList<string> Runs { get; } = [.. points.SelectMany(point => point.Runs)];
 
-    /// <summary>Gets the names of the runs that have passed with their failure.</summary>
-    public IReadOnlyList<string> Tested => NamesOf(outcome => outcome is { Error: null, IsInjected: true });
+    /// <summary>Gets the warnings and hints of the clean run.</summary>
+    public IReadOnlyList<SweepMistake> CleanMistakes { get; init; } = [];
 
-    /// <summary>Gets the names of the runs that have passed without getting their failure.</summary>
-    public IReadOnlyList<string> NotReached => NamesOf(outcome => outcome is { Error: null, IsInjected: false });
+    public IReadOnlyList<string> Passed => NamesOf(RunResult.Passed);
 
-    public IReadOnlyList<string> Failed => NamesOf(outcome => outcome.Error is not null);
+    public IReadOnlyList<string> Failed => NamesOf(RunResult.Failed);
 
-    /// <summary>Gets whether no run has failed, and at least one has tested something.</summary>
-    public bool HasPassed => Failed.Count == 0 && Tested.Count > 0;
+    public IReadOnlyList<string> NotReached => NamesOf(RunResult.NotReached);
+
+    public IReadOnlyList<string> NotTested => NamesOf(RunResult.NotTested);
+
+    /// <summary>Gets whether no run has failed, and enough runs have tested something.</summary>
+    public bool HasPassed => Failed.Count == 0 && Passed.Count >= (setup.RequireAll ? Runs.Count : 1);
+
+    /// <summary>Gets the exception of the first run that has failed, or null.</summary>
+    public Exception? FirstException => With(RunResult.Failed).FirstOrDefault()?.Outcome.Exception;
+
+    private List<JudgedRun> Results
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return [.. Runs.Where(_results.ContainsKey).Select(run => _results[run])];
+            }
+        }
+    }
 
     /// <summary>Creates the report of a sweep that has only one run.</summary>
     public static SweepReport ForOnly(string run, SweepSetup setup) => new([new PointView(RunName.PointOf(run), [run])], setup);
@@ -33,35 +49,43 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
     public static string DescribeHang(TimeSpan limit) =>
         string.Create(CultureInfo.InvariantCulture, $"The run hangs: it has not ended within {limit.TotalSeconds:0.###} s of real time.");
 
+    public static string Indent(string text) => "  " + text.TrimEnd().ReplaceLineEndings("\n  ");
+
     /// <summary>Records the result of a run. Returns a line of progress.</summary>
     public string Add(string run, SweepOutcome outcome)
     {
+        var verdict = RunVerdict.Of(run, outcome);
+        var words = verdict.Result switch
+        {
+            RunResult.Passed => "passed",
+            RunResult.NotReached => "not reached",
+            RunResult.NotTested => "not tested",
+            _ => outcome.HasPassedAgain ? "failed, and passed when it was repeated" : "failed",
+        };
         lock (_lock)
         {
-            _outcomes[run] = outcome;
-            return $"{_outcomes.Count}/{Runs.Count} {run}: {outcome.Verdict}";
+            _results[run] = new JudgedRun(run, outcome, verdict);
+            return $"{_results.Count}/{Runs.Count} {run}: {words}";
         }
     }
 
-    public override string ToString()
+    public override string ToString() => Paragraphs([Lines([Summary(), .. Notes()]), .. Details()]);
+
+    /// <summary>Writes the report for a terminal, where its start scrolls away.</summary>
+    public string WithSummaryLast()
     {
-        lock (_lock)
-        {
-            var text = new StringBuilder(Summary()).Append('\n');
-            var failed = Failed;
-            foreach (var point in points.Where(point => point.Runs.Intersect(failed).Any()))
-            {
-                AppendFinding(text, point.Name, [.. point.Runs.Intersect(failed)]);
-            }
-
-            AppendUntested(text);
-            return text.ToString().TrimEnd().ReplaceLineEndings();
-        }
+        string[] failed = Failed.Count > 0 ? ["These runs have failed:", .. List(Failed)] : [];
+        return Paragraphs([.. Details(), Lines([.. failed, .. Notes(), Summary()])]);
     }
 
-    public static string Indent(string text) => "  " + text.TrimEnd().ReplaceLineEndings("\n  ");
+    private static string Lines(IEnumerable<string> lines) => string.Join('\n', lines);
+
+    private static string Paragraphs(IEnumerable<string> paragraphs) => string.Join("\n\n", paragraphs).ReplaceLineEndings();
 
     private static string Count(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
+
+    private static IEnumerable<string> List(IReadOnlyList<string> runs) =>
+        runs.Count > MaxListed ? runs.Take(MaxListed).Append($"and {runs.Count - MaxListed} more").Select(Indent) : runs.Select(Indent);
 
     private static string Describe(SweepInjection injection)
     {
@@ -70,80 +94,74 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
         return $"Injected at {time}{cluster}, at {injection.Request}: {injection.Effect}.";
     }
 
-    private List<string> NamesOf(Func<SweepOutcome, bool> matches)
-    {
-        lock (_lock)
-        {
-            return [.. Runs.Where(run => _outcomes.TryGetValue(run, out var outcome) && matches(outcome))];
-        }
-    }
+    private List<JudgedRun> With(RunResult result) => Results.FindAll(run => run.Verdict.Result == result);
+
+    private List<string> NamesOf(RunResult result) => With(result).ConvertAll(run => run.Name);
 
     private string Summary()
     {
-        var counts = $"{Failed.Count} failed, {Tested.Count} passed, {NotReached.Count} not reached";
-        if (_outcomes.Count < Runs.Count)
+        var untested = NotTested.Count > 0 ? $", {NotTested.Count} not tested" : "";
+        var counts = $"{Failed.Count} failed, {Passed.Count} passed, {NotReached.Count} not reached{untested}";
+        if (Results.Count < Runs.Count)
         {
-            return $"The sweep was stopped after {_outcomes.Count} of {Count(Runs.Count, "run")}: {counts}.";
+            return $"The sweep was stopped after {Results.Count} of {Count(Runs.Count, "run")}: {counts}.";
         }
 
         var extent = $"{Count(Runs.Count, "run")} at {Count(points.Count(point => point.Runs.Count > 0), "point")}";
         return $"The sweep has {(HasPassed ? "passed" : "failed")}. {extent}: {counts}.";
     }
 
-    private void AppendFinding(StringBuilder text, string point, List<string> runs)
+    private IEnumerable<string> Notes()
     {
-        text.Append(CultureInfo.InvariantCulture, $"\nAt {point}, {Count(runs.Count, "run")} failed:\n");
-        foreach (var run in runs)
+        if (!HasPassed && Failed.Count == 0 && Results.Count == Runs.Count)
         {
-            text.Append("  ").Append(run).Append(_outcomes[run].HasPassedAgain ? " (passed when it was repeated)\n" : "\n");
+            yield return setup.RequireAll ? $"With {setup.Terms.RequireAll}, each run must pass." : "No run has tested anything.";
         }
 
-        var first = _outcomes[runs[0]];
-        var injections = first.Seen.Injections.Select(Describe).DefaultIfEmpty("The run failed before it got its failure.");
-        text.AppendJoin('\n', injections);
-        text.Append(CultureInfo.InvariantCulture, $"\n{Indent(first.Text)}\nTo repeat this run alone: {setup.Terms.HowToRepeat(runs[0])}\n");
-    }
-
-    private void AppendUntested(StringBuilder text)
-    {
-        var untested = NotReached;
-        if (untested.Count == 0)
+        if (!setup.RealTime && Results.Exists(run => run.Outcome.Seen.Clocks.Any(clock => clock != "real")))
         {
-            return;
-        }
-
-        text.Append("\nThese runs have tested nothing, because no request reached the point, or the failure had no effect on it:\n");
-        text.AppendJoin('\n', untested.Take(MaxUntestedShown).Select(Indent));
-        if (untested.Count > MaxUntestedShown)
-        {
-            text.Append(CultureInfo.InvariantCulture, $"\n  and {untested.Count - MaxUntestedShown} more");
+            yield return $"Timeouts and retries in real time were not tested. To test them, use {setup.Terms.RealTime}.";
         }
     }
-}
 
-/// <summary>The result of one run.</summary>
-/// <param name="Error">The test's own message, or null if it has passed.</param>
-/// <param name="Seen">What the server has seen.</param>
-internal sealed record SweepOutcome(string? Error, SweepView Seen)
-{
-    /// <summary>Gets whether the run has failed, and then passed when it was repeated.</summary>
-    public bool HasPassedAgain { get; init; }
+    private IEnumerable<string> Details() =>
+    [
+        .. With(RunResult.Failed).GroupBy(run => RunName.PointOf(run.Name), (point, runs) => Finding(point, [.. runs])),
+        .. ByReason(RunResult.NotTested, "These runs were not tested:"),
+        .. ByReason(RunResult.NotReached, "These runs were not reached:"),
+        .. Mistakes(),
+    ];
 
-    /// <summary>Gets whether the test has run the clock. The server sees no step of that if the service ends at once.</summary>
-    public bool HasRunTheClock { get; init; }
-
-    public bool IsInjected => Seen.Injections.Count > 0;
-
-    /// <summary>Gets the message with the server's story. A failed check of the server already ends with that story.</summary>
-    public string Text => Error?.Contains(Seen.Story.Split('\n')[0], StringComparison.Ordinal) is false
-        ? $"{Error.TrimEnd()}\n{Seen.Story}"
-        : Error ?? "";
-
-    public string Verdict => this switch
+    private string Finding(string point, List<JudgedRun> runs)
     {
-        { HasPassedAgain: true } => "failed, and passed when it was repeated",
-        { Error: not null } => "failed",
-        { IsInjected: true } => "passed",
-        _ => "not reached",
-    };
+        var (name, outcome, verdict) = runs[0];
+        return Lines(
+        [
+            $"At {point}, {Count(runs.Count, "run")} failed:",
+            .. runs.Select(run => Indent(run.Outcome.HasPassedAgain ? $"{run.Name} (passed when it was repeated)" : run.Name)),
+            .. outcome.Seen.Injections.Select(Describe).DefaultIfEmpty("The run failed before it got its failure."),
+            Indent(outcome.Explain(verdict.Reason)),
+            $"To repeat this run alone: {setup.Terms.HowToRepeat(name)}",
+        ]);
+    }
+
+    private IEnumerable<string> ByReason(RunResult result, string title) =>
+        With(result).GroupBy(run => run.Verdict.Reason, run => run.Name, (reason, runs) => Lines([title, .. List([.. runs]), reason]));
+
+    private IEnumerable<string> Mistakes()
+    {
+        var results = Results;
+        var sightings = CleanMistakes.Select(mistake => (Mistake: mistake, Run: "the clean run"))
+            .Concat(results.SelectMany(run => run.Outcome.Seen.Mistakes.Select(mistake => (Mistake: mistake, Run: run.Name))));
+        foreach (var same in sightings.GroupBy(one => (one.Mistake.Kind, one.Mistake.Key)))
+        {
+            var (level, kind, _, text) = same.First().Mistake;
+            List<string> runs = [.. same.Select(one => one.Run).Distinct()];
+            var isInAll = runs.Count > MaxListed && runs.Count > results.Count;
+            var listed = isInAll ? [Indent("the clean run, and each other run")] : List(runs);
+            yield return Lines([$"These runs have the {level} {kind}:", .. listed, text]);
+        }
+    }
+
+    private sealed record JudgedRun(string Name, SweepOutcome Outcome, RunVerdict Verdict);
 }

@@ -9,6 +9,12 @@ internal sealed record SweepSetup(SweepTerms Terms)
     /// <summary>Gets the real time after which a run hangs, or null for the default.</summary>
     public TimeSpan? RunTimeout { get; init; }
 
+    /// <summary>Gets whether a run that was not reached or not tested fails the sweep.</summary>
+    public bool RequireAll { get; init; }
+
+    /// <summary>Gets whether failures take real time.</summary>
+    public bool RealTime { get; init; }
+
     public int ParallelRuns { get; init; } = 1;
 
     /// <summary>Gets what receives a line after each run.</summary>
@@ -18,4 +24,6 @@ internal sealed record SweepSetup(SweepTerms Terms)
 /// <summary>The parts of a report that differ between .NET and the command line.</summary>
 /// <param name="HowToRepeat">Gets the line that repeats a run alone.</param>
 /// <param name="HowToMoveTheClock">The advice for a test that takes no steps.</param>
-internal sealed record SweepTerms(Func<string, string> HowToRepeat, string HowToMoveTheClock);
+/// <param name="RequireAll">The name of that option.</param>
+/// <param name="RealTime">The name of that option.</param>
+internal sealed record SweepTerms(Func<string, string> HowToRepeat, string HowToMoveTheClock, string RequireAll, string RealTime);

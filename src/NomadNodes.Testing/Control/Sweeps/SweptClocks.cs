@@ -1,0 +1,151 @@
+using System.Collections.Concurrent;
+using NomadNodes.Emulator;
+
+namespace NomadNodes.Testing.Control;
+
+/// <summary>
+/// Sees how the test of one run lets time pass, in all clusters of its server, and gives the service its time to react to the failure.
+/// </summary>
+/// <param name="server">The link of the default cluster.</param>
+/// <param name="order">The run.</param>
+/// <param name="isRealTime">Whether its failure takes real time.</param>
+internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isRealTime)
+{
+    public const string Path = "/_emulator/sweep";
+
+    private readonly ConcurrentStack<(string Name, ServerLink Link)> _clusters = [];
+    private readonly ConcurrentDictionary<Task, bool> _work = [];
+    private readonly ConcurrentQueue<ServiceHost> _hosts = [];
+    private volatile bool _isServiceUnseen;
+    private int _begun;
+    private int _ended;
+    private int _untilCalls;
+
+    /// <summary>Gets how much longer the waits of handles can take. A fake cloud can wait while the failure lasts.</summary>
+    public TimeSpan ExtraPatience => isRealTime ? TimeSpan.FromSeconds(90) : TimeSpan.Zero;
+
+    /// <summary>Gets the links of the default cluster and of all that the test has created.</summary>
+    public IEnumerable<ServerLink> Links => _clusters.Select(cluster => cluster.Link).Append(server);
+
+    /// <summary>Gets the hosts that the run has started, or that the test has passed to the clock.</summary>
+    public IEnumerable<ServiceHost> Hosts => _hosts.Distinct();
+
+    /// <summary>Gets the number of calls that have let time pass, and have ended.</summary>
+    public int EndedAdvances => Volatile.Read(ref _ended);
+
+    public bool IsAdvancing => Volatile.Read(ref _begun) > EndedAdvances;
+
+    /// <summary>Gets whether a call that takes steps has begun. It can end before its first step, if the service does.</summary>
+    public bool HasBegunSteps { get; private set; }
+
+    /// <inheritdoc cref="SweepOutcome.UntilCalls"/>
+    public int UntilCalls => Volatile.Read(ref _untilCalls);
+
+    /// <inheritdoc cref="SweepOutcome.HasEndedEarly"/>
+    public bool HasEndedEarly { get; private set; }
+
+    /// <summary>Gets whether the service ran when time last passed. The end of a test can then cancel it, or dispose its client.</summary>
+    public bool WasServiceRunning { get; private set; }
+
+    private bool IsServiceRunning => _isServiceUnseen || _work.Keys.Any(work => !work.IsCompleted);
+
+    public void AddCluster(string name, ServerLink link) => _clusters.Push((name, link));
+
+    public void AddHost(ServiceHost host) => _hosts.Enqueue(host);
+
+    public ServerLink LinkOf(string cluster) =>
+        _clusters.FirstOrDefault(one => one.Name.Equals(cluster, StringComparison.OrdinalIgnoreCase)).Link ?? server;
+
+    /// <summary>Gets the cluster that has got the failure, or else the default cluster.</summary>
+    public ServerLink LinkOf(SweepView seen) => seen.Injections is [.., var last] ? LinkOf(last.Cluster) : server;
+
+    /// <summary>Adds a task that completes when a service has ended.</summary>
+    /// <param name="work">The task.</param>
+    /// <param name="isOfStartService">Whether the run has started the service, and so knows of it in every call of the clock.</param>
+    public void AddWork(Task work, bool isOfStartService) => _work.TryAdd(work, isOfStartService);
+
+    public void NoteAdvance()
+    {
+        Interlocked.Increment(ref _begun);
+        Interlocked.Increment(ref _ended);
+    }
+
+    /// <summary>Returns null while the server is down.</summary>
+    public async Task<RunLook?> LookAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var seen = await server.GetAsync<SweepView>(Path, cancellationToken);
+            var clock = LinkOf(seen).Clock;
+            return new RunLook(seen, HasTimer: clock.Provider?.Timers.Next is not null, HasHold: clock.Holds.IsHeldByUser);
+        }
+        catch (NomadControlException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Takes the steps of a call of the test.</summary>
+    public async Task RunAsync(ServerLink cluster, RunGoal goal, CancellationToken cancellationToken)
+    {
+        Interlocked.Increment(ref _begun);
+        HasBegunSteps = true;
+        if (goal.Host is { } host)
+        {
+            AddHost(host);
+        }
+
+        try
+        {
+            await ServiceRun.TakeStepsAsync(cluster, goal, cancellationToken);
+            if (goal is { Kind: RunKind.Background, IsDone: not null })
+            {
+                NoteService(goal);
+                await ProlongAsync(cluster, goal, cancellationToken);
+            }
+        }
+        finally
+        {
+            NoteService(goal);
+            WasServiceRunning = IsServiceRunning;
+            Interlocked.Increment(ref _ended);
+        }
+    }
+
+    private void NoteService(RunGoal goal)
+    {
+        if (goal.Service is { IsCompleted: false } work)
+        {
+            AddWork(work, isOfStartService: false);
+        }
+
+        if (goal.Kind is not RunKind.Advance)
+        {
+            // No task shows the end of a service that the test has not named, or of a host that works with timers.
+            var isUnnamed = goal.Service is null && !_work.Values.Contains(true);
+            _isServiceUnseen = goal.Kind is RunKind.Background && (isUnnamed || Hosts.Any(host => !host.HasWorkers));
+        }
+    }
+
+    private async Task ProlongAsync(ServerLink cluster, RunGoal goal, CancellationToken cancellationToken)
+    {
+        var isProlonged = Interlocked.Increment(ref _untilCalls) >= order.ProlongedCall;
+        var span = order.Name is { } name ? await TimeLeftToReactAsync(name, cancellationToken) : RunVerdict.TimeToReact;
+        HasEndedEarly |= span > TimeSpan.Zero && !isProlonged;
+        if (span > TimeSpan.Zero && isProlonged)
+        {
+            var reaction = new RunGoal(RunKind.Background, span, "the reaction of the service")
+            {
+                Pause = goal.Pause,
+                // In the clean run, the service can end sooner than after a failure. So the test must bear the whole time there.
+                EndsEarly = () => order.Name is not null && !IsServiceRunning,
+            };
+            await ServiceRun.TakeStepsAsync(cluster, reaction, cancellationToken);
+        }
+    }
+
+    private async Task<TimeSpan> TimeLeftToReactAsync(string run, CancellationToken cancellationToken) =>
+        RunName.IsProlonged(run) && IsServiceRunning && await LookAsync(cancellationToken) is { Seen.Course: { } course }
+            ? RunVerdict.TimeToReact - course.Passed
+            : TimeSpan.Zero;
+}

@@ -1,0 +1,128 @@
+using NomadNodes.Settings;
+using NomadNodes.Simulation;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>Follows the planned failure of a cluster from its injection on, and lets it take real time. This type is thread-safe.</summary>
+internal sealed class ClusterFailure(
+    ServerSweep sweep,
+    SimulatedClock clock,
+    ClusterName cluster,
+    OpenRequests open,
+    HeldRequests held,
+    DelayedRequests delayed,
+    Sleepers sleepers,
+    FailedChecks checks) : IStatefulService
+{
+    // A client that pauses in real time gets this long for its retry. After a long failure, its pause has grown.
+    private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan LatePause = TimeSpan.FromSeconds(30);
+
+    private volatile Injected? _injected;
+
+    private TimeSpan Left => _injected is { } injected ? injected.End - clock.Elapsed : TimeSpan.Zero;
+
+    /// <summary>Slows the clock before the failure begins, because a scaled clock would skip its start.</summary>
+    public void Prepare(SweepFailure failure)
+    {
+        _injected = null;
+        // The response of a watch can come much later.
+        if (!failure.IsSlow)
+        {
+            KeepRealTime(failure);
+        }
+    }
+
+    public void NoteInjection(SweepFailure failure, string request)
+    {
+        KeepRealTime(failure);
+        var now = clock.Elapsed;
+        Follow(new Injected(failure, now, now + failure.Duration, open.Begun));
+        sweep.NoteInjection(new SweepInjection(cluster.Value, clock.GetUtcNow(), request, failure.Effect));
+    }
+
+    /// <summary>Ends the failure before its time if the client has given up.</summary>
+    public void NoteEndOfSlowRequest()
+    {
+        if (_injected is { } injected && Left > TimeSpan.Zero)
+        {
+            _injected = injected with { End = clock.Elapsed };
+            KeepRealTime(FirstPause);
+        }
+    }
+
+    /// <summary>Notes a later request with the shape of the point. After the failure, it shows that the client's pause is over.</summary>
+    public void NoteRetry()
+    {
+        if (_injected is not null && Left <= TimeSpan.Zero)
+        {
+            clock.Pace.End();
+        }
+    }
+
+    /// <summary>Keeps the story for the report, because the cluster is stopping.</summary>
+    public void Stop()
+    {
+        clock.Pace.End();
+        sweep.Freeze(this);
+    }
+
+    public FailureCourse ReadCourse()
+    {
+        if (_injected is not { } injected)
+        {
+            return new FailureCourse(Seconds: 0, NeedsClock: false, Requests: 0, Waiting: 0, Held: 0);
+        }
+
+        var passed = clock.Elapsed - injected.Start;
+        // Without steps, a slow response comes in real time.
+        var lasts = Left > TimeSpan.Zero && !injected.Failure.IsSlow;
+        return new FailureCourse(
+            passed.TotalSeconds,
+            NeedsClock: clock.Mode is ClockMode.Manual && (Left > TimeSpan.Zero || passed == TimeSpan.Zero),
+            Requests: lasts ? open.Begun - injected.EarlierRequests : 0,
+            Waiting: lasts ? open.Begun - open.Ended : sleepers.Count,
+            Held: held.Count + delayed.Count);
+    }
+
+    public string ReadStory() => checks.Story();
+
+    public object? SaveFor(ReplacementKind kind) => kind is ReplacementKind.Restart ? _injected : null;
+
+    /// <summary>A reset or a restart ends the failure. The time since its injection goes on.</summary>
+    public void OnReplaced(Replacement replacement)
+    {
+        if (replacement.Kind is ReplacementKind.Reset)
+        {
+            clock.Pace.End();
+            _injected = _injected is { } injected ? injected with { End = injected.Start } : null;
+        }
+        else if (replacement.Saved.Find<Injected>() is { } saved)
+        {
+            Follow(saved with { End = saved.Start });
+        }
+    }
+
+    private void Follow(Injected injected)
+    {
+        _injected = injected;
+        sweep.Follow(cluster.Value, this);
+    }
+
+    private void KeepRealTime(SweepFailure failure)
+    {
+        var pause = failure.Duration > LatePause ? LatePause : FirstPause;
+        KeepRealTime(failure.CausesRetries ? failure.Duration + pause : failure.Duration);
+    }
+
+    private void KeepRealTime(TimeSpan span)
+    {
+        if (sweep.IsRealTime)
+        {
+            clock.Pace.KeepFor(span);
+        }
+    }
+
+    private sealed record Injected(SweepFailure Failure, TimeSpan Start, TimeSpan End, long EarlierRequests);
+}

@@ -1,0 +1,58 @@
+namespace NomadNodes.Emulator;
+
+/// <summary>The result of a run with a planned failure.</summary>
+/// <param name="Result">The result.</param>
+/// <param name="Reason">Why the run has not passed, and what to do. It is empty for a run that has.</param>
+internal sealed record RunVerdict(RunResult Result, string Reason = "")
+{
+    private const string NeverEnded = "The crashed service has not ended, so it was not started again. It must end when it is cancelled.";
+
+    private const string NoEffect = "No request reached the point, or the failure had no effect on it, as on a write that is rejected or "
+        + "a watch that gets no response. Let each run begin with the same state, or leave out this failure.";
+
+    private const string Remedy = "Let the service run for two more minutes before the test ends, for example with Clock.RunForAsync.";
+
+    /// <summary>Gets the time that a service gets after a failure. It covers a slow response or a restart, and a retry.</summary>
+    public static TimeSpan TimeToReact { get; } = TimeSpan.FromMinutes(2);
+
+    private static TimeSpan LeastTimeToReact => TimeSpan.FromMinutes(1);
+
+    /// <summary>Decides the result. The method reads no clock and keeps no state.</summary>
+    public static RunVerdict Of(string run, SweepOutcome outcome)
+    {
+        var passed = outcome.Seen.Course?.Passed ?? TimeSpan.Zero;
+        return outcome switch
+        {
+            { Untested: { } reason } => new(RunResult.NotTested, reason),
+            { Error: { } error, Crash: CrashPhase.Ending } => new(RunResult.Failed, $"{error}\n{NeverEnded}"),
+            { Error: { } error } => new(RunResult.Failed, error),
+            { Seen.Injections: [] } => new(RunResult.NotReached, NoEffect),
+            { Crash: CrashPhase.Ending } when passed >= TimeToReact => new(RunResult.Failed, NeverEnded),
+            { Crash: not CrashPhase.Restarted } when RunName.IsCrash(run) =>
+                EndedEarly("The test ended before the crashed service was started again.", outcome),
+            { IsServiceRunning: true } when RunName.HidesAnEffect(run) && passed < LeastTimeToReact =>
+                EndedEarly("The test ended within a minute of the failure, so the service may not have reacted yet.", outcome),
+            _ => new(RunResult.Passed),
+        };
+    }
+
+    private static RunVerdict EndedEarly(string reason, SweepOutcome outcome)
+    {
+        var why = outcome.ErrorAfterWaiting is { } error
+            ? $"\nThe sweep cannot prolong the last RunUntilAsync, because even the clean run then fails: {error.Split('\n')[0].TrimEnd()}"
+            : "";
+        return new(RunResult.NotTested, $"{reason} {Remedy}{why}");
+    }
+}
+
+internal enum RunResult
+{
+    Passed,
+    Failed,
+
+    /// <summary>The run did not get its failure.</summary>
+    NotReached,
+
+    /// <summary>The run got its failure, but does not show how the service reacts.</summary>
+    NotTested,
+}

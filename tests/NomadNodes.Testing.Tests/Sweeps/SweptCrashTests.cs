@@ -1,0 +1,88 @@
+using System.Net.Http.Json;
+using static NomadNodes.Testing.Tests.SweepKit;
+
+namespace NomadNodes.Testing.Tests;
+
+public sealed class SweptCrashTests
+{
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Crash_StartsTheServiceAgainAfter20Seconds_AndItsShutdownRepairsNothing(bool inOtherCluster)
+    {
+        List<TimeSpan> starts = [];
+
+        await NomadSweep.RunAsync(
+            async run =>
+            {
+                await using var other = inOtherCluster ? await run.Nomad.Clusters.CreateAsync("other") : null;
+                var nomad = other ?? run.Nomad;
+                var time = nomad.Clock.Provider;
+                using var http = nomad.CreateClient();
+                run.StartService(stop =>
+                {
+                    starts.Add(time.GetUtcNow().TimeOfDay);
+                    return starts.Count == 1 ? RepairInThreeWaysAsync(http, time, stop) : Task.CompletedTask;
+                });
+                await nomad.Clock.RunAsync(run.Service);
+
+                Assert.Null(await nomad.Pools.FindOrNullAsync("web"));
+                Assert.Equal(4, await nomad.Requests.CountAsync(new RequestFilter { Route = "/v1/node/pools" }));
+            },
+            o => o.Only = $"{Write}:crash-before");
+
+        Assert.Equal([TimeSpan.Zero, TimeSpan.FromSeconds(20)], starts);
+    }
+
+    [Fact]
+    public async Task ServiceThatIgnoresItsCancellation_FailsTheRun()
+    {
+        var error = await FailAsync(
+            async run =>
+            {
+                var time = run.Nomad.Clock.Provider;
+                using var http = run.Nomad.CreateClient();
+                run.StartService(stop =>
+                    Task.WhenAll(AddPoolAsync(http, time, stop), Task.Delay(60 * Minute, time, CancellationToken.None)));
+                await run.Nomad.Clock.RunForAsync(10 * Minute);
+            },
+            o => o.Only = $"{Write}:crash-after");
+
+        Assert.Contains("1 failed", error.Message);
+        Assert.Contains("The crashed service has not ended, so it was not started again.", error.Message);
+    }
+
+    [Fact]
+    public async Task Crash_WithoutAService_SaysWhatItNeeds()
+    {
+        var error = await FailAsync(
+            async run =>
+            {
+                using var http = run.Nomad.CreateClient();
+                await http.PutAsJsonAsync("/v1/node/pools", new { Name = "web" }, run.CancellationToken);
+            },
+            o => o.Only = $"{Write}:crash-before");
+
+        Assert.Contains("Start it with StartService.", error.Message);
+    }
+
+    private static async Task RepairInThreeWaysAsync(HttpClient http, TimeProvider time, CancellationToken stop)
+    {
+        stop.Register(() => RepairAsync(TimeSpan.Zero).Wait());
+        try
+        {
+            await AddPoolAsync(http, time, stop);
+        }
+        finally
+        {
+            _ = RepairAsync(TimeSpan.FromSeconds(19));
+            await RepairAsync(TimeSpan.Zero);
+        }
+
+        async Task RepairAsync(TimeSpan after)
+        {
+            await Task.Delay(after, time, CancellationToken.None);
+            await http.PutAsJsonAsync("/v1/node/pools", new { Name = "web" }, CancellationToken.None);
+        }
+    }
+}
