@@ -94,12 +94,36 @@ internal sealed class TrafficMiddleware(
     private async Task RunWithRulesAsync(
         HttpContext context, ClassifiedRequest request, Instant arrived, AppliedFault? planned, RequestDelegate next)
     {
-        // A planned failure that only starts trouble leaves the response to the rules of the test.
-        var fault = planned is { Rule.StartsTrouble: false } ? planned : await MatchAsync(context, request);
+        var fault = await SelectAsync(context, request, planned);
         var begun = open.Begin();
-        await StartTroubleAsync(planned);
-        await StartTroubleAsync(fault);
+        await StartTroubleAsync(context, planned);
+        await StartTroubleAsync(context, fault);
         await RunAsync(context, request, arrived, begun, fault, next);
+    }
+
+    /// <summary>Selects the fault that decides the response: the planned failure, or a rule of the test.</summary>
+    private async ValueTask<AppliedFault?> SelectAsync(HttpContext context, ClassifiedRequest request, AppliedFault? planned)
+    {
+        if (planned is null or { Rule.StartsTrouble: true })
+        {
+            return await MatchAsync(context, request);
+        }
+
+        // A match uses up a rule, so the rules are asked only if the planned failure could let a refused request take effect.
+        if (planned.Rule.RefusesRequest || !faults.List().Any(count => count.Rule.RefusesRequest))
+        {
+            return planned;
+        }
+
+        var own = await MatchAsync(context, request);
+        if (own is not { Rule.RefusesRequest: true })
+        {
+            own?.Withdraw();
+            return planned;
+        }
+
+        points.Postpone();
+        return own;
     }
 
     private async ValueTask<AppliedFault?> MatchAsync(HttpContext context, ClassifiedRequest request)
@@ -119,7 +143,7 @@ internal sealed class TrafficMiddleware(
         return faults.Match(request, sent, JournalBody.Of(body.Bytes));
     }
 
-    private async ValueTask StartTroubleAsync(AppliedFault? fault)
+    private async ValueTask StartTroubleAsync(HttpContext context, AppliedFault? fault)
     {
         if (fault is not { Rule.StartsTrouble: true })
         {
@@ -132,6 +156,10 @@ internal sealed class TrafficMiddleware(
         if (start.IsCompletedSuccessfully && await start)
         {
             fault.Confirm();
+            if (fault.Rule.Election)
+            {
+                context.Features.Set(new ElectionAtRequest());
+            }
         }
     }
 

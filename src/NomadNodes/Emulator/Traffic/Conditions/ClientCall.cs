@@ -44,6 +44,10 @@ internal sealed class ClientCall(
     /// <summary>Gets whether the request has waited as a blocking query.</summary>
     public bool HasBlocked { get; private set; }
 
+    /// <summary>Gets the time whose phase the request meets. On a scaled clock, an election can be over before the endpoint runs.</summary>
+    public TimeSpan ServedAt =>
+        condition.Value.Election is { } election && context.Features.Get<ElectionAtRequest>() is not null ? election.Start : condition.Now;
+
     public override StateView View =>
         request.Responder is Responder.OwnCopy or Responder.EventStream ? StateView.OwnCopy
         : request.IsRead ? StateView.Committed
@@ -79,7 +83,7 @@ internal sealed class ClientCall(
             return Failure ?? RequestErrors.NoLeader;
         }
 
-        Phase ??= condition.Phase;
+        Phase ??= condition.Value.PhaseAt(ServedAt);
         if (Phase is LeaderPhase.Absent || (Phase is LeaderPhase.Alone && !request.IsRead))
         {
             Withheld ??= new WithheldResponse(context);
@@ -113,6 +117,7 @@ internal sealed class ClientCall(
         if (_isDelayed)
         {
             (_isDelayed, Arrival) = (false, condition.Now);
+            context.Features.Set<ElectionAtRequest>(null);
         }
     }
 
@@ -165,3 +170,6 @@ internal sealed class ClientCall(
         }
     }
 }
+
+/// <summary>The feature of a request at which a fault rule has begun an election.</summary>
+internal sealed class ElectionAtRequest;

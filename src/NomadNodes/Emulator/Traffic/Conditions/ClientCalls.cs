@@ -114,7 +114,7 @@ internal sealed class ClientCalls(
             }
 
             // Go's and .NET's clients repeat a read whose connection was closed. A real leader that has ended does not take it either.
-            if (request is { IsWatch: true, Responder: not Responder.Leader } && condition.Value.IsDownAt(condition.Now))
+            if (request is { IsWatch: true, Responder: not Responder.Leader } && condition.Value.IsDownAt(call.ServedAt))
             {
                 call.Close(call.Entry?.Condition);
                 return;

@@ -111,6 +111,9 @@ internal sealed record FaultRule
 
     public bool MakesRequestFail => Status is not null || Drop || Truncate is not null || NoLeader;
 
+    /// <summary>Gets whether the request fails without an effect.</summary>
+    public bool RefusesRequest => !AfterWrite && (Status is not null || Drop || NoLeader);
+
     /// <summary>Gets whether only the course of the request shows if the rule has an effect.</summary>
     public bool DependsOnResponse =>
         AfterWrite || NoLeader || (Status is null && !Drop && (Truncate is not null || (HasUncertainEffect && !ChangesEveryResponse)));
