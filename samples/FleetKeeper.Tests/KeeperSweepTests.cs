@@ -14,6 +14,7 @@ public sealed class KeeperSweepTests
         var result = await NomadSweep.RunAsync(UpgradeAsync, o =>
         {
             o.Server.Realistic = true;
+            o.RequireAll = true;
             if (!IsWhole)
             {
                 o.Failures = [SweepFailures.Lost, SweepFailures.CrashAfter];
@@ -22,8 +23,18 @@ public sealed class KeeperSweepTests
         });
 
         Assert.Contains("WRITE /v1/node/:id/purge#1:crash-after", result.Passed);
-        Assert.Empty(result.NotReached);
     }
+
+    /// <summary>HttpClient.Timeout measures real time, so only a response that is slow in real time reaches it.</summary>
+    [FullSuiteFact]
+    public Task Upgrade_SurvivesARealTimeout() => NomadSweep.RunAsync(UpgradeAsync, o =>
+    {
+        o.Server.Realistic = true;
+        o.RequireAll = true;
+        o.RealTime = true;
+        o.Failures = [SweepFailures.Slow];
+        o.Depth = 1;
+    });
 
     private static async Task UpgradeAsync(SweepRun run)
     {
@@ -41,5 +52,11 @@ public sealed class KeeperSweepTests
         await nomad.History.ShouldHaveRunAtLeastAsync("web", 3);
         await nomad.History.ShouldHaveDrainedBeforeRemovalAsync();
         await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+    }
+
+    [AttributeUsage(AttributeTargets.Method)]
+    private sealed class FullSuiteFactAttribute : FactAttribute
+    {
+        public FullSuiteFactAttribute() => Skip = IsWhole ? null : "It runs with FULL_SUITE=true.";
     }
 }

@@ -24,7 +24,7 @@ internal sealed partial class Keeper(NomadClient nomad, ICloud cloud, TimeProvid
             {
                 await ReconcileAsync(stoppingToken);
             }
-            catch (HttpRequestException error)
+            catch (Exception error) when (error is HttpRequestException or TaskCanceledException { InnerException: TimeoutException })
             {
                 LogFailed(log, error.Message);
             }
