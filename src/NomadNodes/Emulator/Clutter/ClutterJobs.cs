@@ -9,7 +9,7 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>Stores the jobs of clutter with their allocations, inside a write.</summary>
-internal sealed class ClutterJobs(WriteTransaction write, string pool, string region, Func<Guid> newId)
+internal sealed class ClutterJobs(WriteTransaction write, string pool, string region, TimeSpan maxKillTimeout, Func<Guid> newId)
 {
     private const string Namespace = "default";
     private const string UsualDriver = "docker";
@@ -98,7 +98,7 @@ internal sealed class ClutterJobs(WriteTransaction write, string pool, string re
     {
         write.NextIndex();
         JobRegistration.StoreUnevaluated(write, job);
-        new DirectPlacement(write, newId).Place([.. allocs.Select(alloc => new RequestedAllocation(alloc, job))]);
+        new DirectPlacement(write, newId, maxKillTimeout).Place([.. allocs.Select(alloc => new RequestedAllocation(alloc, job))]);
         Added.Add(new ClutterJob(job.ID, job.Namespace, ClutterMarks.KindOf(job)!));
     }
 }

@@ -40,7 +40,7 @@ internal sealed class PoolClutter(
         List<Node> members = [.. write.Nodes.Rows().Records().Where(node => node.NodePool == pool).OrderBy(node => node.CreateIndex)];
         var living = members.FindAll(TakesWork);
         var nodes = new ClutterNodes(write, pool, members.FirstOrDefault(), mode.Settings, newId);
-        var jobs = new ClutterJobs(write, pool, region.Own, newId);
+        var jobs = new ClutterJobs(write, pool, region.Own, mode.Settings.Simulation.MaxKillTimeout, newId);
         foreach (var kind in ClutterKind.All.Intersect(kinds).Where(kind => !IsPresent(kind)))
         {
             switch (kind)
