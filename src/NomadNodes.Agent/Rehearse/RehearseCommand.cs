@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
+using NomadNodes.Emulator;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
@@ -19,9 +20,6 @@ internal static class RehearseCommand
         Shows what draining nodes would do to the jobs of a saved cluster.
         The exit code is 0 if every allocation found a place, 2 if not, and 1 if there is no report.
         """;
-
-    private static readonly string[] Headings = ["JOB", "GROUP", "BEFORE", "LOWEST", "AFTER", "TIME BELOW", ""];
-    private static readonly string[] Members = ["TaskGroup", "Before", "Lowest", "After", "TimeBelow", "Unplaced"];
 
     public static Task<int> RunAsync(string[] args) => RunAsync(args, Console.Out, Console.Error);
 
@@ -87,11 +85,6 @@ internal static class RehearseCommand
 
     private static bool IsShort(JsonElement job) => job.GetProperty("After").GetInt32() < job.GetProperty("Before").GetInt32();
 
-    /// <summary>Jobs of different namespaces can have the same ID.</summary>
-    private static string NameOf(JsonElement job) => job.GetProperty("Namespace").GetString() is { } name and not "default"
-        ? $"{name}/{job.GetProperty("JobID")}"
-        : job.GetProperty("JobID").ToString();
-
     private static string Describe(JsonElement report)
     {
         var nodes = report.GetProperty("Nodes").GetInt32();
@@ -100,12 +93,7 @@ internal static class RehearseCommand
             $"{nodes} {(nodes == 1 ? "node" : "nodes")} drained in "
                 + $"{report.GetProperty("Duration")}{(report.GetProperty("Finished").GetBoolean() ? "" : " (not finished)")}",
         };
-        var rows = new List<string[]> { Headings };
-        rows.AddRange(report.GetProperty("Jobs").EnumerateArray()
-            .Select(job => Members.Select(name => job.GetProperty(name).ToString()).Prepend(NameOf(job)))
-            .Select(cells => cells.Select(cell => PrintableText.Escape(cell)).ToArray()));
-        var widths = Enumerable.Range(0, Headings.Length).Select(column => rows.Max(row => row[column].Length)).ToArray();
-        lines.AddRange(rows.Select(row => string.Join("  ", row.Select((cell, column) => cell.PadRight(widths[column]))).TrimEnd()));
+        lines.AddRange(JobTable.Format(report.GetProperty("Jobs").Deserialize<List<RehearsalJob>>()!));
         lines.AddRange(report.GetProperty("Drains").EnumerateArray().Select(drain => PrintableText.Escape(
             $"The drain of {drain.GetProperty("Name")} waits for {string.Join("; ", drain.GetProperty("WaitsFor").EnumerateArray())}.")));
         return string.Join(Environment.NewLine, lines);

@@ -7,23 +7,20 @@ namespace NomadNodes.Emulator;
 internal sealed class GroupHistory(GroupKey key)
 {
     private int _live;
-    private int _running;
     private int _stopping;
     private TimeSpan _timeBelow;
     private DateTimeOffset? _belowSince;
     private LowestPoint? _lowestAt;
     private int? _lowest;
     private bool _hasHadCount;
+    private GroupCourse? _course;
 
     public GroupKey Key => key;
 
     public GroupShortages Shortages { get; } = new(key);
 
-    /// <summary>
-    /// Gets the number of running allocations. One that was told to stop does not count, because it takes no more work. Rehearsals count it
-    /// until it has stopped.
-    /// </summary>
-    public int Running => _running + (Baseline is null ? 0 : _stopping);
+    /// <summary>Gets the number of running allocations. One that was told to stop does not count: it takes no more work.</summary>
+    public int Running { get; private set; }
 
     /// <summary>Gets or sets whether the group has reached its full count. Its extremes are recorded only from then on.</summary>
     public bool IsWatched { get; set; }
@@ -34,8 +31,8 @@ internal sealed class GroupHistory(GroupKey key)
     /// <summary>Gets or sets the node on which an allocation was stopped or has ended last.</summary>
     public string LastNode { get; set; } = "";
 
-    /// <summary>Gets the number to compare with in place of the count.</summary>
-    public int? Baseline { get; private set; }
+    /// <summary>Gets the course since the history has first seen the group, or since <see cref="TakeBaseline"/>.</summary>
+    public GroupCourse Course => _course ?? GroupCourse.Start(Running + _stopping);
 
     /// <summary>Gets or sets whether a stored job has the group.</summary>
     public bool IsInJob { get; set; }
@@ -43,15 +40,15 @@ internal sealed class GroupHistory(GroupKey key)
     /// <summary>Gets or sets the group's place among those that can be dropped, or null while it is in use.</summary>
     public LinkedListNode<GroupHistory>? Removal { get; set; }
 
-    public bool IsUnused => !IsInJob && _running + _stopping + _live == 0 && Count == 0;
+    public bool IsUnused => !IsInJob && Running + _stopping + _live == 0 && Count == 0;
 
-    private int Count => Baseline ?? Desired ?? _live;
+    private int Count => Desired ?? _live;
 
     /// <param name="sign">1 to count the allocation, or -1 to take it back.</param>
     public void Add(Allocation alloc, int sign)
     {
         var running = alloc.ClientStatus == AllocClientStatus.Running ? sign : 0;
-        _running += alloc.IsServerTerminal ? 0 : running;
+        Running += alloc.IsServerTerminal ? 0 : running;
         _stopping += alloc.IsServerTerminal ? running : 0;
         _live += alloc.IsTerminal ? 0 : sign;
     }
@@ -60,6 +57,7 @@ internal sealed class GroupHistory(GroupKey key)
     /// <param name="before">The state before the write.</param>
     public void Observe(ulong index, DateTimeOffset time, NodePeaks drains, Snapshot before)
     {
+        _course = Course.Continue(Running + _stopping, time);
         _hasHadCount |= Count > 0;
         IsWatched |= Count > 0 && Running >= Count;
         if (!IsWatched)
@@ -90,17 +88,13 @@ internal sealed class GroupHistory(GroupKey key)
         }
     }
 
-    /// <summary>Compares with the present number from now on, even if the group is not complete.</summary>
-    public void TakeBaseline()
-    {
-        Baseline = _lowest = _running + _stopping;
-        (IsWatched, _timeBelow, _belowSince) = (true, default, null);
-    }
+    /// <summary>Begins the course again with the present number.</summary>
+    public void TakeBaseline() => _course = GroupCourse.Start(Running + _stopping);
 
     /// <summary>Forgets the allocations and the job, and keeps the extremes.</summary>
     public void Forget(DateTimeOffset now)
     {
-        (_timeBelow, _belowSince, _running, _stopping, _live) = (TimeBelow(now), null, 0, 0, 0);
+        (_timeBelow, _belowSince, Running, _stopping, _live) = (TimeBelow(now), null, 0, 0, 0);
         (IsWatched, IsInJob, Desired, LastNode) = (false, false, null, "");
         Shortages.End(now);
         Shortages.ForgetMissing();
@@ -109,6 +103,7 @@ internal sealed class GroupHistory(GroupKey key)
     public GroupView ToView(DateTimeOffset now, Snapshot state) =>
         new(key.Namespace, key.JobID, key.TaskGroup, Count, Running, _lowest, _lowestAt, DurationText.Of(TimeBelow(now)))
         {
+            Course = Course.Continue(Course.Running, now),
             Below = TimeBelow(now),
             IsWatched = IsWatched,
             IsIdle = !_hasHadCount,
@@ -136,6 +131,8 @@ internal sealed record GroupKey(string Namespace, string JobID, string TaskGroup
 internal sealed record GroupView(
     string Namespace, string JobID, string TaskGroup, int Count, int Running, int? Lowest, LowestPoint? LowestAt, string TimeBelow)
 {
+    internal GroupCourse Course { get; init; }
+
     internal TimeSpan Below { get; init; }
 
     internal bool IsWatched { get; init; }

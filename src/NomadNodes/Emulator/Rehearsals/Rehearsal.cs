@@ -77,11 +77,11 @@ internal sealed class Rehearsal(
 
     private void AddToTimeline(GroupHistory group, DateTimeOffset time)
     {
-        var key = group.Key;
-        if (_groups.Contains(key) && _running.GetValueOrDefault(key, -1) != group.Running)
+        var (key, running) = (group.Key, group.Course.Running);
+        if (_groups.Contains(key) && _running.GetValueOrDefault(key, -1) != running)
         {
-            _running[key] = group.Running;
-            _timeline.Add(new RehearsalStep(DurationText.Of(time - _start), key.Namespace, key.JobID, key.TaskGroup, group.Running));
+            _running[key] = running;
+            _timeline.Add(new RehearsalStep(DurationText.Of(time - _start), key.Namespace, key.JobID, key.TaskGroup, running));
         }
     }
 
@@ -89,17 +89,7 @@ internal sealed class Rehearsal(
     {
         var jobs = history.Read().Groups
             .Where(group => _groups.Contains(new GroupKey(group.Namespace, group.JobID, group.TaskGroup)))
-            .Select(group => new RehearsalJob(
-                group.Namespace,
-                group.JobID,
-                group.TaskGroup,
-                Before: group.Count,
-                group.Lowest!.Value,
-                After: group.Running,
-                group.TimeBelow,
-                JobWaits.FailureOf(store.Current, new JobKey(group.Namespace, group.JobID), group.TaskGroup) is { } failure
-                    ? PlacementFailure.Describe(failure)
-                    : ""));
+            .Select(group => RehearsalJob.Of(group, store.Current));
         var rehearsed = nodes.Select(node => node.ID).ToHashSet();
         List<DrainView> open = [.. DrainView.AllOf(store.Current).Where(drain => rehearsed.Contains(drain.ID))];
         return new RehearsalReport(nodes.Count, open.Count == 0, DurationText.Of(Elapsed), [.. jobs], [.. _timeline], open);
@@ -131,7 +121,20 @@ internal sealed record RehearsalReport(
 /// <param name="TimeBelow">For how long fewer allocations ran than before.</param>
 /// <param name="Unplaced">Why allocations found no node; empty if all did.</param>
 internal sealed record RehearsalJob(
-    string Namespace, string JobID, string TaskGroup, int Before, int Lowest, int After, string TimeBelow, string Unplaced);
+    string Namespace, string JobID, string TaskGroup, int Before, int Lowest, int After, string TimeBelow, string Unplaced)
+{
+    public static RehearsalJob Of(GroupView group, Snapshot state) => new(
+        group.Namespace,
+        group.JobID,
+        group.TaskGroup,
+        group.Course.Before,
+        group.Course.Lowest,
+        After: group.Course.Running,
+        DurationText.Of(group.Course.TimeBelow),
+        JobWaits.FailureOf(state, new JobKey(group.Namespace, group.JobID), group.TaskGroup) is { } failure
+            ? PlacementFailure.Describe(failure)
+            : "");
+}
 
 /// <summary>A change of the number of running allocations.</summary>
 /// <param name="After">The time since the start of the drain.</param>
