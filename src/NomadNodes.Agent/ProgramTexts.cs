@@ -22,6 +22,8 @@ internal static class ProgramTexts
                nomadnodes exec -- COMMAND...      run a command with a server of its own, and print the mistakes of its requests
                nomadnodes exec --sweep -- COMMAND...
                                                   run it again for each failure at each of its first requests
+               nomadnodes exec --script -- COMMAND...
+                                                  judge a script by what it does to the cluster, also with --sweep
                nomadnodes probe [URL]             check that a server responds: exit code 0
                nomadnodes export --from URL       save the nodes, node pools and jobs of a cluster as a seed, without secrets
                nomadnodes rehearse --seed FILE --drain FILTER

@@ -42,6 +42,9 @@ internal sealed class ChildCommand : IDisposable
     /// <summary>Gets the exit code for the first signal that this process has received, or null.</summary>
     public int? SignalledCode => Signalled + _firstSignal;
 
+    /// <summary>Gets or sets what is called at the exit of the command, before the processes that it has left are ended.</summary>
+    public Action? Exited { get; set; }
+
     /// <summary>Returns the exit code, which is 128 plus the number of the signal if a signal has ended the command.</summary>
     /// <param name="variables">Changes of the environment. Null removes a variable.</param>
     /// <param name="output">Receives the output of a command that gets no input, or null to share the streams of this process.</param>
@@ -50,7 +53,7 @@ internal sealed class ChildCommand : IDisposable
         IReadOnlyDictionary<string, string?> variables, CommandOutput? output = null, CancellationToken kill = default)
     {
         var errors = output ?? _errors;
-        if (ProgramPath.Find(_words[0]) is not { } program)
+        if (ProgramPath.Find(_words[0], variables.GetValueOrDefault("PATH")) is not { } program)
         {
             await errors.WriteEscapedLineAsync($"The command '{Credentials.HideIn(_words[0])}' was not found. Check its name and PATH.");
             return NotFound;
@@ -80,6 +83,7 @@ internal sealed class ChildCommand : IDisposable
             output?.ReadFrom(process);
             await using var killing = kill.Register(() => Kill(process));
             await process.WaitForExitAsync(CancellationToken.None);
+            Exited?.Invoke();
             return process.ExitCode;
         }
         catch (Win32Exception error)

@@ -1,6 +1,5 @@
 using NomadNodes.Emulator;
 using NomadNodes.Hosting;
-using NomadNodes.Http;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Cli.Exec;
@@ -9,13 +8,14 @@ namespace NomadNodes.Cli.Exec;
 /// <c>nomadnodes exec --sweep</c>: runs a command once for each run of a sweep, each time with a new server. The runs follow each other,
 /// because a command can use fixed ports and files.
 /// </summary>
-internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, ChildCommand command, MistakeRules rules)
+internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, ChildCommand command, bool isScript, MistakeRules rules)
 {
     private const string HowToMoveTheClock =
         "Let the service work inside nomad.run in Python, or Run in Go. In another language, call POST /_emulator/clock/step "
-        + "while the service works.";
+        + "while the service works. For a script that is no test, add --script.";
 
-    private const string RealMinutes = "The clock is real, so failures take real minutes. A manual clock with steps is faster.";
+    private const string RealMinutes = "The clock is real, so failures take real minutes. A manual clock with steps is faster. "
+        + "For a script that is no test, add --script.";
 
     private const string EraseLine = "\r\e[K";
 
@@ -25,6 +25,7 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
     };
 
     private SweepLoop? _loop;
+    private bool _hasStarted;
 
     /// <summary>Returns the exit code.</summary>
     /// <exception cref="SettingsException">The settings or the name of the only run are not valid.</exception>
@@ -41,8 +42,10 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
             RunTimeout = plan.RunTimeout,
             RequireAll = plan.RequireAll,
             RealTime = plan.RealTime,
+            ComparesWithCleanRun = isScript,
         };
-        _loop = new SweepLoop(setup, (order, _) => RunWithProgressAsync(order));
+        var script = isScript ? new ScriptSweep(plan, command, rules, StartServerAsync) : null;
+        _loop = new SweepLoop(setup, (order, _) => RunWithProgressAsync(order, script));
         string? refusal = null;
         try
         {
@@ -69,7 +72,7 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
         Console.IsErrorRedirected ? Task.CompletedTask : Console.Error.WriteAsync(EraseLine + line);
 
     /// <exception cref="OperationCanceledException">This process has received a signal.</exception>
-    private async Task<SweepOutcome> RunWithProgressAsync(RunOrder order)
+    private async Task<SweepOutcome> RunWithProgressAsync(RunOrder order, ScriptSweep? script)
     {
         if (_loop?.Report is { } report && plan.Only is null)
         {
@@ -77,36 +80,43 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
             await ShowProgressAsync($"{number}/{report.Runs.Count}, {report.Failed.Count} failed: {order.Name}");
         }
 
-        var outcome = await RunOnceAsync(order);
-        if (order.Name is null && outcome is { Error: null, Seen.HasRealClock: true })
+        var (outcome, output) = await (script is null ? RunTestAsync(order) : script.RunAsync(order));
+        if (order.Name is null && outcome is { Error: null, HasRunTheClock: false, Seen.HasRealClock: true })
         {
             await ShowProgressAsync("");
             await ExecCommand.NoteAsync(RealMinutes);
         }
 
-        return outcome;
+        var text = order.Name is null ? output : await ShowOrKeepAsync(output);
+        return outcome.Error is null ? outcome : outcome with { Error = $"{outcome.Error}\n{text}" };
     }
 
-    private async Task<SweepOutcome> RunOnceAsync(RunOrder order)
+    private async Task<SweptServer> StartServerAsync(string? run)
     {
-        var (run, limit) = order;
-        var options = new ServerOptions(_settings);
-        await using var output = new CommandOutput();
-        // The routes are built once for all runs, and the log belongs to the output of its run.
-        await using var server = await ServerApp.StartAsync(options, output.WriteLine);
-        options.Sweep.Plan(run is null ? null : Parse(run, server.Cluster.Get<RouteNames>()), plan.RealTime);
-        var variables = await CommandEnvironment.CreateAsync(server);
-        var isFirst = run == plan.Only;
-        if (isFirst)
+        var server = await SweptServer.StartAsync(new ServerOptions(_settings) { MachinesEndByService = isScript }, plan, run);
+        if (_hasStarted)
         {
-            await ExecCommand.NoteRemovedAsync(variables);
-            await ShowProgressAsync(run ?? "clean run");
+            return server;
         }
 
-        using var kill = new CancellationTokenSource(limit);
+        _hasStarted = true;
+        if (isScript)
+        {
+            await Console.Error.WriteLineAsync($"nomadnodes: warning: {ScriptSweep.Warning}");
+        }
+
+        await ExecCommand.NoteRemovedAsync(server.Variables);
+        await ShowProgressAsync(run ?? "clean run");
+        return server;
+    }
+
+    private async Task<(SweepOutcome Outcome, string Output)> RunTestAsync(RunOrder order)
+    {
+        await using var server = await StartServerAsync(order.Name);
+        using var kill = new CancellationTokenSource(order.Limit);
         var stalls = new StallWatch(order.LongestStall, HowToMoveTheClock);
-        var stalled = stalls.WaitAsync(() => Task.FromResult<RunLook?>(new(ViewOf(server, options))), kill.Token);
-        var running = command.RunAsync(variables, output, kill.Token);
+        var stalled = stalls.WaitAsync(() => Task.FromResult<RunLook?>(new(server.View(plan, rules))), kill.Token);
+        var running = command.RunAsync(server.Variables, server.Output, kill.Token);
         var isStalled = await Task.WhenAny(running, stalled) == stalled && stalled.IsCompletedSuccessfully;
         var isHanging = kill.IsCancellationRequested;
         await kill.CancelAsync();
@@ -116,26 +126,24 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
             throw new OperationCanceledException();
         }
 
-        await output.CompleteAsync();
+        await server.Output.CompleteAsync();
         // The report lists the warnings and hints.
-        var hasMistakes = await rules.PrintAsync(options, TextWriter.Null);
+        var hasMistakes = await rules.PrintAsync(server.Options, TextWriter.Null);
         var verdict = (isHanging, code, hasMistakes) switch
         {
-            (true, _, _) => SweepReport.DescribeHang(limit),
+            (true, _, _) => SweepReport.DescribeHang(order.Limit),
             (_, not 0, _) => $"The command has ended with the exit code {code}.",
             (_, _, true) => "The command has succeeded, but a warning or a hint fails the run.",
             _ => null,
         };
         var untested = isStalled ? await stalled : null;
         untested ??= isHanging ? stalls.JudgeAtLimit() : null;
-        var text = await ShowOrKeepAsync(output);
-        return new SweepOutcome(verdict is null ? null : $"{verdict}\n{text}", ViewOf(server, options)) { Untested = untested };
+        return (new SweepOutcome(verdict, server.View(plan, rules)) { Untested = untested }, server.Output.ToString());
     }
 
     /// <summary>Prints the output of the only run, whatever its result. Returns what is left for the report.</summary>
-    private async Task<string> ShowOrKeepAsync(CommandOutput output)
+    private async Task<string> ShowOrKeepAsync(string text)
     {
-        var text = output.ToString();
         if (plan.Only is null || text.Length == 0)
         {
             return text;
@@ -144,22 +152,5 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
         await ShowProgressAsync("");
         await Console.Error.WriteLineAsync(text.TrimEnd());
         return "";
-    }
-
-    private SweepView ViewOf(ServerApp server, ServerOptions options)
-    {
-        var seen = options.Sweep.View(plan.Failures, plan.Depth, server.Cluster.Get<FailedChecks>(), new(options.Warnings, options.Hints));
-        return seen with { Mistakes = [.. seen.Mistakes.Where(mistake => !rules.Allowed.Contains(mistake.Kind))] };
-    }
-
-    private static PlannedRun Parse(string name, RouteNames routes)
-    {
-        var errors = new List<string>();
-        return PlannedRun.Parse(name, SweepFlags.OnlyName, routes, errors) switch
-        {
-            null => throw new SettingsException(errors),
-            { Failure.IsCrash: true } => throw new SettingsException([SweepFlags.CrashError(SweepFlags.OnlyName)]),
-            var run => run,
-        };
     }
 }

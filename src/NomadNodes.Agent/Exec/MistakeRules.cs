@@ -15,6 +15,13 @@ internal sealed record MistakeRules(bool WarningsFail, bool HintsFail, IReadOnly
         return (WarningsFail && hasWarned) || (HintsFail && hasHinted);
     }
 
+    /// <summary>Gets the kinds of a server's warnings and hints that fail the run.</summary>
+    public List<string> FailingKinds(ServerOptions server)
+    {
+        Warning[] failing = [.. WarningsFail ? server.Warnings.Read() : [], .. HintsFail ? server.Hints.Read() : []];
+        return [.. failing.Select(warning => warning.Kind).Except(Allowed)];
+    }
+
     /// <summary>Returns whether the list has a kind that is not allowed.</summary>
     /// <param name="label">What the elements of the list are called.</param>
     private async Task<bool> PrintAsync(WarningList warnings, string label, TextWriter output)

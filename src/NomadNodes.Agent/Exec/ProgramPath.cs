@@ -9,13 +9,15 @@ internal static class ProgramPath
     private const UnixFileMode Executable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
     /// <summary>Returns the full path, or null if there is no such file.</summary>
-    public static string? Find(string name)
+    /// <param name="searchPath">The value of PATH, or null for that of this process.</param>
+    public static string? Find(string name, string? searchPath = null)
     {
+        searchPath ??= Environment.GetEnvironmentVariable("PATH") ?? "";
         // An empty entry means the working directory on Unix. On Windows, where PATH often ends with a semicolon, it means nothing.
         var entries = OperatingSystem.IsWindows() ? StringSplitOptions.RemoveEmptyEntries : StringSplitOptions.None;
         var folders = Path.GetFileName(name) != name
             ? [""]
-            : (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator, entries).Select(folder => folder.Trim('"'));
+            : searchPath.Split(Path.PathSeparator, entries).Select(folder => folder.Trim('"'));
         var files = folders
             .SelectMany(folder => ExtensionsFor(name).Select(extension => Path.Combine(folder, name + extension)))
             .Where(File.Exists)

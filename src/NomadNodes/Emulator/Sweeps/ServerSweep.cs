@@ -25,6 +25,9 @@ internal sealed class ServerSweep
     /// <summary>Gets whether the planned failure takes real time.</summary>
     public bool IsRealTime { get; private set; }
 
+    /// <summary>Gets or sets whether the default points have the first read of each shape after the first write: a wait loop.</summary>
+    public bool ListsReadsAfterWrite { get; set; }
+
     public ServiceCrash Crash { get; } = new();
 
     /// <summary>Begins a run, and forgets the earlier one.</summary>
@@ -45,12 +48,21 @@ internal sealed class ServerSweep
         Crash.End();
     }
 
+    /// <summary>Lets no further request get the failure, and keeps what was seen.</summary>
+    public void EndPlan()
+    {
+        IsRealTime = false;
+        _planned = null;
+    }
+
     public void NotePoint(SweepPoint point, bool isWrite, ClockMode clock)
     {
         lock (_lock)
         {
-            var highest = _shapes.GetValueOrDefault(point.Shape)?.Count ?? 0;
-            _shapes[point.Shape] = new SeenShape(Math.Max(highest, point.Nth), isWrite);
+            var known = _shapes.GetValueOrDefault(point.Shape);
+            var followsWrite = ListsReadsAfterWrite && !isWrite && _shapes.Values.Any(shape => shape.IsWrite);
+            var afterWrite = known?.FirstAfterWrite ?? (followsWrite ? point.Nth : null);
+            _shapes[point.Shape] = new SeenShape(Math.Max(known?.Count ?? 0, point.Nth), isWrite, afterWrite);
             _clocks.Add(clock);
         }
     }
@@ -125,7 +137,8 @@ internal sealed class ServerSweep
         {
             var points =
                 from seen in _shapes
-                from nth in Enumerable.Range(1, Math.Min(seen.Value.Count, depth ?? (seen.Value.IsWrite ? 2 : 1)))
+                from nth in Enumerable.Range(1, seen.Value.Count)
+                where depth is null ? seen.Value.IsDefault(nth) : nth <= depth
                 let point = new SweepPoint(seen.Key, nth)
                 let possible = failures.Where(failure => seen.Value.IsWrite || !failure.NeedsWrite)
                 select new PointView(point.ToString(), [.. possible.Select(failure => new PlannedRun(point, failure).ToString())]);
@@ -140,7 +153,11 @@ internal sealed class ServerSweep
     }
 
     /// <param name="Count">The highest number of requests that a cluster has counted.</param>
-    private sealed record SeenShape(int Count, bool IsWrite);
+    /// <param name="FirstAfterWrite">The number of the read for <see cref="ListsReadsAfterWrite"/>, or null.</param>
+    private sealed record SeenShape(int Count, bool IsWrite, int? FirstAfterWrite)
+    {
+        public bool IsDefault(int nth) => nth <= (IsWrite ? 2 : 1) || nth == FirstAfterWrite;
+    }
 
     private sealed class FailedCluster(ClusterFailure failure)
     {

@@ -29,6 +29,11 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
     {
         if (setup.Only is { } only)
         {
+            if (setup.ComparesWithCleanRun && await runOnce(FirstOrder, cancellationToken) is { Error: not null } failed)
+            {
+                return RefusalAfter(failed);
+            }
+
             Report = SweepReport.ForOnly(only, setup);
             setup.Progress(Report.Add(only, await RunOnlyAsync(only, cancellationToken)));
             return null;

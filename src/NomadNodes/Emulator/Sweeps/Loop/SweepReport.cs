@@ -118,7 +118,7 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
             yield return setup.RequireAll ? $"With {setup.Terms.RequireAll}, each run must pass." : "No run has tested anything.";
         }
 
-        if (!setup.RealTime && Results.Exists(run => run.Outcome.Seen.Clocks.Any(clock => clock != "real")))
+        if (!setup.RealTime && Results.Exists(run => run.Outcome.HasRunTheClock || run.Outcome.Seen.Clocks.Any(clock => clock != "real")))
         {
             yield return $"Timeouts and retries in real time were not tested. To test them, use {setup.Terms.RealTime}.";
         }

@@ -15,6 +15,9 @@ internal sealed record SweepSetup(SweepTerms Terms)
     /// <summary>Gets whether failures take real time.</summary>
     public bool RealTime { get; init; }
 
+    /// <summary>Gets whether runs are judged against the clean run, so that <see cref="Only"/> needs it, too.</summary>
+    public bool ComparesWithCleanRun { get; init; }
+
     public int ParallelRuns { get; init; } = 1;
 
     /// <summary>Gets what receives a line after each run.</summary>

@@ -71,7 +71,7 @@ internal sealed class ServiceWait(
         }
     }
 
-    private WaitingRequests CountWaiting() => new()
+    public WaitingRequests CountWaiting() => new()
     {
         Queries = blocking.CountResting(),
         Streams = requests.CountStreams(),

@@ -1,0 +1,70 @@
+using NomadNodes.Emulator;
+using NomadNodes.Hosting;
+using NomadNodes.Model;
+using NomadNodes.Nodes;
+using NomadNodes.State;
+
+namespace NomadNodes.Cli.Exec;
+
+/// <summary>A cluster before a script starts. It tells the script's changes from what the seed has brought.</summary>
+internal sealed class ScriptBaseline(Cluster start)
+{
+    private readonly Snapshot _state = start.Store.Current;
+    private readonly IReadOnlyDictionary<UuidKey, NodeAgentState> _agents = start.Get<NodeAgentStates>().ToDictionary();
+
+    public ClusterPicture PictureOf(Snapshot state)
+    {
+        // The content of a pool can differ between runs, as a date in its metadata does. So only the kind of its change counts.
+        var pools = Tables.RecordsOf(_state.NodePools).ToDictionary(pool => pool.Name, _ => "deleted");
+        foreach (var pool in Tables.RecordsOf(state.NodePools))
+        {
+            var before = _state.NodePools.Find(new TextKey(pool.Name))?.Record;
+            pools[pool.Name] = before is null ? "created" : "updated";
+            if (before is not null && HaveSameContent(before, pool))
+            {
+                pools.Remove(pool.Name);
+            }
+        }
+
+        return new ClusterPicture([.. Tables.RecordsOf(state.Nodes).Select(NodePicture.Of)], pools);
+    }
+
+    /// <inheritdoc cref="ScriptEnd.OpenDrains"/>
+    public List<NodePicture> OpenDrainsIn(Snapshot state) =>
+    [
+        .. from node in Tables.RecordsOf(state.Nodes)
+           let id = UuidKey.Of(node.ID)
+           where node.DrainStrategy is not null && node.DrainStrategy != _state.Nodes.Find(id)?.Record.DrainStrategy
+           where state.AllocsOnNode(id).Any(alloc => !alloc.IsClientTerminal)
+           select NodePicture.Of(node),
+    ];
+
+    /// <inheritdoc cref="ScriptEnd.HasChanged"/>
+    public bool HasChanged(Cluster cluster)
+    {
+        var history = cluster.Get<RunHistory>().Read();
+        var agents = cluster.Get<NodeAgentStates>();
+        return history.Dropped > 0
+            || history.Changes.Any(change => change.Request is not null || IsNewMachine(change))
+            || agents.Ids.Any(id => MachineChange(id, agents.Of(id)) is not null);
+    }
+
+    /// <summary>Says what has happened to a machine, or returns null. That is no write, so the history does not have it.</summary>
+    public string? MachineChange(UuidKey id, NodeAgentState agent)
+    {
+        var before = _agents.GetValueOrDefault(id, NodeAgentState.Default);
+        return agent.IsOff && !before.IsOff ? "turned off"
+            : agent.IsSilenced && !before.IsSilenced ? "silenced"
+            : !agent.Silent && agent.Since != before.Since ? "rebooted"
+            : agent.Metadata != before.Metadata ? "metadata changed"
+            : null;
+    }
+
+    // A machine that boots registers its node without a request.
+    private bool IsNewMachine(HistoryChange change) =>
+        change.Change == HistoryChange.Registered && !_agents.ContainsKey(UuidKey.Of(change.ID));
+
+    private static bool HaveSameContent(NodePool one, NodePool other) =>
+        one == other with { Meta = one.Meta, Hash = one.Hash, CreateIndex = one.CreateIndex, ModifyIndex = one.ModifyIndex }
+        && (one.Meta?.ToHashSet() ?? []).SetEquals(other.Meta?.ToList() ?? []);
+}

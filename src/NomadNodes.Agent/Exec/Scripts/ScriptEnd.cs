@@ -1,0 +1,22 @@
+namespace NomadNodes.Cli.Exec;
+
+/// <summary>What is known after one start of a script.</summary>
+/// <param name="Code">The exit code.</param>
+/// <param name="Cluster">The cluster five minutes after the exit.</param>
+internal sealed record ScriptEnd(int Code, ClusterPicture Cluster)
+{
+    /// <summary>Gets whether the script has changed a node, a machine or a pool, even if it has undone that.</summary>
+    public bool HasChanged { get; init; }
+
+    /// <summary>Gets the nodes whose drain the script has begun, and which still drained allocations at its exit.</summary>
+    public IReadOnlyList<NodePicture> OpenDrains { get; init; } = [];
+
+    /// <summary>Gets the first sentence of the warning removed-while-running, or null if there is none or it is allowed.</summary>
+    public string? LostWork { get; init; }
+
+    /// <summary>Gets the kinds of warnings and hints that fail the run because of --strict or --strict-hints.</summary>
+    public IReadOnlyList<string> Mistakes { get; init; } = [];
+
+    /// <summary>Gets the real time after which the script was killed, or null if it has ended by itself.</summary>
+    public TimeSpan? HungAfter { get; init; }
+}

@@ -1,0 +1,112 @@
+using NomadNodes.Emulator;
+using NomadNodes.Model;
+
+namespace NomadNodes.Cli.Exec;
+
+/// <summary>Gives the run of a script its result, from what the script has done. It reads no clock and keeps no state.</summary>
+internal static class ScriptJudge
+{
+    private const int MaxShown = 3;
+
+    private static readonly ScriptVerdict Passed = new(ScriptResult.Passed);
+
+    /// <param name="first">The first start of the run.</param>
+    /// <param name="clean">The start of the clean run, or null if this run has no planned failure.</param>
+    /// <param name="second">The second start, or null before <see cref="ScriptResult.NeedsSecondStart"/>.</param>
+    /// <param name="cleanSecond">That of a clean run, or null before <see cref="ScriptResult.NeedsCleanSecondStart"/>.</param>
+    public static ScriptVerdict Judge(ScriptEnd first, ScriptEnd? clean, ScriptEnd? second = null, ScriptEnd? cleanSecond = null)
+    {
+        if (HarmOf(first) is { } harm)
+        {
+            return Fail(first.HungAfter is null ? $"{Exit(first)}, and {harm}" : harm);
+        }
+
+        if (clean is null)
+        {
+            return first.Code == 0 ? PassUnlessStrict(first, first) : Fail(Exit(first));
+        }
+
+        if (first.Code != 0 || (clean.HasChanged && !first.HasChanged))
+        {
+            return second is null ? new(ScriptResult.NeedsSecondStart) : JudgeSecondStart(first, clean, second, cleanSecond);
+        }
+
+        if (Difference(first, clean) is { } left)
+        {
+            return Fail($"exited with 0, but {left}");
+        }
+
+        return NodePicture.Surplus(first.OpenDrains, clean.OpenDrains) is [_, ..] drains
+            ? Fail($"exited with 0 during the drain of {List([.. drains.Select(node => node.Name)])}")
+            : PassUnlessStrict(first, first);
+    }
+
+    private static ScriptVerdict JudgeSecondStart(ScriptEnd first, ScriptEnd clean, ScriptEnd second, ScriptEnd? cleanSecond)
+    {
+        // The second start can withdraw a hint of the first one.
+        if (TroubleOf(second, clean) is not { } trouble || second.Mistakes.Intersect(first.Mistakes).Any())
+        {
+            return PassUnlessStrict(first, second);
+        }
+
+        if (cleanSecond is null)
+        {
+            return new(ScriptResult.NeedsCleanSecondStart);
+        }
+
+        var exit = first.Code == 0 ? "exited with 0 without a change" : Exit(first);
+        if (TroubleOf(cleanSecond, clean) is null)
+        {
+            return Fail($"{exit}, and {trouble}");
+        }
+
+        var left = Difference(first, clean) ?? "left the nodes and pools as the clean run does";
+        return new(ScriptResult.NotTested, PrintableText.Escape($"{exit}, and {left}"));
+    }
+
+    /// <summary>Returns what is wrong after a second start, or null. Its exit code does not count.</summary>
+    private static string? TroubleOf(ScriptEnd second, ScriptEnd clean) =>
+        HarmOf(second) is { } harm ? $"a second start {harm}"
+        : Difference(second, clean) is { } left ? $"after a second start, {left}"
+        : second.Mistakes.Count > 0 ? $"a second start got {List(second.Mistakes)}"
+        : null;
+
+    private static string? HarmOf(ScriptEnd end) =>
+        end.LostWork is { } warning ? $"ended running work: {warning}"
+        : end.HungAfter is { } limit ? $"hangs: it has not ended within {DurationText.Of(limit)} of real time"
+        : null;
+
+    private static string? Difference(ScriptEnd end, ScriptEnd clean) =>
+        end.Cluster.DifferencesFrom(clean.Cluster) is [_, ..] differences ? List(differences) : null;
+
+    private static ScriptVerdict PassUnlessStrict(ScriptEnd first, ScriptEnd last) =>
+        last.Mistakes.Count == 0 ? Passed : Fail($"{Exit(first)}, and got {List(last.Mistakes)}");
+
+    private static ScriptVerdict Fail(string finding) => new(ScriptResult.Failed, PrintableText.Escape(finding));
+
+    private static string Exit(ScriptEnd end) => $"exited with {end.Code}";
+
+    private static string List(IReadOnlyList<string> items) =>
+        string.Join(", ", items.Take(MaxShown)) + (items.Count > MaxShown ? $", and {items.Count - MaxShown} more" : "");
+}
+
+/// <param name="Finding">One line that continues the words "The script"; empty if there is nothing to report.</param>
+internal sealed record ScriptVerdict(ScriptResult Result, string Finding = "")
+{
+    public string Sentence => $"The script {Finding}.";
+}
+
+internal enum ScriptResult
+{
+    Passed,
+    Failed,
+
+    /// <summary>A second start has not mended the run, but it also changes the result of a clean run.</summary>
+    NotTested,
+
+    /// <summary>The command must start once more in the same cluster.</summary>
+    NeedsSecondStart,
+
+    /// <summary>The command must start twice in a cluster without a failure.</summary>
+    NeedsCleanSecondStart,
+}

@@ -1,0 +1,82 @@
+using NomadNodes.Emulator;
+using NomadNodes.Hosting;
+using NomadNodes.Model;
+using NomadNodes.Nodes;
+using NomadNodes.State;
+
+namespace NomadNodes.Cli.Exec;
+
+/// <summary>Writes what has happened to the nodes, the pools and the jobs since a script has started.</summary>
+internal static class ScriptSummary
+{
+    private const int MaxLines = 10;
+    private const int MaxNames = 5;
+
+    public static List<string> Of(Cluster cluster, ScriptBaseline baseline)
+    {
+        var (state, history) = (cluster.Store.Current, cluster.Get<RunHistory>().Read());
+        List<string> changes =
+        [
+            .. NodeStories(cluster, history, baseline)
+                .OrderBy(node => node.Name, StringComparer.Ordinal)
+                .GroupBy(node => node.Story, node => node.Name)
+                .Select(same => $"{string.Join(", ", Shorten([.. same], MaxNames))}: {same.Key}"),
+            .. baseline.PictureOf(state).Pools.Select(pool => $"pool {pool.Key}: {pool.Value}"),
+        ];
+        var lines = Shorten(changes, MaxLines).ConvertAll(line => PrintableText.Escape(line));
+        if (history.Dropped > 0)
+        {
+            lines.Add($"{history.Dropped} earlier changes are left out. Raise History:Capacity to see them.");
+        }
+        else if (lines.Count == 0)
+        {
+            lines.Add("No node and no pool has changed.");
+        }
+
+        var jobs = history.Groups.Where(group => !group.IsIdle).Select(group => RowOf(group, state)).ToList();
+        return jobs.Count == 0 ? lines : [.. lines, .. JobTable.Format(jobs)];
+    }
+
+    private static IEnumerable<(string Name, string Story)> NodeStories(Cluster cluster, HistoryView history, ScriptBaseline baseline)
+    {
+        var (nodes, agents) = (cluster.Store.Current.Nodes, cluster.Get<NodeAgentStates>());
+        var changes = history.Changes.Where(change => change.Kind == "node").ToLookup(change => UuidKey.Of(change.ID));
+        foreach (var node in Tables.RecordsOf(nodes))
+        {
+            var id = UuidKey.Of(node.ID);
+            var machine = baseline.MachineChange(id, agents.Of(id));
+            if (machine is not null || changes.Contains(id))
+            {
+                var end = NodePicture.Of(node);
+                yield return (node.Name, Join([.. changes[id].Select(WordFor), machine, $"ends {end.Status} and {end.Scheduling}"]));
+            }
+        }
+
+        foreach (var removed in changes.Where(node => nodes.Find(node.Key) is null))
+        {
+            yield return (removed.Last().Name, Join(removed.Select(WordFor)));
+        }
+    }
+
+    private static string? WordFor(HistoryChange change) => change switch
+    {
+        { EndedBy: DrainEnder.Deadline } => "drained by its deadline",
+        { EndedBy: DrainEnder.Force } => "drained by force",
+        { Change: HistoryChange.DrainCompleted } => "drained",
+        { Change: HistoryChange.DrainCanceled } => "drain cancelled",
+        { Change: HistoryChange.Registered } => "joined",
+        { Change: HistoryChange.Removed } => "removed",
+        _ => null,
+    };
+
+    // Real time is a part of the duration, so its last digits differ in each run.
+    private static RehearsalJob RowOf(GroupView group, Snapshot state) => RehearsalJob.Of(group, state) with
+    {
+        TimeBelow = DurationText.Of(TimeSpan.FromMilliseconds(100 * Math.Round(group.Course.TimeBelow.TotalMilliseconds / 100))),
+    };
+
+    private static string Join(IEnumerable<string?> words) => string.Join(", ", words.OfType<string>().Distinct());
+
+    private static List<string> Shorten(List<string> items, int most) =>
+        items.Count <= most ? items : [.. items.Take(most), $"and {items.Count - most} more"];
+}

@@ -1,0 +1,64 @@
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Processes;
+
+public sealed class ExecScriptSweepTests : IDisposable
+{
+    private readonly ScriptDirectory _scripts = new();
+
+    public void Dispose() => _scripts.Dispose();
+
+    [ToolsFact("sh", "curl")]
+    public async Task ScriptThatStopsAtAnError_Passes_AfterAWarning()
+    {
+        var errors = await _scripts.RunAsync(
+            0, "set -e; drain; await; boot; open", "--sweep", "--require-all", "--failures=errors,slow,no-quorum");
+
+        Assert.StartsWith("nomadnodes: warning: Only Nomad is replaced.", errors, StringComparison.Ordinal);
+        Assert.Contains("0 failed, 9 passed", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task OnlyRun_IsComparedWithACleanRun()
+    {
+        var errors = await _scripts.RunAsync(1, "drain; await; open; true", "--sweep-only", "WRITE /v1/node/:id/eligibility#1:error");
+
+        Assert.Contains("The script exited with 0, but alpha is still ineligible.", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task DefaultPoints_ReachTheWaitLoop()
+    {
+        var errors = await _scripts.RunAsync(1, "drains; drains; drain; while drains; do sleep 5m; done", "--sweep", "--failures=error");
+
+        Assert.Contains("3 runs at 3 points: 1 failed", errors, StringComparison.Ordinal);
+        Assert.Matches(@"GET /v1/node/:id#3:error\n.*\n  The script exited with 0 during the drain of alpha\.", errors);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task SecondStartThatSkipsTheNode_Fails()
+    {
+        const string Script = "set -e; if send v1/nodes | grep -q ineligible; then exit; fi; drain; await; open";
+
+        var errors = await _scripts.RunAsync(1, Script, "--sweep-only", "WRITE /v1/node/:id/eligibility#1:error");
+
+        Assert.Contains("exited with 22, and after a second start, alpha is still ineligible.", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task ScriptThatIsNotMeantToRunTwice_IsNotTested()
+    {
+        const string Script = """
+            set -e
+            nodes=$(send v1/nodes)
+            case $nodes in *ineligible*) node=${node%1}2 ;; esac
+            send v1/node/$node/eligibility -d '{"Eligibility": "ineligible"}'
+            """;
+
+        var errors = await _scripts.RunAsync(0, Script, "--sweep", "--failures=error,lost");
+
+        Assert.Contains("1 not tested", errors, StringComparison.Ordinal);
+        Assert.Contains("left the nodes and pools as the clean run does", errors, StringComparison.Ordinal);
+        await _scripts.RunAsync(1, Script, "--sweep", "--failures=error,lost", "--require-all");
+    }
+}

@@ -1,0 +1,84 @@
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Processes;
+
+public sealed class ExecScriptTests : IDisposable
+{
+    private readonly ScriptDirectory _scripts = new();
+
+    public void Dispose() => _scripts.Dispose();
+
+    [ToolsFact("sh", "curl")]
+    public async Task PlainRun_HasTheExitCode_AndASummary()
+    {
+        var errors = await _scripts.RunAsync(7, "drain; await; boot; exit 7");
+
+        Assert.Matches(@"\Aalpha: drained, rebooted, ends ready and ineligible\nJOB .*\nweb +g +4 +3 +4 +\S+\n\z", errors);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task EndOfABusyMachine_Fails_UnlessItIsAllowedOrNotTheScripts()
+    {
+        Assert.Contains("The script exited with 0, and ended running work", await _scripts.RunAsync(1, "boot"), StringComparison.Ordinal);
+        await _scripts.RunAsync(0, "boot", "--allow", "removed-while-running");
+        await _scripts.RunAsync(0, """boot -d '{"ByService": false}'""", "--strict");
+    }
+
+    [ToolsFact("sh", "curl")]
+    public Task Clock_JumpsInAQueryAndAStream_ButNotForReadsOrBeyondASleep() => _scripts.RunAsync(0, """
+        set -e
+        drain
+        for i in 1 2 3 4 5 6 7 8; do drains; drains; sleep 0.005; done
+        sleep 30
+        drains
+        send "v1/nodes?index=99999&wait=5m"
+        send "v1/event/stream?topic=Node" -N | grep -q 'Node drain complete'
+        """);
+
+    [ToolsFact("sh", "curl")]
+    public Task ManualClock_KeepsUpWithRealTime() => _scripts.RunAsync(
+        0, "drain; while drains; do :; done", "--Clock:Mode=manual", "--Simulation:Realistic=false", "--Simulation:HealthyDelay=1ms");
+
+    [ToolsFact("sh")]
+    public Task Sleep_NeedsNoAccessToTheServer_AndRejectsWhatTheUsualOneDoes() => _scripts.RunAsync(
+        0, "PATH=${PATH%%:*}; sleep 1h 0.5 && ! sleep && ! sleep soon && ! sleep -1", "--Control:Access=off", "--Acl:Enabled=true");
+
+    [ToolsFact("sh", "curl")]
+    public Task KilledSleep_MovesTheClockNoMore() => _scripts.RunAsync(0, """
+        set -e
+        sleep 1000d &
+        drain
+        while drains; do :; done
+        kill -KILL $!
+        wait
+        sleep 1
+        open
+        node=${node%1}2
+        drain
+        for i in 1 2 3 4 5 6 7 8; do drains; done
+        """);
+
+    [ToolsFact("sh", "curl")]
+    public Task Sleep_OutlivesARestartAndAReset() => _scripts.RunAsync(
+        0,
+        """set -e; send _emulator/restart -d '{"Downtime": "100ms"}'; sleep 1h; await; send _emulator/reset -X POST; sleep 1h""",
+        "--Data:Directory=data");
+
+    [ToolsFact("sh", "curl")]
+    public async Task LocalClient_HasJoinedBeforeTheStart()
+    {
+        var errors = await _scripts.RunAsync(0, "send v1/nodes | grep -q nomadnodes", "--Seed=empty", "--Client:Enabled=true");
+
+        Assert.Equal("No node and no pool has changed.\n", errors);
+    }
+
+    [Fact]
+    public async Task Usage_HasTheOptionsBeforeTheCommand()
+    {
+        using var directory = new AgentDirectory();
+
+        var (_, output, _) = await AgentProcess.RunAsync(directory, ["exec", "--help"]);
+
+        Assert.Matches(@"\n  nomadnodes exec \[options] \[--Key value]\.\.\. -- COMMAND\.\.\.\r?\n", output);
+    }
+}

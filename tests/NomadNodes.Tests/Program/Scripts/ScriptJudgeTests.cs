@@ -1,0 +1,90 @@
+using NomadNodes.Cli.Exec;
+
+namespace NomadNodes.Tests.Program.Scripts;
+
+public sealed class ScriptJudgeTests
+{
+    private static readonly NodePicture A = new("a", "web", "ready", "eligible");
+    private static readonly NodePicture B = A with { Name = "b" };
+    private static readonly NodePicture ClosedA = A with { Scheduling = "ineligible" };
+    private static readonly NodePicture ClosedB = B with { Scheduling = "ineligible" };
+    private static readonly ScriptEnd Done = Leaving(A, B);
+
+    private static readonly Dictionary<string, ScriptEnd> Ends = new()
+    {
+        ["done"] = Done,
+        ["idle"] = Done with { HasChanged = false },
+        ["error"] = Done with { Code = 3 },
+        ["harm"] = Done with { LostWork = "a was busy" },
+        ["hang"] = Done with { Code = 137, HungAfter = TimeSpan.FromSeconds(9) },
+        ["hint"] = Done with { Mistakes = ["unread-page"] },
+        ["error, hint"] = Done with { Code = 3, Mistakes = ["unread-page"] },
+        ["a closed"] = Leaving(ClosedA, B),
+        ["b closed"] = Leaving(A, ClosedB),
+        ["both closed"] = Leaving(ClosedA, ClosedB),
+        ["error, b closed"] = Leaving(A, ClosedB) with { Code = 3 },
+        ["b down"] = Leaving(A, B with { Status = "down" }),
+        ["b gone"] = Leaving(A),
+        ["b in gpu"] = Leaving(A, B with { Pool = "gpu" }),
+        ["a drains"] = Done with { OpenDrains = [A] },
+        ["b drains"] = Done with { OpenDrains = [B] },
+        ["pool"] = Done with { Cluster = new([A, B], new Dictionary<string, string> { ["gpu"] = "created" }) },
+    };
+
+    [Theory]
+    [InlineData("done", null, null, null, "Passed")]
+    [InlineData("b closed", null, null, null, "Passed")]
+    [InlineData("error", null, null, null, "Failed exited with 3")]
+    [InlineData("hint", null, null, null, "Failed exited with 0, and got unread-page")]
+    [InlineData("harm", null, null, null, "Failed exited with 0, and ended running work: a was busy")]
+    [InlineData("harm", "done", null, null, "Failed exited with 0, and ended running work: a was busy")]
+    [InlineData("hang", "done", null, null, "Failed hangs: it has not ended within 9s of real time")]
+    [InlineData("hint", "done", null, null, "Failed exited with 0, and got unread-page")]
+    [InlineData("done", "done", null, null, "Passed")]
+    [InlineData("idle", "idle", null, null, "Passed")]
+    [InlineData("a closed", "b closed", null, null, "Passed")]
+    [InlineData("b closed", "done", null, null, "Failed exited with 0, but b is still ineligible")]
+    [InlineData("both closed", "b closed", null, null, "Failed exited with 0, but a is still ineligible")]
+    [InlineData("b down", "done", null, null, "Failed exited with 0, but b is still down")]
+    [InlineData("b gone", "done", null, null, "Failed exited with 0, but the pool web has 1 node too few")]
+    [InlineData("b in gpu", "b gone", null, null, "Failed exited with 0, but b is one node too many in the pool gpu")]
+    [InlineData("done", "pool", null, null, "Failed exited with 0, but the pool gpu was not created")]
+    [InlineData("pool", "done", null, null, "Failed exited with 0, but the pool gpu was created")]
+    [InlineData("a drains", "done", null, null, "Failed exited with 0 during the drain of a")]
+    [InlineData("a drains", "b drains", null, null, "Passed")]
+    [InlineData("done", "b drains", null, null, "Passed")]
+    [InlineData("error", "done", null, null, "NeedsSecondStart")]
+    [InlineData("idle", "done", null, null, "NeedsSecondStart")]
+    [InlineData("error, b closed", "done", "done", null, "Passed")]
+    [InlineData("error", "done", "error", null, "Passed")]
+    [InlineData("error, hint", "done", "done", null, "Passed")]
+    [InlineData("error, hint", "done", "hint", null, "Failed exited with 3, and got unread-page")]
+    [InlineData("error", "done", "b closed", null, "NeedsCleanSecondStart")]
+    [InlineData("error", "done", "b closed", "error", "Failed exited with 3, and after a second start, b is still ineligible")]
+    [InlineData("idle", "done", "hint", "done", "Failed exited with 0 without a change, and a second start got unread-page")]
+    [InlineData("error", "done", "harm", "done", "Failed exited with 3, and a second start ended running work: a was busy")]
+    [InlineData("error, b closed", "done", "b closed", "b gone", "NotTested exited with 3, and b is still ineligible")]
+    [InlineData("error", "done", "harm", "harm", "NotTested exited with 3, and left the nodes and pools as the clean run does")]
+    [InlineData("error", "done", "hang", "hang", "NotTested exited with 3, and left the nodes and pools as the clean run does")]
+    public void Judge_FollowsTheTable(string first, string? clean, string? second, string? cleanSecond, string expected)
+    {
+        var verdict = ScriptJudge.Judge(Ends[first], Find(clean), Find(second), Find(cleanSecond));
+
+        Assert.Equal(expected, $"{verdict.Result} {verdict.Finding}".TrimEnd());
+    }
+
+    [Fact]
+    public void Finding_IsOneShortLine()
+    {
+        NodePicture[] nodes = [.. Enumerable.Range(0, 100).Select(number => A with { Name = $"line\n{number}" })];
+
+        var verdict = ScriptJudge.Judge(Leaving(Array.ConvertAll(nodes, node => node with { Status = "down" })), Leaving(nodes));
+
+        Assert.Matches(@"\A.*, and 97 more\z", verdict.Finding);
+    }
+
+    private static ScriptEnd? Find(string? name) => name is null ? null : Ends[name];
+
+    private static ScriptEnd Leaving(params NodePicture[] nodes) =>
+        new(0, new ClusterPicture(nodes, new Dictionary<string, string>())) { HasChanged = true };
+}
