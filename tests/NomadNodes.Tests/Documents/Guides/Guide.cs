@@ -5,7 +5,7 @@ namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>
 /// Reads a guide as its reader follows it. A block after the words "`FILE`:" is that file, or a change to it if it is marked <c>diff</c>.
-/// A block marked <c>text</c> is the failure of the command before it.
+/// A block marked <c>text</c> is the failure of the command before it, and one marked <c>output</c> is what it prints when it passes.
 /// </summary>
 internal static partial class Guide
 {
@@ -22,7 +22,10 @@ internal static partial class Guide
                 case "bash" when files.Count > 0:
                     runs.Add(new GuideRun(content.Trim(), new Dictionary<string, string>(files)));
                     break;
-                case "bash":
+                case "bash" or "console":
+                    break;
+                case "output":
+                    runs[^1] = runs[^1] with { Output = content };
                     break;
                 case "text":
                     runs[^1] = runs[^1] with { Failure = content };
@@ -44,7 +47,7 @@ internal static partial class Guide
     private static string LinesOf(string diff, char marker) =>
         string.Join('\n', diff.Split('\n').Where(line => line.StartsWith(marker)).Select(line => line[1..]));
 
-    [GeneratedRegex(@"(?ms)(`(?<file>[\w.]+)`:\n\n)?^```(?<language>[a-z]+)\n(?<content>.*?)^```$")]
+    [GeneratedRegex(@"(?ms)(`(?<file>[\w./]+)`:\n\n)?^```(?<language>[a-z]+)\n(?<content>.*?)^```$")]
     private static partial Regex Block();
 }
 
@@ -52,14 +55,17 @@ internal static partial class Guide
 /// <param name="Failure">A part of the output, in which <c>…</c> matches any text, or null if the tests pass.</param>
 internal sealed record GuideRun(string Command, IReadOnlyDictionary<string, string> Files, string? Failure = null)
 {
+    /// <summary>Gets a part of the output of a run that passes, or null.</summary>
+    public string? Output { get; init; }
+
     /// <summary>Asserts that the run has ended as the guide says. White space is ignored.</summary>
     public void ShouldHaveEnded(bool passed, string output)
     {
         static string Simplify(string text) => string.Concat(text.Where(character => !char.IsWhiteSpace(character)));
 
-        var pattern = string.Join(".*", Simplify(Failure ?? "").Split('…').Select(Regex.Escape));
+        var pattern = string.Join(".*", Simplify(Failure ?? Output ?? "").Split('…').Select(Regex.Escape));
         Assert.True(
             passed == (Failure is null) && Regex.IsMatch(Simplify(output), pattern),
-            $"{Command} {(passed ? "passed" : "failed")} with\n{output}\nThe guide expects\n{Failure ?? "that it passes."}");
+            $"{Command} {(passed ? "passed" : "failed")} with\n{output}\nThe guide expects\n{Failure ?? Output ?? "that it passes."}");
     }
 }
