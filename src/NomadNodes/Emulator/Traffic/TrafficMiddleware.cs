@@ -71,17 +71,19 @@ internal sealed class TrafficMiddleware(
             context.Features.Set(new Arrival(clock.GetTimestamp()));
         }
 
+        // What follows can outlast a pause of the clock: the first request builds the table of routes, and a rule can wait for the body.
+        var begun = open.Begin();
         request.Route = routes.Of(request.Target);
         if (machines.IsOff(request.Machine))
         {
             // The call closes the connection. No rule responds in its place, and no planned failure is used up.
-            return RunAsync(context, request, arrived, open.Begin(), fault: null, next);
+            return RunAsync(context, request, arrived, begun, fault: null, next);
         }
 
         var planned = points.Arrive(context, request);
         return planned is null && faults.IsEmpty
-            ? RunAsync(context, request, arrived, open.Begin(), fault: null, next)
-            : RunWithRulesAsync(context, request, arrived, planned, next);
+            ? RunAsync(context, request, arrived, begun, fault: null, next)
+            : RunWithRulesAsync(context, request, arrived, begun, planned, next);
     }
 
     private async Task RunAfterStepAsync(HttpContext context, ClassifiedRequest request, Instant arrived, RequestDelegate next)
@@ -92,10 +94,9 @@ internal sealed class TrafficMiddleware(
 
     /// <param name="planned">The failure that a sweep has planned for the request, or null.</param>
     private async Task RunWithRulesAsync(
-        HttpContext context, ClassifiedRequest request, Instant arrived, AppliedFault? planned, RequestDelegate next)
+        HttpContext context, ClassifiedRequest request, Instant arrived, Moment? begun, AppliedFault? planned, RequestDelegate next)
     {
         var fault = await SelectAsync(context, request, planned);
-        var begun = open.Begin();
         await StartTroubleAsync(context, planned);
         await StartTroubleAsync(context, fault);
         await RunAsync(context, request, arrived, begun, fault, next);
