@@ -138,7 +138,9 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
         };
         var untested = isStalled ? await stalled : null;
         untested ??= isHanging ? stalls.JudgeAtLimit() : null;
-        return (new SweepOutcome(verdict, server.View(plan, rules)) { Untested = untested }, server.Output.ToString());
+        var seen = server.View(plan, rules);
+        var outcome = new SweepOutcome(verdict, seen) { Untested = untested, IsServiceRunning = seen.Course is { IsServiceWaiting: true } };
+        return (outcome, server.Output.ToString());
     }
 
     /// <summary>Prints the output of the only run, whatever its result. Returns what is left for the report.</summary>

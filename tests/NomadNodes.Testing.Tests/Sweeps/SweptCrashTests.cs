@@ -53,6 +53,21 @@ public sealed class SweptCrashTests
     }
 
     [Fact]
+    public async Task ConditionThatUsesAClient_WaitsForTheRestart()
+    {
+        var result = await NomadSweep.RunAsync(
+            async run =>
+            {
+                using var http = run.Nomad.CreateClient();
+                run.StartService(stop => AddPoolAsync(http, run.Nomad.Clock.Provider, stop));
+                await run.Nomad.Clock.RunUntilAsync(async () => (await http.GetAsync("/v1/node/pool/web")).IsSuccessStatusCode);
+            },
+            o => o.Only = $"{Write}:crash-before");
+
+        Assert.Single(result.Passed);
+    }
+
+    [Fact]
     public async Task Crash_WithoutAService_SaysWhatItNeeds()
     {
         var error = await FailAsync(

@@ -63,6 +63,57 @@ public sealed partial class SweptHostTests
     }
 
     [Fact]
+    public async Task Crash_LeavesASlowStopToTheEntryPoint()
+    {
+        List<Worker> workers = [];
+
+        await NomadSweep.RunAsync(
+            async run =>
+            {
+                var time = run.Nomad.Clock.Provider;
+                using var http = run.Nomad.CreateClient();
+                await using var web = new WebApplication();
+                await RunAsync(run, () =>
+                {
+                    workers.Add(new Worker(stop =>
+                        Task.WhenAll(AddPoolAsync(http, time, stop), Task.Delay(Minute / 6, time, CancellationToken.None))));
+                    return web.Start(workers[^1]);
+                });
+
+                Assert.Equal([1, 0], workers.Select(worker => worker.Stops));
+            },
+            o => o.Only = $"{Write}:crash-after");
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task ServiceThatNoTaskShows_StillRuns(bool isHosted)
+    {
+        var error = await FailAsync(
+            async run =>
+            {
+                var clock = run.Nomad.Clock;
+                using var http = run.Nomad.CreateClient();
+                var detached = new Startup(_ => Task.FromResult(AddPoolAsync(http, clock.Provider, run.CancellationToken)));
+                if (isHosted)
+                {
+                    run.StartService(() => HostOf(new Worker(_ => Task.CompletedTask), detached));
+                }
+                else
+                {
+                    await detached.StartAsync(default);
+                }
+
+                await run.Nomad.Requests.WaitForAsync("WRITE", "/v1/node/pools");
+                await (isHosted ? clock.RunForAsync(Minute / 6) : clock.AdvanceAsync(Minute / 6));
+            },
+            o => o.Only = $"{Write}:lost");
+
+        Assert.Contains("1 not tested", error.Message);
+    }
+
+    [Fact]
     public async Task FactoryThatReturnsTheSameHost_IsToldToBuildANewOne()
     {
         var error = await FailAsync(

@@ -72,6 +72,20 @@ public sealed class ExecSweepTests : IDisposable
     }
 
     [ToolsFact("sh", "curl")]
+    public async Task ServiceThatStillSleepsBeforeItsRetry_IsNotTested()
+    {
+        const string Script = """
+            send() { curl -fsS --noproxy '*' "$NOMAD_ADDR/$1" -d "$2"; }
+            send v1/node/pools '{"Name": "web"}' || send _emulator/clock/sleep '{"By": "10s"}' >/dev/null 2>&1 &
+            send _emulator/clock/step '{"By": "0s", "Timeout": "50s"}'
+            """;
+
+        var (_, _, errors) = await ExecAsync(["--sweep-only", "WRITE /v1/node/pools#1:lost", "--Clock:Mode=manual"], Script);
+
+        Assert.Contains("The test ended within a minute of the failure", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
     public async Task LineThatRepeatsARun_HasNoSecretOfTheServer()
     {
         const string Harmless = "--Simulation:AclTokenGcThreshold=2h";

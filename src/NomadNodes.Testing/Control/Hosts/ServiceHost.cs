@@ -16,6 +16,9 @@ internal sealed class ServiceHost
     // do so. They are counted, and not timed, so that a busy machine gives it longer.
     private const int WaitsForAnotherStop = 50;
 
+    // An entry point stops its host, within the 30 s that a host gives its services by default.
+    private const int WaitsForAnEntryPoint = 3000;
+
     private static readonly TimeSpan OneWait = TimeSpan.FromMilliseconds(10);
 
     // A WebApplication and the host inside it are two objects with one lifetime. Each of the three is a key.
@@ -45,6 +48,12 @@ internal sealed class ServiceHost
     public HostLog Log { get; } = new();
 
     public bool HasWorkers => _workers.Length > 0;
+
+    /// <summary>Gets whether the host can work although its workers have ended, as with a timer or an endpoint.</summary>
+    public bool HasUnseenWork { get; private set; } = true;
+
+    /// <summary>Gets or sets whether the program's entry point runs the host, as in a WebApplicationFactory.</summary>
+    public bool HasEntryPoint { get; set; }
 
     public bool IsStopping => _lifetime.ApplicationStopping.IsCancellationRequested;
 
@@ -98,6 +107,7 @@ internal sealed class ServiceHost
                 }
 
                 _workers = [.. services.Select(service => service.ExecuteTask!)];
+                HasUnseenWork = !HasWorkers || _host.Services.GetServices<IHostedService>().Any(IsOtherServiceOfUser);
             }
 
             return _work ??= JoinAsync(_workers);
@@ -124,6 +134,9 @@ internal sealed class ServiceHost
         await Task.WhenAll(_workers).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await DisposeHostAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
+
+    private static bool IsOtherServiceOfUser(IHostedService service) =>
+        service is not BackgroundService && service.GetType().Namespace?.StartsWith("Microsoft.", StringComparison.Ordinal) is not true;
 
     private List<BackgroundService> FindWorkers() => [.. _host.Services.GetServices<IHostedService>().OfType<BackgroundService>()];
 
@@ -180,15 +193,23 @@ internal sealed class ServiceHost
         using (held)
         {
             _lifetime.StopApplication();
-            for (var waits = 0; waitsForOthers && waits < WaitsForAnotherStop && !IsStopped; waits++)
-            {
-                await Task.Delay(OneWait);
-            }
+            await WaitForStopAsync(waitsForOthers ? WaitsForAnotherStop : 0);
         }
 
+        // An entry point whose start has failed or was cancelled only disposes its host.
+        var isRun = HasEntryPoint && waitsForOthers && _lifetime.ApplicationStarted.IsCancellationRequested;
+        await WaitForStopAsync(isRun ? WaitsForAnEntryPoint : 0);
         if (!IsStopped)
         {
             await _host.StopAsync();
+        }
+    }
+
+    private async Task WaitForStopAsync(int mostWaits)
+    {
+        for (var waits = 0; waits < mostWaits && !IsStopped; waits++)
+        {
+            await Task.Delay(OneWait);
         }
     }
 

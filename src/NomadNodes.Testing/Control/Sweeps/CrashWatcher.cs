@@ -13,8 +13,9 @@ internal sealed class CrashWatcher(ServerLink link, SweptClocks clocks, SweptSer
     // A shutdown can retry its requests on the cluster's clock, so the clock waits for it only this long.
     private static readonly TimeSpan FirstHold = TimeSpan.FromSeconds(1);
 
-    // A shutdown can also take real time, especially on a busy machine.
+    // A shutdown can also take real time, especially on a busy machine. Without a timer on the clock, it can wait for nothing else.
     private static readonly TimeSpan LastHold = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan LastHoldWithoutTimers = TimeSpan.FromSeconds(20);
 
     private volatile Task? _ended;
     private volatile bool _isRestarted;
@@ -65,6 +66,18 @@ internal sealed class CrashWatcher(ServerLink link, SweptClocks clocks, SweptSer
     private static async Task WaitAtMostAsync(Task task, TimeSpan longest, CancellationToken stop) =>
         await task.WaitAsync(longest, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
+    private static async Task WaitInRealTimeAsync(Task ended, ServerLink cluster, CancellationToken stop)
+    {
+        for (var waited = TimeSpan.Zero; !ended.IsCompleted && !stop.IsCancellationRequested && waited < Longest(); waited += FirstHold)
+        {
+            // The end of each hold renews the patience of the test's call.
+            using var renewal = cluster.Clock.Holds.Add(Holder);
+            await WaitAtMostAsync(ended, FirstHold, stop);
+        }
+
+        TimeSpan Longest() => cluster.Clock.Provider?.Timers.Next is null ? LastHoldWithoutTimers : LastHold;
+    }
+
     private async Task CrashAsync(ServerLink cluster, CancellationToken stop)
     {
         var holds = cluster.Clock.Holds;
@@ -74,6 +87,7 @@ internal sealed class CrashWatcher(ServerLink link, SweptClocks clocks, SweptSer
             downtime = DelayAsync(cluster, stop);
             ended = _ended = services.CrashAsync();
             _isRestarted = false;
+            clocks.IsDroppingRequests = true;
             // The server holds the requests until the POST, so a worker that is not cancelled yet has no error to react to.
             await WaitAtMostAsync(ended, FirstHold, stop);
             await cluster.SendAsync(HttpMethod.Post, Path, null, stop);
@@ -83,7 +97,7 @@ internal sealed class CrashWatcher(ServerLink link, SweptClocks clocks, SweptSer
         // This continues inside the timer's callback, so the clock stays until the next hold begins.
         await downtime.ConfigureAwait(false);
         using var patience = holds.Add(Holder);
-        await WaitAtMostAsync(ended, LastHold < cluster.Patience / 2 ? LastHold : cluster.Patience / 2, stop);
+        await WaitInRealTimeAsync(ended, cluster, stop);
         if (!ended.IsCompleted)
         {
             patience.Dispose();
@@ -99,6 +113,7 @@ internal sealed class CrashWatcher(ServerLink link, SweptClocks clocks, SweptSer
         }
 
         _isRestarted = true;
+        clocks.IsDroppingRequests = false;
         services.Restart(cluster);
     }
 

@@ -18,6 +18,7 @@ internal sealed record ServiceInstance(Task Work, ServiceHost? Host = null)
     public static async Task<ServiceInstance> StartAsync(Func<IHost> factory, Action<ServiceHost> built, CancellationToken stop)
     {
         ServiceHost? host = null;
+        var caller = Thread.CurrentThread;
         try
         {
             // The factory gets no token, and a crash can come while it starts the host.
@@ -42,6 +43,8 @@ internal sealed record ServiceInstance(Task Work, ServiceHost? Host = null)
         void Keep(IHost next)
         {
             host = ServiceHost.Of(next);
+            // WebApplicationFactory runs the entry point on a thread of its own.
+            host.HasEntryPoint |= Thread.CurrentThread != caller && !Thread.CurrentThread.IsThreadPoolThread;
             built(host);
         }
     }

@@ -33,6 +33,9 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
     /// <summary>Gets the number of calls that have let time pass, and have ended.</summary>
     public int EndedAdvances => Volatile.Read(ref _ended);
 
+    /// <summary>Gets or sets whether the server drops the requests of clients, from a crash until the restart.</summary>
+    public bool IsDroppingRequests { get; set; }
+
     public bool IsAdvancing => Volatile.Read(ref _begun) > EndedAdvances;
 
     /// <summary>Gets whether a call that takes steps has begun. It can end before its first step, if the service does.</summary>
@@ -97,7 +100,8 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
 
         try
         {
-            await ServiceRun.TakeStepsAsync(cluster, goal, cancellationToken);
+            var patient = goal.IsDone is { } condition ? goal with { IsDone = () => CheckAsync(condition) } : goal;
+            await ServiceRun.TakeStepsAsync(cluster, patient, cancellationToken);
             if (goal is { Kind: RunKind.Background, IsDone: not null })
             {
                 NoteService(goal);
@@ -107,14 +111,29 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
         finally
         {
             NoteService(goal);
-            WasServiceRunning = IsServiceRunning;
+            // An advance names no service, but a timer shows that there is one.
+            WasServiceRunning = IsServiceRunning || (_work.IsEmpty && cluster.Clock.Provider?.Timers.Next is not null);
             Interlocked.Increment(ref _ended);
+        }
+    }
+
+    private async Task<bool> CheckAsync(Func<Task<bool>> condition)
+    {
+        var wasDropping = IsDroppingRequests;
+        try
+        {
+            return await condition();
+        }
+        catch (Exception) when (wasDropping || IsDroppingRequests)
+        {
+            // The server cannot tell the test's own client from the crashed service.
+            return false;
         }
     }
 
     private void NoteService(RunGoal goal)
     {
-        if (goal.Service is { IsCompleted: false } work)
+        if (goal.Service is { } work)
         {
             AddWork(work, isOfStartService: false);
         }
@@ -123,7 +142,7 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
         {
             // No task shows the end of a service that the test has not named, or of a host that works with timers.
             var isUnnamed = goal.Service is null && !_work.Values.Contains(true);
-            _isServiceUnseen = goal.Kind is RunKind.Background && (isUnnamed || Hosts.Any(host => !host.HasWorkers));
+            _isServiceUnseen = goal.Kind is RunKind.Background && (isUnnamed || Hosts.Any(host => host.HasUnseenWork));
         }
     }
 

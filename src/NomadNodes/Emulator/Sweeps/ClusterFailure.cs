@@ -20,6 +20,8 @@ internal sealed class ClusterFailure(
     private static readonly TimeSpan LatePause = TimeSpan.FromSeconds(30);
 
     private volatile Injected? _injected;
+    private volatile bool _hasRetried;
+    private volatile bool _isStopping;
 
     private TimeSpan Left => _injected is { } injected ? injected.End - clock.Elapsed : TimeSpan.Zero;
 
@@ -27,6 +29,7 @@ internal sealed class ClusterFailure(
     public void Prepare(SweepFailure failure)
     {
         _injected = null;
+        _hasRetried = false;
         // The response of a watch can come much later.
         if (!failure.IsSlow)
         {
@@ -36,6 +39,12 @@ internal sealed class ClusterFailure(
 
     public void NoteInjection(SweepFailure failure, string request)
     {
+        // The stop of a cluster ends its watches. No service meets a failure of their responses.
+        if (_isStopping)
+        {
+            return;
+        }
+
         KeepRealTime(failure);
         var now = clock.Elapsed;
         Follow(new Injected(failure, now, now + failure.Duration, open.Begun));
@@ -53,9 +62,16 @@ internal sealed class ClusterFailure(
     }
 
     /// <summary>Notes a later request with the shape of the point. After the failure, it shows that the client's pause is over.</summary>
-    public void NoteRetry()
+    public void NoteRetry(bool isWrite)
     {
-        if (_injected is not null && Left <= TimeSpan.Zero)
+        if (_injected is not { } injected || Left > TimeSpan.Zero)
+        {
+            return;
+        }
+
+        _hasRetried = true;
+        // The write can be that of another worker, and a skipped retry would hide a second effect.
+        if (!isWrite || !RunName.HidesAnEffect(injected.Failure.Name))
         {
             clock.Pace.End();
         }
@@ -64,6 +80,7 @@ internal sealed class ClusterFailure(
     /// <summary>Keeps the story for the report, because the cluster is stopping.</summary>
     public void Stop()
     {
+        _isStopping = true;
         clock.Pace.End();
         sweep.Freeze(this);
     }
@@ -83,7 +100,11 @@ internal sealed class ClusterFailure(
             NeedsClock: clock.Mode is ClockMode.Manual && (Left > TimeSpan.Zero || passed == TimeSpan.Zero),
             Requests: lasts ? open.Begun - injected.EarlierRequests : 0,
             Waiting: lasts ? open.Begun - open.Ended : sleepers.Count,
-            Held: held.Count + delayed.Count);
+            Held: held.Count + delayed.Count)
+        {
+            // A cluster that is not stopping can still have the request of a command that has just ended.
+            IsServiceWaiting = !_hasRetried && (sleepers.HasUnfinishedSleep || (_isStopping && delayed.Count > 0)),
+        };
     }
 
     public string ReadStory() => checks.Story();

@@ -54,7 +54,7 @@ internal sealed class ClusterPoints(
             }
             else
             {
-                course.NoteRetry();
+                course.NoteRetry(request.IsWrite);
             }
 
             var lasts = run.Failure.Rule.For is not null && ReferenceEquals(_begun?.Run, run);

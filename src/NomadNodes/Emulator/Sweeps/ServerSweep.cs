@@ -62,7 +62,8 @@ internal sealed class ServerSweep
             var known = _shapes.GetValueOrDefault(point.Shape);
             var followsWrite = ListsReadsAfterWrite && !isWrite && _shapes.Values.Any(shape => shape.IsWrite);
             var afterWrite = known?.FirstAfterWrite ?? (followsWrite ? point.Nth : null);
-            _shapes[point.Shape] = new SeenShape(Math.Max(known?.Count ?? 0, point.Nth), isWrite, afterWrite);
+            var rounds = (known?.Rounds ?? 0) + (point.Nth == 1 ? 1 : 0);
+            _shapes[point.Shape] = new SeenShape(Math.Max(known?.Count ?? 0, point.Nth), rounds, isWrite, afterWrite);
             _clocks.Add(clock);
         }
     }
@@ -148,13 +149,17 @@ internal sealed class ServerSweep
                 [.. _injections],
                 [.. _clocks.Order().Select(clock => clock.ToString().ToLowerInvariant())],
                 Volatile.Read(ref _steps),
-                story);
+                story)
+            {
+                Rounds = _shapes.Values.Select(seen => seen.Rounds).DefaultIfEmpty().Max(),
+            };
         }
     }
 
     /// <param name="Count">The highest number of requests that a cluster has counted.</param>
     /// <param name="FirstAfterWrite">The number of the read for <see cref="ListsReadsAfterWrite"/>, or null.</param>
-    private sealed record SeenShape(int Count, bool IsWrite, int? FirstAfterWrite)
+    /// <param name="Rounds">How often a count has begun.</param>
+    private sealed record SeenShape(int Count, int Rounds, bool IsWrite, int? FirstAfterWrite)
     {
         public bool IsDefault(int nth) => nth <= (IsWrite ? 2 : 1) || nth == FirstAfterWrite;
     }

@@ -83,7 +83,7 @@ internal sealed class WarningList
 
             if (_provisional.Count < MaxProvisional)
             {
-                _provisional.Add((first, hint));
+                _provisional.Add((first with { Subject = first.Request?.Split('?')[0] ?? "" }, hint));
             }
         }
     }

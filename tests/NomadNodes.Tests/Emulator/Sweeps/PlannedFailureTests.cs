@@ -57,6 +57,7 @@ public sealed class PlannedFailureTests : IAsyncLifetime
 
         await _server.Control.SendOkAsync("DELETE", "/_emulator/clusters/other");
         Assert.Equal(["", "", "other"], (await ShowAsync()).Injections.Select(injection => injection.Cluster));
+        Assert.Equal(3, (await ShowAsync()).Rounds);
     }
 
     [Fact]
@@ -173,6 +174,30 @@ public sealed class PlannedFailureTests : IAsyncLifetime
             Assert.InRange(retries, 0, 1000);
             await ListAsync();
         }
+    }
+
+    [Fact]
+    public async Task RealTime_OfALostWrite_OutlastsTheWriteOfAnotherWorker()
+    {
+        await _server.Control.SendOkAsync("PUT", "/_emulator/sweep", $$"""{"Run": "{{Write}}:lost", "RealTime": true}""");
+        await Assert.ThrowsAsync<HttpRequestException>(() => _server.SendAsync("POST", Eligibility, TroubledServer.Ineligible));
+
+        await _server.SendAsync("POST", Eligibility, TroubledServer.Ineligible);
+
+        Assert.True(await IsInRealTimeAsync());
+    }
+
+    [Fact]
+    public async Task Slow_IsNotInjected_IfOnlyTheStopOfItsClusterEndsTheWatch()
+    {
+        await PlanAsync("WATCH /v1/nodes#1:slow");
+        var reply = _server.GetAsync("/v1/nodes?index=1000000");
+        await _server.Control.SendOkAsync("GET", "/_emulator/requests/watchers");
+
+        _server.Control.Cluster.Lifecycle.EndWaits();
+        await Record.ExceptionAsync(() => reply);
+
+        Assert.Empty((await ShowAsync()).Injections);
     }
 
     [Fact]

@@ -10,7 +10,8 @@ internal sealed record RunVerdict(RunResult Result, string Reason = "")
     private const string NoEffect = "No request reached the point, or the failure had no effect on it, as on a write that is rejected or "
         + "a watch that gets no response. Let each run begin with the same state, or leave out this failure.";
 
-    private const string Remedy = "Let the service run for two more minutes before the test ends, for example with Clock.RunForAsync.";
+    private const string Remedy = "Let the service run for two more minutes before the test ends: with Clock.RunForAsync in .NET, "
+        + "or with the fixture's sleep inside its run in Python and Go.";
 
     /// <summary>Gets the time that a service gets after a failure. It covers a slow response or a restart, and a retry.</summary>
     public static TimeSpan TimeToReact { get; } = TimeSpan.FromMinutes(2);

@@ -9,6 +9,9 @@ namespace NomadNodes.Emulator;
 /// <param name="runOnce">Makes one run with a new server.</param>
 internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationToken, Task<SweepOutcome>> runOnce)
 {
+    // The limit of a run stays near a day.
+    private const int MostRounds = 500;
+
     private static readonly TimeSpan FirstLimit = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan ShortestLimit = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan LongerInRealTime = TimeSpan.FromMinutes(3);
@@ -129,7 +132,7 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
         var limit = ShortestLimit + TimeSpan.FromSeconds(10 * Math.Ceiling(duration.TotalSeconds));
         if (clean.Seen.HasRealClock || setup.RealTime)
         {
-            limit += LongerInRealTime;
+            limit += LongerInRealTime * Math.Min(clean.Seen.Rounds, MostRounds);
         }
 
         return new RunOrder(Name: null, setup.RunTimeout ?? limit) { LongestStall = ShortestStall + duration };

@@ -18,6 +18,9 @@ internal sealed record SweepView(
     /// <summary>What has happened since the last injection; null before the first one.</summary>
     public FailureCourse? Course { get; init; }
 
+    /// <summary>How often a failure can be injected in one run: once in each cluster, and again after each reset.</summary>
+    public int Rounds { get; init; }
+
     /// <summary>The warnings and hints of all clusters since the start of the server.</summary>
     public IReadOnlyList<SweepMistake> Mistakes { get; init; } = [];
 
@@ -35,6 +38,9 @@ internal sealed record SweepView(
 /// <param name="Held">The number of requests that wait for a leader, or for the end of a delay.</param>
 internal sealed record FailureCourse(double Seconds, bool NeedsClock, long Requests, long Waiting, int Held)
 {
+    /// <summary>Gets whether the service has not repeated its request, and was last seen to wait for the clock.</summary>
+    internal bool IsServiceWaiting { get; init; }
+
     internal TimeSpan Passed => TimeSpan.FromTicks((long)Math.Round(Seconds * TimeSpan.TicksPerSecond));
 }
 

@@ -9,6 +9,7 @@ internal sealed class Sleepers(SimulatedClock clock, OpenRequests requests, Loop
     private readonly Lock _lock = new();
     private readonly HashSet<TaskCompletionSource<bool>> _sleeping = [];
     private volatile bool _hasSlept;
+    private volatile bool _wasLastCutShort;
     private long _begun;
 
     public int Count
@@ -23,6 +24,9 @@ internal sealed class Sleepers(SimulatedClock clock, OpenRequests requests, Loop
     }
 
     public long Begun => Volatile.Read(ref _begun);
+
+    /// <summary>Gets whether a sleep is in progress, or the last one has ended before its time.</summary>
+    public bool HasUnfinishedSleep => Count > 0 || _wasLastCutShort;
 
     /// <summary>Gets whether the service has slept since the last reset.</summary>
     public bool HasSlept => _hasSlept;
@@ -67,6 +71,7 @@ internal sealed class Sleepers(SimulatedClock clock, OpenRequests requests, Loop
         {
             _hasSlept = false;
             _sleeping.ToList().ForEach(end => Wake(end, hasPassed: false));
+            _wasLastCutShort = false;
         }
     }
 
@@ -74,8 +79,11 @@ internal sealed class Sleepers(SimulatedClock clock, OpenRequests requests, Loop
     {
         lock (_lock)
         {
-            _sleeping.Remove(end);
-            end.TrySetResult(hasPassed);
+            if (_sleeping.Remove(end))
+            {
+                _wasLastCutShort = !hasPassed;
+                end.SetResult(hasPassed);
+            }
         }
     }
 }
