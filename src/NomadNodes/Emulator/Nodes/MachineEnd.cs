@@ -1,3 +1,4 @@
+using NomadNodes.Allocations;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Simulation;
@@ -30,8 +31,16 @@ internal sealed record MachineEnd(Node Node, bool? ByService, List<Allocation> R
         node.Status == NodeStatus.Down ? [] : [.. state.AllocsOnNode(UuidKey.Of(node.ID)).Where(IsWork)];
 
     private static bool IsWork(Allocation alloc) =>
-        alloc is { ClientStatus: AllocClientStatus.Running, Job.Type: JobType.Service or JobType.Batch }
-        && !DrainPlanner.StopsLast(alloc.Job);
+        alloc is { Job.Type: JobType.Service or JobType.Batch } && HasProcess(alloc) && !DrainPlanner.StopsLast(alloc.Job);
+
+    // Nomad: during the shutdown_delay of its tasks, an allocation is pending, although they still run.
+    private static bool HasProcess(Allocation alloc) => alloc.ClientStatus switch
+    {
+        AllocClientStatus.Running => true,
+        AllocClientStatus.Pending => alloc.TaskStates?.Values.Any(task => task is { State: ClientTasks.Pending, KillingSince: not null })
+            ?? false,
+        _ => false,
+    };
 
     // A drain that ends by itself leaves no work. A deadline does not move an allocation that its job has stopped already.
     private static bool StopsAfterDrain(Node node, Allocation alloc) =>

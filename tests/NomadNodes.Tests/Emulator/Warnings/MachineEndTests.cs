@@ -67,6 +67,24 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     }
 
     [Theory]
+    [InlineData("5s", 1)]
+    [InlineData("1m", 0)]
+    public async Task TaskInItsShutdownDelay_IsWork(string wait, int warnings)
+    {
+        await Server.SendOkAsync("PUT", "/v1/jobs", """
+            {"Job": {"ID": "a", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker", "ShutdownDelay": 30000000000}]}]}}
+            """);
+        await AdvanceAsync("1m");
+        var node = (await Server.SendOkAsync("GET", "/v1/allocations"))[0].GetProperty("NodeID").GetString();
+        await Server.SendOkAsync("PUT", $"/v1/node/{node}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
+        await AdvanceAsync(wait);
+
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{node}/terminate");
+
+        Assert.Equal(warnings, (await WarningsAsync()).Count(warning => warning.Kind == "removed-while-running"));
+    }
+
+    [Theory]
     [InlineData("force 3s terminate purge")]
     [InlineData("force 3s terminate:true purge")]
     [InlineData("test-force 3s reboot:true")]
