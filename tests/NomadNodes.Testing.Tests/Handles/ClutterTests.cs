@@ -72,6 +72,7 @@ public sealed class ClutterTests
         Assert.Equal(["clutter-web-full-disk", "clutter-web-system-job"], await RunningAsync(nomad, await IdOfAsync(nomad, "idle")));
 
         await SendAsync(nomad, id, "drain", new { DrainSpec = new { Deadline = 300_000_000_000 } });
+        Assert.Equal(id, (string?)(await ReadAsync(nomad, "/_emulator/explanation"))["Drains"]![0]!["ID"]);
         await nomad.Clock.AdvanceAsync(5.25 * Minute);
         Assert.Null((await nomad.Nodes.GetAsync(id)).DrainStrategy);
         Assert.Equal(["clutter-web-long-batch"], await RunningAsync(nomad, id));
@@ -134,6 +135,20 @@ public sealed class ClutterTests
         Assert.Equal(share, allocs.Sum(alloc => (double)alloc!["AllocatedResources"]!["Shared"]!["DiskMB"]!) / disk, precision: 2);
         var stats = await ReadAsync(nomad, $"/v1/client/stats?node_id={id}");
         Assert.Equal(100 * share, (double)stats["AllocDirStats"]!["UsedPercent"]!, precision: 0);
+    }
+
+    [Theory]
+    [InlineData("b", true)]
+    [InlineData("idle", false)]
+    public async Task IneligibleNode_GetsWork_OnlyIfItIsBusy(string name, bool getsWork)
+    {
+        await using var nomad = await ArrangeAsync();
+        var id = await IdOfAsync(nomad, name);
+        await nomad.Nodes.SetEligibilityAsync(id, eligible: false);
+
+        await nomad.Pools.AddClutterAsync("web", [ClutterKinds.LongBatch, ClutterKinds.SystemJob]);
+
+        Assert.Equal(getsWork ? 2 : 0, (await RunningAsync(nomad, id)).Count(job => job != "web"));
     }
 
     [Fact]

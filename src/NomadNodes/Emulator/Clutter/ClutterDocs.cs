@@ -20,8 +20,8 @@ internal static class ClutterDocs
     {
         Details = """
             * Everything is added in one write, and runs at once. The clock does not advance.
-            * `Skipped` lists the kinds that the pool has already, and those that found no node. Work goes to the nodes that are ready and
-              eligible, and whose agents send heartbeats. `same-name` takes the name of the oldest one.
+            * `Skipped` lists the kinds that the pool has already, and those that found no node. Work goes to the ready nodes that are
+              eligible or busy, unless they drain or are silent. `same-name` takes the name of the oldest one.
             * The tasks request no CPU and no memory. Only those of `full-disk` occupy disk space, each as much as suits its node.
             * `full-disk` occupies at least 80 % of a disk, and more than the share of CPU and memory. It occupies less if the other work of
               the pool could not move to the node otherwise. Nodes that join later keep an empty disk.

@@ -15,7 +15,7 @@ internal static class ClutterMarks
 
     public static Dictionary<string, string> MetaOf(string kind) => new() { [Key] = kind };
 
-    public static string? KindOf(Node node) => ClutterIds.Contains(node) ? node.Meta?.GetValueOrDefault(Key) : null;
+    public static string? KindOf(Node node) => ClutterIds.Contains(node.ID) ? node.Meta?.GetValueOrDefault(Key) : null;
 
     public static string? KindOf(Job? job) => job?.Meta?.GetValueOrDefault(Key);
 

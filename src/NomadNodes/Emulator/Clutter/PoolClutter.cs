@@ -35,10 +35,12 @@ internal sealed class PoolClutter(
         return new ApiError(StatusCodes.Status400BadRequest, PrintableText.Escape(text));
     }
 
+    private static bool IsBusy(WriteTransaction write, Node node) => write.AllocsOnNode(UuidKey.Of(node.ID)).Any(ClutterJobs.CanMove);
+
     private AddedClutter Add(WriteTransaction write, string pool, IReadOnlyList<string> kinds)
     {
         List<Node> members = [.. write.Nodes.Rows().Records().Where(node => node.NodePool == pool).OrderBy(node => node.CreateIndex)];
-        var living = members.FindAll(TakesWork);
+        var living = members.FindAll(node => IsLiving(write, node));
         var nodes = new ClutterNodes(write, pool, members.FirstOrDefault(), mode.Settings, newId);
         var jobs = new ClutterJobs(write, pool, region.Own, mode.Settings.Simulation.MaxKillTimeout, newId);
         foreach (var kind in ClutterKind.All.Intersect(kinds).Where(kind => !IsPresent(kind)))
@@ -49,7 +51,7 @@ internal sealed class PoolClutter(
                     jobs.AddSystemJob(living);
                     break;
                 case ClutterKind.LongBatch:
-                    jobs.AddLongBatch(kind, living.FindAll(node => write.AllocsOnNode(UuidKey.Of(node.ID)).Any(ClutterJobs.CanMove)));
+                    jobs.AddLongBatch(kind, living.FindAll(node => IsBusy(write, node)));
                     break;
                 case ClutterKind.EndedWork:
                     jobs.AddEndedWork(living);
@@ -77,10 +79,11 @@ internal sealed class PoolClutter(
         bool IsPresent(string kind) => jobs.Exists(kind) || members.Exists(node => ClutterMarks.KindOf(node) == kind);
     }
 
-    private bool TakesWork(Node node) =>
-        node is { Status: NodeStatus.Ready, SchedulingEligibility: NodeEligibility.Eligible, DrainStrategy: null }
+    private bool IsLiving(WriteTransaction write, Node node) =>
+        node is { Status: NodeStatus.Ready, DrainStrategy: null }
+        && (node.SchedulingEligibility == NodeEligibility.Eligible || IsBusy(write, node))
         && !agents.Of(UuidKey.Of(node.ID)).Silent
-        && !ClutterIds.Contains(node);
+        && !ClutterIds.Contains(node.ID);
 
     private void FillDisks(ClutterJobs jobs, FullDisks disks, List<Node> nodes)
     {

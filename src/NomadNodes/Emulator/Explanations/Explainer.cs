@@ -40,7 +40,9 @@ internal sealed class Explainer(
                 [.. reasons.Select(wait => wait.Text)],
                 requests.ListsThatMiss(job.Namespace));
         var drains = DrainView.AllOf(state)
-            .OrderByDescending(drain => (drain.ID.Equals(about, StringComparison.OrdinalIgnoreCase), drain.Stuck));
+            .OrderByDescending(drain => drain.ID.Equals(about, StringComparison.OrdinalIgnoreCase))
+            .ThenBy(drain => ClutterIds.Contains(drain.ID))
+            .ThenByDescending(drain => drain.Stuck);
         var drained = LeftNode.AllOf(state, agents)
             .OrderByDescending(node => (node.ID.Equals(about, StringComparison.OrdinalIgnoreCase), node.Time));
         var explanation = new Explanation(
@@ -73,7 +75,7 @@ internal sealed class Explainer(
 /// <param name="Disturbances">The newest faults and conditions that the test has applied, oldest first.</param>
 /// <param name="Requests">What the journal shows of the service; null if the journal is off.</param>
 /// <param name="Jobs">The jobs that do not run as they should, blocked ones first.</param>
-/// <param name="Drains">The drains that have not ended, stuck ones first.</param>
+/// <param name="Drains">The drains that have not ended, stuck ones first, and those of clutter last.</param>
 /// <param name="Drained">The drained nodes that are still ineligible, newest first.</param>
 /// <param name="Warnings">The mistakes of clients.</param>
 /// <param name="Hints">Their likely mistakes.</param>

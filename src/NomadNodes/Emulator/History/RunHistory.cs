@@ -206,7 +206,7 @@ internal sealed class RunHistory(
     {
         var isUnavailable = !isAvailable && after is not null && !ClutterMarks.IsUnavailableByItself(after);
         _run.Unavailable.Record(before, isUnavailable ? after : null, change);
-        if (!ClutterIds.Contains((after ?? before)!))
+        if (!ClutterIds.Contains(change.ID))
         {
             _run.Available.Record(before, after, isAvailable, change);
         }

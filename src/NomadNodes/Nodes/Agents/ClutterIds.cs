@@ -1,5 +1,3 @@
-using NomadNodes.Model;
-
 namespace NomadNodes.Nodes;
 
 /// <summary>The IDs of the nodes that clutter adds to a pool. Their form identifies these nodes in every state.</summary>
@@ -15,5 +13,5 @@ internal static class ClutterIds
         return head + HashedId.Of(head).ToString()[head.Length..];
     }
 
-    public static bool Contains(Node node) => node.ID.AsSpan(MarkStart).StartsWith(Mark);
+    public static bool Contains(string id) => id.AsSpan(MarkStart).StartsWith(Mark);
 }

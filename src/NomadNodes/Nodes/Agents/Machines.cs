@@ -9,7 +9,8 @@ internal sealed class Machines(NodeAgentStates states, NodeStatusWrites statuses
 {
     /// <summary>Reboots the machine of a known node, or one that is still to join, with the configuration that it has.</summary>
     /// <param name="meta">The new static metadata, or null to keep it.</param>
-    public void Reboot(WriteTransaction write, UuidKey id, BootTimes times, IReadOnlyDictionary<string, string>? meta, bool? byService = null)
+    public void Reboot(
+        WriteTransaction write, UuidKey id, BootTimes times, IReadOnlyDictionary<string, string>? meta, bool? byService = null)
     {
         var agent = states.Of(id);
         var planned = (agent.Phase as AgentPhase.Off)?.Boot?.Node;

@@ -200,7 +200,7 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
     private bool IsGarbage(Node node) =>
         node.Status == NodeStatus.Down
         // The dead nodes of clutter stay for the whole test.
-        && (thresholds.IsForced || !ClutterIds.Contains(node))
+        && (thresholds.IsForced || !ClutterIds.Contains(node.ID))
         && IsOlder(node.StatusUpdatedAt * 1_000_000_000, thresholds.Nodes)
         && write.AllocsOnNode(UuidKey.Of(node.ID)).All(alloc => alloc.IsTerminal);
 
