@@ -8,7 +8,8 @@ namespace NomadNodes.Cli.Exec;
 /// <c>nomadnodes exec --sweep</c>: runs a command once for each run of a sweep, each time with a new server. The runs follow each other,
 /// because a command can use fixed ports and files.
 /// </summary>
-internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, ChildCommand command, bool isScript, MistakeRules rules)
+internal sealed class CommandSweep(
+    SweepPlan plan, ServerSettings settings, ChildCommand command, bool isScript, ClutterOption clutter, MistakeRules rules)
 {
     private const string HowToMoveTheClock =
         "Let the service work inside nomad.run in Python, or Run in Go. In another language, call POST /_emulator/clock/step "
@@ -93,7 +94,8 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
 
     private async Task<SweptServer> StartServerAsync(string? run)
     {
-        var server = await SweptServer.StartAsync(new ServerOptions(_settings) { MachinesEndByService = isScript }, plan, run);
+        var options = new ServerOptions(_settings) { MachinesEndByService = isScript };
+        var server = await SweptServer.StartAsync(options, plan, run, cluster => clutter.AddAsync(cluster, isScript));
         if (_hasStarted)
         {
             return server;
@@ -124,6 +126,11 @@ internal sealed class CommandSweep(SweepPlan plan, ServerSettings settings, Chil
         if (command.SignalledCode is not null)
         {
             throw new OperationCanceledException();
+        }
+
+        if (order.Name is null)
+        {
+            await clutter.NoteIfUnusedAsync(server.App.Cluster);
         }
 
         await server.Output.CompleteAsync();

@@ -39,13 +39,14 @@ internal static class ExecCommand
         var end = Array.IndexOf(args, "--");
         var (own, words) = end < 0 ? (args, []) : (args[..end], args[(end + 1)..]);
         var script = CommandLine.Switch("--script", "Move the clock for a script, and judge it by what it does to the cluster");
+        var clutter = CommandLine.Text(ClutterOption.Name, "POOL", "Make this node pool of the seed as untidy as a real one");
         var strict = CommandLine.Switch("--strict", "End with the exit code 1 if the command succeeds, but there is a warning");
         var strictHints = CommandLine.Switch("--strict-hints", "The same for a warning or a hint");
         var allow = new Option<string[]>("--allow") { HelpName = "KIND,…", Description = "Leave out warnings and hints of these kinds" };
         // The names of settings are not options of the parser, because it would split them at the colon.
         var settings = new Argument<string[]>("--Key value... -- COMMAND") { Description = "Settings of the server, and the command" };
         var sweep = new SweepFlags();
-        var command = new Command(Name, About) { script, strict, strictHints, allow, settings };
+        var command = new Command(Name, About) { script, clutter, strict, strictHints, allow, settings };
         sweep.AddTo(command);
         command.SetAction((parsed, _) =>
         {
@@ -55,7 +56,8 @@ internal static class ExecCommand
                 Allowed: [.. (parsed.GetValue(allow) ?? []).SelectMany(kinds => kinds.Split(','))]);
             var errors = new List<string>();
             var plan = sweep.Read(parsed, own, words, errors);
-            return RunAsync(parsed.GetValue(settings) ?? [], words, parsed.GetValue(script), rules, plan, errors);
+            var untidy = new ClutterOption(parsed.GetValue(clutter));
+            return RunAsync(parsed.GetValue(settings) ?? [], words, parsed.GetValue(script), untidy, rules, plan, errors);
         });
         await using var help = new StringWriter();
         var code = await CommandLine.RunAsync(command, own, help, Console.Error);
@@ -68,7 +70,13 @@ internal static class ExecCommand
     /// <param name="sweep">The sweep, or null to run the command once.</param>
     /// <param name="mistakes">The errors of the options that were read so far.</param>
     private static async Task<int> RunAsync(
-        string[] arguments, string[] words, bool isScript, MistakeRules rules, SweepPlan? sweep, List<string> mistakes)
+        string[] arguments,
+        string[] words,
+        bool isScript,
+        ClutterOption clutter,
+        MistakeRules rules,
+        SweepPlan? sweep,
+        List<string> mistakes)
     {
         if (words.Length == 0)
         {
@@ -95,8 +103,8 @@ internal static class ExecCommand
             // The command handles signals before the server starts, so that no signal ends the process while the server runs.
             using var command = new ChildCommand(words, Console.Error);
             return sweep is null
-                ? await RunOnceAsync(new ServerOptions(settings) { MachinesEndByService = isScript }, command, isScript, rules)
-                : await new CommandSweep(sweep, settings, command, isScript, rules).RunAsync();
+                ? await RunOnceAsync(new ServerOptions(settings) { MachinesEndByService = isScript }, command, isScript, clutter, rules)
+                : await new CommandSweep(sweep, settings, command, isScript, clutter, rules).RunAsync();
         }
         catch (Exception error) when (ServeCommand.IsUserError(error))
         {
@@ -105,9 +113,10 @@ internal static class ExecCommand
         }
     }
 
-    private static async Task<int> RunOnceAsync(ServerOptions options, ChildCommand command, bool isScript, MistakeRules rules)
+    private static async Task<int> RunOnceAsync(
+        ServerOptions options, ChildCommand command, bool isScript, ClutterOption clutter, MistakeRules rules)
     {
-        var (code, report) = await RunWithServerAsync(options, command, isScript, rules);
+        var (code, report) = await RunWithServerAsync(options, command, isScript, clutter, rules);
         var hasFailed = await rules.PrintAsync(options, Console.Error) || report is { HasFailed: true };
         foreach (var line in report?.Lines ?? [])
         {
@@ -119,12 +128,13 @@ internal static class ExecCommand
     }
 
     private static async Task<(int Code, ScriptReport? Report)> RunWithServerAsync(
-        ServerOptions options, ChildCommand command, bool isScript, MistakeRules rules)
+        ServerOptions options, ChildCommand command, bool isScript, ClutterOption clutter, MistakeRules rules)
     {
         var hasRequest = false;
         await using var server = await ProgramHost.StartAsync(options, logsToErrors: true, onRequest: () => hasRequest = true);
         var variables = await CommandEnvironment.CreateAsync(server);
         await NoteRemovedAsync(variables);
+        await clutter.AddAsync(server.Cluster, isScript);
         var script = isScript ? await ScriptRun.PrepareAsync(server, options, rules) : null;
         var (code, report) = script is null ? (await command.RunAsync(variables), null) : await script.RunAloneAsync(command, variables);
         var refusals = options.Refusals.Read();
@@ -140,6 +150,10 @@ internal static class ExecCommand
         if (command.HasRunUndisturbed && !hasRequest && refusals.Count == 0)
         {
             await NoteAsync(NoRequest);
+        }
+        else if (command.HasRunUndisturbed)
+        {
+            await clutter.NoteIfUnusedAsync(server.Cluster);
         }
 
         return (code, report);

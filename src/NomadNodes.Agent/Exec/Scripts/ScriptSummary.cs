@@ -33,7 +33,7 @@ internal static class ScriptSummary
             lines.Add("No node and no pool has changed.");
         }
 
-        var jobs = history.Groups.Where(group => !group.IsIdle).Select(group => RowOf(group, state)).ToList();
+        var jobs = history.Groups.Where(group => !group.IsIdle && !IsClutter(group, state)).Select(group => RowOf(group, state)).ToList();
         return jobs.Count == 0 ? lines : [.. lines, .. JobTable.Format(jobs)];
     }
 
@@ -68,6 +68,9 @@ internal static class ScriptSummary
         { Change: HistoryChange.Removed } => "removed",
         _ => null,
     };
+
+    private static bool IsClutter(GroupView group, Snapshot state) =>
+        ClutterMarks.KindOf(state.Jobs.Find(new JobKey(group.Namespace, group.JobID))?.Record) is not null;
 
     // Real time is a part of the duration, so its last digits differ in each run.
     private static RehearsalJob RowOf(GroupView group, Snapshot state) => RehearsalJob.Of(group, state) with

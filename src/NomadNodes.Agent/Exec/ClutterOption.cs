@@ -1,0 +1,53 @@
+using NomadNodes.Emulator;
+using NomadNodes.Hosting;
+using NomadNodes.Settings;
+using NomadNodes.State;
+
+namespace NomadNodes.Cli.Exec;
+
+/// <summary><c>exec --clutter POOL</c>: adds all kinds of clutter to the default cluster of each server. Each note comes once.</summary>
+/// <param name="pool">The node pool, or null without the option.</param>
+internal sealed class ClutterOption(string? pool)
+{
+    public const string Name = "--clutter";
+
+    private const string Unused = "The command has reset the cluster with the clutter, or has sent no request to it. "
+        + "A test with a fixture has its own cluster: add clutter there with add_clutter, AddClutter or AddClutterAsync.";
+
+    private readonly HashSet<string> _notes = [];
+
+    /// <exception cref="SettingsException">The seed has no such pool.</exception>
+    public async Task AddAsync(Cluster cluster, bool isScript)
+    {
+        if (pool is null)
+        {
+            return;
+        }
+
+        // Beside the batch work of the clutter, a script would not wait for the deployments of the seed.
+        if (isScript)
+        {
+            await SeedStart.CompleteAsync(cluster);
+        }
+
+        var outcome = await cluster.Get<PoolClutter>().AddAsync(pool, ClutterKind.All, CancellationToken.None);
+        if (!outcome.Succeeded(out var added, out var error))
+        {
+            throw new SettingsException([$"{Name}: {error.Text}"]);
+        }
+
+        if (added.Skipped.Count > 0)
+        {
+            await NoteAsync($"The pool {pool} has no node for this clutter, or has it already: {string.Join(", ", added.Skipped)}.");
+        }
+    }
+
+    /// <summary>Call it after the command, which would otherwise seem to have passed with clutter that it never met.</summary>
+    public Task NoteIfUnusedAsync(Cluster cluster) => pool is null || WasUsed(cluster) ? Task.CompletedTask : NoteAsync(Unused);
+
+    private static bool WasUsed(Cluster cluster) =>
+        cluster.Get<OpenRequests>().Begun > 0
+        && Tables.RecordsOf(cluster.Store.Current.Jobs).Any(job => ClutterMarks.KindOf(job) is not null);
+
+    private Task NoteAsync(string text) => _notes.Add(text) ? ExecCommand.NoteAsync(text) : Task.CompletedTask;
+}
