@@ -36,6 +36,30 @@ public sealed class ExecScriptSweepTests : IDisposable
     }
 
     [ToolsFact("sh", "curl")]
+    public Task MachineThatIsOff_CountsAsDown_AlthoughAnElectionDelaysThat() => _scripts.RunAsync(
+        0, "drain; await; send _emulator/node/$node/terminate -X PUT; send v1/nodes; true", "--sweep-only", "GET /v1/nodes#1:election");
+
+    [ToolsFact("sh", "curl")]
+    public Task HiddenSetup_IsNoChangeOfTheScript() => _scripts.RunAsync(
+        0,
+        """send v1/node/pools -H 'X-Emulator-Unseen: 1' -d '{"Name": "gpu"}'; drain || exit 0; await""",
+        "--sweep-only",
+        "WRITE /v1/node/:id/drain#1:error");
+
+    [ToolsFact("sh", "curl")]
+    public async Task PoolThatHasLostMetadata_Fails()
+    {
+        const string Script = """
+            send v1/node/pools && meta='"owner": "ops"'
+            send v1/node/pools -d '{"Name": "gpu", "Meta": {'"$meta"'}}'
+            """;
+
+        var errors = await _scripts.RunAsync(1, Script, "--sweep-only", "GET /v1/node/pools#1:error");
+
+        Assert.Contains("exited with 0, but the pool gpu lacks the metadata owner.", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
     public async Task SecondStartThatSkipsTheNode_Fails()
     {
         const string Script = "set -e; if send v1/nodes | grep -q ineligible; then exit; fi; drain; await; open";

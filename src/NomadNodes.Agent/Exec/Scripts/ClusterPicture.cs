@@ -6,6 +6,9 @@ namespace NomadNodes.Cli.Exec;
 /// <param name="Pools">What has happened to each pool since the start: created, updated, deleted. Other pools are not listed.</param>
 internal sealed record ClusterPicture(IReadOnlyList<NodePicture> Nodes, IReadOnlyDictionary<string, string> Pools)
 {
+    /// <summary>Gets the keys of each pool's metadata.</summary>
+    public Dictionary<string, List<string>> MetaKeys { get; init; } = [];
+
     /// <summary>Describes how this differs from the clean run. A script can choose other nodes, so only their numbers count.</summary>
     public List<string> DifferencesFrom(ClusterPicture clean)
     {
@@ -28,6 +31,11 @@ internal sealed record ClusterPicture(IReadOnlyList<NodePicture> Nodes, IReadOnl
             if (change != expected)
             {
                 differences.Add($"the pool {pool} was {change ?? $"not {expected}"}");
+            }
+            else if (clean.MetaKeys.TryGetValue(pool, out var keys) && keys.Count > MetaKeys[pool].Count)
+            {
+                // A write replaces the whole pool, so a script that ignores a failed read loses the other keys.
+                differences.Add($"the pool {pool} lacks the metadata {keys.Except(MetaKeys[pool]).First()}");
             }
         }
 

@@ -12,9 +12,10 @@ internal sealed class ScriptBaseline(Cluster start)
     private readonly Snapshot _state = start.Store.Current;
     private readonly IReadOnlyDictionary<UuidKey, NodeAgentState> _agents = start.Get<NodeAgentStates>().ToDictionary();
 
-    public ClusterPicture PictureOf(Snapshot state)
+    public ClusterPicture PictureOf(Cluster cluster)
     {
-        // The content of a pool can differ between runs, as a date in its metadata does. So only the kind of its change counts.
+        var (state, agents) = (cluster.Store.Current, cluster.Get<NodeAgentStates>());
+        // The content of a pool can differ between runs, as a date in its metadata does. So its values are not compared.
         var pools = Tables.RecordsOf(_state.NodePools).ToDictionary(pool => pool.Name, _ => "deleted");
         foreach (var pool in Tables.RecordsOf(state.NodePools))
         {
@@ -26,7 +27,13 @@ internal sealed class ScriptBaseline(Cluster start)
             }
         }
 
-        return new ClusterPicture([.. Tables.RecordsOf(state.Nodes).Select(NodePicture.Of)], pools);
+        // After an election, the node of a machine that is off needs more than five minutes to go down.
+        var nodes = Tables.RecordsOf(state.Nodes)
+            .Select(node => agents.Of(UuidKey.Of(node.ID)).IsOff ? node with { Status = NodeStatus.Down } : node);
+        return new ClusterPicture([.. nodes.Select(NodePicture.Of)], pools)
+        {
+            MetaKeys = Tables.RecordsOf(state.NodePools).ToDictionary(pool => pool.Name, pool => pool.Meta?.Keys.ToList() ?? []),
+        };
     }
 
     /// <inheritdoc cref="ScriptEnd.OpenDrains"/>
@@ -45,7 +52,7 @@ internal sealed class ScriptBaseline(Cluster start)
         var history = cluster.Get<RunHistory>().Read();
         var agents = cluster.Get<NodeAgentStates>();
         return history.Dropped > 0
-            || history.Changes.Any(change => change.Request is not null || IsNewMachine(change))
+            || history.Changes.Any(change => IsOfScript(change.Request) || IsNewMachine(change))
             || agents.Ids.Any(id => MachineChange(id, agents.Of(id)) is not null);
     }
 
@@ -59,6 +66,10 @@ internal sealed class ScriptBaseline(Cluster start)
             : agent.Metadata != before.Metadata ? "metadata changed"
             : null;
     }
+
+    // A hidden request to Nomad's API is setup.
+    private static bool IsOfScript(WriteCause? request) =>
+        request is not null && (request.IsOfClient || !request.Path.StartsWith("/v1/", StringComparison.Ordinal));
 
     // A machine that boots registers its node without a request.
     private bool IsNewMachine(HistoryChange change) =>

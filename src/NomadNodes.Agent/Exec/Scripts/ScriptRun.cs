@@ -50,7 +50,7 @@ internal sealed class ScriptRun
         // A second start must not reach a point that this one has missed.
         _options.Sweep.EndPlan();
         await clock.AdvanceAfterExitAsync(Aftermath);
-        return new ScriptEnd(code, _baseline.PictureOf(_server.Cluster.Store.Current))
+        return new ScriptEnd(code, _baseline.PictureOf(_server.Cluster))
         {
             HasChanged = _baseline.HasChanged(_server.Cluster),
             OpenDrains = _baseline.OpenDrainsIn(atExit),

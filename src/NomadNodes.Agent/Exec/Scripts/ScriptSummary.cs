@@ -21,7 +21,7 @@ internal static class ScriptSummary
                 .OrderBy(node => node.Name, StringComparer.Ordinal)
                 .GroupBy(node => node.Story, node => node.Name)
                 .Select(same => $"{string.Join(", ", Shorten([.. same], MaxNames))}: {same.Key}"),
-            .. baseline.PictureOf(state).Pools.Select(pool => $"pool {pool.Key}: {pool.Value}"),
+            .. baseline.PictureOf(cluster).Pools.Select(pool => $"pool {pool.Key}: {pool.Value}"),
         ];
         var lines = Shorten(changes, MaxLines).ConvertAll(line => PrintableText.Escape(line));
         if (history.Dropped > 0)
