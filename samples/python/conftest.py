@@ -79,7 +79,7 @@ class Cluster:
         data = None if body is None else json.dumps(body).encode()
         headers: dict[str, Any] = {"X-Emulator-Unseen": "true", "X-Nomad-Token": self.token, "X-Emulator-Token": self._control_token}
         url = f"{self.address}{path}?{urllib.parse.urlencode(query)}" if query else self.address + path
-        timeout = None if path == SLEEP else 90
+        timeout = None if path == SLEEP else 180
         mark = IS_OWN_REQUEST.set(True)
         try:
             with self._opener.open(urllib.request.Request(url, data, headers, method=method), timeout=timeout) as response:

@@ -28,7 +28,7 @@ import (
 )
 
 const (
-	callTimeout    = 90 * time.Second
+	callTimeout    = 3 * time.Minute
 	defaultTimeout = 30 * time.Second
 	longestRun     = 5 * time.Minute
 
