@@ -18,7 +18,7 @@ internal sealed partial class PathPattern(string pattern)
     public bool HasPlaceholder => _route is not null;
 
     /// <summary>Gets the text before the first star or placeholder.</summary>
-    public string Start => _glob.Split('*', Segment)[0];
+    private string Start => _glob.Split('*', Segment)[0];
 
     /// <summary>Checks whether a path matches.</summary>
     /// <param name="path">The path in its original form, without the query.</param>
@@ -33,6 +33,22 @@ internal sealed partial class PathPattern(string pattern)
     {
         var literal = Start.AsSpan();
         return start.Contains('%') || literal.StartsWith(start) || (literal.Length < _glob.Length && start.StartsWith(literal));
+    }
+
+    /// <summary>Checks whether a path of a route can match. After a star, or within an ID that can have slashes, any text can.</summary>
+    public bool Fits(string route)
+    {
+        if (_glob.Contains('*') || route.Split('/') is [_, _, "job" or "var", ":id"])
+        {
+            return new PathPattern(route).MayMatch(Start);
+        }
+
+        var (own, others) = (_glob.Split('/'), route.Split('/'));
+        // A word in the place of an ID must come before the first placeholder, or /v1/node/:id/drian would name a pool.
+        var first = Array.FindIndex(own, segment => segment is [Segment]);
+        return own.Length == others.Length && Enumerable.Range(0, own.Length).All(FitsAt);
+
+        bool FitsAt(int at) => own[at] is [Segment] || own[at] == others[at] || (at < first && others[at] is [':', ..]);
     }
 
     public override string ToString() => pattern;

@@ -223,6 +223,11 @@ internal sealed class RunHistory(
 
     private void Record(WriteRecord write, RowEdit<Node> edit)
     {
+        if (edit is { Before: { } purged, After: null } && write.Request is { IsOfClient: true } && ends.IsBlamedByPurge(purged))
+        {
+            _run.Drained.MarkTooLate(purged.ID);
+        }
+
         List<HistoryChange> changes = [.. HistoryChange.NamesOf(edit).Select(name => _run.Drained.Record(ChangeOf(write, edit, name)))];
         foreach (var change in changes)
         {

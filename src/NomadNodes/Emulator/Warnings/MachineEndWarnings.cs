@@ -29,6 +29,15 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
         }
     }
 
+    /// <summary>A client that has made a node ineligible, and purges it before it is down, knows of its end and has ordered it.</summary>
+    public bool IsBlamedByPurge(Node node)
+    {
+        lock (_lock)
+        {
+            return node.Status == NodeStatus.Ready && EndOf(UuidKey.Of(node.ID)) is { IsBlamed: false, WasMadeIneligible: true };
+        }
+    }
+
     // A drain counts as failed until its write. The end of the request is too late: the client can act on the error before it.
     public void OnArrived(HttpContext context, ClassifiedRequest request)
     {
@@ -169,8 +178,7 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
     private void OnNodeRemoved(WriteCause? purge, Node node)
     {
         var id = UuidKey.Of(node.ID);
-        // A client that purges a node before it is down knows of the end, so it has ordered it.
-        if (purge is not null && node.Status == NodeStatus.Ready && EndOf(id) is { IsBlamed: false, WasMadeIneligible: true } end)
+        if (purge is not null && IsBlamedByPurge(node) && EndOf(id) is { } end)
         {
             Report("off and purged", new Mistake(
                 $"The node {NodeText.NameOf(node)} was made ineligible, turned off while it ran {end.Work}, and purged.",

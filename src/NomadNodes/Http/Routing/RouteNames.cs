@@ -33,12 +33,14 @@ internal sealed class RouteNames(Func<IEnumerable<Endpoint>> endpoints)
             return null;
         }
 
-        var advice = Of(name) is { Length: > 0 } route ? $" Did you mean {route}?" : Suggestion.Sentence(name, _table.Value.Names);
+        // With a placeholder, the name is a misspelled route, and otherwise a path.
+        var advice = !name.Contains("/:id/", StringComparison.Ordinal) && Of(name) is { Length: > 0 } route
+            ? $" Did you mean {route}?"
+            : Suggestion.Sentence(name, _table.Value.Names);
         return $"{place}: '{name}' is not a route. Use the Route of a request in the journal, such as /v1/node/:id/drain.{advice}";
     }
 
-    /// <summary>Checks whether a path with this start can have a route.</summary>
-    public bool HasStart(string start) => _table.Value.Names.Any(name => new PathPattern(name).MayMatch(start));
+    public bool HasRouteFor(PathPattern path) => _table.Value.Names.Any(path.Fits);
 
     private sealed class Table
     {

@@ -103,6 +103,7 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     [InlineData("failed-drain terminate drain 5m purge", false)]
     [InlineData("reboot:true drain 5m purge", false)]
     [InlineData("drain terminate:true 5m purge", false)]
+    [InlineData("cordon terminate force 1s purge", false)]
     [InlineData("terminate drain 5m purge", true)]
     [InlineData("terminate:false drain 5m terminate:true purge", true)]
     [InlineData("reboot:true 1m drain 5m terminate:true purge", true)]

@@ -143,6 +143,7 @@ public sealed class ReadHintTests : WarningTest
     [InlineData("variable vars?stale&prefix=b/", 0)]
     [InlineData("drain nodes?stale nodes", 0)]
     [InlineData("drain nodes?stale node/ID", 0)]
+    [InlineData("drain nodes?stale node/ID?index=1", 0)]
     [InlineData("drain nodes?stale nodes?stale&index=1", 0)]
     [InlineData("drain node/ID?stale catch-up node/ID", 0)]
     [InlineData("drain node/ID?stale drain-other node/ID", 0)]

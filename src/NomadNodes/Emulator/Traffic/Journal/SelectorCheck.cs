@@ -39,7 +39,7 @@ internal sealed partial class SelectorCheck(RouteNames routes, UrlSecrets secret
         : null;
 
     /// <summary>A path without placeholders needs no route, because a test can look for the wrong paths of a client.</summary>
-    public string? OfPlaceholders(string place, PathPattern? path) => path is { HasPlaceholder: true } && !routes.HasStart(path.Start)
+    public string? OfPlaceholders(string place, PathPattern? path) => path is { HasPlaceholder: true } && !routes.HasRouteFor(path)
         ? routes.ErrorFor(place, path.ToString())
         : null;
 
@@ -55,6 +55,7 @@ internal sealed partial class SelectorCheck(RouteNames routes, UrlSecrets secret
         _ when HasHost(path) => "It has a host.",
         _ when Methods.Contains(path.Split(' ')[0]) => "It begins with a method.",
         not ['/' or '*', ..] => "It lacks its first slash.",
+        _ when path.Split('/').Any(segment => segment is ".*" or ".+" or ['<', .., '>']) => "It has an unknown kind of placeholder.",
         _ when SweepSuffix().IsMatch(path) => "It ends with the number of a sweep's point.",
         _ => null,
     };

@@ -43,13 +43,15 @@ internal sealed class StaleReadHints(ClusterWarnings warnings, StateStore store,
 
         var (client, path, query) = (ClientOf(context), WrittenObject.PathOf(request), GoQuery.Parse(request.Target));
         bool Shows(OwnWrite write) => write.Client == client && write.Object.IsShownBy(path, query, mode.ApiVersion);
+        // The watch of another list can belong to another part of the service.
+        bool Rereads(OwnWrite write) => Shows(write) && (!request.IsWatch || path == write.Object.Path);
         bool ShowsPart(OwnWrite write) => write.Client == client && write.Object.HasPart(path, request.Route, query);
         lock (_lock)
         {
             if (request.IsWatch || request.Responder is Responder.Leader)
             {
                 // A client that goes on to a blocking query compares indexes, so it gets the change.
-                Withdraw(read => read.Path == path ? Shows(read.Missed) || ShowsPart(read.Missed) : !request.IsWatch && Shows(read.Missed));
+                Withdraw(read => read.Path == path ? Shows(read.Missed) || ShowsPart(read.Missed) : Rereads(read.Missed));
             }
             else if (_writes.FindLast(write => write.Index > copyIndex && (Shows(write) || ShowsPart(write))) is { } missed)
             {
