@@ -32,6 +32,6 @@ public sealed class StrictBuildTests
     public void Ci_IsStrict()
     {
         Assert.Contains("export CI=true", File.ReadLines(Repository.PathOf(".ci", "run")));
-        Assert.Contains("  StrictBuild: true", File.ReadLines(Repository.PathOf(".github", "workflows", "ci.yml")));
+        Assert.Contains("      StrictBuild: true", File.ReadLines(Repository.PathOf(".github", "workflows", "ci.yml")));
     }
 }
