@@ -3,6 +3,7 @@ package drainer
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/url"
 	"time"
@@ -15,7 +16,7 @@ type Drainer struct {
 	Cooldown time.Duration
 	// EndMachine ends the machine of the node with an ID, as a cloud does.
 	EndMachine func(context.Context, string) error
-	// Sleep waits for the cooldown. A test sets it to a sleep on the cluster's clock.
+	// Sleep waits for the cooldown, and before a retry. A test sets it to a sleep on the cluster's clock.
 	Sleep func(context.Context, time.Duration) error
 }
 
@@ -26,6 +27,7 @@ func New(nomad Nomad, endMachine func(context.Context, string) error) *Drainer {
 
 // RetireClass retires the nodes of a class until none is left, also those that join in the meantime.
 func (d *Drainer) RetireClass(ctx context.Context, class string) error {
+	d.Nomad.sleep = d.Sleep
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	found := make(chan string, 1000)
@@ -85,8 +87,11 @@ func (d *Drainer) retire(ctx context.Context, id string) error {
 	if err := d.EndMachine(ctx, id); err != nil {
 		return err
 	}
-	_, err := d.Nomad.send(ctx, "POST", path+"/purge", nil, nil)
-	return err
+	// A purge whose response was lost has removed the node.
+	if _, err := d.Nomad.send(ctx, "POST", path+"/purge", nil, nil); !errors.Is(err, errNoNode) {
+		return err
+	}
+	return nil
 }
 
 func isDrained(node struct{ DrainStrategy *struct{} }) bool {

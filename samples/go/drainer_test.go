@@ -80,3 +80,14 @@ func TestDrainerUsesItsToken(t *testing.T) {
 
 	nomad.Check("drained-before-removal")
 }
+
+func TestDrainerSurvivesALostResponse(t *testing.T) {
+	t.Parallel()
+	nomad := nomadtest.New(t)
+	nomad.AddNodes(old, "old-1")
+	nomad.Call("PUT", "/_emulator/faults", nomadtest.Object{"Path": "/v1/node/:id/purge", "AfterWrite": true, "Drop": true}, nil)
+
+	nomad.Run(retireOld(newDrainer(nomad)))
+
+	nomad.Call("GET", "/_emulator/requests/check?path=/v1/node/:id/purge&count=2", nil, nil)
+}
