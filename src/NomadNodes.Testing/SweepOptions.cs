@@ -50,8 +50,8 @@ public sealed class SweepOptions
 
     /// <summary>
     /// Gets or sets the real time after which a run fails because it hangs. The default is two minutes plus ten times the duration of the
-    /// clean run, and three minutes more with <see cref="RealTime"/>. It is ten minutes for the clean run and for <see cref="Only"/>.
-    /// With a debugger, there is no default.
+    /// clean run. <see cref="RealTime"/> adds three minutes for each cluster. The default is ten minutes for the clean run and for
+    /// <see cref="Only"/>. With a debugger, there is no default.
     /// </summary>
     public TimeSpan? RunTimeout { get; set; }
 

@@ -134,8 +134,7 @@ internal sealed class CommandSweep(
         }
 
         await server.Output.CompleteAsync();
-        // The report lists the warnings and hints.
-        var hasMistakes = await rules.PrintAsync(server.Options, TextWriter.Null);
+        var hasMistakes = rules.FailingKinds(server.Options).Count > 0;
         var verdict = (isHanging, code, hasMistakes) switch
         {
             (true, _, _) => SweepReport.DescribeHang(order.Limit),

@@ -117,7 +117,8 @@ internal static class ExecCommand
         ServerOptions options, ChildCommand command, bool isScript, ClutterOption clutter, MistakeRules rules)
     {
         var (code, report) = await RunWithServerAsync(options, command, isScript, clutter, rules);
-        var hasFailed = await rules.PrintAsync(options, Console.Error) || report is { HasFailed: true };
+        await rules.PrintAsync(options, Console.Error);
+        var hasFailed = rules.FailingKinds(options).Count > 0 || report is { HasFailed: true };
         foreach (var line in report?.Lines ?? [])
         {
             await Console.Error.WriteLineAsync(line);

@@ -7,12 +7,11 @@ namespace NomadNodes.Cli.Exec;
 /// <param name="Allowed">The kinds that are left out.</param>
 internal sealed record MistakeRules(bool WarningsFail, bool HintsFail, IReadOnlyList<string> Allowed)
 {
-    /// <summary>Prints the warnings and hints of a server. Returns whether they fail the run.</summary>
-    public async Task<bool> PrintAsync(ServerOptions server, TextWriter output)
+    /// <summary>Prints the warnings and hints of a server.</summary>
+    public async Task PrintAsync(ServerOptions server, TextWriter output)
     {
-        var hasWarned = await PrintAsync(server.Warnings, "warning", output);
-        var hasHinted = await PrintAsync(server.Hints, "hint", output);
-        return (WarningsFail && hasWarned) || (HintsFail && hasHinted);
+        await PrintAsync(server.Warnings, "warning", output);
+        await PrintAsync(server.Hints, "hint", output);
     }
 
     /// <summary>Gets the kinds of a server's warnings and hints that fail the run.</summary>
@@ -22,9 +21,8 @@ internal sealed record MistakeRules(bool WarningsFail, bool HintsFail, IReadOnly
         return [.. failing.Select(warning => warning.Kind).Except(Allowed)];
     }
 
-    /// <summary>Returns whether the list has a kind that is not allowed.</summary>
     /// <param name="label">What the elements of the list are called.</param>
-    private async Task<bool> PrintAsync(WarningList warnings, string label, TextWriter output)
+    private async Task PrintAsync(WarningList warnings, string label, TextWriter output)
     {
         var shown = warnings.Read().Where(warning => !Allowed.Contains(warning.Kind)).ToList();
         foreach (var warning in shown)
@@ -36,7 +34,5 @@ internal sealed record MistakeRules(bool WarningsFail, bool HintsFail, IReadOnly
         {
             await output.WriteLineAsync($"nomadnodes: Only the first {WarningList.MaxOfKind} {label}s of each kind are shown.");
         }
-
-        return shown.Count > 0;
     }
 }

@@ -29,6 +29,17 @@ public sealed class ClutterTests
         await ShouldBeCalmAsync(nomad);
     }
 
+    [Fact]
+    public async Task EveryKindOfTheServer_HasAPublicName()
+    {
+        await using var nomad = await ArrangeAsync();
+
+        var added = await nomad.Pools.AddClutterAsync("web");
+
+        var kinds = added.Nodes.Select(node => node.Kind).Union(added.Jobs.Select(job => job.Kind)).Union(added.Skipped);
+        Assert.Equal(ClutterKinds.All.Order(StringComparer.Ordinal), kinds.Order(StringComparer.Ordinal));
+    }
+
     [Theory]
     [InlineData("wait")]
     [InlineData("clear")]

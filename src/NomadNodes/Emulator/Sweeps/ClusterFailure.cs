@@ -82,7 +82,7 @@ internal sealed class ClusterFailure(
     {
         _isStopping = true;
         clock.Pace.End();
-        sweep.Freeze(this);
+        sweep.FailedClusters.Freeze(this);
     }
 
     public FailureCourse ReadCourse()
@@ -128,7 +128,7 @@ internal sealed class ClusterFailure(
     private void Follow(Injected injected)
     {
         _injected = injected;
-        sweep.Follow(cluster.Value, this);
+        sweep.FailedClusters.Follow(cluster.Value, this);
     }
 
     private void KeepRealTime(SweepFailure failure)

@@ -9,13 +9,11 @@ namespace NomadNodes.Emulator;
 internal sealed class ServerSweep
 {
     private const int MaxInjections = 100;
-    private const int MaxStories = 3;
 
     private readonly Lock _lock = new();
     private readonly OrderedDictionary<RequestShape, SeenShape> _shapes = [];
     private readonly HashSet<ClockMode> _clocks = [];
     private readonly List<SweepInjection> _injections = [];
-    private readonly OrderedDictionary<string, FailedCluster> _clusters = [];
     private volatile PlannedRun? _planned;
     private long _steps;
 
@@ -30,6 +28,8 @@ internal sealed class ServerSweep
 
     public ServiceCrash Crash { get; } = new();
 
+    public FailedClusters FailedClusters { get; } = new();
+
     /// <summary>Begins a run, and forgets the earlier one.</summary>
     /// <param name="run">The failure, or null for a clean run.</param>
     public void Plan(PlannedRun? run, bool isRealTime)
@@ -38,7 +38,7 @@ internal sealed class ServerSweep
         {
             IsRealTime = isRealTime;
             _planned = run;
-            _clusters.Clear();
+            FailedClusters.Clear();
             _shapes.Clear();
             _clocks.Clear();
             _injections.Clear();
@@ -81,56 +81,23 @@ internal sealed class ServerSweep
         }
     }
 
-    /// <summary>Takes the course and the story from a cluster that has got the failure.</summary>
-    public void Follow(string cluster, ClusterFailure failure)
-    {
-        lock (_lock)
-        {
-            _clusters.Remove(cluster);
-            _clusters[cluster] = new FailedCluster(failure);
-            if (_clusters.Count > MaxStories)
-            {
-                _clusters.RemoveAt(0);
-            }
-        }
-    }
-
-    /// <summary>Keeps the last course and story of a cluster that is stopping, and releases the cluster.</summary>
-    public void Freeze(ClusterFailure failure) => FailedClusters().ForEach(cluster => cluster.Value.FreezeIf(failure));
-
     /// <param name="failures">The failures for which runs are listed.</param>
     /// <param name="depth">The number of points of each shape, or null for two writes and one read.</param>
     /// <param name="asked">Gives the story if no cluster has got the failure.</param>
     /// <param name="mistakes">The warnings and hints of the server.</param>
     public SweepView View(IReadOnlyList<SweepFailure> failures, int? depth, FailedChecks asked, WarningLists mistakes)
     {
-        var clusters = FailedClusters();
-        var story = clusters switch
-        {
-            [] => asked.Story(),
-            [var only] => only.Value.Story,
-            _ => string.Join('\n', clusters.Select(one => $"In the {NameOf(one.Key)}:\n{SweepReport.Indent(one.Value.Story)}")),
-        };
+        var story = FailedClusters.ReadStory() ?? asked.Story();
         return ViewOfPoints(failures, depth, story) with
         {
-            Course = clusters is [.., var last] ? last.Value.Course : null,
+            Course = FailedClusters.ReadCourse(),
             Mistakes = [.. ViewOf(mistakes.Warnings, "warning"), .. ViewOf(mistakes.Hints, "hint")],
         };
     }
 
-    private static string NameOf(string cluster) => cluster.Length == 0 ? "default cluster" : $"cluster {cluster}";
-
     // A subject is not meant to be shown: it can hold a client's text. The runs of a sweep share a process, and so its hash codes.
     private static IEnumerable<SweepMistake> ViewOf(WarningList list, string level) =>
         list.Read().Select(one => new SweepMistake(level, one.Kind, one.Subject.GetHashCode(StringComparison.Ordinal), one.Text));
-
-    private List<KeyValuePair<string, FailedCluster>> FailedClusters()
-    {
-        lock (_lock)
-        {
-            return [.. _clusters];
-        }
-    }
 
     private SweepView ViewOfPoints(IReadOnlyList<SweepFailure> failures, int? depth, string story)
     {
@@ -162,26 +129,5 @@ internal sealed class ServerSweep
     private sealed record SeenShape(int Count, int Rounds, bool IsWrite, int? FirstAfterWrite)
     {
         public bool IsDefault(int nth) => nth <= (IsWrite ? 2 : 1) || nth == FirstAfterWrite;
-    }
-
-    private sealed class FailedCluster(ClusterFailure failure)
-    {
-        private volatile ClusterFailure? _live = failure;
-        private FailureCourse? _lastCourse;
-        private string _lastStory = "";
-
-        public FailureCourse? Course => _live?.ReadCourse() ?? _lastCourse;
-
-        public string Story => _live?.ReadStory() ?? _lastStory;
-
-        public void FreezeIf(ClusterFailure stopping)
-        {
-            if (_live == stopping)
-            {
-                _lastCourse = stopping.ReadCourse() with { NeedsClock = false };
-                _lastStory = stopping.ReadStory();
-                _live = null;
-            }
-        }
     }
 }

@@ -44,8 +44,8 @@ internal static class SweepDocs
               reset. This call does not reset the counts.
             * The failure goes before the fault rules of the test, and is not in their list. Its times pass on the cluster's clock,
               whatever `Waits` is. If a rule of the test refuses the request, `lost`, `slow` and `crash-after` take the next one.
-            * With `RealTime`, every clock goes no faster than real time while the failure lasts, and then until the client repeats its
-              request, for at most 30 s. `slow` ends when the client gives up.
+            * With `RealTime`, every clock goes no faster than real time while the failure lasts, and for at most 30 s after it, so that
+              the client can repeat its request. `slow` ends when the client gives up.
             * A failure can have no effect: `lost` and `crash-after` on a write that the server rejects, `slow` on a watch without a
               response, and trouble that the server is already in. The run then has no injection.
             """,
