@@ -55,7 +55,7 @@ internal static class ExecCommand
                 HintsFail: parsed.GetValue(strictHints),
                 Allowed: [.. (parsed.GetValue(allow) ?? []).SelectMany(kinds => kinds.Split(','))]);
             var errors = new List<string>();
-            var plan = sweep.Read(parsed, own, words, errors);
+            var plan = sweep.Read(parsed, errors);
             var untidy = new ClutterOption(parsed.GetValue(clutter));
             return RunAsync(parsed.GetValue(settings) ?? [], words, parsed.GetValue(script), untidy, rules, plan, errors);
         });

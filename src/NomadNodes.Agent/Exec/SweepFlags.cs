@@ -1,13 +1,12 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text.RegularExpressions;
 using NomadNodes.Emulator;
 using NomadNodes.Http;
 
 namespace NomadNodes.Cli.Exec;
 
 /// <summary>The options of <c>exec</c> for a sweep.</summary>
-internal sealed partial class SweepFlags
+internal sealed class SweepFlags
 {
     public const string OnlyName = "--sweep-only";
 
@@ -32,13 +31,17 @@ internal sealed partial class SweepFlags
     public static string CrashError(string place) =>
         $"{place}: a crash needs NomadSweep in .NET, because exec does not know the process of the service.";
 
+    /// <summary>
+    /// Names the option, and not a whole command. That would lack what the user has put around <c>exec</c>, such as a <c>PATH</c> with a
+    /// stand-in for ssh.
+    /// </summary>
+    public static string HowToRepeat(string run) => $"add {OnlyName} {Quote(run)} after exec in your command.";
+
     public void AddTo(Command command) =>
         Array.ForEach<Option>([_sweep, _only, _failures, _depth, _timeout, _requireAll, _realTime], command.Add);
 
     /// <summary>Returns null if there is no sweep.</summary>
-    /// <param name="own">The arguments before the command.</param>
-    /// <param name="words">The command.</param>
-    public SweepPlan? Read(ParseResult parsed, string[] own, string[] words, List<string> errors)
+    public SweepPlan? Read(ParseResult parsed, List<string> errors)
     {
         var only = parsed.GetValue(_only);
         if (only is null && !parsed.GetValue(_sweep))
@@ -55,63 +58,16 @@ internal sealed partial class SweepFlags
             errors.Add(CrashError(_failures.Name));
         }
 
-        string[] rest = [.. WithoutSecrets([.. WithoutSelection(own)]), "--", .. words];
         return new SweepPlan(only, failures, ReadDepth(parsed.GetValue(_depth), errors), ReadTimeout(parsed.GetValue(_timeout), errors))
         {
             RequireAll = parsed.GetValue(_requireAll),
             RealTime = parsed.GetValue(_realTime),
-            HowToRepeat = run => $"nomadnodes exec {OnlyName} {Quote(run)} {string.Join(' ', rest.Select(Quote))}",
         };
     }
 
-    /// <summary>Hides the only secret setting, because the report often ends in the log of a build.</summary>
-    private static IEnumerable<string> WithoutSecrets(string[] arguments)
-    {
-        for (var i = 0; i < arguments.Length; i++)
-        {
-            var parts = arguments[i].Split('=', 2);
-            if (!parts[0].StartsWith('-') || !parts[0].EndsWith("Control:Token", StringComparison.OrdinalIgnoreCase))
-            {
-                yield return arguments[i];
-                continue;
-            }
-
-            yield return $"{parts[0]}={SecretNames.Redacted}";
-            i += parts.Length == 2 ? 0 : 1;
-        }
-    }
-
-    private static string Quote(string word)
-    {
-        if (PlainWord().IsMatch(word))
-        {
-            return word;
-        }
-
-        return OperatingSystem.IsWindows()
-            ? $"\"{word.Replace("\"", "\\\"", StringComparison.Ordinal)}\""
-            : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
-    }
-
-    [GeneratedRegex(@"\A[A-Za-z0-9_./:=,@+-]+\z")]
-    private static partial Regex PlainWord();
-
-    /// <summary>Leaves out the options that select runs.</summary>
-    private IEnumerable<string> WithoutSelection(string[] own)
-    {
-        for (var i = 0; i < own.Length; i++)
-        {
-            var name = own[i].StartsWith('-') ? "--" + own[i].Split('=')[0].TrimStart('-') : "";
-            if (name == _only.Name || name == _failures.Name || name == _depth.Name)
-            {
-                i += own[i].Contains('=', StringComparison.Ordinal) ? 0 : 1;
-            }
-            else if (name != _sweep.Name)
-            {
-                yield return own[i];
-            }
-        }
-    }
+    private static string Quote(string word) => OperatingSystem.IsWindows()
+        ? $"\"{word.Replace("\"", "\\\"", StringComparison.Ordinal)}\""
+        : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
     private int? ReadDepth(string? text, List<string> errors)
     {
@@ -147,7 +103,4 @@ internal sealed record SweepPlan(string? Only, IReadOnlyList<SweepFailure> Failu
     public bool RequireAll { get; init; }
 
     public bool RealTime { get; init; }
-
-    /// <summary>Gets the command line that repeats a run alone.</summary>
-    public required Func<string, string> HowToRepeat { get; init; }
 }

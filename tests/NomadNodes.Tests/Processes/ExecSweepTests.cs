@@ -34,8 +34,9 @@ public sealed class ExecSweepTests : IDisposable
             StringComparison.Ordinal);
         Assert.Contains("  starting", errors, StringComparison.Ordinal);
         Assert.Contains("request 1: GET /v1/nodes: 500", errors, StringComparison.Ordinal);
-        Assert.Matches("exec --sweep-only .GET /v1/nodes#1:error. --Seed empty --Clock:Mode scaled --Clock:Scale 1000 -- sh", errors);
-        Assert.Equal(1, (await ExecAsync(["--sweep-only", "GET /v1/nodes#1:error", .. Scaled], Script)).Code);
+        Assert.Matches("alone: add --sweep-only .GET /v1/nodes#1:error. after exec in your command", errors);
+        string[] repeated = ["--sweep-only", "GET /v1/nodes#1:error", "--sweep", "--failures", "error,errors,lag", .. Scaled];
+        Assert.StartsWith("The sweep has failed. 1 run at", (await ExecAsync(repeated, Script)).Errors, StringComparison.Ordinal);
     }
 
     [ToolsFact("sh", "curl")]
@@ -86,17 +87,12 @@ public sealed class ExecSweepTests : IDisposable
     }
 
     [ToolsFact("sh", "curl")]
-    public async Task LineThatRepeatsARun_HasNoSecretOfTheServer()
+    public async Task Report_RepeatsNothingOfTheCommandLine()
     {
-        const string Harmless = "--Simulation:AclTokenGcThreshold=2h";
-        string[][] spellings = [["--Control:Token", "very-secret"], ["--control:token=very-secret"]];
-        foreach (var token in spellings)
-        {
-            var (_, _, errors) = await ExecAsync(["--sweep-only", "GET /v1/nodes#1:error", .. token, Harmless], Read);
+        var (_, _, errors) = await ExecAsync(["--sweep-only", "GET /v1/nodes#1:error", "--Control:Token", "very-secret"], Read);
 
-            Assert.Matches($"(?i)--control:token=redacted {Harmless} -- sh", errors);
-            Assert.DoesNotContain("very-secret", errors, StringComparison.Ordinal);
-        }
+        Assert.Contains("To repeat this run alone", errors, StringComparison.Ordinal);
+        Assert.DoesNotMatch("very-secret|nomadnodes exec|-- sh", errors);
     }
 
     [ToolsFact("sh", "curl")]

@@ -25,7 +25,7 @@ internal sealed record SweepSetup(SweepTerms Terms)
 }
 
 /// <summary>The parts of a report that differ between .NET and the command line.</summary>
-/// <param name="HowToRepeat">Gets the line that repeats a run alone.</param>
+/// <param name="HowToRepeat">Gets the option that repeats a run alone.</param>
 /// <param name="HowToMoveTheClock">The advice for a test that takes no steps.</param>
 /// <param name="RequireAll">The name of that option.</param>
 /// <param name="RealTime">The name of that option.</param>
