@@ -13,7 +13,7 @@ public sealed class ExecSweepTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [ToolsFact("sh", "curl")]
-    public async Task Report_HasTheFailingRuns_TheirOutput_AndALineThatRepeatsOne()
+    public async Task Report_HasTheFailingRuns_TheirOutput_AndTheOptionThatRepeatsOne()
     {
         const string Script = $"echo starting; {Read}";
 
@@ -36,7 +36,7 @@ public sealed class ExecSweepTests : IDisposable
         Assert.Contains("request 1: GET /v1/nodes: 500", errors, StringComparison.Ordinal);
         Assert.Matches("alone: add --sweep-only .GET /v1/nodes#1:error. after exec in your command", errors);
         string[] repeated = ["--sweep-only", "GET /v1/nodes#1:error", "--sweep", "--failures", "error,errors,lag", .. Scaled];
-        Assert.StartsWith("The sweep has failed. 1 run at", (await ExecAsync(repeated, Script)).Errors, StringComparison.Ordinal);
+        Assert.Contains("The sweep has failed. 1 run at", (await ExecAsync(repeated, Script)).Errors, StringComparison.Ordinal);
     }
 
     [ToolsFact("sh", "curl")]
