@@ -4,7 +4,7 @@
 set -euo pipefail
 # Either form of Chromium will do. The headless one is smaller, and the tests take a quarter less time with it.
 declare -A packages=([node]=nodejs [npm]=npm [python3]=python3 [pytest]=python3-pytest [curl]=curl
-    [openssl]=openssl [jq]=jq [go]=golang-go [gofmt]=golang-go [chromium]=chromium-headless-shell)
+    [openssl]=openssl [jq]=jq [go]=golang-go [gofmt]=golang-go [chromium]=chromium-headless-shell [strace]=strace)
 missing=()
 for tool in "$@"; do
     command -v "$tool" "${tool/chromium/chromium-headless-shell}" >/dev/null || missing+=("${packages[$tool]}")

@@ -1,16 +1,36 @@
-#!/bin/sh
-# Counts the syncs of the write-ahead log against the batches that were acknowledged: with full sync each batch has one.
-# A killed process leaves the page cache behind, so a test that kills cannot see a missing sync; this can. Needs strace.
-set -eu
-cd "$(dirname "$0")/../.."
-batches=${1:-200}
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-dotnet build -v q -nologo tests/NomadNodes.CrashWriter >&2
-strace -f -qq -y -e trace=fsync,fdatasync -o "$work/trace" \
-    dotnet exec tests/NomadNodes.CrashWriter/bin/Debug/net10.0/NomadNodes.CrashWriter.dll "$work/data" "$batches" >"$work/acknowledged"
-acknowledged=$(wc -l <"$work/acknowledged")
-syncs=$(grep -c 'nomadnodes\.db-wal' "$work/trace")
-echo "$acknowledged batches acknowledged, $syncs syncs of the write-ahead log"
-test "$acknowledged" -eq "$batches"
-test "$syncs" -ge "$batches"
+#!/usr/bin/env bash
+# Counts the syncs of PROGRAM, the published server, with its default settings. Each acknowledged write must sync the write-ahead log,
+# and the checkpoint at the stop must sync the database. A killed process leaves the page cache behind, so a test that kills cannot see
+# a missing sync. Needs strace and curl.
+set -euo pipefail
+program=$(realpath "${1:?"usage: tests/crash/fsync-count.sh PROGRAM [--Key value]..."}")
+writes=50
+scratch=$(mktemp -d)
+trap 'if [ -s "$scratch/pid" ]; then kill "$(cat "$scratch/pid")" 2>/dev/null || true; fi; wait; rm -rf "$scratch"' EXIT
+cd "$scratch"
+
+# shellcheck disable=SC2016 # The inner shell writes its own ID, which the server keeps.
+strace -f -qq -y --seccomp-bpf -e trace=fsync,fdatasync -o trace \
+    sh -c 'echo $$ >pid; exec "$@"' sh "$program" -ready-file ready --Http:Port 0 "${@:2}" >log 2>&1 &
+tracer=$!
+until [ -s ready ]; do
+    kill -0 "$tracer" 2>/dev/null || { cat log; echo "syncs: the server did not start"; exit 1; }
+    sleep 0.1
+done
+
+syncs_of() { grep -cF "/$1>" trace || true; }
+
+log_syncs=$(syncs_of nomadnodes.db-wal)
+for number in $(seq "$writes"); do
+    curl -fsS --noproxy '*' --max-time 60 "$(cat ready)/v1/node/pools" -d "{\"Name\": \"pool-$number\"}"
+done
+log_syncs=$(($(syncs_of nomadnodes.db-wal) - log_syncs))
+
+database_syncs=$(syncs_of nomadnodes.db)
+kill "$(cat pid)"
+wait "$tracer"
+rm pid
+database_syncs=$(($(syncs_of nomadnodes.db) - database_syncs))
+
+echo "syncs: $log_syncs of the log for $writes writes, and $database_syncs of the database at the stop"
+[ "$log_syncs" -ge "$writes" ] && [ "$database_syncs" -ge 1 ]
