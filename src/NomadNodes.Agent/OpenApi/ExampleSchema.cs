@@ -26,8 +26,16 @@ internal static class ExampleSchema
         },
         JsonArray elements => new OpenApiSchema { Type = JsonSchemaType.Array, Items = Of(elements.FirstOrDefault(), declared) },
         JsonValue value => OfValue(value.GetValueKind(), value.ToJsonString()),
-        _ => new OpenApiSchema(),
+        _ => Any(),
     };
+
+    /// <summary>
+    /// The schema of any value. NSwag takes an empty schema for "never null", and allows null only for oneOf. A value must match exactly
+    /// one choice, so the first excludes null.
+    /// </summary>
+    public static OpenApiSchema Any() => new() { OneOf = [new OpenApiSchema { Not = Null() }, Null()] };
+
+    public static OpenApiSchema Null() => new() { Type = JsonSchemaType.Null };
 
     private static OpenApiSchema OfMember(string name, JsonNode? value, Func<string, JsonNode?, IOpenApiSchema?>? declared)
     {

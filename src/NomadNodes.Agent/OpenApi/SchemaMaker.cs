@@ -116,21 +116,21 @@ internal sealed class SchemaMaker(OpenApiDocument document)
 
     /// <summary>A record as the server writes it.</summary>
     private IOpenApiSchema Record(Type type, JsonNode? sample) => Component(type.Name, () => typeof(IWireForm).IsAssignableFrom(type)
-        ? Written(type, ObjectOf(((IWireForm)Specimen.Of(type)).WriteTo), ObjectOf(((IWireForm)Specimen.Empty(type)).WriteTo))
-        : Written(type, sample as JsonObject ?? [], sample as JsonObject ?? []));
+        ? Written(type, ObjectOf(Specimen.Of(type), ApiVersion.Default), EmptyInEachVersion(type))
+        : Written(type, sample as JsonObject ?? [], [sample as JsonObject ?? []]));
 
     /// <param name="type">Declares the members.</param>
     /// <param name="all">Every member that can be written.</param>
-    /// <param name="always">The members that are always written.</param>
-    private OpenApiSchema Written(Type type, JsonObject all, JsonObject always) => new()
+    /// <param name="least">For each version of Nomad, the members that it always writes.</param>
+    private OpenApiSchema Written(Type type, JsonObject all, List<JsonObject> least) => new()
     {
         Type = JsonSchemaType.Object,
         Properties = all.ToDictionary(member => member.Key, member =>
         {
             var schema = type.GetProperty(member.Key) is { } own ? Value(own, member.Value, Record) : ExampleSchema.Of(member.Value);
-            return always.TryGetPropertyValue(member.Key, out var least) && least is null ? OrNull(schema) : schema;
+            return least.Exists(one => one.TryGetPropertyValue(member.Key, out var value) && value is null) ? OrNull(schema) : schema;
         }),
-        Required = always.Select(member => member.Key).ToHashSet(),
+        Required = least[^1].Select(member => member.Key).Where(name => least.TrueForAll(one => one.ContainsKey(name))).ToHashSet(),
     };
 
     /// <summary>Creates the schema of a type in requests. No member is required, because all have defaults.</summary>
@@ -160,7 +160,7 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         [var element] when type.IsAssignableTo(typeof(IList)) => ListIf(true, ReadAs(element)),
         [_, var value] when MapValue(type) is not null =>
             new OpenApiSchema { Type = JsonSchemaType.Object, AdditionalProperties = ReadAs(value) },
-        _ => FormOf(type) is null ? Scalar(type) ?? new OpenApiSchema() : Sent(type),
+        _ => FormOf(type) is null ? Scalar(type) ?? ExampleSchema.Any() : Sent(type),
     };
 
     // Nomad: a time to live is a number of nanoseconds or a Go duration.
@@ -255,7 +255,7 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         _ when type == typeof(KeyValuePair<string, string>) =>
             new() { Type = JsonSchemaType.Object, AdditionalProperties = Scalar(typeof(string)) },
         _ when type == typeof(byte[]) => new() { Type = JsonSchemaType.String, Format = "byte" },
-        _ when type == typeof(AnyValue) || type == typeof(object) || type == typeof(JsonElement) => new(),
+        _ when type == typeof(AnyValue) || type == typeof(object) || type == typeof(JsonElement) => ExampleSchema.Any(),
         _ => null,
     };
 
@@ -268,10 +268,13 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         }
 
         return schema is OpenApiSchemaReference
-            ? new OpenApiSchema { OneOf = [schema, new OpenApiSchema { Type = JsonSchemaType.Null }] }
+            ? new OpenApiSchema { OneOf = [schema, ExampleSchema.Null()] }
             : schema;
     }
 
-    private static JsonObject ObjectOf(Action<GoWriter> write) =>
-        JsonNode.Parse(Encoding.UTF8.GetString(WireBytes.Of(write, static (w, write) => write(w))))!.AsObject();
+    private static List<JsonObject> EmptyInEachVersion(Type type) =>
+        [.. VersionRules.Columns.Select(column => ObjectOf(Specimen.Empty(type), column.Version))];
+
+    private static JsonObject ObjectOf(object record, ApiVersion version) =>
+        JsonNode.Parse(Encoding.UTF8.GetString(WireBytes.In(version, (IWireForm)record)))!.AsObject();
 }

@@ -6,7 +6,9 @@ namespace NomadNodes.Emulator;
 internal static class ControlDocs
 {
     public static readonly ParameterDoc Secrets = ParameterDoc.Switch(
-        "secrets", "Whether to include the secrets of nodes and tokens. The default is false.", "false");
+        "secrets",
+        "Whether to include the secrets of nodes, tokens and auth methods, and the items of variables. The default is false.",
+        "false");
 
     public static readonly ParameterDoc NodeId = ParameterDoc.Path("id", "The node's ID, in full.", "f7476465-4d6e-c0de-26d0-e383c49be941");
 

@@ -9,7 +9,7 @@ internal static class StateDocs
     public static readonly EndpointDoc Export = new("Export the whole state as one document")
     {
         Description =
-            "Any server can import it. On import without secrets, existing nodes and tokens keep theirs, and others get new ones.",
+            "Any server can import it. Where it lacks their secrets, existing nodes and tokens keep theirs, and others get new ones.",
         Parameters = [ControlDocs.Secrets],
         Responses =
         [
@@ -22,7 +22,8 @@ internal static class StateDocs
             * Pools are sorted by name, jobs by namespace and ID, and all other objects by ID. Members such as `Variables` and `ACL` are
               there only if the cluster has such objects.
             * Without `secrets`, the `SecretID` of nodes and tokens is empty, the `Items` of variables are null, and auth methods have no
-              client secrets. Tokens then do not work on another server, or after a reset.
+              client secrets. Tokens then do not work on another server, or after a reset. Jobs and metadata are always whole,
+              also a password in an environment variable or for a registry.
             * The document has no one-time tokens, no behaviour of agents, no machines that boot, and no settings, such as whether ACLs are
               on.
             """,

@@ -25,6 +25,7 @@ internal sealed class SchemaCheck(JsonElement schema)
             "type" => Kinds(rule).Any(kind => IsA(value, kind)) ? [] : [$"{place} is no {rule.GetRawText()}"],
             "oneOf" =>
                 rule.EnumerateArray().Any(one => !Check(value, one, place).Any()) ? [] : [$"{place} fits none of {rule.GetRawText()}"],
+            "not" => Check(value, rule, place).Any() ? [] : [$"{place} fits {rule.GetRawText()}"],
             "required" => value.ValueKind != JsonValueKind.Object
                 ? []
                 : rule.EnumerateArray()

@@ -5,7 +5,7 @@ using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>The data of a request before its body is read. It contains no secrets.</summary>
+/// <summary>The data of a request before its body is read. Values with the name of a secret are replaced.</summary>
 /// <param name="Started">The timestamp of the arrival.</param>
 /// <param name="Method">The method as the client sent it.</param>
 /// <param name="Target">The path and the query as the client sent them.</param>

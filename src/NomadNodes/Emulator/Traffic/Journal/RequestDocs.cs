@@ -48,7 +48,7 @@ internal static class RequestDocs
     public static readonly EndpointDoc List = new("List the recorded requests")
     {
         Description = "The newest requests to Nomad's API, oldest first, recorded from their arrival on: "
-            + "Status is null until the response begins, Duration until it ends. Secrets are removed.",
+            + "Status is null until the response begins, Duration until it ends. Values with the name of a secret are replaced.",
         Parameters = Filters,
         Responses = [ControlDocs.Response("The requests that match all filters.", Found), Wrong, Off, ControlDocs.Rejected],
         Details = """
@@ -69,9 +69,12 @@ internal static class RequestDocs
             `X-Nomad-Token` shows the accessor ID. The text `redacted` replaces:
 
             * the secret of a token or a node in a URL, also if the URL has only eight or more of its digits;
-            * headers, parameters and JSON members whose names contain `token`, `secret`, `password`, `authorization`, `cookie`,
-              `credential` or `api-key`, except for `next_token` and `idempotency_token`;
+            * headers, parameters and JSON members whose names contain `token`, `secret`, `password`, `passwd`, `passphrase`,
+              `authorization`, `cookie`, `credential`, `api-key`, `access-key` or `private-key`, in any spelling, except for `next_token`
+              and `idempotency_token`;
             * a `filter` that refers to such a member, and a body that is not JSON and contains such a word.
+
+            Everything else stays, such as the text of a template, or a password inside the value of `DATABASE_URL`.
             """,
     };
 

@@ -1,8 +1,6 @@
-using NomadNodes.Tests.Support;
+namespace NomadNodes.Tests.Support;
 
-namespace NomadNodes.Testing.Tests;
-
-/// <summary>A test that takes real minutes.</summary>
+/// <summary>A test that takes real minutes, or downloads a tool.</summary>
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class FullSuiteFactAttribute : FactAttribute
 {
