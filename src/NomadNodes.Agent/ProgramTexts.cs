@@ -25,7 +25,7 @@ internal static class ProgramTexts
                nomadnodes exec --script -- COMMAND...
                                                   judge a script by what it does to the cluster, also with --sweep
                nomadnodes probe [URL]             check that a server responds: exit code 0
-               nomadnodes export --from URL       save the nodes, node pools and jobs of a cluster as a seed, without secrets
+               nomadnodes export --from URL       save the nodes, node pools and jobs of a cluster as a seed
                nomadnodes rehearse --seed FILE --drain FILTER
                                                   show what draining nodes would do to the jobs of a saved cluster
                nomadnodes version                 print the version of Nomad that the server responds like

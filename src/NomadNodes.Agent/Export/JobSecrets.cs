@@ -1,17 +1,15 @@
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
+using NomadNodes.Http;
 
 namespace NomadNodes.Cli.Export;
 
 /// <summary>
 /// Replaces values in jobs that can be secret: the values of environment variables, the texts of templates, the headers and options of
-/// artifacts, the headers of checks, and all values whose name looks like that of a credential. The names are kept.
+/// artifacts, the headers of checks, all values whose name looks like that of a credential, and the secrets in URLs. The names are kept.
 /// </summary>
 /// <param name="keeps">Whether to keep all values.</param>
-internal sealed partial class JobSecrets(bool keeps)
+internal sealed class JobSecrets(bool keeps)
 {
-    public const string Replacement = "redacted";
-
     private static readonly HashSet<string> SecretMembers = new(StringComparer.OrdinalIgnoreCase)
     {
         "Env", "EmbeddedTmpl", "GetterHeaders", "GetterOptions", "Header", "auth",
@@ -19,6 +17,9 @@ internal sealed partial class JobSecrets(bool keeps)
 
     /// <summary>Gets the number of replaced values.</summary>
     public int Redacted { get; private set; }
+
+    /// <summary>Gets whether a name belongs to a secret. Unlike the journal, whose values tests read, a seed also hides all keys.</summary>
+    public static bool IsSecretName(string name) => SecretNames.Name(name) || EndsWithKey(name);
 
     public void Redact(JsonObject job)
     {
@@ -55,10 +56,14 @@ internal sealed partial class JobSecrets(bool keeps)
         {
             Visit(value, scope);
         }
-        else if (scope is Scope.Secret && scalar.TryGetValue<string>(out var text) && text.Length > 0)
+        else if (scalar.TryGetValue<string>(out var text) && text.Length > 0)
         {
-            Redacted++;
-            replace(Replacement);
+            var shown = scope is Scope.Secret ? SecretNames.Redacted : AddressSecrets.Redact(text);
+            if (shown != text)
+            {
+                Redacted++;
+                replace(shown);
+            }
         }
     }
 
@@ -71,15 +76,13 @@ internal sealed partial class JobSecrets(bool keeps)
         (Scope.Job, "Volumes" or "TaggedAddresses" or "EnvoyGatewayBindAddresses") or (Scope.Policy, "check") => Scope.Labels,
         // These blocks say where a secret is. Their Env and Config can contain one.
         (Scope.Job, "Secrets") => Scope.Job,
-        _ => HasSecretName(name) ? Scope.Secret : outer,
+        _ => SecretMembers.Contains(name) || IsSecretName(name) ? Scope.Secret : outer,
     };
 
-    private static bool HasSecretName(string name) => SecretMembers.Contains(name) || Credential().IsMatch(name);
-
-    [GeneratedRegex(
-        "password|passwd|secret|token|credential|private_?key|access_?key|api_?key|authorization|cookie",
-        RegexOptions.IgnoreCase)]
-    private static partial Regex Credential();
+    /// <summary>Gets whether the last word is "key", as in license_key and LicenseKey, but not in monkey.</summary>
+    private static bool EndsWithKey(string name) =>
+        name.EndsWith("key", StringComparison.OrdinalIgnoreCase)
+        && (name.Length == 3 || !char.IsLetter(name[^4]) || name.EndsWith("Key", StringComparison.Ordinal));
 
     /// <summary>The meaning of the names in an object.</summary>
     private enum Scope

@@ -1,13 +1,14 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using NomadNodes.Http;
 using NomadNodes.Model;
 
 namespace NomadNodes.Cli.Export;
 
 /// <summary>
 /// Reads a cluster and creates a seed. The seed contains what clients sent to the cluster. It does not contain values that the cluster
-/// added, or secrets.
+/// added, or those that <see cref="JobSecrets"/> replaces.
 /// </summary>
 internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
 {
@@ -274,7 +275,7 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
         var read = string.Join(", ", seed.Select(member => $"{member.Value!.AsArray().Count} {member.Key}"));
         var jobs = _leftOut > 0 ? $", {_leftOut} jobs that have ended or were started by other jobs" : "";
         var redacted = _secrets.Redacted > 0
-            ? $" {_secrets.Redacted} values in jobs that may be secret were replaced with '{JobSecrets.Replacement}' "
+            ? $" {_secrets.Redacted} values in jobs that may be secret were replaced with '{SecretNames.Redacted}' "
                 + "(--keep-values keeps them)."
             : "";
         var members = unsupported.Count > 0 ? $" Left out because NomadNodes does not support them: {string.Join(", ", unsupported)}." : "";
@@ -282,7 +283,8 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
             ? $" The clients of {_withoutLayers} ready nodes did not return their metadata, so all of it is static in the seed."
             : "";
         return $"Exported from {cluster.Address}: {read}. Not included: node secrets, ACL tokens, variables, drains, "
-            + $"history{jobs}.{redacted}{members}{metadata}{await DescribeForbiddenAsync()}{await RemoteVersion.DescribeAsync(cluster)}"
+            + $"history{jobs}.{redacted} Secrets can remain, so read the seed before you share it."
+            + $"{members}{metadata}{await DescribeForbiddenAsync()}{await RemoteVersion.DescribeAsync(cluster)}"
             + await DescribeRegionAsync(seed);
     }
 

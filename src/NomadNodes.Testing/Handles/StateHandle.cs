@@ -53,8 +53,8 @@ public sealed class StateHandle
 
     /// <summary>Exports the state as a JSON document.</summary>
     /// <param name="withSecrets">
-    /// Whether to include the secrets of nodes and tokens. If a document without secrets is imported, existing secrets are kept and missing
-    /// ones are generated.
+    /// Whether to include the secrets of nodes, tokens and auth methods, and the items of variables. If a document without them is
+    /// imported, existing secrets are kept and missing ones are generated. Jobs and metadata are always whole, with any passwords.
     /// </param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
     public Task<string> ExportAsync(bool withSecrets = false, CancellationToken cancellationToken = default) =>

@@ -20,10 +20,10 @@ public sealed record RecordedRequest
     /// <summary>Gets the route, such as <c>/v1/node/:id/drain</c>, or an empty string for a path that the API does not have.</summary>
     public string Route { get; init; } = "";
 
-    /// <summary>Gets the query without the question mark and without secrets.</summary>
+    /// <summary>Gets the query without the question mark. Parameters with the name of a secret have the value <c>redacted</c>.</summary>
     public string Query { get; init; } = "";
 
-    /// <summary>Gets the headers without secrets. The names are not case-sensitive.</summary>
+    /// <summary>Gets the headers. Their names are not case-sensitive. Those with the name of a secret hide their value.</summary>
     public IReadOnlyDictionary<string, string> Headers
     {
         get;

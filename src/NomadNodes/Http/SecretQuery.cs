@@ -1,45 +1,6 @@
-using System.Buffers;
 using System.Text;
 
 namespace NomadNodes.Http;
-
-/// <summary>The names of secrets. A secret with an unusual name cannot be recognized.</summary>
-internal static class SecretNames
-{
-    /// <summary>The text that replaces a secret.</summary>
-    public const string Redacted = "redacted";
-
-    private static readonly SearchValues<string> Words = SearchValues.Create(
-        [
-            "secret", "token", "password", "authorization", "cookie", "credential", "api-key", "apikey",
-            "api_key", "passwd", "private_key", "privatekey", "access_key", "accesskey",
-        ], StringComparison.OrdinalIgnoreCase);
-
-    // These names only look like secrets. Tests need their values, because they belong to pages and repeated requests.
-    private static readonly string[] Harmless = ["next_token", "NextToken", "idempotency_token", "IdempotencyToken"];
-
-    /// <summary>Gets whether a name belongs to a secret.</summary>
-    public static bool Name(ReadOnlySpan<char> name)
-    {
-        if (!Mentioned(name))
-        {
-            return false;
-        }
-
-        foreach (var harmless in Harmless)
-        {
-            if (name.Equals(harmless, StringComparison.OrdinalIgnoreCase))
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
-
-    /// <summary>Gets whether a text contains the name of a secret.</summary>
-    public static bool Mentioned(ReadOnlySpan<char> text) => text.ContainsAny(Words);
-}
 
 /// <summary>
 /// Removes secrets from a request target: the values of parameters with the name of a secret, and filters that contain such a name.

@@ -1,5 +1,7 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using NomadNodes.Cli.Export;
+using NomadNodes.Emulator;
 
 namespace NomadNodes.Tests.Program.Export;
 
@@ -30,6 +32,43 @@ public sealed class JobSecretsTests
     [InlineData("""{"Proxy":{"EnvoyGatewayBindAddresses":{"auth":{"Address":"0.0.0.0"}}}}""", false)]
     [InlineData("""{"Env":{"A":"b"}}""", true)]
     public void Redact_LeavesTheJob_IfThereIsNothingToHide(string job, bool keeps) => Assert.Equal((job, 0), Redacted(job, keeps));
+
+    [Theory]
+    [InlineData("api-key", true, true)]
+    [InlineData("access-key", true, true)]
+    [InlineData("X-Private-Key", true, true)]
+    [InlineData("api.key", true, true)]
+    [InlineData("STRIPE__API__KEY_2", true, true)]
+    [InlineData("passphrase", true, true)]
+    [InlineData("license_key", true, false)]
+    [InlineData("sshKey", true, false)]
+    [InlineData("KEY", true, false)]
+    [InlineData("keyboard", false, false)]
+    [InlineData("monkey", false, false)]
+    public void Export_HidesWhatTheJournalHides_AndAllKeys(string name, bool inExport, bool inJournal)
+    {
+        var job = new JsonObject { ["Meta"] = new JsonObject { [name] = "x" } }.ToJsonString();
+
+        Assert.Equal(inExport, Redacted(job, keeps: false).Count == 1);
+        Assert.Equal(inJournal, !SecretBody.Redact(Encoding.UTF8.GetBytes(job), isCut: false).Span.Contains((byte)'x'));
+    }
+
+    [Theory]
+    [InlineData("https://deploy:p@ss:word@nomad.example/a@1.zip", "https://deploy:redacted@nomad.example/a@1.zip")]
+    [InlineData("git::https://abc@nomad.example/a.git", "git::https://redacted@nomad.example/a.git")]
+    [InlineData("--db postgres://me@example:abc@db:5432/a -v", "--db postgres://me@example:redacted@db:5432/a -v")]
+    [InlineData("s3::nomad.example/b?aws_access_key_secret=a/b&region=eu", "s3::nomad.example/b?aws_access_key_secret=redacted&region=eu")]
+    [InlineData("git@nomad.example:a.git?ref=v1&sshkey=YQ==", "git@nomad.example:a.git?ref=v1&sshkey=redacted")]
+    [InlineData("nomad.example/a?X-Amz-Signature=1&api%5Fkey=2", "nomad.example/a?X-Amz-Signature=redacted&api%5Fkey=redacted")]
+    [InlineData("ssh://git@nomad.example:22/a@b?ref=v1", "ssh://git@nomad.example:22/a@b?ref=v1")]
+    public void Url_LosesOnlyItsSecrets(string sent, string shown)
+    {
+        var job = new JsonObject { ["GetterSource"] = sent };
+
+        new JobSecrets(keeps: false).Redact(job);
+
+        Assert.Equal(shown, (string?)job["GetterSource"]);
+    }
 
     private static (string Text, int Count) Redacted(string json, bool keeps)
     {
