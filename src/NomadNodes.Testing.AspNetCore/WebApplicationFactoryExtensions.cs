@@ -10,6 +10,7 @@ public static class WebApplicationFactoryExtensions
     /// <summary>
     /// Creates a factory whose service uses a Nomad server. The service gets the configuration values NOMAD_ADDR, NOMAD_TOKEN and
     /// NOMAD_REGION. If the server was started with a <see cref="TimeProvider"/>, the service gets the same one from its services.
+    /// Its requests to the address in the environment variable NOMAD_ADDR fail: see <see cref="NomadServer.RefuseInheritedAddress"/>.
     /// </summary>
     /// <param name="factory">The factory of the service.</param>
     /// <param name="nomad">The server.</param>
@@ -32,6 +33,12 @@ public static class WebApplicationFactoryExtensions
         var time = useClock ? nomad.Clock.Provider : nomad.TimeProvider;
         return factory.WithWebHostBuilder(builder =>
         {
+            // The service's entry point and its workers inherit this execution context.
+            if (nomad.RefuseInheritedAddress())
+            {
+                builder.ConfigureTestServices(services => GuardedHost.AddTo(services, nomad));
+            }
+
             foreach (var (name, value) in nomad.EnvironmentVariables)
             {
                 builder.UseSetting(name, value);

@@ -173,6 +173,16 @@ public sealed class NomadServer : IAsyncDisposable
     }
 
     /// <summary>
+    /// Keeps the calling code, and all work that it starts, from the address in the environment variable NOMAD_ADDR, which can be that of
+    /// a real cluster. A request of <see cref="HttpClient"/> to it throws a <see cref="NomadAssertionException"/>, and so does
+    /// <see cref="DisposeAsync"/> afterwards. Other tests of the process are not affected. <c>WithNomad</c> calls this method.
+    /// </summary>
+    /// <returns>
+    /// Whether an address is refused. This server, other servers of this process, and the address in NOMAD_EMULATOR_ADDR never are.
+    /// </returns>
+    public bool RefuseInheritedAddress() => _link.Guard.Enter();
+
+    /// <summary>
     /// Stops the server and starts it again on the same address, from its data directory. Connections are closed, and everything that is
     /// not stored is lost: fault rules, snapshots and other clusters. The journal, the history and a manual clock go on.
     /// </summary>
@@ -185,7 +195,8 @@ public sealed class NomadServer : IAsyncDisposable
 
     /// <summary>Ends all waits. If <see cref="StartAsync"/> started the server, the server stops.</summary>
     /// <exception cref="NomadAssertionException">
-    /// The callback of a timer of <see cref="ClockHandle.Provider"/> has failed, and no method of the clock has reported it.
+    /// The callback of a timer of <see cref="ClockHandle.Provider"/> has failed, and no method of the clock has reported it. Or
+    /// <see cref="RefuseInheritedAddress"/> has refused a request.
     /// </exception>
     public async ValueTask DisposeAsync()
     {
@@ -195,7 +206,7 @@ public sealed class NomadServer : IAsyncDisposable
         }
 
         // Callbacks that fail after this point do so because the server is gone.
-        var failure = await _link.Clock.FindUnreportedFailureAsync();
+        var failure = _link.Guard.Refusal ?? await _link.Clock.FindUnreportedFailureAsync();
         // The link is disposed first, so that pending waits end with an exception that names the reason.
         _link.Dispose();
         if (_stop is not null)

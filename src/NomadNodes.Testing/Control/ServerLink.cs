@@ -23,6 +23,7 @@ internal sealed class ServerLink : IDisposable
     public ServerLink(LinkTarget target)
     {
         _target = target;
+        Guard = InheritedAddressGuard.For(target);
         _ended = _end.Token;
         _http = target.CreateClient();
         _http.Timeout = Timeout.InfiniteTimeSpan;
@@ -34,6 +35,9 @@ internal sealed class ServerLink : IDisposable
     }
 
     public LinkTarget Target => _target;
+
+    /// <summary>Gets what keeps the services of this server from the cluster of the shell.</summary>
+    public InheritedAddressGuard Guard { get; }
 
     /// <summary>Gets or sets the secret that requests under /v1 send.</summary>
     public string? Token { get; set; }
@@ -69,6 +73,7 @@ internal sealed class ServerLink : IDisposable
         _end.Cancel();
         _end.Dispose();
         _http.Dispose();
+        Guard.Dispose();
     }
 
     public void ThrowIfEnded()

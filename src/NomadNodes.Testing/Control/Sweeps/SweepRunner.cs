@@ -88,6 +88,11 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
     private static async Task<Exception?> FindErrorAsync(
         ServerLink link, SweptServices services, Task? ended, TimeSpan limit, CancellationToken cancellationToken)
     {
+        if (link.Sweep!.Links.Select(cluster => cluster.Guard.Refusal).FirstOrDefault(one => one is not null) is { } refusal)
+        {
+            return refusal;
+        }
+
         if (services.Failure is { } failure)
         {
             return await SupervisedRun.ReportAsync(link, failure, cancellationToken);
@@ -101,7 +106,7 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
         try
         {
             await ended;
-            var clusters = link.Sweep!.Links.Where(cluster => !cluster.IsEnded);
+            var clusters = link.Sweep.Links.Where(cluster => !cluster.IsEnded);
             var failures = await Task.WhenAll(clusters.Select(cluster => cluster.Clock.FindUnreportedFailureAsync()));
             return Array.Find(failures, one => one is not null);
         }
