@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
-# Renews the generated files: the schema of seeds, the API document and the list of stored members.
+# Renews the generated files: the copies of the fixtures, the schema of seeds, the API document and the list of stored members.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 scratch=$(mktemp -d)
 trap 'jobs -p | xargs -r kill 2>/dev/null; wait; rm -rf "$scratch"' EXIT
+
+build/renew-fixtures.sh
 
 # The tests reference the program and the schema's tool, so this builds all three.
 dotnet build tests/NomadNodes.Tests -c Release -v quiet "$@"

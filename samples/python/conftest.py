@@ -1,13 +1,16 @@
-"""Gives each test that has the parameter `nomad` its own cluster with a manual clock. Copy this file beside your tests.
+# Code generated from fixtures/python/pytest_nomadnodes.py of NomadNodes. DO NOT EDIT.
+"""A pytest plugin that gives each test with the parameter `nomad` its own cluster with a manual clock.
 
-It uses the server of `nomadnodes exec` or the NomadNodes server at NOMAD_ADDR, or else starts `nomadnodes` from the PATH.
-It needs pytest 7 or later. If you have a conftest.py, name this file nomad_fixture.py, and add pytest_plugins = ["nomad_fixture"] to yours.
+A project loads it with `addopts = -p pytest_nomadnodes` in its pytest.ini. It needs pytest 7 or later.
+It uses the server of `nomadnodes exec` or the NomadNodes server at NOMAD_ADDR, or else starts `nomadnodes` from its wheel or the PATH.
 """
 
 from __future__ import annotations
 
 import contextlib
 import http.client
+import importlib.metadata
+import inspect
 import json
 import os
 import re
@@ -15,8 +18,10 @@ import shutil
 import ssl
 import subprocess
 import sys
+import sysconfig
 import threading
 import time
+import traceback
 import urllib.error
 import urllib.parse
 import urllib.request
@@ -30,8 +35,11 @@ from typing import Any, TypeVar
 
 import pytest
 
+__version__ = "0.3.0"
+
 T = TypeVar("T")
 
+OLDEST_SERVER = (0, 2)
 # No client can use this address, and its error shows the scheme.
 NO_CLUSTER = "use-the-nomad-fixture://127.0.0.1:0"
 # `nomadnodes exec` sets these two: the address of its server, and the setting Control:Token.
@@ -39,14 +47,14 @@ SERVER_VARIABLE = "NOMAD_EMULATOR_ADDR"
 CONTROL_TOKEN_VARIABLE = "NOMAD_EMULATOR_TOKEN"
 CLIENT_VARIABLES = ("NOMAD_TOKEN", "NOMAD_REGION", "NOMAD_NAMESPACE", "NOMAD_HTTP_AUTH")
 TLS_VARIABLES = ("NOMAD_CACERT", "NOMAD_CAPATH", "NOMAD_CLIENT_CERT", "NOMAD_CLIENT_KEY", "NOMAD_TLS_SERVER_NAME", "NOMAD_SKIP_VERIFY")
-MISSING_PROGRAM = """The program nomadnodes is not on the PATH, and no NomadNodes server responds at NOMAD_ADDR.
-To get it, run one of these lines in a clone of NomadNodes, and add ~/.dotnet/tools or ~/.local/bin to the PATH:
-  dotnet pack -o packages && dotnet tool install --global nomadnodes --source packages
-  docker build --target file -o ~/.local/bin .   # on Linux"""
+INSTALL = f"install the wheel of pytest-nomadnodes {__version__} for your system, which has the program"
+STEP = "/_emulator/clock/step"
 SLEEP = "/_emulator/clock/sleep"
 # The default limits of `run`, in seconds of real time.
 PATIENCE = 30
 LONGEST_RUN = 300
+# The seconds of real time that a worker gets for its first request.
+FIRST_PAUSE = 0.05
 IS_OWN_REQUEST = ContextVar("IS_OWN_REQUEST", default=False)
 
 
@@ -122,20 +130,28 @@ class Cluster:
         self.call("PUT", f"/_emulator/node/{node_id}/terminate", {"ByService": False})
 
     def reboot_by_service(self, node_id: str, **members: object) -> None:
-        """Reboots a machine for the worker, with a warning if it is busy. Members are those of the call, such as JoinAfter="2m"."""
+        """Reboots a machine for the worker, with a warning if it is busy, as in reboot_by_service(node, JoinAfter="2m").
+
+        Without JoinAfter, the machine is back at once, so a worker that does not wait for it passes.
+        """
         self.call("PUT", f"/_emulator/node/{node_id}/reboot", {**members, "ByService": True})
 
     def reboot_by_test(self, node_id: str, **members: object) -> None:
-        """Reboots a machine as trouble for which the worker is not blamed."""
+        """Reboots a machine as trouble for which the worker is not blamed. Without JoinAfter, it is back at once."""
         self.call("PUT", f"/_emulator/node/{node_id}/reboot", {**members, "ByService": False})
 
     def run_job(self, name: str, count: int) -> None:
-        """Registers a service, and lets a minute pass. Fails if the job does not run then."""
+        """Registers a service, and lets a minute pass, or up to three while the job waits. Fails if the job does not run then."""
         task = {"Name": "t", "Driver": "docker", "Config": {"image": "nginx"}, "Resources": {"CPU": 100, "MemoryMB": 64}}
         self.call("PUT", "/v1/jobs", {"Job": {"ID": name, "TaskGroups": [{"Name": "g", "Count": count, "Tasks": [task]}]}})
-        self.advance("1m")
-        reasons = [text for job in self.call("GET", "/_emulator/explanation")["Jobs"] if job["ID"] == name for text in job["WaitsFor"]]
-        assert not reasons, "\n".join(reasons)
+        # In a sweep, the cluster can stand still for a minute.
+        for _ in range(3):
+            self.advance("1m")
+            jobs = self.call("GET", "/_emulator/explanation")["Jobs"]
+            reasons = [text for job in jobs if job["ID"] == name for text in job["WaitsFor"]]
+            if not reasons:
+                return
+        raise AssertionError("\n".join(reasons))
 
     def advance(self, by: str) -> None:
         """Moves the clock at once, as in advance("10m")."""
@@ -158,20 +174,27 @@ class Cluster:
             except BaseException as error:  # noqa: BLE001 The test's thread raises it.
                 result.set_exception(error)
 
-        threading.Thread(target=work, daemon=True).start()
+        thread = threading.Thread(target=work, daemon=True)
+        thread.start()
         limit = RunLimit(timeout)
+        # The server cannot see that a worker has started. If a watcher of an earlier run still waits, it makes no pause.
+        thread.join(FIRST_PAUSE)
         # Even the fastest worker gets a step, because a sweep refuses a test without steps.
         while True:
-            limit.note(self.call("POST", "/_emulator/clock/step"))
+            # This step only waits, so that the clock does not move after the worker has ended.
+            step = self.call("POST", STEP, {"By": "0s"})
+            limit.note(step)
             if result.done():
                 return result.result()
+            if step["Waiting"]:
+                limit.note(self.call("POST", STEP, {"Timeout": "0s"}))
             if limit.elapsed() > limit.seconds:
                 advice = "If it sleeps, give it nomad.sleep in place of time.sleep. If it needs longer, pass a timeout."
                 text = f"The worker has not ended within {round(limit.seconds, 1)} s, in which the clock has moved by {limit.moved}."
                 raise TimeoutError(f"{text} {advice}\n{self.explain()}")
 
     def explain(self) -> str:
-        """Lists the applied faults, the failed and open requests of the worker, the warnings and hints, and what jobs and drains wait for."""
+        """Lists the applied faults, the worker's failed and open requests, the warnings and hints, and what jobs and drains wait for."""
         return str(self.call("GET", "/_emulator/explanation")["Text"])
 
 
@@ -218,7 +241,8 @@ class Guard:
     def __call__(self, event: str, arguments: tuple[Any, ...]) -> None:
         __tracebackhide__ = True
         if self.is_active and self._is_reached(event, arguments) and not IS_OWN_REQUEST.get():
-            text = f"The fixture has refused {event} with the address of {self._name}. Read NOMAD_ADDR during the test, not at an import."
+            advice = "Read NOMAD_ADDR during the test, not at an import."
+            text = f"The fixture has refused {event} with the address of {self._name}, {describe_caller()}. {advice}"
             REFUSALS.add(text)
             # This is no Exception, so a worker does not retry.
             pytest.fail(text)
@@ -255,6 +279,16 @@ NOTE = pytest.StashKey[str]()
 REFUSALS: set[str] = set()
 
 
+def describe_caller() -> str:
+    """Names the innermost line of the project's own code, because a thread can outlive the test that has started it."""
+    for frame, line in traceback.walk_stack(inspect.currentframe()):
+        file = frame.f_code.co_filename
+        is_library = file.startswith(("<", sysconfig.get_path("stdlib"))) or re.search("(site|dist)-packages", file)
+        if not is_library and frame.f_globals is not globals():
+            return f"at {file}:{line}"
+    return f"in the thread {threading.current_thread().name}"
+
+
 def opener_without_proxy(tls: ssl.SSLContext | None = None) -> urllib.request.OpenerDirector:
     return urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=tls))
 
@@ -286,6 +320,17 @@ def is_emulator(address: str) -> bool:
         return False
 
 
+def pytest_plugin_registered(plugin: object) -> None:
+    """Stops beside a copy of the fixture. It would replace the package's fixtures, and an old one would start a second server."""
+    other = getattr(plugin, "Cluster", None)
+    # Copies in different folders can be loaded together.
+    if __name__ != "pytest_nomadnodes" or not isinstance(other, type) or issubclass(other, Cluster):
+        return
+    if hasattr(plugin, "nomad") and all(name in vars(other) for name in ("call", "check", "add_nodes", "run_job", "advance")):
+        file = inspect.getfile(vars(other)["run_job"])
+        raise pytest.UsageError(f"Delete {file}, and keep only your own code from it: the plugin pytest_nomadnodes replaces this copy.")
+
+
 def pytest_configure(config: pytest.Config) -> None:
     """Hides NOMAD_ADDR from the modules that are not yet imported, and guards it against the others."""
     inherited = os.environ.get("NOMAD_ADDR", "")
@@ -315,15 +360,44 @@ def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> Non
         terminalreporter.write_line(config.stash[NOTE])
 
 
+def require_version(version: str, subject: str) -> None:
+    """Fails for a version that is too old. The oldest programs do not name theirs."""
+    if tuple(map(int, re.findall(r"\d+", version)[:2])) < OLDEST_SERVER:
+        pytest.fail(f"{subject} is too old for this fixture: {INSTALL}.", pytrace=False)
+
+
 def connect(address: str) -> Cluster:
     try:
         server = Cluster(address)
         server.call("GET", "/_emulator/health")
-        return server
+        version = server.call("GET", "/_emulator").get("Version", "")
     except (OSError, ValueError, AssertionError, http.client.HTTPException) as error:
         reason = str(error)
+    else:
+        require_version(version, f"The NomadNodes server at {address}")
+        return server
     advice = f"A control token belongs in {CONTROL_TOKEN_VARIABLE}. For TLS, set NOMAD_CACERT, NOMAD_CLIENT_CERT and NOMAD_CLIENT_KEY."
     pytest.fail(f"The fixture cannot use the NomadNodes server at {address}: {reason}\n{advice}", pytrace=False)
+
+
+def program_of_wheel() -> str | None:
+    """The installer has recorded the place, which is on the PATH only in an activated environment."""
+    with contextlib.suppress(importlib.metadata.PackageNotFoundError):
+        for file in importlib.metadata.files("pytest-nomadnodes") or []:
+            if file.name in ("nomadnodes", "nomadnodes.exe"):
+                return shutil.which(os.path.normpath(file.locate()))
+    return None
+
+
+def find_program() -> str:
+    program = program_of_wheel() or shutil.which("nomadnodes")
+    if program is None:
+        pytest.fail(f"The program nomadnodes is not on the PATH: {INSTALL}.", pytrace=False)
+    printed = subprocess.run([program, "--version"], capture_output=True, encoding="utf-8", check=False)
+    # A program that cannot run says why at its start.
+    if printed.returncode == 0:
+        require_version(printed.stdout.partition("NomadNodes v")[2], f"The program {program}")
+    return program
 
 
 @pytest.fixture(scope="session")
@@ -331,9 +405,7 @@ def nomad_server() -> Iterator[Cluster]:
     if given := os.environ.get(SERVER_VARIABLE):
         yield connect(given)
         return
-    program = shutil.which("nomadnodes")
-    if program is None:
-        pytest.fail(MISSING_PROGRAM, pytrace=False)
+    program = find_program()
     # The server runs until its command's input is closed, so it also ends if pytest is killed.
     holder = "import os, sys; print(os.environ['NOMAD_ADDR'], flush=True); sys.stdin.read()"
     command = [program, "exec", "--Seed", "empty", "--Log:Level", "off", "--", sys.executable, "-c", holder]
@@ -380,21 +452,33 @@ def nomad(
 
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_call(item: pytest.Item) -> None:
-    """Checks refusals, warnings and hints after a test has passed. In the fixture, pytest would report an error beside a passed test."""
+    """Checks warnings and hints after a test has passed. In the fixture, pytest would report an error beside a passed test."""
     __tracebackhide__ = True
-    if REFUSALS:
-        pytest.fail("\n".join(sorted(REFUSALS)), pytrace=False)
     if cluster := item.stash.get(CLUSTER, None):
         cluster.call("GET", "/_emulator/warnings/check", hints="true", allow=",".join(cluster.allowed))
 
 
+def report_refusals(report: pytest.TestReport | pytest.CollectReport) -> None:
+    """Fails the phase in which a request was refused."""
+    text = "\n".join(sorted(REFUSALS.pop() for _ in range(len(REFUSALS))))
+    if text and report.failed:
+        report.sections.append(("Refusals of the fixture", text))
+    elif text:
+        report.outcome, report.longrepr = "failed", text
+        # With this mark of xfail, pytest would not count the failure.
+        vars(report).pop("wasxfail", None)
+
+
 @pytest.hookimpl(hookwrapper=True)
+def pytest_make_collect_report() -> Generator[None, Any, None]:
+    report_refusals((yield).get_result())
+
+
+@pytest.hookimpl(hookwrapper=True, tryfirst=True)
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
-    """Adds the explanation to the report of a failure."""
+    """Reports the refusals, and adds the explanation to the report of a failure."""
     report = (yield).get_result()
-    if REFUSALS and not report.passed:
-        report.sections.append(("Refusals of the fixture", "\n".join(sorted(REFUSALS))))
-        REFUSALS.clear()
+    report_refusals(report)
     cluster = item.stash.get(CLUSTER, None)
     if cluster and report.failed and report.when != "teardown":
         try:

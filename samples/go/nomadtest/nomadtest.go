@@ -1,4 +1,6 @@
-// Package nomadtest gives each test its own cluster with a manual clock. Copy this file into a folder nomadtest of your module.
+// Code generated from fixtures/go/nomadtest/nomadtest.go of NomadNodes. DO NOT EDIT.
+
+// Package nomadtest gives each test its own cluster with a manual clock.
 //
 // It uses the server of nomadnodes exec or the NomadNodes server at NOMAD_ADDR, or else starts nomadnodes from the PATH.
 package nomadtest
@@ -27,16 +29,27 @@ import (
 	"time"
 )
 
+// Version is the version of NomadNodes that this package belongs to.
+const Version = "0.3.0"
+
 const (
+	oldestMajor, oldestMinor = 0, 2
+
+	install = "install NomadNodes " + Version + ", as its page docs/install.md describes"
+
 	callTimeout    = 3 * time.Minute
 	defaultTimeout = 30 * time.Second
 	longestRun     = 5 * time.Minute
+	// The real time that a worker gets for its first request.
+	firstPause = 50 * time.Millisecond
 
 	// nomadnodes exec sets these two: the address of its server, and the setting Control:Token.
 	serverVariable       = "NOMAD_EMULATOR_ADDR"
 	controlTokenVariable = "NOMAD_EMULATOR_TOKEN"
-	// After the restart of the test binary, this variable has the former NOMAD_ADDR.
+	// This variable has the former NOMAD_ADDR. It also tells a child process that the cluster of the shell is already hidden.
 	inheritedVariable = "NOMADTEST_INHERITED_ADDR"
+	// This variable tells the restart of the test binary from a child process.
+	restartVariable = "NOMADTEST_RESTART"
 )
 
 // Object is a JSON object.
@@ -218,24 +231,37 @@ func (c *Cluster) TerminateByTest(id string) {
 	c.Call("PUT", "/_emulator/node/"+id+"/terminate", Object{"ByService": false}, nil)
 }
 
-// RebootByService reboots a machine for the worker, with a warning if it is busy. Members, such as Object{"JoinAfter": "2m"}, can be nil.
+// RebootByService reboots a machine for the worker, with a warning if it is busy. Pass members such as Object{"JoinAfter": "2m"}.
+// Without JoinAfter, the machine is back at once, so a worker that does not wait for it passes.
 func (c *Cluster) RebootByService(ctx context.Context, id string, members Object) error {
 	return c.Try(ctx, "PUT", "/_emulator/node/"+id+"/reboot", with(Object{"ByService": true}, members), nil)
 }
 
-// RebootByTest reboots a machine as trouble for which the worker is not blamed. Members can be nil.
+// RebootByTest reboots a machine as trouble for which the worker is not blamed. Without the member JoinAfter, it is back at once.
 func (c *Cluster) RebootByTest(id string, members Object) {
 	c.t.Helper()
 	c.Call("PUT", "/_emulator/node/"+id+"/reboot", with(Object{"ByService": false}, members), nil)
 }
 
-// RunJob registers a service, and lets a minute pass. The test ends if the job does not run then.
+// RunJob registers a service, and lets a minute pass, or up to three while the job waits. The test ends if the job does not run then.
 func (c *Cluster) RunJob(name string, count int) {
 	c.t.Helper()
 	task := Object{"Name": "t", "Driver": "docker", "Config": Object{"image": "nginx"}, "Resources": Object{"CPU": 100, "MemoryMB": 64}}
 	group := Object{"Name": "g", "Count": count, "Tasks": []Object{task}}
 	c.Call("PUT", "/v1/jobs", Object{"Job": Object{"ID": name, "TaskGroups": []Object{group}}}, nil)
-	c.Advance(time.Minute)
+	// In a sweep, the cluster can stand still for a minute.
+	var reasons []string
+	for minute := 0; minute < 3; minute++ {
+		c.Advance(time.Minute)
+		if reasons = c.jobWaitsFor(name); len(reasons) == 0 {
+			return
+		}
+	}
+	c.t.Fatal(strings.Join(reasons, "\n"))
+}
+
+func (c *Cluster) jobWaitsFor(name string) []string {
+	c.t.Helper()
 	var explanation struct {
 		Jobs []struct {
 			ID       string
@@ -245,9 +271,10 @@ func (c *Cluster) RunJob(name string, count int) {
 	c.Call("GET", "/_emulator/explanation", nil, &explanation)
 	for _, job := range explanation.Jobs {
 		if job.ID == name {
-			c.t.Fatal(strings.Join(job.WaitsFor, "\n"))
+			return job.WaitsFor
 		}
 	}
+	return nil
 }
 
 // Advance moves the clock at once.
@@ -280,10 +307,16 @@ func (c *Cluster) Run(worker func(context.Context) error) {
 
 	start := time.Now()
 	limit := runLimit{length: c.Timeout, canGrow: c.Timeout == defaultTimeout}
+	// The server cannot see that a worker has started. If a watcher of an earlier run still waits, it makes no pause.
+	time.Sleep(firstPause)
 	// Even the fastest worker gets a step, because a sweep refuses a test without steps.
 	for {
-		var step struct{ Now time.Time }
-		c.Call("POST", "/_emulator/clock/step", nil, &step)
+		var step struct {
+			Waiting bool
+			Now     time.Time
+		}
+		// This step only waits, so that the clock does not move after the worker has ended.
+		c.Call("POST", "/_emulator/clock/step", Object{"By": "0s"}, &step)
 		limit.note(step.Now, time.Since(start))
 		select {
 		case err := <-done:
@@ -292,6 +325,10 @@ func (c *Cluster) Run(worker func(context.Context) error) {
 			}
 			return
 		default:
+		}
+		if step.Waiting {
+			c.Call("POST", "/_emulator/clock/step", Object{"Timeout": "0s"}, &step)
+			limit.note(step.Now, time.Since(start))
 		}
 		if time.Since(start) > limit.length {
 			advice := "If it sleeps, give it the cluster's Sleep. If it needs longer, set Timeout."
@@ -369,11 +406,6 @@ func clusterName(t testing.TB) string {
 	return fmt.Sprintf("%.50s-%x", name, suffix)
 }
 
-const missingProgram = `the program nomadnodes is not on the PATH, and no NomadNodes server responds at NOMAD_ADDR.
-To get it, run one of these lines in a clone of NomadNodes, and add ~/.dotnet/tools or ~/.local/bin to the PATH:
-  dotnet pack -o packages && dotnet tool install --global nomadnodes --source packages
-  docker build --target file -o ~/.local/bin .   # on Linux`
-
 var (
 	// Unlike the default transport, this one uses no proxy.
 	client = &http.Client{Transport: &http.Transport{}}
@@ -386,29 +418,42 @@ var (
 	serverInput io.Closer
 )
 
-// Parallel tests cannot have their own environment. Code that reads it must not reach a real cluster or a shared one, so it gets an
-// address that no client can use.
 func init() {
-	inherited := os.Getenv("NOMAD_ADDR")
+	if os.Getenv(restartVariable) != "" {
+		os.Unsetenv(restartVariable)
+		// A package that is initialized earlier can have set the variables again.
+		hideCluster()
+	}
+	// A test can start its own binary, and give it the address of its cluster.
+	if _, isHidden := os.LookupEnv(inheritedVariable); isHidden {
+		return
+	}
+
+	os.Setenv(inheritedVariable, os.Getenv("NOMAD_ADDR"))
+	// Go can initialize other packages first, and their variables keep what they have read.
+	if hadCluster := hideCluster(); hadCluster {
+		os.Setenv(restartVariable, "true")
+		err := restart()
+		fmt.Fprintf(os.Stderr, "nomadtest cannot restart the tests without the variables NOMAD_*. Unset them. %v\n", err)
+		os.Exit(1)
+	}
+}
+
+// hideCluster sets an address that no client can use. Parallel tests cannot have their own environment, and code that reads it must
+// not reach a real cluster or a shared one.
+func hideCluster() (hadCluster bool) {
+	hadCluster = os.Getenv("NOMAD_ADDR") != ""
 	os.Setenv("NOMAD_ADDR", "use-the-address-of-nomadtest://127.0.0.1:0")
 	hidden := []string{"NOMAD_TOKEN", "NOMAD_REGION", "NOMAD_NAMESPACE", "NOMAD_HTTP_AUTH"}
 	if !strings.HasPrefix(os.Getenv(serverVariable), "https:") {
 		hidden = append(hidden,
 			"NOMAD_CACERT", "NOMAD_CAPATH", "NOMAD_CLIENT_CERT", "NOMAD_CLIENT_KEY", "NOMAD_TLS_SERVER_NAME", "NOMAD_SKIP_VERIFY")
 	}
-	hadCluster := inherited != ""
 	for _, name := range hidden {
 		hadCluster = hadCluster || os.Getenv(name) != ""
 		os.Unsetenv(name)
 	}
-
-	// Go can initialize other packages first, and their variables keep what they have read.
-	if _, hasRestarted := os.LookupEnv(inheritedVariable); hadCluster && !hasRestarted {
-		os.Setenv(inheritedVariable, inherited)
-		err := restart()
-		fmt.Fprintf(os.Stderr, "nomadtest cannot restart the tests without the variables NOMAD_*. Unset them. %v\n", err)
-		os.Exit(1)
-	}
+	return hadCluster
 }
 
 // restart runs the test binary again with the present environment. It returns only if that fails.
@@ -443,21 +488,39 @@ func findOrStartServer(t testing.TB) (string, error) {
 	if address == "" {
 		return startServer()
 	}
-	if err := connect(address); err != nil {
+	version, err := connect(address)
+	if err != nil {
 		advice := "A control token belongs in " + controlTokenVariable + ". For TLS, set NOMAD_CACERT, NOMAD_CLIENT_CERT and NOMAD_CLIENT_KEY."
 		return "", fmt.Errorf("the fixture cannot use the NomadNodes server at %s: %w\n%s", address, err, advice)
 	}
-	return address, nil
+	return address, checkVersion(version, "the NomadNodes server at "+address)
 }
 
-func connect(address string) error {
+func connect(address string) (version string, err error) {
 	config, err := tlsConfig()
 	if err != nil {
-		return err
+		return "", err
 	}
 	client.CloseIdleConnections()
 	client.Transport = &http.Transport{TLSClientConfig: config}
-	return checkHealth(address, callTimeout)
+	if err := checkHealth(address, callTimeout); err != nil {
+		return "", err
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), callTimeout)
+	defer cancel()
+	var status struct{ Version string }
+	err = (&Cluster{Address: address}).Try(ctx, "GET", "/_emulator", nil, &status)
+	return status.Version, err
+}
+
+// checkVersion refuses a version that is too old. The oldest programs do not name theirs.
+func checkVersion(version, subject string) error {
+	var major, minor int
+	_, err := fmt.Sscanf(version, "%d.%d", &major, &minor)
+	if err != nil || major < oldestMajor || major == oldestMajor && minor < oldestMinor {
+		return fmt.Errorf("%s is too old for this fixture: %s", subject, install)
+	}
+	return nil
 }
 
 func checkHealth(address string, timeout time.Duration) error {
@@ -496,12 +559,26 @@ func tlsConfig() (*tls.Config, error) {
 	return config, nil
 }
 
+func findProgram() (string, error) {
+	program, err := exec.LookPath("nomadnodes")
+	if err != nil {
+		return "", errors.New("the program nomadnodes is not on the PATH: " + install)
+	}
+	printed, err := exec.Command(program, "--version").Output()
+	if err != nil {
+		// A program that cannot run says why at its start.
+		return program, nil
+	}
+	_, version, _ := strings.Cut(string(printed), "NomadNodes v")
+	return program, checkVersion(version, "the program "+program)
+}
+
 // startServer runs a server until the input of its command is closed. So it ends with the tests, also after a panic, and needs
 // no TestMain.
 func startServer() (string, error) {
-	program, err := exec.LookPath("nomadnodes")
+	program, err := findProgram()
 	if err != nil {
-		return "", errors.New(missingProgram)
+		return "", err
 	}
 	holder := []string{"/bin/sh", "-c", `echo "$NOMAD_ADDR"; read -r line`}
 	if runtime.GOOS == "windows" {

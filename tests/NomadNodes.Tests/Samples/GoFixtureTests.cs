@@ -7,7 +7,7 @@ public sealed class GoFixtureTests : LanguageFixtureTests
     private const string Tests = """
         package nomadtest
 
-        import ("context"; "net/http"; "os"; "strings"; "testing"; "time")
+        import ("context"; "net/http"; "os"; "os/exec"; "strings"; "testing"; "time")
 
         func get(nomad *Cluster, path string) {
             request, _ := http.NewRequest("GET", nomad.Address+path, nil)
@@ -96,6 +96,50 @@ public sealed class GoFixtureTests : LanguageFixtureTests
             }
         }
 
+        func TestRunEndsWithItsWorker(t *testing.T) {
+            t.Parallel()
+            nomad := New(t)
+            // A goroutine of an earlier run still waits, so the clock could move.
+            go nomad.Sleep(context.Background(), time.Hour)
+            var before, after struct{ Waiting bool; Now time.Time }
+            for !before.Waiting {
+                nomad.Call("POST", "/_emulator/clock/step", Object{"By": "0s"}, &before)
+            }
+            nomad.Run(func(context.Context) error { time.Sleep(5 * time.Millisecond); return nil })
+            if nomad.Call("GET", "/_emulator/clock", nil, &after); !after.Now.Equal(before.Now) {
+                t.Error(before, after)
+            }
+        }
+
+        func TestRunJob(t *testing.T) {
+            t.Parallel()
+            nomad := New(t)
+            // The node joins in the second minute.
+            nomad.Call("PUT", "/_emulator/nodes", Object{"Nodes": []Object{{"Name": "a"}}, "Fill": true, "JoinAfter": "90s"}, nil)
+            nomad.RunJob("api", 1)
+            nomad.RunJob("db", 1)
+            var clock struct{ Now time.Time }
+            if nomad.Call("GET", "/_emulator/clock", nil, &clock); clock.Now.Minute() != 3 {
+                t.Error(clock)
+            }
+        }
+
+        func TestJobWithoutNode(t *testing.T) {
+            t.Parallel()
+            New(t).RunJob("web", 1)
+        }
+
+        func TestChild(t *testing.T) {
+            if os.Getenv("IS_CHILD") != "" {
+                t.Fatal(os.Getenv("NOMAD_ADDR"), os.Getenv("NOMAD_TOKEN"))
+            }
+            child := exec.Command(os.Args[0], "-test.run=TestChild")
+            child.Env = append(os.Environ(), "IS_CHILD=true", "NOMAD_ADDR=http://nomad.example", "NOMAD_TOKEN=mine")
+            if output, _ := child.Output(); !strings.Contains(string(output), "http://nomad.example mine") {
+                t.Error(string(output))
+            }
+        }
+
         func TestLimit(t *testing.T) {
             // The seconds of real time, of the clock, and of the limit.
             for _, row := range [][3]time.Duration{{20, 5, 50}, {70, 5, 140}, {200, 5, 300}, {20, 0, 30}, {20, 90000, 30}} {
@@ -115,22 +159,25 @@ public sealed class GoFixtureTests : LanguageFixtureTests
         import "os"
 
         var Address, Token = os.Getenv("NOMAD_ADDR"), os.Getenv("NOMAD_TOKEN")
+
+        // It also runs after the restart, as a package does that loads a file .env.
+        func init() { os.Setenv("NOMAD_TOKEN", "of a file") }
         """;
 
     private const string EarlyReader = """
         package drain
 
-        import ("drain/config"; "drain/nomadtest"; "net/http"; "testing")
+        import ("drain/config"; "drain/nomadtest"; "net/http"; "os"; "testing")
 
         func TestEarly(t *testing.T) {
             nomadtest.New(t)
             if _, err := http.Post(config.Address+"/v1/system/gc", "", nil); err != nil {
-                t.Fatalf("token '%s': %v", config.Token, err)
+                t.Fatalf("token '%s': %v", config.Token+os.Getenv("NOMAD_TOKEN"), err)
             }
         }
         """;
 
-    private static readonly string Fixture = Repository.PathOf("samples", "go", "nomadtest", "nomadtest.go");
+    private static readonly string Fixture = Repository.PathOf("fixtures", "go", "nomadtest", "nomadtest.go");
     private static readonly string[] GoTest = ["go", "test", "-count=1", "-v", "-vet=off"];
 
     [ToolsFact("go")]
@@ -160,6 +207,12 @@ public sealed class GoFixtureTests : LanguageFixtureTests
     [ToolsFact("go")]
     public Task MissingControlToken_FailsTheTests() => RunWithoutTheControlTokenAsync();
 
+    [ToolsFact("go", "sh")]
+    public Task OldProgram_SaysWhatToInstall() => RunWithAnOldProgramAsync();
+
+    [ToolsFact("go")]
+    public Task OldServer_SaysWhatToInstall() => RunWithAnOldServerAsync();
+
     protected override async Task RunEarlyReadersAsync(Dictionary<string, string> environment)
     {
         await WriteAsync("go.mod", "module drain\n\ngo 1.19\n");
@@ -185,8 +238,9 @@ public sealed class GoFixtureTests : LanguageFixtureTests
     {
         string[] verdicts =
         [
-            "FAIL: TestWarning", "FAIL: TestHint", "FAIL: TestCheck", "FAIL: TestTimeout",
+            "FAIL: TestWarning", "FAIL: TestHint", "FAIL: TestCheck", "FAIL: TestTimeout", "FAIL: TestJobWithoutNode",
             "PASS: TestAllowed", "PASS: TestEnvironment", "PASS: TestLimit", "PASS: TestBusyMachine", "PASS: TestClutter",
+            "PASS: TestRunEndsWithItsWorker", "PASS: TestRunJob", "PASS: TestChild",
         ];
         Assert.True(verdicts.All(verdict => output.Contains(verdict, StringComparison.Ordinal)), output);
     }

@@ -10,7 +10,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Samples;
 
-/// <summary>What both files that users copy promise. Each language has the same tests, of which some must fail.</summary>
+/// <summary>What the fixtures for Python and Go promise. Each language has the same tests, of which some must fail.</summary>
 public abstract class LanguageFixtureTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();
@@ -134,8 +134,32 @@ public abstract class LanguageFixtureTests : IDisposable
         var (code, output) = await RunAsync(UserEnvironment.WithoutProgram());
 
         Assert.Equal(1, code);
-        Assert.Contains("nomadnodes is not on the PATH", output, StringComparison.Ordinal);
-        Assert.Contains("docker build --target file", output, StringComparison.Ordinal);
+        Assert.Contains("nomadnodes is not on the PATH: install ", output, StringComparison.Ordinal);
+    }
+
+    protected async Task RunWithAnOldProgramAsync()
+    {
+        await WriteAsync("old/nomadnodes", "#!/bin/sh\necho 'Nomad v2.0.6-dev'\necho 'NomadNodes v0.1.0'\n");
+        await SampleRun.RunAsync(Folder, [], "chmod", "+x", "old/nomadnodes");
+        var environment = UserEnvironment.WithoutProgram();
+        environment["PATH"] = Path.Combine(Folder, "old") + Path.PathSeparator + environment["PATH"];
+
+        var (code, output) = await RunAsync(environment);
+
+        Assert.Equal(1, code);
+        Assert.Contains("old/nomadnodes is too old for this fixture: install ", output, StringComparison.Ordinal);
+    }
+
+    protected async Task RunWithAnOldServerAsync()
+    {
+        await using var old = await StartMockAsync(context => context.Response.WriteAsync("""{"Status": "ok", "Version": "0.1.0"}"""));
+        var environment = UserEnvironment.WithProgram();
+        environment["NOMAD_ADDR"] = old.Urls.Single();
+
+        var (code, output) = await RunAsync(environment);
+
+        Assert.Equal(1, code);
+        Assert.Contains($"server at {old.Urls.Single()} is too old for this fixture: install ", output, StringComparison.Ordinal);
     }
 
     protected async Task RunWithAWrongSettingAsync()
@@ -180,17 +204,19 @@ public abstract class LanguageFixtureTests : IDisposable
         }
     }
 
-    private static async Task<WebApplication> StartMockAsync(ConcurrentQueue<string> requests)
+    private static Task<WebApplication> StartMockAsync(ConcurrentQueue<string> requests) => StartMockAsync(context =>
+    {
+        requests.Enqueue($"{context.Request.Method} {context.Request.Path}, token '{context.Request.Headers["X-Nomad-Token"]}'");
+        context.Response.StatusCode = StatusCodes.Status404NotFound;
+        return Task.CompletedTask;
+    });
+
+    private static async Task<WebApplication> StartMockAsync(RequestDelegate respond)
     {
         var builder = NomadHost.CreateBuilder();
         builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
         var app = builder.Build();
-        app.Run(context =>
-        {
-            requests.Enqueue($"{context.Request.Method} {context.Request.Path}, token '{context.Request.Headers["X-Nomad-Token"]}'");
-            context.Response.StatusCode = StatusCodes.Status404NotFound;
-            return Task.CompletedTask;
-        });
+        app.Run(respond);
         await app.StartAsync();
         return app;
     }

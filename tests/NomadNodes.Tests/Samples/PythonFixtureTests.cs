@@ -5,15 +5,15 @@ namespace NomadNodes.Tests.Samples;
 public sealed class PythonFixtureTests : LanguageFixtureTests
 {
     private const string Tests = """
-        import contextlib, json, os, pathlib, threading, urllib.request
-        import conftest, pytest
+        import contextlib, json, os, pathlib, threading, time, urllib.request
+        import pytest, pytest_nomadnodes as plugin
 
         AT_IMPORT = os.environ["NOMAD_ADDR"]
 
         def send(path, address=None, body=None):
             headers = {"X-Nomad-Token": os.environ.get("NOMAD_TOKEN", "")}
             request = urllib.request.Request((address or os.environ["NOMAD_ADDR"]) + path, body, headers)
-            return json.load(urllib.request.urlopen(request, context=conftest.tls_context()))
+            return json.load(urllib.request.urlopen(request, context=plugin.tls_context()))
 
         def test_warning(nomad):
             send("/v1/nodes?per-page=1")
@@ -56,12 +56,32 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
         def test_clutter(nomad):
             nomad.add_nodes("a")
             nomad.run_job("web", 1)
-            assert {node["Kind"] for node in nomad.add_clutter("default", conftest.Clutter.DOWN)["Nodes"]} == {"down"}
+            assert {node["Kind"] for node in nomad.add_clutter("default", plugin.Clutter.DOWN)["Nodes"]} == {"down"}
             rest = nomad.add_clutter("default")
-            assert {"down", *(added["Kind"] for added in rest["Nodes"] + rest["Jobs"])} == {kind.value for kind in conftest.Clutter}
+            assert {"down", *(added["Kind"] for added in rest["Nodes"] + rest["Jobs"])} == {kind.value for kind in plugin.Clutter}
+
+        def test_run_ends_with_its_worker(nomad):
+            # A thread of an earlier run still waits, so the clock could move.
+            def sleep():
+                with contextlib.suppress(Exception):
+                    nomad.sleep(3600)
+            threading.Thread(target=sleep, daemon=True).start()
+            while not (step := nomad.call("POST", "/_emulator/clock/step", {"By": "0s"}))["Waiting"]:
+                pass
+            nomad.run(lambda: time.sleep(0.005))
+            assert nomad.call("GET", "/_emulator/clock")["Now"] == step["Now"]
+
+        def test_run_job(nomad):
+            with pytest.raises(AssertionError, match="web"):
+                nomad.run_job("web", 1)
+            # The node joins in the second minute.
+            nomad.call("PUT", "/_emulator/nodes", {"Nodes": [{"Name": "a"}], "Fill": True, "JoinAfter": "90s"})
+            nomad.run_job("api", 1)
+            nomad.run_job("db", 1)
+            assert "T00:06:00" in nomad.call("GET", "/_emulator/clock")["Now"]
 
         def limit_after(timeout, seconds, clock):
-            limit = conftest.RunLimit(timeout)
+            limit = plugin.RunLimit(timeout)
             limit.elapsed = lambda: seconds
             limit.note({"Now": "2026-01-01T00:00:00+00:00"})
             limit.note({"Now": f"2026-01-{clock}+00:00"})
@@ -74,7 +94,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
         """;
 
     private const string EarlyReaders = """
-        import asyncio, contextlib, http.client, os, socket, subprocess, sys, urllib.parse
+        import asyncio, contextlib, http.client, os, socket, subprocess, sys, threading, urllib.parse
         from urllib.request import urlopen
         import pytest
         from config import ADDRESS
@@ -97,10 +117,30 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
             with contextlib.suppress(BaseException):
                 nomad.run(WAYS[way])
 
+        def send_quietly():
+            with contextlib.suppress(BaseException):
+                urlopen(URL, b"")
+
+        @pytest.fixture
+        def service(nomad):
+            yield
+            thread = threading.Thread(target=send_quietly)
+            thread.start()
+            thread.join()
+
+        @pytest.mark.xfail
+        def test_expected_failure(nomad):
+            urlopen(URL, b"")
+
+        def test_cleanup(service):
+            pass
+
         def test_ordinary(nomad):
             subprocess.run(SCRIPT, check=True)
             subprocess.run([*SCRIPT, nomad.address], env=dict(os.environ), check=True)
         """;
+
+    private static readonly string Copy = Repository.PathOf("samples", "python", "conftest.py");
 
     [ToolsFact("pytest")]
     public Task RealCluster_GetsOnlyAHealthCheck_AndAServerIsStartedAndEnded() => RunBesideARealClusterAsync();
@@ -129,31 +169,54 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
     [ToolsFact("pytest")]
     public Task MissingControlToken_FailsTheTests() => RunWithoutTheControlTokenAsync();
 
+    [ToolsFact("pytest", "sh")]
+    public Task OldProgram_SaysWhatToInstall() => RunWithAnOldProgramAsync();
+
+    [ToolsFact("pytest")]
+    public Task OldServer_SaysWhatToInstall() => RunWithAnOldServerAsync();
+
+    [ToolsFact("pytest")]
+    public async Task PluginBesideACopy_NamesTheFileToDelete()
+    {
+        await WriteAsync("drain/conftest.py", await File.ReadAllTextAsync(Copy));
+        await WriteAsync("drain/test_drain.py", "def test_drain(nomad): pass");
+        await WriteAsync("conftest.py", "from pytest_nomadnodes import Cluster, nomad");
+
+        var (code, output) = await RunPluginAsync(UserEnvironment.WithoutProgram());
+
+        Assert.NotEqual(0, code);
+        Assert.Matches(@"Delete \S+drain.conftest\.py", output);
+    }
+
     protected override async Task RunEarlyReadersAsync(Dictionary<string, string> environment)
     {
-        File.Copy(Repository.PathOf("samples", "python", "conftest.py"), Path.Combine(Folder, "nomad_fixture.py"));
+        File.Copy(Copy, Path.Combine(Folder, "nomad_fixture.py"));
         await WriteAsync("conftest.py", "import config\npytest_plugins = ['nomad_fixture']");
         await WriteAsync("config.py", "import os\nADDRESS = os.environ['NOMAD_ADDR']");
         await WriteAsync("test_early.py", EarlyReaders);
 
         var (_, output) = await SampleRun.RunAsync(SampleRun.TestRunnerLimit, Folder, environment, "pytest", "-v");
 
-        Assert.True(output.Contains("7 failed, 1 passed", StringComparison.Ordinal), output);
+        Assert.True(output.Contains("8 failed, 2 passed, 1 error", StringComparison.Ordinal), output);
         Assert.Contains("test_ordinary PASSED", output, StringComparison.Ordinal);
-        Assert.Contains("Read NOMAD_ADDR during the test", output, StringComparison.Ordinal);
+        Assert.Contains("test_cleanup ERROR", output, StringComparison.Ordinal);
+        Assert.Matches(@"test_early\.py:\d+\. Read NOMAD_ADDR during the test", output);
     }
 
     protected override async Task<(int Code, string Output)> RunAsync(Dictionary<string, string> environment, params string[] prefix)
     {
-        File.Copy(Repository.PathOf("samples", "python", "conftest.py"), Path.Combine(Folder, "conftest.py"));
         await WriteAsync("test_fixture.py", Tests);
-        return await SampleRun.RunAsync(SampleRun.TestRunnerLimit, Folder, environment, [.. prefix, "pytest", "-v", "--tb=short"]);
+        return await RunPluginAsync(environment, prefix);
     }
 
     protected override void AssertVerdicts(string output)
     {
-        Assert.True(output.Contains("4 failed, 8 passed in", StringComparison.Ordinal), output);
+        Assert.True(output.Contains("4 failed, 10 passed in", StringComparison.Ordinal), output);
         Assert.Contains("test_allowed PASSED", output, StringComparison.Ordinal);
         Assert.Contains("test_environment PASSED", output, StringComparison.Ordinal);
     }
+
+    private Task<(int Code, string Output)> RunPluginAsync(Dictionary<string, string> environment, params string[] prefix) =>
+        SampleRun.RunAsync(
+            SampleRun.TestRunnerLimit, Folder, environment, [.. prefix, "pytest", "-p", "pytest_nomadnodes", "-v", "--tb=short"]);
 }

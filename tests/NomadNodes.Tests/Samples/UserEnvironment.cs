@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Samples;
 
-/// <summary>The variables of a user's shell.</summary>
+/// <summary>The variables of a user's shell, in which Python finds the pytest plugin.</summary>
 internal static class UserEnvironment
 {
     /// <summary>Creates a shell in which <c>nomadnodes</c> is the <see cref="PublishedProgram"/>.</summary>
@@ -21,6 +21,11 @@ internal static class UserEnvironment
     {
         var folders = Environment.GetEnvironmentVariable("PATH")!.Split(Path.PathSeparator)
             .Where(folder => !File.Exists(Path.Combine(folder, Executable.FileName("nomadnodes"))));
-        return new() { ["PATH"] = string.Join(Path.PathSeparator, folders), ["NOMAD_ADDR"] = "" };
+        return new()
+        {
+            ["PATH"] = string.Join(Path.PathSeparator, folders),
+            ["NOMAD_ADDR"] = "",
+            ["PYTHONPATH"] = Repository.PathOf("fixtures", "python"),
+        };
     }
 }

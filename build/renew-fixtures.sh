@@ -1,0 +1,18 @@
+#!/usr/bin/env bash
+# Gives the packages in fixtures/ the product's version and licence, and renews their copies in samples/, which users' scripts take.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+python=fixtures/python/pytest_nomadnodes.py
+go=fixtures/go/nomadtest/nomadtest.go
+
+version=$(sed -n 's|.*<Version>\(.*\)</Version>.*|\1|p' Directory.Build.props)
+for file in fixtures/python/pyproject.toml "$python" "$go"; do
+    text=$(sed -E "s/^(version|__version__|const Version) = \".*\"$/\1 = \"$version\"/" "$file")
+    printf '%s\n' "$text" >"$file"
+done
+cp LICENSE fixtures/python
+cp LICENSE fixtures/go
+
+{ echo "# Code generated from $python of NomadNodes. DO NOT EDIT."; cat "$python"; } >samples/python/conftest.py
+# Without the empty line, the comment would become the documentation of the package.
+{ echo "// Code generated from $go of NomadNodes. DO NOT EDIT."; echo; cat "$go"; } >samples/go/nomadtest/nomadtest.go

@@ -1,0 +1,37 @@
+using NomadNodes.Model;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Samples;
+
+/// <summary>What build/renew-fixtures.sh writes is up to date. build/fixtures-check.py installs the packages.</summary>
+public sealed class FixturePackageTests
+{
+    private const string Plugin = "fixtures/python/pytest_nomadnodes.py";
+    private const string Module = "fixtures/go/nomadtest/nomadtest.go";
+    private const string Advice = "is out of date. Edit only the files in fixtures/, and run build/renew-fixtures.sh.";
+
+    [Theory]
+    [InlineData("samples/python/conftest.py", Plugin)]
+    [InlineData("samples/go/nomadtest/nomadtest.go", Module)]
+    public void Copy_NamesItsSource_AndEqualsIt(string copy, string source)
+    {
+        var parts = Read(copy).Split('\n', 2);
+
+        Assert.Contains($"generated from {source}", parts[0], StringComparison.Ordinal);
+        Assert.True(parts[1].TrimStart() == Read(source), $"{copy} {Advice}");
+    }
+
+    [Theory]
+    [InlineData("fixtures/python/pyproject.toml", "version")]
+    [InlineData(Plugin, "__version__")]
+    [InlineData(Module, "const Version")]
+    public void Package_HasTheVersionOfTheProduct(string file, string name) =>
+        Assert.True(Read(file).Contains($"\n{name} = \"{ProductVersion.Text}\"\n", StringComparison.Ordinal), $"{file} {Advice}");
+
+    [Theory]
+    [InlineData("fixtures/python/LICENSE")]
+    [InlineData("fixtures/go/LICENSE")]
+    public void Package_HasTheLicence(string file) => Assert.True(Read(file) == Read("LICENSE"), $"{file} {Advice}");
+
+    private static string Read(string file) => File.ReadAllText(Repository.PathOf(file));
+}
