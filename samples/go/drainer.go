@@ -80,7 +80,7 @@ func (d *Drainer) retire(ctx context.Context, id string) error {
 		return err
 	}
 	// A drain that reaches its deadline ends while tasks still stop.
-	if err := follow(ctx, d.Nomad, path+"/allocations", url.Values{}, haveEnded); err != nil {
+	if err := follow(ctx, d.Nomad, path+"/allocations", url.Values{}, hasNoWork); err != nil {
 		return err
 	}
 	// A node whose agent still runs would register again.
@@ -98,9 +98,16 @@ func isDrained(node struct{ DrainStrategy *struct{} }) bool {
 	return node.DrainStrategy == nil
 }
 
-func haveEnded(allocations []struct{ ClientStatus string }) bool {
-	for _, allocation := range allocations {
-		if allocation.ClientStatus == "pending" || allocation.ClientStatus == "running" {
+type allocation struct {
+	ClientStatus string
+	Job          struct{ Type string }
+}
+
+// hasNoWork leaves out system jobs, which can stay on a drained node for ever.
+func hasNoWork(allocations []allocation) bool {
+	for _, one := range allocations {
+		isLive := one.ClientStatus == "pending" || one.ClientStatus == "running"
+		if isLive && (one.Job.Type == "service" || one.Job.Type == "batch") {
 			return false
 		}
 	}

@@ -71,6 +71,20 @@ func TestForcedDrainIsPurgedAfterItsAllocationsHaveEnded(t *testing.T) {
 	nomad.Check("drained-before-removal")
 }
 
+func TestSystemJobIsNoWorkToWaitFor(t *testing.T) {
+	t.Parallel()
+	nomad := nomadtest.New(t)
+	path := "/v1/node/" + nomad.AddNodes(old, "old-1")[0] + "/allocations"
+	nomad.AddClutter("default", nomadtest.ClutterSystemJob)
+
+	var allocations []allocation
+	nomad.Call("GET", path, nil, &allocations)
+
+	if len(allocations) == 0 || !hasNoWork(allocations) {
+		t.Errorf("the node has %v, want only a system job, which is no work", allocations)
+	}
+}
+
 func TestDrainerUsesItsToken(t *testing.T) {
 	t.Parallel()
 	nomad := nomadtest.New(t, nomadtest.Object{"Acl": true})

@@ -17,11 +17,16 @@ def nodes_of(nomad: Nomad, node_class: str) -> list[Any]:
     return list(nomad.ask("GET", "/v1/nodes", filter=f"NodeClass == {json.dumps(node_class)}")[0])
 
 
+def is_work(alloc: Any) -> bool:
+    """A system job can stay on a drained node for ever."""
+    return alloc["Job"]["Type"] in ("service", "batch") and alloc["ClientStatus"] in ("pending", "running")
+
+
 def wait_for_allocations(nomad: Nomad, node_id: str, seconds: int = 600) -> None:
     """A drain that reaches its deadline ends while tasks still stop."""
     path, limit = f"/v1/node/{node_id}/allocations", time.monotonic() + seconds
     allocs, index = nomad.ask("GET", path)
-    while any(alloc["ClientStatus"] in ("pending", "running") for alloc in allocs or []):
+    while any(is_work(alloc) for alloc in allocs or []):
         if time.monotonic() > limit:
             raise TimeoutError(f"Allocations still run on {node_id}, {seconds} s after its drain.")
         allocs, index = nomad.ask("GET", path, index=index, wait="60s")

@@ -1,8 +1,9 @@
 """Tests rolling_drain.py: pytest, or nomadnodes exec --sweep --require-all -- pytest -k right_worker"""
 
 import pytest
+from conftest import Clutter
 from maintenance import Nomad
-from rolling_drain import retire_all_at_once, retire_one_by_one
+from rolling_drain import is_work, retire_all_at_once, retire_one_by_one
 
 
 @pytest.fixture(autouse=True)
@@ -21,6 +22,12 @@ def test_the_right_worker_passes(nomad):
     nomad.check("below-at-most", job="web", time="2m")
     nomad.check("drained-without-force")
     nomad.check("drained-before-removal")
+
+
+def test_a_system_job_is_no_work_to_wait_for(nomad):
+    nomad.add_clutter("default", Clutter.SYSTEM_JOB)
+    allocs = [alloc for node in nomad.call("GET", "/v1/nodes") for alloc in nomad.call("GET", f"/v1/node/{node['ID']}/allocations")]
+    assert {(alloc["Job"]["Type"], is_work(alloc)) for alloc in allocs} == {("service", True), ("system", False)}
 
 
 def test_the_wrong_worker_is_caught(nomad):
