@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-# mypy reads the types of pytest, which samples/python/conftest.py imports.
+# mypy reads the types of pytest, which the plugin imports.
 if ! command -v ruff mypy pytest shellcheck actionlint | sed -n 5p | grep -q .; then
     if [ ! -x artifacts/lint/bin/pytest ]; then
         installer=$(command -v micromamba || command -v conda) ||
@@ -17,8 +17,8 @@ if ! command -v ruff mypy pytest shellcheck actionlint | sed -n 5p | grep -q .; 
 fi
 
 files() {
-    find . \( -name .git -o -name artifacts -o -name bin -o -name obj -o -name node_modules \) -prune -o -name "$1" -printf '%P\n' |
-        grep -vxFf build/unlinted.txt
+    find . \( -name .git -o -name artifacts -o -name bin -o -name obj -o -name node_modules -o -path ./fixtures/python/build \) \
+        -prune -o -name "$1" -printf '%P\n' | grep -vxFf build/unlinted.txt
 }
 
 mapfile -t python < <(files '*.py')
@@ -29,14 +29,16 @@ mypy --strict --no-error-summary --cache-dir artifacts/mypy "${sources[@]}"
 shellcheck "${shell[@]}"
 actionlint .github/workflows/*.yml samples/github-actions/*.yml
 
-mapfile -t javascript < <(files '*.js')
+mapfile -t javascript < <(files '*.js' && files '*.mjs')
 mapfile -t modules < <(files '*.js' | grep -v '^tests/\|\.test\.js$')
 npm ci --prefix build/javascript --no-audit --no-fund --loglevel=error >/dev/null
 PATH=$PWD/build/javascript/node_modules/.bin:$PATH
 eslint --config build/javascript/eslint.config.js --max-warnings 0 "${javascript[@]}"
+tsc=(tsc --allowJs --checkJs --noEmit --strict --skipLibCheck --target esnext --module preserve --pretty false)
 # tsc also reports on the files that these import. Indented lines continue a report.
-report=$(tsc --allowJs --checkJs --noEmit --strict --skipLibCheck --target esnext --module preserve --pretty false "${modules[@]}") ||
-    [ -n "$report" ]
+report=$("${tsc[@]}" "${modules[@]}") || [ -n "$report" ]
 if grep -v '^ \|^$' <<<"$report" | grep -vFf build/unlinted.txt; then
     exit 1
 fi
+# The types of Node.js would conflict with those of the browser.
+"${tsc[@]}" --lib esnext --types node --typeRoots build/javascript/node_modules/@types samples/javascript/*.mjs

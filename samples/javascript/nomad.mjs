@@ -1,0 +1,44 @@
+// Gives a test its own cluster with a manual clock, with any test runner. Run the tests with: nomadnodes exec -- node --test
+import { randomUUID } from "node:crypto";
+
+/** @typedef {(method: string, path: string, body?: object) => Promise<any>} Call */
+/** @typedef {{address: string, call: Call, sleep: (seconds: number) => Promise<unknown>, run: <T>(worker: () => T) => Promise<T>}} Nomad */
+
+/** @type {(address: string) => Call} Its requests do not count as the worker's. An error or a failed check throws the server's text. */
+const callerOf = (address) => async (method, path, body) => {
+  const headers = { "X-Emulator-Unseen": "true", "X-Emulator-Token": process.env.NOMAD_EMULATOR_TOKEN ?? "" };
+  const response = await fetch(address + path, { method, headers, body: JSON.stringify(body) });
+  const text = await response.text();
+  if (!response.ok) throw new Error(`${method} ${path}: ${text}`);
+  return text && JSON.parse(text);
+};
+
+/** @type {<T>(call: Call, worker: () => T) => Promise<T>} Moves the clock whenever the worker waits, until it has ended. */
+async function run(call, worker) {
+  let hasEnded = false;
+  const result = Promise.resolve().then(worker);
+  Promise.allSettled([result]).then(() => (hasEnded = true));
+  await new Promise((resolve) => setTimeout(resolve, 50)); // The server cannot see a worker before its first request.
+  for (const limit = Date.now() + 300_000; Date.now() < limit; ) {
+    const { Waiting } = await call("POST", "/_emulator/clock/step", { By: "0s" });
+    if (hasEnded) return result;
+    if (Waiting) await call("POST", "/_emulator/clock/step", { Timeout: "0s" });
+  }
+  throw new Error(`The worker has not ended within five minutes.\n${(await call("GET", "/_emulator/explanation")).Text}`);
+}
+
+/** @type {(test: (nomad: Nomad) => Promise<void>, options?: object) => Promise<void>} A warning or a hint fails the test at its end. */
+export async function withNomad(test, options) {
+  if (!process.env.NOMAD_EMULATOR_ADDR) throw new Error("Run the tests with nomadnodes exec -- COMMAND.");
+  const server = callerOf(process.env.NOMAD_EMULATOR_ADDR);
+  const path = `/_emulator/clusters/${randomUUID()}`;
+  const { Address } = await server("POST", path, { Port: 0, Seed: "empty", UseJobTimes: true, Clock: { Mode: "manual" }, ...options });
+  const call = callerOf(Address);
+  const sleep = (/** @type {number} */ seconds) => call("POST", "/_emulator/clock/sleep", { By: `${Math.max(seconds, 0).toFixed(6)}s` });
+  try {
+    await test({ address: Address, call, sleep, run: (worker) => run(call, worker) });
+    await call("GET", "/_emulator/warnings/check?hints=true");
+  } finally {
+    await server("DELETE", path);
+  }
+}
