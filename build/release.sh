@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Makes the files of a release in artifacts/release: the self-contained files, the packages, and their checksums. It publishes nothing.
+# Makes the files of a release in artifacts/release: the self-contained files, the wheels, the packages, and their checksums.
+# It publishes nothing.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
@@ -7,6 +8,7 @@ out=artifacts/release
 rm -rf "$out"
 
 build/single-files.sh "$out"
+build/wheels.py "$out" "$out"/nomadnodes-*
 
 # The command is compiled ahead for the same systems. A variable, because -p would split the list at its semicolons.
 systems=$(printf '%s\n' "$out"/nomadnodes-* | sed 's/.*nomadnodes-//; s/\.exe$//' | paste -sd ';' -)

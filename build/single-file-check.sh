@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # Makes the self-contained file for this Linux machine and runs it without .NET: it serves the demo, and keeps a write over a restart.
+# Usage: build/single-file-check.sh [OUT]. With OUT, the file stays in that folder.
 set -euo pipefail
+out=${1:+$(realpath -m "$1")}
 cd "$(dirname "$0")/.."
 export NO_PROXY=127.0.0.1 no_proxy=127.0.0.1
 scratch=$(mktemp -d)
@@ -38,8 +40,8 @@ expect() {
 
 system=linux-x64
 [ "$(uname -m)" != aarch64 ] || system=linux-arm64
-build/single-files.sh "$scratch" "$system"
-program=$scratch/nomadnodes-$system
+build/single-files.sh "${out:=$scratch}" "$system"
+program=$out/nomadnodes-$system
 cd "$scratch"
 
 start

@@ -4,9 +4,14 @@
 set -euo pipefail
 # Either form of Chromium will do. The headless one is smaller, and the tests take a quarter less time with it.
 declare -A packages=([node]=nodejs [npm]=npm [python3]=python3 [pytest]=python3-pytest [curl]=curl
-    [openssl]=openssl [jq]=jq [go]=golang-go [gofmt]=golang-go [chromium]=chromium-headless-shell [strace]=strace)
+    [openssl]=openssl [jq]=jq [go]=golang-go [gofmt]=golang-go [chromium]=chromium-headless-shell [git]=git [strace]=strace)
 missing=()
 for tool in "$@"; do
+    # A name such as python3-pip is a module of the system's Python, whatever other Python is on the PATH.
+    if [[ $tool == python3-* ]]; then
+        /usr/bin/python3 -c "import ${tool#python3-}" 2>/dev/null || missing+=("$tool")
+        continue
+    fi
     command -v "$tool" "${tool/chromium/chromium-headless-shell}" >/dev/null || missing+=("${packages[$tool]}")
 done
 [ "${#missing[@]}" -gt 0 ] || exit 0

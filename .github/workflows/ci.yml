@@ -16,7 +16,7 @@ env:
 
 jobs:
   linux:
-    # This image has the other programs that .ci/run needs: Chromium, conda, curl, Go, jq, OpenSSL and Python.
+    # This image has the other programs that .ci/run needs: Chromium, conda, curl, Git, Go, jq, OpenSSL and Python.
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -30,8 +30,8 @@ jobs:
         with:
           node-version: 22
           package-manager-cache: false
-      - name: Install pytest, which the image lacks
-        run: sudo build/tools.sh pytest
+      - name: Install pytest, which the image lacks, and what builds and installs its plugin
+        run: sudo build/tools.sh python3-pytest python3-pip python3-setuptools python3-wheel
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v6

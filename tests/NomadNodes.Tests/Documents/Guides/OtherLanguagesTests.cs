@@ -4,30 +4,48 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Guides;
 
-/// <summary>Saves the files of docs/other-languages.md, and runs its commands. Only the full suite runs its sweeps.</summary>
+/// <summary>
+/// Saves the files of the guides for Python, Go and other languages, and runs their commands. Only the full suite runs their sweeps.
+/// </summary>
 public sealed class OtherLanguagesTests
 {
     private const string Clone = "../nomadnodes/";
 
-    [ToolsFact("pytest", "cp")]
-    public Task Python_FailsAndThenPasses() => FollowAsync("pytest", "1 passed");
+    private static readonly string[] Readmes = ["README.md", "fixtures/python/README.md"];
+
+    [ToolsFact("pytest")]
+    public Task Python_FailsAndThenPasses() => FollowAsync("python.md", "pytest", "1 passed");
 
     [ToolsFact("sh", "curl")]
-    public Task Shell_Passes() => FollowAsync("sh test.sh", "passed");
+    public Task Shell_Passes() => FollowAsync("other-languages.md", "sh test.sh", "passed");
 
-    [ToolsFact("node")]
-    public Task JavaScript_Passes() => FollowAsync("node --test", "pass 1");
+    [ToolsFact("node", "cp")]
+    public Task JavaScript_Passes() => FollowAsync("other-languages.md", "node --test", "pass 1");
 
-    [ToolsFact("go", "cp")]
-    public Task Go_Passes() => FollowAsync("go test", "ok ");
+    [ToolsFact("go")]
+    public Task Go_Passes() => FollowAsync("go.md", "go test", "ok ");
 
+    [ToolsFact("pytest")]
+    public async Task PythonTestsOfTheReadmeFiles_Pass()
+    {
+        using var directory = new AgentDirectory();
+        var examples = Readmes.Select(page => File.ReadAllText(Repository.PathOf(page)).Split("```python")[1].Split("```")[0]);
+        await File.WriteAllTextAsync(Path.Combine(directory.Path, "test_readme.py"), string.Concat(examples));
+
+        var (code, output) = await RunAsync(directory, "pytest -p pytest_nomadnodes");
+
+        Assert.True(code == 0, output);
+        Assert.Contains("2 passed", output, StringComparison.Ordinal);
+    }
+
+    /// <param name="page">The guide.</param>
     /// <param name="runner">The command that runs the tests of the language.</param>
     /// <param name="sign">What it prints when it has run a test that passes.</param>
-    private static async Task FollowAsync(string runner, string sign)
+    private static async Task FollowAsync(string page, string runner, string sign)
     {
         using var directory = new AgentDirectory();
         var last = "";
-        foreach (var run in Guide.RunsOf("other-languages.md").Where(run => run.Command.Contains(runner, StringComparison.Ordinal)))
+        foreach (var run in Guide.RunsOf(page).Where(run => run.Command.Contains(runner, StringComparison.Ordinal)))
         {
             var isSweep = run.Command.Contains("--sweep", StringComparison.Ordinal);
             if (isSweep && !FullSuite.IsOn)
@@ -58,9 +76,7 @@ public sealed class OtherLanguagesTests
 
     private static Task<(int Code, string Output)> RunAsync(AgentDirectory directory, string line)
     {
-        var words = line.Split(' ')
-            .Select(word => word.StartsWith(Clone, StringComparison.Ordinal) ? Repository.PathOf(word[Clone.Length..]) : word)
-            .ToArray();
+        var words = line.Split(' ').Select(word => word.Replace(Clone, Repository.Root + "/", StringComparison.Ordinal)).ToArray();
         var command = words[0] == "nomadnodes" ? [.. directory.Program, .. words[1..]] : words;
         return SampleRun.RunAsync(SampleRun.TestRunnerLimit, directory.Path, UserEnvironment.WithProgram(), command);
     }
