@@ -11,8 +11,10 @@ internal static class ProgramTexts
     /// <summary>Nomad: the exit code for a command that does not exist.</summary>
     private const int NoSuchCommand = 127;
 
-    private static readonly string[] Commands =
-        [AgentCommand.Name, ExecCommand.Name, ProbeCommand.Name, ExportCommand.Name, RehearseCommand.Name, "version", "help"];
+    private static readonly string[] CommandsWithHelp =
+        [AgentCommand.Name, ExecCommand.Name, ProbeCommand.Name, ExportCommand.Name, RehearseCommand.Name];
+
+    private static readonly string[] Commands = [.. CommandsWithHelp, "version", "help"];
 
     private static readonly string Usage = $"""
         NomadNodes {ProductVersion.Text}, a server that responds like Nomad v{NomadVersion.Text}
@@ -30,9 +32,23 @@ internal static class ProgramTexts
                                                   show what draining nodes would do to the jobs of a saved cluster
                nomadnodes version                 print the version of Nomad that the server responds like
                nomadnodes --version               print the same, and the version of NomadNodes
-               nomadnodes help                    print this text; nomadnodes COMMAND --help lists the options of a command
+               nomadnodes help [COMMAND]          print this text, or the options of a command
+
+        The usual settings, with their defaults:
+          --Http:Port 4646          the port; 0 takes a free one
+          --Data:Directory data     the folder that a server writes its state to; --Data:Directory= keeps it in memory
+          --Seed demo               the first state: demo, empty, or a file
+          --Clock:Mode real         real, scaled, or manual for a clock that only a test moves
+          --Acl:Enabled false       true requires ACL tokens
+          --NomadVersion 2.0        the version of Nomad that nodes and node pools follow
+
+        A running server has the manual, with all settings, at http://127.0.0.1:4646/_emulator/docs
 
         """;
+
+    /// <summary>Rewrites <c>help COMMAND</c> as <c>COMMAND --help</c>.</summary>
+    public static string[] RedirectHelp(string[] args) =>
+        args is ["help", var command, ..] && CommandsWithHelp.Contains(command) ? [command, "--help"] : args;
 
     /// <summary>Test suites check this output and the exit code before they start an agent.</summary>
     public static int PrintNomadVersion()

@@ -1,0 +1,39 @@
+using System.Text.RegularExpressions;
+using Microsoft.Extensions.Configuration;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Processes;
+
+public sealed partial class HelpTests
+{
+    [Fact]
+    public async Task Help_HasTheDefaultsOfTheUsualSettings_AndTheManual()
+    {
+        using var directory = new AgentDirectory();
+        var defaults = new ConfigurationBuilder().AddJsonFile(Repository.PathOf("src", "NomadNodes.Agent", "appsettings.json")).Build();
+
+        var (_, output, _) = await AgentProcess.RunAsync(directory, ["--help"]);
+
+        var settings = Setting().Matches(output);
+        Assert.Equal(6, settings.Count);
+        Assert.All(settings, setting => Assert.Equal(defaults[setting.Groups[1].Value], setting.Groups[2].Value, ignoreCase: true));
+        Assert.Contains($":{defaults["Http:Port"]}/_emulator/docs", output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("exec", "--require-all")]
+    [InlineData("agent", "Usage: nomadnodes agent")]
+    [InlineData("unknown", "The usual settings")]
+    public async Task HelpOfACommand_HasItsOptions(string command, string expected)
+    {
+        using var directory = new AgentDirectory();
+
+        var (code, output, _) = await AgentProcess.RunAsync(directory, ["help", command]);
+
+        Assert.Equal(0, code);
+        Assert.Contains(expected, output, StringComparison.Ordinal);
+    }
+
+    [GeneratedRegex(@"(?m)^  --(\S+) (\S+)")]
+    private static partial Regex Setting();
+}
