@@ -5,7 +5,7 @@ using NomadNodes.Cli.Rehearse;
 
 UnixSignals.RestoreInterrupt();
 StandardOutput.UseUtf8();
-return args switch
+return ProgramTexts.RedirectHelp(args) switch
 {
     [ExecCommand.Name, .. var rest] => await ExecCommand.RunAsync(rest),
     [ProbeCommand.Name, .. var rest] => await ProbeCommand.RunAsync(rest),
