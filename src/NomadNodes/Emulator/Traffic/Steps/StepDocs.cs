@@ -27,8 +27,9 @@ internal static class StepDocs
             * `By` (24h) is the longest advance. With 0s, the call only waits for the service.
             * `Timeout` (100ms) is how long the call waits for the service.
             * `Pause` (50ms) is the time that the service gets when it may be at work between two requests. It gets one after an event of a
-              stream, and when the number of its watchers has changed. It also gets one if the last step has changed nothing,
-              unless it has slept on the clock more than 100 times since the last change of a node or a job, and sleeps again.
+              stream, and when the number of its watchers has changed. It also gets one if the last step has changed nothing, and after
+              each change or step once anything has slept on the clock. It gets none if it has slept more than 100 times since the last
+              change of a node or a job, and sleeps again.
             * `Silence` (none) is the time without requests after which a service counts as waiting, too.
             * `PollingAfter` (none) is for callers that judge by themselves. With it, `Polling` needs a request that has once repeated for
               this time, and `Activity` counts only events and the responses that are not such polls. The server remembers the endpoint of

@@ -44,12 +44,6 @@ internal static class WaitRule
             return true;
         }
 
-        // A thread that has slept before may be on its way to its next sleep, while a watcher of another thread waits.
-        if (seen.HasSlept && look.Waiting.Sleeps == 0 && look.Moment != last.Moment)
-        {
-            return true;
-        }
-
         // The server cannot see when the service has processed an event.
         if (look.Waiting.Streams > 0 && look.Events != last.Events)
         {
@@ -63,8 +57,9 @@ internal static class WaitRule
             return false;
         }
 
-        // Without this pause, a day of garbage collections would pass in milliseconds while the service is at work.
-        return look.Moment != last.Moment && (isSilent || look.Moment.Index == last.Moment.Index);
+        // A sleep can be the test's own, and another thread can be at work beside it, so it does not show that the service waits.
+        // Without the pause at an unchanged index, a day of garbage collections would pass in milliseconds while the service is at work.
+        return look.Moment != last.Moment && (isSilent || seen.HasSlept || look.Moment.Index == last.Moment.Index);
     }
 
     // A request shows that the service is at work, unless the service polls.

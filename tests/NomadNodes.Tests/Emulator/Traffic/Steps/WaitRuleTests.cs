@@ -12,6 +12,7 @@ public sealed class WaitRuleTests
     // The last step has changed the state, and the service has sent its blocking query again.
     private static readonly ServiceObservation Watcher = With(new() { Queries = 1 });
     private static readonly ServiceObservation Reader = With(new() { Streams = 1 });
+    private static readonly ServiceObservation Sleeper = With(new() { Sleeps = 1 }) with { HasSlept = true };
     private static readonly ServiceObservation Quiet = With(default);
     private static readonly ServiceObservation First = Watcher with { LastWait = null };
 
@@ -21,7 +22,6 @@ public sealed class WaitRuleTests
         ["an event stream"] = (Reader, WaitVerdict.Waits),
         ["a request that waits for a leader"] = (With(new() { ForLeader = 1 }), WaitVerdict.Waits),
         ["a request that is delayed on the clock"] = (With(new() { Delayed = 1 }), WaitVerdict.Waits),
-        ["a sleep on the clock"] = (With(new() { Sleeps = 1 }) with { HasSlept = true }, WaitVerdict.Waits),
         ["a poll"] = (Quiet with { IsPolling = true }, WaitVerdict.Waits),
 
         ["a request in progress"] = (Quiet with { Open = 1 }, WaitVerdict.RequestInProgress),
@@ -29,6 +29,9 @@ public sealed class WaitRuleTests
         ["a request during the look"] = (Watcher with { HasChangedMeanwhile = true }, WaitVerdict.RequestInProgress),
         ["a response on its way"] = (Watcher with { IsSending = true }, WaitVerdict.ResponseOnItsWay),
 
+        ["a sleep after a change"] = (Sleeper, WaitVerdict.Pausing),
+        ["a sleep and a pause"] = (Sleeper with { SincePauseBegan = Pause, SinceRequest = Pause }, WaitVerdict.Waits),
+        ["a sleep beside a watcher"] = (With(new() { Queries = 1, Sleeps = 1 }) with { HasSlept = true }, WaitVerdict.Pausing),
         ["a few sleeps without an effect"] = (Sleeping(threads: 1, sinceChange: 100, sinceLastWait: 1), WaitVerdict.Pausing),
         ["many sleeps without an effect"] = (Sleeping(threads: 1, sinceChange: 101, sinceLastWait: 1), WaitVerdict.Waits),
         ["a few sleeps of many threads"] = (Sleeping(threads: 50, sinceChange: 101, sinceLastWait: 1), WaitVerdict.Pausing),
