@@ -29,7 +29,8 @@ public static class NomadSweep
                 : $"NomadSweep.RunAsync(…, o => o.Only = \"{run}\")",
             HowToMoveTheClock: "Let the service work inside Clock.RunAsync, Clock.RunForAsync or Clock.RunUntilAsync.",
             RequireAll: $"the option {nameof(options.RequireAll)}",
-            RealTime: $"the option {nameof(options.RealTime)}");
+            RealTime: $"the option {nameof(options.RealTime)}",
+            StreamFailures: $"{nameof(options.Failures)} = [\"default\", \"cut\", \"closed\"]");
         var runner = new SweepRunner(test, options, terms);
         var setup = new SweepSetup(terms)
         {

@@ -30,5 +30,25 @@ public static class SweepFailures
     /// <summary>The service is cancelled after its write has taken effect, and is started again 20 s later.</summary>
     public const string CrashAfter = "crash-after";
 
-    internal static IReadOnlyList<string> All { get; } = [Error, Errors, Lost, Slow, Election, NoQuorum, Lag, CrashBefore, CrashAfter];
+    /// <summary>An event stream sends one line of new events and half of the next, and its connection closes.</summary>
+    public const string Cut = "cut";
+
+    /// <summary>An event stream ends in an orderly way after its first line of new events.</summary>
+    public const string Closed = "closed";
+
+    /// <summary>
+    /// An event stream sends no events for a minute from its first new line on, and then closes. No later stream has any event up to then,
+    /// so the test must compare only state.
+    /// </summary>
+    public const string Gap = "gap";
+
+    /// <summary>Stands for all failures except <see cref="Cut"/>, <see cref="Closed"/> and <see cref="Gap"/>.</summary>
+    public const string Default = "default";
+
+    internal static IReadOnlyList<string> Usual { get; } = [Error, Errors, Lost, Slow, Election, NoQuorum, Lag, CrashBefore, CrashAfter];
+
+    internal static IReadOnlyList<string> Names { get; } = [.. Usual, Cut, Closed, Gap, Default];
+
+    /// <summary>Replaces <see cref="Default"/>, which has no crashes for the server.</summary>
+    internal static IEnumerable<string> Expand(IEnumerable<string> names) => names.SelectMany(name => name == Default ? Usual : [name]);
 }

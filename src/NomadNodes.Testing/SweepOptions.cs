@@ -13,8 +13,11 @@ public sealed class SweepOptions
     /// </summary>
     public NomadServerOptions Server { get; } = new() { Clock = ClockMode.Manual, SimulationSeed = DefaultSeed };
 
-    /// <summary>Gets or sets the names of the failures, from <see cref="SweepFailures"/>. The default is all of them.</summary>
-    public IReadOnlyList<string> Failures { get; set; } = SweepFailures.All;
+    /// <summary>
+    /// Gets or sets the names of the failures, from <see cref="SweepFailures"/>. The default is all except those that break an event
+    /// stream. In the list, <see cref="SweepFailures.Default"/> stands for these usual ones.
+    /// </summary>
+    public IReadOnlyList<string> Failures { get; set; } = SweepFailures.Usual;
 
     /// <summary>
     /// Gets or sets how many requests of each shape are points, from 1 to 100. By default, these are the first two writes, and the first
@@ -66,10 +69,10 @@ public sealed class SweepOptions
             throw new ArgumentException($"{nameof(RunTimeout)} is {limit}. Use more than zero, and at most a day.");
         }
 
-        if (Failures is not [_, ..] || Failures.Except(SweepFailures.All).Any())
+        if (Failures is not [_, ..] || Failures.Except(SweepFailures.Names).Any())
         {
-            throw new ArgumentException(
-                $"{nameof(Failures)} is '{string.Join(", ", Failures ?? [])}'. Use one or more of {string.Join(", ", SweepFailures.All)}.");
+            var names = string.Join(", ", SweepFailures.Names);
+            throw new ArgumentException($"{nameof(Failures)} is '{string.Join(", ", Failures ?? [])}'. Use one or more of {names}.");
         }
 
         Server.SimulationSeed ??= DefaultSeed;

@@ -37,7 +37,8 @@ internal sealed class CommandSweep(
             throw new SettingsException(["Data:Directory: cannot be set for a sweep, because each run must begin with the same state."]);
         }
 
-        var terms = new SweepTerms(SweepFlags.HowToRepeat, HowToMoveTheClock, SweepFlags.RequireAllName, SweepFlags.RealTimeName);
+        var terms = new SweepTerms(
+            SweepFlags.HowToRepeat, HowToMoveTheClock, SweepFlags.RequireAllName, SweepFlags.RealTimeName, SweepFlags.StreamFailures);
         var setup = new SweepSetup(terms)
         {
             Only = plan.Only,

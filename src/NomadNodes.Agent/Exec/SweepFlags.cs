@@ -14,12 +14,16 @@ internal sealed class SweepFlags
 
     public const string RealTimeName = "--real-time";
 
+    public const string StreamFailures = "--failures default,cut,closed";
+
     private static readonly TimeSpan LongestRun = TimeSpan.FromHours(24);
 
     private readonly Option<bool> _sweep = CommandLine.Switch("--sweep", "Run the command once for each failure at each point");
     private readonly Option<string> _only = CommandLine.Text(OnlyName, "NAME", "Make only this run of a sweep");
     private readonly Option<string> _failures = CommandLine.Text(
-        "--failures", "NAME,…", "The failures of a sweep (default: error,errors,lost,slow,election,no-quorum,lag)");
+        "--failures",
+        "NAME,…",
+        "The failures of a sweep (default: error,errors,lost,slow,election,no-quorum,lag). For event streams: default,cut,closed,gap");
     private readonly Option<string> _depth = CommandLine.Text(
         "--depth", "N", "The points of each shape in a sweep (default: two writes, and one read or watch)");
     private readonly Option<string> _timeout = CommandLine.Text(

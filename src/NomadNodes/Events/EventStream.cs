@@ -20,6 +20,9 @@ internal sealed class EventStream(EventFollower follower, EventFilter? filter, E
     /// <summary>Gets whether the stream never sends an event.</summary>
     public bool IsSilent => _filter is null;
 
+    /// <summary>Gets the index of the line that is being written, or 0 if that line has no events.</summary>
+    public ulong LineIndex { get; private set; }
+
     /// <summary>
     /// Sends lines until the stream ends because the server is stopping, the state was reset, or the client has closed the connection or
     /// reads too slowly. The first line is sent at once. Nomad: a stream that loses its permission stays open and is silent from then on.
@@ -36,6 +39,7 @@ internal sealed class EventStream(EventFollower follower, EventFilter? filter, E
             }
 
             await StreamTurns.Next;
+            LineIndex = 0;
             if (!access.IsAuthorized())
             {
                 if (version.Has(VersionRules.RevokedStreamEndsWithText))
@@ -50,6 +54,7 @@ internal sealed class EventStream(EventFollower follower, EventFilter? filter, E
             }
 
             var line = _filter.LineOf(batch);
+            LineIndex = batch.Index;
             if (!line.IsEmpty && !await ReportIfBlocked(write(line)))
             {
                 return;
@@ -57,7 +62,7 @@ internal sealed class EventStream(EventFollower follower, EventFilter? filter, E
         }
     }
 
-    /// <summary>Ends the wait for the next line after the client has closed the connection.</summary>
+    /// <summary>Ends the stream in place of its next line. Any thread can call this method.</summary>
     public void End() => follower.End();
 
     public void Dispose()
@@ -75,4 +80,11 @@ internal sealed class EventStream(EventFollower follower, EventFilter? filter, E
 
         return write;
     }
+}
+
+/// <summary>The feature of a request whose event stream is not sent as usual.</summary>
+internal interface IStreamSender
+{
+    /// <summary>Takes the place of <see cref="EventStream.SendAsync"/>.</summary>
+    Task SendAsync(EventStream stream, Func<ReadOnlyMemory<byte>, ValueTask<bool>> write);
 }

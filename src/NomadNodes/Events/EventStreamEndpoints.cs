@@ -64,6 +64,7 @@ internal static class EventStreamEndpoints
         }
 
         await using var gone = context.RequestAborted.UnsafeRegister(static stream => ((EventStream)stream!).End(), stream);
-        await stream.SendAsync(compressed is null ? lines.WriteAsync : compressed.WriteAsync);
+        Func<ReadOnlyMemory<byte>, ValueTask<bool>> write = compressed is null ? lines.WriteAsync : compressed.WriteAsync;
+        await (context.Features.Get<IStreamSender>() is { } sender ? sender.SendAsync(stream, write) : stream.SendAsync(write));
     }
 }

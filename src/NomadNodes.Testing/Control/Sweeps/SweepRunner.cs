@@ -122,7 +122,8 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
         var isServiceRunning = clocks.WasServiceRunning || services.IsAnyRunning;
         var log = HostLog.Describe(clocks.Hosts.Select(host => host.Log));
         var depth = options.Depth?.ToString(CultureInfo.InvariantCulture);
-        var path = LinkPath.WithQuery(SweptClocks.Path, ("failures", string.Join(',', options.Failures)), ("depth", depth));
+        var failures = string.Join(',', SweepFailures.Expand(options.Failures));
+        var path = LinkPath.WithQuery(SweptClocks.Path, ("failures", failures), ("depth", depth));
         var seen = await link.GetAsync<SweepView>(path, cancellationToken);
         var canCrash = services.IsAnyStarted;
         var points = seen.Points.Select(point => point with { Runs = [.. point.Runs.Where(run => canCrash || !RunName.IsCrash(run))] });

@@ -30,8 +30,8 @@ internal sealed class ClusterFailure(
     {
         _injected = null;
         _hasRetried = false;
-        // The response of a watch can come much later.
-        if (!failure.IsSlow)
+        // The response of a watch, and the events of a stream, can come much later.
+        if (failure is { IsSlow: false, BreaksStream: false })
         {
             KeepRealTime(failure);
         }

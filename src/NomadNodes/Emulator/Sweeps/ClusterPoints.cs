@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Events;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
@@ -14,7 +15,9 @@ namespace NomadNodes.Emulator;
 internal sealed class ClusterPoints(
     ServerSweep sweep,
     ClusterFailure course,
+    StateStore store,
     SimulatedClock clock,
+    ReleasedRequests released,
     ClusterName cluster,
     ClusterLifetime lifetime,
     Disturbances disturbances,
@@ -59,7 +62,13 @@ internal sealed class ClusterPoints(
 
             var lasts = run.Failure.Rule.For is not null && ReferenceEquals(_begun?.Run, run);
             var sent = new ArrivedRequest(0, context.Request.Method, request.Target, [], "") { Route = request.Route };
-            return isPoint || lasts ? _begun!.Rule.Match(request, sent, body: null) : null;
+            var fault = isPoint || lasts ? _begun!.Rule.Match(request, sent, body: null) : null;
+            if (fault is { Rule.Break: not null })
+            {
+                context.Features.Set<IStreamSender>(new BrokenStream(fault, store, clock, released, context.RequestAborted));
+            }
+
+            return fault;
         }
     }
 

@@ -15,6 +15,7 @@ internal sealed class ServerSweep
     private readonly HashSet<ClockMode> _clocks = [];
     private readonly List<SweepInjection> _injections = [];
     private volatile PlannedRun? _planned;
+    private SweepPoint? _plannedPoint;
     private long _steps;
 
     /// <summary>Gets the planned failure, or null.</summary>
@@ -38,6 +39,7 @@ internal sealed class ServerSweep
         {
             IsRealTime = isRealTime;
             _planned = run;
+            _plannedPoint = run?.Point;
             FailedClusters.Clear();
             _shapes.Clear();
             _clocks.Clear();
@@ -106,9 +108,9 @@ internal sealed class ServerSweep
             var points =
                 from seen in _shapes
                 from nth in Enumerable.Range(1, seen.Value.Count)
-                where depth is null ? seen.Value.IsDefault(nth) : nth <= depth
                 let point = new SweepPoint(seen.Key, nth)
-                let possible = failures.Where(failure => seen.Value.IsWrite || !failure.NeedsWrite)
+                where point == _plannedPoint || (depth is null ? seen.Value.IsDefault(nth) : nth <= depth)
+                let possible = failures.Where(failure => failure.AppliesTo(seen.Key, seen.Value.IsWrite))
                 select new PointView(point.ToString(), [.. possible.Select(failure => new PlannedRun(point, failure).ToString())]);
             return new SweepView(
                 [.. points],

@@ -14,7 +14,10 @@ internal static class SweepDocs
         Description = "The points that requests have reached in all clusters, the runs of a sweep at them, and the planned failure.",
         Parameters =
         [
-            ParameterDoc.Text("failures", "The failures for which runs are listed. The default is all except crashes.", "error,lost"),
+            ParameterDoc.Text(
+                "failures",
+                "The failures for which runs are listed. The default, and the word default, is all except crashes, cut, closed and gap.",
+                "error,lost"),
             ParameterDoc.Number("depth", "The number of points of each shape, up to 100. The default is 2 for writes, and else 1.", "2"),
         ],
         Responses =
@@ -29,6 +32,7 @@ internal static class SweepDocs
             A point is the nth request of a shape. A shape is the `Route` of the journal with `GET`, `WATCH` (an `index` above 0, or a
             stream), `WRITE` (PUT or POST) or `DELETE`. Hidden requests and unknown paths are no points. Searches, plans and validations
             count as reads. Each cluster counts from its last reset, and the list has the points of all clusters and counts.
+            The point of the planned failure is listed at any depth, if a request has reached it.
             """,
     };
 
@@ -43,11 +47,14 @@ internal static class SweepDocs
             * The plan belongs to the server. It outlives resets and restarts, and applies in every cluster, once for each count from a
               reset. This call does not reset the counts.
             * The failure goes before the fault rules of the test, and is not in their list. Its times pass on the cluster's clock,
-              whatever `Waits` is. If a rule of the test refuses the request, `lost`, `slow` and `crash-after` take the next one.
+              whatever `Waits` is. If a rule of the test refuses the request, `lost`, `slow`, `crash-after`, `cut`, `closed` and `gap`
+              take the next one.
+            * `cut`, `closed` and `gap` apply only to `WATCH /v1/event/stream`. They count the lines whose events came after the request.
             * With `RealTime`, every clock goes no faster than real time while the failure lasts, and for at most 30 s after it, so that
               the client can repeat its request. `slow` ends when the client gives up.
             * A failure can have no effect: `lost` and `crash-after` on a write that the server rejects, `slow` on a watch without a
-              response, and trouble that the server is already in. The run then has no injection.
+              response, trouble that the server is already in, and the break of a stream with too few events. The run then has no
+              injection.
             """,
     };
 

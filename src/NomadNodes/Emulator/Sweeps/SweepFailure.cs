@@ -9,6 +9,8 @@ namespace NomadNodes.Emulator;
 /// <param name="Rule">The rule, which begins at the point.</param>
 internal sealed record SweepFailure(string Name, string Effect, TimeSpan Duration, FaultRule Rule)
 {
+    private const string DefaultName = "default";
+
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan SlowResponse = TimeSpan.FromSeconds(45);
 
@@ -31,6 +33,13 @@ internal sealed record SweepFailure(string Name, string Effect, TimeSpan Duratio
             new() { Condition = new() { Lagging = true, For = "1m" } }),
         new("crash-before", "the service crashed before the write took effect", RunName.Downtime, new() { Drop = true }),
         new("crash-after", "the write took effect, and the service crashed", RunName.Downtime, new() { AfterWrite = true, Drop = true }),
+        new("cut", "the stream closed in the middle of its second line of new events", TimeSpan.Zero, new() { Break = StreamBreak.Cut }),
+        new("closed", "the stream ended after its first line of new events", TimeSpan.Zero, new() { Break = StreamBreak.Closed }),
+        new(
+            "gap",
+            "the stream lost its events for a minute and closed, and no later stream had them",
+            RunName.Gap,
+            new() { Break = StreamBreak.Gap }),
     ];
 
     /// <summary>Gets whether the test must end the service, and start it again.</summary>
@@ -41,23 +50,42 @@ internal sealed record SweepFailure(string Name, string Effect, TimeSpan Duratio
     /// <summary>Gets whether a client that goes on gets errors, and so may pause before a retry.</summary>
     public bool CausesRetries => !IsCrash && !IsSlow && Rule.Condition is not { Lagging: true };
 
-    public bool NeedsWrite => IsCrash || Rule.AfterWrite;
+    public bool BreaksStream => Rule.Break is not null;
+
+    private bool NeedsWrite => IsCrash || Rule.AfterWrite;
+
+    // A right test can be too short for a broken stream, and only the .NET fixture can carry out a crash.
+    private static IEnumerable<SweepFailure> Default => All.Where(failure => !failure.IsCrash && !failure.BreaksStream);
 
     /// <summary>Finds a failure by its name. Returns null after an error.</summary>
     /// <param name="place">The member, parameter or option with the name.</param>
-    public static SweepFailure? Parse(string name, string place, List<string> errors)
+    /// <param name="otherNames">Further names that the place accepts, for the error.</param>
+    public static SweepFailure? Parse(string name, string place, List<string> errors, params string[] otherNames)
     {
         var found = All.FirstOrDefault(failure => failure.Name == name);
         if (found is null)
         {
-            errors.Add(Suggestion.NotOneOf(place, name, [.. All.Select(failure => failure.Name)]));
+            errors.Add(Suggestion.NotOneOf(place, name, [.. All.Select(failure => failure.Name), .. otherNames]));
         }
 
         return found;
     }
 
-    /// <summary>Reads names with commas between them. Null stands for all failures except crashes.</summary>
-    public static List<SweepFailure> ParseList(string? names, string place, List<string> errors) => names is null
-        ? [.. All.Where(failure => !failure.IsCrash)]
-        : [.. names.Split(',').Select(name => Parse(name.Trim(), place, errors)).OfType<SweepFailure>().Distinct()];
+    /// <summary>Reads names with commas between them. Null and the word <c>default</c> stand for the usual failures.</summary>
+    public static List<SweepFailure> ParseList(string? names, string place, List<string> errors)
+    {
+        return [.. (names ?? DefaultName).Split(',', StringSplitOptions.TrimEntries).SelectMany(Select).Distinct()];
+
+        IEnumerable<SweepFailure> Select(string name)
+        {
+            if (name == DefaultName)
+            {
+                return Default;
+            }
+
+            return Parse(name, place, errors, DefaultName) is { } failure ? [failure] : [];
+        }
+    }
+
+    public bool AppliesTo(RequestShape shape, bool isWrite) => BreaksStream ? shape.IsEventStream : isWrite || !NeedsWrite;
 }

@@ -9,6 +9,8 @@ namespace NomadNodes.Emulator;
 /// <param name="Kind">GET, WATCH, WRITE or DELETE.</param>
 internal readonly record struct RequestShape(string Kind, string Route)
 {
+    public bool IsEventStream => ToString() == RunName.EventStream;
+
     /// <summary>Returns null for a request that is no point, because the API does not have its path or its method.</summary>
     public static RequestShape? Of(string method, ClassifiedRequest request)
     {
@@ -58,9 +60,14 @@ internal sealed partial record PlannedRun(SweepPoint Point, SweepFailure Failure
             return null;
         }
 
-        return SweepFailure.Parse(match.Groups["failure"].Value, place, errors) is { } failure
-            ? new PlannedRun(new SweepPoint(shape, nth), failure)
-            : null;
+        var failure = SweepFailure.Parse(match.Groups["failure"].Value, place, errors);
+        if (failure is { BreaksStream: true } && !shape.IsEventStream)
+        {
+            errors.Add($"{place}: {failure.Name} applies only to {RunName.EventStream}.");
+            return null;
+        }
+
+        return failure is null ? null : new PlannedRun(new SweepPoint(shape, nth), failure);
     }
 
     public override string ToString() => $"{Point}:{Failure.Name}";

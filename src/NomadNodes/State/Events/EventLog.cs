@@ -88,6 +88,9 @@ internal sealed class EventLog : IDisposable
         _followers.EndAll();
     }
 
+    /// <inheritdoc cref="EventRing.Forget"/>
+    public void Forget() => _ring.Forget();
+
     /// <summary>Holds back new batches and resets until <see cref="Resume"/>. Only the writer calls these methods.</summary>
     public void Pause() => _held ??= [];
 
@@ -118,6 +121,7 @@ internal sealed class EventRing(int capacity)
     private volatile EventNode _beforeOldest = new(null, 0);
     private volatile EventNode? _newest;
     private int _count;
+    private long _forgottenUpTo;
 
     public void Append(EventBatch batch)
     {
@@ -148,6 +152,9 @@ internal sealed class EventRing(int capacity)
         _count = 0;
     }
 
+    /// <summary>Hides the batches so far from streams that begin later. Open streams keep them. Any thread can call it.</summary>
+    public void Forget() => Volatile.Write(ref _forgottenUpTo, _newest?.Sequence ?? 0);
+
     /// <summary>Gets how many batches a batch is older than the oldest one in the buffer, or 0 if the buffer contains it.</summary>
     public long DistanceTo(EventNode node) => Math.Max(0, _beforeOldest.Sequence + 1 - node.Sequence);
 
@@ -176,8 +183,8 @@ internal sealed class EventRing(int capacity)
     /// </summary>
     public EventNode FindStart(ulong index)
     {
-        var start = _beforeOldest;
-        while (start.Next is { } next && next.Batch!.Index < index && next.Next is not null)
+        var (start, forgottenUpTo) = (_beforeOldest, Volatile.Read(ref _forgottenUpTo));
+        while (start.Next is { } next && (next.Sequence <= forgottenUpTo || (next.Batch!.Index < index && next.Next is not null)))
         {
             start = next;
         }

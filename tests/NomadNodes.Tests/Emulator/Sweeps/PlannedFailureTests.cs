@@ -248,6 +248,7 @@ public sealed class PlannedFailureTests : IAsyncLifetime
     [InlineData("GET /v1/nodes#0:error", "Run: 'GET /v1/nodes#0:error' is not the name of a run.")]
     [InlineData("GET /v1/nodez#1:error", "Run: '/v1/nodez' is not a route.")]
     [InlineData("GET /v1/nodes#1:eror", "Run: 'eror' is not one of error, errors,")]
+    [InlineData("WATCH /v1/nodes#1:cut", "Run: cut applies only to WATCH /v1/event/stream.")]
     public async Task WrongName_IsRejected(string run, string expected) => Assert.StartsWith(
         expected,
         Assert.Single(await _server.Control.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/sweep", $$"""{"Run": "{{run}}"}""")),

@@ -4,7 +4,7 @@ namespace NomadNodes.Tests.Emulator;
 
 public sealed class SweepReportTests
 {
-    private static readonly SweepSetup Setup = new(new SweepTerms(run => run, "", "--require-all", "--real-time"));
+    private static readonly SweepSetup Setup = new(new SweepTerms(run => run, "", "--require-all", "--real-time", "--failures cut"));
     private static readonly SweepView Injected = new([], null, [new("", default, "GET /v1/nodes", "500")], ["real"], Steps: 0, Story: "");
 
     [Fact]
@@ -39,6 +39,19 @@ public sealed class SweepReportTests
         var report = ReportOf(1, Setup with { RealTime = realTime }, new SweepOutcome(null, Injected with { Clocks = [clock] }));
 
         Assert.Equal(expected, report.ToString().Contains("use --real-time.", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("WATCH /v1/event/stream#1", "error", false, true)]
+    [InlineData("WATCH /v1/event/stream#1", "error", true, false)]
+    [InlineData("WATCH /v1/event/stream#1", "gap", false, false)]
+    [InlineData("WATCH /v1/nodes#1", "error", false, false)]
+    public void Summary_NamesTheOption_IfNoStreamWasBroken(string point, string failure, bool isOnly, bool expected)
+    {
+        var run = $"{point}:{failure}";
+        var report = new SweepReport([new PointView(point, [run])], Setup with { Only = isOnly ? run : null });
+
+        Assert.Equal(expected, report.ToString().Contains("use --failures cut.", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -10,6 +10,12 @@ internal sealed record RunVerdict(RunResult Result, string Reason = "")
     private const string NoEffect = "No request reached the point, or the failure had no effect on it, as on a write that is rejected or "
         + "a watch that gets no response. Let each run begin with the same state, or leave out this failure.";
 
+    private const string TooFewEvents = "The stream had too few lines of new events: cut needs two, and closed and gap need one. "
+        + "Let the service run until it has opened the stream. Then make two changes that the stream follows, and let the service run on.";
+
+    private const string SoonAfterBreak = "The run did not last until a minute after the stream closed. If the service was still "
+        + "waiting for events, or to reconnect, let it run for two more minutes before the test checks it.";
+
     private const string Remedy = "Let the service run for two more minutes before the test ends: with Clock.RunForAsync in .NET, "
         + "or with the fixture's sleep inside its run in Python and Go.";
 
@@ -22,20 +28,30 @@ internal sealed record RunVerdict(RunResult Result, string Reason = "")
     public static RunVerdict Of(string run, SweepOutcome outcome)
     {
         var passed = outcome.Seen.Course?.Passed ?? TimeSpan.Zero;
+        // A service cannot know of a gap before its stream closes.
+        var sinceNotice = RunName.FailureOf(run) is "gap" ? passed - RunName.Gap : passed;
+        var isSoonAfterBreak = RunName.BreaksStream(run) && outcome.Seen.Injections.Count > 0 && sinceNotice < LeastTimeToReact;
         return outcome switch
         {
             { Untested: { } reason } => new(RunResult.NotTested, reason),
             { Error: { } error, Crash: CrashPhase.Ending } => new(RunResult.Failed, $"{error}\n{NeverEnded}"),
+            { Error: { } error } when isSoonAfterBreak => new(RunResult.Failed, $"{error.TrimEnd()}\n{SoonAfterBreak}"),
             { Error: { } error } => new(RunResult.Failed, error),
+            { Seen.Injections: [] } when RunName.BreaksStream(run) && HasReachedItsPoint(run, outcome) =>
+                new(RunResult.NotReached, TooFewEvents),
             { Seen.Injections: [] } => new(RunResult.NotReached, NoEffect),
             { Crash: CrashPhase.Ending } when passed >= TimeToReact => new(RunResult.Failed, NeverEnded),
             { Crash: not CrashPhase.Restarted } when RunName.IsCrash(run) =>
                 EndedEarly("The test ended before the crashed service was started again.", outcome),
-            { IsServiceRunning: true } when RunName.HidesAnEffect(run) && passed < LeastTimeToReact =>
+            _ when sinceNotice < TimeSpan.Zero => EndedEarly("The test ended during the gap, before the stream closed.", outcome),
+            { IsServiceRunning: true } when RunName.HidesAnEffect(run) && sinceNotice < LeastTimeToReact =>
                 EndedEarly("The test ended within a minute of the failure, so the service may not have reacted yet.", outcome),
             _ => new(RunResult.Passed),
         };
     }
+
+    private static bool HasReachedItsPoint(string run, SweepOutcome outcome) =>
+        outcome.Seen.Points.Any(point => point.Name == RunName.PointOf(run));
 
     private static RunVerdict EndedEarly(string reason, SweepOutcome outcome)
     {

@@ -118,7 +118,8 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
         if (runs.Count == 0)
         {
             return "The sweep has no run, because none of its failures applies to a point. A lost response needs a write, "
-                + "and a crash needs a write of a service that StartService has started.";
+                + "and a crash needs a write of a service that StartService has started. "
+                + "The failures cut, closed and gap need an event stream.";
         }
 
         return clean.Seen.HasStoppedClock && !clean.HasRunTheClock && runs.Exists(RunName.TakesTime)

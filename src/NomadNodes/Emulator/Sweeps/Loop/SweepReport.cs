@@ -122,6 +122,13 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
         {
             yield return $"Timeouts and retries in real time were not tested. To test them, use {setup.Terms.RealTime}.";
         }
+
+        var hasStream = points.Any(point => point.Name.StartsWith($"{RunName.EventStream}#", StringComparison.Ordinal));
+        if (hasStream && setup.Only is null && !Runs.Any(RunName.BreaksStream))
+        {
+            yield return $"The break of an open event stream was not tested. To test it, use {setup.Terms.StreamFailures}. "
+                + "Add gap if the test compares only state.";
+        }
     }
 
     private IEnumerable<string> Details() =>

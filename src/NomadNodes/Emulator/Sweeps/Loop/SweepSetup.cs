@@ -29,4 +29,6 @@ internal sealed record SweepSetup(SweepTerms Terms)
 /// <param name="HowToMoveTheClock">The advice for a test that takes no steps.</param>
 /// <param name="RequireAll">The name of that option.</param>
 /// <param name="RealTime">The name of that option.</param>
-internal sealed record SweepTerms(Func<string, string> HowToRepeat, string HowToMoveTheClock, string RequireAll, string RealTime);
+/// <param name="StreamFailures">The option that adds the failures of event streams to the usual ones.</param>
+internal sealed record SweepTerms(
+    Func<string, string> HowToRepeat, string HowToMoveTheClock, string RequireAll, string RealTime, string StreamFailures);

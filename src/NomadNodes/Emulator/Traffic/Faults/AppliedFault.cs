@@ -24,6 +24,9 @@ internal sealed class AppliedFault(FaultRule rule, TimeSpan delay, Task removed,
     /// <summary>Gets whether the rule has had no effect on the request.</summary>
     public bool IsWithdrawn { get; private set; }
 
+    /// <summary>Gets or sets whether the break of a stream closes the connection in place of the response's end.</summary>
+    public bool IsCutOff { get; set; }
+
     /// <summary>Counts the effect. Call it before the client can see the effect.</summary>
     public void Confirm() => Interlocked.Exchange(ref _count, null)?.Invoke(true);
 

@@ -91,6 +91,10 @@ internal static class FaultResponse
         var send = hasBody && rule.Truncate is { } length ? _ => CutAsync(context, fault, length, whole) : whole;
         await (hasBody && rule.BytesPerSecond is { } rate ? SlowStream.SendAsync(context, rate, fault, send) : send(context));
         ApplyHeaders();
+        if (fault.IsCutOff && !context.RequestAborted.IsCancellationRequested)
+        {
+            throw new CutOffException();
+        }
 
         void ApplyHeaders()
         {
@@ -99,8 +103,9 @@ internal static class FaultResponse
                 fault.Confirm();
             }
 
-            // Only the cut of a body can come later. The client's next request can arrive before this one has ended.
-            if (!hasBody || rule.Truncate is null || context.Response.ContentLength <= rule.Truncate)
+            // Only the break of a body can come later. The client's next request can arrive before this one has ended.
+            var canBreak = rule.Break is not null || (rule.Truncate is not null && !(context.Response.ContentLength <= rule.Truncate));
+            if (!hasBody || !canBreak)
             {
                 fault.Withdraw();
             }

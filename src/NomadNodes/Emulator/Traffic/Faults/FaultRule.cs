@@ -107,16 +107,22 @@ internal sealed record FaultRule
     /// <summary>Gets what a request waits for before <see cref="Drop"/> closes its connection, or null.</summary>
     public Func<CancellationToken, Task>? BeforeDrop { get; init; }
 
+    /// <summary>Gets how an event stream breaks when it has new events, or null.</summary>
+    public StreamBreak? Break { get; init; }
+
     public bool StartsTrouble => Election || Condition is not null;
 
-    public bool MakesRequestFail => Status is not null || Drop || Truncate is not null || NoLeader;
+    public bool MakesRequestFail => Status is not null || Drop || Truncate is not null || NoLeader || Break is not null;
 
     /// <summary>Gets whether the request fails without an effect.</summary>
     public bool RefusesRequest => !AfterWrite && (Status is not null || Drop || NoLeader);
 
     /// <summary>Gets whether only the course of the request shows if the rule has an effect.</summary>
     public bool DependsOnResponse =>
-        AfterWrite || NoLeader || (Status is null && !Drop && (Truncate is not null || (HasUncertainEffect && !ChangesEveryResponse)));
+        AfterWrite
+        || NoLeader
+        || Break is not null
+        || (Status is null && !Drop && (Truncate is not null || (HasUncertainEffect && !ChangesEveryResponse)));
 
     /// <summary>Gets whether the rule changes nothing in a response but X-Nomad headers, which not every response has.</summary>
     public bool OnlyEditsHeaders => EditsNomadHeaders && !MakesRequestFail && !ChangesEveryResponse;
@@ -139,4 +145,16 @@ internal sealed record FaultRule
         Pointer = BodyPointer is null ? null : JsonPointer.Parse(BodyPointer),
         Value = EqualTo,
     };
+}
+
+internal enum StreamBreak
+{
+    /// <summary>The connection closes after one line and half of the next.</summary>
+    Cut,
+
+    /// <summary>The response ends after one line.</summary>
+    Closed,
+
+    /// <summary>No events are sent for a while. Then the connection closes, and the server forgets all events so far.</summary>
+    Gap,
 }
