@@ -18,6 +18,7 @@ public sealed class ReadHintTests : WarningTest
     [InlineData("close close", false)]
     [InlineData("close read close read close", false)]
     [InlineData("close change-and-close close", false)]
+    [InlineData("close-halfway close-halfway close-halfway", true)]
     [InlineData("close-late close-late close-late", false)]
     [InlineData("close-three", false)]
     [InlineData("close close clear close", false)]
@@ -29,6 +30,7 @@ public sealed class ReadHintTests : WarningTest
             await (step switch
             {
                 "close" => CloseAsync(1, () => PassAsync(10)),
+                "close-halfway" => CloseAsync(1, () => PassAsync(150)),
                 "close-late" => CloseAsync(1, () => PassAsync(299)),
                 "close-three" => CloseAsync(3, () => PassAsync(10)),
                 "change-and-close" => CloseAsync(1, () => Server.RegisterAsync()),

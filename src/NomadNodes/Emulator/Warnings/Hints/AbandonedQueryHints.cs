@@ -12,6 +12,9 @@ internal sealed class AbandonedQueryHints(ClusterWarnings warnings, StateStore s
     private const int Limit = 3;
     private const int MaxQueries = 1000;
 
+    // The arrivals of a run are two timeouts apart, so this finds a timeout below nine tenths of the wait.
+    private const double WaitsOfARun = 1.8;
+
     private readonly Lock _lock = new();
     private readonly Dictionary<int, Run> _runs = [];
     private volatile bool _hasRuns;
@@ -74,7 +77,9 @@ internal sealed class AbandonedQueryHints(ClusterWarnings warnings, StateStore s
         {
             // With a shared clock, a client can close its query before the server's clock has reached the client's time. So only the times
             // of arrivals are compared.
-            if (!_runs.TryGetValue(key, out var run) || run.Index != exchange.Request.Index || begun.Since(run.FirstBegun) >= wait)
+            if (!_runs.TryGetValue(key, out var run)
+                || run.Index != exchange.Request.Index
+                || begun.Since(run.FirstBegun) >= wait * WaitsOfARun)
             {
                 Begin(key, new Run(exchange.Request.Index, RequestText.Of(exchange.Context, secrets), begun, Now, Count: 1));
                 return;
