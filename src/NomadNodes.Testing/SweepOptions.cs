@@ -31,7 +31,10 @@ public sealed class SweepOptions
     /// </summary>
     public int ParallelRuns { get; set; } = Math.Min(8 * Environment.ProcessorCount, 32);
 
-    /// <summary>Gets or sets whether a run that was not reached or not tested fails the sweep.</summary>
+    /// <summary>
+    /// Gets or sets whether a run that was not reached or not tested fails the sweep. A failure that cannot apply to the request at its
+    /// point is excused, such as <see cref="SweepFailures.Slow"/> on a watch that gets no response.
+    /// </summary>
     public bool RequireAll { get; set; }
 
     /// <summary>

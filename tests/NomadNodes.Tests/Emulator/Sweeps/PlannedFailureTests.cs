@@ -44,6 +44,19 @@ public sealed class PlannedFailureTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task PlannedPoint_IsListedAtAnyDepth_OnceItIsReached()
+    {
+        await PlanAsync("GET /v1/nodes#3:lag");
+        await ListAsync();
+        await ListAsync();
+        Assert.Single((await ShowAsync()).Points);
+
+        await ListAsync();
+
+        Assert.Equal(["GET /v1/nodes#1", "GET /v1/nodes#3"], (await ShowAsync()).Points.Select(point => point.Name));
+    }
+
+    [Fact]
     public async Task Failure_ComesOnceForEachCount_InEachCluster()
     {
         await PlanAsync("GET /v1/nodes#2:error");

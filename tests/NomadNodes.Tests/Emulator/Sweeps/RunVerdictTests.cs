@@ -14,7 +14,7 @@ public sealed class RunVerdictTests
     [InlineData("error", null, "error", "Failed", "broken")]
     [InlineData("error", null, "", "NotReached", "No request reached the point")]
     [InlineData("election", 0, "error stalled", "NotTested", "no steps")]
-    [InlineData("lost", null, "runs", "NotReached", "no effect")]
+    [InlineData("lost", null, "runs reached", "NotReached", "no effect")]
     [InlineData("lost", 0, "", "Passed", "")]
     [InlineData("lost", 0, "runs error", "Failed", "broken")]
     [InlineData("lost", 59, "runs", "NotTested", "Clock.RunForAsync")]

@@ -30,6 +30,26 @@ public sealed class SweepReportTests
     }
 
     [Theory]
+    [InlineData("error,slow", true)]
+    [InlineData("slow", false)]
+    [InlineData("error,cut", false)]
+    public void RequireAll_ExcusesAFailureThatCannotApply_ButNoStreamWithTooFewEvents(string failures, bool passes)
+    {
+        const string Point = "WATCH /v1/event/stream#1";
+        PointView[] points = [new(Point, [.. failures.Split(',').Select(failure => $"{Point}:{failure}")])];
+        var report = new SweepReport(points, Setup with { RequireAll = true });
+
+        foreach (var run in report.Runs)
+        {
+            var seen = RunName.FailureOf(run) is "error" ? Injected : Injected with { Injections = [] };
+            report.Add(run, new SweepOutcome(null, seen with { Points = points }));
+        }
+
+        Assert.Equal(passes, report.HasPassed);
+        Assert.Equal(report.Runs[^1], Assert.Single(report.NotReached));
+    }
+
+    [Theory]
     [InlineData("manual", false, true)]
     [InlineData("scaled", false, true)]
     [InlineData("real", false, false)]

@@ -7,8 +7,10 @@ internal sealed record RunVerdict(RunResult Result, string Reason = "")
 {
     private const string NeverEnded = "The crashed service has not ended, so it was not started again. It must end when it is cancelled.";
 
-    private const string NoEffect = "No request reached the point, or the failure had no effect on it, as on a write that is rejected or "
-        + "a watch that gets no response. Let each run begin with the same state, or leave out this failure.";
+    private const string NoRequest = "No request reached the point. Let each run begin with the same state.";
+
+    private const string NoEffect = "The failure cannot apply to the request at the point, and had no effect: as lost on a write that is "
+        + "rejected, or slow on a watch that gets no response.";
 
     private const string TooFewEvents = "The stream had too few lines of new events: cut needs two, and closed and gap need one. "
         + "Let the service run until it has opened the stream. Then make two changes that the stream follows, and let the service run on.";
@@ -21,6 +23,9 @@ internal sealed record RunVerdict(RunResult Result, string Reason = "")
 
     /// <summary>Gets the time that a service gets after a failure. It covers a slow response or a restart, and a retry.</summary>
     public static TimeSpan TimeToReact { get; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>Gets whether the failure cannot apply to its request, so that no test could make the run pass.</summary>
+    public bool IsExcused { get; private init; }
 
     private static TimeSpan LeastTimeToReact => TimeSpan.FromMinutes(1);
 
@@ -37,9 +42,9 @@ internal sealed record RunVerdict(RunResult Result, string Reason = "")
             { Error: { } error, Crash: CrashPhase.Ending } => new(RunResult.Failed, $"{error}\n{NeverEnded}"),
             { Error: { } error } when isSoonAfterBreak => new(RunResult.Failed, $"{error.TrimEnd()}\n{SoonAfterBreak}"),
             { Error: { } error } => new(RunResult.Failed, error),
-            { Seen.Injections: [] } when RunName.BreaksStream(run) && HasReachedItsPoint(run, outcome) =>
-                new(RunResult.NotReached, TooFewEvents),
-            { Seen.Injections: [] } => new(RunResult.NotReached, NoEffect),
+            { Seen.Injections: [] } when !HasReachedItsPoint(run, outcome) => new(RunResult.NotReached, NoRequest),
+            { Seen.Injections: [] } when RunName.BreaksStream(run) => new(RunResult.NotReached, TooFewEvents),
+            { Seen.Injections: [] } => new(RunResult.NotReached, NoEffect) { IsExcused = true },
             { Crash: CrashPhase.Ending } when passed >= TimeToReact => new(RunResult.Failed, NeverEnded),
             { Crash: not CrashPhase.Restarted } when RunName.IsCrash(run) =>
                 EndedEarly("The test ended before the crashed service was started again.", outcome),

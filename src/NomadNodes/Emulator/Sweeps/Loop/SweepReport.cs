@@ -27,10 +27,12 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
     public IReadOnlyList<string> NotTested => NamesOf(RunResult.NotTested);
 
     /// <summary>Gets whether no run has failed, and enough runs have tested something.</summary>
-    public bool HasPassed => Failed.Count == 0 && Passed.Count >= (setup.RequireAll ? Runs.Count : 1);
+    public bool HasPassed => Failed.Count == 0 && Passed.Count > 0 && !(setup.RequireAll && HasMissedARun);
 
     /// <summary>Gets the exception of the first run that has failed, or null.</summary>
     public Exception? FirstException => With(RunResult.Failed).FirstOrDefault()?.Outcome.Exception;
+
+    private bool HasMissedARun => Results.Count(run => run.Verdict is { Result: RunResult.Passed } or { IsExcused: true }) < Runs.Count;
 
     private List<JudgedRun> Results
     {
@@ -115,7 +117,9 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
     {
         if (!HasPassed && Failed.Count == 0 && Results.Count == Runs.Count)
         {
-            yield return setup.RequireAll ? $"With {setup.Terms.RequireAll}, each run must pass." : "No run has tested anything.";
+            yield return setup.RequireAll && HasMissedARun
+                ? $"With {setup.Terms.RequireAll}, each run must pass, unless its failure cannot apply to its request."
+                : "No run has tested anything.";
         }
 
         if (!setup.RealTime && Results.Exists(run => run.Outcome.HasRunTheClock || run.Outcome.Seen.Clocks.Any(clock => clock != "real")))
