@@ -152,8 +152,17 @@ internal static class UpdateCanonical
     };
 
     /// <summary>If another type of job has an update strategy, it is kept, so that the validation can reject it.</summary>
-    public static UpdateStrategy? OfGroup(string type, UpdateStrategyRequest? job, UpdateStrategyRequest? group) =>
-        HasUpdates(type) || job is not null || group is not null ? Over(Over(Default, job), group) : null;
+    public static UpdateStrategy? OfGroup(string type, UpdateStrategyRequest? job, UpdateStrategyRequest? group)
+    {
+        var inherited = Over(Default, job);
+        if (group is not null)
+        {
+            return group.Over(inherited);
+        }
+
+        // Nomad: a strategy of the job in which all members are zero gives the group none. A batch job that was read has such a strategy.
+        return (HasUpdates(type) || job is not null) && inherited != UpdateStrategy.Empty ? inherited : null;
+    }
 
     /// <summary>
     /// Nomad: only two members of the job's own strategy are stored. If it updates all allocations at once, they are not stored either.
