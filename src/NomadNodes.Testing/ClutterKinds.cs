@@ -33,7 +33,16 @@ public static class ClutterKinds
     /// <summary>A dead node with the name of a living one.</summary>
     public const string SameName = "same-name";
 
-    /// <summary>Gets all kinds, for a theory that runs a test with each.</summary>
+    /// <summary>Running work in another namespace, with the ID of one of the test's jobs. It is added only if it is named.</summary>
+    public const string OtherNamespace = "other-namespace";
+
+    /// <summary>A lost allocation whose node is gone. It is added only if it is named.</summary>
+    public const string PurgedNode = "purged-node";
+
+    /// <summary>
+    /// Gets the default kinds, for a theory that runs a test with each. These are all but <see cref="OtherNamespace"/> and
+    /// <see cref="PurgedNode"/>.
+    /// </summary>
     public static IReadOnlyList<string> All { get; } =
         [SystemJob, LongBatch, EndedWork, FullDisk, Foreign, Down, Ineligible, Draining, Initializing, SameName];
 }

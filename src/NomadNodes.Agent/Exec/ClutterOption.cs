@@ -5,9 +5,11 @@ using NomadNodes.State;
 
 namespace NomadNodes.Cli.Exec;
 
-/// <summary><c>exec --clutter POOL</c>: adds all kinds of clutter to the default cluster of each server. Each note comes once.</summary>
+/// <summary><c>exec --clutter POOL</c>: adds clutter to the default cluster of each server. Each note comes once.</summary>
 /// <param name="pool">The node pool, or null without the option.</param>
-internal sealed class ClutterOption(string? pool)
+/// <param name="kinds">The kinds, or null for the default ones.</param>
+/// <param name="like">The ID of the node that the added ones resemble, or null.</param>
+internal sealed class ClutterOption(string? pool, IReadOnlyList<string>? kinds = null, string? like = null)
 {
     public const string Name = "--clutter";
 
@@ -16,7 +18,7 @@ internal sealed class ClutterOption(string? pool)
 
     private readonly HashSet<string> _notes = [];
 
-    /// <exception cref="SettingsException">The seed has no such pool.</exception>
+    /// <exception cref="SettingsException">The seed has no such pool or node.</exception>
     public async Task AddAsync(Cluster cluster, bool isScript)
     {
         if (pool is null)
@@ -30,7 +32,7 @@ internal sealed class ClutterOption(string? pool)
             await SeedStart.CompleteAsync(cluster);
         }
 
-        var outcome = await cluster.Get<PoolClutter>().AddAsync(pool, ClutterKind.All, CancellationToken.None);
+        var outcome = await cluster.Get<PoolClutter>().AddAsync(pool, kinds, like, CancellationToken.None);
         if (!outcome.Succeeded(out var added, out var error))
         {
             throw new SettingsException([$"{Name}: {error.Text}"]);
@@ -45,9 +47,11 @@ internal sealed class ClutterOption(string? pool)
     /// <summary>Call it after the command, which would otherwise seem to have passed with clutter that it never met.</summary>
     public Task NoteIfUnusedAsync(Cluster cluster) => pool is null || WasUsed(cluster) ? Task.CompletedTask : NoteAsync(Unused);
 
-    private static bool WasUsed(Cluster cluster) =>
-        cluster.Get<OpenRequests>().Begun > 0
-        && Tables.RecordsOf(cluster.Store.Current.Jobs).Any(job => ClutterMarks.KindOf(job) is not null);
+    private static bool WasUsed(Cluster cluster) => cluster.Get<OpenRequests>().Begun > 0 && HasClutter(cluster.Store.Current);
+
+    private static bool HasClutter(Snapshot state) =>
+        Tables.RecordsOf(state.Jobs).Any(job => ClutterMarks.KindOf(job) is not null)
+        || Tables.RecordsOf(state.Nodes).Any(node => ClutterMarks.KindOf(node) is not null);
 
     private Task NoteAsync(string text) => _notes.Add(text) ? ExecCommand.NoteAsync(text) : Task.CompletedTask;
 }

@@ -39,14 +39,15 @@ internal static class ExecCommand
         var end = Array.IndexOf(args, "--");
         var (own, words) = end < 0 ? (args, []) : (args[..end], args[(end + 1)..]);
         var script = CommandLine.Switch("--script", "Move the clock for a script, and judge it by what it does to the cluster");
-        var clutter = CommandLine.Text(ClutterOption.Name, "POOL", "Make this node pool of the seed as untidy as a real one");
+        var clutter = new ClutterFlags();
         var strict = CommandLine.Switch("--strict", "End with the exit code 1 if the command succeeds, but there is a warning");
         var strictHints = CommandLine.Switch("--strict-hints", "The same for a warning or a hint");
         var allow = new Option<string[]>("--allow") { HelpName = "KIND,…", Description = "Leave out warnings and hints of these kinds" };
         // The names of settings are not options of the parser, because it would split them at the colon.
         var settings = new Argument<string[]>("--Key value... -- COMMAND") { Description = "Settings of the server, and the command" };
         var sweep = new SweepFlags();
-        var command = new Command(Name, About) { script, clutter, strict, strictHints, allow, settings };
+        var command = new Command(Name, About) { script, strict, strictHints, allow, settings };
+        clutter.AddTo(command);
         sweep.AddTo(command);
         command.SetAction((parsed, _) =>
         {
@@ -56,7 +57,7 @@ internal static class ExecCommand
                 Allowed: [.. (parsed.GetValue(allow) ?? []).SelectMany(kinds => kinds.Split(','))]);
             var errors = new List<string>();
             var plan = sweep.Read(parsed, errors);
-            var untidy = new ClutterOption(parsed.GetValue(clutter));
+            var untidy = clutter.Read(parsed, errors);
             return RunAsync(parsed.GetValue(settings) ?? [], words, parsed.GetValue(script), untidy, rules, plan, errors);
         });
         await using var help = new StringWriter();

@@ -61,13 +61,31 @@ public sealed class PoolsHandle
     /// arranged its nodes and jobs. With <see cref="ClutterKinds.LongBatch"/>, the test must wait longer than the deadlines of its drains.
     /// </summary>
     /// <param name="name">The name of the node pool.</param>
-    /// <param name="kinds">Values of <see cref="ClutterKinds"/>, or null for all.</param>
+    /// <param name="kinds">Values of <see cref="ClutterKinds"/>, or null for <see cref="ClutterKinds.All"/>.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <exception cref="NomadControlException">The node pool or a kind does not exist. Nothing was added.</exception>
     public Task<NomadClutter> AddClutterAsync(string name, IEnumerable<string>? kinds = null, CancellationToken cancellationToken = default)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
         return _link.PutAsync<NomadClutter>("/_emulator/clutter", LinkJson.NodeOf(new { Pool = name, Kinds = kinds }), cancellationToken);
+    }
+
+    /// <summary>
+    /// Adds clutter as <see cref="AddClutterAsync"/> does, for a service that selects its nodes by class, datacenter or metadata. The added
+    /// nodes get these from one of the test's nodes, except those of <see cref="ClutterKinds.Foreign"/>.
+    /// </summary>
+    /// <param name="name">The name of the node pool.</param>
+    /// <param name="nodeId">The ID of the node that the added ones resemble.</param>
+    /// <param name="kinds">Values of <see cref="ClutterKinds"/>, or null for <see cref="ClutterKinds.All"/>.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <exception cref="NomadControlException">The node pool, the node or a kind does not exist. Nothing was added.</exception>
+    public Task<NomadClutter> AddClutterLikeAsync(
+        string name, string nodeId, IEnumerable<string>? kinds = null, CancellationToken cancellationToken = default)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        ArgumentException.ThrowIfNullOrWhiteSpace(nodeId);
+        var body = LinkJson.NodeOf(new { Pool = name, Kinds = kinds, Like = nodeId });
+        return _link.PutAsync<NomadClutter>("/_emulator/clutter", body, cancellationToken);
     }
 
     /// <summary>Removes a node pool.</summary>

@@ -10,7 +10,9 @@ public sealed class ClutterTests
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
-    public static TheoryData<string> Kinds => [.. ClutterKinds.All];
+    private static readonly string[] NamedKinds = [ClutterKinds.OtherNamespace, ClutterKinds.PurgedNode];
+
+    public static TheoryData<string> Kinds => [.. ClutterKinds.All, .. NamedKinds];
 
     [Theory]
     [MemberData(nameof(Kinds))]
@@ -30,7 +32,7 @@ public sealed class ClutterTests
     }
 
     [Fact]
-    public async Task EveryKindOfTheServer_HasAPublicName()
+    public async Task DefaultKindsOfTheServer_AreThoseOfThePublicList()
     {
         await using var nomad = await ArrangeAsync();
 
@@ -49,7 +51,7 @@ public sealed class ClutterTests
     public async Task Nodes_StayAsTheyAre_BeforeAndAfterTheOthers(string step)
     {
         await using var nomad = await ArrangeAsync();
-        await nomad.Pools.AddClutterAsync("web");
+        await nomad.Pools.AddClutterAsync("web", ["default", .. NamedKinds]);
         await nomad.Snapshots.SaveAsync("saved");
 
         await (step switch
@@ -69,6 +71,9 @@ public sealed class ClutterTests
             nodes.Select(node => $"{node.Status} {(node.Drain ? "draining" : node.SchedulingEligibility)}"));
         Assert.Equal(["a", "a", "b", "idle"], nodes.Select(node => node.Name).Order(StringComparer.Ordinal).Take(5..9));
         Assert.Equal("ready", nodes.Where(node => node.Name == "a").MaxBy(node => node.CreateIndex)!.Status);
+        var allocs = (await ReadAsync(nomad, "/v1/allocations?namespace=*")).AsArray();
+        Assert.Equal(3, allocs.Count(alloc => $"{alloc!["Namespace"]} {alloc["ClientStatus"]}" == "clutter running"));
+        Assert.Equal(step == "wait" ? 0 : 1, allocs.Count(alloc => (string?)alloc!["ClientStatus"] == "lost"));
         await ShouldBeCalmAsync(nomad);
     }
 
@@ -233,6 +238,148 @@ public sealed class ClutterTests
 
         Assert.Equal([ClutterKinds.LongBatch, ClutterKinds.EndedWork, ClutterKinds.FullDisk, ClutterKinds.SameName], clutter.Skipped);
         Assert.Equal(3 + 11 + 10, (await nomad.Nodes.ListAsync()).DistinctBy(node => node.ID[..8]).Count());
+    }
+
+    [Theory]
+    [InlineData("1.6")]
+    [InlineData("2.0")]
+    public async Task OtherNamespace_HasTheIdOfAJob_AndMovesInADrain(string version)
+    {
+        await using var nomad = await ArrangeAsync(version);
+        var id = await IdOfAsync(nomad, "idle");
+
+        var job = Assert.Single((await nomad.Pools.AddClutterAsync("web", [ClutterKinds.OtherNamespace])).Jobs);
+        await SendAsync(nomad, id, "drain", new { DrainSpec = new { Deadline = 0 } });
+        await nomad.Clock.AdvanceAsync(Minute);
+
+        Assert.Equal(("clutter", "web"), (job.Namespace, job.ID));
+        Assert.Equal("clutter", (string?)(await ReadAsync(nomad, "/v1/namespace/clutter"))["Name"]);
+        Assert.Null((await nomad.Nodes.GetAsync(id)).DrainStrategy);
+        Assert.Equal(3, (int)(await ReadAsync(nomad, "/v1/job/web/summary?namespace=clutter"))["Summary"]![job.Kind]!["Running"]!);
+        await nomad.History.ShouldHaveRunAtLeastAsync("web", 4);
+    }
+
+    [Fact]
+    public async Task OtherNamespace_OfEachPool_HasItsOwnId()
+    {
+        await using var nomad = await ArrangeAsync();
+        await nomad.Nodes.AddAsync();
+        await nomad.Pools.AddClutterAsync("web", NamedKinds);
+
+        var clutter = await nomad.Pools.AddClutterAsync("default", NamedKinds);
+
+        Assert.Equal(["clutter-default-other-namespace", "clutter-default-purged-node"], clutter.Jobs.Select(job => job.ID));
+    }
+
+    [Fact]
+    public async Task OtherNamespace_MakesAMachineBusy_ButNoDeadlineAMistake()
+    {
+        await using var nomad = await ArrangeAsync();
+        var spare = await nomad.Nodes.AddAsync(node => node.InPool("web"));
+        var id = await IdOfAsync(nomad, "idle");
+        await nomad.Pools.AddClutterAsync("web", [ClutterKinds.OtherNamespace]);
+
+        await SendAsync(nomad, id, "drain", new { DrainSpec = new { Deadline = 3_600_000_000_000 } });
+        await SendAsync(nomad, spare.ID, "drain", new { DrainSpec = new { Deadline = 2_000_000_000 } });
+        await nomad.Clock.AdvanceAsync(5 * Minute);
+        await nomad.History.ShouldHaveDrainedWithoutForceAsync();
+        await nomad.Warnings.ShouldBeEmptyAsync();
+
+        await nomad.Nodes.SetEligibilityAsync(id, eligible: true);
+        await nomad.Nodes.DrainAsync(await IdOfAsync(nomad, "a"), 60 * Minute);
+        await nomad.Clock.AdvanceAsync(5 * Minute);
+        await nomad.Nodes.TerminateAsync(id, byService: true);
+        Assert.Single(await nomad.Warnings.ListAsync());
+    }
+
+    [Fact]
+    public async Task PurgedNode_LeavesALostAllocation_AndNoOtherTrace()
+    {
+        await using var nomad = await ArrangeAsync();
+        await nomad.History.ClearAsync();
+
+        await nomad.Pools.AddClutterAsync("web", [ClutterKinds.PurgedNode]);
+        await nomad.Clock.AdvanceAsync(180 * Minute);
+
+        var alloc = Assert.Single((await ReadAsync(nomad, "/v1/job/clutter-web-purged-node/allocations")).AsArray())!;
+        Assert.Equal("lost stop", $"{alloc["ClientStatus"]} {alloc["DesiredStatus"]}");
+        Assert.Null(await nomad.Nodes.FindOrNullAsync((string)alloc["NodeID"]!));
+        Assert.Empty((await ReadAsync(nomad, "/_emulator/history"))["Changes"]!.AsArray());
+    }
+
+    [Fact]
+    public async Task Like_GivesAllButForeignNodes_ItsClassDatacenterAndMetadata()
+    {
+        await using var nomad = await ArrangeAsync();
+        var model = await nomad.Nodes.AddAsync(
+            node => node.Named("model").InPool("web").InDatacenter("east").WithClass("large").WithMeta("team", "shop"));
+
+        var clutter = await nomad.Pools.AddClutterLikeAsync("web", model.ID.ToUpperInvariant());
+
+        Assert.Equal(11, clutter.Nodes.Count);
+        foreach (var added in clutter.Nodes)
+        {
+            var node = await ReadAsync(nomad, $"/v1/node/{added.ID}");
+            Assert.Equal(
+                added.Kind == ClutterKinds.Foreign ? "//dc1" : "large/shop/east",
+                $"{node["NodeClass"]}/{node["Meta"]!["team"]}/{node["Datacenter"]}");
+        }
+
+        Assert.Equal("model", clutter.Nodes.Single(node => node.Kind == ClutterKinds.SameName).Name);
+        await nomad.History.ShouldHaveBeenUnavailableAtMostAsync(0);
+    }
+
+    [Theory]
+    [InlineData("idle", "The node with this name has the ID")]
+    [InlineData("11111111-1111-1111-1111-111111111111", "Use the whole ID")]
+    public async Task UnknownLike_ChangesNothing(string like, string advice)
+    {
+        await using var nomad = await ArrangeAsync();
+
+        var error = await Assert.ThrowsAsync<NomadControlException>(() => nomad.Pools.AddClutterLikeAsync("web", like));
+
+        Assert.Contains(advice, error.Message, StringComparison.Ordinal);
+        Assert.Equal(3, (await nomad.Nodes.ListAsync()).Count);
+    }
+
+    [Theory]
+    [InlineData("1.6")]
+    [InlineData("2.0")]
+    public async Task Jobs_CanBeSentAgain_AndStayAsTheyAre(string version)
+    {
+        await using var nomad = await ArrangeAsync(version);
+        using var http = nomad.CreateClient();
+        var clutter = await nomad.Pools.AddClutterAsync("web", ["default", .. NamedKinds]);
+
+        Assert.Equal(7, clutter.Jobs.Count);
+        foreach (var job in clutter.Jobs)
+        {
+            var (path, query) = ($"/v1/job/{job.ID}", $"?namespace={job.Namespace}");
+            var body = new JsonObject { ["Job"] = await ReadAsync(nomad, path + query) };
+            using var plan = await http.PutAsJsonAsync($"{path}/plan{query}", body);
+            using var registration = await http.PutAsJsonAsync(path + query, body);
+
+            Assert.True(plan.IsSuccessStatusCode, await plan.Content.ReadAsStringAsync());
+            Assert.True(registration.IsSuccessStatusCode, await registration.Content.ReadAsStringAsync());
+            Assert.Equal((job.Kind, 0), (job.Kind, (int)(await ReadAsync(nomad, path + query))["Version"]!));
+        }
+
+        await nomad.Clock.AdvanceAsync(Minute);
+        await ShouldBeCalmAsync(nomad);
+    }
+
+    [Fact]
+    public async Task JobWithoutTheMark_NeedsTheLeastSizes()
+    {
+        await using var nomad = await ArrangeAsync();
+        using var http = nomad.CreateClient();
+        await nomad.Pools.AddClutterAsync("web", [ClutterKinds.SystemJob]);
+        var job = await ReadAsync(nomad, "/v1/job/clutter-web-system-job");
+        job["Meta"] = null;
+
+        using var response = await http.PutAsJsonAsync("/v1/jobs", new JsonObject { ["Job"] = job });
+
+        Assert.Contains("minimum CPU value is 1", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
     private static async Task<NomadServer> ArrangeAsync(string version = "2.0", int cpu = 1000, int disk = 100_000)

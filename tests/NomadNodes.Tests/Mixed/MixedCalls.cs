@@ -58,7 +58,10 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
         ("POST /snapshots/{name}/restore", 16, () => $$"""{"AsNomad": {{Flag()}}}"""),
         ("PUT /nodes", 12, () => $$"""{"Fill": true, "Nodes": [{{Pick(GpuNode, GpuNode, OtherNode, OtherNode, UnavailableNode())}}]}"""),
         ("POST /nodes/scale", 16, () => $$"""{"Count": {{random.Next(1, 5)}}{{Pick("", "", "", Boot)}}}"""),
-        ("PUT /clutter", 2, () => Pick("""{"Pool": "default"}""", """{"Pool": "other", "Kinds": ["system-job", "down"]}""")),
+        ("PUT /clutter", 2, () => Pick(
+            """{"Pool": "default"}""",
+            """{"Pool": "other", "Kinds": ["system-job", "down"]}""",
+            """{"Pool": "default", "Kinds": ["other-namespace", "purged-node"]}""")),
         ("DELETE /node/{id}", 2, None),
         ("PUT /node/{id}/terminate", 3, () => Pick("{}", """{"ByService": true}""", """{"ByService": false}""")),
         ("PUT /node/{id}/reboot", 4, () => Pick("{}", """{"JoinAfter": "5s", "Meta": {"tag": "c"}}""", $$"""{"Meta": null{{Boot}}}""")),

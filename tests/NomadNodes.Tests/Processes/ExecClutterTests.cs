@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
@@ -47,6 +48,32 @@ public sealed class ExecClutterTests : IDisposable
 
         Assert.Equal((1, ""), (code, output));
         Assert.Contains("--clutter: The node pool 'defualt' does not exist. Did you mean default?", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task KindsAndLike_SelectTheClutter()
+    {
+        const string Id = "11111111-1111-1111-1111-111111111111";
+        var seed = Path.Combine(_directory.Path, "seed.json");
+        await File.WriteAllTextAsync(seed, $$"""{"Nodes": [{"ID": "{{Id}}", "Name": "a", "NodeClass": "web"}]}""");
+
+        var (code, output, errors) = await ExecAsync(
+            ["--Seed", seed, "--clutter", "default", "--clutter-kinds", "down", "--clutter-like", Id], $"{Curl} $NOMAD_ADDR/v1/nodes");
+
+        Assert.Equal((0, ""), (code, errors));
+        Assert.Equal(["web", "web", "web"], JsonNode.Parse(output)!.AsArray().Select(node => (string?)node!["NodeClass"]));
+    }
+
+    [Theory]
+    [InlineData("--clutter-kinds down", "--clutter-kinds: needs --clutter.")]
+    [InlineData("--clutter default --clutter-kinds default,purged", "--clutter-kinds: 'purged' is not one of")]
+    [InlineData("--clutter default --clutter-like nobody", "cannot be like 'nobody'")]
+    public async Task WrongKindsOrLike_AreAnError(string flags, string text)
+    {
+        var (code, output, errors) = await ExecAsync(flags.Split(' '), "echo started");
+
+        Assert.Equal((1, ""), (code, output));
+        Assert.Contains(text, errors, StringComparison.Ordinal);
     }
 
     private Task<(int Code, string Output, string Errors)> ExecAsync(string[] flags, string script) =>

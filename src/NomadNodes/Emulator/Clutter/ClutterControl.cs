@@ -13,7 +13,7 @@ internal static class ClutterControl
 
     private static async Task<ControlResult<AddedClutter>> AddAsync(
         ControlBody<ClutterRequest> body, PoolClutter clutter, CancellationToken aborted) =>
-        (await clutter.AddAsync(body.Value.Pool!, body.Value.Kinds ?? ClutterKind.All, aborted)).ToResult(added => added);
+        (await clutter.AddAsync(body.Value.Pool!, body.Value.Kinds, body.Value.Like, aborted)).ToResult(added => added);
 }
 
 /// <summary>The body of PUT /_emulator/clutter.</summary>
@@ -24,8 +24,11 @@ internal sealed class ClutterRequest : IControlRequest<ClutterRequest>
     /// <summary>The name of the node pool.</summary>
     public string? Pool { get; set; }
 
-    /// <summary>The kinds to add. The default is all.</summary>
+    /// <summary>The kinds to add. The default, also as a word in the list, is all but other-namespace and purged-node.</summary>
     public IReadOnlyList<string>? Kinds { get; set; }
+
+    /// <summary>The ID of a node. The added nodes get its class, datacenter and metadata, except those of foreign.</summary>
+    public string? Like { get; set; }
 
     public static ClutterRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) => ControlBody.ParseObject(body, errors, Rules);
 
@@ -34,10 +37,12 @@ internal sealed class ClutterRequest : IControlRequest<ClutterRequest>
         public Validator()
         {
             RuleFor(request => request.Pool).NotEmpty().WithMessage("Pool: is missing. Use the name of a node pool, such as default.");
-            RuleFor(request => request.Kinds).Must(kinds => kinds is not []).WithMessage("Kinds: is empty. Leave it out to add all kinds.");
             RuleFor(request => request.Kinds)
-                .Must(kinds => kinds is null || kinds.All(ClutterKind.All.Contains))
-                .WithMessage((_, kinds) => Suggestion.NotOneOf("Kinds", kinds!.Except(ClutterKind.All).First(), ClutterKind.All));
+                .Must(kinds => kinds is not [])
+                .WithMessage("Kinds: is empty. Leave it out to add the default kinds.");
+            RuleFor(request => request.Kinds)
+                .Must(kinds => kinds is null || kinds.All(ClutterKind.Names.Contains))
+                .WithMessage((_, kinds) => Suggestion.NotOneOf("Kinds", kinds!.Except(ClutterKind.Names).First(), ClutterKind.Names));
         }
     }
 }

@@ -11,7 +11,7 @@ namespace NomadNodes.Emulator;
 /// <summary>Stores the jobs of clutter with their allocations, inside a write.</summary>
 internal sealed class ClutterJobs(WriteTransaction write, string pool, string region, TimeSpan maxKillTimeout, Func<Guid> newId)
 {
-    private const string Namespace = "default";
+    private const string OtherNamespace = "clutter";
     private const string UsualDriver = "docker";
     private const long KillTimeout = 30_000_000_000;
 
@@ -21,7 +21,9 @@ internal sealed class ClutterJobs(WriteTransaction write, string pool, string re
     public static bool CanMove(Allocation alloc) =>
         !alloc.IsTerminal && !DrainPlanner.StopsLast(alloc.Job) && ClutterMarks.KindOf(alloc.Job) is null;
 
-    public bool Exists(string kind) => write.Jobs.Find(new JobKey(Namespace, IdOf(kind))) is not null;
+    public bool Exists(string kind) => kind is ClutterKind.OtherNamespace
+        ? Exists(OtherNamespace, IdOf(kind)) || AllJobs().Any(job => job.NodePool == pool && ClutterMarks.KindOf(job) == kind)
+        : Exists(Namespace.Default, IdOf(kind));
 
     /// <summary>Adds the job also without nodes, because it starts on those that join.</summary>
     public void AddSystemJob(List<Node> nodes) =>
@@ -56,6 +58,44 @@ internal sealed class ClutterJobs(WriteTransaction write, string pool, string re
         }
     }
 
+    /// <summary>Adds a service in another namespace. It has the ID of a job of the test, if there is one.</summary>
+    public void AddOtherNamespace(List<Node> nodes)
+    {
+        if (nodes.Count == 0)
+        {
+            return;
+        }
+
+        if (write.Namespaces.Find(new TextKey(OtherNamespace)) is null)
+        {
+            var index = write.NextIndex();
+            write.Namespaces.Put(new Namespace { Name = OtherNamespace, CreateIndex = index, ModifyIndex = index }.WithHash(), index);
+        }
+
+        var namesake = AllJobs()
+            .Where(job => ClutterMarks.KindOf(job) is null && job.ParentID.Length == 0 && !Exists(OtherNamespace, job.ID))
+            .MinBy(job => (job.NodePool != pool, job.Stop, job.CreateIndex));
+        var service = Create(ClutterKind.OtherNamespace, JobType.Service, nodes.Count, nodes);
+        var id = namesake?.ID ?? service.ID;
+        // A drain moves an allocation only if the health of the others is known.
+        var health = new AllocDeploymentStatus { Healthy = true };
+        Store(
+            service with { Namespace = OtherNamespace, ID = id, Name = id },
+            nodes.Select(node => On(node, AllocClientStatus.Running) with { DeploymentStatus = health }));
+    }
+
+    /// <summary>Adds a batch job, because the garbage collection keeps its allocation longest, and it needs no replacement.</summary>
+    /// <param name="living">The nodes whose driver the job uses.</param>
+    public void AddLostWork(Node node, List<Node> living)
+    {
+        var lost = On(node, AllocClientStatus.Lost) with
+        {
+            DesiredStatus = AllocDesiredStatus.Stop,
+            DesiredDescription = Descriptions.AllocLost,
+        };
+        Store(Create(ClutterKind.PurgedNode, JobType.Batch, count: 1, living, runFor: "1s"), [lost]);
+    }
+
     private static Allocation On(Node node, string status) => new() { NodeID = node.ID, ClientStatus = status };
 
     private static TaskGroup WithDisk(TaskGroup group, long size) =>
@@ -69,6 +109,10 @@ internal sealed class ClutterJobs(WriteTransaction write, string pool, string re
         var ports = new NodePorts(node, write.AllocsOnNode(UuidKey.Of(node.ID)));
         return new NominalResources(node, ports).AssignTo(On(node, AllocClientStatus.Running), group);
     }
+
+    private IEnumerable<Job> AllJobs() => write.Jobs.Rows().Records();
+
+    private bool Exists(string ns, string id) => write.Jobs.Find(new JobKey(ns, id)) is not null;
 
     private string IdOf(string kind) => $"clutter-{pool}-{kind}";
 
@@ -91,7 +135,7 @@ internal sealed class ClutterJobs(WriteTransaction write, string pool, string re
         // The jobs of a test can fill their nodes exactly, so clutter takes none of the room. It has no deployments, either.
         var group = WithDisk(job.TaskGroups![0], size: 0);
         var weightless = group.Tasks![0] with { Resources = Resources.Empty };
-        return job with { TaskGroups = [group with { Tasks = [weightless], Update = null }] };
+        return job with { Update = UpdateStrategy.Empty, TaskGroups = [group with { Tasks = [weightless], Update = null }] };
     }
 
     private void Store(Job job, IEnumerable<Allocation> allocs)

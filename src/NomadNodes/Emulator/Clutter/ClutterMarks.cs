@@ -1,3 +1,4 @@
+using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Simulation;
@@ -7,7 +8,7 @@ namespace NomadNodes.Emulator;
 /// <summary>Tells what the clutter did from what others did. The marks are in the stored state, so they outlast its replacement.</summary>
 internal static class ClutterMarks
 {
-    private const string Key = "nomadnodes_clutter";
+    private const string Key = ClutterSizes.MarkKey;
 
     /// <summary>Gets the drain of the clutter's nodes, which has no deadline.</summary>
     public static DrainChange Drain { get; } = new(

@@ -7,7 +7,8 @@ namespace NomadNodes.Emulator;
 
 /// <summary>Registers the nodes of clutter, inside a write. No job of the test can use them, so none is evaluated.</summary>
 /// <param name="oldest">The oldest node of the pool, or null.</param>
-internal sealed class ClutterNodes(WriteTransaction write, string pool, Node? oldest, ServerSettings settings, Func<Guid> newId)
+/// <param name="like">The node whose class, datacenter and metadata all but the foreign nodes get, or null.</param>
+internal sealed class ClutterNodes(WriteTransaction write, string pool, Node? oldest, Node? like, ServerSettings settings, Func<Guid> newId)
 {
     private static readonly Dictionary<string, DriverInfo> Drivers =
         new() { ["clutter"] = new() { Detected = true, Healthy = true, HealthDescription = "Healthy" } };
@@ -22,12 +23,21 @@ internal sealed class ClutterNodes(WriteTransaction write, string pool, Node? ol
     ];
 
     /// <summary>Adds the dead node that a machine leaves behind when it is installed again.</summary>
-    public void AddNamesake(Node? living)
+    public void AddNamesake(List<Node> living)
     {
-        if (living is not null)
+        if ((living.Find(node => node.ID == like?.ID) ?? living.FirstOrDefault()) is { } namesake)
         {
-            Add(ClutterKind.SameName, living.Name, living.Datacenter, sortsFirst: true);
+            Add(ClutterKind.SameName, namesake.Name, namesake.Datacenter, sortsFirst: true);
         }
+    }
+
+    /// <summary>Lets work be placed on a node that the same write removes. No client sees the node, so it has no event.</summary>
+    public void UsePurged(Action<Node> place)
+    {
+        var node = Create(ClutterKind.PurgedNode, $"clutter-{pool}-{ClutterKind.PurgedNode}", oldest?.Datacenter, sortsFirst: false);
+        write.Nodes.Put(node, write.NextIndex());
+        place(node);
+        write.Nodes.Remove(UuidKey.Of(node.ID), write.Index);
     }
 
     public void Drain(Node node) =>
@@ -54,19 +64,26 @@ internal sealed class ClutterNodes(WriteTransaction write, string pool, Node? ol
         },
     };
 
-    private Node Add(string kind, string name, string? datacenter, bool sortsFirst)
+    private Node Create(string kind, string name, string? datacenter, bool sortsFirst)
     {
+        var model = kind is ClutterKind.Foreign ? null : like;
         var requested = new Node
         {
             ID = FreeId(sortsFirst),
             Name = name,
             NodePool = pool,
-            Datacenter = datacenter ?? "",
+            Datacenter = model?.Datacenter ?? datacenter ?? "",
+            NodeClass = model?.NodeClass ?? "",
             Status = StatusOf(kind),
             SchedulingEligibility = kind is ClutterKind.Ineligible ? NodeEligibility.Ineligible : NodeEligibility.Eligible,
-            Meta = ClutterMarks.MetaOf(kind),
+            Meta = ClutterMarks.MetaOf(kind).UnionBy(model?.Meta ?? CompactMap<string>.Empty, pair => pair.Key).ToDictionary(),
         };
-        var filled = RequestedNode.Complete(write, requested, newId, fill: true, settings.Integrations, settings.Agent.Release);
+        return RequestedNode.Complete(write, requested, newId, fill: true, settings.Integrations, settings.Agent.Release);
+    }
+
+    private Node Add(string kind, string name, string? datacenter, bool sortsFirst)
+    {
+        var filled = Create(kind, name, datacenter, sortsFirst);
         NodeRegistration.Register(write, WithoutRoom(filled));
         var node = write.Nodes.Find(UuidKey.Of(filled.ID))!;
         // Of two nodes with one name, a service can rightly take the newer one.

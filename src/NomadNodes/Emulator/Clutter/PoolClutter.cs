@@ -13,12 +13,32 @@ namespace NomadNodes.Emulator;
 internal sealed class PoolClutter(
     StateStore store, NodeAgentStates agents, ClockDriver clock, CurrentMode mode, RegionRule region, Func<Guid> newId)
 {
-    /// <param name="kinds">Values of <see cref="ClutterKind"/>, in any order.</param>
-    public async Task<Outcome<AddedClutter>> AddAsync(string pool, IReadOnlyList<string> kinds, CancellationToken cancellation)
+    /// <param name="kinds">Values of <see cref="ClutterKind.Names"/> in any order, or null for the default kinds.</param>
+    /// <param name="like">The ID of the node that the added ones resemble, or null.</param>
+    public async Task<Outcome<AddedClutter>> AddAsync(
+        string pool, IReadOnlyList<string>? kinds, string? like, CancellationToken cancellation)
     {
         // With a running clock, the scheduler may not have placed the test's jobs yet. They decide which nodes are busy.
         await clock.AdvanceAsync(TimeSpan.Zero, cancellation);
-        return await store.WriteAsync<Outcome<AddedClutter>>(write => ErrorOf(write, pool) is { } error ? error : Add(write, pool, kinds));
+        return await store.WriteAsync<Outcome<AddedClutter>>(write =>
+        {
+            if (ErrorOf(write, pool) is { } error)
+            {
+                return error;
+            }
+
+            var model = write.Nodes.Rows().Records().FirstOrDefault(node => node.ID.Equals(like, StringComparison.OrdinalIgnoreCase));
+            return like is not null && model is null ? UnknownModel(write, like) : Add(write, pool, ClutterKind.SelectedBy(kinds), model);
+        });
+    }
+
+    private static ApiError UnknownModel(WriteTransaction write, string like)
+    {
+        var advice = write.Nodes.Rows().Records().FirstOrDefault(node => node.Name == like) is { } named
+            ? $"The node with this name has the ID {named.ID}."
+            : "Use the whole ID of a node that has joined.";
+        var text = $"The clutter cannot be like '{NamedCondition.Shorten(like)}', because no node has this ID. {advice}";
+        return new ApiError(StatusCodes.Status400BadRequest, PrintableText.Escape(text));
     }
 
     private static ApiError? ErrorOf(WriteTransaction write, string pool)
@@ -37,11 +57,11 @@ internal sealed class PoolClutter(
 
     private static bool IsBusy(WriteTransaction write, Node node) => write.AllocsOnNode(UuidKey.Of(node.ID)).Any(ClutterJobs.CanMove);
 
-    private AddedClutter Add(WriteTransaction write, string pool, IReadOnlyList<string> kinds)
+    private AddedClutter Add(WriteTransaction write, string pool, IReadOnlyList<string> kinds, Node? like)
     {
         List<Node> members = [.. write.Nodes.Rows().Records().Where(node => node.NodePool == pool).OrderBy(node => node.CreateIndex)];
         var living = members.FindAll(node => IsLiving(write, node));
-        var nodes = new ClutterNodes(write, pool, members.FirstOrDefault(), mode.Settings, newId);
+        var nodes = new ClutterNodes(write, pool, members.FirstOrDefault(), like, mode.Settings, newId);
         var jobs = new ClutterJobs(write, pool, region.Own, mode.Settings.Simulation.MaxKillTimeout, newId);
         foreach (var kind in ClutterKind.All.Intersect(kinds).Where(kind => !IsPresent(kind)))
         {
@@ -60,7 +80,13 @@ internal sealed class PoolClutter(
                     FillDisks(jobs, new FullDisks(write, members), living);
                     break;
                 case ClutterKind.SameName:
-                    nodes.AddNamesake(living.FirstOrDefault());
+                    nodes.AddNamesake(living);
+                    break;
+                case ClutterKind.OtherNamespace:
+                    jobs.AddOtherNamespace(living);
+                    break;
+                case ClutterKind.PurgedNode:
+                    nodes.UsePurged(node => jobs.AddLostWork(node, living));
                     break;
                 case ClutterKind.Draining:
                     var draining = nodes.AddPair(kind);

@@ -117,6 +117,7 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
             .Where(edit => edit is { Before: { IsTerminal: false, IsMigrating: false }, After.IsMigrating: true })
             .Select(edit => edit.After!)
             .Where(alloc => alloc.NodeID == node.ID && alloc.Job?.Type == JobType.Service && !DrainPlanner.StopsLast(alloc.Job))
+            .Where(alloc => ClutterMarks.KindOf(alloc.Job) is null)
             .ToList();
         if (stopped.Count > 0)
         {

@@ -56,7 +56,7 @@ internal static class JobValidation
                 $"Job task group {group.Name} has count {group.Count}. Count cannot exceed 1 with system scheduler");
         }
 
-        foreach (var group in groups)
+        foreach (var group in groups.Select(group => ClutterSizes.ForValidation(job, group)))
         {
             errors.AddFrame($"Task group {group.Name} validation failed", TaskGroupValidation.Validate(group, job.Type, oversubscribes));
         }
