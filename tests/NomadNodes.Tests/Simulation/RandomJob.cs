@@ -81,6 +81,9 @@ internal static class RandomJob
         static Port Static(int value) => new() { Label = $"static{value}", Value = value };
     }
 
+    /// <summary>Gets a number whose job has the type.</summary>
+    public static int NumberOf(string type) => Array.IndexOf(Types, type);
+
     public static T Pick<T>(Random random, params T[] choices) => choices[random.Next(choices.Length)];
 
     private static bool IsForAllNodes(string type) => type is JobType.System or JobType.Sysbatch;

@@ -7,7 +7,7 @@ internal static class JobChange
 {
     /// <summary>
     /// Gets whether a registration changes nothing. Members that the server sets are not compared. Nomad: the token of the registration is
-    /// compared.
+    /// compared, and so is the ParentID, which a registration removes.
     /// </summary>
     public static bool IsNone(Job known, Job sent) =>
         WireBytes.Of(WithServersMembers(sent, known)).AsSpan().SequenceEqual(WireBytes.Of(known));
@@ -43,7 +43,6 @@ internal static class JobChange
 
     private static Job WithServersMembers(Job sent, Job known) => sent with
     {
-        ParentID = known.ParentID,
         Dispatched = known.Dispatched,
         DispatchIdempotencyToken = known.DispatchIdempotencyToken,
         Status = known.Status,

@@ -54,7 +54,7 @@ internal static class JobRegistrationRules
         }
 
         return JobErrors.KindChanged("periodic", known.Periodic is not null, job.Periodic is not null)
-            ?? JobErrors.KindChanged("parameterized", known.ParameterizedJob is not null, job.ParameterizedJob is not null);
+            ?? JobErrors.KindChanged("parameterized", IsParameterized(known), IsParameterized(job));
     }
 
     /// <summary>Returns an error if the namespace of the job does not allow its node pool.</summary>
@@ -68,6 +68,9 @@ internal static class JobRegistrationRules
 
         return errors;
     }
+
+    // Nomad: a dispatched job has the block of its parent, but is not parameterized. So it cannot be registered again with that block.
+    private static bool IsParameterized(Job job) => job is { ParameterizedJob: not null, Dispatched: false };
 
     private static ValidationErrors PlaceErrors(WriteTransaction write, Job job)
     {

@@ -68,12 +68,8 @@ internal static class PolicyValidation
             return;
         }
 
-        if (!UpdateCanonical.HasUpdates(type))
-        {
-            errors.AddIf(JobType.IsKnown(type), $"Job type {GoText.Quote(type)} does not allow update block");
-            return;
-        }
-
+        errors.AddIf(
+            JobType.IsKnown(type) && !UpdateCanonical.HasUpdates(type), $"Job type {GoText.Quote(type)} does not allow update block");
         errors.AddIf(
             update.HealthCheck is not ("checks" or "task_states" or "manual"),
             $"Invalid health check given: {GoText.Quote(update.HealthCheck)}");
