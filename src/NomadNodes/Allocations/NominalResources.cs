@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
 
 namespace NomadNodes.Allocations;
 
@@ -10,7 +11,7 @@ internal sealed class NominalResources(Node node, NodePorts ports)
 {
     public Allocation AssignTo(Allocation alloc, TaskGroup group)
     {
-        var shared = Networks(group.Networks, "", node.NodeResources?.AddressOf("") ?? "");
+        var shared = Networks(group.Networks, "", node.NodeResources?.DefaultAddress() ?? "");
         var disk = group.EphemeralDisk?.SizeMB ?? 0;
         var tasks = (group.Tasks ?? []).ToDictionary(task => task.Name, TaskResources, StringComparer.Ordinal);
         return alloc with
@@ -60,10 +61,11 @@ internal sealed class NominalResources(Node node, NodePorts ports)
     private IReadOnlyList<Port>? Filled(IReadOnlyList<Port>? requested) =>
         requested is null ? null : [.. requested.Select(port => port.Assign(ports.Take()))];
 
-    private static List<AllocatedPortMapping>? Mappings(IReadOnlyList<NetworkResource>? networks) => networks is null ? null :
+    private List<AllocatedPortMapping>? Mappings(IReadOnlyList<NetworkResource>? networks) => networks is null ? null :
     [
         .. from network in networks
            from port in (network.ReservedPorts ?? []).Concat(network.DynamicPorts ?? [])
-           select new AllocatedPortMapping { Label = port.Label, Value = port.Value, To = port.To, HostIP = network.IP },
+           let address = PortAddresses.Of(port, node).FirstOrDefault(network.IP)
+           select new AllocatedPortMapping { Label = port.Label, Value = port.Value, To = port.To, HostIP = address },
     ];
 }

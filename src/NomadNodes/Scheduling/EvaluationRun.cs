@@ -175,7 +175,7 @@ internal sealed class EvaluationRun
 
     private NodeUsage UsageOf(Node node)
     {
-        var usage = new NodeUsage();
+        var usage = new NodeUsage(node);
         foreach (var alloc in State.AllocsOnNode(node.ID))
         {
             if (!alloc.IsClientTerminal && !Plan.Ends(alloc.ID))

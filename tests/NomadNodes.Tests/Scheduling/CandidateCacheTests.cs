@@ -15,7 +15,7 @@ public sealed class CandidateCacheTests
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 3);
         var before = _cache.For(Anywhere, cluster.State);
-        Array.ForEach(before.Nodes, known => known.Usage = new NodeUsage());
+        Array.ForEach(before.Nodes, known => known.Usage = new NodeUsage(known.Node));
 
         await cluster.RegisterAsync("\"Count\":1");
 
@@ -65,7 +65,7 @@ public sealed class CandidateCacheTests
     public void Usage_IsShared_UntilAPlanChangesIt()
     {
         var known = new KnownNode(Make.Node(1));
-        var node = new PlacementNode(known, 0, _ => new NodeUsage(), []);
+        var node = new PlacementNode(known, 0, one => new NodeUsage(one), []);
         node.Involve();
         Assert.Same(node.Usage, known.Usage);
 

@@ -20,7 +20,7 @@ public sealed class RankedNodesTests
         _nodes =
         [
             .. Enumerable.Range(0, 1_000)
-                .Select(i => new PlacementNode(new KnownNode(Make.Node(i, rack: $"r{i % Racks}")), i, _ => new NodeUsage(), _changes)),
+                .Select(i => new PlacementNode(new KnownNode(Make.Node(i, rack: $"r{i % Racks}")), i, node => new(node), _changes)),
         ];
         _ranked = Rank("${meta.rack}");
         _scored.Clear();

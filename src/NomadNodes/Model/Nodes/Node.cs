@@ -137,6 +137,9 @@ internal sealed partial record HostVolume
 [NomadRecord("structs.ClientHostNetworkConfig")]
 internal sealed partial record HostNetwork
 {
+    /// <summary>The host network of a port that names none.</summary>
+    internal const string Default = "default";
+
     public string Name { get; init => field = value ?? ""; } = "";
 
     public string CIDR { get; init => field = value ?? ""; } = "";

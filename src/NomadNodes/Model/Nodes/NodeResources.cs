@@ -31,15 +31,19 @@ internal sealed partial record NodeResources
 
     public long MaxDynamicPort { get; init; }
 
+    /// <summary>Gets the addresses of all host networks.</summary>
+    internal IEnumerable<NodeNetworkAddress> Addresses() => (NodeNetworks ?? []).SelectMany(network => network.Addresses ?? []);
+
+    internal bool HasAddress(string address) =>
+        address.Length > 0
+        && (Networks?.Any(network => network.IP == address) == true || Addresses().Any(known => known.Address == address));
+
     /// <summary>
-    /// Gets the address of one of the host's networks. Nomad: the network of a group has such an address and no device. The network of a
-    /// task has the address and the device of the first element in <see cref="Networks"/>.
+    /// Gets the address of the default host network. Nomad: the network of a group has this address and no device. The network of a task
+    /// has the address and the device of the first element in <see cref="Networks"/>.
     /// </summary>
-    /// <param name="alias">The name of the host network, or an empty string for the default one.</param>
-    internal string AddressOf(string alias) =>
-        (NodeNetworks ?? [])
-            .SelectMany(network => network.Addresses ?? [])
-            .FirstOrDefault(address => address.Alias == (alias.Length > 0 ? alias : "default"))?.Address
+    internal string DefaultAddress() =>
+        Addresses().FirstOrDefault(address => address.Alias == HostNetwork.Default)?.Address
         ?? (Networks is [var first, ..] ? first.IP : "");
 }
 

@@ -5,8 +5,6 @@ namespace NomadNodes.Model;
 /// </summary>
 internal static class NodeResourcesCanonical
 {
-    private const string DefaultAlias = "default";
-
     internal static NodeResources Registered(NodeResources sent)
     {
         var cpu = CpuTopology.Cpu(sent);
@@ -47,7 +45,7 @@ internal static class NodeResourcesCanonical
         return topology?.Cores is { Count: > 0 } || sent.NodeNetworks is not null ? sent.Processors : new() { Topology = Topology.Empty };
     }
 
-    private static NodeNetworkResource[]? NodeNetworks(IReadOnlyList<NetworkResource>? networks)
+    internal static NodeNetworkResource[]? NodeNetworks(IReadOnlyList<NetworkResource>? networks)
         => networks is { Count: > 0 } ? [.. networks.Select(NodeNetwork)] : null;
 
     private static NodeNetworkResource NodeNetwork(NetworkResource network) => new()
@@ -55,6 +53,6 @@ internal static class NodeResourcesCanonical
         Mode = network.Mode,
         Device = network.Device,
         Speed = network.MBits,
-        Addresses = network.IP.Length == 0 ? null : [new() { Alias = DefaultAlias, Address = network.IP }],
+        Addresses = network.IP.Length == 0 ? null : [new() { Alias = HostNetwork.Default, Address = network.IP }],
     };
 }

@@ -9,8 +9,6 @@ internal sealed class HostRequirements
     private const string MissingNetwork = "missing network";
     private const string MissingDevices = "missing devices";
 
-    private const string DefaultNetwork = "default";
-
     private readonly List<GroupVolume> _volumes = [];
     private readonly string? _missingCsiVolumes;
     private readonly List<Port> _ports = [];
@@ -26,7 +24,7 @@ internal sealed class HostRequirements
             _ports.AddRange(
                 (requested.ReservedPorts ?? [])
                     .Concat(requested.DynamicPorts ?? [])
-                    .Where(port => port.HostNetwork is not ("" or DefaultNetwork)));
+                    .Where(port => port.HostNetwork is not ("" or HostNetwork.Default)));
         }
 
         var volumes = (group.Volumes ?? new Dictionary<string, GroupVolume>()).Values;
@@ -56,9 +54,11 @@ internal sealed class HostRequirements
             return MissingNetwork;
         }
 
-        if (_ports.Find(port => !HasHostNetwork(node, port.HostNetwork)) is { } port)
+        if (_ports.Find(port => PortAddresses.Of(port, node).Count == 0) is { } port)
         {
-            return $"missing host network \"{port.HostNetwork}\" for port \"{port.Label}\"";
+            return PortAddresses.NetworkOf(port, node) is { } name
+                ? $"missing host network \"{name}\" for port \"{port.Label}\""
+                : $"invalid host network \"{port.HostNetwork}\" template for port \"{port.Label}\"";
         }
 
         return _volumes.Exists(volume => !HasVolume(node, volume)) ? MissingVolumes : _missingCsiVolumes;
@@ -66,9 +66,6 @@ internal sealed class HostRequirements
 
     private static bool HasVolume(Node node, GroupVolume requested) =>
         node.HostVolumes?.GetValueOrDefault(requested.Source) is { } volume && (requested.ReadOnly || !volume.ReadOnly);
-
-    private static bool HasHostNetwork(Node node, string name) =>
-        (node.NodeResources?.NodeNetworks ?? []).Any(network => network.Addresses?.Any(address => address.Alias == name) == true);
 
     /// <summary>Each node has the network of the host. Other network modes must be reported by the client.</summary>
     private bool HasNetwork(Node node) =>

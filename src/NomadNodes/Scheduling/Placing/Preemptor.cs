@@ -20,7 +20,8 @@ internal sealed class Preemptor(EvaluationRun run, GroupResources resources)
             return null;
         }
 
-        var victims = candidates.FindAll(UsesStaticPort);
+        List<NodePort> ports = [.. StaticPortsToFree(node, candidates)];
+        var victims = candidates.FindAll(alloc => ports.Exists(UsageOf(alloc, node).Ports.Contains));
         if (!AddDeviceUsers(node, [.. candidates.Except(victims)], victims))
         {
             return null;
@@ -43,8 +44,14 @@ internal sealed class Preemptor(EvaluationRun run, GroupResources resources)
         && (alloc.JobID != run.Job.ID || alloc.Namespace != run.Job.Namespace)
         && !run.Plan.Ends(alloc.ID);
 
-    private bool UsesStaticPort(Allocation alloc) => resources.Ports.Any(port =>
-        port is { IsStatic: true, Port.IgnoreCollision: false } && UsageOf(alloc).Ports.Contains((int)port.Port.Value));
+    /// <summary>For each static port without a free address, gets the first address on which a candidate holds it.</summary>
+    private IEnumerable<NodePort> StaticPortsToFree(PlacementNode node, List<Allocation> candidates) =>
+        from request in resources.Ports
+        where request is { IsStatic: true, Port.IgnoreCollision: false }
+        let ports = node.Capacity.AddressesOf(request).ConvertAll(address => new NodePort(address, (int)request.Port.Value))
+        where ports.TrueForAll(port => node.Capacity.IsTaken(port, node.Usage))
+        from port in ports.Where(port => candidates.Exists(alloc => UsageOf(alloc, node).Ports.Contains(port))).Take(1)
+        select port;
 
     /// <summary>Adds users of devices by their priority, and then keeps as few as possible. Returns whether the devices suffice.</summary>
     private bool AddDeviceUsers(PlacementNode node, List<Allocation> candidates, List<Allocation> victims)
@@ -57,14 +64,14 @@ internal sealed class Preemptor(EvaluationRun run, GroupResources resources)
 
         // Nomad: a device that was passed on cannot be taken again until its earlier user has ended.
         var users = candidates
-            .Where(alloc => UsageOf(alloc).Devices.Held is { Count: > 0 } held && !rest.Usage.Devices.IsAnyShared(held))
+            .Where(alloc => UsageOf(alloc, node).Devices.Held is { Count: > 0 } held && !rest.Usage.Devices.IsAnyShared(held))
             .OrderBy(alloc => alloc.Job!.Priority);
         if (TakeUntil(rest, users, HasDevices) is not { } enough)
         {
             return false;
         }
 
-        victims.AddRange(TakeUntil(rest, enough.OrderByDescending(alloc => UsageOf(alloc).Devices.Held.Count), HasDevices)!);
+        victims.AddRange(TakeUntil(rest, enough.OrderByDescending(alloc => UsageOf(alloc, node).Devices.Held.Count), HasDevices)!);
         return true;
     }
 
@@ -124,9 +131,9 @@ internal sealed class Preemptor(EvaluationRun run, GroupResources resources)
         static double Square(long wanted, long used) => wanted > 0 ? Math.Pow(1 - ((double)used / wanted), 2) : 0;
     }
 
-    private static NodeUsage UsageOf(Allocation alloc)
+    private static NodeUsage UsageOf(Allocation alloc, PlacementNode node)
     {
-        var usage = new NodeUsage();
+        var usage = new NodeUsage(node.Node);
         usage.Add(alloc);
         return usage;
     }

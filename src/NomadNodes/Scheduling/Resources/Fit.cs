@@ -40,46 +40,8 @@ internal static class Fit
         return needed.Disk > room.Disk ? Disk : null;
     }
 
-    private static string? ExhaustedPorts(GroupResources resources, NodeCapacity capacity, NodeUsage usage)
-    {
-        if (resources.Ports.Count == 0)
-        {
-            return null;
-        }
-
-        var wanted = new HashSet<int>();
-        foreach (var (_, port, isStatic) in resources.Ports)
-        {
-            var value = (int)port.Value;
-            if (!isStatic || port.IgnoreCollision)
-            {
-                continue;
-            }
-
-            if (!wanted.Add(value) || IsTaken(value, capacity, usage))
-            {
-                return $"network: reserved port collision {port.Label}={value}";
-            }
-        }
-
-        return HasDynamicPorts(resources.DynamicPorts, wanted, capacity, usage) ? null : "network: dynamic port selection failed";
-    }
-
-    private static bool HasDynamicPorts(int count, HashSet<int> wanted, NodeCapacity capacity, NodeUsage usage)
-    {
-        for (var port = capacity.MinDynamicPort; count > 0 && port <= capacity.MaxDynamicPort; port++)
-        {
-            if (!wanted.Contains(port) && !IsTaken(port, capacity, usage))
-            {
-                count--;
-            }
-        }
-
-        return count == 0;
-    }
-
-    internal static bool IsTaken(int port, NodeCapacity capacity, NodeUsage usage) =>
-        usage.Ports.Contains(port) || capacity.HostPorts.Contains(port);
+    private static string? ExhaustedPorts(GroupResources resources, NodeCapacity capacity, NodeUsage usage) =>
+        resources.Ports.Count == 0 ? null : new PortChoice(resources.Ports, capacity, usage).Failure;
 
     internal static string? ExhaustedDevices(GroupResources resources, Node node, NodeUsage usage)
     {

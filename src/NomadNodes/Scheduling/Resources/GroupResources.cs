@@ -16,7 +16,6 @@ internal sealed class GroupResources
         }
 
         Ports = [.. PortsOf("", group.Networks), .. (group.Tasks ?? []).SelectMany(task => PortsOf(task.Name, task.Resources?.Networks))];
-        DynamicPorts = Ports.Count(port => !port.IsStatic);
         Devices = [.. DeviceRequest.Of(group, operands)];
         SharesOnly = AmountWith(mhzPerCore: 0);
     }
@@ -24,8 +23,6 @@ internal sealed class GroupResources
     internal int Cores { get; }
 
     internal IReadOnlyList<RequestedPort> Ports { get; }
-
-    internal int DynamicPorts { get; }
 
     internal IReadOnlyList<DeviceRequest> Devices { get; }
 

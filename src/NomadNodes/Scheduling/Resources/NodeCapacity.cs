@@ -47,6 +47,23 @@ internal sealed class NodeCapacity
     /// <summary>Gets the ports that are reserved for the host.</summary>
     internal IReadOnlySet<int> HostPorts => field ??= Parse(Node.ReservedResources?.Networks.ReservedHostPorts ?? "");
 
+    /// <summary>Gets the ports that are reserved on single addresses.</summary>
+    private Dictionary<string, HashSet<int>> AddressPorts => field ??= (Node.NodeResources?.Addresses() ?? [])
+        .Where(address => address.ReservedPorts.Length > 0)
+        .GroupBy(address => address.Address, address => address.ReservedPorts)
+        .ToDictionary(texts => texts.Key, texts => Parse(string.Join(',', texts)));
+
+    /// <summary>Gets the addresses on which a port can be. Nomad: the port of a task ignores its host network.</summary>
+    internal List<string> AddressesOf(RequestedPort request) => request.Task.Length == 0
+        ? PortAddresses.Of(request.Port, Node)
+        : [Node.NodeResources?.Networks is [{ IP.Length: > 0 } first, ..] ? first.IP : Node.NodeResources?.DefaultAddress() ?? ""];
+
+    /// <summary>Gets whether a port is reserved, or held by an allocation.</summary>
+    internal bool IsTaken(NodePort port, NodeUsage usage) =>
+        usage.Ports.Contains(port)
+        || HostPorts.Contains(port.Number)
+        || (AddressPorts.TryGetValue(port.Address, out var reserved) && reserved.Contains(port.Number));
+
     /// <param name="text">Ports and port ranges, such as <c>22,80,1000-2000</c>. Other text is ignored.</param>
     private static HashSet<int> Parse(string text)
     {

@@ -5,11 +5,11 @@ namespace NomadNodes.Scheduling;
 /// <summary>
 /// The resources that the allocations of a node use. Those that the plan stops are excluded, and those that it places are included.
 /// </summary>
-internal sealed class NodeUsage
+internal sealed class NodeUsage(Node node)
 {
     // An evaluation has a usage for every candidate node, and most of them need none of these.
-    private Holders<int>? _ports;
-    private Holders<int>? _stoppingPorts;
+    private Holders<NodePort>? _ports;
+    private Holders<NodePort>? _stoppingPorts;
     private Holders<int>? _cores;
     private Holders<string>? _devices;
 
@@ -17,7 +17,7 @@ internal sealed class NodeUsage
 
     internal int Allocs { get; private set; }
 
-    internal Holders<int> Ports => _ports ??= new();
+    internal Holders<NodePort> Ports => _ports ??= new();
 
     internal Holders<int> Cores => _cores ??= new();
 
@@ -32,7 +32,7 @@ internal sealed class NodeUsage
 
     internal static string DeviceKey(string vendor, string type, string name, string id) => $"{vendor}/{type}/{name}/{id}";
 
-    internal NodeUsage Copy() => new()
+    internal NodeUsage Copy() => new(node)
     {
         Used = Used,
         Allocs = Allocs,
@@ -56,6 +56,11 @@ internal sealed class NodeUsage
         ChangeHolders(alloc, by: -1);
     }
 
+    // A seed can have a port without an address, or with that of a real machine whose node is filled. Such a port is on the default one.
+    private NodePort PortOn(string address, long number) => new(
+        node.NodeResources is { } resources && resources.HasAddress(address) ? address : node.NodeResources?.DefaultAddress() ?? "",
+        (int)number);
+
     private void ChangeHolders(Allocation alloc, int by)
     {
         if (alloc.AllocatedResources is not { } held)
@@ -65,7 +70,7 @@ internal sealed class NodeUsage
 
         foreach (var mapping in held.Shared.Ports ?? [])
         {
-            ChangePort((int)mapping.Value, mapping.IgnoreCollision);
+            ChangePort(PortOn(mapping.HostIP, mapping.Value), mapping.IgnoreCollision);
         }
 
         foreach (var task in held.Tasks?.Values ?? [])
@@ -74,7 +79,7 @@ internal sealed class NodeUsage
             {
                 foreach (var port in (taken.ReservedPorts ?? []).Concat(taken.DynamicPorts ?? []))
                 {
-                    ChangePort((int)port.Value, port.IgnoreCollision);
+                    ChangePort(PortOn(taken.IP, port.Value), port.IgnoreCollision);
                 }
             }
 
@@ -92,7 +97,7 @@ internal sealed class NodeUsage
             }
         }
 
-        void ChangePort(int port, bool ignoresCollision)
+        void ChangePort(NodePort port, bool ignoresCollision)
         {
             Ports.Change(port, by);
             if (alloc.IsServerTerminal && !ignoresCollision)

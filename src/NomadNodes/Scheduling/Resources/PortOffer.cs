@@ -5,9 +5,7 @@ namespace NomadNodes.Scheduling;
 /// <summary>The ports that a node assigns to an allocation. The node must have enough free ports.</summary>
 internal sealed class PortOffer
 {
-    private const int RandomTries = 20;
-
-    private readonly Dictionary<RequestedPort, int> _values = [];
+    private readonly Dictionary<RequestedPort, NodePort> _values = [];
     private readonly PlacementNode _node;
 
     private PortOffer(PlacementNode node) => _node = node;
@@ -23,15 +21,21 @@ internal sealed class PortOffer
             return offer;
         }
 
-        var taken = new HashSet<int>(resources.Ports.Where(port => port.IsStatic).Select(port => (int)port.Port.Value));
-        foreach (var port in resources.Ports)
+        // A random number for one port can be the last free one of another address. The lowest numbers are known to fit.
+        var choice = new PortChoice(resources.Ports, node.Capacity, node.Usage, random);
+        if (choice.Failure is not null)
         {
-            offer._values[port] = port.IsStatic ? (int)port.Port.Value : offer.Dynamic(taken, random);
+            choice = new PortChoice(resources.Ports, node.Capacity, node.Usage);
+        }
+
+        foreach (var (request, port) in resources.Ports.Zip(choice.Ports))
+        {
+            offer._values[request] = port;
         }
 
         var mappings = offer._values
             .Where(entry => entry.Key.Task.Length == 0)
-            .Select(entry => offer.Mapping(entry.Key.Port, entry.Value))
+            .Select(entry => Mapping(entry.Key.Port, entry.Value))
             .ToList();
         if (mappings.Count > 0)
         {
@@ -54,47 +58,33 @@ internal sealed class PortOffer
         return [.. requested.Select(network => network with
         {
             Device = isOfTask ? Host?.Device ?? "" : "",
-            IP = isOfTask ? Host?.IP ?? "" : Address(""),
+            IP = isOfTask ? Host?.IP ?? "" : _node.Node.NodeResources?.DefaultAddress() ?? "",
             ReservedPorts = Given(task, network.ReservedPorts, isStatic: true),
             DynamicPorts = Given(task, network.DynamicPorts, isStatic: false),
         })];
     }
 
     private IReadOnlyList<Port>? Given(string task, IReadOnlyList<Port>? ports, bool isStatic) =>
-        ports is null ? null : [.. ports.Select(port => port.Assign(_values[new RequestedPort(task, port, isStatic)]))];
+        ports is null ? null : [.. ports.Select(port => Given(new RequestedPort(task, port, isStatic)))];
+
+    /// <summary>Nomad: a port of the group has the name to which its host network resolves on the node.</summary>
+    private Port Given(RequestedPort request)
+    {
+        var port = request.Port.Assign(_values[request].Number);
+        return request is { Task: "", Port.HostNetwork.Length: > 0 }
+            ? port with { HostNetwork = PortAddresses.NetworkOf(port, _node.Node)! }
+            : port;
+    }
 
     private NetworkResource? Host => _node.Node.NodeResources?.Networks is [var first, ..] ? first : null;
 
-    private AllocatedPortMapping Mapping(Port port, int value) =>
+    private static AllocatedPortMapping Mapping(Port port, NodePort given) =>
         new()
         {
             Label = port.Label,
-            Value = value,
-            To = port.Assign(value).To,
-            HostIP = Address(port.HostNetwork),
+            Value = given.Number,
+            To = port.Assign(given.Number).To,
+            HostIP = given.Address,
             IgnoreCollision = port.IgnoreCollision,
         };
-
-    private int Dynamic(HashSet<int> taken, Random random)
-    {
-        var (min, max) = (_node.Capacity.MinDynamicPort, _node.Capacity.MaxDynamicPort);
-        for (var i = 0; i < RandomTries; i++)
-        {
-            var port = random.Next(min, max + 1);
-            if (!Fit.IsTaken(port, _node.Capacity, _node.Usage) && taken.Add(port))
-            {
-                return port;
-            }
-        }
-
-        var free = min;
-        while (Fit.IsTaken(free, _node.Capacity, _node.Usage) || !taken.Add(free))
-        {
-            free++;
-        }
-
-        return free;
-    }
-
-    private string Address(string hostNetwork) => _node.Node.NodeResources?.AddressOf(hostNetwork) ?? "";
 }
