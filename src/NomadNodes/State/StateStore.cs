@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using NomadNodes.Errors;
+using NomadNodes.Settings;
 using NomadNodes.Storage;
 
 namespace NomadNodes.State;
@@ -15,6 +16,7 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
 {
     private readonly IStateStorage _storage;
     private readonly TimeProvider _clock;
+    private readonly CurrentMode _mode;
     private readonly WriteQueue _queue;
     private readonly AsyncLocal<int?> _resetsAtArrival = new();
     private readonly AsyncLocal<bool> _isSimulation = new();
@@ -25,10 +27,12 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
     private ulong _highestReplaced;
     private long _outsideWrites;
 
-    private StateStore(IStateStorage storage, Snapshot snapshot, WatchRegistry watches, EventLog events, TimeProvider clock)
+    private StateStore(
+        IStateStorage storage, Snapshot snapshot, WatchRegistry watches, EventLog events, TimeProvider clock, CurrentMode mode)
     {
         _storage = storage;
         _clock = clock;
+        _mode = mode;
         _current = snapshot;
         Watches = watches;
         Events = events;
@@ -69,13 +73,14 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
         TimeProvider clock,
         Func<Guid> newId,
         Func<Snapshot, Snapshot>? seed,
+        CurrentMode mode,
         out bool isNew)
     {
         var stored = storage.Load();
         isNew = stored.RaftIndex == 0;
         if (!isNew)
         {
-            return new StateStore(storage, new SnapshotLoader(stored).ToSnapshot(), watches, events, clock);
+            return new StateStore(storage, new SnapshotLoader(stored).ToSnapshot(), watches, events, clock, mode);
         }
 
         var fresh = FreshState.Create(ClusterIdentity.Create(newId));
@@ -89,7 +94,7 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
             storage.Save(WholeState.ToBatch(null, fresh));
         }
 
-        return new StateStore(storage, fresh, watches, events, clock);
+        return new StateStore(storage, fresh, watches, events, clock, mode);
     }
 
     /// <summary>
@@ -220,7 +225,7 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
         var start = Stopwatch.GetTimestamp();
         try
         {
-            var transaction = new WriteTransaction(_current, _clock);
+            var transaction = new WriteTransaction(_current, _clock) { Version = _mode.ApiVersion };
             foreach (var write in writes)
             {
                 write.Run(transaction);

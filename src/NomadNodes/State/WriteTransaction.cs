@@ -31,6 +31,9 @@ internal sealed class WriteTransaction
     /// <summary>Gets the last index that was taken.</summary>
     public ulong Index { get; private set; }
 
+    /// <summary>Gets the version of Nomad whose rules apply to the write.</summary>
+    public ApiVersion Version { get; init; }
+
     public ClusterIdentity Identity => _base.Identity;
 
     public TableEditor<UuidKey, Node> Nodes => Of(Schemas.Nodes);

@@ -23,7 +23,7 @@ public sealed class CallersTests : IDisposable
 
     public CallersTests()
     {
-        _store = StateStore.Open(new MemoryStorage(), new WatchRegistry(), _events, _clock, Guid.NewGuid, null, out _);
+        _store = StateStore.Open(new MemoryStorage(), new WatchRegistry(), _events, _clock, Guid.NewGuid, null, _mode, out _);
         _callers = new Callers(_store, _clock, _mode);
     }
 

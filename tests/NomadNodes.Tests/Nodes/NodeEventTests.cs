@@ -24,7 +24,7 @@ public sealed class NodeEventTests : IDisposable
 
     public NodeEventTests()
     {
-        _store = StateStore.Open(new MemoryStorage(), new WatchRegistry(), _log, new FakeTimeProvider(), Guid.NewGuid, null, out _);
+        _store = StateStore.Open(new MemoryStorage(), new WatchRegistry(), _log, new FakeTimeProvider(), Guid.NewGuid, null, _mode, out _);
         (_registrar, _agents) = AgentServices.Of(_store, _mode);
     }
 

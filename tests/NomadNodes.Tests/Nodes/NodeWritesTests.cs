@@ -24,7 +24,8 @@ public sealed class NodeWritesTests : IDisposable
 
     public NodeWritesTests()
     {
-        _store = StateStore.Open(new MemoryStorage(), new WatchRegistry(), _events, new FakeTimeProvider(), Guid.NewGuid, null, out _);
+        _store = StateStore.Open(
+            new MemoryStorage(), new WatchRegistry(), _events, new FakeTimeProvider(), Guid.NewGuid, null, StateWrites.DefaultMode, out _);
         _published = _events.Follow(0, () => Assert.Fail("The follower must not fall behind."));
         var settings = new ServerSettings();
         var facts = new ServerFacts("10.0.0.9:4647", "dc7") { SerfAddress = "10.0.0.9:4648" };

@@ -62,7 +62,7 @@ public sealed class InvariantTests
 
         void Check()
         {
-            SettledState.Check(bench.Store.Current, bench.Clock.GetUtcNow(), auditor);
+            SettledState.Check(bench.Store.Current, bench.Clock.GetUtcNow(), auditor, bench.Get<CurrentMode>().ApiVersion);
             history.Boots.Check(bench.Store.Current, bench.Clock.GetUtcNow());
             Assert.Empty(drains.OverdueDrains(bench.Store.Current));
         }

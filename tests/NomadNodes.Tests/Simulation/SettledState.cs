@@ -7,13 +7,13 @@ namespace NomadNodes.Tests.Simulation;
 /// <summary>The rules for a state in which the simulation has nothing left to do at the current time.</summary>
 internal static class SettledState
 {
-    public static void Check(Snapshot state, DateTimeOffset now, Auditor auditor)
+    public static void Check(Snapshot state, DateTimeOffset now, Auditor auditor, ApiVersion version)
     {
         Assert.Empty(auditor.Errors);
         Check(state, now);
         foreach (var job in Tables.RecordsOf(state.Jobs))
         {
-            Check(state, job, auditor);
+            Check(state, job, auditor, version);
         }
     }
 
@@ -135,15 +135,15 @@ internal static class SettledState
                 && !(isPurged && alloc.Job!.Type == JobType.Sysbatch);
     }
 
-    private static void Check(Snapshot state, Job job, Auditor auditor)
+    private static void Check(Snapshot state, Job job, Auditor auditor, ApiVersion version)
     {
         var key = new JobKey(job.Namespace, job.ID);
-        Assert.Equal((job.ID, StatusOf(state, job, key)), (job.ID, job.Status));
+        Assert.Equal((job.ID, StatusOf(state, job, key, version)), (job.ID, job.Status));
         var counts = state.JobSummaries.Find(key)!.Record.Summary!["g"];
         Assert.Equal((job.ID, auditor.Count(key)), (job.ID, counts with { Queued = 0 }));
     }
 
-    private static string StatusOf(Snapshot state, Job job, JobKey key)
+    private static string StatusOf(Snapshot state, Job job, JobKey key, ApiVersion version)
     {
         if (job.Type == JobType.System)
         {
@@ -156,7 +156,7 @@ internal static class SettledState
             return "running";
         }
 
-        if (state.DeploymentsOfJob(key).Any(deployment => deployment.Status is "running" or "paused"))
+        if (version is ApiVersion.Default && state.DeploymentsOfJob(key).Any(deployment => deployment.Status is "running" or "paused"))
         {
             return "running";
         }

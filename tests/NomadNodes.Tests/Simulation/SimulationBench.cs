@@ -31,8 +31,8 @@ internal sealed class SimulationBench : IAsyncLifetime
             .AddNomadServices(new ServerOptions(settings) { Time = RealTime, StreamTime = RealTime })
             .AddScoped(_ => new SimulatedClock(settings.Clock with { Mode = ClockMode.Manual }, RealTime, followed: null))
             .AddScoped(_ => new SeededRandom(settings.Simulation.Seed ?? 1))
-            .AddScoped(_ =>
-                StateStore.Open(Storage, new WatchRegistry(), Get<EventLog>(), Clock, Get<Func<Guid>>(), seed: null, out var _));
+            .AddScoped(_ => StateStore.Open(
+                Storage, new WatchRegistry(), Get<EventLog>(), Clock, Get<Func<Guid>>(), seed: null, Get<CurrentMode>(), out var _));
         var others = services.Where(one => one.ServiceType == typeof(ISimulationComponent) && !keeps(one.ImplementationType!)).ToList();
         others.ForEach(other => services.Remove(other));
         Array.ForEach(more, component => services.AddSingleton(component));

@@ -221,6 +221,7 @@ public sealed class ReopenedStoreTests : IDisposable
             new FakeTimeProvider(),
             Guid.NewGuid,
             fresh => fresh with { Index = 12 },
+            StateWrites.DefaultMode,
             out _);
 
         Assert.Equal(12UL, Assert.Single(storage.Saved).RaftIndex);
@@ -240,6 +241,7 @@ public sealed class ReopenedStoreTests : IDisposable
             new FakeTimeProvider(),
             Guid.NewGuid,
             null,
+            StateWrites.DefaultMode,
             out isNew);
 
     private sealed class SavingStorage : IStateStorage

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Storage;
 
@@ -11,9 +12,17 @@ internal static class StateWrites
     /// <summary>The index of a fresh server: the first write takes the next.</summary>
     public const ulong Fresh = 7;
 
-    public static StateStore Open(IStateStorage storage) =>
-        StateStore.Open(
-            storage, new WatchRegistry(), new EventLog(100, TimeProvider.System), new FakeTimeProvider(), Guid.NewGuid, null, out _);
+    public static CurrentMode DefaultMode => new(new ServerSettings());
+
+    public static StateStore Open(IStateStorage storage) => StateStore.Open(
+        storage,
+        new WatchRegistry(),
+        new EventLog(100, TimeProvider.System),
+        new FakeTimeProvider(),
+        Guid.NewGuid,
+        seed: null,
+        DefaultMode,
+        out _);
 
     public static string Id(int number) => $"{number:x8}-0000-4000-8000-000000000000";
 

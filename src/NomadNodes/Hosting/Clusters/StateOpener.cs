@@ -21,7 +21,7 @@ internal sealed class StateOpener(
         var storage = OpenStorage(mode.Settings.Data);
         try
         {
-            var store = StateStore.Open(storage, new WatchRegistry(), events, clock, random.NewId, Seed, out var isNew);
+            var store = StateStore.Open(storage, new WatchRegistry(), events, clock, random.NewId, Seed, mode, out var isNew);
             IsFromSeed = isNew;
             if (!isNew)
             {

@@ -85,6 +85,8 @@ internal static class VersionRules
     public const ApiVersion NextEvaluationReplacesDrainedBatch = V1_11;
     public const ApiVersion StoppedBatchCountsAsFinished = V1_6 | V1_7 | V1_9;
     public const ApiVersion StopDoesNotSetReschedule = V1_6 | V1_7 | V1_9;
+    public const ApiVersion StoppedBatchIgnoresReschedule = V1_6 | V1_7 | V1_9;
+    public const ApiVersion JobStatusIgnoresDeployments = V1_6 | V1_7 | V1_9 | V1_11;
     public const ApiVersion MaxRunDurationIsIgnored = V1_6 | V1_7 | V1_9 | V1_11;
     public const ApiVersion DrainMovesUnknownAllocations = V1_6 | V1_7 | V1_9;
     public const ApiVersion RescheduledAllocationsHaveDescription = V1_6 | V1_7 | V1_9;

@@ -29,7 +29,9 @@ internal static class JobStatusRule
     public static string Of(WriteTransaction write, Job job)
     {
         var key = new JobKey(job.Namespace, job.ID);
-        return Of(job, write.AllocsOfJob(key), write.EvalsOfJob(key), write.DeploymentsOfJob(key));
+        var countsDeployments = !write.Version.Has(VersionRules.JobStatusIgnoresDeployments);
+        IEnumerable<Deployment> deployments = countsDeployments ? write.DeploymentsOfJob(key) : Array.Empty<Deployment>();
+        return Of(job, write.AllocsOfJob(key), write.EvalsOfJob(key), deployments);
     }
 
     /// <summary>Nomad: the status of a job before the scheduler has evaluated it.</summary>

@@ -16,7 +16,8 @@ public sealed class EventStoreTests : IDisposable
 
     public EventStoreTests()
     {
-        _store = StateStore.Open(_storage, new WatchRegistry(), _log, new FakeTimeProvider(), Guid.NewGuid, null, out _);
+        _store = StateStore.Open(
+            _storage, new WatchRegistry(), _log, new FakeTimeProvider(), Guid.NewGuid, null, StateWrites.DefaultMode, out _);
         _follower = _log.Follow(0, () => Assert.Fail("The follower must not fall behind."));
     }
 
