@@ -258,8 +258,9 @@ internal sealed class SystemGroup(
             return;
         }
 
-        // Nomad: the evaluation that stops an allocation does not replace it. The next one does.
-        if (marked.Length > 0)
+        // Nomad: the evaluation that stops an allocation does not replace it. The next one does. A drain that is cancelled
+        // marks its allocations after the evaluation of the cancellation, so no next one would follow.
+        if (marked.Length > 0 && (IsSysbatch || run.Eval.TriggeredBy != EvalTrigger.NodeDrain))
         {
             return;
         }
