@@ -19,10 +19,12 @@ internal readonly record struct BootMembers(TimeSpan? JoinAfter, TimeSpan? Ready
         : default;
 
     /// <summary>Returns a node, or a list of nodes, without these members, which Nomad's nodes do not have.</summary>
-    public static JsonElement Without(JsonElement nodes)
+    /// <remarks><paramref name="further"/>: other members to remove.</remarks>
+    public static JsonElement Without(JsonElement nodes, params string[] further)
     {
+        string[] names = [.. Names, .. further];
         var isList = nodes.ValueKind == JsonValueKind.Array;
-        if (isList ? !nodes.EnumerateArray().Any(HasMembers) : !HasMembers(nodes))
+        if (isList ? !nodes.EnumerateArray().Any(node => HasAny(node, names)) : !HasAny(nodes, names))
         {
             return nodes;
         }
@@ -33,12 +35,12 @@ internal readonly record struct BootMembers(TimeSpan? JoinAfter, TimeSpan? Ready
             if (isList)
             {
                 writer.WriteStartArray();
-                nodes.EnumerateArray().ToList().ForEach(node => WriteOthers(writer, node));
+                nodes.EnumerateArray().ToList().ForEach(node => WriteOthers(writer, node, names));
                 writer.WriteEndArray();
             }
             else
             {
-                WriteOthers(writer, nodes);
+                WriteOthers(writer, nodes, names);
             }
         }
 
@@ -64,11 +66,13 @@ internal readonly record struct BootMembers(TimeSpan? JoinAfter, TimeSpan? Ready
         return new BootTimes(join ?? TimeSpan.Zero, ready ?? TimeSpan.Zero);
     }
 
-    private static bool IsMember(JsonProperty member) => Names.Contains(CheckedJson.NameOf(member), StringComparer.OrdinalIgnoreCase);
+    private static bool IsOneOf(JsonProperty member, string[] names) =>
+        names.Contains(CheckedJson.NameOf(member), StringComparer.OrdinalIgnoreCase);
 
-    private static bool HasMembers(JsonElement node) => node.ValueKind == JsonValueKind.Object && node.EnumerateObject().Any(IsMember);
+    private static bool HasAny(JsonElement node, string[] names) =>
+        node.ValueKind == JsonValueKind.Object && node.EnumerateObject().Any(member => IsOneOf(member, names));
 
-    private static void WriteOthers(Utf8JsonWriter writer, JsonElement node)
+    private static void WriteOthers(Utf8JsonWriter writer, JsonElement node, string[] names)
     {
         if (node.ValueKind != JsonValueKind.Object)
         {
@@ -77,7 +81,7 @@ internal readonly record struct BootMembers(TimeSpan? JoinAfter, TimeSpan? Ready
         }
 
         writer.WriteStartObject();
-        foreach (var member in node.EnumerateObject().Where(member => !IsMember(member)))
+        foreach (var member in node.EnumerateObject().Where(member => !IsOneOf(member, names)))
         {
             writer.WritePropertyName(member.Name);
             writer.WriteRawValue(JsonMarshal.GetRawUtf8Value(member.Value), skipInputValidation: true);

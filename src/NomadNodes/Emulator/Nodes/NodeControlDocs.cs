@@ -162,6 +162,8 @@ internal static class NodeControlDocs
             * The body can be the output of the API or of the `nomad` command. Without `Fill`, other missing members stay missing, and
               `Status` is `initializing`.
             * Each node gets its own index: first the nodes with a `CreateIndex`, in that order, then the others in the order of the list.
+            * `Fill` can also be a member of a single node. It gives each of a node's `HostNetworks` an address, unless the node has
+              `NodeResources`. Networks with the same `CIDR` and `Interface` share one.
             * What `Fill` adds depends only on the node's ID. Numbered IDs get different loopback addresses; among thousands of random ones,
               two can get the same.
             * A known node keeps its status, eligibility, drain, events, `CreateIndex` and the metadata that was set at run time, as in

@@ -83,9 +83,10 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
     private static NodesRequest? ReadAlone(JsonElement root, DocumentErrors errors)
     {
         var boot = BootMembers.Read(root, "", errors);
-        var element = BootMembers.Without(root);
+        var fill = ReadFill(root, errors);
+        var element = BootMembers.Without(root, nameof(Fill));
         return CheckedJson.Read(element, ModelJson.Default.Node, "", errors) is { } node
-            ? new([DocumentNode.Complete(node, element, "", errors)], false, IsAlone: true, [boot.TimesOf(node, default, "", errors)])
+            ? new([DocumentNode.Complete(node, element, "", errors)], fill, IsAlone: true, [boot.TimesOf(node, default, "", errors)])
             : null;
     }
 
@@ -102,18 +103,24 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
     private static NodesRequest ReadWrapped(JsonElement root, JsonElement nodes, DocumentErrors errors)
     {
         CheckedJson.RejectOthers(root, [.. Members, .. BootMembers.Names], errors);
+        var fill = ReadFill(root, errors);
+        if (nodes.ValueKind == JsonValueKind.Array)
+        {
+            return ReadList(nodes, fill, BootMembers.Read(root, "", errors), errors);
+        }
+
+        errors.Add("Nodes: is not a list. Use a list, such as [{\"Name\": \"web\"}].");
+        return new NodesRequest([], false);
+    }
+
+    private static bool ReadFill(JsonElement root, DocumentErrors errors)
+    {
         var fill = CheckedJson.FindMember(root, nameof(Fill))?.ValueKind;
         if (fill is not (null or JsonValueKind.True or JsonValueKind.False))
         {
             errors.Add("Fill: is not true or false.");
         }
 
-        if (nodes.ValueKind == JsonValueKind.Array)
-        {
-            return ReadList(nodes, fill == JsonValueKind.True, BootMembers.Read(root, "", errors), errors);
-        }
-
-        errors.Add("Nodes: is not a list. Use a list, such as [{\"Name\": \"web\"}].");
-        return new NodesRequest([], false);
+        return fill == JsonValueKind.True;
     }
 }

@@ -20,6 +20,8 @@ internal static class NodeFiller
     private const string Hostname = "unique.hostname";
     private const string IPAddress = "unique.network.ip-address";
     private const string Release = "nomad.version";
+    private const string CpuArch = "cpu.arch";
+    private const string KernelArch = "kernel.arch";
     private const string ConsulDatacenter = "consul.datacenter";
 
     // All nodes share what they have in common, which is most of their memory.
@@ -44,14 +46,17 @@ internal static class NodeFiller
         address ??= LoopbackAddress.Of(id);
         var generated = machine.AttributesWith(integrations)
             .With([Hostname, IPAddress, Release, ConsulDatacenter], [node.Name, address, release, node.Datacenter]);
+        NetworkResource[] networks =
+            [new() { Mode = "host", Device = "eth0", CIDR = $"{address}/32", IP = address, MBits = 10_000 }, Bridge];
         return node with
         {
             HTTPAddr = node.HTTPAddr.Length == 0 ? $"{address}:4646" : node.HTTPAddr,
-            Attributes = node.Attributes is ExtraAttributes extra ? extra.AddTo(generated) : node.Attributes ?? generated,
+            Attributes = node.Attributes is ExtraAttributes extra ? Merge(generated, extra) : node.Attributes ?? generated,
             Drivers = node.Drivers ?? Drivers,
             NodeResources = node.NodeResources ?? machine.Resources with
             {
-                Networks = [new() { Mode = "host", Device = "eth0", CIDR = $"{address}/32", IP = address, MBits = 10_000 }, Bridge],
+                Networks = networks,
+                NodeNetworks = NodeNetworks(node, networks),
             },
             ReservedResources = node.ReservedResources ?? NothingReserved,
             Links = node.Links ?? CompactMap<string>.Empty,
@@ -61,6 +66,55 @@ internal static class NodeFiller
             CSINodePlugins = node.CSINodePlugins ?? CompactMap<CSIInfo>.Empty,
             CgroupParent = node.CgroupParent.Length == 0 ? "nomad.slice" : node.CgroupParent,
         };
+    }
+
+    private static Dictionary<string, string> Merge(CompactMap<string> generated, ExtraAttributes extra)
+    {
+        var attributes = extra.AddTo(generated);
+        if (extra.TryGetValue(CpuArch, out var arch) && !extra.ContainsKey(KernelArch))
+        {
+            attributes[KernelArch] = KernelArchOf(arch);
+        }
+
+        return attributes;
+    }
+
+    /// <summary>Converts Go's name of an architecture to that of Linux.</summary>
+    private static string KernelArchOf(string cpuArch) => cpuArch switch
+    {
+        "amd64" => "x86_64",
+        "arm64" => "aarch64",
+        "386" => "i686",
+        "arm" => "armv7l",
+        _ => cpuArch,
+    };
+
+    /// <summary>Gives each host network an address. Returns null if the node has none; the registration then derives the list.</summary>
+    private static NodeNetworkResource[]? NodeNetworks(Node node, NetworkResource[] networks)
+    {
+        if (node.HostNetworks is not { Count: > 0 } named)
+        {
+            return null;
+        }
+
+        var main = networks[0];
+        var addresses = named.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => new NodeNetworkAddress
+        {
+            Family = "ipv4",
+            Alias = pair.Key,
+            Address = pair.Key == HostNetwork.Default ? main.IP : AddressOf(node, pair.Key, pair.Value),
+            ReservedPorts = pair.Value.ReservedPorts,
+        });
+        var all = NodeResourcesCanonical.NodeNetworks(networks)!;
+        all[0] = all[0] with { Addresses = [.. named.ContainsKey(HostNetwork.Default) ? [] : all[0].Addresses!, .. addresses] };
+        return all;
+    }
+
+    /// <summary>Nomad: host networks that select the same interface and range are names of one address.</summary>
+    private static string AddressOf(Node node, string name, HostNetwork network)
+    {
+        var selection = network is { CIDR: "", Interface: "" } ? name : $"{network.Interface} {network.CIDR}";
+        return LoopbackAddress.Of(HashedId.Of($"{selection} of {UuidKey.Of(node.ID)}"));
     }
 
     private static Dictionary<string, string> Attributes(int cores, IntegrationSettings integrations)
@@ -86,13 +140,18 @@ internal static class NodeFiller
     private static Dictionary<string, string> Attributes(int cores) => new()
     {
         ["arch"] = "x86",
-        ["cpu.arch"] = "amd64",
+        [CpuArch] = "amd64",
+        ["cpu.frequency"] = Text(MHzPerCore),
+        ["cpu.modelname"] = "Virtual CPU @ 2.50GHz",
         ["cpu.numcores"] = Text(cores),
+        ["cpu.reservablecores"] = Text(cores),
         ["cpu.totalcompute"] = Text(cores * MHzPerCore),
+        ["cpu.usablecompute"] = Text(cores * MHzPerCore),
         ["driver.docker"] = "1",
         ["driver.docker.version"] = "28.2.2",
         ["driver.exec"] = "1",
         ["driver.raw_exec"] = "1",
+        [KernelArch] = "x86_64",
         ["kernel.name"] = "linux",
         ["kernel.version"] = "6.8.0",
         ["memory.totalbytes"] = Text(cores * 4096L * 1024 * 1024),

@@ -67,6 +67,7 @@ internal static class LocalClients
             Attributes = new Dictionary<string, string>(node.Attributes!)
             {
                 ["cpu.totalcompute"] = cpu.ToString(CultureInfo.InvariantCulture),
+                ["cpu.usablecompute"] = cpu.ToString(CultureInfo.InvariantCulture),
                 ["memory.totalbytes"] = (memory * 1024 * 1024).ToString(CultureInfo.InvariantCulture),
             },
         };

@@ -39,7 +39,7 @@ internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents, Nod
     public static void Send(WriteTransaction write, Node known, ClientMetadata layers, NodeEvaluations evaluations)
     {
         var index = write.NextIndex();
-        var changed = layers.ApplyTo(known) with { ModifyIndex = index };
+        var changed = layers.ApplyTo(known) with { ModifyIndex = index, StatusUpdatedAt = write.Now.UnixSeconds };
         NodeChange.Put(write, changed with { ComputedClass = ComputedClass.Of(changed) }, EventType.NodeRegistration);
         if (NodeDifference.RequiresEvaluations(known, changed))
         {
