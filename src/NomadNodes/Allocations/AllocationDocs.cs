@@ -40,7 +40,7 @@ internal static class AllocationDocs
             // Another allocation of the demo cluster, so that the other examples still work afterwards.
             ParameterDoc.Path("id", "The allocation's ID, in full.", "fefe81d0-08b2-4eca-fae6-6560cde46d31"),
             ParameterDoc.Switch("no_shutdown_delay", "Stop the tasks without their shutdown delay.", "true"),
-            ParameterDoc.Switch("reschedule", "Set Reschedule in the DesiredTransition of the allocation.", "true"),
+            ParameterDoc.Switch("reschedule", "Replace a batch allocation only as the reschedule block of its group allows.", "true"),
         ],
         Responses =
         [

@@ -14,7 +14,7 @@ internal sealed class AllocationStops(StateStore store, Func<Guid> newId, Curren
 
     /// <param name="id">The full ID.</param>
     /// <param name="noShutdownDelay">Whether the tasks are stopped without their shutdown delay.</param>
-    /// <param name="reschedule">Whether the transition is marked as a rescheduling. It does not affect the replacement.</param>
+    /// <param name="reschedule">Whether the reschedule policy decides about the replacement of a batch allocation.</param>
     public Task<Outcome<AllocationStopResponse>> StopAsync(string id, bool noShutdownDelay, bool reschedule = false) =>
         store.WriteAsync<Outcome<AllocationStopResponse>>(write =>
         {
@@ -41,7 +41,8 @@ internal sealed class AllocationStops(StateStore store, Func<Guid> newId, Curren
                 },
                 ModifyIndex = index,
                 AllocModifyIndex = index,
-                ModifyTime = write.Now.ToUnixNanoseconds(),
+                // Nomad: the delay of a rescheduling counts from the last change before the stop.
+                ModifyTime = reschedule ? alloc.ModifyTime : write.Now.ToUnixNanoseconds(),
             };
             write.Allocs.Put(stopped, index);
             write.Events.Allocation(EventType.AllocationUpdateDesiredStatus, stopped);

@@ -8,7 +8,7 @@ internal sealed record PlacementRequest(string Name, TaskGroup Group)
     /// <summary>Gets the previous allocation, which is linked to the new one.</summary>
     public Allocation? Previous { get; init; }
 
-    /// <summary>Gets whether the previous allocation has failed. Its node is then avoided, and the attempt is counted.</summary>
+    /// <summary>Gets whether this is an attempt of the reschedule policy. It is counted, and avoids the nodes of failures.</summary>
     public bool IsReschedule { get; init; }
 
     /// <summary>Gets whether the previous allocation stops only if the new one is placed. The new one can use its resources.</summary>

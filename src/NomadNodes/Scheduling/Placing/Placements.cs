@@ -5,8 +5,6 @@ namespace NomadNodes.Scheduling;
 /// <summary>Places the missing allocations of a service or batch job, one after another.</summary>
 internal sealed class Placements(EvaluationRun run, GroupPlacers placers, DeploymentPlan deployments)
 {
-    private const string NoPlacement = "no placement";
-
     private static readonly HashSet<string> NoNodes = [];
 
     internal void Place(IEnumerable<PlacementRequest> requests)
@@ -32,7 +30,7 @@ internal sealed class Placements(EvaluationRun run, GroupPlacers placers, Deploy
         var placer = placers.Of(request.Group, request.OldJob);
         if (request is { ReplacesPrevious: true, Previous: { } replaced })
         {
-            run.Stop(replaced, Descriptions.AllocUpdating);
+            run.Stop(replaced, request.IsReschedule ? "" : Descriptions.AllocUpdating);
         }
 
         var selection = placer.Select(Avoided(request));
@@ -59,8 +57,9 @@ internal sealed class Placements(EvaluationRun run, GroupPlacers placers, Deploy
         if (request is { IsReschedule: true, Previous: { } waiting } && RecordsAttempt(waiting))
         {
             // Nomad: the allocation does not change, but the attempt is recorded.
-            var tracker = waiting.RescheduleTracker ?? new RescheduleTracker { Events = [] };
-            run.Plan.Update(waiting with { RescheduleTracker = tracker with { LastReschedule = NoPlacement } }, UpdateReason.Unplaced);
+            var before = waiting.RescheduleTracker ?? new RescheduleTracker { Events = [] };
+            var tracker = before with { LastReschedule = Rescheduling.NoPlacement };
+            run.Plan.Update(waiting with { RescheduleTracker = tracker }, UpdateReason.Unplaced);
         }
 
         run.Failures[group] = selection.Metrics;
@@ -69,7 +68,7 @@ internal sealed class Placements(EvaluationRun run, GroupPlacers placers, Deploy
 
     private bool RecordsAttempt(Allocation waiting) =>
         waiting.IsClientTerminal
-        || (waiting.RescheduleTracker?.LastReschedule != NoPlacement
+        || (waiting.RescheduleTracker?.LastReschedule != Rescheduling.NoPlacement
             && !run.Inputs.Version.Has(VersionRules.UnknownAllocationsRecordNoAttempt));
 
     private static HashSet<string> Avoided(PlacementRequest request)
@@ -79,7 +78,8 @@ internal sealed class Placements(EvaluationRun run, GroupPlacers placers, Deploy
             return NoNodes;
         }
 
-        var nodes = new HashSet<string> { previous.NodeID };
+        // Nomad: the node of an allocation that was only stopped is avoided from the next attempt on.
+        HashSet<string> nodes = previous.ClientStatus is AllocClientStatus.Failed or AllocClientStatus.Unknown ? [previous.NodeID] : [];
         foreach (var past in previous.RescheduleTracker?.Events ?? [])
         {
             nodes.Add(past.PrevNodeID);

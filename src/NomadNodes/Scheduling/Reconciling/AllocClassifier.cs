@@ -101,6 +101,8 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
 
         return alloc.ClientStatus switch
         {
+            // Nomad: a stop with reschedule=true also repeats work that is complete.
+            AllocClientStatus.Complete when BatchStops.ObeysReschedule(alloc, job, version) => Failed(alloc, group),
             AllocClientStatus.Complete => _isBatch ? AllocAction.Fulfilled : AllocAction.Past,
             AllocClientStatus.Failed => Failed(alloc, group),
             _ => AllocAction.Past,

@@ -335,7 +335,27 @@ internal sealed class GroupReconciler(
             _changes.Place++;
         }
 
-        foreach (var alloc in allocs.Migrating)
+        Migrate(requests);
+
+        // Nomad: while canaries wait for their promotion, a higher count places nothing but canaries.
+        for (; filled < Bounded(group.Count) && !deployments.IsHalted && !IsInCanaryPhase; filled++)
+        {
+            requests.Add(new PlacementRequest(names.TakeFree(), group));
+            _changes.Place++;
+        }
+
+        _requests.AddRange(requests.OrderBy(request => NameIndex.Of(request.Name)));
+    }
+
+    private void Migrate(List<PlacementRequest> requests)
+    {
+        var byReschedule = allocs.Migrating.ToLookup(alloc => BatchStops.ObeysReschedule(alloc, _job, run.Inputs.Version));
+        foreach (var alloc in BatchStops.Handle(run, group, byReschedule[true], _changes))
+        {
+            requests.Add(ReplacementOf(alloc) with { IsReschedule = true, ReplacesPrevious = true });
+        }
+
+        foreach (var alloc in byReschedule[false])
         {
             // Nomad: the versions that move an allocation whose node is away give another reason.
             var isAway = alloc.ClientStatus == AllocClientStatus.Unknown && !IsReturning(alloc);
@@ -346,15 +366,6 @@ internal sealed class GroupReconciler(
                 requests.Add(ReplacementOf(alloc));
             }
         }
-
-        // Nomad: while canaries wait for their promotion, a higher count places nothing but canaries.
-        for (; filled < Bounded(group.Count) && !deployments.IsHalted && !IsInCanaryPhase; filled++)
-        {
-            requests.Add(new PlacementRequest(names.TakeFree(), group));
-            _changes.Place++;
-        }
-
-        _requests.AddRange(requests.OrderBy(request => NameIndex.Of(request.Name)));
     }
 
     private static int Bounded(long number) => (int)Math.Clamp(number, 0, MaxPlacements);

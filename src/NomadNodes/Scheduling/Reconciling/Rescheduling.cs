@@ -7,6 +7,9 @@ namespace NomadNodes.Scheduling;
 /// </summary>
 internal static class Rescheduling
 {
+    /// <summary>The LastReschedule of an allocation whose replacement has found no node.</summary>
+    internal const string NoPlacement = "no placement";
+
     /// <summary>Nomad: if the number of attempts is unlimited, only this number of events is stored.</summary>
     private const int MaxPastEvents = 5;
 
