@@ -21,7 +21,9 @@ internal sealed class NodePoolJobsQuery(StateStore store, string pool, JobListRe
         keys.Add(WatchKey.Exact(StateTable.NodePools, pool));
         if (request.IsOfAllNamespaces)
         {
-            keys.Add(WatchKey.Exact(StateTable.Jobs, pool, WatchSpace.Pool));
+            // Nomad: a pool without jobs has no separate position in the table that a reader could watch.
+            var hasJobs = Tables.RecordsOf(store.Current.Jobs).Any(IsInPool);
+            keys.Add(hasJobs ? WatchKey.Exact(StateTable.Jobs, pool, WatchSpace.Pool) : WatchKey.Whole(StateTable.Jobs));
             keys.Add(WatchKey.Exact(StateTable.JobSummaries, pool, WatchSpace.Pool));
             return;
         }
