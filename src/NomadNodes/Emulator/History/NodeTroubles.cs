@@ -60,8 +60,9 @@ internal sealed class NodeTroubles
     {
         var (start, end, loss) = _nodes.GetValueOrDefault(alloc.NodeID, None);
         // A request can also make an allocation move, long after a drain was cancelled.
+        var markedAt = Timestamp.FromUnixNanoseconds(alloc.ModifyTime).ToDateTimeOffset();
         var isDrained = alloc.IsMigrating
-            && (end is null || Timestamp.FromUnixNanoseconds(alloc.ModifyTime).ToDateTimeOffset() <= end.Time + MoveBatch.Window);
+            && (end is null || (alloc.DesiredTransition.Reschedule != true && markedAt <= end.Time + MoveBatch.Window));
         HistoryChange?[] causes = isDrained || loss is { IsLossInDrain: true } ? [start, end, loss] : [loss];
         return [.. causes.OfType<HistoryChange>()];
     }
