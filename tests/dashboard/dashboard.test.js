@@ -333,6 +333,26 @@ withPage("a machine reboots, and is turned off", async (page, server) => {
   await drawer.getByText("the server cannot reach the client").waitFor();
 });
 
+withPage("a machine that is off is shown as such, and a silent one is not", async (page, server) => {
+  const { Nodes: [{ ID }] } = await server.send("PUT", "/_emulator/nodes", { Name: "patched", Status: "ready" });
+  await page.goto(`${server.address}/_emulator/ui/#fleet?find=patched&node=${ID}`);
+  const drawer = page.getByRole("complementary", { name: "Node" });
+  await click(page, "Stop heartbeats");
+  await drawer.getByRole("button", { name: "Resume heartbeats" }).waitFor();
+  assert.equal(await page.getByText("machine off", { exact: true }).count(), 0);
+
+  await click(page, "Turn off");
+  await drawer.getByText("machine off, node ready, eligible").waitFor();
+  await page.getByLabel("Show").selectOption("list");
+  const row = main(page).getByRole("row", { name: "patched" });
+  await row.getByText("machine off, node ready").waitFor();
+
+  await server.send("PUT", `/_emulator/node/${ID}/reboot`);
+  await row.getByRole("cell", { name: "ready", exact: true }).waitFor();
+  await server.send("PUT", `/_emulator/node/${ID}/silence`, { Silent: true });
+  await row.getByText("ready, no heartbeats").waitFor();
+});
+
 withPage("all tabs fit on a phone", async (page, server) => {
   await page.setViewportSize({ width: 390, height: 800 });
   await fetch(`${server.address}/v1/nodes`);

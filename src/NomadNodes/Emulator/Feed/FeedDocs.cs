@@ -11,7 +11,7 @@ internal static class FeedDocs
             + "The response goes on until the client closes it.",
         null,
         ControlDocs.Response("The lines.", new Example(
-            """{"Index": 22, "Clock": {"Mode": "real", "Scale": 1, "Now": "2026-11-22T04:11:28+00:00"}, "Nodes": [{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "NodePool": "prod-eng", "Datacenter": "dc1", "NodeClass": "", "State": "draining", "Silent": false, "Allocs": 2, "Load": 0.25}]}""",
+            """{"Index": 22, "Clock": {"Mode": "real", "Scale": 1, "Now": "2026-11-22T04:11:28+00:00"}, "Nodes": [{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "NodePool": "prod-eng", "Datacenter": "dc1", "NodeClass": "", "State": "draining", "Silent": false, "Off": false, "Allocs": 2, "Load": 0.25}]}""",
             typeof(FeedLine)))) with
     {
         Details = """

@@ -77,10 +77,20 @@ internal sealed record FeedClock(string Mode, double Scale, DateTimeOffset Now, 
 /// <param name="NodeClass">The node class.</param>
 /// <param name="State">ready, ineligible, draining, or a status other than ready.</param>
 /// <param name="Silent">Whether its client has stopped sending heartbeats.</param>
+/// <param name="Off">Whether its machine is off. The State follows only when Nomad notices.</param>
 /// <param name="Allocs">The number of allocations that have not ended.</param>
 /// <param name="Load">The larger part of its CPU and memory that these allocations reserve, 0 to 1.</param>
 internal sealed record FeedNode(
-    string ID, string Name, string NodePool, string Datacenter, string NodeClass, string State, bool Silent, int Allocs, double Load);
+    string ID,
+    string Name,
+    string NodePool,
+    string Datacenter,
+    string NodeClass,
+    string State,
+    bool Silent,
+    bool Off,
+    int Allocs,
+    double Load);
 
 /// <summary>The machines that boot.</summary>
 /// <param name="Count">Their number.</param>

@@ -12,7 +12,9 @@ internal sealed class NodeFeed(NodeAgentStates agents)
 
     private readonly SortedSet<UuidKey> _draining = [];
     private readonly PoolFeed _pools = new();
-    private HashSet<UuidKey> _silent = [];
+
+    // The silent agents, and whether the machine of each is off.
+    private Dictionary<UuidKey, bool> _silent = [];
     private SortedTree<UuidKey, Row<Node>> _nodes = SortedTree<UuidKey, Row<Node>>.Empty;
     private SortedTree<UuidKey, Row<Allocation>> _allocs = SortedTree<UuidKey, Row<Allocation>>.Empty;
 
@@ -59,8 +61,10 @@ internal sealed class NodeFeed(NodeAgentStates agents)
             }
         }
 
-        var silent = agents.ToDictionary().Where(agent => agent.Value.Silent).Select(agent => agent.Key).ToHashSet();
-        keys.UnionWith(_silent.Except(silent).Concat(silent.Except(_silent)));
+        var silent = agents.ToDictionary()
+            .Where(agent => agent.Value.Silent)
+            .ToDictionary(agent => agent.Key, agent => agent.Value.IsOff);
+        keys.UnionWith(_silent.Except(silent).Concat(silent.Except(_silent)).Select(agent => agent.Key));
         (_nodes, _allocs, _silent) = (state.Nodes.Rows, state.Allocs.Rows, silent);
         return (
             [
@@ -87,8 +91,9 @@ internal sealed class NodeFeed(NodeAgentStates agents)
         var room = NodeCapacity.RoomOf(node);
         _pools.Set(key, node, room, used);
         var load = Math.Max(Share(used.Cpu, room.Cpu), Share(used.Memory, room.Memory));
+        var isSilent = _silent.TryGetValue(key, out var isOff);
         return new FeedNode(
-            node.ID, node.Name, node.NodePool, node.Datacenter, node.NodeClass, StateOf(node), _silent.Contains(key), count, load);
+            node.ID, node.Name, node.NodePool, node.Datacenter, node.NodeClass, StateOf(node), isSilent, isOff, count, load);
     }
 
     private static FeedMachine Describe(AgentPhase.Booting boot, bool silent) =>

@@ -38,6 +38,21 @@ public sealed class FeedTests : ServerTest
     }
 
     [Fact]
+    public async Task Feed_ShowsThatASilentMachineTurnsOff()
+    {
+        await Server.RegisterAsync();
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/silence", """{"Silent": true}""");
+        using var feed = await FeedReader.OpenAsync(Server.Client);
+        var silent = await feed.ReadAsync(line => line.TryGetProperty("Nodes", out _));
+
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/terminate");
+        var off = await feed.ReadAsync(line => line.TryGetProperty("Nodes", out _));
+
+        Assert.False(silent.GetProperty("Nodes")[0].GetProperty("Off").GetBoolean());
+        Assert.True(off.GetProperty("Nodes")[0].GetProperty("Off").GetBoolean());
+    }
+
+    [Fact]
     public async Task Feed_ShowsRequestsAndFaultRules()
     {
         using var feed = await FeedReader.OpenAsync(Server.Client);

@@ -2,7 +2,7 @@
 // The cluster as the server's feed describes it: everything at first, then the changes.
 import { request } from "./api.js";
 
-/** @typedef {{ID: string, Name: string, NodePool: string, Datacenter: string, NodeClass: string, State: string, Silent: boolean, Allocs: number, Load: number}} FeedNode */
+/** @typedef {{ID: string, Name: string, NodePool: string, Datacenter: string, NodeClass: string, State: string, Silent: boolean, Off: boolean, Allocs: number, Load: number}} FeedNode */
 /** @typedef {{ID: string, Name: string, NodePool: string, JoinsAt: string, Silent: boolean}} Machine */
 /** @typedef {{ID: string, Name: string, Moved: number, Remaining: number, Started: string, Deadline?: string, WaitsFor: string[], Replaced: number, Stuck: boolean}} Drain */
 /** @typedef {{Cpu: number, MemoryMB: number, DiskMB: number}} Resources */

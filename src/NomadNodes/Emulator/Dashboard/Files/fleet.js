@@ -5,7 +5,7 @@ import { get, onAddress, set } from "./address.js";
 import { ask } from "./dialog.js";
 import { drainForm, drainOf } from "./drains.js";
 import { model, on } from "./feed.js";
-import { cellFor, Grid } from "./grid.js";
+import { cellFor, Grid, stateOf } from "./grid.js";
 import { states } from "./header.js";
 import { html, render } from "./html.js";
 import { addNodes, confirmDown, confirmRemoval } from "./node-forms.js";
@@ -202,7 +202,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
       <tbody>${this.#shown.slice(0, this.#rows).map(node => html`
         <tr data-key="${node.ID}"><td><input type="checkbox" value="${node.ID}" aria-label="Select ${node.Name}" ${this.#selected.has(node.ID) && html`checked`}></td>
         <td class="wide"><button class="link" data-node="${node.ID}">${node.Name}</button></td><td>${node.NodePool}</td><td>${node.Datacenter}</td><td>${node.NodeClass}</td>
-        <td><i class="dot ${node.State}"></i>${node.State}${node.Silent && ", no heartbeats"}</td><td class="number" data-label="allocations">${node.Allocs || ""}</td><td><span class="measure"><progress class="load" value="${node.Load}" aria-label="Load"></progress><span>${Math.round(node.Load * 100)} %</span></span></td></tr>`)}</tbody></table>
+        <td><i class="dot ${node.State} ${node.Off && "off"}"></i>${stateOf(node)}</td><td class="number" data-label="allocations">${node.Allocs || ""}</td><td><span class="measure"><progress class="load" value="${node.Load}" aria-label="Load"></progress><span>${Math.round(node.Load * 100)} %</span></span></td></tr>`)}</tbody></table>
       ${this.#shown.length > this.#rows && html`<button data-do="more" data-key="more">Show more (${plural(this.#shown.length - this.#rows, "node")} left)</button>`}`);
   }
 

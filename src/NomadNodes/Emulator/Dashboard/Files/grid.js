@@ -117,6 +117,10 @@ export class Grid extends HTMLElement {
     const strength = this.#showsLoad ? 0.15 + 0.85 * node.Load : 1;
     if (isTile) {
       drawTile(context, colours, node, { x, y, w, h }, colour, strength);
+    } else if (node.Off) {
+      context.strokeStyle = colour;
+      context.lineWidth = 1;
+      context.strokeRect(x + 0.5, y + 0.5, w - 1, h - 1);
     } else {
       context.globalAlpha = strength;
       context.fillStyle = colour;
@@ -252,10 +256,17 @@ function drawTile(context, colours, node, { x, y, w, h }, colour, strength) {
   context.fillStyle = colours.card;
   context.fillRect(x, y, w, h);
   context.fillStyle = colour;
-  context.globalAlpha = 0.13 * strength;
-  context.fillRect(x, y, w, h);
-  context.globalAlpha = strength;
-  context.fillRect(x, y, 5, h);
+  if (node.Off) {
+    context.strokeStyle = colours.muted;
+    context.lineWidth = 3;
+    context.setLineDash([5, 4]);
+    context.stroke();
+  } else {
+    context.globalAlpha = 0.13 * strength;
+    context.fillRect(x, y, w, h);
+    context.globalAlpha = strength;
+    context.fillRect(x, y, 5, h);
+  }
   context.globalAlpha = 1;
   context.fillStyle = colours.muted;
   context.globalAlpha = 0.35;
@@ -268,7 +279,7 @@ function drawTile(context, colours, node, { x, y, w, h }, colour, strength) {
   context.fillText(shortened(context, node.Name, w - 26), x + 15, y + 20);
   context.fillStyle = colours.muted;
   context.font = "12px system-ui, sans-serif";
-  const text = `${node.State}${node.Silent ? ", silent" : ""}`;
+  const text = node.Off ? `off, ${node.State}` : `${node.State}${node.Silent ? ", silent" : ""}`;
   context.fillText(shortened(context, `${text}${node.Allocs > 0 ? `, ${node.Allocs} alloc${node.Allocs === 1 ? "" : "s"}` : ""}`, w - 26), x + 15, y + 37);
   context.restore();
 }
@@ -281,8 +292,11 @@ function shortened(context, text, width) {
   return `${text.slice(0, end)}…`;
 }
 
+/** @param {FeedNode} node */
+export const stateOf = node => node.Off ? `machine off, node ${node.State}` : `${node.State}${node.Silent ? ", no heartbeats" : ""}`;
+
 /** @param {FeedNode | undefined} node */
-const textOf = node => node ? `${node.Name}: ${node.State}${node.Silent ? ", no heartbeats" : ""}, ${node.Allocs} allocations, load ${Math.round(node.Load * 100)} %` : "";
+const textOf = node => node ? `${node.Name}: ${stateOf(node)}, ${node.Allocs} allocations, load ${Math.round(node.Load * 100)} %` : "";
 
 /** The colours of the present theme. @param {Element} element */
 function coloursOf(element) {

@@ -145,9 +145,10 @@ function view(node, allocations, agent) {
   const load = model.nodes.get(node.ID)?.Load ?? 0;
   const drain = model.drains.find(({ ID }) => ID === node.ID);
   const last = node.LastDrain;
+  const isOff = model.nodes.get(node.ID)?.Off;
   return html`
     <header><h2>${node.Name}</h2><button data-do="close" data-key="close" aria-label="Close" title="Close (Esc)">×</button></header>
-    <p><i class="dot ${node.DrainStrategy ? "draining" : node.Status === "ready" && !isEligible ? "ineligible" : node.Status}"></i>${node.Status}, ${node.SchedulingEligibility}${node.DrainStrategy && ", draining"}</p>
+    <p><i class="dot ${node.DrainStrategy ? "draining" : node.Status === "ready" && !isEligible ? "ineligible" : node.Status} ${isOff && "off"}"></i>${isOff && html`<b>machine off</b>, node `}${node.Status}, ${node.SchedulingEligibility}${node.DrainStrategy && ", draining"}</p>
     <dl>
       ${drain && html`<dt>${drain.Stuck ? "Stuck" : "Waits for"}</dt><dd class="${drain.Stuck && "failed"}">${drain.WaitsFor.map(reason => html`<div>${reason}</div>`)}</dd>`}
       ${node.DrainStrategy?.Deadline > 0 && html`<dt>Deadline</dt><dd>${durationText(node.DrainStrategy.Deadline / 1e9)} after the start of the drain</dd>`}
