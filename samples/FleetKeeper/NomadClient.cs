@@ -15,8 +15,10 @@ internal sealed class NomadClient(HttpClient http)
         return blocked.Any(evaluation => jobs.Contains(new Job(evaluation.JobID, evaluation.Namespace)));
     }
 
+    /// <summary>Gets whether services or batch jobs run on a node. A system job can stay on a drained node for ever.</summary>
     public async Task<bool> RunsAllocationsAsync(Node node, CancellationToken stop) =>
-        (await ListAsync<Allocation>($"/v1/node/{node.ID}/allocations", stop)).Any(one => one.ClientStatus is "pending" or "running");
+        (await ListAsync<Allocation>($"/v1/node/{node.ID}/allocations", stop))
+            .Any(one => one is { ClientStatus: "pending" or "running", Job.Type: "service" or "batch" });
 
     public Task DrainAsync(Node node, CancellationToken stop) =>
         WriteAsync($"/v1/node/{node.ID}/drain", new { DrainSpec = new { Deadline = (long)DrainDeadline.TotalNanoseconds } }, stop);
@@ -32,7 +34,9 @@ internal sealed class NomadClient(HttpClient http)
         response.EnsureSuccessStatusCode();
     }
 
-    private sealed record Allocation(string ClientStatus);
+    private sealed record Allocation(string ClientStatus, AllocatedJob Job);
+
+    private sealed record AllocatedJob(string Type);
 
     private sealed record Evaluation(string JobID, string Namespace);
 

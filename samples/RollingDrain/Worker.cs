@@ -38,9 +38,11 @@ internal class Worker(HttpClient nomad, Func<string, Task> endMachine)
     {
         await WaitUntilAsync($"/v1/node/{id}", node => node["DrainStrategy"] is null);
         // A drain that reaches its deadline ends while tasks still stop.
-        await WaitUntilAsync($"/v1/node/{id}/allocations", allocations => allocations.AsArray().All(HasEnded));
+        await WaitUntilAsync($"/v1/node/{id}/allocations", allocations => !allocations.AsArray().Any(IsWork));
 
-        static bool HasEnded(JsonNode? allocation) => (string?)allocation!["ClientStatus"] is not ("pending" or "running");
+        // A system job can stay on a drained node for ever.
+        static bool IsWork(JsonNode? allocation) =>
+            (string?)allocation!["ClientStatus"] is "pending" or "running" && (string?)allocation["Job"]!["Type"] is "service" or "batch";
     }
 
     protected virtual string BlockUntilAfter(ulong index) => $"?index={index}&wait=60s";

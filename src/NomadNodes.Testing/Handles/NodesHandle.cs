@@ -176,7 +176,10 @@ public sealed class NodesHandle
     /// machine is off for longer than its heartbeat TTL. Otherwise, it keeps its allocations, and their tasks start again.
     /// </summary>
     /// <param name="id">The node's ID.</param>
-    /// <param name="joinAfter">The time on the cluster's clock for which the machine is off.</param>
+    /// <param name="joinAfter">
+    /// The time on the cluster's clock for which the machine is off. Without it, the machine is back at once, so a service that does not
+    /// wait for it is not found.
+    /// </param>
     /// <param name="readyAfter">The time for which the node is then <c>initializing</c>.</param>
     /// <param name="meta">The new static metadata, or null to keep it. It replaces all values that were not set at run time.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
@@ -195,7 +198,10 @@ public sealed class NodesHandle
     /// True in a fake cloud: the end of a busy machine then gets the warning <see cref="WarningKinds.RemovedWhileRunning"/>. False for the
     /// test's own trouble, which gets no warning and no hint.
     /// </param>
-    /// <param name="joinAfter">The time on the cluster's clock for which the machine is off.</param>
+    /// <param name="joinAfter">
+    /// The time on the cluster's clock for which the machine is off. Without it, the machine is back at once, so a service that does not
+    /// wait for it is not found.
+    /// </param>
     /// <param name="readyAfter">The time for which the node is then <c>initializing</c>.</param>
     /// <param name="meta">The new static metadata, or null to keep it. It replaces all values that were not set at run time.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
