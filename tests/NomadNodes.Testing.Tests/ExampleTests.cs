@@ -131,14 +131,14 @@ public sealed partial class ExampleTests
 
         var failure = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.History.ShouldHaveRunAtLeastAsync("web", 2));
         const string Expected = """
-            Expected web.group never to run fewer than 2 allocation(s), but 0 ran at index 26, 00:00:30.165,
+            Expected web.group never to run fewer than 2 allocation(s), but 0 ran at index 17, 00:00:01.700,
             when one stopped on old-1. These drains and lost nodes caused it:
               index 17, 00:00:01.700: node old-1: drain-started, by request 1: PUT /v1/node/db538f85-…/drain
-              index 22, 00:00:30.165: node old-1: down, during its drain
+              index 17, 00:00:01.700: node old-1: turned-off
             The server warns of these mistakes:
               removed-while-running: The machine of old-1 was turned off during its drain, while it ran 3 allocation(s) of web.
               First request: PUT /v1/node/db538f85-…/drain.
-              Wait until its DrainStrategy is null, and the allocations of the node have ended: none is running or pending.
+              Wait until its DrainStrategy is null, and no allocation of a service or batch job on the node is running or pending.
             """;
         Assert.True(Incidental().Replace(failure.Message, "") == Incidental().Replace(Expected, ""), failure.Message);
     }

@@ -10,6 +10,7 @@ internal sealed class ExtremesOracle
 {
     private readonly SortedDictionary<string, int> _extremes = new(StringComparer.Ordinal);
     private readonly HashSet<string> _services = [];
+    private readonly HashSet<string> _unknown = [];
     private HashSet<string> _complete = [];
 
     /// <summary>Gets the groups of stored jobs that have run complete.</summary>
@@ -20,6 +21,10 @@ internal sealed class ExtremesOracle
         [.. groups.Intersect(Tables.RecordsOf(state.Allocs).Where(alloc => alloc.ClientStatus != "pending").Select(GroupOf))];
 
     public void Forget() => _extremes.Clear();
+
+    /// <summary>Stops judging the groups on a machine that the service has ended. No state shows that their work has stopped.</summary>
+    public void LeaveOut(Snapshot state, string node) =>
+        _unknown.UnionWith(Tables.RecordsOf(state.Allocs).Where(alloc => alloc.NodeID == node && !alloc.IsTerminal).Select(GroupOf));
 
     /// <summary>Continues with another state, in which these groups count as complete.</summary>
     public void Replace(Snapshot state, IEnumerable<string> complete)
@@ -60,10 +65,12 @@ internal sealed class ExtremesOracle
         var groups =
             from one in history.GetProperty("Groups").EnumerateArray()
             let lowest = one.GetProperty("Lowest")
-            where lowest.ValueKind != JsonValueKind.Null
-            select $"{one.GetProperty("Namespace")}/{one.GetProperty("JobID")}/{one.GetProperty("TaskGroup")}: {lowest}";
+            let name = $"{one.GetProperty("Namespace")}/{one.GetProperty("JobID")}/{one.GetProperty("TaskGroup")}"
+            where lowest.ValueKind != JsonValueKind.Null && !_unknown.Contains(name)
+            select $"{name}: {lowest}";
+        var known = _extremes.Where(extreme => !_unknown.Contains(extreme.Key));
         Assert.Equal(
-            _extremes.Select(extreme => $"{extreme.Key}: {extreme.Value}").Order(StringComparer.Ordinal),
+            known.Select(extreme => $"{extreme.Key}: {extreme.Value}").Order(StringComparer.Ordinal),
             pools.Concat(groups).Append($"cluster: {history.GetProperty("MostDraining")}").Order(StringComparer.Ordinal));
     }
 

@@ -130,6 +130,9 @@ internal sealed class MixedRun : IAsyncDisposable
                 _extremes.Forget();
                 _extremes.Replace(_last!, _extremes.CompleteIn(_last!));
                 break;
+            case ["PUT ", "node", var id, "terminate" or "reboot"] when HasEndedABusyMachine():
+                _extremes.LeaveOut(_last!, id);
+                break;
             case ["GET ", "state", _]:
                 _exported = text;
                 break;
@@ -152,6 +155,9 @@ internal sealed class MixedRun : IAsyncDisposable
         await ReplacementOracle.CheckClearedAsync(_server);
         await FollowAsync();
     }
+
+    private bool HasEndedABusyMachine() =>
+        _server.Cluster.Get<ClusterWarnings>().Warnings.Read().Any(warning => warning.Kind == WarningKind.RemovedWhileRunning);
 
     // One that reboots can start at any time.
     private List<UuidKey> MachinesThatAreOff()

@@ -25,6 +25,18 @@ public sealed class ExecScriptTests : IDisposable
     }
 
     [ToolsFact("sh", "curl")]
+    public async Task Summary_CountsNoWork_OnMachinesThatAreOff()
+    {
+        var errors = await _scripts.RunAsync(1, """
+            for id in $node ${node%1}2; do send _emulator/node/$id/reboot -o /dev/null -X PUT -d '{"JoinAfter": "10s"}'; sleep 3; done
+            sleep 2m
+            """);
+
+        Assert.Matches(@"
+web +g +4 +0 +4 ", errors);
+    }
+
+    [ToolsFact("sh", "curl")]
     public Task Clock_JumpsInAQueryAndAStream_ButNotForReadsOrBeyondASleep() => _scripts.RunAsync(0, """
         set -e
         drain

@@ -11,6 +11,7 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
 
     private readonly Dictionary<GroupKey, GroupHistory> _groups = [];
     private readonly LinkedList<GroupHistory> _removed = [];
+    private readonly HashSet<string> _turnedOff = [];
     private HashSet<GroupHistory> _changed = [];
 
     public IEnumerable<GroupHistory> All => _groups.Values;
@@ -19,6 +20,9 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
     public IReadOnlyList<GroupKey> Watched =>
         [.. All.Where(group => group is { IsWatched: true, IsInJob: true }).Select(group => group.Key)];
 
+    /// <summary>Gets the IDs of the allocations that Nomad takes for running, although the service has ended their machine.</summary>
+    public IReadOnlyList<string> TurnedOff => [.. _turnedOff];
+
     /// <summary>Gets the number of groups that were forgotten after their job was removed.</summary>
     public long Dropped { get; private set; }
 
@@ -26,7 +30,8 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
     public Action<GroupHistory, DateTimeOffset>? Observed { get; set; }
 
     /// <param name="state">The state before the write.</param>
-    public void Record(WriteRecord write, Snapshot state)
+    /// <param name="hasReported">Returns whether the write is a report from the running machine of a node.</param>
+    public void Record(WriteRecord write, Snapshot state, Predicate<string> hasReported)
     {
         foreach (var (before, after, _) in write.Jobs)
         {
@@ -35,17 +40,42 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
 
         foreach (var (before, after, _) in write.Allocs)
         {
-            Recount(before, after);
+            var counted = AsCounted(before);
+            if (before is not null && _turnedOff.Contains(before.ID) && (!IsRunning(after) || hasReported(before.NodeID)))
+            {
+                _turnedOff.Remove(before.ID);
+            }
+
+            Recount(counted, AsCounted(after));
         }
 
         Observe(write.Index, write.Time, state);
     }
 
+    /// <summary>Stops counting allocations as running, until their client reports on them after the next start of its machine.</summary>
+    /// <param name="end">The end of the machine.</param>
+    public void TurnOff(IEnumerable<Allocation> allocs, HistoryChange end, Snapshot state)
+    {
+        foreach (var alloc in allocs.Where(IsRunning))
+        {
+            if (_turnedOff.Add(alloc.ID))
+            {
+                Recount(alloc, AsCounted(alloc), end);
+            }
+        }
+
+        Observe(end.Index, end.Time, state);
+    }
+
     /// <summary>Counts a whole state in place of the earlier one.</summary>
     /// <param name="before">The time at which the earlier state has ended.</param>
     /// <param name="watched">The groups that have run complete before, so that they count even if they are not complete now.</param>
-    public void Load(Snapshot state, DateTimeOffset before, DateTimeOffset now, IEnumerable<GroupKey> watched)
+    /// <param name="turnedOff">The <see cref="TurnedOff"/> of this state.</param>
+    public void Load(
+        Snapshot state, DateTimeOffset before, DateTimeOffset now, IEnumerable<GroupKey> watched, IEnumerable<string> turnedOff)
     {
+        _turnedOff.Clear();
+        _turnedOff.UnionWith(turnedOff.Where(id => IsRunning(state.Allocs.Find(UuidKey.Of(id))?.Record)));
         foreach (var group in All)
         {
             group.Forget(before);
@@ -59,7 +89,7 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
 
         foreach (var (_, alloc) in state.Allocs.Rows)
         {
-            Recount(null, alloc.Record);
+            Recount(null, AsCounted(alloc.Record));
         }
 
         foreach (var key in watched)
@@ -74,6 +104,11 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
     }
 
     private static bool IsServing(Allocation? alloc) => alloc is { ClientStatus: AllocClientStatus.Running, IsServerTerminal: false };
+
+    private static bool IsRunning(Allocation? alloc) => alloc?.ClientStatus == AllocClientStatus.Running;
+
+    private Allocation? AsCounted(Allocation? alloc) =>
+        alloc is not null && _turnedOff.Contains(alloc.ID) ? alloc with { ClientStatus = AllocClientStatus.Pending } : alloc;
 
     private void Recount(Job? before, Job? after)
     {
@@ -91,7 +126,8 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
         }
     }
 
-    private void Recount(Allocation? before, Allocation? after)
+    /// <param name="end">The end of the machine, if that has caused the change.</param>
+    private void Recount(Allocation? before, Allocation? after, HistoryChange? end = null)
     {
         // The garbage collection of an allocation must not bring back a group that was dropped.
         if (before is { IsClientTerminal: false })
@@ -101,7 +137,7 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
             if (IsServing(before) && !IsServing(after))
             {
                 history.LastNode = before.NodeName;
-                history.Shortages.Lose(before, troubles.CausesOf(before));
+                history.Shortages.Lose(before, end is null ? troubles.CausesOf(before) : troubles.CausesOf(end));
             }
         }
 

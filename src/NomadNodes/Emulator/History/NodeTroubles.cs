@@ -67,5 +67,9 @@ internal sealed class NodeTroubles
         return [.. causes.OfType<HistoryChange>()];
     }
 
+    /// <summary>Gets the end of a machine, after the start of its drain if that is open.</summary>
+    public IReadOnlyList<HistoryChange> CausesOf(HistoryChange end) =>
+        _nodes.GetValueOrDefault(end.ID) is { DrainStart: { } start, DrainEnd: null } ? [start, end] : [end];
+
     private sealed record Trouble(HistoryChange? DrainStart, HistoryChange? DrainEnd, HistoryChange? Loss);
 }

@@ -47,10 +47,10 @@ internal sealed class RunHistory(
         // The writer runs this, so no commit can come in between.
         lock (_lock)
         {
-            var watched = _run.Groups.Watched;
+            var (watched, turnedOff) = (_run.Groups.Watched, _run.Groups.TurnedOff);
             var firstBoots = _run.Unavailable.FirstBoots;
             _run = new Run(store.Current.Index, clock.GetUtcNow()) { Drained = _run.Drained, Troubles = _run.Troubles };
-            Load(store.Current, clock.GetUtcNow(), watched);
+            Load(store.Current, clock.GetUtcNow(), watched, turnedOff);
             LoadAvailability(store.Current, firstBoots);
         }
 
@@ -88,7 +88,7 @@ internal sealed class RunHistory(
             }
 
             _run.Available.Observe();
-            _run.Groups.Record(write, store.Current);
+            _run.Groups.Record(write, store.Current, node => HasReported(write, node));
         }
     }
 
@@ -104,6 +104,12 @@ internal sealed class RunHistory(
             {
                 _run.Drained.MarkTooLate(end.Node.ID);
             }
+
+            // After other ends, a right service cannot act before Nomad has noticed them.
+            if (ends.IsOfService(end))
+            {
+                _run.Groups.TurnOff([.. end.Running, .. end.Stopping.Where(alloc => alloc.IsServerTerminal)], change, store.Current);
+            }
         }
     }
 
@@ -113,7 +119,7 @@ internal sealed class RunHistory(
         {
             return kind is ReplacementKind.Restart
                 ? new SavedRun(_run, store.Current.Index)
-                : new SavedProgress(_run.Groups.Watched, _run.Unavailable.FirstBoots, _run.Drained.TooLate);
+                : new SavedProgress(_run.Groups.Watched, _run.Unavailable.FirstBoots, _run.Drained.TooLate, _run.Groups.TurnedOff);
         }
     }
 
@@ -146,7 +152,8 @@ internal sealed class RunHistory(
             var saved = replacement.Saved.Find<SavedProgress>();
             _run.Drained.Load(state, saved?.LateDrains ?? []);
             LoadAvailability(state, saved?.FirstBoots);
-            Load(state, replacement.Before, saved?.WatchedGroups ?? StillWatchedIn(state));
+            var turnedOff = replacement.Kind is ReplacementKind.RestoreAsNomad ? StillTurnedOffIn(state) : saved?.TurnedOffWork;
+            Load(state, replacement.Before, saved?.WatchedGroups ?? StillWatchedIn(state), turnedOff ?? []);
         }
     }
 
@@ -160,6 +167,18 @@ internal sealed class RunHistory(
             .Any(alloc => alloc.TaskGroup == key.TaskGroup && alloc.ClientStatus != AllocClientStatus.Pending)),
     ];
 
+    /// <summary>Gets the work of the machines that the service has ended. They do not notice a restore as Nomad.</summary>
+    private List<string> StillTurnedOffIn(Snapshot state) =>
+    [
+        .. Tables.RecordsOf(state.Nodes)
+            .Where(node => ends.IsBlamedOnService(UuidKey.Of(node.ID)))
+            .SelectMany(node => MachineEnd.WorkOn(node, state), (_, alloc) => alloc.ID),
+    ];
+
+    private bool HasReported(WriteRecord write, string node) =>
+        !agents.Of(UuidKey.Of(node)).IsOff
+        && write.Nodes.Any(edit => edit.After?.ID == node && edit.After.LastAllocUpdateIndex > edit.Before?.LastAllocUpdateIndex);
+
     /// <summary>A write can change a node in several steps, which no client sees.</summary>
     private static IEnumerable<RowEdit<Node>> Merged(IReadOnlyList<RowEdit<Node>> edits) => edits
         .GroupBy(edit => (edit.After ?? edit.Before)?.ID)
@@ -171,7 +190,7 @@ internal sealed class RunHistory(
     private HistoryChange OfCluster(Snapshot state, string change) =>
         new(state.Index, clock.GetUtcNow(), "cluster", ID: "", Name: "", change, Request: null);
 
-    private void Load(Snapshot state, DateTimeOffset before, IReadOnlyList<GroupKey> watched)
+    private void Load(Snapshot state, DateTimeOffset before, IReadOnlyList<GroupKey> watched, IReadOnlyList<string> turnedOff)
     {
         _run.Drains.ForgetOpen();
         foreach (var (_, row) in state.Nodes.Rows)
@@ -182,7 +201,7 @@ internal sealed class RunHistory(
             }
         }
 
-        _run.Groups.Load(state, before, clock.GetUtcNow(), watched);
+        _run.Groups.Load(state, before, clock.GetUtcNow(), watched, turnedOff);
     }
 
     private void LoadAvailability(Snapshot state, IReadOnlyList<string>? firstBoots)
@@ -290,5 +309,8 @@ internal sealed class RunHistory(
     private sealed record SavedRun(Run Run, ulong Index);
 
     private sealed record SavedProgress(
-        IReadOnlyList<GroupKey> WatchedGroups, IReadOnlyList<string> FirstBoots, IReadOnlyList<string> LateDrains);
+        IReadOnlyList<GroupKey> WatchedGroups,
+        IReadOnlyList<string> FirstBoots,
+        IReadOnlyList<string> LateDrains,
+        IReadOnlyList<string> TurnedOffWork);
 }

@@ -20,7 +20,7 @@ internal sealed record MachineEnd(Node Node, bool? ByService, List<Allocation> R
     public static MachineEnd Of(Node node, NodeAgentState agent, Snapshot state, bool? byService)
     {
         // A client cannot wait for the tasks of a node that does not report on them.
-        var work = agent.Silent || node.Status == NodeStatus.Disconnected ? [] : WorkOn(node, state);
+        var work = agent.SilenceExcusesService || node.Status == NodeStatus.Disconnected ? [] : WorkOn(node, state);
         var stops = work.ToLookup(alloc => StopsAfterDrain(node, alloc));
         return new MachineEnd(node, byService, [.. stops[false]], [.. stops[true]]);
     }

@@ -80,9 +80,10 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         }
     }
 
-    // The drain of a node that is disconnected already can end with the status down, without a mistake.
-    private static bool WasAliveInItsDrain(Node node) =>
+    // The drain of a node that is silent or disconnected already can end with the status down, without a mistake.
+    private bool WasAliveInItsDrain(Node node) =>
         node is { DrainStrategy: { } drain, Status: not NodeStatus.Down }
+        && !agents.Of(UuidKey.Of(node.ID)).SilenceExcusesService
         && !(node.Status == NodeStatus.Disconnected && NodeStatusRules.MissedHeartbeatAt(node) < drain.StartedAt);
 
     // MachineEndWarnings judges a machine when it turns off.

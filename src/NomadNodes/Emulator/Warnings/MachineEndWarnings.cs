@@ -29,6 +29,15 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
         }
     }
 
+    /// <summary>Gets whether the service has ordered the end of a machine that is about to turn off.</summary>
+    public bool IsOfService(MachineEnd end)
+    {
+        lock (_lock)
+        {
+            return end.ByService ?? RequestsOf(end.Id) is { OpenDrain: not null } or { FailedDrain: not null };
+        }
+    }
+
     /// <summary>A client that has made a node ineligible, and purges it before it is down, knows of its end and has ordered it.</summary>
     public bool IsBlamedByPurge(Node node)
     {
@@ -93,7 +102,7 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
             }
 
             var (sent, work) = (RequestsOf(end.Id), NodeText.Of(end.Running));
-            var isBlamed = end.ByService is true || sent.OpenDrain is not null || sent.FailedDrain is not null;
+            var isBlamed = IsOfService(end);
             _ends[end.Id] = new BusyEnd(work, isBlamed, sent.MadeIneligible);
             if (isBlamed)
             {

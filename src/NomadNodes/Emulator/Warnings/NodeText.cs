@@ -5,8 +5,8 @@ namespace NomadNodes.Emulator;
 /// <summary>Shows a node and its work in a warning.</summary>
 internal static class NodeText
 {
-    /// <summary>The end of a sentence that says when a machine can end.</summary>
-    public const string AllocationsHaveEnded = "the allocations of the node have ended: none is running or pending.";
+    /// <summary>The end of a sentence that says when a machine can end. A system job can stay on a drained node for ever.</summary>
+    public const string AllocationsHaveEnded = "no allocation of a service or batch job on the node is running or pending.";
 
     private const int MaxJobsShown = 3;
 

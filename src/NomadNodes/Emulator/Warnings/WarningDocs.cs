@@ -31,9 +31,10 @@ internal static class WarningDocs
             * Requests are not a loop if they overlap, if the service sends other, new requests between them, or if the cluster changes
               between them. Changes do not matter in such a step, or for a read that asks to block with an index that it has seen passed.
             * `removed-while-running` judges a busy machine at its `terminate` or `reboot`. It is busy if services or batch jobs run on it,
-              and it is neither off, silent nor disconnected. `ByService` true always warns, and false never. Without the member, the end
-              warns if the drain of a client is open, or if its last drain request has had no effect. It also warns if a client has made the
-              node ineligible before the end, and purges it while it is still ready.
+              and it is neither off, disconnected nor silent. A silence that began during its open drain is no excuse.
+              `ByService` true always warns, and false never. Without the member, the end warns if the drain of a client is open, or if its
+              last drain request has had no effect. It also warns if a client has made the node ineligible before the end, and purges it
+              while it is still ready.
             * Names are checked under `/v1/nodes` and `/v1/node/`, in bodies of up to 64 KiB. What Nomad's own client sends, members of a
               response that is sent back, and null values do not count.
 

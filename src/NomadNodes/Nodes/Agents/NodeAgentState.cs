@@ -15,6 +15,12 @@ internal sealed record NodeAgentState
     /// <summary>Gets whether a test has stopped the heartbeats of the agent.</summary>
     public bool IsSilenced { get; init; }
 
+    /// <summary>Gets whether the silence began during the drain that is still open. A manual clock's time cannot tell that.</summary>
+    public bool IsSilencedInDrain { get; init; }
+
+    /// <summary>Gets whether the machine hangs for a reason other than the service, which therefore cannot wait for its work.</summary>
+    public bool SilenceExcusesService => IsSilenced && !IsSilencedInDrain;
+
     /// <summary>Gets the reachability that a test has set, or null if it follows from the phase.</summary>
     public bool? ForcedReachable { get; init; }
 

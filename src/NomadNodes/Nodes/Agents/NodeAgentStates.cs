@@ -42,12 +42,12 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
     /// <summary>Gets whether a machine is off for good, and has no node.</summary>
     public bool HasEnded(UuidKey id) => _ended.Contains(id);
 
-    public void SetSilent(UuidKey id, bool silent)
+    public void SetSilent(UuidKey id, bool silent, bool isDraining = false)
     {
         var now = clock.GetUtcNow();
         Change(id, state => state.IsSilenced == silent
             ? state
-            : state with { IsSilenced = silent, Since = state.IsOff ? state.Since : now });
+            : state with { IsSilenced = silent, IsSilencedInDrain = silent && isDraining, Since = state.IsOff ? state.Since : now });
     }
 
     public void SetReachable(UuidKey id, bool reachable) =>
@@ -91,6 +91,7 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
         {
             Phase = (state.Phase as AgentPhase.Off ?? new AgentPhase.Off()) with { Boot = boot },
             IsSilenced = false,
+            IsSilencedInDrain = false,
             ForcedReachable = null,
             ReportedStatus = null,
             Since = state.Silent ? state.Since : now,
@@ -226,6 +227,11 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
         if (Of(id).StartIndex > 0 && !Of(id).HasLostTasks(node))
         {
             Change(id, state => state with { StartIndex = 0 });
+        }
+
+        if (Of(id).IsSilencedInDrain && node.DrainStrategy is null)
+        {
+            Change(id, state => state with { IsSilencedInDrain = false });
         }
 
         if (Of(id) is { Metadata: { } metadata } agent && agent.MetadataDueAt <= clock.GetUtcNow() && metadata.IsStoredIn(node))

@@ -114,7 +114,7 @@ internal sealed class NodeAgents(
     {
         if (states.Of(id).Phase is not AgentPhase.Off { Boot: null })
         {
-            states.SetSilent(id, silent);
+            states.SetSilent(id, silent, isDraining: write.Nodes.Find(id)?.DrainStrategy is not null);
         }
         else if (!silent)
         {

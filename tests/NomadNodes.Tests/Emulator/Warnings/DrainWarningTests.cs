@@ -152,9 +152,9 @@ public sealed class DrainWarningTests : WarningTest
     }
 
     [Theory]
-    [InlineData(null, "Drain the node, and purge it only when the allocations of the node have ended")]
-    [InlineData(Minute, "Wait until its DrainStrategy is null, and the allocations of the node have ended")]
-    [InlineData(-1L, "A forced or expired drain ends while tasks still stop. Wait until the allocations of the node have ended")]
+    [InlineData(null, "Drain the node, and purge it only when no allocation of a service or batch job")]
+    [InlineData(Minute, "Wait until its DrainStrategy is null, and no allocation of a service or batch job")]
+    [InlineData(-1L, "A forced or expired drain ends while tasks still stop. Wait until no allocation of a service or batch job")]
     public async Task AdviceAfterAPurge_IsWhatTheClientHasNotDone(long? deadline, string advice)
     {
         await RunAsync("service", count: 6, canMove: false);

@@ -24,6 +24,9 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     [InlineData("drain long-reboot 1m", InDrain)]
     [InlineData("drain save cancel restore terminate", InDrain)]
     [InlineData("terminate restart 30s drain terminate", InDrain)]
+    [InlineData("drain silence terminate:true 1m", InDrain)]
+    [InlineData("silence drain hear silence terminate", InDrain)]
+    [InlineData("drain silence save cancel restore terminate", InDrain)]
     [InlineData("failed-drain 5m terminate", Failed)]
     [InlineData("failed-drain cordon reboot", Failed)]
     [InlineData("cordon terminate purge", Purged)]
@@ -51,6 +54,11 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     [InlineData("cordon terminate:false purge")]
     [InlineData("force 3s terminate:false purge")]
     [InlineData("silence drain terminate:true 1m")]
+    [InlineData("silence drain silence terminate:true")]
+    [InlineData("silence drain 5m terminate:true purge")]
+    [InlineData("silence terminate:true 1m")]
+    [InlineData("drain silence cancel drain terminate:true")]
+    [InlineData("save drain silence restore-as-nomad terminate:true")]
     [InlineData("terminate purge")]
     [InlineData("terminate drain purge")]
     [InlineData("long-reboot drain 1m")]
@@ -134,6 +142,48 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
         Assert.Matches("^ByService: .*true or false", Assert.Single(errors));
     }
 
+    [Fact]
+    public async Task SilenceThatBeganInTheDrain_IsReported_WhenTheNodeGoesDown()
+    {
+        await PlayAsync("drain silence 5m");
+
+        Assert.Contains("went down during its drain", (await SingleAsync("removed-while-running")).Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("terminate:true", 4, 4)]
+    [InlineData("failed-drain terminate", 4, 4)]
+    [InlineData("terminate:true 5m", 6, 4)]
+    [InlineData("reboot:true 10s", 4, 4)]
+    [InlineData("reboot:true 1m", 6, 4)]
+    [InlineData("reboot:true 10s reboot:true 1m", 6, 4)]
+    [InlineData("terminate:true clear", 4, 4)]
+    [InlineData("terminate:true save 5m restore", 4, 4)]
+    [InlineData("save terminate:true restore", 6, 4)]
+    [InlineData("save terminate:true 5m restore-as-nomad", 4, 4)]
+    [InlineData("terminate:false 5s", 6, 6)]
+    [InlineData("terminate 5s", 6, 6)]
+    [InlineData("silence terminate:true 5s", 6, 6)]
+    public async Task Work_StopsAtOnce_IfTheServiceEndsItsMachine(string steps, int running, int lowest)
+    {
+        await PlayAsync(steps);
+
+        var group = (await Server.SendOkAsync("GET", "/_emulator/history")).GetProperty("Groups")[0];
+        Assert.Equal((running, lowest), (group.GetProperty("Running").GetInt32(), group.GetProperty("Lowest").GetInt32()));
+    }
+
+    [Theory]
+    [InlineData("run-at-least?job=web&count=5")]
+    [InlineData("below-at-most?job=web&time=10s")]
+    public async Task FailedCheck_NamesTheEndOfTheMachine(string rule)
+    {
+        await PlayAsync("terminate:true 5m");
+
+        var errors = await Server.ErrorsAsync(HttpStatusCode.ExpectationFailed, "GET", $"/_emulator/history/check/{rule}");
+
+        Assert.Contains(errors, line => line.EndsWith(": turned-off", StringComparison.Ordinal));
+    }
+
     private async Task PlayAsync(string steps)
     {
         var task = new { Name = "t", Driver = "docker", KillTimeout = 25_000_000_000, Config = new { kill_after = "20s" } };
@@ -165,6 +215,8 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
             "cordon" => Server.SendOkAsync("PUT", node + "/eligibility", """{"Eligibility": "ineligible"}"""),
             "purge" => Server.SendOkAsync("PUT", node + "/purge"),
             "silence" => Server.SendOkAsync("PUT", agent + "/silence", """{"Silent": true}"""),
+            "hear" => Server.SendOkAsync("PUT", agent + "/silence", """{"Silent": false}"""),
+            "clear" => Server.SendOkAsync("DELETE", "/_emulator/history"),
             "terminate" => Server.SendOkAsync("PUT", agent + "/terminate", $$"""{"ByService": {{byService}}}"""),
             "restart" => RebootAsync("0s"),
             "reboot" => RebootAsync("15s"),
