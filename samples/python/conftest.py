@@ -59,7 +59,7 @@ IS_OWN_REQUEST = ContextVar("IS_OWN_REQUEST", default=False)
 
 
 class Clutter(str, Enum):
-    """The kinds of `add_clutter`. To run a test with each, use @pytest.mark.parametrize("kind", list(Clutter))."""
+    """The default kinds of `add_clutter`. To run a test with each, use @pytest.mark.parametrize("kind", list(Clutter))."""
 
     SYSTEM_JOB = "system-job"
     LONG_BATCH = "long-batch"
@@ -71,6 +71,13 @@ class Clutter(str, Enum):
     DRAINING = "draining"
     INITIALIZING = "initializing"
     SAME_NAME = "same-name"
+
+
+class ExtraClutter(str, Enum):
+    """The kinds that `add_clutter` adds only if they are named."""
+
+    OTHER_NAMESPACE = "other-namespace"
+    PURGED_NODE = "purged-node"
 
 
 class Cluster:
@@ -113,9 +120,16 @@ class Cluster:
         nodes = [{"Name": name, "Status": "ready", **members} for name in names]
         return [node["ID"] for node in self.call("PUT", "/_emulator/nodes", {"Nodes": nodes, "Fill": True})["Nodes"]]
 
-    def add_clutter(self, pool: str, *kinds: str) -> Any:
-        """Makes a pool as untidy as a real one, with these kinds of Clutter or else with all. The result lists its Nodes and Jobs."""
-        return self.call("PUT", "/_emulator/clutter", {"Pool": pool, "Kinds": kinds or None})
+    def add_clutter(self, pool: str, *kinds: str, like: str | None = None) -> Any:
+        """Makes a pool as untidy as a real one, with these kinds or else with those of Clutter. The result lists its Nodes and Jobs.
+
+        `like` is the ID of a node. The added nodes get its class, datacenter and metadata, except those of Clutter.FOREIGN.
+        """
+        body: dict[str, object] = {"Pool": pool, "Kinds": kinds or None}
+        # A server before 0.3.0 refuses this member, even if it is null.
+        if like is not None:
+            body["Like"] = like
+        return self.call("PUT", "/_emulator/clutter", body)
 
     def terminate(self, node_id: str) -> None:
         """Ends the machine of a node, and does not say who has ordered that. Prefer the next two methods."""

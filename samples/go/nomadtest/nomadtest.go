@@ -55,7 +55,7 @@ const (
 // Object is a JSON object.
 type Object = map[string]any
 
-// The kinds of AddClutter.
+// The default kinds of AddClutter.
 const (
 	ClutterSystemJob    = "system-job"
 	ClutterLongBatch    = "long-batch"
@@ -69,7 +69,13 @@ const (
 	ClutterSameName     = "same-name"
 )
 
-// ClutterKinds has all kinds, for a subtest with each.
+// The kinds that AddClutter adds only if they are named.
+const (
+	ClutterOtherNamespace = "other-namespace"
+	ClutterPurgedNode     = "purged-node"
+)
+
+// ClutterKinds has the default kinds, for a subtest with each.
 var ClutterKinds = []string{
 	ClutterSystemJob, ClutterLongBatch, ClutterEndedWork, ClutterFullDisk,
 	ClutterForeign, ClutterDown, ClutterIneligible, ClutterDraining, ClutterInitializing, ClutterSameName,
@@ -207,11 +213,20 @@ func (c *Cluster) AddNodes(members Object, names ...string) []string {
 	return ids
 }
 
-// AddClutter makes a pool as untidy as a real one, with these kinds or else with all.
+// AddClutter makes a pool as untidy as a real one, with these kinds or else with ClutterKinds.
 func (c *Cluster) AddClutter(pool string, kinds ...string) Clutter {
 	c.t.Helper()
 	var added Clutter
 	c.Call("PUT", "/_emulator/clutter", Object{"Pool": pool, "Kinds": kinds}, &added)
+	return added
+}
+
+// AddClutterLike is like AddClutter, for a service that selects its nodes by class, datacenter or metadata.
+// The added nodes get these from the node with this ID, except those of ClutterForeign.
+func (c *Cluster) AddClutterLike(pool, nodeID string, kinds ...string) Clutter {
+	c.t.Helper()
+	var added Clutter
+	c.Call("PUT", "/_emulator/clutter", Object{"Pool": pool, "Kinds": kinds, "Like": nodeID}, &added)
 	return added
 }
 

@@ -96,6 +96,17 @@ public sealed class GoFixtureTests : LanguageFixtureTests
             }
         }
 
+        func TestExtraClutter(t *testing.T) {
+            t.Parallel()
+            nomad := New(t)
+            own := nomad.AddNodes(Object{"NodeClass": "web"}, "a")[0]
+            added := nomad.AddClutterLike("default", own, ClutterDown, ClutterOtherNamespace, ClutterPurgedNode)
+            var node struct{ NodeClass string }
+            if nomad.Call("GET", "/v1/node/"+added.Nodes[0].ID, nil, &node); node.NodeClass != "web" || len(added.Jobs) != 2 {
+                t.Error(node, added)
+            }
+        }
+
         func TestRunEndsWithItsWorker(t *testing.T) {
             t.Parallel()
             nomad := New(t)
@@ -240,7 +251,7 @@ public sealed class GoFixtureTests : LanguageFixtureTests
         [
             "FAIL: TestWarning", "FAIL: TestHint", "FAIL: TestCheck", "FAIL: TestTimeout", "FAIL: TestJobWithoutNode",
             "PASS: TestAllowed", "PASS: TestEnvironment", "PASS: TestLimit", "PASS: TestBusyMachine", "PASS: TestClutter",
-            "PASS: TestRunEndsWithItsWorker", "PASS: TestRunJob", "PASS: TestChild",
+            "PASS: TestRunEndsWithItsWorker", "PASS: TestRunJob", "PASS: TestChild", "PASS: TestExtraClutter",
         ];
         Assert.True(verdicts.All(verdict => output.Contains(verdict, StringComparison.Ordinal)), output);
     }

@@ -60,6 +60,17 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
             rest = nomad.add_clutter("default")
             assert {"down", *(added["Kind"] for added in rest["Nodes"] + rest["Jobs"])} == {kind.value for kind in plugin.Clutter}
 
+        def test_extra_clutter(nomad):
+            [own] = nomad.add_nodes("a", NodeClass="web")
+            added = nomad.add_clutter("default", plugin.Clutter.DOWN, *plugin.ExtraClutter, like=own)
+            assert {job["Kind"] for job in added["Jobs"]} == {"other-namespace", "purged-node"}
+            assert [send(f"/v1/node/{node['ID']}")["NodeClass"] for node in added["Nodes"]] == ["web", "web"]
+
+        def test_clutter_for_an_older_server():
+            cluster = plugin.Cluster("http://nomad.example")
+            cluster.call = lambda method, path, body: body
+            assert "Like" not in cluster.add_clutter("default")
+
         def test_run_ends_with_its_worker(nomad):
             # A thread of an earlier run still waits, so the clock could move.
             def sleep():
@@ -211,7 +222,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
 
     protected override void AssertVerdicts(string output)
     {
-        Assert.True(output.Contains("4 failed, 10 passed in", StringComparison.Ordinal), output);
+        Assert.True(output.Contains("4 failed, 12 passed in", StringComparison.Ordinal), output);
         Assert.Contains("test_allowed PASSED", output, StringComparison.Ordinal);
         Assert.Contains("test_environment PASSED", output, StringComparison.Ordinal);
     }
