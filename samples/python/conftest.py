@@ -203,7 +203,10 @@ class Cluster:
             if step["Waiting"]:
                 limit.note(self.call("POST", STEP, {"Timeout": "0s"}))
             if limit.elapsed() > limit.seconds:
-                advice = "If it sleeps, give it nomad.sleep in place of time.sleep. If it needs longer, pass a timeout."
+                advice = (
+                    "If it sleeps, give it nomad.sleep in place of time.sleep. If it needs longer, pass a timeout. "
+                    "If it never ends, see the guide docs/test-a-watcher.md of NomadNodes."
+                )
                 text = f"The worker has not ended within {round(limit.seconds, 1)} s, in which the clock has moved by {limit.moved}."
                 raise TimeoutError(f"{text} {advice}\n{self.explain()}")
 

@@ -346,7 +346,8 @@ func (c *Cluster) Run(worker func(context.Context) error) {
 			limit.note(step.Now, time.Since(start))
 		}
 		if time.Since(start) > limit.length {
-			advice := "If it sleeps, give it the cluster's Sleep. If it needs longer, set Timeout."
+			advice := "If it sleeps, give it the cluster's Sleep. If it needs longer, set Timeout. " +
+				"If it never ends, see the guide docs/test-a-watcher.md of NomadNodes."
 			length := limit.length.Round(time.Millisecond)
 			c.t.Fatalf("The worker has not ended within %v, in which the clock has moved by %v. %s", length, limit.moved, advice)
 		}

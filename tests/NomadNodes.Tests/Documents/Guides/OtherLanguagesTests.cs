@@ -10,6 +10,8 @@ namespace NomadNodes.Tests.Documents.Guides;
 public sealed class OtherLanguagesTests
 {
     private const string Clone = "../nomadnodes/";
+    private const string SampleModule = "nomad.example/drainer";
+    private const string FixtureModule = "git.nomad.example/nomadnodes.git/fixtures/go";
 
     private static readonly string[] Readmes = ["README.md", "fixtures/python/README.md"];
 
@@ -24,6 +26,19 @@ public sealed class OtherLanguagesTests
 
     [ToolsFact("go")]
     public Task Go_Passes() => FollowAsync("go.md", "go test", "ok ");
+
+    [ToolsFact("go")]
+    public Task Watcher_FailsAndThenPasses() => FollowAsync("test-a-watcher.md", "go test", "ok ");
+
+    [Fact]
+    public void WatcherSample_HasTheFinishedFiles()
+    {
+        var sample = Directory.GetFiles(Repository.PathOf("samples", "go", "watcher")).ToDictionary(
+            file => Path.GetFileName(file),
+            file => File.ReadAllText(file).ReplaceLineEndings("\n").Replace(SampleModule, FixtureModule, StringComparison.Ordinal));
+
+        Assert.Equal(sample, Guide.RunsOf("test-a-watcher.md")[^1].Files);
+    }
 
     [ToolsFact("pytest")]
     public async Task PythonTestsOfTheReadmeFiles_Pass()
