@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using NomadNodes.Emulator;
-using NomadNodes.Http;
 
 namespace NomadNodes.Cli.Exec;
 
