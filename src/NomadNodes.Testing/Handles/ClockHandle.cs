@@ -109,11 +109,19 @@ public sealed class ClockHandle
     public async Task RunAsync(Task service, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(service);
-        await SupervisedRun.RunAsync(_link, service, UntilEnded(service, atMost, pause), cancellationIsFailure: false, cancellationToken);
+        var goal = UntilEnded(service, atMost, pause);
+        await HostRun.OutlastStopsAsync(
+            _link.Sweep?.Hosts ?? [],
+            service,
+            () => SupervisedRun.RunAsync(_link, service, goal, cancellationIsFailure: false, cancellationToken),
+            cancellationToken);
         await service;
     }
 
-    /// <summary>Lets time pass until each <see cref="BackgroundService"/> of a host has ended, and fails at once if one does.</summary>
+    /// <summary>
+    /// Lets time pass until a host has stopped, or until each <see cref="BackgroundService"/> of a host that does not stop has ended. It
+    /// fails at once if one of them does.
+    /// </summary>
     /// <param name="host">The started host of the service.</param>
     /// <param name="atMost">
     /// The longest advance. With null, it is one day, and the run also times out when no node or job has changed for eight times
@@ -123,16 +131,21 @@ public sealed class ClockHandle
     /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
     /// </param>
     /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
-    /// <exception cref="ArgumentException">The host has no background service, or one has not been started.</exception>
-    /// <exception cref="NomadAssertionException">A background service has failed. Its exception is the inner exception.</exception>
+    /// <exception cref="ArgumentException">The host has not been started, or it has no background service and does not stop.</exception>
+    /// <exception cref="NomadAssertionException">A worker or the stop has failed. Its exception is the inner exception.</exception>
     /// <exception cref="NomadTimeoutException">A service has not ended after the longest advance, or does not wait.</exception>
     public Task RunAsync(IHost host, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default)
     {
         var service = ServiceHost.Of(host);
-        var workers = service.Join();
-        return service.HasWorkers
-            ? RunWithHostAsync(service, UntilEnded(workers, atMost, pause), cancellationToken)
-            : throw new ArgumentException("The host has no BackgroundService. Use RunUntilAsync or RunForAsync.", nameof(host));
+        var work = service.Join();
+        if (!service.HasWorkers && !service.IsStopping)
+        {
+            throw new ArgumentException("The host has no BackgroundService that runs. Use RunUntilAsync or RunForAsync.", nameof(host));
+        }
+
+        var goal = UntilEnded(work, atMost, pause);
+        return HostRun.OutlastStopsAsync(
+            [service], work, () => HostRun.RunAsync(_link, service, work, goal, cancellationToken), cancellationToken);
     }
 
     /// <summary>
@@ -188,8 +201,8 @@ public sealed class ClockHandle
     /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
     /// </param>
     /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
-    /// <exception cref="ArgumentException">A background service has not been started.</exception>
-    /// <exception cref="NomadAssertionException">A background service has failed. Its exception is the inner exception.</exception>
+    /// <exception cref="ArgumentException">The host has not been started.</exception>
+    /// <exception cref="NomadAssertionException">A worker or the stop has failed. Its exception is the inner exception.</exception>
     /// <exception cref="NomadTimeoutException">The condition is not met after the longest advance.</exception>
     public Task RunUntilAsync(
         IHost host,
@@ -234,8 +247,8 @@ public sealed class ClockHandle
     /// The real time that the service gets where the server cannot see whether it is at work between two requests. The default is 50 ms.
     /// </param>
     /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
-    /// <exception cref="ArgumentException">A background service has not been started.</exception>
-    /// <exception cref="NomadAssertionException">A background service has failed. Its exception is the inner exception.</exception>
+    /// <exception cref="ArgumentException">The host has not been started.</exception>
+    /// <exception cref="NomadAssertionException">A worker or the stop has failed. Its exception is the inner exception.</exception>
     /// <exception cref="NomadTimeoutException">The service does not wait.</exception>
     public Task RunForAsync(IHost host, TimeSpan span, TimeSpan? pause = null, CancellationToken cancellationToken = default) =>
         RunWithHostAsync(ServiceHost.Of(host), For(span, pause), cancellationToken);
@@ -325,7 +338,7 @@ public sealed class ClockHandle
     }
 
     private Task RunWithHostAsync(ServiceHost host, RunGoal goal, CancellationToken cancellationToken) =>
-        SupervisedRun.RunAsync(_link, host.Join(), goal with { Host = host }, cancellationIsFailure: true, cancellationToken);
+        HostRun.RunAsync(_link, host, host.Join(), goal, cancellationToken);
 
     private async Task<NomadClock> AdvanceInStepsAsync(RunGoal goal, CancellationToken cancellationToken)
     {

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.ExceptionServices;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -7,63 +8,66 @@ using Microsoft.Extensions.Options;
 namespace NomadNodes.Testing.Control;
 
 /// <summary>
-/// Runs the host of a service as <c>IHost.RunAsync</c> does, for sweeps and for runs of the clock. It keeps the workers of the host, so
-/// their exceptions outlive its disposal. This type is thread-safe.
+/// Runs the host of a service as <c>IHost.RunAsync</c> does, for sweeps and for runs of the clock. docs/testing.md lists the differences.
+/// This type is thread-safe.
 /// </summary>
 internal sealed class ServiceHost
 {
-    // Code that has started a host can also stop it, and the framework does not show whether it will. That code gets this many waits to
-    // do so. They are counted, and not timed, so that a busy machine gives it longer.
-    private const int WaitsForAnotherStop = 50;
-
-    // An entry point stops its host, within the 30 s that a host gives its services by default.
-    private const int WaitsForAnEntryPoint = 3000;
-
-    private static readonly TimeSpan OneWait = TimeSpan.FromMilliseconds(10);
+    // Nothing signals that a host has started one of its workers.
+    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(10);
 
     // A WebApplication and the host inside it are two objects with one lifetime. Each of the three is a key.
     private static readonly ConditionalWeakTable<object, ServiceHost> Known = [];
 
-    private readonly Lock _lock = new();
     private readonly IHost _host;
     private readonly IHostApplicationLifetime _lifetime;
-    private readonly HostOptions? _options;
-    private volatile Task[] _workers = [];
-    private Task? _work;
-    private Task? _stop;
-    private bool _isStartedHere;
+    private readonly HostOptions _options;
+    private readonly HostWorkers _workers;
+    private readonly Lazy<HostCleanup> _cleanup;
 
     private ServiceHost(IHost host, IHostApplicationLifetime lifetime)
     {
         _host = host;
         _lifetime = lifetime;
-        _options = host.Services.GetService<IOptions<HostOptions>>()?.Value;
+        _options = host.Services.GetService<IOptions<HostOptions>>()?.Value ?? new HostOptions();
+        var events = new HostEvents(host.Services.GetService<IOptionsMonitor<LoggerFilterOptions>>()?.CurrentValue);
         // Other factories, such as that of Serilog, ignore or refuse a further provider.
-        (host.Services.GetService<ILoggerFactory>() as LoggerFactory)?.AddProvider(Log);
+        if (host.Services.GetService<ILoggerFactory>() is LoggerFactory logs)
+        {
+            logs.AddProvider(Log);
+            logs.AddProvider(events);
+        }
+
+        _workers = new HostWorkers(host, lifetime, _options, events);
+        Stop = new HostStop(host, lifetime, _options, events);
+        _cleanup = new Lazy<HostCleanup>(() => new HostCleanup(host, Stop, _workers));
         // A worker that fails at once can end the host before its start returns.
-        lifetime.ApplicationStarted.Register(KeepWorkers);
-        lifetime.ApplicationStopping.Register(KeepWorkers);
+        lifetime.ApplicationStarted.Register(() => _ = WatchWorkersAsync());
+        lifetime.ApplicationStopping.Register(() => _ = _workers.WatchAsync());
     }
 
     public HostLog Log { get; } = new();
 
-    public bool HasWorkers => _workers.Length > 0;
+    public HostStop Stop { get; }
+
+    public bool HasWorkers => _workers.Started.Any();
 
     /// <summary>Gets whether the host can work although its workers have ended, as with a timer or an endpoint.</summary>
-    public bool HasUnseenWork { get; private set; } = true;
+    public bool HasUnseenWork => !HasWorkers || _workers.HasOtherServices;
 
-    /// <summary>Gets or sets whether the program's entry point runs the host, as in a WebApplicationFactory.</summary>
-    public bool HasEntryPoint { get; set; }
-
-    public bool IsStopping => _lifetime.ApplicationStopping.IsCancellationRequested;
+    /// <summary>Gets whether the host stops or has stopped. The framework does not stop a host whose start has not succeeded.</summary>
+    public bool IsStopping => IsStarted && _lifetime.ApplicationStopping.IsCancellationRequested;
 
     /// <summary>Gets whether <see cref="EndAsync"/> was called.</summary>
-    public bool IsEnded { get; private set; }
+    public bool IsEnded => _cleanup.IsValueCreated;
 
-    /// <summary>Gets the exception of a worker that has failed, or null.</summary>
-    public Exception? Failure => Array.Find(_workers, worker => worker.IsFaulted)?.Exception?.InnerException;
+    /// <summary>Gets the task of the first worker that has failed, or null.</summary>
+    public Task? FailedWorker => _workers.Failed.IsCompleted ? _workers.Failed.Result : null;
 
-    private bool IsStopped => _lifetime.ApplicationStopped.IsCancellationRequested;
+    /// <summary>Gets the exception of the stop, or null. What a service throws after its crash or its run is no finding.</summary>
+    public Exception? StopFailure => Stop.Over.IsCompleted && !IsEnded ? Stop.Over.Result : null;
+
+    private bool IsStarted => _lifetime.ApplicationStarted.IsCancellationRequested;
 
     /// <exception cref="ObjectDisposedException">The host was disposed before the fixture has seen it.</exception>
     public static ServiceHost Of(IHost host)
@@ -85,142 +89,89 @@ internal sealed class ServiceHost
     }
 
     /// <summary>Starts the host, unless it has been started.</summary>
-    public Task StartAsync(CancellationToken cancellationToken)
+    public async Task StartAsync(CancellationToken cancellationToken)
     {
-        _isStartedHere = !_lifetime.ApplicationStarted.IsCancellationRequested && !IsStopping;
-        return _isStartedHere ? _host.StartAsync(cancellationToken) : Task.CompletedTask;
+        if (IsStarted || _lifetime.ApplicationStopping.IsCancellationRequested)
+        {
+            return;
+        }
+
+        Stop.IsStartedHere = true;
+        _workers.TakeCharge(isBeforeTheStart: true);
+        var start = _host.StartAsync(cancellationToken);
+        _ = WatchDuringAsync(start);
+        await start.ConfigureAwait(false);
     }
 
-    /// <summary>Returns a task that fails with the first worker that fails, and otherwise ends with the last one.</summary>
+    /// <summary>
+    /// Returns a task that fails with the first worker that fails. Otherwise it ends with the stop of the host, or with the last worker of
+    /// a host that does not stop.
+    /// </summary>
     /// <exception cref="ArgumentException">The host has not been started.</exception>
-    public Task Join()
+    public Task Join() => _workers.FindUnstarted() is { } idle
+        ? throw new ArgumentException($"{idle.GetType().Name} has not been started. Add it with AddHostedService, and await StartAsync.")
+        : JoinAsync();
+
+    /// <summary>Returns a task that ends with the stop of the host, and has its exception.</summary>
+    public async Task JoinStopAsync()
     {
-        lock (_lock)
+        await Stop.Over.ConfigureAwait(false);
+        if (StopFailure is { } error)
         {
-            if (_work is null)
-            {
-                var services = FindWorkers();
-                if (services.Find(service => service.ExecuteTask is null) is { } idle)
-                {
-                    throw new ArgumentException(
-                        $"{idle.GetType().Name} has not been started. Add it with AddHostedService, and await StartAsync.");
-                }
-
-                _workers = [.. services.Select(service => service.ExecuteTask!)];
-                HasUnseenWork = !HasWorkers || _host.Services.GetServices<IHostedService>().Any(IsOtherServiceOfUser);
-            }
-
-            return _work ??= JoinAsync(_workers);
+            ExceptionDispatchInfo.Throw(error);
         }
     }
 
-    /// <summary>Lets <c>StopApplication</c> stop the host, until the result is disposed.</summary>
+    /// <summary>Lets <c>StopApplication</c> stop the host after its start, until the result is disposed.</summary>
     /// <param name="hold">Holds the clock, so that no worker gets further time.</param>
-    public CancellationTokenRegistration Supervise(Func<IDisposable> hold) =>
-        _lifetime.ApplicationStopping.Register(() => _ = StopOnceAsync(waitsForOthers: true, hold));
+    public CancellationTokenRegistration Supervise(Func<IDisposable> hold) => _lifetime.ApplicationStopping.Register(() =>
+        _lifetime.ApplicationStarted.Register(() => _ = Stop.RunOnceAsync(waitsForOthers: true, hold)));
 
     /// <summary>Cancels a start that other code waits for.</summary>
     public void CancelStart() => _lifetime.StopApplication();
 
     /// <summary>Stops and disposes the host. The task completes when all workers have ended, and never fails.</summary>
-    public async Task EndAsync()
+    public Task EndAsync()
     {
-        IsEnded = true;
         // A process that has crashed logs nothing.
         Log.Dispose();
         // A host stops its workers one after the other, but a crash ends all at once.
-        _options?.ServicesStopConcurrently = true;
-        await StopOnceAsync(waitsForOthers: !_isStartedHere, hold: null);
-        await Task.WhenAll(_workers).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await DisposeHostAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _options.ServicesStopConcurrently = true;
+        return _cleanup.Value.WaitAsync();
     }
 
-    private static bool IsOtherServiceOfUser(IHostedService service) =>
-        service is not BackgroundService && service.GetType().Namespace?.StartsWith("Microsoft.", StringComparison.Ordinal) is not true;
+    /// <summary>Lets <see cref="EndAsync"/> wait only for the workers, if it was called. The task completes within a few seconds.</summary>
+    public Task AbandonCleanupAsync() => IsEnded ? _cleanup.Value.AbandonAsync() : Task.CompletedTask;
 
-    private List<BackgroundService> FindWorkers() => [.. _host.Services.GetServices<IHostedService>().OfType<BackgroundService>()];
-
-    private void KeepWorkers()
+    private Task WatchWorkersAsync()
     {
-        lock (_lock)
+        _workers.TakeCharge();
+        return _workers.WatchAsync();
+    }
+
+    // The failure of a worker must cancel a start that is in progress.
+    private async Task WatchDuringAsync(Task start)
+    {
+        ServiceThreads.Unmark();
+        while (!start.IsCompleted)
         {
-            try
-            {
-                if (_work is null)
-                {
-                    _workers = [.. FindWorkers().Select(service => service.ExecuteTask).OfType<Task>()];
-                    _ = Join();
-                }
-            }
-            catch (Exception error) when (error is not OutOfMemoryException)
-            {
-                // The start of the host, or the next call of Join, reports this.
-            }
+            _ = _workers.WatchAsync();
+            await Task.Delay(LookInterval).ConfigureAwait(false);
         }
     }
 
-    private async Task JoinAsync(Task[] workers)
+    private async Task JoinAsync()
     {
-        // The stop of the host cancels the services that still run. Any earlier cancellation, such as a timeout, is a failure.
-        Task[] stopped = [];
-        using var stopping = _lifetime.ApplicationStopping.Register(() => stopped = Array.FindAll(workers, worker => !worker.IsCompleted));
-        await foreach (var worker in Task.WhenEach(workers).ConfigureAwait(false))
+        await Task.WhenAny(WatchWorkersAsync(), _workers.Failed, Stop.Over).ConfigureAwait(false);
+        await _workers.JudgeEndedAsync().ConfigureAwait(false);
+        if (FailedWorker is { } worker)
         {
-            if (!(worker.IsCanceled && stopped.Contains(worker)))
-            {
-                await worker;
-            }
-        }
-    }
-
-    private async Task StopOnceAsync(bool waitsForOthers, Func<IDisposable>? hold)
-    {
-        lock (_lock)
-        {
-            if (_stop is null)
-            {
-                var held = IsStopped ? null : hold?.Invoke();
-                _stop = Task.Run(() => StopAsync(waitsForOthers, held));
-            }
+            await worker.ConfigureAwait(false);
         }
 
-        // What a service throws while it is stopped is no finding. The test may also have disposed its host.
-        await _stop.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
-
-    private async Task StopAsync(bool waitsForOthers, IDisposable? held)
-    {
-        using (held)
+        if (IsStopping)
         {
-            _lifetime.StopApplication();
-            await WaitForStopAsync(waitsForOthers ? WaitsForAnotherStop : 0);
+            await JoinStopAsync().ConfigureAwait(false);
         }
-
-        // An entry point whose start has failed or was cancelled only disposes its host.
-        var isRun = HasEntryPoint && waitsForOthers && _lifetime.ApplicationStarted.IsCancellationRequested;
-        await WaitForStopAsync(isRun ? WaitsForAnEntryPoint : 0);
-        if (!IsStopped)
-        {
-            await _host.StopAsync();
-        }
-    }
-
-    private async Task WaitForStopAsync(int mostWaits)
-    {
-        for (var waits = 0; waits < mostWaits && !IsStopped; waits++)
-        {
-            await Task.Delay(OneWait);
-        }
-    }
-
-    private async Task DisposeHostAsync()
-    {
-        if (_host is IAsyncDisposable disposable)
-        {
-            await disposable.DisposeAsync();
-            return;
-        }
-
-        _host.Dispose();
     }
 }

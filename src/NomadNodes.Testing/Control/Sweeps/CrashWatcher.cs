@@ -100,6 +100,13 @@ internal sealed class CrashWatcher(ServerLink link, SweptClocks clocks, SweptSer
         await WaitInRealTimeAsync(ended, cluster, stop);
         if (!ended.IsCompleted)
         {
+            // A host can sign off with retries, which the server drops until the restart. A real crash runs no such cleanup.
+            await WaitInRealTimeAsync(services.AbandonCleanupAsync(), cluster, stop);
+            await WaitAtMostAsync(ended, FirstHold, stop);
+        }
+
+        if (!ended.IsCompleted)
+        {
             patience.Dispose();
             await ended.WaitAsync(stop);
         }

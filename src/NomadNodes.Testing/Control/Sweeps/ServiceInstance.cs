@@ -1,4 +1,3 @@
-using System.Runtime.ExceptionServices;
 using Microsoft.Extensions.Hosting;
 
 namespace NomadNodes.Testing.Control;
@@ -12,6 +11,7 @@ internal sealed record ServiceInstance(Task Work, ServiceHost? Host = null)
         "The factory of StartService has used a host that was disposed. A crash disposes the host, so each call must build a new one, "
         + "for example with WithWebHostBuilder.";
 
+    /// <summary>Starts a host. If that fails, <see cref="Work"/> has the exception, and the host still needs its cleanup.</summary>
     /// <param name="factory">Builds the host, and may start it.</param>
     /// <param name="built">Receives the host as early as possible.</param>
     /// <param name="stop">A token that cancels the start.</param>
@@ -34,17 +34,16 @@ internal sealed record ServiceInstance(Task Work, ServiceHost? Host = null)
         catch (Exception error)
         {
             var isOldHost = error is ObjectDisposedException && host is null or { IsEnded: true };
-            var cause = isOldHost ? new InvalidOperationException(NeedsNewHost, error) : host?.Failure ?? error;
-            await (host?.EndAsync() ?? Task.CompletedTask);
-            ExceptionDispatchInfo.Throw(cause);
-            throw;
+            return isOldHost
+                ? new ServiceInstance(Task.FromException(new InvalidOperationException(NeedsNewHost, error)))
+                : new ServiceInstance(host?.FailedWorker ?? Task.FromException(error), host);
         }
 
         void Keep(IHost next)
         {
             host = ServiceHost.Of(next);
             // WebApplicationFactory runs the entry point on a thread of its own.
-            host.HasEntryPoint |= Thread.CurrentThread != caller && !Thread.CurrentThread.IsThreadPoolThread;
+            host.Stop.HasEntryPoint |= Thread.CurrentThread != caller && !Thread.CurrentThread.IsThreadPoolThread;
             built(host);
         }
     }

@@ -55,6 +55,9 @@ internal sealed class SweptServices(NomadServer nomad, SweptClocks clocks)
     /// <summary>Cancels the services that still run. The task completes when they have ended.</summary>
     public Task CrashAsync() => Task.WhenAll(All.Select(service => StopAsync(service, isCrash: true)));
 
+    /// <summary>Lets a crash wait only for the workers of its hosts, and not for their stop and disposal.</summary>
+    public Task AbandonCleanupAsync() => Task.WhenAll(clocks.Hosts.Select(host => host.AbandonCleanupAsync()));
+
     /// <param name="cluster">The cluster whose clock waits for the start.</param>
     public void Restart(ServerLink cluster) => All.FindAll(service => service.HasCrashed).ForEach(service => Launch(service, cluster));
 
@@ -110,7 +113,6 @@ internal sealed class SweptServices(NomadServer nomad, SweptClocks clocks)
 
     private async Task RunAsync(Service service, TaskCompletionSource<ServiceInstance> started, ServerLink cluster, CancellationToken stop)
     {
-        Exception? failure = null;
         try
         {
             cluster.Clock.Threads.Mark();
@@ -119,14 +121,15 @@ internal sealed class SweptServices(NomadServer nomad, SweptClocks clocks)
             var instance = await start;
             started.SetResult(instance);
             await instance.Work;
+            NoteEnd(service, started.Task, failure: null);
+            // A host can outlive its workers, and fail in a later stop.
+            await (instance.Host?.JoinStopAsync() ?? Task.CompletedTask);
         }
         catch (Exception error)
         {
-            failure = error;
             started.TrySetResult(new ServiceInstance(Task.CompletedTask));
+            NoteEnd(service, started.Task, error);
         }
-
-        NoteEnd(service, started.Task, failure);
     }
 
     private void NoteEnd(Service service, Task<ServiceInstance> instance, Exception? failure)
@@ -175,7 +178,7 @@ internal sealed class SweptServices(NomadServer nomad, SweptClocks clocks)
             using var stop = service.Stop!;
             var cancelled = stop.CancelAsync();
             var instance = await current;
-            service.HasCrashed = isCrash && (!hadEnded || instance.Host is { IsStopping: false });
+            service.HasCrashed = isCrash && (!hadEnded || instance.Host is { Stop.Over.IsCompleted: false });
             await Task.WhenAll(cancelled, instance.StopAsync()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }

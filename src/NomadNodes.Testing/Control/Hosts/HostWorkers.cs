@@ -1,0 +1,137 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace NomadNodes.Testing.Control;
+
+/// <summary>
+/// Watches the background services of a host for a failure. It keeps their tasks, so their exceptions outlive the disposal of the host.
+/// This type is thread-safe.
+/// </summary>
+internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime, HostOptions options, HostEvents events)
+{
+    private readonly Lock _lock = new();
+    private readonly Dictionary<Task, Task> _verdicts = [];
+    private readonly TaskCompletionSource<Task> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly bool _stopsTheHost = options.BackgroundServiceExceptionBehavior is BackgroundServiceExceptionBehavior.StopHost;
+    private volatile IHostedService[]? _services;
+    private volatile bool _isInChargeSinceTheStart;
+
+    /// <summary>Gets a task whose result is the first worker that has failed.</summary>
+    public Task<Task> Failed => _failed.Task;
+
+    /// <summary>Gets the workers that have been started. The framework skips one whose <c>StartAsync</c> does nothing, too.</summary>
+    public IEnumerable<BackgroundService> Started => All.Where(worker => worker.ExecuteTask is not null);
+
+    /// <summary>Gets whether the user has added a hosted service that is no worker.</summary>
+    public bool HasOtherServices => _services?.Any(IsOtherServiceOfUser) is true;
+
+    private IEnumerable<BackgroundService> All => _services?.OfType<BackgroundService>() ?? [];
+
+    /// <summary>
+    /// Stops the host after the failure of a worker in place of the framework. After the framework's stop, a worker that a timeout has
+    /// cancelled would look like one that the stop has cancelled.
+    /// </summary>
+    /// <param name="isBeforeTheStart">Whether no worker can have run yet.</param>
+    public void TakeCharge(bool isBeforeTheStart = false)
+    {
+        options.BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore;
+        if (isBeforeTheStart)
+        {
+            _isInChargeSinceTheStart = true;
+        }
+    }
+
+    /// <summary>Finds a worker that the host has yet to start, or that it starts as another instance.</summary>
+    public BackgroundService? FindUnstarted()
+    {
+        _services ??= FindServices();
+        var idle = All.Where(worker => worker.ExecuteTask is null).ToList();
+        if (idle.Count == 0 || !lifetime.ApplicationStarted.IsCancellationRequested)
+        {
+            return idle.FirstOrDefault();
+        }
+
+        // The container creates a transient service anew, so the instance that runs is out of reach.
+        return TryFindServices() is { } again ? idle.Find(worker => !again.Contains(worker)) : null;
+    }
+
+    /// <summary>Watches the workers that have been started. The task completes when all are judged, and never fails.</summary>
+    public Task WatchAsync()
+    {
+        _services ??= TryFindServices();
+        lock (_lock)
+        {
+            foreach (var work in Started.Select(worker => worker.ExecuteTask!).Where(work => !_verdicts.ContainsKey(work)))
+            {
+                var hasEndedUnseen = work.IsCompleted && !_isInChargeSinceTheStart;
+                // The verdict depends on the state of the host at the moment when the worker ends.
+                _verdicts[work] = work.ContinueWith(
+                    ended => Judge(ended, hasEndedUnseen),
+                    CancellationToken.None,
+                    TaskContinuationOptions.ExecuteSynchronously,
+                    TaskScheduler.Default);
+            }
+
+            return Task.WhenAll(_verdicts.Values);
+        }
+    }
+
+    /// <summary>Returns a task that completes when the workers that have ended so far are judged.</summary>
+    public Task JudgeEndedAsync()
+    {
+        lock (_lock)
+        {
+            return Task.WhenAll(_verdicts.Where(verdict => verdict.Key.IsCompleted).Select(verdict => verdict.Value));
+        }
+    }
+
+    private static bool IsOtherServiceOfUser(IHostedService service) =>
+        service is not BackgroundService && service.GetType().Namespace?.StartsWith("Microsoft.", StringComparison.Ordinal) is not true;
+
+    private static CancellationToken TokenOf(Task cancelled)
+    {
+        try
+        {
+            cancelled.GetAwaiter().GetResult();
+            return CancellationToken.None;
+        }
+        catch (OperationCanceledException error)
+        {
+            return error.CancellationToken;
+        }
+    }
+
+    private IHostedService[] FindServices() => [.. host.Services.GetServices<IHostedService>()];
+
+    private IHostedService[]? TryFindServices()
+    {
+        try
+        {
+            return FindServices();
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            // The host was disposed, or its start reports this.
+            return null;
+        }
+    }
+
+    private void Judge(Task work, bool hasEndedUnseen)
+    {
+        if (work.IsCompletedSuccessfully || (work.IsCanceled && IsCancelledByTheStop(work, hasEndedUnseen)))
+        {
+            return;
+        }
+
+        _failed.TrySetResult(work);
+        if (_stopsTheHost)
+        {
+            // The callbacks of the stop are code of the service, which can block.
+            _ = Task.Run(lifetime.StopApplication);
+        }
+    }
+
+    // If the worker has ended unseen, the framework may have stopped the host because of this very cancellation.
+    private bool IsCancelledByTheStop(Task work, bool hasEndedUnseen) => lifetime.ApplicationStopping.IsCancellationRequested
+        && (!hasEndedUnseen || events.ClearsTheWorkers || TokenOf(work) == lifetime.ApplicationStopping);
+}
