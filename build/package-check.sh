@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Uses NomadNodes from outside the repository. From packages: the command, a program that references the packages alone, the examples of the manual, and the tests of
-# services that use other versions of the packages that the server's library references. From a clone: the server, and a test project.
+# Uses NomadNodes from outside the repository. From packages: the command, a program that references the packages alone, the examples of the manual, sweeps under each
+# test framework, and the tests of services that use other versions of the packages that the server's library references. From a clone: the server, and a test project.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 repository=$PWD
@@ -50,6 +50,13 @@ for service in "${!services[@]}"; do
     cp -r "$scratch/services/Test" "$scratch/services/$service.Test"
 done
 
+# The test frameworks that docs/testing.md names.
+frameworks=(Xunit2 Xunit3 NUnit MSTest)
+for framework in "${frameworks[@]}"; do
+    mkdir "$scratch/frameworks/$framework"
+    cp build/package-check/frameworks/{Frameworks.csproj,Sweeps.cs} "$scratch/frameworks/$framework"
+done
+
 # A new test project with the manual's examples of the library.
 dotnet new xunit -o "$scratch/DrainTests" --no-restore --debug:ephemeral-hive >/dev/null
 sed -i 's|</Project>|<ItemGroup><PackageReference Include="NomadNodes.Testing" Version="*-*" /><PackageReference Include="Microsoft.Extensions.TimeProvider.Testing" Version="10.11.1" /></ItemGroup></Project>|' "$scratch/DrainTests/DrainTests.csproj"
@@ -92,6 +99,10 @@ tests=()
 for service in "${!services[@]}"; do
     # WebApplicationFactory reads a file of the current folder, which is this one under a test runner.
     (cd "$scratch/services/$service.Test/bin/Debug/net10.0" && exec dotnet ServiceTest.dll "$service" "${services[$service]}") &
+    tests+=($!)
+done
+for framework in "${frameworks[@]}"; do
+    "$scratch/frameworks/check.sh" "$scratch/frameworks/$framework/bin/Debug/net10.0/${framework}Sweeps.dll" &
     tests+=($!)
 done
 for test in "${tests[@]}"; do
