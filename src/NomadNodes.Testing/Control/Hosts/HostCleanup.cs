@@ -38,13 +38,9 @@ internal sealed class HostCleanup
         _stop.Cancel();
         await WaitBrieflyAsync(_cleanup);
         await WaitBrieflyAsync(_disposal.Value);
-        if (!_disposal.Value.IsCompletedSuccessfully)
-        {
-            // Neither the stop nor the disposal has reached these workers. The disposal of a worker cancels it.
-            var running = _workers.Started.Where(worker => !worker.ExecuteTask!.IsCompleted);
-            await WaitBrieflyAsync(Task.WhenAll(running.Select(worker => Task.Run(worker.Dispose))));
-        }
-
+        // The disposal of a worker cancels it. That of the host can block before, and skips a worker that was added as an instance.
+        var running = _workers.Started.Where(worker => !worker.ExecuteTask!.IsCompleted);
+        await WaitBrieflyAsync(Task.WhenAll(running.Select(worker => Task.Run(worker.Dispose))));
         _abandoned.TrySetResult();
     }
 
