@@ -41,7 +41,7 @@ public static class NomadSweep
             ParallelRuns = options.ParallelRuns,
             Progress = runner.ShowProgress,
         };
-        var loop = new SweepLoop(setup, runner.RunAsync);
+        var loop = new SweepLoop(setup, (order, stop) => NUnitIsolation.RunAsync(() => runner.RunAsync(order, stop)));
         if (await loop.RunAsync(cancellationToken) is { } refusal)
         {
             throw new NomadAssertionException(refusal.ReplaceLineEndings(), loop.CleanException);

@@ -187,7 +187,15 @@ public sealed partial class SweptHostTests
         }));
         logs = host.Services.GetRequiredService<ILoggerFactory>();
         await host.StartAsync();
-        await nomad.Clock.RunAsync(host, atMost: 2 * Minute);
+        try
+        {
+            await nomad.Clock.RunAsync(host, atMost: 2 * Minute);
+        }
+        finally
+        {
+            // A host that is disposed without a stop logs its cancelled worker as an error.
+            await host.StopAsync();
+        }
     }
 
     private static Task RunAsync(SweepRun run, Func<IHost> factory)
