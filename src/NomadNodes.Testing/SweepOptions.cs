@@ -38,8 +38,8 @@ public sealed class SweepOptions
     public bool RequireAll { get; set; }
 
     /// <summary>
-    /// Gets or sets whether failures take real time, up to 90 s in a run. This tests timeouts and retries that do not use
-    /// <c>Clock.Provider</c>, such as <see cref="HttpClient.Timeout"/>.
+    /// Gets or sets whether failures take real time, up to two minutes in a run. This tests timeouts and retries that do not use
+    /// <c>Clock.Provider</c>, such as an <see cref="HttpClient.Timeout"/> below 45 s. The report names the times that were too long.
     /// </summary>
     public bool RealTime { get; set; }
 
@@ -50,14 +50,15 @@ public sealed class SweepOptions
 
     /// <summary>
     /// Gets or sets the name of one run, such as <c>WRITE /v1/node/:id/drain#1:lost</c>. Only this run is made. If a
-    /// <c>RunUntilAsync</c> ends before the service could react, the two clean runs follow, and the run is made again.
+    /// <c>RunUntilAsync</c> ends before the service could react, the clean runs follow, and the run is made again.
     /// </summary>
     public string? Only { get; set; }
 
     /// <summary>
     /// Gets or sets the real time after which a run fails because it hangs. The default is two minutes plus ten times the duration of the
     /// clean run. <see cref="RealTime"/> adds three minutes for each cluster. The default is ten minutes for the clean run and for
-    /// <see cref="Only"/>. With a debugger, there is no default.
+    /// <see cref="Only"/>. With a debugger, there is no default. The real minutes for which the last <c>RunUntilAsync</c> goes on do not
+    /// count, and the limit is added again for each two minutes that the call then waits for timers.
     /// </summary>
     public TimeSpan? RunTimeout { get; set; }
 

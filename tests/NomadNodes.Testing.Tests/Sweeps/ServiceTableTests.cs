@@ -69,7 +69,7 @@ public sealed class ServiceTableTests
             (new(Style.Task, "Run", Bug.None), ["error", "errors", "lost", "slow", "election"], []),
             (new(Style.Host, "RunUntil", Bug.None), ["lost", "slow", "no-quorum", "crash-after"], []),
             (new(Style.WebApplication, "RunFor", Bug.None), ["errors", "lag"], []),
-            (new(Style.Host, "RunUntil", Bug.RepeatsTheBackup), ["lost", "slow"], ["lost", "slow"]),
+            (new(Style.Host, "RunUntil", Bug.RepeatsTheBackup) { Ends = true }, ["lost", "slow"], ["lost", "slow"]),
             (new(Style.Task, "RunFor", Bug.GivesUpAfterThreeTries), ["error", "errors"], ["errors"]),
             (new(Style.WebApplication, "RunUntilUnnamed", Bug.DiesAtItsTimeout), ["slow"], ["slow"]),
         ];
@@ -102,6 +102,9 @@ public sealed class ServiceTableTests
     private sealed record Service(Style Style, string Method, Bug Bug)
     {
         public bool IsInRealTime { get; init; }
+
+        /// <summary>Gets whether the service ends after its backup, which spares a run the rest of two real minutes.</summary>
+        public bool Ends { get; init; }
 
         public async Task TestAsync(SweepRun run)
         {
@@ -148,7 +151,7 @@ public sealed class ServiceTableTests
         private async Task WorkAsync(HttpClient http, TimeProvider time, CancellationToken stop)
         {
             // A timer on the provider lets the clock go on, also while the service pauses in real time.
-            using var ticks = Method == "Run" ? null : new PeriodicTimer(Minute, time);
+            using var ticks = Method == "Run" || Ends ? null : new PeriodicTimer(Minute, time);
             var path = Bug is Bug.RepeatsTheBackup ? "/v1/job/backup/dispatch" : "/v1/job/backup/dispatch?idempotency_token=monday";
             for (var tries = 1; !await TryAsync(tries); tries++)
             {

@@ -50,7 +50,7 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
             await (name is null ? Task.CompletedTask : PlanAsync(nomad.Link, name, cancellationToken));
             var watching = name is not null && RunName.IsCrash(name) ? crashes.RunAsync(stop) : Task.Delay(Timeout.Infinite, stop);
             var stalled = stalls.WaitAsync(() => clocks.LookAsync(stop), stop);
-            var hung = Task.Delay(limit, stop);
+            var hung = clocks.Prolongation.WaitForLimitAsync(stop);
             body = Task.Run(() => test(new SweepRun(nomad, name, services, stop)), CancellationToken.None);
             var first = await Task.WhenAny(body, services.Failed, watching, stalled, hung);
             cancellationToken.ThrowIfCancellationRequested();
@@ -132,8 +132,10 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
             HasRunTheClock = clocks.HasBegunSteps,
             IsServiceRunning = isServiceRunning,
             Crash = crash,
-            UntilCalls = clocks.UntilCalls,
-            HasEndedEarly = clocks.HasEndedEarly,
+            UntilCalls = clocks.Prolongation.UntilCalls,
+            HasEndedEarly = clocks.Prolongation.HasEndedEarly,
+            Reaction = clocks.Prolongation.Reaction,
+            HasLaterTimer = clocks.Prolongation.HasLaterTimer,
             Log = log,
         };
     }

@@ -19,10 +19,10 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
     private volatile bool _isServiceUnseen;
     private int _begun;
     private int _ended;
-    private int _untilCalls;
+    private Prolongation? _prolongation;
 
-    /// <summary>Gets how much longer the waits of handles can take. A fake cloud can wait while the failure lasts.</summary>
-    public TimeSpan ExtraPatience => isRealTime ? TimeSpan.FromSeconds(90) : TimeSpan.Zero;
+    /// <summary>Gets how much longer the waits of handles can take. A fake cloud can wait while the clock keeps to real time.</summary>
+    public TimeSpan ExtraPatience => isRealTime ? RunVerdict.TimeToReact : TimeSpan.Zero;
 
     /// <summary>Gets the links of the default cluster and of all that the test has created.</summary>
     public IEnumerable<ServerLink> Links => _clusters.Select(cluster => cluster.Link).Append(server);
@@ -41,11 +41,8 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
     /// <summary>Gets whether a call that takes steps has begun. It can end before its first step, if the service does.</summary>
     public bool HasBegunSteps { get; private set; }
 
-    /// <inheritdoc cref="SweepOutcome.UntilCalls"/>
-    public int UntilCalls => Volatile.Read(ref _untilCalls);
-
-    /// <inheritdoc cref="SweepOutcome.HasEndedEarly"/>
-    public bool HasEndedEarly { get; private set; }
+    public Prolongation Prolongation =>
+        LazyInitializer.EnsureInitialized(ref _prolongation, () => new Prolongation(order, isRealTime, () => IsServiceRunning));
 
     /// <summary>Gets whether the service ran when time last passed. The end of a test can then cancel it, or dispose its client.</summary>
     public bool WasServiceRunning { get; private set; }
@@ -79,6 +76,7 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
         try
         {
             var seen = await server.GetAsync<SweepView>(Path, cancellationToken);
+            Prolongation.NoteInjections(seen.Injections.Count);
             var clock = LinkOf(seen).Clock;
             return new RunLook(seen, HasTimer: clock.Provider?.Timers.Next is not null, HasHold: clock.Holds.IsHeldByUser);
         }
@@ -105,7 +103,7 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
             if (goal is { Kind: RunKind.Background, IsDone: not null })
             {
                 NoteService(goal);
-                await ProlongAsync(cluster, goal, cancellationToken);
+                await Prolongation.RunAsync(cluster, goal, await TimeSinceFailureAsync(cancellationToken), cancellationToken);
             }
         }
         finally
@@ -146,25 +144,14 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
         }
     }
 
-    private async Task ProlongAsync(ServerLink cluster, RunGoal goal, CancellationToken cancellationToken)
+    /// <summary>Returns zero in a clean run, and null if the run awaits no reaction of the service.</summary>
+    private async Task<TimeSpan?> TimeSinceFailureAsync(CancellationToken cancellationToken)
     {
-        var isProlonged = Interlocked.Increment(ref _untilCalls) >= order.ProlongedCall;
-        var span = order.Name is { } name ? await TimeLeftToReactAsync(name, cancellationToken) : RunVerdict.TimeToReact;
-        HasEndedEarly |= span > TimeSpan.Zero && !isProlonged;
-        if (span > TimeSpan.Zero && isProlonged)
+        if (order.Name is not { } run)
         {
-            var reaction = new RunGoal(RunKind.Background, span, "the reaction of the service")
-            {
-                Pause = goal.Pause,
-                // In the clean run, the service can end sooner than after a failure. So the test must bear the whole time there.
-                EndsEarly = () => order.Name is not null && !IsServiceRunning,
-            };
-            await ServiceRun.TakeStepsAsync(cluster, reaction, cancellationToken);
+            return TimeSpan.Zero;
         }
-    }
 
-    private async Task<TimeSpan> TimeLeftToReactAsync(string run, CancellationToken cancellationToken) =>
-        RunName.IsProlonged(run) && IsServiceRunning && await LookAsync(cancellationToken) is { Seen.Course: { } course }
-            ? RunVerdict.TimeToReact - course.Passed
-            : TimeSpan.Zero;
+        return RunName.IsProlonged(run) && IsServiceRunning ? (await LookAsync(cancellationToken))?.Seen.Course?.Passed : null;
+    }
 }

@@ -76,6 +76,13 @@ internal sealed class ClusterTimeProvider : TimeProvider
         return isAnyDue;
     }
 
+    /// <summary>Returns the time until each timer fires next.</summary>
+    public List<TimeSpan> UntilTimers()
+    {
+        var now = Read().Elapsed;
+        return Timers.ReadTimes().ConvertAll(due => due - now);
+    }
+
     /// <summary>Reads the clock after a change. The timers do not fire yet.</summary>
     public async Task RenewAsync() => TryUse(await ClockReading.TakeForServiceAsync(_link));
 

@@ -50,6 +50,15 @@ internal sealed class ServiceTimers
 
     private bool IsAnyReleased => _due.Count > 0 && _due.Keys.First().CompareTo(_reached) <= 0;
 
+    /// <summary>Returns the times of all timers that are set.</summary>
+    public List<TimeSpan> ReadTimes()
+    {
+        lock (_lock)
+        {
+            return [.. _due.Keys.Select(key => key.Due)];
+        }
+    }
+
     /// <summary>Returns, once, the first exception that a callback has thrown.</summary>
     public Exception? TakeFailure() => Interlocked.Exchange(ref _failure, null);
 

@@ -15,8 +15,7 @@ internal sealed class ClusterFailure(
     Sleepers sleepers,
     FailedChecks checks) : IStatefulService
 {
-    // A client that pauses in real time gets this long for its retry. After a long failure, its pause has grown.
-    private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(15);
+    // After a long failure, the pause of a client has grown.
     private static readonly TimeSpan LatePause = TimeSpan.FromSeconds(30);
 
     private volatile Injected? _injected;
@@ -57,7 +56,7 @@ internal sealed class ClusterFailure(
         if (_injected is { } injected && Left > TimeSpan.Zero)
         {
             _injected = injected with { End = clock.Elapsed };
-            KeepRealTime(FirstPause);
+            KeepRealTime(RunName.RealPause);
         }
     }
 
@@ -133,7 +132,7 @@ internal sealed class ClusterFailure(
 
     private void KeepRealTime(SweepFailure failure)
     {
-        var pause = failure.Duration > LatePause ? LatePause : FirstPause;
+        var pause = failure.Duration > LatePause ? LatePause : RunName.RealPause;
         KeepRealTime(failure.CausesRetries ? failure.Duration + pause : failure.Duration);
     }
 

@@ -12,7 +12,6 @@ internal sealed record SweepFailure(string Name, string Effect, TimeSpan Duratio
     private const string DefaultName = "default";
 
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan SlowResponse = TimeSpan.FromSeconds(45);
 
     public static IReadOnlyList<SweepFailure> All { get; } =
     [
@@ -22,8 +21,8 @@ internal sealed record SweepFailure(string Name, string Effect, TimeSpan Duratio
         new(
             "slow",
             "the request took effect, and its response came 45 s later",
-            SlowResponse,
-            new() { ResponseDelay = SlowResponse, AlwaysFollowsClock = true }),
+            RunName.SlowResponse,
+            new() { ResponseDelay = RunName.SlowResponse, AlwaysFollowsClock = true }),
         new("election", "an election began", new Election(TimeSpan.Zero, Ended: 0).Over, new() { Election = true }),
         new("no-quorum", "the cluster lost its quorum for a minute", Minute, new() { Condition = new() { NoQuorum = true, For = "1m" } }),
         new(

@@ -62,6 +62,19 @@ public sealed class SweepReportTests
     }
 
     [Theory]
+    [InlineData("slow", false, "pauses above 15 s before a retry, and timeouts above 45 s.")]
+    [InlineData("lost", true, "a retry (2 minutes where the last RunUntilAsync went on), and timeouts, which need the failure slow.")]
+    public void Summary_NamesTheLimits_OfRealTime(string failure, bool hasGoneOn, string expected)
+    {
+        var run = $"WRITE /v1/jobs#1:{failure}";
+        var report = SweepReport.ForOnly(run, Setup with { RealTime = true });
+
+        report.Add(run, new SweepOutcome(null, Injected) { Reaction = hasGoneOn ? Reaction.RealMinutes : Reaction.TwoMinutes });
+
+        Assert.Contains(expected, report.ToString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("WATCH /v1/event/stream#1", "error", false, true)]
     [InlineData("WATCH /v1/event/stream#1", "error", true, false)]
     [InlineData("WATCH /v1/event/stream#1", "gap", false, false)]

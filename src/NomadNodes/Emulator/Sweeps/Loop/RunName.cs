@@ -9,6 +9,12 @@ internal static class RunName
     /// <summary>Gets the time from a crash to the restart.</summary>
     public static TimeSpan Downtime { get; } = TimeSpan.FromSeconds(20);
 
+    /// <summary>Gets the time by which a slow response is late.</summary>
+    public static TimeSpan SlowResponse { get; } = TimeSpan.FromSeconds(45);
+
+    /// <summary>Gets the time that a client gets for its retry, if failures take real time.</summary>
+    public static TimeSpan RealPause { get; } = TimeSpan.FromSeconds(15);
+
     /// <summary>Gets the time for which the stream of a gap has no events.</summary>
     public static TimeSpan Gap { get; } = TimeSpan.FromMinutes(1);
 

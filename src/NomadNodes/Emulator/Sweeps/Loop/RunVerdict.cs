@@ -24,6 +24,9 @@ internal sealed record RunVerdict(RunResult Result, string Reason = "")
     /// <summary>Gets the time that a service gets after a failure. It covers a slow response or a restart, and a retry.</summary>
     public static TimeSpan TimeToReact { get; } = TimeSpan.FromMinutes(2);
 
+    /// <summary>Gets the time after a failure up to which a run waits for the timers of the service.</summary>
+    public static TimeSpan LongestTimeToReact { get; } = TimeSpan.FromMinutes(15);
+
     /// <summary>Gets whether the failure cannot apply to its request, so that no test could make the run pass.</summary>
     public bool IsExcused { get; private init; }
 

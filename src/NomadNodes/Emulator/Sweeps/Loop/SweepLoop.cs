@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 
 namespace NomadNodes.Emulator;
@@ -18,6 +19,8 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
 
     // A test can work for a while without steps. The clean run shows for how long, and this time is added.
     private static readonly TimeSpan ShortestStall = TimeSpan.FromSeconds(5);
+
+    private readonly ConcurrentDictionary<Reaction, Lazy<Task<SweepOutcome>>> _prolongedCleanRuns = [];
 
     /// <summary>Gets the results so far, or null before the first run with a failure.</summary>
     public SweepReport? Report { get; private set; }
@@ -51,17 +54,15 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
         }
 
         var order = OrderAfter(clean, Stopwatch.GetElapsedTime(start));
-        // The first run that needs the second clean run makes it, while other runs go on.
-        var waiting = new Lazy<Task<Waiting>>(() => TryWaitingAsync(clean, order, cancellationToken));
         var report = Report = new SweepReport(clean.Seen.Points, setup) { CleanMistakes = clean.Seen.Mistakes };
         await Parallel.ForEachAsync(
             report.Runs,
             new ParallelOptions { MaxDegreeOfParallelism = setup.ParallelRuns, CancellationToken = cancellationToken },
             async (run, stop) =>
             {
-                var (call, error) = RunName.IsProlonged(run) ? await waiting.Value : default;
-                var own = order with { Name = run, ProlongedCall = call };
-                var outcome = await runOnce(own, stop) with { ErrorAfterWaiting = error };
+                var (call, error) = RunName.IsProlonged(run) ? await TryWaitingAsync(clean, order, stop) : default;
+                var (own, outcome) = await RunWithReactionAsync(order with { Name = run, ProlongedCall = call }, stop);
+                outcome = outcome with { ErrorAfterWaiting = error };
                 // An interrupt during the repetition must not lose the finding.
                 var progress = report.Add(run, outcome);
                 var passesAgain = RunVerdict.Of(run, outcome).Result is RunResult.Failed
@@ -83,7 +84,34 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
         var (call, error) = await TryWaitingAsync(await runOnce(FirstOrder, stop), FirstOrder, stop);
         return call is null
             ? outcome with { ErrorAfterWaiting = error }
-            : await runOnce(FirstOrder with { Name = run, ProlongedCall = call }, stop);
+            : (await RunWithReactionAsync(FirstOrder with { Name = run, ProlongedCall = call }, stop)).Outcome;
+    }
+
+    /// <summary>
+    /// Makes a run with the longest time to react that the test can bear. A long clean run is slow, so it is made only to tell whether the
+    /// service or that time has failed a run.
+    /// </summary>
+    private async Task<(RunOrder Order, SweepOutcome Outcome)> RunWithReactionAsync(RunOrder order, CancellationToken stop)
+    {
+        order = order with { Reaction = Reaction.Timers };
+        while (true)
+        {
+            var outcome = await runOnce(order, stop);
+            if (outcome is { Error: null } or { Reaction: Reaction.TwoMinutes }
+                || await ErrorOfCleanRunAsync(order with { Reaction = outcome.Reaction }, stop) is null)
+            {
+                return (order, outcome with { IsShortened = order.Reaction is not Reaction.Timers });
+            }
+
+            order = order with { Reaction = outcome.Reaction - 1 };
+        }
+    }
+
+    /// <summary>The first run that needs a prolonged clean run makes it, while other runs go on.</summary>
+    private async Task<string?> ErrorOfCleanRunAsync(RunOrder order, CancellationToken stop)
+    {
+        var run = new Lazy<Task<SweepOutcome>>(() => runOnce(order with { Name = null }, stop));
+        return (await _prolongedCleanRuns.GetOrAdd(order.Reaction, run).Value).Error;
     }
 
     /// <summary>Makes the second clean run, which shows whether the test still passes if its last RunUntilAsync goes on.</summary>
@@ -94,7 +122,7 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
             return default;
         }
 
-        var error = (await runOnce(order with { ProlongedCall = clean.UntilCalls }, stop)).Error;
+        var error = await ErrorOfCleanRunAsync(order with { ProlongedCall = clean.UntilCalls }, stop);
         return new Waiting(error is null ? clean.UntilCalls : null, error);
     }
 
@@ -154,4 +182,7 @@ internal sealed record RunOrder(string? Name, TimeSpan Limit)
 
     /// <summary>Gets the number, from 1, of the call of RunUntilAsync that goes on after its condition is met, or null.</summary>
     public int? ProlongedCall { get; init; }
+
+    /// <summary>Gets how that call goes on.</summary>
+    public Reaction Reaction { get; init; }
 }

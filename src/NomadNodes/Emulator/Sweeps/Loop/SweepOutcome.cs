@@ -28,6 +28,15 @@ internal sealed record SweepOutcome(string? Error, SweepView Seen)
     /// <summary>Gets whether one of these calls has ended before the service had its time to react.</summary>
     public bool HasEndedEarly { get; init; }
 
+    /// <summary>Gets the longest way in which such a call has gone on.</summary>
+    public Reaction Reaction { get; init; }
+
+    /// <summary>Gets whether the service had a timer for which the prolonged call did not wait.</summary>
+    public bool HasLaterTimer { get; init; }
+
+    /// <summary>Gets whether the run was made again with less time to react, because the test cannot bear the whole time.</summary>
+    public bool IsShortened { get; init; }
+
     /// <summary>Gets how the clean run fails if its last RunUntilAsync goes on, or null.</summary>
     public string? ErrorAfterWaiting { get; init; }
 
@@ -41,6 +50,19 @@ internal sealed record SweepOutcome(string? Error, SweepView Seen)
         string[] parts = [message.TrimEnd(), hasStory ? "" : Seen.Story, Log];
         return string.Join('\n', parts.Where(part => part.Length > 0));
     }
+}
+
+/// <summary>How the last RunUntilAsync of a test goes on after a failure. Each value includes the earlier ones.</summary>
+internal enum Reaction
+{
+    /// <summary>Two minutes pass on the cluster's clock.</summary>
+    TwoMinutes,
+
+    /// <summary>These minutes are real, if failures take real time.</summary>
+    RealMinutes,
+
+    /// <summary>After them, the timers of the service fire once.</summary>
+    Timers,
 }
 
 /// <summary>How far a planned crash has come.</summary>

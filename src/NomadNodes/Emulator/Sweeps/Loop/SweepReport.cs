@@ -86,6 +86,9 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
 
     private static string Count(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
 
+    private static string LaterTimers(TimeSpan limit) =>
+        $"Timers of the service that fire more than {limit.Minutes} minutes after a failure were not tested";
+
     private static IEnumerable<string> List(IReadOnlyList<string> runs) =>
         runs.Count > MaxListed ? runs.Take(MaxListed).Append($"and {runs.Count - MaxListed} more").Select(Indent) : runs.Select(Indent);
 
@@ -127,12 +130,36 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
             yield return $"Timeouts and retries in real time were not tested. To test them, use {setup.Terms.RealTime}.";
         }
 
+        if (setup.RealTime)
+        {
+            yield return LimitsOfRealTime();
+        }
+
+        if (Results.FindAll(run => run.Outcome.HasLaterTimer) is [_, ..] late)
+        {
+            yield return late.Exists(run => run.Outcome.IsShortened)
+                ? $"{LaterTimers(RunVerdict.TimeToReact)}, because the clean run fails if its last RunUntilAsync goes on for "
+                    + $"{RunVerdict.LongestTimeToReact.Minutes} minutes."
+                : $"{LaterTimers(RunVerdict.LongestTimeToReact)}.";
+        }
+
         var hasStream = points.Any(point => point.Name.StartsWith($"{RunName.EventStream}#", StringComparison.Ordinal));
         if (hasStream && setup.Only is null && !Runs.Any(RunName.BreaksStream))
         {
             yield return $"The break of an open event stream was not tested. To test it, use {setup.Terms.StreamFailures}. "
                 + "Add gap if the test compares only state.";
         }
+    }
+
+    private string LimitsOfRealTime()
+    {
+        var hasSlow = Results.Exists(run => RunName.FailureOf(run.Name) is "slow" && run.Outcome.Seen.Injections.Count > 0);
+        var timeouts = hasSlow ? $"timeouts above {RunName.SlowResponse.Seconds} s" : "timeouts, which need the failure slow";
+        var hasGoneOn = Results.Exists(run => run.Outcome.Reaction is not Reaction.TwoMinutes);
+        var longer = hasGoneOn && !Results.Exists(run => run.Outcome.IsShortened)
+            ? $" ({RunVerdict.TimeToReact.Minutes} minutes where the last RunUntilAsync went on)"
+            : "";
+        return $"These real times were not tested: pauses above {RunName.RealPause.Seconds} s before a retry{longer}, and {timeouts}.";
     }
 
     private IEnumerable<string> Details() =>

@@ -1,0 +1,47 @@
+using NomadNodes.Emulator;
+
+namespace NomadNodes.Tests.Emulator;
+
+public sealed class SweepLoopTests
+{
+    private const string Point = "WRITE /v1/jobs#1";
+
+    /// <param name="bug">The reaction from which the run with the failure fails.</param>
+    /// <param name="unbearable">The reaction from which all runs fail.</param>
+    /// <param name="expected">The prolonged runs, in their order.</param>
+    [Theory]
+    [InlineData(null, null, "clean TwoMinutes, lost Timers", true)]
+    [InlineData("Timers", null, "clean TwoMinutes, lost Timers, clean Timers, lost Timers", false)]
+    [InlineData(null, "Timers", "clean TwoMinutes, lost Timers, clean Timers, lost RealMinutes", true)]
+    [InlineData(
+        "RealMinutes",
+        "Timers",
+        "clean TwoMinutes, lost Timers, clean Timers, lost RealMinutes, clean RealMinutes, lost RealMinutes",
+        false)]
+    [InlineData(
+        null, "RealMinutes", "clean TwoMinutes, lost Timers, clean Timers, lost RealMinutes, clean RealMinutes, lost TwoMinutes", true)]
+    public async Task Run_GetsTheLongestReaction_ThatTheTestCanBear(string? bug, string? unbearable, string expected, bool passes)
+    {
+        List<string> runs = [];
+        var loop = new SweepLoop(new SweepSetup(new SweepTerms(run => run, "", "", "", "")) { RealTime = true }, RunAsync);
+
+        Assert.Null(await loop.RunAsync(CancellationToken.None));
+
+        Assert.Equal((expected, passes), (string.Join(", ", runs), loop.Report!.HasPassed));
+
+        Task<SweepOutcome> RunAsync(RunOrder order, CancellationToken stop)
+        {
+            if (order.ProlongedCall is not null)
+            {
+                runs.Add($"{(order.Name is null ? "clean" : "lost")} {order.Reaction}");
+            }
+
+            var fails = Reaches(order, unbearable) || (order.Name is not null && Reaches(order, bug));
+            var seen = new SweepView([new(Point, [$"{Point}:lost"])], order.Name, [new("", default, "", "")], [], Steps: 1, Story: "");
+            return Task.FromResult(new SweepOutcome(fails ? "broken" : null, seen) { UntilCalls = 1, Reaction = order.Reaction });
+        }
+    }
+
+    private static bool Reaches(RunOrder order, string? reaction) =>
+        reaction is not null && order.Reaction >= Enum.Parse<Reaction>(reaction);
+}
