@@ -40,9 +40,9 @@ internal static class WarningDocs
 
             `Hints` and `DroppedHints` have the same form and limits. The rules of hints:
 
-            * `abandoned-query`: the client closes three queries with the same index, one after another, that all began within one `wait`.
-              A change of the cluster during a query, a fault rule, or the same read without an index begins the count again. With a limit
-              on the connections of a client, a closed query goes on, and has no hint.
+            * `abandoned-query`: the client closes three queries with the same index, one after another, that all began within 1.8 times
+              their `wait`. A change of the cluster during a query, a fault rule, or the same read without an index begins the count again.
+              With a limit on the connections of a client, a closed query goes on, and has no hint.
             * `unread-page`: three reads get the same next token, and no client has sent a `next_token` to this path. `per_page=1`,
               `reverse=true` and a `prefix` do not count. The hint is withdrawn when a client sends a token, or when the list fits into one
               page.
