@@ -70,6 +70,16 @@ public sealed class ExecScriptSweepTests : IDisposable
     }
 
     [ToolsFact("sh", "curl")]
+    public async Task IneligibleNodeWithWork_IsNotDrained()
+    {
+        const string Script = """send v1/node/$node/eligibility -d '{"Eligibility": "ineligible"}'; drain; await""";
+
+        var errors = await _scripts.RunAsync(1, Script, "--sweep-only", "WRITE /v1/node/:id/drain#1:error");
+
+        Assert.Contains("exited with 0, but alpha is not drained and still runs work.", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
     public async Task ScriptThatIsNotMeantToRunTwice_IsNotTested()
     {
         const string Script = """

@@ -9,6 +9,12 @@ internal sealed record ClusterPicture(IReadOnlyList<NodePicture> Nodes, IReadOnl
     /// <summary>Gets the keys of each pool's metadata.</summary>
     public Dictionary<string, List<string>> MetaKeys { get; init; } = [];
 
+    /// <summary>Gets how many nodes have completed a drain since the start, and are still ineligible and without work.</summary>
+    public int DrainedCount { get; init; }
+
+    /// <summary>Gets the names of the nodes that are ineligible, do not drain, and still run work.</summary>
+    public IReadOnlyList<string> IneligibleWithWork { get; init; } = [];
+
     /// <summary>Describes how this differs from the clean run. A script can choose other nodes, so only their numbers count.</summary>
     public List<string> DifferencesFrom(ClusterPicture clean)
     {
@@ -25,6 +31,16 @@ internal sealed record ClusterPicture(IReadOnlyList<NodePicture> Nodes, IReadOnl
 
         differences.AddRange(lacking.CountBy(node => node.Pool)
             .Select(pool => $"the pool {pool.Key} has {pool.Value} {(pool.Value == 1 ? "node" : "nodes")} too few"));
+        // Without a missing drain, more work only shows that the script has chosen a busy node in place of an empty one.
+        if (DrainedCount < clean.DrainedCount)
+        {
+            differences.AddRange(IneligibleWithWork
+                .OrderByDescending(clean.IneligibleWithWork.Contains)
+                .Skip(clean.IneligibleWithWork.Count)
+                .Order(StringComparer.Ordinal)
+                .Select(name => $"{name} is not drained and still runs work"));
+        }
+
         foreach (var pool in Pools.Keys.Union(clean.Pools.Keys).Order(StringComparer.Ordinal))
         {
             var (change, expected) = (Pools.GetValueOrDefault(pool), clean.Pools.GetValueOrDefault(pool));

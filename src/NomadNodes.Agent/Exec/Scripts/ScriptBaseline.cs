@@ -29,10 +29,16 @@ internal sealed class ScriptBaseline(Cluster start)
 
         // After an election, the node of a machine that is off needs more than five minutes to go down.
         var nodes = Tables.RecordsOf(state.Nodes)
-            .Select(node => agents.Of(UuidKey.Of(node.ID)).IsOff ? node with { Status = NodeStatus.Down } : node);
+            .Select(node => agents.Of(UuidKey.Of(node.ID)).IsOff ? node with { Status = NodeStatus.Down } : node)
+            .ToList();
+        var ineligible = nodes
+            .Where(node => node is { SchedulingEligibility: NodeEligibility.Ineligible, DrainStrategy: null })
+            .ToLookup(node => MachineEnd.WorkOn(node, state).Count > 0);
         return new ClusterPicture([.. nodes.Select(NodePicture.Of)], pools)
         {
             MetaKeys = Tables.RecordsOf(state.NodePools).ToDictionary(pool => pool.Name, pool => pool.Meta?.Keys.ToList() ?? []),
+            DrainedCount = ineligible[false].Count(HasCompletedDrain),
+            IneligibleWithWork = [.. ineligible[true].Select(node => node.Name)],
         };
     }
 
@@ -74,6 +80,9 @@ internal sealed class ScriptBaseline(Cluster start)
     // A machine that boots registers its node without a request.
     private bool IsNewMachine(HistoryChange change) =>
         change.Change == HistoryChange.Registered && !_agents.ContainsKey(UuidKey.Of(change.ID));
+
+    private bool HasCompletedDrain(Node node) =>
+        node.LastDrain is { Status: DrainStatus.Complete } drain && drain != _state.Nodes.Find(UuidKey.Of(node.ID))?.Record.LastDrain;
 
     private static bool HaveSameContent(NodePool one, NodePool other) =>
         one == other with { Meta = one.Meta, Hash = one.Hash, CreateIndex = one.CreateIndex, ModifyIndex = one.ModifyIndex }

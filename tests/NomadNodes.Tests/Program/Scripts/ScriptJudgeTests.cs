@@ -28,6 +28,9 @@ public sealed class ScriptJudgeTests
         ["b in gpu"] = Leaving(A, B with { Pool = "gpu" }),
         ["a drains"] = Done with { OpenDrains = [A] },
         ["b drains"] = Done with { OpenDrains = [B] },
+        ["a drained"] = ClosingA(drained: 1),
+        ["a empty"] = ClosingA(drained: 0),
+        ["a busy"] = ClosingA(drained: 0, "a"),
         ["pool"] = Done with { Cluster = new([A, B], new Dictionary<string, string> { ["gpu"] = "created" }) },
     };
 
@@ -66,6 +69,13 @@ public sealed class ScriptJudgeTests
     [InlineData("error, b closed", "done", "b closed", "b gone", "NotTested exited with 3, and b is still ineligible")]
     [InlineData("error", "done", "harm", "harm", "NotTested exited with 3, and left the nodes and pools as the clean run does")]
     [InlineData("error", "done", "hang", "hang", "NotTested exited with 3, and left the nodes and pools as the clean run does")]
+    [InlineData("a busy", "a drained", null, null, "Failed exited with 0, but a is not drained and still runs work")]
+    [InlineData("a busy", "a empty", null, null, "Passed")]
+    [InlineData("a empty", "a drained", null, null, "Passed")]
+    [InlineData("a drained", "a busy", null, null, "Passed")]
+    [InlineData(
+        "error", "a drained", "a busy", "a drained",
+        "Failed exited with 3, and after a second start, a is not drained and still runs work")]
     public void Judge_FollowsTheTable(string first, string? clean, string? second, string? cleanSecond, string expected)
     {
         var verdict = ScriptJudge.Judge(Ends[first], Find(clean), Find(second), Find(cleanSecond));
@@ -84,6 +94,9 @@ public sealed class ScriptJudgeTests
     }
 
     private static ScriptEnd? Find(string? name) => name is null ? null : Ends[name];
+
+    private static ScriptEnd ClosingA(int drained, params string[] busy) =>
+        Done with { Cluster = Leaving(ClosedA, B).Cluster with { DrainedCount = drained, IneligibleWithWork = busy } };
 
     private static ScriptEnd Leaving(params NodePicture[] nodes) =>
         new(0, new ClusterPicture(nodes, new Dictionary<string, string>())) { HasChanged = true };
