@@ -80,6 +80,16 @@ public sealed class ExecScriptSweepTests : IDisposable
     }
 
     [ToolsFact("sh", "curl")]
+    public async Task OutageThatTheScriptMends_Fails()
+    {
+        const string Script = "first=$node; for node in $first ${first%1}2; do drain; sleep 2h; open; done; node=$first; open";
+
+        var errors = await _scripts.RunAsync(1, Script, "--sweep-only", "WRITE /v1/node/:id/eligibility#1:error");
+
+        Assert.Contains("stopped all allocations of the group g of the job web (the clean run kept 3).", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
     public async Task ScriptThatIsNotMeantToRunTwice_IsNotTested()
     {
         const string Script = """

@@ -52,6 +52,11 @@ internal sealed class ScriptBaseline(Cluster start)
            select NodePicture.Of(node),
     ];
 
+    /// <inheritdoc cref="ScriptEnd.LowestRunning"/>
+    public Dictionary<GroupKey, int> LowestRunningIn(HistoryView history) => history.Groups
+        .Where(group => _state.Jobs.Find(new JobKey(group.Namespace, group.JobID))?.Record.Type == JobType.Service)
+        .ToDictionary(group => new GroupKey(group.Namespace, group.JobID, group.TaskGroup), group => group.Course.Lowest);
+
     /// <inheritdoc cref="ScriptEnd.HasChanged"/>
     public bool HasChanged(Cluster cluster)
     {

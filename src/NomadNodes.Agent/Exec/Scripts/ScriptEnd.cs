@@ -1,3 +1,5 @@
+using NomadNodes.Emulator;
+
 namespace NomadNodes.Cli.Exec;
 
 /// <summary>What is known after one start of a script.</summary>
@@ -10,6 +12,9 @@ internal sealed record ScriptEnd(int Code, ClusterPicture Cluster)
 
     /// <summary>Gets the nodes whose drain the script has begun, and which still drained allocations at its exit.</summary>
     public IReadOnlyList<NodePicture> OpenDrains { get; init; } = [];
+
+    /// <summary>Gets the fewest allocations that have run in each group of the seed's services.</summary>
+    public Dictionary<GroupKey, int> LowestRunning { get; init; } = [];
 
     /// <summary>Gets the first sentence of the warning removed-while-running, or null if there is none or it is allowed.</summary>
     public string? LostWork { get; init; }

@@ -8,6 +8,9 @@ internal static class ScriptJudge
 {
     private const int MaxShown = 3;
 
+    // Whether a smaller group stops depends on which node the script chooses.
+    private const int FewestThatCount = 2;
+
     private static readonly ScriptVerdict Passed = new(ScriptResult.Passed);
 
     /// <param name="first">The first start of the run.</param>
@@ -24,6 +27,11 @@ internal static class ScriptJudge
         if (clean is null)
         {
             return first.Code == 0 ? PassUnlessStrict(first, first) : Fail(Exit(first));
+        }
+
+        if (Outages(first, clean) is [_, ..] outages)
+        {
+            return Fail($"{Exit(first)}, and stopped all allocations of {List(outages)}");
         }
 
         if (first.Code != 0 || (clean.HasChanged && !first.HasChanged))
@@ -75,6 +83,14 @@ internal static class ScriptJudge
         end.LostWork is { } warning ? $"ended running work: {warning}"
         : end.HungAfter is { } limit ? $"hangs: it has not ended within {DurationText.Of(limit)} of real time"
         : null;
+
+    private static List<string> Outages(ScriptEnd end, ScriptEnd clean) =>
+    [
+        .. from stopped in end.LowestRunning
+           let kept = clean.LowestRunning.GetValueOrDefault(stopped.Key)
+           where stopped.Value == 0 && kept >= FewestThatCount
+           select $"the group {stopped.Key.TaskGroup} of the job {stopped.Key.JobID} (the clean run kept {kept})",
+    ];
 
     private static string? Difference(ScriptEnd end, ScriptEnd clean) =>
         end.Cluster.DifferencesFrom(clean.Cluster) is [_, ..] differences ? List(differences) : null;

@@ -54,6 +54,7 @@ internal sealed class ScriptRun
         {
             HasChanged = _baseline.HasChanged(_server.Cluster),
             OpenDrains = _baseline.OpenDrainsIn(atExit),
+            LowestRunning = _baseline.LowestRunningIn(_server.Cluster.Get<RunHistory>().Read()),
             LostWork = FindLostWork(),
             Mistakes = _rules.FailingKinds(_options),
             HungAfter = isHanging ? limit : null,

@@ -1,9 +1,12 @@
 using NomadNodes.Cli.Exec;
+using NomadNodes.Emulator;
 
 namespace NomadNodes.Tests.Program.Scripts;
 
 public sealed class ScriptJudgeTests
 {
+    private const string Outage = "stopped all allocations of the group g of the job shop (the clean run kept 2)";
+
     private static readonly NodePicture A = new("a", "web", "ready", "eligible");
     private static readonly NodePicture B = A with { Name = "b" };
     private static readonly NodePicture ClosedA = A with { Scheduling = "ineligible" };
@@ -31,6 +34,10 @@ public sealed class ScriptJudgeTests
         ["a drained"] = ClosingA(drained: 1),
         ["a empty"] = ClosingA(drained: 0),
         ["a busy"] = ClosingA(drained: 0, "a"),
+        ["outage"] = Keeping(0),
+        ["error, outage"] = Keeping(0) with { Code = 3 },
+        ["keeps 1"] = Keeping(1),
+        ["keeps 2"] = Keeping(2),
         ["pool"] = Done with { Cluster = new([A, B], new Dictionary<string, string> { ["gpu"] = "created" }) },
     };
 
@@ -76,6 +83,13 @@ public sealed class ScriptJudgeTests
     [InlineData(
         "error", "a drained", "a busy", "a drained",
         "Failed exited with 3, and after a second start, a is not drained and still runs work")]
+    [InlineData("outage", null, null, null, "Passed")]
+    [InlineData("outage", "keeps 2", null, null, $"Failed exited with 0, and {Outage}")]
+    [InlineData("error, outage", "keeps 2", null, null, $"Failed exited with 3, and {Outage}")]
+    [InlineData("outage", "keeps 1", null, null, "Passed")]
+    [InlineData("outage", "outage", null, null, "Passed")]
+    [InlineData("keeps 1", "keeps 2", null, null, "Passed")]
+    [InlineData("error", "keeps 2", "outage", null, "Passed")]
     public void Judge_FollowsTheTable(string first, string? clean, string? second, string? cleanSecond, string expected)
     {
         var verdict = ScriptJudge.Judge(Ends[first], Find(clean), Find(second), Find(cleanSecond));
@@ -97,6 +111,8 @@ public sealed class ScriptJudgeTests
 
     private static ScriptEnd ClosingA(int drained, params string[] busy) =>
         Done with { Cluster = Leaving(ClosedA, B).Cluster with { DrainedCount = drained, IneligibleWithWork = busy } };
+
+    private static ScriptEnd Keeping(int lowest) => Done with { LowestRunning = new() { [new GroupKey("default", "shop", "g")] = lowest } };
 
     private static ScriptEnd Leaving(params NodePicture[] nodes) =>
         new(0, new ClusterPicture(nodes, new Dictionary<string, string>())) { HasChanged = true };
