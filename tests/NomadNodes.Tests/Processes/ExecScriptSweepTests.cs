@@ -90,6 +90,19 @@ public sealed class ExecScriptSweepTests : IDisposable
     }
 
     [ToolsFact("sh", "curl")]
+    public async Task OwnCheckThatFailsInBothStarts_Fails()
+    {
+        const string Script = """
+            drain || send v1/node/$node/drain -d '{"DrainSpec": {"Deadline": -1}}'
+            await; open; send _emulator/history/check/drained-without-force
+            """;
+
+        var errors = await _scripts.RunAsync(1, Script, "--sweep-only", "WRITE /v1/node/:id/drain#1:error");
+
+        Assert.Contains("exited with 22, and a second start exited with 22, although", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
     public async Task ScriptThatIsNotMeantToRunTwice_IsNotTested()
     {
         const string Script = """

@@ -51,8 +51,9 @@ internal static class ScriptJudge
 
     private static ScriptVerdict JudgeSecondStart(ScriptEnd first, ScriptEnd clean, ScriptEnd second, ScriptEnd? cleanSecond)
     {
+        var trouble = TroubleOf(second, clean);
         // The second start can withdraw a hint of the first one.
-        if (TroubleOf(second, clean) is not { } trouble || second.Mistakes.Intersect(first.Mistakes).Any())
+        if ((trouble is null && second.Code == 0) || second.Mistakes.Intersect(first.Mistakes).Any())
         {
             return PassUnlessStrict(first, second);
         }
@@ -63,16 +64,27 @@ internal static class ScriptJudge
         }
 
         var exit = first.Code == 0 ? "exited with 0 without a change" : Exit(first);
-        if (TroubleOf(cleanSecond, clean) is null)
+        if (trouble is not null && TroubleOf(cleanSecond, clean) is null)
         {
             return Fail($"{exit}, and {trouble}");
+        }
+
+        // A script can refuse work that is done. It then does so after the clean run, too.
+        if (second.Code != 0 && second.HungAfter is null && cleanSecond.Code == 0)
+        {
+            return Fail($"{exit}, and a second start {Exit(second)}, although it exits with 0 after the clean run");
+        }
+
+        if (trouble is null)
+        {
+            return PassUnlessStrict(first, second);
         }
 
         var left = Difference(first, clean) ?? "left the nodes and pools as the clean run does";
         return new(ScriptResult.NotTested, PrintableText.Escape($"{exit}, and {left}"));
     }
 
-    /// <summary>Returns what is wrong after a second start, or null. Its exit code does not count.</summary>
+    /// <summary>Returns what is wrong after a second start, apart from its exit code, or null.</summary>
     private static string? TroubleOf(ScriptEnd second, ScriptEnd clean) =>
         HarmOf(second) is { } harm ? $"a second start {harm}"
         : Difference(second, clean) is { } left ? $"after a second start, {left}"

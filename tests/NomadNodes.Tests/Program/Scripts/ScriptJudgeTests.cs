@@ -6,6 +6,7 @@ namespace NomadNodes.Tests.Program.Scripts;
 public sealed class ScriptJudgeTests
 {
     private const string Outage = "stopped all allocations of the group g of the job shop (the clean run kept 2)";
+    private const string SecondError = "a second start exited with 3, although it exits with 0 after the clean run";
 
     private static readonly NodePicture A = new("a", "web", "ready", "eligible");
     private static readonly NodePicture B = A with { Name = "b" };
@@ -66,7 +67,13 @@ public sealed class ScriptJudgeTests
     [InlineData("error", "done", null, null, "NeedsSecondStart")]
     [InlineData("idle", "done", null, null, "NeedsSecondStart")]
     [InlineData("error, b closed", "done", "done", null, "Passed")]
-    [InlineData("error", "done", "error", null, "Passed")]
+    [InlineData("error", "done", "error", null, "NeedsCleanSecondStart")]
+    [InlineData("error", "done", "error", "error", "Passed")]
+    [InlineData("error", "done", "error", "error, b closed", "Passed")]
+    [InlineData("error", "done", "error", "done", $"Failed exited with 3, and {SecondError}")]
+    [InlineData("error", "done", "error", "b gone", $"Failed exited with 3, and {SecondError}")]
+    [InlineData("error", "done", "error, b closed", "b gone", $"Failed exited with 3, and {SecondError}")]
+    [InlineData("idle", "done", "error", "done", $"Failed exited with 0 without a change, and {SecondError}")]
     [InlineData("error, hint", "done", "done", null, "Passed")]
     [InlineData("error, hint", "done", "hint", null, "Failed exited with 3, and got unread-page")]
     [InlineData("error", "done", "b closed", null, "NeedsCleanSecondStart")]
