@@ -167,6 +167,7 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
         .. With(RunResult.Failed).GroupBy(run => RunName.PointOf(run.Name), (point, runs) => Finding(point, [.. runs])),
         .. ByReason(RunResult.NotTested, "These runs were not tested:"),
         .. ByReason(RunResult.NotReached, "These runs were not reached:"),
+        .. Caveats(),
         .. Mistakes(),
     ];
 
@@ -185,6 +186,12 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
 
     private IEnumerable<string> ByReason(RunResult result, string title) =>
         With(result).GroupBy(run => run.Verdict.Reason, run => run.Name, (reason, runs) => Lines([title, .. List([.. runs]), reason]));
+
+    private IEnumerable<string> Caveats() =>
+        from run in With(RunResult.Passed)
+        where run.Outcome.Caveat is not null
+        group run.Name by run.Outcome.Caveat! into same
+        select Lines(["These runs have passed, but need a look:", .. List([.. same]), same.Key]);
 
     private IEnumerable<string> Mistakes()
     {
