@@ -103,6 +103,17 @@ public sealed class ExecScriptSweepTests : IDisposable
     }
 
     [ToolsFact("sh", "curl")]
+    public async Task SuccessWithoutWork_Passes_AndIsListed()
+    {
+        var errors = await _scripts.RunAsync(0, "send v1/nodes || exit 0; drain", "--sweep", "--failures=error", "--require-all");
+
+        Assert.Contains(
+            "but need a look:\n  GET /v1/nodes#1:error\nThe script exited with 0 without a change. That is safe only",
+            errors,
+            StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
     public async Task ScriptThatIsNotMeantToRunTwice_IsNotTested()
     {
         const string Script = """

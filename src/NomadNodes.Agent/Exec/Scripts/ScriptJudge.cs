@@ -7,6 +7,7 @@ namespace NomadNodes.Cli.Exec;
 internal static class ScriptJudge
 {
     private const int MaxShown = 3;
+    private const string NoChange = "exited with 0 without a change";
 
     // Whether a smaller group stops depends on which node the script chooses.
     private const int FewestThatCount = 2;
@@ -36,7 +37,9 @@ internal static class ScriptJudge
 
         if (first.Code != 0 || (clean.HasChanged && !first.HasChanged))
         {
-            return second is null ? new(ScriptResult.NeedsSecondStart) : JudgeSecondStart(first, clean, second, cleanSecond);
+            var verdict = second is null ? new(ScriptResult.NeedsSecondStart) : JudgeSecondStart(first, clean, second, cleanSecond);
+            // A timer's script can rightly skip a turn, and a hook cannot. The server sees the same in both.
+            return verdict.Result is ScriptResult.Passed && first.Code == 0 ? new(ScriptResult.Passed, NoChange) : verdict;
         }
 
         if (Difference(first, clean) is { } left)
@@ -63,7 +66,7 @@ internal static class ScriptJudge
             return new(ScriptResult.NeedsCleanSecondStart);
         }
 
-        var exit = first.Code == 0 ? "exited with 0 without a change" : Exit(first);
+        var exit = first.Code == 0 ? NoChange : Exit(first);
         if (trouble is not null && TroubleOf(cleanSecond, clean) is null)
         {
             return Fail($"{exit}, and {trouble}");

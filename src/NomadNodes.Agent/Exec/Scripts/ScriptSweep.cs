@@ -12,6 +12,9 @@ internal sealed class ScriptSweep(SweepPlan plan, ChildCommand command, MistakeR
     private const string NotRepeatable = "A second start cannot show more, because it also changes the result of the clean run. "
         + "Check by hand what was left, or let the script skip the work that is done.";
 
+    private const string NeedsAnotherStart = "That is safe only if something starts it again, as a timer does. "
+        + "Test a hook together with the next step of its caller, as in sh -c './hook.sh && ./end-machine.sh'.";
+
     private ScriptEnd? _clean;
     private ScriptEnd? _cleanSecond;
 
@@ -32,6 +35,7 @@ internal sealed class ScriptSweep(SweepPlan plan, ChildCommand command, MistakeR
         var outcome = new SweepOutcome(verdict.Result is ScriptResult.Failed ? verdict.Sentence : null, run.Seen)
         {
             Untested = verdict.Result is ScriptResult.NotTested ? $"{verdict.Sentence}\n{NotRepeatable}" : null,
+            Caveat = verdict is { Result: ScriptResult.Passed, Finding: not "" } ? $"{verdict.Sentence} {NeedsAnotherStart}" : null,
             HasRunTheClock = true,
         };
         return (outcome, run.Output);

@@ -97,6 +97,8 @@ public sealed class ScriptJudgeTests
     [InlineData("outage", "outage", null, null, "Passed")]
     [InlineData("keeps 1", "keeps 2", null, null, "Passed")]
     [InlineData("error", "keeps 2", "outage", null, "Passed")]
+    [InlineData("idle", "done", "done", null, "Passed exited with 0 without a change")]
+    [InlineData("idle", "done", "error", "error", "Passed exited with 0 without a change")]
     public void Judge_FollowsTheTable(string first, string? clean, string? second, string? cleanSecond, string expected)
     {
         var verdict = ScriptJudge.Judge(Ends[first], Find(clean), Find(second), Find(cleanSecond));
