@@ -71,7 +71,7 @@ internal sealed class CommandSweep(
         return _loop.Report is { HasPassed: true } ? 0 : ExecCommand.Failure;
     }
 
-    private static Task ShowProgressAsync(string line) =>
+    public static Task ShowProgressAsync(string line) =>
         Console.IsErrorRedirected ? Task.CompletedTask : Console.Error.WriteAsync(EraseLine + line);
 
     /// <exception cref="OperationCanceledException">This process has received a signal.</exception>

@@ -67,7 +67,7 @@ internal sealed class ScriptRun
         var end = await StartAsync(command, variables);
         var verdict = ScriptJudge.Judge(end, clean: null);
         var hasFailed = verdict.Result is ScriptResult.Failed;
-        var lines = command.HasRunUndisturbed ? ScriptSummary.Of(_server.Cluster, _baseline) : [];
+        var lines = command.HasRunUndisturbed ? Summarize() : [];
         if (hasFailed && end.Code == 0)
         {
             lines.Add($"nomadnodes: {verdict.Sentence}");
@@ -75,6 +75,8 @@ internal sealed class ScriptRun
 
         return (end.Code, new ScriptReport(hasFailed, lines));
     }
+
+    public List<string> Summarize() => ScriptSummary.Of(_server.Cluster, _baseline);
 
     private string? FindLostWork() => _rules.Allowed.Contains(WarningKind.RemovedWhileRunning)
         ? null

@@ -47,6 +47,14 @@ internal sealed class ScriptSweep(SweepPlan plan, ChildCommand command, MistakeR
         server.Options.Sweep.ListsReadsAfterWrite = true;
         var script = await ScriptRun.PrepareAsync(server.App, server.Options, rules);
         var first = await StartAsync(script, server, order.Limit);
+        if (_clean is null)
+        {
+            // Each run is measured against this one, so the user must see whether it is right.
+            var summary = SweepReport.Indent(string.Join('\n', script.Summarize()));
+            await CommandSweep.ShowProgressAsync("");
+            await Console.Error.WriteLineAsync($"The clean run:\n{summary}\n".ReplaceLineEndings());
+        }
+
         ScriptEnd? second = null;
         if (needsSecondStart(first))
         {
