@@ -14,7 +14,7 @@ public sealed class ScriptGuideTests
     {
         using var directory = new AgentDirectory();
         Directory.CreateDirectory(Path.Combine(directory.Path, "fakes"));
-        Assert.Equal([false, true, false], Runs.Select(run => run.Failure is not null));
+        Assert.Equal([false, true, false, false], Runs.Select(run => run.Failure is not null));
         foreach (var run in Runs)
         {
             foreach (var (name, content) in run.Files)
