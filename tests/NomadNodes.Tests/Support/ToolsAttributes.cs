@@ -5,10 +5,14 @@ namespace NomadNodes.Tests.Support;
 /// fails if a test is skipped.
 /// </summary>
 [AttributeUsage(AttributeTargets.Method)]
-public sealed class ToolsFactAttribute : FactAttribute
+internal sealed class ToolsFactAttribute : FactAttribute
 {
     /// <param name="tools">The names of the programs on the PATH.</param>
     public ToolsFactAttribute(params string[] tools) => Skip = MissingTools.Describe(tools);
+
+    /// <param name="need">What the system must have, too.</param>
+    /// <param name="tools">The names of the programs on the PATH.</param>
+    public ToolsFactAttribute(Needs need, params string[] tools) => Skip = MissingFeatures.Describe(need) ?? MissingTools.Describe(tools);
 }
 
 /// <inheritdoc cref="ToolsFactAttribute"/>

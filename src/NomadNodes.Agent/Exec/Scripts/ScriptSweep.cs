@@ -13,7 +13,7 @@ internal sealed class ScriptSweep(SweepPlan plan, ChildCommand command, MistakeR
         + "Check by hand what was left, or let the script skip the work that is done.";
 
     private const string NeedsAnotherStart = "That is safe only if something starts it again, as a timer does. "
-        + "Test a hook together with the next step of its caller, as in sh -c './hook.sh && ./end-machine.sh'.";
+        + "Test a hook together with the next step of its caller, as in sh -c './hook.sh && ./terminate-stand-in.sh'.";
 
     private ScriptEnd? _clean;
     private ScriptEnd? _cleanSecond;

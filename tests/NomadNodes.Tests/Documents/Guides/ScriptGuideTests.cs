@@ -5,38 +5,64 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>Saves the files of docs/test-a-script.md, and runs its commands.</summary>
-public sealed class ScriptGuideTests
+public sealed class ScriptGuideTests : IDisposable
 {
+    private const string WholeSweep = "--sweep --require-all";
+
     private static readonly List<GuideRun> Runs = Guide.RunsOf("test-a-script.md");
+    private static readonly GuideRun Hook = Runs.Single(run => run.Command.Contains("hook.sh", StringComparison.Ordinal));
+
+    private readonly AgentDirectory _directory = new();
+
+    public void Dispose() => _directory.Dispose();
 
     [ToolsFact("sh", "curl", "jq")]
     public async Task Sweep_FindsTheBug_AndPassesAfterTheFix()
     {
-        using var directory = new AgentDirectory();
-        Directory.CreateDirectory(Path.Combine(directory.Path, "fakes"));
-        Assert.Equal([false, true, false, false], Runs.Select(run => run.Failure is not null));
-        foreach (var run in Runs)
+        var runs = Runs.FindAll(run => run != Hook);
+        Assert.Equal([false, true, false, false], runs.Select(run => run.Failure is not null));
+        foreach (var run in runs)
         {
-            foreach (var (name, content) in run.Files)
-            {
-                await File.WriteAllTextAsync(Path.Combine(directory.Path, name), content);
-            }
-
-            var command = FullSuite.IsOn
-                ? run.Command
-                : run.Command.Replace("--sweep --require-all", "--sweep-only 'GET /v1/node/:id#1:error'", StringComparison.Ordinal);
-            var (code, output) = await SampleRun.RunAsync(
-                SampleRun.TestRunnerLimit, directory.Path, UserEnvironment.WithProgram(), "sh", "-ec", command);
-
-            run.ShouldHaveEnded(code == 0, output);
+            await FollowAsync(FullSuite.IsOn ? run : Only("GET /v1/node/:id#1:error", run));
         }
+    }
+
+    [ToolsFact(Needs.AllLoopbackAddresses, "sh", "curl", "jq")]
+    public async Task Hook_Passes_AndFailsIfItGivesUpWithSuccess()
+    {
+        var only = Only("WRITE /v1/node/:id/drain#1:error", Hook);
+        await FollowAsync(FullSuite.IsOn ? Hook : only);
+
+        var careless = Hook.Files["hook.sh"].Replace(">/dev/null", "|| exit 0", StringComparison.Ordinal);
+        await FollowAsync(only with
+        {
+            Files = new Dictionary<string, string>(Hook.Files) { ["hook.sh"] = careless },
+            Failure = "The script exited with 0, and ended running work",
+        });
     }
 
     [Fact]
     public void Sample_HasTheFinishedFiles()
     {
-        Assert.Equal(3, Runs[^1].Files.Count);
+        Assert.Equal(5, Runs[^1].Files.Count);
         Assert.All(Runs[^1].Files, file =>
             Assert.Equal(file.Value, File.ReadAllText(Repository.PathOf("samples", "shell", file.Key)).ReplaceLineEndings("\n")));
+    }
+
+    private static GuideRun Only(string name, GuideRun run) =>
+        run with { Command = run.Command.Replace(WholeSweep, $"--sweep-only '{name}'", StringComparison.Ordinal) };
+
+    private async Task FollowAsync(GuideRun run)
+    {
+        Directory.CreateDirectory(Path.Combine(_directory.Path, "fakes"));
+        foreach (var (name, content) in run.Files)
+        {
+            await File.WriteAllTextAsync(Path.Combine(_directory.Path, name), content);
+        }
+
+        var (code, output) = await SampleRun.RunAsync(
+            SampleRun.TestRunnerLimit, _directory.Path, UserEnvironment.WithProgram(), "sh", "-ec", run.Command);
+
+        run.ShouldHaveEnded(code == 0, output);
     }
 }
