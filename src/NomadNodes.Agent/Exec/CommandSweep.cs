@@ -11,6 +11,9 @@ namespace NomadNodes.Cli.Exec;
 internal sealed class CommandSweep(
     SweepPlan plan, ServerSettings settings, ChildCommand command, bool isScript, ClutterOption clutter, MistakeRules rules)
 {
+    public const string NoInput =
+        "A swept command gets no standard input. Put a pipe into the command, as in -- sh -c 'echo y | ./script.sh'.";
+
     private const string HowToMoveTheClock =
         "Let the service work inside nomad.run in Python, or Run in Go. In another language, call POST /_emulator/clock/step "
         + "while the service works. For a script that is no test, add --script.";
@@ -62,6 +65,11 @@ internal sealed class CommandSweep(
         await ShowProgressAsync("");
         var report = Console.IsErrorRedirected ? _loop.Report?.ToString() : _loop.Report?.WithSummaryLast();
         await Console.Error.WriteLineAsync(refusal ?? report ?? "The sweep was stopped during its clean run.");
+        if (refusal is not null && !isScript && Console.IsInputRedirected)
+        {
+            await ExecCommand.NoteAsync(NoInput);
+        }
+
         if (command.SignalledCode is { } code)
         {
             await command.RepeatInterruptAsync(code);

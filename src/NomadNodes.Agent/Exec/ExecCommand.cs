@@ -25,6 +25,7 @@ internal static class ExecCommand
         Starts a server in memory on a free port, and runs the command after -- with NOMAD_ADDR (and NOMAD_TOKEN, if ACLs are enabled).
         Prints the warnings and hints of the run, and ends with the command's exit code. Example: nomadnodes exec --Seed empty -- pytest
         With --sweep, it runs the command again for each failure at each of its first requests, and reports the runs that fail.
+        A swept command gets no standard input.
         With --script, the command is no test: time passes while it waits, and the verdict is what it has done to the cluster.
         """;
 

@@ -15,6 +15,7 @@ public sealed class ExecScriptSweepTests : IDisposable
             0, "set -e; drain; await; boot; open", "--sweep", "--require-all", "--failures=errors,slow,no-quorum");
 
         Assert.StartsWith("nomadnodes: warning: Only Nomad is replaced.", errors, StringComparison.Ordinal);
+        Assert.Contains("Its files stay from run to run. A swept command gets no standard input.", errors, StringComparison.Ordinal);
         Assert.Matches(@"\nThe clean run:\n  alpha: drained, rebooted, .*\n  JOB .*\n  web +g +4 +3 +4 .*\n\nThe sweep has passed", errors);
         Assert.Contains("0 failed, 9 passed", errors, StringComparison.Ordinal);
     }

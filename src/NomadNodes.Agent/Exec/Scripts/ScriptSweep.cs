@@ -7,7 +7,8 @@ namespace NomadNodes.Cli.Exec;
 internal sealed class ScriptSweep(SweepPlan plan, ChildCommand command, MistakeRules rules, Func<string?, Task<SweptServer>> startServer)
 {
     public const string Warning = "Only Nomad is replaced. A sweep runs your script dozens of times, with your real ssh and cloud "
-        + "commands. Give it stand-ins for them, and run it without a network.";
+        + "commands. Give it stand-ins for them, and run it without a network. "
+        + "Its files stay from run to run. " + CommandSweep.NoInput;
 
     private const string NotRepeatable = "A second start cannot show more, because it also changes the result of the clean run. "
         + "Check by hand what was left, or let the script skip the work that is done.";
