@@ -102,6 +102,11 @@ internal static class ExecCommand
                 throw new SettingsException(errors);
             }
 
+            if (isScript && SleepProgram.Problem is { } problem)
+            {
+                await NoteAsync(problem);
+            }
+
             // The command handles signals before the server starts, so that no signal ends the process while the server runs.
             using var command = new ChildCommand(words, Console.Error);
             return sweep is null

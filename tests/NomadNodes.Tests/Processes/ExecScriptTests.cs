@@ -1,3 +1,4 @@
+using NomadNodes.Tests.Samples;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
@@ -54,6 +55,23 @@ web +g +4 +0 +4 ", errors);
     [ToolsFact("sh")]
     public Task Sleep_NeedsNoAccessToTheServer_AndRejectsWhatTheUsualOneDoes() => _scripts.RunAsync(
         0, "PATH=${PATH%%:*}; sleep 1h 0.5 && ! sleep && ! sleep soon && ! sleep -1", "--Control:Access=off", "--Acl:Enabled=true");
+
+    [ToolsFact("sh")]
+    public async Task Sleep_WithoutATemporaryFolder_IsTheUsualOne_AfterANote()
+    {
+        using var directory = new AgentDirectory();
+
+        var (code, output) = await SampleRun.RunAsync(
+            SampleRun.TestRunnerLimit,
+            directory.Path,
+            UserEnvironment.WithProgram(),
+            "sh",
+            "-c",
+            "TMPDIR=$PWD/gone nomadnodes exec --script --Seed empty -- sleep 0");
+
+        Assert.True(code == 0, output);
+        Assert.Matches("note: sleep takes real time, because the temporary folder .*/gone/ is missing.* Set TMPDIR", output);
+    }
 
     [ToolsFact("sh", "curl")]
     public Task KilledSleep_MovesTheClockNoMore() => _scripts.RunAsync(0, """

@@ -1,3 +1,5 @@
+using System.ComponentModel;
+using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.Versioning;
 
@@ -10,8 +12,11 @@ namespace NomadNodes.Cli.Exec;
 internal sealed class SleepProgram : IDisposable
 {
     private const string Name = "sleep";
+    private const string FolderPrefix = "nomadnodes-sleep-";
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("nomadnodes-sleep-");
+    private static readonly Lazy<string?> FolderProblem = new(FindFolderProblem);
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory(FolderPrefix);
     private readonly List<Call> _open = [];
     private readonly Func<TimeSpan, CancellationToken, Task> _sleep;
     private readonly StreamReader _calls;
@@ -22,20 +27,24 @@ internal sealed class SleepProgram : IDisposable
     {
         var programs = _folder.CreateSubdirectory("bin").FullName;
         var program = Path.Combine(programs, Name);
-        File.WriteAllText(program, ScriptFor(usual));
-        File.SetUnixFileMode(program, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        WriteProgram(program, ScriptFor(usual));
         SearchPath = programs + Path.PathSeparator + Environment.GetEnvironmentVariable("PATH");
         _calls = new StreamReader(Open("calls", FileMode.CreateNew, FileAccess.ReadWrite));
         _sleep = sleep;
     }
 
+    /// <summary>Gets a note for the user if the temporary folder cannot hold this program, or null.</summary>
+    public static string? Problem => FolderProblem.Value is { } problem
+        ? $"sleep takes real time, because the temporary folder {Path.GetTempPath()} {problem}. Set TMPDIR to another folder."
+        : null;
+
     /// <summary>Gets the value of PATH with which a command finds this program.</summary>
     public string SearchPath { get; }
 
-    /// <summary>Returns null on a system without a <c>sleep</c> to replace.</summary>
+    /// <summary>Returns null on a system without a <c>sleep</c> to replace, and if there is a <see cref="Problem"/>.</summary>
     /// <param name="sleep">Waits on the cluster's clock.</param>
     public static SleepProgram? Create(Func<TimeSpan, CancellationToken, Task> sleep) =>
-        !OperatingSystem.IsWindows() && ProgramPath.Find(Name) is { } usual ? new SleepProgram(usual, sleep) : null;
+        !OperatingSystem.IsWindows() && Problem is null && ProgramPath.Find(Name) is { } usual ? new SleepProgram(usual, sleep) : null;
 
     /// <summary>Begins the new sleeps, and ends those that are over or whose process has ended.</summary>
     public void Serve()
@@ -68,6 +77,45 @@ internal sealed class SleepProgram : IDisposable
         {
             // The script has removed the folder, or a process that it has left behind still writes to it.
         }
+    }
+
+    /// <summary>Tries what sleep.sh needs. A shell skips a program that cannot run, and says nothing.</summary>
+    private static string? FindFolderProblem()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return null;
+        }
+
+        DirectoryInfo? folder = null;
+        try
+        {
+            folder = Directory.CreateTempSubdirectory(FolderPrefix);
+            var program = Path.Combine(folder.FullName, "probe");
+            WriteProgram(program, "#!/bin/sh\ncommand -p mkfifo \"$0.pipe\" 2>/dev/null\n");
+            using var probe = Process.Start(program);
+            probe.WaitForExit();
+            return probe.ExitCode == 0 ? null : "gets no named pipe from mkfifo";
+        }
+        catch (Win32Exception)
+        {
+            return "lets no program run, as with the mount option noexec";
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return "is missing or cannot be written";
+        }
+        finally
+        {
+            folder?.Delete(recursive: true);
+        }
+    }
+
+    [UnsupportedOSPlatform("windows")]
+    private static void WriteProgram(string path, string text)
+    {
+        File.WriteAllText(path, text);
+        File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserExecute);
     }
 
     private string ScriptFor(string usual)
