@@ -30,6 +30,7 @@ internal static class EmulatorSetup
         .AddScoped<OpenRequests>()
         .AddScoped<Sleepers>()
         .AddScoped<ServiceWait>()
+        .AddScoped<ClockStepper>()
         .AddScoped<TimeWithoutSteps>()
         .AddScoped<ClusterWarnings>()
         .AddScoped<StartPage>()

@@ -20,7 +20,7 @@ internal static class StepControl
         ServiceWait service,
         OpenRequests requests,
         TimeWithoutSteps withoutSteps,
-        LoopWarnings loops,
+        ClockStepper stepper,
         ClockDriver driver,
         ServerSweep sweep,
         CancellationToken aborted)
@@ -35,7 +35,7 @@ internal static class StepControl
         withoutSteps.StopFor(step.ParsedTimeout + step.ParsedNextWithin);
         try
         {
-            return await WaitAndAdvanceAsync(step, service, requests, loops, driver, aborted);
+            return await WaitAndAdvanceAsync(step, service, requests, stepper, driver, aborted);
         }
         finally
         {
@@ -44,7 +44,7 @@ internal static class StepControl
     }
 
     private static async Task<ControlResult<StepResponse>> WaitAndAdvanceAsync(
-        StepRequest step, ServiceWait service, OpenRequests requests, LoopWarnings loops, ClockDriver driver, CancellationToken aborted)
+        StepRequest step, ServiceWait service, OpenRequests requests, ClockStepper stepper, ClockDriver driver, CancellationToken aborted)
     {
         var clock = driver.Clock;
         // Real time passes also for a service that is silent, because it can sleep in real time.
@@ -58,11 +58,7 @@ internal static class StepControl
             return error;
         }
 
-        // A step holds new requests, so it does not wait for real time.
-        var by = clock.Pace.Allowed is { } allowed && allowed < step.ParsedBy ? allowed : step.ParsedBy;
-        Task<Outcome<DateTimeOffset>> AdvanceAsync() => driver.AdvanceAsync(by, aborted, toNext: true);
-        Task<Outcome<DateTimeOffset>> TakeStepAsync() => requests.IsPolling ? loops.IgnoreStepAsync(AdvanceAsync) : AdvanceAsync();
-        if (state.Reason is null && !(await requests.HoldDuringAsync(TakeStepAsync)).Succeeded(out _, out error))
+        if (state.Reason is null && !(await stepper.AdvanceAsync(step.ParsedBy, aborted)).Succeeded(out _, out error))
         {
             return error;
         }
