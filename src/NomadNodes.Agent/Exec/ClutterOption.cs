@@ -29,7 +29,7 @@ internal sealed class ClutterOption(string? pool, IReadOnlyList<string>? kinds =
         // Beside the batch work of the clutter, a script would not wait for the deployments of the seed.
         if (isScript)
         {
-            await SeedStart.CompleteAsync(cluster);
+            await cluster.Scripts.StartSeedAsync();
         }
 
         var outcome = await cluster.Get<PoolClutter>().AddAsync(pool, kinds, like, CancellationToken.None);

@@ -143,7 +143,7 @@ internal static class ExecCommand
         var variables = await CommandEnvironment.CreateAsync(server);
         await NoteRemovedAsync(variables);
         await clutter.AddAsync(server.Cluster, isScript);
-        var script = isScript ? await ScriptRun.PrepareAsync(server, options, rules) : null;
+        var script = isScript ? new ScriptRun(server, options, rules, await server.Cluster.Scripts.BeginAsync()) : null;
         var (code, report) = script is null ? (await command.RunAsync(variables), null) : await script.RunAloneAsync(command, variables);
         var refusals = options.Refusals.Read();
         // At the other levels, the log has shown the refusals.

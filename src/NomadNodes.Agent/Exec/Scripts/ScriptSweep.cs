@@ -46,7 +46,7 @@ internal sealed class ScriptSweep(SweepPlan plan, ChildCommand command, MistakeR
     {
         await using var server = await startServer(order.Name);
         server.Options.Sweep.ListsReadsAfterWrite = true;
-        var script = await ScriptRun.PrepareAsync(server.App, server.Options, rules);
+        var script = new ScriptRun(server.App, server.Options, rules, await server.App.Cluster.Scripts.BeginAsync());
         var first = await StartAsync(script, server, order.Limit);
         if (_clean is null)
         {

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using NomadNodes.Emulator;
 using NomadNodes.State;
 
 namespace NomadNodes.Hosting;
@@ -20,6 +21,9 @@ internal sealed class Cluster : IAsyncDisposable
     public ClusterLifecycle Lifecycle { get; }
 
     public StateStore Store { get; }
+
+    /// <exception cref="ObjectDisposedException">The cluster has ended.</exception>
+    public ScriptService Scripts => Get<ScriptService>();
 
     /// <summary>Opens the state and starts the simulation.</summary>
     /// <exception cref="Storage.StorageException">The data directory cannot be used.</exception>

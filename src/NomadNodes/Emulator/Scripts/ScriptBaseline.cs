@@ -1,25 +1,21 @@
-using NomadNodes.Emulator;
-using NomadNodes.Hosting;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.State;
 
-namespace NomadNodes.Cli.Exec;
+namespace NomadNodes.Emulator;
 
 /// <summary>A cluster before a script starts. It tells the script's changes from what the seed has brought.</summary>
-internal sealed class ScriptBaseline(Cluster start)
+internal sealed class ScriptBaseline(Snapshot start, NodeAgentStates agentsAtStart)
 {
-    private readonly Snapshot _state = start.Store.Current;
-    private readonly IReadOnlyDictionary<UuidKey, NodeAgentState> _agents = start.Get<NodeAgentStates>().ToDictionary();
+    private readonly IReadOnlyDictionary<UuidKey, NodeAgentState> _agents = agentsAtStart.ToDictionary();
 
-    public ClusterPicture PictureOf(Cluster cluster)
+    public ClusterPicture PictureOf(Snapshot state, NodeAgentStates agents)
     {
-        var (state, agents) = (cluster.Store.Current, cluster.Get<NodeAgentStates>());
         // The content of a pool can differ between runs, as a date in its metadata does. So its values are not compared.
-        var pools = Tables.RecordsOf(_state.NodePools).ToDictionary(pool => pool.Name, _ => "deleted");
+        var pools = Tables.RecordsOf(start.NodePools).ToDictionary(pool => pool.Name, _ => "deleted");
         foreach (var pool in Tables.RecordsOf(state.NodePools))
         {
-            var before = _state.NodePools.Find(new TextKey(pool.Name))?.Record;
+            var before = start.NodePools.Find(new TextKey(pool.Name))?.Record;
             pools[pool.Name] = before is null ? "created" : "updated";
             if (before is not null && HaveSameContent(before, pool))
             {
@@ -47,25 +43,21 @@ internal sealed class ScriptBaseline(Cluster start)
     [
         .. from node in Tables.RecordsOf(state.Nodes)
            let id = UuidKey.Of(node.ID)
-           where node.DrainStrategy is not null && node.DrainStrategy != _state.Nodes.Find(id)?.Record.DrainStrategy
+           where node.DrainStrategy is not null && node.DrainStrategy != start.Nodes.Find(id)?.Record.DrainStrategy
            where state.AllocsOnNode(id).Any(alloc => !alloc.IsClientTerminal)
            select NodePicture.Of(node),
     ];
 
     /// <inheritdoc cref="ScriptEnd.LowestRunning"/>
     public Dictionary<GroupKey, int> LowestRunningIn(HistoryView history) => history.Groups
-        .Where(group => _state.Jobs.Find(new JobKey(group.Namespace, group.JobID))?.Record.Type == JobType.Service)
+        .Where(group => start.Jobs.Find(new JobKey(group.Namespace, group.JobID))?.Record.Type == JobType.Service)
         .ToDictionary(group => new GroupKey(group.Namespace, group.JobID, group.TaskGroup), group => group.Course.Lowest);
 
     /// <inheritdoc cref="ScriptEnd.HasChanged"/>
-    public bool HasChanged(Cluster cluster)
-    {
-        var history = cluster.Get<RunHistory>().Read();
-        var agents = cluster.Get<NodeAgentStates>();
-        return history.Dropped > 0
-            || history.Changes.Any(change => IsOfScript(change.Request) || IsNewMachine(change))
-            || agents.Ids.Any(id => MachineChange(id, agents.Of(id)) is not null);
-    }
+    public bool HasChanged(HistoryView history, NodeAgentStates agents) =>
+        history.Dropped > 0
+        || history.Changes.Any(change => IsOfScript(change.Request) || IsNewMachine(change))
+        || agents.Ids.Any(id => MachineChange(id, agents.Of(id)) is not null);
 
     /// <summary>Says what has happened to a machine, or returns null. That is no write, so the history does not have it.</summary>
     public string? MachineChange(UuidKey id, NodeAgentState agent)
@@ -87,7 +79,7 @@ internal sealed class ScriptBaseline(Cluster start)
         change.Change == HistoryChange.Registered && !_agents.ContainsKey(UuidKey.Of(change.ID));
 
     private bool HasCompletedDrain(Node node) =>
-        node.LastDrain is { Status: DrainStatus.Complete } drain && drain != _state.Nodes.Find(UuidKey.Of(node.ID))?.Record.LastDrain;
+        node.LastDrain is { Status: DrainStatus.Complete } drain && drain != start.Nodes.Find(UuidKey.Of(node.ID))?.Record.LastDrain;
 
     private static bool HaveSameContent(NodePool one, NodePool other) =>
         one == other with { Meta = one.Meta, Hash = one.Hash, CreateIndex = one.CreateIndex, ModifyIndex = one.ModifyIndex }

@@ -1,6 +1,4 @@
-using NomadNodes.Emulator;
-
-namespace NomadNodes.Cli.Exec;
+namespace NomadNodes.Emulator;
 
 /// <summary>What is known after one start of a script.</summary>
 /// <param name="Code">The exit code.</param>

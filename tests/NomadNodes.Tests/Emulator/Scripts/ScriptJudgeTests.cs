@@ -1,7 +1,6 @@
-using NomadNodes.Cli.Exec;
 using NomadNodes.Emulator;
 
-namespace NomadNodes.Tests.Program.Scripts;
+namespace NomadNodes.Tests.Emulator;
 
 public sealed class ScriptJudgeTests
 {

@@ -1,26 +1,24 @@
-using NomadNodes.Hosting;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Cli.Exec;
+namespace NomadNodes.Emulator;
 
 /// <summary>Advances the clock of a new cluster until its jobs run, and its local client has joined.</summary>
-internal static class SeedStart
+internal sealed class SeedStart(ClockDriver driver, StateStore store, ServerSettings settings)
 {
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(10);
 
-    public static async Task CompleteAsync(Cluster cluster)
+    public async Task CompleteAsync()
     {
-        var driver = cluster.Get<ClockDriver>();
         var (clock, mode) = (driver.Clock, driver.Clock.Mode);
         // A running clock could complete the start between a look and its step, which would then go too far.
         clock.Change(ClockMode.Manual, clock.Scale);
         var end = clock.GetUtcNow() + Longest;
         var step = await driver.AdvanceAsync(TimeSpan.Zero, CancellationToken.None);
-        while (step.Succeeded(out _, out _) && clock.NextDue <= end && (IsClientJoining(cluster) || AreJobsStarting(cluster.Store.Current)))
+        while (step.Succeeded(out _, out _) && clock.NextDue <= end && (IsClientJoining(store.Current) || AreJobsStarting(store.Current)))
         {
             step = await driver.AdvanceAsync(Longest, CancellationToken.None, toNext: true);
         }
@@ -28,11 +26,8 @@ internal static class SeedStart
         clock.Change(mode, clock.Scale);
     }
 
-    private static bool IsClientJoining(Cluster cluster)
-    {
-        var state = cluster.Store.Current;
-        return cluster.Get<ServerSettings>().Client.Enabled && state.Nodes.Find(LocalClients.IdOf(state.Identity.ServerId)) is null;
-    }
+    private bool IsClientJoining(Snapshot state) =>
+        settings.Client.Enabled && state.Nodes.Find(LocalClients.IdOf(state.Identity.ServerId)) is null;
 
     private static bool AreJobsStarting(Snapshot state)
     {

@@ -1,27 +1,26 @@
-using NomadNodes.Emulator;
-using NomadNodes.Hosting;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.State;
 
-namespace NomadNodes.Cli.Exec;
+namespace NomadNodes.Emulator;
 
-/// <summary>Writes what has happened to the nodes, the pools and the jobs since a script has started.</summary>
-internal static class ScriptSummary
+/// <summary>What has happened since a script has started.</summary>
+/// <param name="Changes">Lines about the nodes and the pools.</param>
+/// <param name="Jobs">The running allocations of each group.</param>
+internal sealed record ScriptSummary(IReadOnlyList<string> Changes, IReadOnlyList<RehearsalJob> Jobs)
 {
     private const int MaxLines = 10;
     private const int MaxNames = 5;
 
-    public static List<string> Of(Cluster cluster, ScriptBaseline baseline)
+    public static ScriptSummary Of(Snapshot state, NodeAgentStates agents, HistoryView history, ScriptBaseline baseline)
     {
-        var (state, history) = (cluster.Store.Current, cluster.Get<RunHistory>().Read());
         List<string> changes =
         [
-            .. NodeStories(cluster, history, baseline)
+            .. NodeStories(state, agents, history, baseline)
                 .OrderBy(node => node.Name, StringComparer.Ordinal)
                 .GroupBy(node => node.Story, node => node.Name)
                 .Select(same => $"{string.Join(", ", Shorten([.. same], MaxNames))}: {same.Key}"),
-            .. baseline.PictureOf(cluster).Pools.Select(pool => $"pool {pool.Key}: {pool.Value}"),
+            .. baseline.PictureOf(state, agents).Pools.Select(pool => $"pool {pool.Key}: {pool.Value}"),
         ];
         var lines = Shorten(changes, MaxLines).ConvertAll(line => PrintableText.Escape(line));
         if (history.Dropped > 0)
@@ -34,12 +33,13 @@ internal static class ScriptSummary
         }
 
         var jobs = history.Groups.Where(group => !group.IsIdle && !IsClutter(group, state)).Select(group => RowOf(group, state)).ToList();
-        return jobs.Count == 0 ? lines : [.. lines, .. JobTable.Format(jobs)];
+        return new ScriptSummary(lines, jobs);
     }
 
-    private static IEnumerable<(string Name, string Story)> NodeStories(Cluster cluster, HistoryView history, ScriptBaseline baseline)
+    private static IEnumerable<(string Name, string Story)> NodeStories(
+        Snapshot state, NodeAgentStates agents, HistoryView history, ScriptBaseline baseline)
     {
-        var (nodes, agents) = (cluster.Store.Current.Nodes, cluster.Get<NodeAgentStates>());
+        var nodes = state.Nodes;
         var changes = history.Changes.Where(change => change.Kind == "node").ToLookup(change => UuidKey.Of(change.ID));
         foreach (var node in Tables.RecordsOf(nodes))
         {

@@ -1,7 +1,6 @@
-using NomadNodes.Emulator;
 using NomadNodes.Model;
 
-namespace NomadNodes.Cli.Exec;
+namespace NomadNodes.Emulator;
 
 /// <summary>Gives the run of a script its result, from what the script has done. It reads no clock and keeps no state.</summary>
 internal static class ScriptJudge
