@@ -5,7 +5,7 @@ using NomadNodes.State;
 
 namespace NomadNodes.Cli.Exec;
 
-/// <summary><c>exec --clutter POOL</c>: adds clutter to the default cluster of each server. Each note comes once.</summary>
+/// <summary><c>exec --clutter POOL</c>: adds clutter to the default cluster of each server.</summary>
 /// <param name="pool">The node pool, or null without the option.</param>
 /// <param name="kinds">The kinds, or null for the default ones.</param>
 /// <param name="like">The ID of the node that the added ones resemble, or null.</param>
@@ -16,20 +16,14 @@ internal sealed class ClutterOption(string? pool, IReadOnlyList<string>? kinds =
     private const string Unused = "The command has reset the cluster with the clutter, or has sent no request to it. "
         + "A test with a fixture has its own cluster: add clutter there with add_clutter, AddClutter or AddClutterAsync.";
 
-    private readonly HashSet<string> _notes = [];
+    public bool IsGiven => pool is not null;
 
     /// <exception cref="SettingsException">The seed has no such pool or node.</exception>
-    public async Task AddAsync(Cluster cluster, bool isScript)
+    public async Task AddAsync(Cluster cluster, ExecConsole console)
     {
         if (pool is null)
         {
             return;
-        }
-
-        // Beside the batch work of the clutter, a script would not wait for the deployments of the seed.
-        if (isScript)
-        {
-            await cluster.Scripts.StartSeedAsync();
         }
 
         var outcome = await cluster.Get<PoolClutter>().AddAsync(pool, kinds, like, CancellationToken.None);
@@ -40,18 +34,18 @@ internal sealed class ClutterOption(string? pool, IReadOnlyList<string>? kinds =
 
         if (added.Skipped.Count > 0)
         {
-            await NoteAsync($"The pool {pool} has no node for this clutter, or has it already: {string.Join(", ", added.Skipped)}.");
+            var skipped = string.Join(", ", added.Skipped);
+            await console.NoteAsync($"The pool {pool} has no node for this clutter, or has it already: {skipped}.");
         }
     }
 
     /// <summary>Call it after the command, which would otherwise seem to have passed with clutter that it never met.</summary>
-    public Task NoteIfUnusedAsync(Cluster cluster) => pool is null || WasUsed(cluster) ? Task.CompletedTask : NoteAsync(Unused);
+    public Task NoteIfUnusedAsync(Cluster cluster, ExecConsole console) =>
+        pool is null || WasUsed(cluster) ? Task.CompletedTask : console.NoteAsync(Unused);
 
     private static bool WasUsed(Cluster cluster) => cluster.Get<OpenRequests>().Begun > 0 && HasClutter(cluster.Store.Current);
 
     private static bool HasClutter(Snapshot state) =>
         Tables.RecordsOf(state.Jobs).Any(job => ClutterMarks.KindOf(job) is not null)
         || Tables.RecordsOf(state.Nodes).Any(node => ClutterMarks.KindOf(node) is not null);
-
-    private Task NoteAsync(string text) => _notes.Add(text) ? ExecCommand.NoteAsync(text) : Task.CompletedTask;
 }

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using NomadNodes.Emulator;
-using NomadNodes.Hosting;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
@@ -17,9 +16,6 @@ internal static class ExecCommand
     public const int Failure = 1;
 
     private const string Usage = "nomadnodes exec [options] [--Key value]... -- COMMAND...";
-
-    private const string NoRequest = "No request has reached the server. Check that the command uses NOMAD_ADDR. "
-        + "With go test, add -count=1, because a cached result runs no test.";
 
     private const string About = """
         Starts a server in memory on a free port, and runs the command after -- with NOMAD_ADDR (and NOMAD_TOKEN, if ACLs are enabled).
@@ -93,25 +89,24 @@ internal static class ExecCommand
             return Failure;
         }
 
+        // The command handles signals before the server starts, so that no signal ends the process while the server runs.
+        using var command = new ChildCommand(words, Console.Error);
+        var console = new ExecConsole();
+        ICommandRunner runner = isScript
+            ? new ScriptRunner(command, clutter, rules, console)
+            : new TestRunner(command, clutter, rules, console);
         try
         {
-            var defaults = isScript ? OwnSettings.Defaults.Concat(ScriptRun.Defaults).ToDictionary() : OwnSettings.Defaults;
+            var defaults = OwnSettings.Defaults.Concat(runner.Defaults).ToDictionary();
             var (settings, errors) = SettingsSources.Read(arguments, OwnSettings with { Defaults = defaults });
             if (errors.Count > 0)
             {
                 throw new SettingsException(errors);
             }
 
-            if (isScript && SleepProgram.Problem is { } problem)
-            {
-                await NoteAsync(problem);
-            }
-
-            // The command handles signals before the server starts, so that no signal ends the process while the server runs.
-            using var command = new ChildCommand(words, Console.Error);
             return sweep is null
-                ? await RunOnceAsync(new ServerOptions(settings) { MachinesEndByService = isScript }, command, isScript, clutter, rules)
-                : await new CommandSweep(sweep, settings, command, isScript, clutter, rules).RunAsync();
+                ? await new SingleRun(command, runner, clutter, rules, console).RunAsync(settings)
+                : await new CommandSweep(sweep, settings, command, runner, console).RunAsync();
         }
         catch (Exception error) when (ServeCommand.IsUserError(error))
         {
@@ -119,57 +114,4 @@ internal static class ExecCommand
             return Failure;
         }
     }
-
-    private static async Task<int> RunOnceAsync(
-        ServerOptions options, ChildCommand command, bool isScript, ClutterOption clutter, MistakeRules rules)
-    {
-        var (code, report) = await RunWithServerAsync(options, command, isScript, clutter, rules);
-        await rules.PrintAsync(options, Console.Error);
-        var hasFailed = rules.FailingKinds(options).Count > 0 || report is { HasFailed: true };
-        foreach (var line in report?.Lines ?? [])
-        {
-            await Console.Error.WriteLineAsync(line);
-        }
-
-        await command.RepeatInterruptAsync(code);
-        return code == 0 && hasFailed ? Failure : code;
-    }
-
-    private static async Task<(int Code, ScriptReport? Report)> RunWithServerAsync(
-        ServerOptions options, ChildCommand command, bool isScript, ClutterOption clutter, MistakeRules rules)
-    {
-        var hasRequest = false;
-        await using var server = await ProgramHost.StartAsync(options, logsToErrors: true, onRequest: () => hasRequest = true);
-        var variables = await CommandEnvironment.CreateAsync(server);
-        await NoteRemovedAsync(variables);
-        await clutter.AddAsync(server.Cluster, isScript);
-        var script = isScript ? new ScriptRun(server, options, rules, await server.Cluster.Scripts.BeginAsync()) : null;
-        var (code, report) = script is null ? (await command.RunAsync(variables), null) : await script.RunAloneAsync(command, variables);
-        var refusals = options.Refusals.Read();
-        // At the other levels, the log has shown the refusals.
-        if (options.Settings.Log.Level is LogDetail.Error or LogDetail.Off)
-        {
-            foreach (var refusal in refusals)
-            {
-                await NoteAsync(refusal.Text);
-            }
-        }
-
-        if (command.HasRunUndisturbed && !hasRequest && refusals.Count == 0)
-        {
-            await NoteAsync(NoRequest);
-        }
-        else if (command.HasRunUndisturbed)
-        {
-            await clutter.NoteIfUnusedAsync(server.Cluster);
-        }
-
-        return (code, report);
-    }
-
-    public static Task NoteRemovedAsync(Dictionary<string, string?> variables) => CommandEnvironment.RemovedBy(variables) is [_, ..] removed
-        ? NoteAsync($"The command does not get these variables of another cluster: {string.Join(", ", removed)}.")
-        : Task.CompletedTask;
-
-    public static Task NoteAsync(string text) => Console.Error.WriteLineAsync($"nomadnodes: note: {text}");
 }

@@ -11,16 +11,14 @@ internal sealed record SweptServer(ServerApp App, ServerOptions Options, Command
     : IAsyncDisposable
 {
     /// <param name="run">The name of the run, or null for a clean run.</param>
-    /// <param name="arrange">Adds to the seed what each run begins with.</param>
     /// <exception cref="SettingsException">The settings or the name of the only run are not valid.</exception>
-    public static async Task<SweptServer> StartAsync(ServerOptions options, SweepPlan plan, string? run, Func<Cluster, Task> arrange)
+    public static async Task<SweptServer> StartAsync(ServerOptions options, SweepPlan plan, string? run)
     {
         var output = new CommandOutput();
         // The routes are built once for all runs.
         var app = await ServerApp.StartAsync(options, output.WriteLine);
         try
         {
-            await arrange(app.Cluster);
             // A wrong name of the only run is reported before a clean run.
             var planned = (run ?? plan.Only) is { } name ? Parse(name, app.Cluster.Get<RouteNames>()) : null;
             options.Sweep.Plan(run is null ? null : planned, plan.RealTime);

@@ -6,10 +6,6 @@ namespace NomadNodes.Cli.Exec;
 /// <summary>Starts a script on one server, once or twice.</summary>
 internal sealed class ScriptRun(ServerApp server, ServerOptions options, MistakeRules rules, ScriptBaseline baseline)
 {
-    /// <summary>Gets the settings that have another default for a script.</summary>
-    public static IReadOnlyDictionary<string, string?> Defaults { get; } =
-        new Dictionary<string, string?> { ["Simulation:Realistic"] = "true", ["Clock:Waits"] = "virtual" };
-
     /// <summary>Runs the command, and lets five minutes pass.</summary>
     /// <param name="output">Receives the output, or null to share the streams of this process.</param>
     /// <param name="limit">The real time after which the command hangs, or null.</param>
@@ -39,21 +35,6 @@ internal sealed class ScriptRun(ServerApp server, ServerOptions options, Mistake
         };
     }
 
-    /// <summary>Makes a run outside a sweep. There is no summary if the command could not start, or after a signal.</summary>
-    public async Task<(int Code, ScriptReport? Report)> RunAloneAsync(ChildCommand command, IReadOnlyDictionary<string, string?> variables)
-    {
-        var end = await StartAsync(command, variables);
-        var verdict = ScriptJudge.Judge(end, clean: null);
-        var hasFailed = verdict.Result is ScriptResult.Failed;
-        var lines = command.HasRunUndisturbed ? Summarize() : [];
-        if (hasFailed && end.Code == 0)
-        {
-            lines.Add($"nomadnodes: {verdict.Sentence}");
-        }
-
-        return (end.Code, new ScriptReport(hasFailed, lines));
-    }
-
     public List<string> Summarize()
     {
         var (changes, jobs) = server.Cluster.Scripts.Summarize(baseline);
@@ -64,6 +45,3 @@ internal sealed class ScriptRun(ServerApp server, ServerOptions options, Mistake
         ? null
         : options.Warnings.Read().FirstOrDefault(warning => warning.Kind == WarningKind.RemovedWhileRunning)?.Text.Split(". ")[0];
 }
-
-/// <summary>The result of a run outside a sweep, and the lines with which it ends.</summary>
-internal sealed record ScriptReport(bool HasFailed, IReadOnlyList<string> Lines);

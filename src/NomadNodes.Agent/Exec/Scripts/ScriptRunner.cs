@@ -1,0 +1,118 @@
+using NomadNodes.Emulator;
+using NomadNodes.Hosting;
+using NomadNodes.Settings;
+
+namespace NomadNodes.Cli.Exec;
+
+/// <summary>Runs a command that is a script, with the starts that <see cref="ScriptJudge"/> asks for.</summary>
+internal sealed class ScriptRunner(ChildCommand command, ClutterOption clutter, MistakeRules rules, ExecConsole console) : ICommandRunner
+{
+    private const string Warning = "Only Nomad is replaced. A sweep runs your script dozens of times, with your real ssh and cloud "
+        + "commands. Give it stand-ins for them, and run it without a network. "
+        + "Its files stay from run to run. " + CommandSweep.NoInput;
+
+    private const string NotRepeatable = "A second start cannot show more, because it also changes the result of the clean run. "
+        + "Check by hand what was left, or let the script skip the work that is done.";
+
+    private const string NeedsAnotherStart = "That is safe only if something starts it again, as a timer does. "
+        + "Test a hook together with the next step of its caller, as in sh -c './hook.sh && ./terminate-stand-in.sh'.";
+
+    private ScriptEnd? _clean;
+    private ScriptEnd? _cleanSecond;
+
+    public IReadOnlyDictionary<string, string?> Defaults { get; } =
+        new Dictionary<string, string?> { ["Simulation:Realistic"] = "true", ["Clock:Waits"] = "virtual" };
+
+    public bool ComparesWithCleanRun => true;
+
+    public ServerOptions OptionsFor(ServerSettings settings) =>
+        new(settings) { MachinesEndByService = true, Sweep = { ListsReadsAfterWrite = true } };
+
+    public async Task<CommandResult> RunAloneAsync(ServerApp server, ServerOptions options, IReadOnlyDictionary<string, string?> variables)
+    {
+        var script = await PrepareAsync(server, options);
+        var end = await script.StartAsync(command, variables);
+        var verdict = ScriptJudge.Judge(end, clean: null);
+        var hasFailed = verdict.Result is ScriptResult.Failed;
+        var lines = command.HasRunUndisturbed ? script.Summarize() : [];
+        if (hasFailed && end.Code == 0)
+        {
+            lines.Add($"nomadnodes: {verdict.Sentence}");
+        }
+
+        return new CommandResult(end.Code) { HasFailed = hasFailed, Lines = lines };
+    }
+
+    public async Task<(SweepOutcome Outcome, string Output)> RunSweptAsync(RunOrder order, SweepPlan plan, ServerSettings settings)
+    {
+        var clean = order.Name is null ? null : _clean;
+        var run = await ObserveAsync(
+            order, plan, settings, first => ScriptJudge.Judge(first, clean).Result is ScriptResult.NeedsSecondStart);
+        _clean ??= run.First;
+        var verdict = ScriptJudge.Judge(run.First, clean, run.Second, _cleanSecond);
+        if (verdict.Result is ScriptResult.NeedsCleanSecondStart)
+        {
+            _cleanSecond = (await ObserveAsync(order with { Name = null }, plan, settings, _ => true)).Second;
+            verdict = ScriptJudge.Judge(run.First, clean, run.Second, _cleanSecond);
+        }
+
+        var outcome = new SweepOutcome(verdict.Result is ScriptResult.Failed ? verdict.Sentence : null, run.Seen)
+        {
+            Untested = verdict.Result is ScriptResult.NotTested ? $"{verdict.Sentence}\n{NotRepeatable}" : null,
+            Caveat = verdict is { Result: ScriptResult.Passed, Finding: not "" } ? $"{verdict.Sentence} {NeedsAnotherStart}" : null,
+            HasRunTheClock = true,
+        };
+        return (outcome, run.Output);
+    }
+
+    private async Task<ScriptRun> PrepareAsync(ServerApp server, ServerOptions options)
+    {
+        if (SleepProgram.Problem is { } problem)
+        {
+            await console.NoteAsync(problem);
+        }
+
+        if (clutter.IsGiven)
+        {
+            // Beside the batch work of the clutter, the script would not wait for the deployments of the seed.
+            await server.Cluster.Scripts.StartSeedAsync();
+            await clutter.AddAsync(server.Cluster, console);
+        }
+
+        return new ScriptRun(server, options, rules, await server.Cluster.Scripts.BeginAsync());
+    }
+
+    private async Task<ObservedRun> ObserveAsync(
+        RunOrder order, SweepPlan plan, ServerSettings settings, Func<ScriptEnd, bool> needsSecondStart)
+    {
+        await using var server = await SweptServer.StartAsync(OptionsFor(settings), plan, order.Name);
+        await console.WarnAsync(Warning);
+        await console.NoteRemovedAsync(server.Variables);
+        var script = await PrepareAsync(server.App, server.Options);
+        var first = await StartAsync(script, server, order.Limit);
+        if (_clean is null)
+        {
+            // Each run is measured against this one, so the user must see whether it is right.
+            var summary = SweepReport.Indent(string.Join('\n', script.Summarize()));
+            await console.WriteLineAsync($"The clean run:\n{summary}\n".ReplaceLineEndings());
+        }
+
+        ScriptEnd? second = null;
+        if (needsSecondStart(first))
+        {
+            await server.Output.WriteLineAsync("nomadnodes: The script starts a second time.");
+            second = await StartAsync(script, server, order.Limit);
+        }
+
+        return new ObservedRun(first, second, server.View(plan, rules), server.Output.ToString());
+    }
+
+    private async Task<ScriptEnd> StartAsync(ScriptRun script, SweptServer server, TimeSpan limit)
+    {
+        var end = await script.StartAsync(command, server.Variables, server.Output, limit);
+        await server.Output.CompleteAsync();
+        return command.SignalledCode is null ? end : throw new OperationCanceledException();
+    }
+
+    private sealed record ObservedRun(ScriptEnd First, ScriptEnd? Second, SweepView Seen, string Output);
+}

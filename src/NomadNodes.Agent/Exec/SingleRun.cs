@@ -1,0 +1,56 @@
+using NomadNodes.Hosting;
+using NomadNodes.Settings;
+
+namespace NomadNodes.Cli.Exec;
+
+/// <summary><c>nomadnodes exec</c> without a sweep: runs the command once, and prints the warnings and hints of its server.</summary>
+internal sealed class SingleRun(ChildCommand command, ICommandRunner runner, ClutterOption clutter, MistakeRules rules, ExecConsole console)
+{
+    private const string NoRequest = "No request has reached the server. Check that the command uses NOMAD_ADDR. "
+        + "With go test, add -count=1, because a cached result runs no test.";
+
+    /// <summary>Returns the exit code.</summary>
+    public async Task<int> RunAsync(ServerSettings settings)
+    {
+        var options = runner.OptionsFor(settings);
+        var result = await RunWithServerAsync(options);
+        await rules.PrintAsync(options, Console.Error);
+        var hasFailed = rules.FailingKinds(options).Count > 0 || result.HasFailed;
+        foreach (var line in result.Lines)
+        {
+            await console.WriteLineAsync(line);
+        }
+
+        await command.RepeatInterruptAsync(result.Code);
+        return result.Code == 0 && hasFailed ? ExecCommand.Failure : result.Code;
+    }
+
+    private async Task<CommandResult> RunWithServerAsync(ServerOptions options)
+    {
+        var hasRequest = false;
+        await using var server = await ProgramHost.StartAsync(options, logsToErrors: true, onRequest: () => hasRequest = true);
+        var variables = await CommandEnvironment.CreateAsync(server);
+        await console.NoteRemovedAsync(variables);
+        var result = await runner.RunAloneAsync(server, options, variables);
+        var refusals = options.Refusals.Read();
+        // At the other levels, the log has shown the refusals.
+        if (options.Settings.Log.Level is LogDetail.Error or LogDetail.Off)
+        {
+            foreach (var refusal in refusals)
+            {
+                await console.NoteAsync(refusal.Text);
+            }
+        }
+
+        if (command.HasRunUndisturbed && !hasRequest && refusals.Count == 0)
+        {
+            await console.NoteAsync(NoRequest);
+        }
+        else if (command.HasRunUndisturbed)
+        {
+            await clutter.NoteIfUnusedAsync(server.Cluster, console);
+        }
+
+        return result;
+    }
+}

@@ -1,0 +1,72 @@
+using NomadNodes.Emulator;
+using NomadNodes.Hosting;
+using NomadNodes.Settings;
+
+namespace NomadNodes.Cli.Exec;
+
+/// <summary>Runs a command that is a test: it moves the clock itself, and its exit code is the verdict.</summary>
+internal sealed class TestRunner(ChildCommand command, ClutterOption clutter, MistakeRules rules, ExecConsole console) : ICommandRunner
+{
+    public const string HowToMoveTheClock =
+        "Let the service work inside nomad.run in Python, or Run in Go. In another language, call POST /_emulator/clock/step "
+        + "while the service works. For a script that is no test, add --script.";
+
+    private const string RealMinutes = "The clock is real, so failures take real minutes. A manual clock with steps is faster. "
+        + "For a script that is no test, add --script.";
+
+    public IReadOnlyDictionary<string, string?> Defaults { get; } = new Dictionary<string, string?>();
+
+    public bool ComparesWithCleanRun => false;
+
+    public ServerOptions OptionsFor(ServerSettings settings) => new(settings);
+
+    public async Task<CommandResult> RunAloneAsync(ServerApp server, ServerOptions options, IReadOnlyDictionary<string, string?> variables)
+    {
+        await clutter.AddAsync(server.Cluster, console);
+        return new CommandResult(await command.RunAsync(variables));
+    }
+
+    public async Task<(SweepOutcome Outcome, string Output)> RunSweptAsync(RunOrder order, SweepPlan plan, ServerSettings settings)
+    {
+        await using var server = await SweptServer.StartAsync(OptionsFor(settings), plan, order.Name);
+        await console.NoteRemovedAsync(server.Variables);
+        await clutter.AddAsync(server.App.Cluster, console);
+        using var kill = new CancellationTokenSource(order.Limit);
+        var stalls = new StallWatch(order.LongestStall, HowToMoveTheClock);
+        var stalled = stalls.WaitAsync(() => Task.FromResult<RunLook?>(new(server.View(plan, rules))), kill.Token);
+        var running = command.RunAsync(server.Variables, server.Output, kill.Token);
+        var isStalled = await Task.WhenAny(running, stalled) == stalled && stalled.IsCompletedSuccessfully;
+        var isHanging = kill.IsCancellationRequested;
+        await kill.CancelAsync();
+        var code = await running;
+        if (command.SignalledCode is not null)
+        {
+            throw new OperationCanceledException();
+        }
+
+        if (order.Name is null)
+        {
+            await clutter.NoteIfUnusedAsync(server.App.Cluster, console);
+        }
+
+        await server.Output.CompleteAsync();
+        var hasMistakes = rules.FailingKinds(server.Options).Count > 0;
+        var verdict = (isHanging, code, hasMistakes) switch
+        {
+            (true, _, _) => SweepReport.DescribeHang(order.Limit),
+            (_, not 0, _) => $"The command has ended with the exit code {code}.",
+            (_, _, true) => "The command has succeeded, but a warning or a hint fails the run.",
+            _ => null,
+        };
+        var untested = isStalled ? await stalled : null;
+        untested ??= isHanging ? stalls.JudgeAtLimit() : null;
+        var seen = server.View(plan, rules);
+        var outcome = new SweepOutcome(verdict, seen) { Untested = untested, IsServiceRunning = seen.Course is { IsServiceWaiting: true } };
+        if (order.Name is null && verdict is null && seen.HasRealClock)
+        {
+            await console.NoteAsync(RealMinutes);
+        }
+
+        return (outcome, server.Output.ToString());
+    }
+}
