@@ -79,7 +79,7 @@ internal sealed class Prolongation(RunOrder order, bool isRealTime, Func<bool> i
         await (CanEnd ? Task.CompletedTask : AwaitTimersAsync(cluster, goal, passed, stop));
     }
 
-    private static IEnumerable<TimeSpan> TimersOf(ServerLink cluster) => cluster.Clock.Provider?.UntilTimers() ?? [];
+    private static List<TimeSpan> TimersOf(ServerLink cluster) => cluster.Clock.Provider?.UntilTimers() ?? [];
 
     private static TimeSpan UntilLastTimer(ServerLink cluster, TimeSpan passed) =>
         TimersOf(cluster).Where(delay => passed + delay <= RunVerdict.LongestTimeToReact).DefaultIfEmpty().Max();
