@@ -17,24 +17,24 @@ internal static class AclAuthMethodEndpoints
         group.MapMethods(
                 "/acl/auth-method",
                 PutOrPost,
-                (WriteRequest request, AclAuthMethodWrites writes) => UpsertAsync(request, null, writes))
+                (WriteRequest request, AclAuthMethodWriteService writes) => UpsertAsync(request, null, writes))
             .Describe(() => AclAuthMethodDocs.Create);
         group.MapGet("/acl/auth-method/{id}", FindAsync).Describe(() => AclAuthMethodDocs.Find);
         group.MapMethods(
                 "/acl/auth-method/{id}",
                 PutOrPost,
-                (string id, WriteRequest request, AclAuthMethodWrites writes) => UpsertAsync(request, id, writes))
+                (string id, WriteRequest request, AclAuthMethodWriteService writes) => UpsertAsync(request, id, writes))
             .Describe(() => AclAuthMethodDocs.Update);
         group.MapDelete("/acl/auth-method/{id}", DeleteAsync).Describe(() => AclAuthMethodDocs.Delete);
     }
 
     /// <summary>Nomad: login pages need the list, so every token is accepted, even an unknown one.</summary>
-    private static async Task<Response> ListAsync(ReadRequest request, AclReads acls) =>
+    private static async Task<Response> ListAsync(ReadRequest request, AclReadService acls) =>
         request.RequireAcl(out var error) && request.ValidateRegion(out error)
             ? await acls.AuthMethodsAsync(request.Options, request.Aborted)
             : error;
 
-    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclReads acls)
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclReadService acls)
     {
         if ((id.Length == 0 ? AclLoginErrors.MissingMethodName : request.ParameterError) is { } invalid)
         {
@@ -48,7 +48,7 @@ internal static class AclAuthMethodEndpoints
 
     /// <summary>Creates or replaces an auth method.</summary>
     /// <param name="name">The name in the path, which must match the name in the body. It is null if the path has no name.</param>
-    private static async Task<Response> UpsertAsync(WriteRequest request, string? name, AclAuthMethodWrites writes)
+    private static async Task<Response> UpsertAsync(WriteRequest request, string? name, AclAuthMethodWriteService writes)
     {
         if (name is { Length: 0 })
         {
@@ -71,7 +71,7 @@ internal static class AclAuthMethodEndpoints
             : error;
     }
 
-    private static async Task<Response> DeleteAsync(string id, WriteRequest request, AclAuthMethodWrites writes)
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, AclAuthMethodWriteService writes)
     {
         if (id.Length == 0)
         {

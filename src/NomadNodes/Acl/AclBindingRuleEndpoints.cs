@@ -17,23 +17,23 @@ internal static class AclBindingRuleEndpoints
         group.MapMethods(
                 "/acl/binding-rule",
                 PutOrPost,
-                (WriteRequest request, AclBindingRuleWrites writes) => UpsertAsync(request, null, writes))
+                (WriteRequest request, AclBindingRuleWriteService writes) => UpsertAsync(request, null, writes))
             .Describe(() => AclBindingRuleDocs.Create);
         group.MapGet("/acl/binding-rule/{id}", FindAsync).Describe(() => AclBindingRuleDocs.Find);
         group.MapMethods(
                 "/acl/binding-rule/{id}",
                 PutOrPost,
-                (string id, WriteRequest request, AclBindingRuleWrites writes) => UpsertAsync(request, id, writes))
+                (string id, WriteRequest request, AclBindingRuleWriteService writes) => UpsertAsync(request, id, writes))
             .Describe(() => AclBindingRuleDocs.Update);
         group.MapDelete("/acl/binding-rule/{id}", DeleteAsync).Describe(() => AclBindingRuleDocs.Delete);
     }
 
-    private static async Task<Response> ListAsync(ReadRequest request, AclReads acls) =>
+    private static async Task<Response> ListAsync(ReadRequest request, AclReadService acls) =>
         request.RequireAcl(out var error) && request.Authorize(Permission.Management, out error)
             ? await acls.BindingRulesAsync(request.Options, request.Aborted)
             : error;
 
-    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclReads acls)
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclReadService acls)
     {
         if ((id.Length == 0 ? AclLoginErrors.MissingRuleId : request.ParameterError) is { } invalid)
         {
@@ -47,7 +47,7 @@ internal static class AclBindingRuleEndpoints
 
     /// <summary>Creates or replaces a binding rule.</summary>
     /// <param name="id">The ID in the path, which must match the ID in the body. It is null if the path has no ID.</param>
-    private static async Task<Response> UpsertAsync(WriteRequest request, string? id, AclBindingRuleWrites writes)
+    private static async Task<Response> UpsertAsync(WriteRequest request, string? id, AclBindingRuleWriteService writes)
     {
         if (id is { Length: 0 })
         {
@@ -69,7 +69,7 @@ internal static class AclBindingRuleEndpoints
             : error;
     }
 
-    private static async Task<Response> DeleteAsync(string id, WriteRequest request, AclBindingRuleWrites writes)
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, AclBindingRuleWriteService writes)
     {
         if (id.Length == 0)
         {

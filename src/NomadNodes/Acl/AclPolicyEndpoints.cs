@@ -24,7 +24,7 @@ internal static class AclPolicyEndpoints
     }
 
     /// <summary>Nomad: a node has no policies, so the request is rejected.</summary>
-    private static async Task<Response> ListAsync(ReadRequest request, AclReads acls)
+    private static async Task<Response> ListAsync(ReadRequest request, AclReadService acls)
     {
         if (!request.RequireAcl(out var error) || !request.Authenticate(out var caller, out error))
         {
@@ -39,7 +39,7 @@ internal static class AclPolicyEndpoints
     /// <summary>
     /// Nomad: a token that is not a UUID is rejected after the region check, but before the error for disabled ACLs. An empty list is null.
     /// </summary>
-    private static async Task<Response> ListOwnAsync(ReadRequest request, AclReads acls)
+    private static async Task<Response> ListOwnAsync(ReadRequest request, AclReadService acls)
     {
         if (!request.ValidateRegion(out var error))
         {
@@ -65,7 +65,7 @@ internal static class AclPolicyEndpoints
         return policies.Page.Pieces.Count > 0 ? policies : Response.Read(policies.Index, Null);
     }
 
-    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclReads acls)
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclReadService acls)
     {
         if ((id.Length == 0 ? AclErrors.MissingPolicyName : request.ParameterError) is { } invalid)
         {
@@ -80,7 +80,7 @@ internal static class AclPolicyEndpoints
         return Response.Find(await acls.FindPolicyAsync(caller, id, request.Options, request.Aborted), AclErrors.PolicyNotFound);
     }
 
-    private static async Task<Response> UpsertAsync(string id, WriteRequest request, AclPolicyWrites writes)
+    private static async Task<Response> UpsertAsync(string id, WriteRequest request, AclPolicyWriteService writes)
     {
         if (id.Length == 0)
         {
@@ -102,7 +102,7 @@ internal static class AclPolicyEndpoints
             : error;
     }
 
-    private static async Task<Response> DeleteAsync(string id, WriteRequest request, AclPolicyWrites writes)
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, AclPolicyWriteService writes)
     {
         if (id.Length == 0)
         {

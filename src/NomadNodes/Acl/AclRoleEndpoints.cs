@@ -19,18 +19,18 @@ internal static class AclRoleEndpoints
     {
         var group = v1.MapGroup("").WithTags("ACL roles");
         group.MapGet("/acl/roles", ListAsync).Describe(() => AclRoleDocs.List);
-        group.MapMethods("/acl/role", PutOrPost, (WriteRequest request, AclRoleWrites writes) => UpsertAsync(request, null, writes))
+        group.MapMethods("/acl/role", PutOrPost, (WriteRequest request, AclRoleWriteService writes) => UpsertAsync(request, null, writes))
             .Describe(() => AclRoleDocs.Create);
         group.MapGet("/acl/role/{id}", FindAsync).Describe(() => AclRoleDocs.Find);
         group.MapMethods(
                 "/acl/role/{id}",
                 PutOrPost,
-                (string id, WriteRequest request, AclRoleWrites writes) => UpsertAsync(request, id, writes))
+                (string id, WriteRequest request, AclRoleWriteService writes) => UpsertAsync(request, id, writes))
             .Describe(() => AclRoleDocs.Update);
         group.MapDelete("/acl/role/{id}", DeleteAsync).Describe(() => AclRoleDocs.Delete);
     }
 
-    private static async Task<Response> ListAsync(ReadRequest request, AclReads acls)
+    private static async Task<Response> ListAsync(ReadRequest request, AclReadService acls)
     {
         if (!request.RequireAcl(out var error) || !request.Authenticate(out var caller, out error))
         {
@@ -40,7 +40,7 @@ internal static class AclRoleEndpoints
         return caller.Token is null ? AclErrors.NoToken : await acls.RolesAsync(caller, request.Prefix, request.Options, request.Aborted);
     }
 
-    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclReads acls)
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclReadService acls)
     {
         if ((Validate(id) ?? request.ParameterError) is { } invalid)
         {
@@ -60,7 +60,7 @@ internal static class AclRoleEndpoints
 
     /// <summary>Creates or replaces a role.</summary>
     /// <param name="id">The ID in the path, which must match the ID in the body. It is null if the path has no ID.</param>
-    private static async Task<Response> UpsertAsync(WriteRequest request, string? id, AclRoleWrites writes)
+    private static async Task<Response> UpsertAsync(WriteRequest request, string? id, AclRoleWriteService writes)
     {
         if (id is not null && ValidateWrite(id) is { } pathError)
         {
@@ -82,7 +82,7 @@ internal static class AclRoleEndpoints
             : error;
     }
 
-    private static async Task<Response> DeleteAsync(string id, WriteRequest request, AclRoleWrites writes)
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, AclRoleWriteService writes)
     {
         if (ValidateWrite(id) is { } pathError)
         {

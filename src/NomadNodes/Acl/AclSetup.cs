@@ -6,12 +6,12 @@ internal static class AclSetup
 {
     public static IServiceCollection AddAcl(this IServiceCollection services) => services
         .AddScoped<AclBootstrap>()
-        .AddScoped<AclReads>()
-        .AddScoped<AclTokenReads>()
-        .AddScoped<AclTokenWrites>()
-        .AddScoped<AclPolicyWrites>()
-        .AddScoped<AclRoleWrites>()
-        .AddScoped<AclAuthMethodWrites>()
-        .AddScoped<AclBindingRuleWrites>()
+        .AddScoped<AclReadService>()
+        .AddScoped<AclTokenReadService>()
+        .AddScoped<AclTokenWriteService>()
+        .AddScoped<AclPolicyWriteService>()
+        .AddScoped<AclRoleWriteService>()
+        .AddScoped<AclAuthMethodWriteService>()
+        .AddScoped<AclBindingRuleWriteService>()
         .AddScoped<OneTimeTokens>();
 }

@@ -18,7 +18,7 @@ internal static class AclTokenEndpoints
         var group = v1.MapGroup("").WithTags("ACL tokens");
         group.MapMethods("/acl/bootstrap", PutOrPost, BootstrapAsync).Describe(() => AclTokenDocs.Bootstrap);
         group.MapGet("/acl/tokens", ListAsync).Describe(() => AclTokenDocs.List);
-        group.MapMethods("/acl/token", PutOrPost, (WriteRequest request, AclTokenWrites writes) => UpsertAsync(request, null, writes))
+        group.MapMethods("/acl/token", PutOrPost, (WriteRequest request, AclTokenWriteService writes) => UpsertAsync(request, null, writes))
             .Describe(() => AclTokenDocs.Create);
         group.MapGet("/acl/token/self", FindSelfAsync).Describe(() => AclTokenDocs.Self);
         group.MapMethods("/acl/token/onetime", PutOrPost, CreateOneTimeAsync).Describe(() => AclTokenDocs.CreateOneTime);
@@ -27,7 +27,7 @@ internal static class AclTokenEndpoints
         group.MapMethods(
                 "/acl/token/{id}",
                 PutOrPost,
-                (string id, WriteRequest request, AclTokenWrites writes) => UpsertAsync(request, id, writes))
+                (string id, WriteRequest request, AclTokenWriteService writes) => UpsertAsync(request, id, writes))
             .Describe(() => AclTokenDocs.Update);
         group.MapDelete("/acl/token/{id}", DeleteAsync).Describe(() => AclTokenDocs.Delete);
     }
@@ -57,7 +57,7 @@ internal static class AclTokenEndpoints
             : AclErrors.UnreadableBootstrap(error.Text);
     }
 
-    private static async Task<Response> ListAsync(ReadRequest request, AclTokenReads tokens)
+    private static async Task<Response> ListAsync(ReadRequest request, AclTokenReadService tokens)
     {
         if (!request.RequireAcl(out var error) || !request.Authorize(Permission.Management, out error))
         {
@@ -68,12 +68,12 @@ internal static class AclTokenEndpoints
     }
 
     /// <summary>Nomad: this endpoint works even if ACLs are disabled.</summary>
-    private static async Task<Response> FindSelfAsync(ReadRequest request, AclTokenReads tokens) =>
+    private static async Task<Response> FindSelfAsync(ReadRequest request, AclTokenReadService tokens) =>
         request.Identify(out var caller, out var error)
             ? Found(await tokens.FindSelfAsync(caller, request.Options, request.Aborted))
             : error;
 
-    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclTokenReads tokens)
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclTokenReadService tokens)
     {
         if ((id.Length == 0 ? AclErrors.MissingAccessor : request.ParameterError) is { } invalid)
         {
@@ -92,7 +92,7 @@ internal static class AclTokenEndpoints
 
     /// <summary>Creates or changes a token.</summary>
     /// <param name="accessor">The accessor ID in the path, which must match the one in the body. It is null if the path has none.</param>
-    private static async Task<Response> UpsertAsync(WriteRequest request, string? accessor, AclTokenWrites writes)
+    private static async Task<Response> UpsertAsync(WriteRequest request, string? accessor, AclTokenWriteService writes)
     {
         if (accessor is { Length: 0 })
         {
@@ -115,7 +115,7 @@ internal static class AclTokenEndpoints
             : error;
     }
 
-    private static async Task<Response> DeleteAsync(string id, WriteRequest request, AclTokenWrites writes)
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, AclTokenWriteService writes)
     {
         if (id.Length == 0)
         {

@@ -20,7 +20,7 @@ internal static class AllocationEndpoints
     }
 
     /// <summary>Nomad: resources is read before task_states. The default of task_states is true.</summary>
-    private static async Task<Response> ListAsync(ReadRequest request, AllocationReads allocations)
+    private static async Task<Response> ListAsync(ReadRequest request, AllocationReadService allocations)
     {
         if (!request.TryReadBool("resources", out var resources, out var error)
             || !request.TryReadBool("task_states", out var states, out error)
@@ -34,7 +34,7 @@ internal static class AllocationEndpoints
         return await allocations.ListAsync(request.CreationList, fields, request.Options, request.Aborted);
     }
 
-    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AllocationReads allocations)
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AllocationReadService allocations)
     {
         if ((id.Contains('/') ? AllocationErrors.NoSuchAction : request.ParameterError) is { } invalid)
         {

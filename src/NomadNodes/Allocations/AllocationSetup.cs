@@ -5,8 +5,8 @@ namespace NomadNodes.Allocations;
 internal static class AllocationSetup
 {
     public static IServiceCollection AddAllocations(this IServiceCollection services) => services
-        .AddScoped<AllocationReads>()
+        .AddScoped<AllocationReadService>()
         .AddScoped<AllocationStops>()
-        .AddScoped<ClientWrites>()
-        .AddScoped<DirectPlacementWrites>();
+        .AddScoped<ClientWriteService>()
+        .AddScoped<DirectPlacementWriteService>();
 }

@@ -25,18 +25,18 @@ internal static class DeploymentEndpoints
         group.MapMethods("/deployment/unblock/{id}", PutOrPost, UnblockAsync).Describe(() => DeploymentDocs.Unblock);
     }
 
-    private static async Task<Response> ListAsync(ReadRequest request, DeploymentReads deployments) =>
+    private static async Task<Response> ListAsync(ReadRequest request, DeploymentReadService deployments) =>
         request.Authorize(NamespaceCapability.ReadJob, out var error)
             ? await deployments.ListAsync(request.CreationList, request.Options, request.Aborted)
             : error;
 
-    private static async Task<Response> FindAsync(string id, ReadRequest request, DeploymentReads deployments) =>
+    private static async Task<Response> FindAsync(string id, ReadRequest request, DeploymentReadService deployments) =>
         request.Authorize(NamespaceCapability.ReadJob, out var error)
             ? Response.Find(await deployments.FindAsync(id, request.Options, request.Aborted), DeploymentErrors.NotFound)
             : error;
 
     private static async Task<Response> ListAllocationsAsync(
-        string id, ReadRequest request, DeploymentReads deployments, DeploymentHealth health) =>
+        string id, ReadRequest request, DeploymentReadService deployments, DeploymentHealth health) =>
         request.Authorize(
             Permission.Namespace(health.NamespaceOf(id) ?? request.Namespace, NamespaceCapability.ReadJob),
             out var error)

@@ -5,8 +5,8 @@ namespace NomadNodes.Deployments;
 internal static class DeploymentSetup
 {
     public static IServiceCollection AddDeployments(this IServiceCollection services) => services
-        .AddScoped<DeploymentReads>()
-        .AddScoped<DeploymentWrites>()
+        .AddScoped<DeploymentReadService>()
+        .AddScoped<DeploymentWriteService>()
         .AddScoped<DeploymentActions>()
         .AddScoped<DeploymentHealth>();
 }

@@ -20,7 +20,7 @@ internal static class EvaluationEndpoints
         group.MapDelete("/evaluations", DeleteAsync).Describe(() => EvaluationDocs.Delete);
     }
 
-    private static async Task<Response> ListAsync(ReadRequest request, EvaluationReads evaluations)
+    private static async Task<Response> ListAsync(ReadRequest request, EvaluationReadService evaluations)
     {
         var list = new EvaluationListRequest(request.CreationList, request.Query.Get("status"), request.Query.Get("job"));
         return request.Authorize(NamespaceCapability.ReadJob, out var error)
@@ -28,7 +28,7 @@ internal static class EvaluationEndpoints
             : error;
     }
 
-    private static async Task<Response> CountAsync(ReadRequest request, EvaluationReads evaluations)
+    private static async Task<Response> CountAsync(ReadRequest request, EvaluationReadService evaluations)
     {
         if (!request.Authorize(NamespaceCapability.ReadJob, out var error))
         {
@@ -50,7 +50,7 @@ internal static class EvaluationEndpoints
         }));
     }
 
-    private static async Task<Response> FindAsync(string id, ReadRequest request, EvaluationReads evaluations)
+    private static async Task<Response> FindAsync(string id, ReadRequest request, EvaluationReadService evaluations)
     {
         if (!request.TryReadBool("related", out var withRelated, out var error)
             || !request.Authorize(NamespaceCapability.ReadJob, out error))
@@ -63,7 +63,7 @@ internal static class EvaluationEndpoints
             EvaluationErrors.NotFound);
     }
 
-    private static async Task<Response> ListAllocationsAsync(string id, ReadRequest request, AllocationReads allocations) =>
+    private static async Task<Response> ListAllocationsAsync(string id, ReadRequest request, AllocationReadService allocations) =>
         request.Authorize(NamespaceCapability.ReadJob, out var error)
             ? await allocations.OfEvaluationAsync(id, request.Options, request.Aborted)
             : error;

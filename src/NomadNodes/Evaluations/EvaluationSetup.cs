@@ -5,6 +5,6 @@ namespace NomadNodes.Evaluations;
 internal static class EvaluationSetup
 {
     public static IServiceCollection AddEvaluations(this IServiceCollection services) => services
-        .AddScoped<EvaluationReads>()
+        .AddScoped<EvaluationReadService>()
         .AddScoped<EvaluationDeletes>();
 }

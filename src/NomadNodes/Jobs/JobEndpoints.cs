@@ -21,33 +21,34 @@ internal static class JobEndpoints
         group.MapGet("/jobs", ListAsync).Describe(() => JobDocs.List);
         group.MapGet("/jobs/statuses", ListStatusesAsync).Describe(() => JobDocs.Statuses);
         group.MapPost("/jobs/statuses", ListStatusesAsync).Describe(() => JobDocs.StatusesOfJobs);
-        group.MapGet("/job/{id}", (string id, ReadRequest request, JobReads jobs) => FindAsync(id, request, jobs.FindAsync))
+        group.MapGet("/job/{id}", (string id, ReadRequest request, JobReadService jobs) => FindAsync(id, request, jobs.FindAsync))
             .Describe(() => JobDocs.Find);
-        group.MapGet("/job/{id}/summary", (string id, ReadRequest request, JobReads jobs) => FindAsync(id, request, jobs.SummaryAsync))
+        group.MapGet("/job/{id}/summary", (string id, ReadRequest request, JobReadService jobs) =>
+                FindAsync(id, request, jobs.SummaryAsync))
             .Describe(() => JobDocs.Summary);
         group.MapGet(
                 "/job/{id}/allocations",
-                (string id, ReadRequest request, JobReads jobs) => ListOfJobAsync(id, request, jobs.AllocationsAsync))
+                (string id, ReadRequest request, JobReadService jobs) => ListOfJobAsync(id, request, jobs.AllocationsAsync))
             .Describe(() => JobDocs.Allocations);
         group.MapGet("/job/{id}/evaluations", ListEvaluationsAsync).Describe(() => JobDocs.Evaluations);
         group.MapGet(
                 "/job/{id}/deployments",
-                (string id, ReadRequest request, JobReads jobs) => ListOfJobAsync(id, request, jobs.DeploymentsAsync))
+                (string id, ReadRequest request, JobReadService jobs) => ListOfJobAsync(id, request, jobs.DeploymentsAsync))
             .Describe(() => JobDocs.Deployments);
         group.MapGet(
                 "/job/{id}/deployment",
-                (string id, ReadRequest request, JobReads jobs) => FindAsync(id, request, jobs.LatestDeploymentAsync))
+                (string id, ReadRequest request, JobReadService jobs) => FindAsync(id, request, jobs.LatestDeploymentAsync))
             .Describe(() => JobDocs.Deployment);
         group.MapGet("/job/{id}/actions", ListActions).Describe(() => JobDocs.Actions);
     }
 
     /// <summary>Nomad: this read does not block, and its index is 0.</summary>
-    private static Response ListActions(string id, ReadRequest request, JobReads jobs) =>
+    private static Response ListActions(string id, ReadRequest request, JobReadService jobs) =>
         request.Authorize(NamespaceCapability.ReadJob, out var error)
             ? Response.WrittenWithMeta(jobs.ActionsOf(request.Namespace, id), static _ => 0)
             : error;
 
-    private static async Task<Response> ListAsync(ReadRequest request, JobReads jobs)
+    private static async Task<Response> ListAsync(ReadRequest request, JobReadService jobs)
     {
         if (!request.TryReadBool("meta", out var meta, out var error) || !request.Authorize(NamespaceCapability.ListJobs, out error))
         {
@@ -107,7 +108,7 @@ internal static class JobEndpoints
             : error;
     }
 
-    private static async Task<Response> ListEvaluationsAsync(string id, ReadRequest request, JobReads jobs) =>
+    private static async Task<Response> ListEvaluationsAsync(string id, ReadRequest request, JobReadService jobs) =>
         request.Authorize(NamespaceCapability.ReadJob, out var error)
             ? await jobs.EvaluationsAsync(request.Namespace, id, request.Options, request.Aborted)
             : error;

@@ -24,13 +24,13 @@ internal static class JobRegistrationEndpoints
         group.MapMethods(
                 "/jobs",
                 PutOrPost,
-                (WriteRequest request, JobWrites jobs, RegionRule region, RequestCounters counters) =>
+                (WriteRequest request, JobWriteService jobs, RegionRule region, RequestCounters counters) =>
                     RegisterAsync(request, "", jobs, region, counters))
             .Describe(() => JobRegistrationDocs.Register);
         group.MapMethods(
                 "/job/{id}",
                 PutOrPost,
-                (string id, WriteRequest request, JobWrites jobs, RegionRule region, RequestCounters counters) =>
+                (string id, WriteRequest request, JobWriteService jobs, RegionRule region, RequestCounters counters) =>
                     RegisterAsync(request, id, jobs, region, counters))
             .Describe(() => JobRegistrationDocs.RegisterNamed);
         group.MapDelete("/job/{id}", DeregisterAsync).Describe(() => JobRegistrationDocs.Deregister);
@@ -42,7 +42,7 @@ internal static class JobRegistrationEndpoints
     /// <summary>Registers a job.</summary>
     /// <param name="id">The ID in the path, which must match the ID in the body. It is empty if only the body contains the ID.</param>
     private static async Task<Response> RegisterAsync(
-        WriteRequest request, string id, JobWrites jobs, RegionRule region, RequestCounters counters)
+        WriteRequest request, string id, JobWriteService jobs, RegionRule region, RequestCounters counters)
     {
         if (!(await request.ReadBodyAsync(JobRegisterRequest.Form)).Succeeded(out var body, out var error))
         {
@@ -96,7 +96,7 @@ internal static class JobRegistrationEndpoints
         }), static written => written.Index);
     }
 
-    private static async Task<Response> DeregisterAsync(string id, WriteRequest request, JobWrites jobs)
+    private static async Task<Response> DeregisterAsync(string id, WriteRequest request, JobWriteService jobs)
     {
         var evalPriority = 0L;
         if ((request.Query.ReadBool("purge", out var purge) ?? request.Query.ReadInt("eval_priority", out evalPriority)) is { } reason)
@@ -117,7 +117,7 @@ internal static class JobRegistrationEndpoints
             : error;
     }
 
-    private static async Task<Response> ValidateAsync(WriteRequest request, JobWrites jobs, RegionRule region)
+    private static async Task<Response> ValidateAsync(WriteRequest request, JobWriteService jobs, RegionRule region)
     {
         if (!(await request.ReadBodyAsync(JobRegisterRequest.Form)).Succeeded(out var body, out var error))
         {
@@ -143,7 +143,7 @@ internal static class JobRegistrationEndpoints
     }
 
     private static async Task<Response> PlanAsync(
-        string id, WriteRequest request, JobWrites jobs, JobPlans plans, RegionRule region, RequestCounters counters)
+        string id, WriteRequest request, JobWriteService jobs, JobPlans plans, RegionRule region, RequestCounters counters)
     {
         if (!(await request.ReadBodyAsync(JobPlanRequest.Form)).Succeeded(out var body, out var error))
         {

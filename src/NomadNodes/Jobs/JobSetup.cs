@@ -5,15 +5,15 @@ namespace NomadNodes.Jobs;
 internal static class JobSetup
 {
     public static IServiceCollection AddJobs(this IServiceCollection services) => services
-        .AddScoped<JobReads>()
+        .AddScoped<JobReadService>()
         .AddScoped<JobStatuses>()
-        .AddScoped<JobWrites>()
+        .AddScoped<JobWriteService>()
         .AddScoped<JobPlans>()
         .AddScoped<JobActions>()
         .AddScoped<JobDispatches>()
         .AddScoped<PeriodicLaunches>()
         .AddScoped<JobReverts>()
         .AddScoped<VersionTags>()
-        .AddScoped<ScalingReads>()
+        .AddScoped<ScalingReadService>()
         .AddScoped<JobScaling>();
 }

@@ -25,7 +25,7 @@ internal static class JobVersionEndpoints
         group.MapMethods("/job/{id}/revert", PutOrPost, RevertAsync).Describe(() => JobVersionDocs.Revert);
     }
 
-    private static async Task<Response> ListAsync(string id, ReadRequest request, JobReads jobs)
+    private static async Task<Response> ListAsync(string id, ReadRequest request, JobReadService jobs)
     {
         if (request.Query.ReadBool("diffs", out var withDiffs) is { } reason)
         {
@@ -48,7 +48,7 @@ internal static class JobVersionEndpoints
             JobErrors.VersionsNotFound);
     }
 
-    private static async Task<Response> FindSubmissionAsync(string id, ReadRequest request, JobReads jobs)
+    private static async Task<Response> FindSubmissionAsync(string id, ReadRequest request, JobReadService jobs)
     {
         if (!GoInt.TryParseUint(request.Query.Get("version"), out var version, out _))
         {

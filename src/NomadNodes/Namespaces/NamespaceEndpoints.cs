@@ -15,20 +15,21 @@ internal static class NamespaceEndpoints
         var group = v1.MapGroup("").WithTags("Namespaces");
         group.MapGet("/namespaces", ListAsync).Describe(() => NamespaceDocs.List);
         group.MapGet("/namespace/{id}", FindAsync).Describe(() => NamespaceDocs.Find);
-        group.MapMethods("/namespace", PutOrPost, (WriteRequest request, NamespaceWrites writes) => UpsertAsync(request, null, writes))
+        group.MapMethods("/namespace", PutOrPost, (WriteRequest request, NamespaceWriteService writes) =>
+                UpsertAsync(request, null, writes))
             .Describe(() => NamespaceDocs.Upsert);
         group.MapMethods(
                 "/namespace/{id}",
                 PutOrPost,
-                (string id, WriteRequest request, NamespaceWrites writes) => UpsertAsync(request, id, writes))
+                (string id, WriteRequest request, NamespaceWriteService writes) => UpsertAsync(request, id, writes))
             .Describe(() => NamespaceDocs.UpsertNamed);
         group.MapDelete("/namespace/{id}", DeleteAsync).Describe(() => NamespaceDocs.Delete);
     }
 
-    private static async Task<Response> ListAsync(ReadRequest request, NamespaceReads namespaces) =>
+    private static async Task<Response> ListAsync(ReadRequest request, NamespaceReadService namespaces) =>
         request.Authenticate(out _, out var error) ? await namespaces.ListAsync(request.Prefix, request.Options, request.Aborted) : error;
 
-    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, NamespaceReads namespaces)
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, NamespaceReadService namespaces)
     {
         if ((id.Length == 0 ? NamespaceErrors.MissingName : request.ParameterError) is { } invalid)
         {
@@ -44,7 +45,7 @@ internal static class NamespaceEndpoints
     /// <param name="name">
     /// The name in the path, which must match the name in the body. It is null if only the body contains the name.
     /// </param>
-    private static async Task<Response> UpsertAsync(WriteRequest request, string? name, NamespaceWrites writes)
+    private static async Task<Response> UpsertAsync(WriteRequest request, string? name, NamespaceWriteService writes)
     {
         if (name is { Length: 0 })
         {
@@ -66,7 +67,7 @@ internal static class NamespaceEndpoints
             : error;
     }
 
-    private static async Task<Response> DeleteAsync(string id, WriteRequest request, NamespaceWrites writes)
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, NamespaceWriteService writes)
     {
         if (id.Length == 0)
         {

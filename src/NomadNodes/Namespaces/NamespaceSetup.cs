@@ -5,6 +5,6 @@ namespace NomadNodes.Namespaces;
 internal static class NamespaceSetup
 {
     public static IServiceCollection AddNamespaces(this IServiceCollection services) => services
-        .AddScoped<NamespaceReads>()
-        .AddScoped<NamespaceWrites>();
+        .AddScoped<NamespaceReadService>()
+        .AddScoped<NamespaceWriteService>();
 }

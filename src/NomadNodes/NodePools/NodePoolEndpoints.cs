@@ -28,7 +28,7 @@ internal static class NodePoolEndpoints
         pool.MapGet("/jobs", ListJobsAsync).Describe(() => NodePoolDocs.Jobs);
     }
 
-    private static async Task<Response> ListAsync(ReadRequest request, NodePoolReads pools)
+    private static async Task<Response> ListAsync(ReadRequest request, NodePoolReadService pools)
     {
         if (!request.Authenticate(out var caller, out var error))
         {
@@ -39,12 +39,12 @@ internal static class NodePoolEndpoints
         return await pools.ListAsync(list, request.Options, request.Aborted);
     }
 
-    private static async Task<Response> FindAsync(string id, ReadRequest request, NodePoolReads pools) =>
+    private static async Task<Response> FindAsync(string id, ReadRequest request, NodePoolReadService pools) =>
         request.Authorize(Permission.NodePool(id, NodePoolCapability.Read), out var error)
             ? Response.Find(await pools.FindAsync(id, request.Options, request.Aborted), NodePoolErrors.NotFound)
             : error;
 
-    private static async Task<Response> ListNodesAsync(string id, ReadRequest request, NodePoolReads pools)
+    private static async Task<Response> ListNodesAsync(string id, ReadRequest request, NodePoolReadService pools)
     {
         if (!NodeEndpoints.ReadListRequest(request).Succeeded(out var list, out var error))
         {
@@ -61,7 +61,7 @@ internal static class NodePoolEndpoints
             : error;
     }
 
-    private static async Task<Response> ListJobsAsync(string id, ReadRequest request, NodePoolReads pools)
+    private static async Task<Response> ListJobsAsync(string id, ReadRequest request, NodePoolReadService pools)
     {
         if (request.Prefix.Length > 0)
         {
@@ -78,10 +78,11 @@ internal static class NodePoolEndpoints
         return await pools.JobsAsync(id, list, request.Options, request.Aborted);
     }
 
-    private static Task<Response> UpsertFromBodyAsync(WriteRequest request, NodePoolWrites writes) => UpsertAsync("", request, writes);
+    private static Task<Response> UpsertFromBodyAsync(WriteRequest request, NodePoolWriteService writes) =>
+        UpsertAsync("", request, writes);
 
     /// <summary>Nomad: a name in the path must match the name in the body, unless it is empty.</summary>
-    private static async Task<Response> UpsertAsync(string id, WriteRequest request, NodePoolWrites writes)
+    private static async Task<Response> UpsertAsync(string id, WriteRequest request, NodePoolWriteService writes)
     {
         if (!(await request.ReadBodyAsync(NodePoolRequest.FormIn(request.Version))).Succeeded(out var body, out var error)
             || !RequestedNodePool.Read(body).Succeeded(out var pool, out error))
@@ -99,7 +100,7 @@ internal static class NodePoolEndpoints
             : error;
     }
 
-    private static async Task<Response> DeleteAsync(string id, WriteRequest request, NodePoolWrites writes) =>
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, NodePoolWriteService writes) =>
         Authorize(request, Permission.NodePool(id, NodePoolCapability.Delete), out var error)
             ? Response.Written(await writes.DeleteAsync(id))
             : error;

@@ -5,6 +5,6 @@ namespace NomadNodes.NodePools;
 internal static class NodePoolSetup
 {
     public static IServiceCollection AddNodePools(this IServiceCollection services) => services
-        .AddScoped<NodePoolReads>()
-        .AddScoped<NodePoolWrites>();
+        .AddScoped<NodePoolReadService>()
+        .AddScoped<NodePoolWriteService>();
 }

@@ -41,7 +41,7 @@ internal static class NodeEndpoints
         return new NodeListRequest(request.Prefix, request.Filter, fields, request.List);
     }
 
-    private static async Task<Response> ListAsync(ReadRequest request, NodeReads nodes)
+    private static async Task<Response> ListAsync(ReadRequest request, NodeReadService nodes)
     {
         if (!ReadListRequest(request).Succeeded(out var list, out var error) || !request.Authorize(Permission.NodeRead, out error))
         {
@@ -52,11 +52,11 @@ internal static class NodeEndpoints
     }
 
     /// <summary>Nomad: an ID that is not a valid UUID is rejected before a missing permission.</summary>
-    private static Response Find(string id, ReadRequest request, NodeReads nodes)
+    private static Response Find(string id, ReadRequest request, NodeReadService nodes)
     {
         if (!request.Authenticate(out _, out var error)
             || (request.Version.Has(VersionRules.PermissionIsCheckedBeforeNodeId) && !request.Require(Permission.NodeRead, out error))
-            || !NodeReads.TryParseId(id, out var key, out error)
+            || !NodeReadService.TryParseId(id, out var key, out error)
             || !request.Require(Permission.NodeRead, out error))
         {
             return error;
@@ -65,13 +65,13 @@ internal static class NodeEndpoints
         return Response.Find(nodes.FindAsync(key, request.Options, request.Aborted), NodeErrors.NotFound);
     }
 
-    private static async Task<Response> ListAllocationsAsync(string id, ReadRequest request, NodeReads nodes) =>
+    private static async Task<Response> ListAllocationsAsync(string id, ReadRequest request, NodeReadService nodes) =>
         request.Authorize(Permission.NodeRead, out var error)
             ? await nodes.AllocationsAsync(id, request.Options, request.Aborted)
             : error;
 
     /// <summary>Nomad: a NodeID in the body takes precedence over the path.</summary>
-    private static async Task<Response> SetEligibilityAsync(string id, WriteRequest request, NodeWrites writes)
+    private static async Task<Response> SetEligibilityAsync(string id, WriteRequest request, NodeWriteService writes)
     {
         if (!(await request.ReadBodyAsync(EligibilityRequest.Form)).Succeeded(out var body, out var error))
         {
@@ -101,7 +101,7 @@ internal static class NodeEndpoints
     }
 
     /// <summary>Nomad: a node can drain itself.</summary>
-    private static async Task<Response> DrainAsync(string id, WriteRequest request, NodeWrites writes)
+    private static async Task<Response> DrainAsync(string id, WriteRequest request, NodeWriteService writes)
     {
         if (!(await request.ReadBodyAsync(DrainRequest.Form)).Succeeded(out var body, out var error)
             || !request.Authenticate(out var caller, out error))
@@ -127,13 +127,13 @@ internal static class NodeEndpoints
     }
 
     /// <summary>Nomad: the body is not read.</summary>
-    private static async Task<Response> EvaluateAsync(string id, WriteRequest request, NodeWrites writes) =>
+    private static async Task<Response> EvaluateAsync(string id, WriteRequest request, NodeWriteService writes) =>
         request.Authorize(Permission.NodeWrite, out var error)
             ? Response.WrittenIn(request.Version, await writes.EvaluateAsync(id), static response => response.Index)
             : error;
 
     /// <summary>Nomad: the body is not read.</summary>
-    private static async Task<Response> PurgeAsync(string id, WriteRequest request, NodeWrites writes) =>
+    private static async Task<Response> PurgeAsync(string id, WriteRequest request, NodeWriteService writes) =>
         request.Authorize(Permission.NodeWrite, out var error)
             ? Response.WrittenIn(request.Version, await writes.PurgeAsync(id), static response => response.Index)
             : error;

@@ -5,10 +5,10 @@ namespace NomadNodes.Nodes;
 internal static class NodeSetup
 {
     public static IServiceCollection AddNodes(this IServiceCollection services) => services
-        .AddScoped<NodeReads>()
-        .AddScoped<NodeWrites>()
+        .AddScoped<NodeReadService>()
+        .AddScoped<NodeWriteService>()
         .AddScoped<NodeAgentStates>()
-        .AddScoped<NodeStatusWrites>()
+        .AddScoped<NodeStatusWriteService>()
         .AddScoped<Machines>()
         .AddScoped<NodeRegistrar>()
         .AddScoped<NodeAgents>()

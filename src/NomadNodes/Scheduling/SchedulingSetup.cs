@@ -6,5 +6,5 @@ internal static class SchedulingSetup
 {
     public static IServiceCollection AddScheduling(this IServiceCollection services) => services
         .AddScoped<NodeEvaluations>()
-        .AddScoped<EvaluationWrites>();
+        .AddScoped<EvaluationWriteService>();
 }

@@ -8,7 +8,7 @@ namespace NomadNodes.Simulation;
 /// Follows the active deployments. They continue when their allocations become healthy, canaries are promoted, and deployments without
 /// progress fail.
 /// </summary>
-internal sealed class DeploymentWatcher(DeploymentWrites writes) : ISimulationComponent
+internal sealed class DeploymentWatcher(DeploymentWriteService writes) : ISimulationComponent
 {
     // Nomad: changes of the health are collected for one second after the first one.
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(1);

@@ -4,7 +4,7 @@ using NomadNodes.State;
 namespace NomadNodes.Simulation;
 
 /// <summary>Runs the garbage collection periodically. Nomad: the interval is five minutes, and only that for jobs is a setting.</summary>
-internal sealed class GarbageCollector(GarbageWrites garbage, SimulationSettings settings) : ISimulationComponent
+internal sealed class GarbageCollector(GarbageWriteService garbage, SimulationSettings settings) : ISimulationComponent
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(5);
 

@@ -13,8 +13,8 @@ internal static class SimulationSetup
         .AddScoped<ReleasedRequests>()
         .AddScoped<WaitTime>()
         .AddScoped<IHeartbeatClock, HeartbeatClock>()
-        .AddScoped<DrainWrites>()
-        .AddScoped<GarbageWrites>()
+        .AddScoped<DrainWriteService>()
+        .AddScoped<GarbageWriteService>()
         .AddScoped<GarbageRequests>()
         // The components run in this order. Nomad: a drain is completed before the scheduler has processed its evaluations.
         .AddScoped<ISimulationComponent, Drainer>()

@@ -26,11 +26,11 @@ internal static class VariableEndpoints
     }
 
     private static async Task<Response> ListAsync(
-        ReadRequest request, VariableReads variables) => request.Authenticate(out _, out var error)
+        ReadRequest request, VariableReadService variables) => request.Authenticate(out _, out var error)
         ? await variables.ListAsync(request.Namespace, request.Prefix, request.Filter, request.List, request.Options, request.Aborted)
         : error;
 
-    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, VariableReads variables)
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, VariableReadService variables)
     {
         if ((id.Length == 0 ? VariableErrors.MissingPath : request.ParameterError) is { } invalid)
         {
@@ -42,7 +42,7 @@ internal static class VariableEndpoints
             : error;
     }
 
-    private static async Task<Response> PutAsync(string id, WriteRequest request, VariableWrites writes, RequestCounters counters)
+    private static async Task<Response> PutAsync(string id, WriteRequest request, VariableWriteService writes, RequestCounters counters)
     {
         if (Array.Find(LockOperations, name => request.Query.Has(name)) is { } operation)
         {
@@ -64,7 +64,7 @@ internal static class VariableEndpoints
         return Written(change, request);
     }
 
-    private static async Task<Response> DeleteAsync(string id, WriteRequest request, VariableWrites writes)
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, VariableWriteService writes)
     {
         if (id.Length == 0)
         {

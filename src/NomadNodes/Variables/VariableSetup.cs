@@ -5,6 +5,6 @@ namespace NomadNodes.Variables;
 internal static class VariableSetup
 {
     public static IServiceCollection AddVariables(this IServiceCollection services) => services
-        .AddScoped<VariableReads>()
-        .AddScoped<VariableWrites>();
+        .AddScoped<VariableReadService>()
+        .AddScoped<VariableWriteService>();
 }

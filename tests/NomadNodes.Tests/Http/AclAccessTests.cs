@@ -120,9 +120,9 @@ public sealed class AclAccessTests : IAsyncLifetime
             .GetProperty("AccessorID").GetString();
         _server.Clock.Advance(TimeSpan.FromMinutes(11));
 
-        var index = await _server.App.Cluster.Get<GarbageWrites>().CollectAsync(GarbageThresholds.From(new()));
+        var index = await _server.App.Cluster.Get<GarbageWriteService>().CollectAsync(GarbageThresholds.From(new()));
         Assert.Equal((0ul, 4), (index, (await _server.SendOkAsync("GET", "/v1/acl/tokens")).GetArrayLength()));
-        index = await _server.App.Cluster.Get<GarbageWrites>().CollectAsync(NomadNodes.Simulation.GarbageThresholds.Forced);
+        index = await _server.App.Cluster.Get<GarbageWriteService>().CollectAsync(NomadNodes.Simulation.GarbageThresholds.Forced);
 
         // One write for the region's tokens, one for all regions'.
         Assert.Equal(13ul, index);

@@ -11,9 +11,9 @@ public sealed class JobDeregistrationTests : IDisposable
     private const ulong First = StateWrites.Fresh + 1;
 
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
-    private readonly JobWrites _jobs;
+    private readonly JobWriteService _jobs;
 
-    public JobDeregistrationTests() => _jobs = new JobWrites(_store, Guid.NewGuid, SentJobs.AllFeatures);
+    public JobDeregistrationTests() => _jobs = new JobWriteService(_store, Guid.NewGuid, SentJobs.AllFeatures);
 
     private Snapshot Now => _store.Current;
 

@@ -12,9 +12,9 @@ public sealed class JobRegistrationTests : IDisposable
     private const ulong First = StateWrites.Fresh + 1;
 
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
-    private readonly JobWrites _jobs;
+    private readonly JobWriteService _jobs;
 
-    public JobRegistrationTests() => _jobs = new JobWrites(_store, Guid.NewGuid, SentJobs.AllFeatures);
+    public JobRegistrationTests() => _jobs = new JobWriteService(_store, Guid.NewGuid, SentJobs.AllFeatures);
 
     private Snapshot Now => _store.Current;
 

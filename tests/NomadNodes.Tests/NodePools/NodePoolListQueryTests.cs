@@ -21,7 +21,7 @@ public sealed class NodePoolListQueryTests : IAsyncLifetime
         var index = write.NextIndex();
         foreach (var name in new[] { "b", "a_3", "a-2", "a-1" })
         {
-            NodePoolWrites.Put(write, new NodePool { Name = name }, index);
+            NodePoolWriteService.Put(write, new NodePool { Name = name }, index);
         }
 
         return index;

@@ -128,7 +128,7 @@ public sealed class NodePoolNodesQueryTests : IAsyncLifetime
 
     private Task<ulong> PutPoolAsync(string name) => _store.WriteAsync(write =>
     {
-        NodePoolWrites.Put(write, new NodePool { Name = name }, write.NextIndex());
+        NodePoolWriteService.Put(write, new NodePool { Name = name }, write.NextIndex());
         return write.Index;
     });
 

@@ -12,7 +12,7 @@ internal static class AgentServices
     public static (NodeRegistrar Registrar, NodeAgents Agents) Of(StateStore store, CurrentMode mode)
     {
         var (states, evaluations) = (new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid, mode));
-        var statuses = new NodeStatusWrites(states, evaluations);
+        var statuses = new NodeStatusWriteService(states, evaluations);
         var machines = new Machines(states, statuses, evaluations);
         var registrar = new NodeRegistrar(store, states, evaluations, machines, Guid.NewGuid, mode);
         return (registrar, new NodeAgents(store, states, evaluations, statuses, registrar, machines));

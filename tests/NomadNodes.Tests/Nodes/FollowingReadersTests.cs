@@ -23,13 +23,13 @@ public sealed class FollowingReadersTests : IDisposable
     private readonly BlockingQuery _blocking;
     private readonly NodeRegistrar _registrar;
     private readonly NodeAgents _agents;
-    private readonly NodeReads _reads;
+    private readonly NodeReadService _reads;
 
     public FollowingReadersTests()
     {
         (_registrar, _agents) = AgentServices.Of(_store, _mode);
         _blocking = new BlockingQuery(_store.Watches, TimeProvider.System, new Random(1));
-        _reads = new NodeReads(_store, _blocking, new CurrentMode(new()));
+        _reads = new NodeReadService(_store, _blocking, new CurrentMode(new()));
     }
 
     [Theory]

@@ -51,7 +51,7 @@ public sealed class IdleSystemJobsTests
         {
             "join" => cluster.RegisterNodeAsync(3),
             "drain" => cluster.DrainAsync(1, new DrainSpec(0, IgnoreSystemJobs: true)),
-            "failure" => cluster.Bench.Get<ClientWrites>().SetAsync(UuidKey.Of(Make.Node(1).ID), "web", AllocClientStatus.Failed),
+            "failure" => cluster.Bench.Get<ClientWriteService>().SetAsync(UuidKey.Of(Make.Node(1).ID), "web", AllocClientStatus.Failed),
             _ => cluster.RegisterAsync("", SystemType + ",\"Priority\":70"),
         });
 

@@ -144,7 +144,7 @@ public sealed class DeploymentWatcherTests
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
         await cluster.RegisterAsync(Rolling);
 
-        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge: false);
         await cluster.AdvanceAsync(60);
 
         Assert.Equal(

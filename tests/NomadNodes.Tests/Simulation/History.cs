@@ -61,16 +61,16 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
     private Task CallAsync() => _random.Next(23) switch
     {
         < 4 => RegisterJobAsync(),
-        4 => Get<JobWrites>().DeregisterAsync("default", $"job-{_random.Next(MostJobs)}", purge: _random.Next(3) == 0),
+        4 => Get<JobWriteService>().DeregisterAsync("default", $"job-{_random.Next(MostJobs)}", purge: _random.Next(3) == 0),
         < 7 => RegisterNodeAsync(_random.Next(MostNodes)),
         7 => OnNodeAsync(SilenceAsync),
         < 10 => OnNodeAsync(id => Get<NodeAgents>().SetSilentAsync(UuidKey.Of(id), silent: false)),
         10 => OnNodeAsync(DrainAsync),
-        11 => OnNodeAsync(id => Get<NodeWrites>().DrainAsync(id, new DrainChange(null, MarkEligible: true, null, ""))),
+        11 => OnNodeAsync(id => Get<NodeWriteService>().DrainAsync(id, new DrainChange(null, MarkEligible: true, null, ""))),
         < 14 => OnNodeAsync(id =>
-            Get<NodeWrites>().SetEligibilityAsync(id, _random.Next(3) == 0 ? NodeEligibility.Ineligible : NodeEligibility.Eligible)),
+            Get<NodeWriteService>().SetEligibilityAsync(id, _random.Next(3) == 0 ? NodeEligibility.Ineligible : NodeEligibility.Eligible)),
         14 when _random.Next(3) == 0 => OnNodeAsync(PurgeAsync),
-        15 when _random.Next(6) == 0 => Get<GarbageWrites>().CollectAsync(GarbageThresholds.Forced),
+        15 when _random.Next(6) == 0 => Get<GarbageWriteService>().CollectAsync(GarbageThresholds.Forced),
         16 => BootAsync(),
         17 when _random.Next(3) == 0 => InterruptBootAsync(),
         18 => DisconnectAsync(),
@@ -101,7 +101,8 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
         await RegisterAsync(job);
     }
 
-    private async Task RegisterAsync(Job job) => Assert.Null((await Get<JobWrites>().RegisterAsync(new JobRegistrationRequest(job))).Error);
+    private async Task RegisterAsync(Job job) =>
+        Assert.Null((await Get<JobWriteService>().RegisterAsync(new JobRegistrationRequest(job))).Error);
 
     private async Task RegisterNodeAsync(int number, BootTimes? boot = null)
     {
@@ -187,7 +188,7 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
     private async Task PurgeAsync(string id)
     {
         Boots.Forget(id);
-        await Get<NodeWrites>().PurgeAsync(id);
+        await Get<NodeWriteService>().PurgeAsync(id);
     }
 
     private bool HasJoined(string id) => store.Current.Nodes.Find(UuidKey.Of(id)) is not null;
@@ -203,7 +204,7 @@ internal sealed class History(StateStore store, IServiceProvider services, Clock
     private Task DrainAsync(string id)
     {
         var deadline = RandomJob.Pick(_random, -1L, 0L, 30 * Make.Second, 1800 * Make.Second);
-        return Get<NodeWrites>().DrainAsync(
+        return Get<NodeWriteService>().DrainAsync(
             id,
             new DrainChange(new DrainSpec(deadline, IgnoreSystemJobs: _random.Next(2) == 0), MarkEligible: false, null, ""));
     }

@@ -54,7 +54,7 @@ internal sealed class LiveCluster : IAsyncDisposable
     public async Task RegisterJobAsync(string json)
     {
         var job = JobCanonical.Of(SentJobs.Read(json), "global", "default");
-        Assert.Null((await _bench.Get<JobWrites>().RegisterAsync(new JobRegistrationRequest(job))).Error);
+        Assert.Null((await _bench.Get<JobWriteService>().RegisterAsync(new JobRegistrationRequest(job))).Error);
         await _bench.SettleAsync();
     }
 
@@ -67,7 +67,7 @@ internal sealed class LiveCluster : IAsyncDisposable
     }
 
     public Task DrainAsync(int number, DrainSpec spec) =>
-        _bench.Get<NodeWrites>().DrainAsync(Make.Node(number).ID, new DrainChange(spec, MarkEligible: false, null, ""));
+        _bench.Get<NodeWriteService>().DrainAsync(Make.Node(number).ID, new DrainChange(spec, MarkEligible: false, null, ""));
 
     public Node? FindNode(int number) => State.Nodes.Find(UuidKey.Of(Make.Node(number).ID))?.Record;
 

@@ -97,7 +97,7 @@ public sealed class LocalClientTests : IAsyncLifetime
         await Bench.AdvanceAsync(Second);
         var first = Assert.Single(Nodes());
 
-        await Bench.Get<NodeWrites>().PurgeAsync(first.ID);
+        await Bench.Get<NodeWriteService>().PurgeAsync(first.ID);
         await Bench.AdvanceAsync(Second - TimeSpan.FromMilliseconds(1));
         Assert.Equal(0, Bench.Store.Current.Nodes.Count);
         await Bench.AdvanceAsync(TimeSpan.FromMilliseconds(1));

@@ -58,7 +58,7 @@ public sealed class PeriodicLauncherTests
         await using var cluster = await StartAsync(EachTenMinutes, "3000s");
         await cluster.AdvanceAsync(11 * 60);
 
-        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge: false);
         await cluster.AdvanceAsync(30 * 60);
 
         Assert.Equal("running", Assert.Single(Children(cluster)).Status);

@@ -95,5 +95,5 @@ public sealed class RejoinTests
     }
 
     private static async Task PurgeAsync(LiveCluster cluster) =>
-        Assert.Null((await cluster.Bench.Get<NodeWrites>().PurgeAsync(Make.Node(1).ID)).Error);
+        Assert.Null((await cluster.Bench.Get<NodeWriteService>().PurgeAsync(Make.Node(1).ID)).Error);
 }

@@ -22,7 +22,7 @@ public sealed class NodeEvaluationsByVersionTests
     public async Task EveryChangeOfANode_EvaluatesAStoppedSystemJob_UpToVersion19(string version, int expected)
     {
         var bench = SimulationBench.WithAll(new ServerSettings { NomadVersion = version });
-        var (agents, writes, jobs) = (bench.Get<NodeAgents>(), bench.Get<NodeWrites>(), bench.Get<JobWrites>());
+        var (agents, writes, jobs) = (bench.Get<NodeAgents>(), bench.Get<NodeWriteService>(), bench.Get<JobWriteService>());
         var registrar = bench.Get<NodeRegistrar>();
         var node = Make.Node(1);
         var id = UuidKey.Of(node.ID);
@@ -40,7 +40,7 @@ public sealed class NodeEvaluationsByVersionTests
         await CheckAsync("removal", () => agents.RemoveAsync(id));
         await registrar.RegisterAsync([node]);
         await CheckAsync("status", () => agents.ReportStatusAsync(id, NodeStatus.Down));
-        await CheckAsync("garbage collection", () => bench.Get<GarbageWrites>().CollectAsync(GarbageThresholds.Forced));
+        await CheckAsync("garbage collection", () => bench.Get<GarbageWriteService>().CollectAsync(GarbageThresholds.Forced));
         await bench.DisposeAsync();
 
         async Task CheckAsync(string change, Func<Task> make)

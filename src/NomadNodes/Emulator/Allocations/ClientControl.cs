@@ -11,7 +11,8 @@ internal static class ClientControl
     public static void MapClients(this RouteGroupBuilder control) =>
         control.MapPut("/node/{id}/client", MoveAsync).Describe(() => ClientDocs.Move);
 
-    private static async Task<ControlResult<IndexResponse>> MoveAsync(ControlBody<ClientRequest> body, NodeId node, ClientWrites clients)
+    private static async Task<ControlResult<IndexResponse>> MoveAsync(
+        ControlBody<ClientRequest> body, NodeId node, ClientWriteService clients)
     {
         var step = body.Value.Step switch
         {

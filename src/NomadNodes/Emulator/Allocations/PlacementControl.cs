@@ -12,7 +12,7 @@ internal static class PlacementControl
         control.MapPut("/allocations", PlaceAsync).Describe(() => PlacementDocs.Place);
 
     private static async Task<ControlResult<PlacementResponse>> PlaceAsync(
-        ControlBody body, DirectPlacementWrites placements, RegionRule region)
+        ControlBody body, DirectPlacementWriteService placements, RegionRule region)
     {
         if (AllocationsRequest.Parse(body.Bytes, region.Own, body.Errors) is not { } request)
         {

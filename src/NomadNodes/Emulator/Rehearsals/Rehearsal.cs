@@ -9,7 +9,7 @@ namespace NomadNodes.Emulator;
 
 /// <summary>Drains nodes in a temporary cluster with a manual clock, and reports from its history.</summary>
 internal sealed class Rehearsal(
-    StateStore store, StateReplacer replacer, CurrentMode mode, NodeWrites writes, ClockDriver driver, RunHistory history)
+    StateStore store, StateReplacer replacer, CurrentMode mode, NodeWriteService writes, ClockDriver driver, RunHistory history)
 {
     private readonly HashSet<GroupKey> _groups = [];
     private readonly Dictionary<GroupKey, int> _running = [];

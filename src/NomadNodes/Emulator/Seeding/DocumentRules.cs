@@ -41,7 +41,7 @@ internal static class DocumentRules
             .. Duplicates("ACL.AuthMethods", "Name", methods, method => method.Name),
             .. Duplicates("ACL.BindingRules", "ID", rules, rule => rule.ID),
             .. methods.SelectMany((method, i) => AclAuthMethodRules.ErrorsOf(method).Select(error => $"ACL.AuthMethods[{i}]: {error}.")),
-            .. rules.SelectMany((rule, i) => AclBindingRuleWrites.ErrorsOf(rule).Select(error => $"ACL.BindingRules[{i}]: {error}.")),
+            .. rules.SelectMany((rule, i) => AclBindingRuleWriteService.ErrorsOf(rule).Select(error => $"ACL.BindingRules[{i}]: {error}.")),
         ];
     }
 

@@ -68,7 +68,7 @@ internal static class SeededState
         foreach (var variable in seed.Variables ?? [])
         {
             var index = write.NextIndex();
-            write.Variables.Put(VariableWrites.Stored(write, WithNamespace(variable), known: null, index), index);
+            write.Variables.Put(VariableWriteService.Stored(write, WithNamespace(variable), known: null, index), index);
         }
 
         PutJobs(write, seed.Jobs ?? [], seed.Allocs ?? [], newId, settings.Simulation);
@@ -125,6 +125,6 @@ internal static class SeededState
     private static void Put(WriteTransaction write, NodePool pool)
     {
         var ttl = pool.NodeIdentityTTL == 0 ? NodePool.DefaultIdentityTTL : pool.NodeIdentityTTL;
-        NodePoolWrites.Put(write, pool with { NodeIdentityTTL = ttl }, write.NextIndex());
+        NodePoolWriteService.Put(write, pool with { NodeIdentityTTL = ttl }, write.NextIndex());
     }
 }

@@ -24,7 +24,7 @@ internal static class ScalingEndpoints
         group.MapMethods("/job/{id}/scale", PutOrPost, ScaleAsync).Describe(() => ScalingDocs.Scale);
     }
 
-    private static async Task<Response> ListAsync(ReadRequest request, ScalingReads reads, BlockingQuery blocking)
+    private static async Task<Response> ListAsync(ReadRequest request, ScalingReadService reads, BlockingQuery blocking)
     {
         if (!request.Authenticate(out var caller, out var error))
         {
@@ -51,7 +51,7 @@ internal static class ScalingEndpoints
             && (type.Length == 0 || policy.Type == type);
     }
 
-    private static async Task<Response> FindAsync(string id, ReadRequest request, ScalingReads reads)
+    private static async Task<Response> FindAsync(string id, ReadRequest request, ScalingReadService reads)
     {
         if (!request.Authenticate(out var caller, out var error))
         {
@@ -63,7 +63,7 @@ internal static class ScalingEndpoints
             : AclErrors.PermissionDenied;
     }
 
-    private static async Task<Response> StatusAsync(string id, ReadRequest request, ScalingReads reads) =>
+    private static async Task<Response> StatusAsync(string id, ReadRequest request, ScalingReadService reads) =>
         request.Authorize(
             Permission.OneInNamespace(request.Namespace, NamespaceCapability.ReadJob | NamespaceCapability.ReadJobScaling),
             out var error)

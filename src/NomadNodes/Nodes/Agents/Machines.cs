@@ -5,7 +5,7 @@ using NomadNodes.State;
 namespace NomadNodes.Nodes;
 
 /// <summary>Turns machines off and starts them again, inside a write.</summary>
-internal sealed class Machines(NodeAgentStates states, NodeStatusWrites statuses, NodeEvaluations evaluations)
+internal sealed class Machines(NodeAgentStates states, NodeStatusWriteService statuses, NodeEvaluations evaluations)
 {
     /// <summary>Reboots the machine of a known node, or one that is still to join, with the configuration that it has.</summary>
     /// <param name="meta">The new static metadata, or null to keep it.</param>

@@ -13,7 +13,7 @@ internal sealed class NodeAgents(
     StateStore store,
     NodeAgentStates states,
     NodeEvaluations evaluations,
-    NodeStatusWrites statuses,
+    NodeStatusWriteService statuses,
     NodeRegistrar registrar,
     Machines machines)
 {

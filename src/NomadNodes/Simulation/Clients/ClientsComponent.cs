@@ -11,7 +11,8 @@ namespace NomadNodes.Simulation;
 /// Simulates the clients of all nodes. They start and stop allocations, report their health, and end those whose tasks exit. A silent
 /// client does nothing.
 /// </summary>
-internal sealed class ClientsComponent(ClientWrites writes, NodeAgentStates agents, SimulationSettings settings) : ISimulationComponent
+internal sealed class ClientsComponent(ClientWriteService writes, NodeAgentStates agents, SimulationSettings settings)
+    : ISimulationComponent
 {
     // The limit keeps a write short, so that other writes do not wait long.
     private const int MaxReports = 512;

@@ -9,7 +9,7 @@ namespace NomadNodes.Simulation;
 /// on them, and their jobs.
 /// </summary>
 /// <param name="settings">Has the minimum duration of a drain without allocations to move. Nomad needs milliseconds.</param>
-internal sealed class Drainer(DrainWrites writes, SimulationSettings settings) : ISimulationComponent
+internal sealed class Drainer(DrainWriteService writes, SimulationSettings settings) : ISimulationComponent
 {
     private readonly HashSet<UuidKey> _changedNodes = [];
     private readonly HashSet<UuidKey> _changedAllocs = [];

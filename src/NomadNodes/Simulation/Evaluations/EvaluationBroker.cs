@@ -14,7 +14,7 @@ namespace NomadNodes.Simulation;
 /// milliseconds, so that a client can read the job as it was registered, and the new evaluation as the latest one. Changes of nodes are
 /// processed without a delay. If the clock stands still, there is no delay, because it would never end.
 /// </param>
-internal sealed class EvaluationBroker(EvaluationWrites writes, SimulationSettings settings) : ISimulationComponent
+internal sealed class EvaluationBroker(EvaluationWriteService writes, SimulationSettings settings) : ISimulationComponent
 {
     // The time since which the scheduler has been busy, or null if it is idle.
     private DateTimeOffset? _busySince;

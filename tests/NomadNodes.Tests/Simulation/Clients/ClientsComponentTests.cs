@@ -21,7 +21,7 @@ public sealed class ClientsComponentTests
         await cluster.AdvanceAsync(0.5);
         Assert.Equal(("running", true), StateOf(cluster));
 
-        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge: false);
         await cluster.AdvanceAsync(0.29);
         Assert.Equal("running", StateOf(cluster).Status);
         await cluster.AdvanceAsync(0.01);

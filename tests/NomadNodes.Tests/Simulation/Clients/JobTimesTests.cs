@@ -110,7 +110,7 @@ public sealed class JobTimesTests
         await cluster.AdvanceAsync(60);
         var stop = cluster.Bench.Clock.GetUtcNow();
 
-        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false, noShutdownDelay: noShutdownDelay);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge: false, noShutdownDelay: noShutdownDelay);
         await cluster.AdvanceAsync(60);
 
         var alloc = Assert.Single(Tables.RecordsOf(cluster.State.Allocs));

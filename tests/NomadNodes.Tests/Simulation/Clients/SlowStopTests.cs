@@ -117,7 +117,7 @@ public sealed class SlowStopTests
     private static async Task StopAsync(LiveCluster cluster)
     {
         await cluster.AdvanceAsync(60);
-        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge: false);
     }
 
     private static Allocation Only(LiveCluster cluster) => Assert.Single(Tables.RecordsOf(cluster.State.Allocs));

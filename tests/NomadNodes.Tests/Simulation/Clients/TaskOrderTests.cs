@@ -22,7 +22,7 @@ public sealed class TaskOrderTests
         await cluster.AdvanceAsync(2);
         Assert.Equal("running: after dead, before dead, last pending, main running, side running", StatesOf(cluster));
 
-        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge: false);
         await cluster.AdvanceAsync(1);
         Assert.Equal("running: after dead, before dead, last running, main dead, side dead", StatesOf(cluster));
         await cluster.AdvanceAsync(2);
@@ -71,7 +71,7 @@ public sealed class TaskOrderTests
         await cluster.AdvanceAsync(1);
         Assert.Equal("Tasks are running", Alloc(cluster).ClientDescription);
         Assert.Equal(start.AddMilliseconds(700), Alloc(cluster).DeploymentStatus!.Timestamp.ToDateTimeOffset());
-        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge: false);
         await cluster.AdvanceAsync(1);
 
         var state = Alloc(cluster).TaskStates!["t"];

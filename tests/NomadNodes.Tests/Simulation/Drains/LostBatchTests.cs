@@ -27,7 +27,7 @@ public sealed class LostBatchTests
         await cluster.DrainAsync(1, new DrainSpec(1_000_000_000, IgnoreSystemJobs: false));
         await cluster.AdvanceAsync(5);
 
-        await (isPurged ? cluster.Bench.Get<NodeWrites>().PurgeAsync(Make.Node(1).ID) : cluster.SilenceAsync(1, silent: true));
+        await (isPurged ? cluster.Bench.Get<NodeWriteService>().PurgeAsync(Make.Node(1).ID) : cluster.SilenceAsync(1, silent: true));
         await cluster.AdvanceAsync(120);
 
         Assert.Single(Tables.RecordsOf(cluster.State.Allocs), alloc => alloc.ClientStatus == AllocClientStatus.Lost);

@@ -15,7 +15,7 @@ public sealed class PurgedDrainTests
         await cluster.Bench.SettleAsync();
         Assert.NotNull(cluster.FindNode(1)!.DrainStrategy);
 
-        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: true);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge: true);
         await cluster.AdvanceAsync(30);
         Assert.NotNull(cluster.FindNode(1)!.DrainStrategy);
         await cluster.AdvanceAsync(40);

@@ -15,7 +15,7 @@ public sealed class StoppedJobDrainTests
     {
         await using var cluster = await StartWaitingDrainAsync(type);
 
-        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge: false);
         await cluster.AdvanceAsync(10);
 
         Assert.Equal(DrainStatus.Complete, cluster.FindNode(1)!.LastDrain!.Status);
@@ -61,7 +61,7 @@ public sealed class StoppedJobDrainTests
         });
         await cluster.AdvanceAsync(5);
         Assert.NotNull(cluster.FindNode(empty)!.DrainStrategy);
-        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge: false);
         await cluster.AdvanceAsync(10);
 
         Assert.Null(cluster.FindNode(empty)!.DrainStrategy);

@@ -67,7 +67,7 @@ public sealed class EvaluationBrokerTests
         await using var cluster = await LiveCluster.StartAsync();
         await cluster.RegisterAsync(Large);
 
-        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge);
         await cluster.Bench.SettleAsync();
 
         Assert.All(cluster.Evals, eval => Assert.True(eval.IsTerminal));
@@ -129,7 +129,7 @@ public sealed class EvaluationBrokerTests
         await cluster.RegisterAsync("\"Count\":1", "\"Type\":\"system\"");
         await cluster.AdvanceAsync(1);
         await cluster.SilenceAsync(1, silent: true);
-        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge: false);
         await cluster.AdvanceAsync(1);
         Assert.Equal(("stop", "running"), cluster.AllocState());
 
@@ -164,9 +164,9 @@ public sealed class EvaluationBrokerTests
         var bench = new SimulationBench();
         await bench.Get<NodeRegistrar>().RegisterAsync([Make.Node(1) with { SecretID = Guid.Empty.ToString() }]);
         Assert.Null(
-            (await bench.Get<JobWrites>()
+            (await bench.Get<JobWriteService>()
                 .RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple($"\"Type\":\"{type}\""))))).Error);
-        var broker = new EvaluationBroker(bench.Get<EvaluationWrites>(), new SimulationSettings { SchedulingDelay = TimeSpan.Zero });
+        var broker = new EvaluationBroker(bench.Get<EvaluationWriteService>(), new SimulationSettings { SchedulingDelay = TimeSpan.Zero });
         broker.OnReplaced(bench.Store.Current);
         var context = new SimulationContext(
             bench.Store.Current, bench.Clock.GetUtcNow(), TimeStandsStill: true, SimulationMode.Auto, new SeededRandom(1))

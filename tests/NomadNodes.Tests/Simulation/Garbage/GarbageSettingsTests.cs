@@ -58,7 +58,7 @@ public sealed class GarbageSettingsTests
         await using var cluster = await LiveCluster.StartAsync(nodes: 1, new() { DeploymentGcThreshold = Minute });
         await cluster.RegisterAsync("");
         await cluster.AdvanceAsync(5);
-        await cluster.Bench.Get<JobWrites>().DeregisterAsync("default", "web", purge: false);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge: false);
         Assert.Single(cluster.Deployments);
 
         await cluster.AdvanceAsync(300);
