@@ -12,15 +12,15 @@ internal static class ManualFiles
 
     private static readonly string[] ProgramPages = ["CHANGELOG.md", "CONTRIBUTING.md", "docs/README.md"];
 
-    public static IEnumerable<(string Path, string Markdown)> Pages() => DocumentationControl.Names()
-        .Select(name => (PathOf(name), DocumentationControl.Read(name)))
+    public static IEnumerable<(string Path, string Markdown)> Pages() => DocumentationControlEndpoints.Names()
+        .Select(name => (PathOf(name), DocumentationControlEndpoints.Read(name)))
         .Concat(ProgramPages.Select(path => (path, Read(path))));
 
     /// <summary>Gets the path of a page from its name under /_emulator/docs.</summary>
     public static string PathOf(string name) => name is "" or Readme ? name : "docs/" + name;
 
     public static bool Contains(string path) =>
-        DocumentationControl.Names().Any(name => PathOf(name) == path)
+        DocumentationControlEndpoints.Names().Any(name => PathOf(name) == path)
         || typeof(ManualFiles).Assembly.GetManifestResourceInfo(Prefix + path) is not null;
 
     /// <summary>Returns the path and the fragment that replace the path of a moved page, or null.</summary>

@@ -8,7 +8,7 @@ internal static class ManualSetup
 {
     public const string Address = ControlApi.Prefix + "/manual/";
 
-    private const string MarkdownAddress = ControlApi.Prefix + DocumentationControl.Path;
+    private const string MarkdownAddress = ControlApi.Prefix + DocumentationControlEndpoints.Path;
 
     /// <summary>
     /// Sends browsers from the Markdown to the manual. It comes before the guard of the control API, which rejects links on other sites.

@@ -24,7 +24,7 @@ internal static class RestartDocs
                 409,
                 "The cluster is in memory, or the server is starting or stopping",
                 ResponseDoc.Json,
-                new Example($$"""{"Errors": ["{{RestartControl.InMemory.Text}}"]}""", typeof(ErrorsResponse))),
+                new Example($$"""{"Errors": ["{{RestartControlEndpoints.InMemory.Text}}"]}""", typeof(ErrorsResponse))),
             ControlDocs.Rejected,
         ],
         Details = """

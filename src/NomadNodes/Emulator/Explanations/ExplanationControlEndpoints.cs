@@ -1,0 +1,20 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The endpoint that says why a test may still be waiting.</summary>
+internal static class ExplanationControlEndpoints
+{
+    public static void MapExplanation(this RouteGroupBuilder control) =>
+        control.MapGet("/explanation", Show).Describe(() => ExplanationDocs.Show);
+
+    private static ControlResult<Explanation> Show(HttpRequest request, Explainer explainer)
+    {
+        var query = new ControlQuery(request.Query, []);
+        query.RejectOthers("about");
+        return query.Errors.Count > 0 ? new ControlError(query.Errors) : explainer.Explain(query.Text("about"));
+    }
+}

@@ -1,0 +1,34 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using NomadNodes.Http;
+using NomadNodes.Model;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The endpoints that export and import the state.</summary>
+internal static class StateControlEndpoints
+{
+    public static void MapState(this RouteGroupBuilder control)
+    {
+        control.MapGet("/state", (HttpRequest request, StateStore store) => Export(request.Query, store.Current))
+            .Describe(() => StateDocs.Export);
+        control.MapPut("/state", ImportAsync).Describe(() => StateDocs.Import);
+    }
+
+    /// <summary>
+    /// Responds with an exported state. Secrets are included only on request, because documents are stored in files and shared with others.
+    /// </summary>
+    public static IResult Export(IQueryCollection query, Snapshot state) => query["secrets"].ToString() switch
+    {
+        ("" or "true" or "false") and var secrets =>
+            TypedResults.Json(ExportedState.ToDocument(state, secrets == "true"), ModelJson.Default.StateDocument, "application/json"),
+        _ => new ControlError(["secrets: is not true or false."]),
+    };
+
+    private static async Task<ControlResult<IndexResponse>> ImportAsync(ControlBody body, StateReplacer replacer) =>
+        StateDocumentReader.Read(body.Bytes, body.Errors) is { } document
+            ? new IndexResponse(await replacer.ImportAsync(document))
+            : new ControlError(body.Errors);
+}

@@ -1,0 +1,24 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The endpoints for the seeds that a reset can choose, and for their JSON schema.</summary>
+internal static class SeedControlEndpoints
+{
+    public static void MapSeeds(this RouteGroupBuilder control)
+    {
+        control.MapGet("/seeds", List).Describe(() => SeedDocs.List);
+        control.MapGet("/schema/seed.json", GetSchema).Describe(() => SeedDocs.Schema);
+    }
+
+    private static ControlResult<SeedList> List(ResetSeeds seeds) => new SeedList(seeds.SeedNames, seeds.DefaultSeed);
+
+    private static FileStreamHttpResult GetSchema() =>
+        TypedResults.Stream(EmbeddedFiles.Open("NomadNodes.Seeds.seed.schema.json"), "application/schema+json");
+}
+
+internal sealed record SeedList(IReadOnlyList<string> Seeds, string Default);

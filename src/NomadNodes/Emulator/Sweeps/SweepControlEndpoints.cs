@@ -1,0 +1,104 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using NomadNodes.Http;
+using NomadNodes.Model;
+using NomadNodes.State;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The endpoints for one run of a sweep.</summary>
+internal static class SweepControlEndpoints
+{
+    private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan LongestWait = TimeSpan.FromHours(1);
+
+    public static void MapSweep(this RouteGroupBuilder control)
+    {
+        var sweep = control.MapGroup("/sweep");
+        sweep.MapGet("", Show).Describe(() => SweepDocs.Show);
+        sweep.MapPut("", Plan).Describe(() => SweepDocs.Plan);
+        sweep.MapGet("/crash", WaitForCrashAsync).Describe(() => SweepDocs.WaitForCrash);
+        sweep.MapPost("/crash", DropRequestsAsync).Describe(() => SweepDocs.DropRequests);
+        sweep.MapDelete("/crash", EndCrash).Describe(() => SweepDocs.EndCrash);
+    }
+
+    private static ControlResult<SweepView> Show(HttpRequest request, ServerSweep sweep, FailedChecks checks, WarningLists mistakes)
+    {
+        var query = new ControlQuery(request.Query, []);
+        query.RejectOthers("failures", "depth");
+        var failures = SweepFailure.ParseList(query.Text("failures"), "failures", query.Errors);
+        var depth = (int?)query.Number("depth", 1, SweepPoint.MaxDepth);
+        return query.Errors.Count > 0 ? new ControlError(query.Errors) : sweep.View(failures, depth, checks, mistakes);
+    }
+
+    private static ControlResult<PlanRequest> Plan(ControlBody<PlanRequest> body, ServerSweep sweep, RouteNames routes)
+    {
+        var errors = new List<string>();
+        var run = body.Value.Run is { } name ? PlannedRun.Parse(name, nameof(PlanRequest.Run), routes, errors) : null;
+        if (errors.Count > 0)
+        {
+            return new ControlError(errors);
+        }
+
+        sweep.Plan(run, body.Value.RealTime);
+        return body.Value;
+    }
+
+    private static async Task<ControlResult<CrashView>> WaitForCrashAsync(
+        HttpRequest request, ServerSweep sweep, ClusterLifetime lifetime, CancellationToken aborted)
+    {
+        var query = new ControlQuery(request.Query, []);
+        query.RejectOthers("timeout");
+        var timeout = query.Duration("timeout", LongestWait) ?? DefaultWait;
+        if (query.Errors.Count > 0)
+        {
+            return new ControlError(query.Errors);
+        }
+
+        var crash = sweep.Crash.Begun;
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(aborted, lifetime.Stopping);
+        await ((Task)crash).WaitAsync(timeout, either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return crash.IsCompleted ? new CrashView(Crash: true, await crash) : CrashView.None;
+    }
+
+    private static async Task<ControlResult<CrashView>> DropRequestsAsync(
+        ControlBody<NoRequest> _, ServerSweep sweep, OpenWatches watches)
+    {
+        var crash = sweep.Crash.Begun;
+        if (!crash.IsCompleted || !sweep.Crash.TryCancel())
+        {
+            return CrashView.None;
+        }
+
+        watches.Close(static _ => true, "crash");
+        return new CrashView(Crash: true, await crash);
+    }
+
+    private static ControlResult<CrashView> EndCrash(ServerSweep sweep)
+    {
+        sweep.Crash.End();
+        return CrashView.None;
+    }
+}
+
+/// <summary>The body of PUT /_emulator/sweep.</summary>
+internal sealed class PlanRequest : IControlRequest<PlanRequest>
+{
+    /// <summary>The name of the run. Without it, the run is clean.</summary>
+    public string? Run { get; set; }
+
+    /// <summary>Whether the cluster's clock goes no faster than real time while the failure lasts.</summary>
+    public bool RealTime { get; set; }
+
+    public static PlanRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) =>
+        ControlBody.ParseObject<PlanRequest>(body, errors);
+}
+
+/// <summary>The state of a planned crash.</summary>
+/// <param name="Crash">Whether a crash is in progress.</param>
+/// <param name="Cluster">The name of the cluster in which it began; empty for the default cluster.</param>
+internal sealed record CrashView(bool Crash, string Cluster)
+{
+    public static CrashView None { get; } = new(Crash: false, "");
+}

@@ -1,0 +1,80 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using NomadNodes.Http;
+
+namespace NomadNodes.Emulator;
+
+/// <summary>The endpoints that give a verdict on the recorded requests. They give none if the journal lacks the evidence.</summary>
+internal static class RequestCheckControlEndpoints
+{
+    public static void MapRequestChecks(this RouteGroupBuilder control)
+    {
+        control.MapGet("/requests/count", Count).Describe(() => RequestDocs.Count);
+        control.MapGet("/requests/check", Check).Describe(() => RequestDocs.Check);
+    }
+
+    private static ControlResult<RequestCount> Count(
+        HttpRequest request, RequestJournal journal, SelectorCheck selectors, FailedChecks checks)
+    {
+        var errors = new List<string>();
+        var query = RequestsQuery.Read(request.Query, selectors, errors);
+        if (RequestControlEndpoints.ErrorFor(journal, errors) is { } error)
+        {
+            return error;
+        }
+
+        var page = journal.Read(query);
+        return MissingEvidence(journal, query, checks) is { } missing ? missing : new RequestCount(page.Entries.Count);
+    }
+
+    private static ControlResult<RequestList> Check(
+        HttpRequest request, RequestJournal journal, SelectorCheck selectors, FailedChecks checks)
+    {
+        var errors = new List<string>();
+        var (query, count) = RequestsQuery.ReadCheck(request.Query, selectors, errors);
+        if (RequestControlEndpoints.ErrorFor(journal, errors) is { } error)
+        {
+            return error;
+        }
+
+        var page = journal.Read(query);
+        var found = page.Entries.Count;
+        var result = $"Expected {(object?)count ?? "at least 1"} request(s) {query.Describe()}, but found {found}";
+        if (found > count)
+        {
+            return checks.Respond([$"{result}:", .. page.Entries.Take(MissedRequests.Shown).Select(MissedRequests.Describe)]);
+        }
+
+        // Further requests cannot change that there is at least one.
+        if ((count is not null || found == 0) && MissingEvidence(journal, query, checks) is { } missing)
+        {
+            return missing;
+        }
+
+        return found < (count ?? 1)
+            ? checks.Respond(MissedRequests.Nearest(journal, query, $"{result}."))
+            : RequestList.Of(page, journal);
+    }
+
+    private static ControlError? MissingEvidence(RequestJournal journal, JournalQuery query, FailedChecks checks)
+    {
+        var unknown = $"The number of requests {query.Describe()} is not known.";
+        if (journal.Read(new JournalQuery()).Entries.FirstOrDefault(query.IsUndecided) is { } partial)
+        {
+            return checks.Respond(
+                [$"{unknown} The journal has redacted or not stored the part of request {partial.Sequence} that decides."]);
+        }
+
+        // Dropped requests are checked last, because the journal can drop one during the check above.
+        return journal.FindDropped(query) is { } dropped
+            ? checks.Respond(
+            [
+                $"{unknown} {MissedRequests.Dropped(journal, journal.Read(query))} Raise it, or clear the journal earlier.",
+                $"These dropped requests may match: {dropped}",
+            ])
+            : null;
+    }
+}
+
+internal sealed record RequestCount(int Count);
