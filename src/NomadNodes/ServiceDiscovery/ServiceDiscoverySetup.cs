@@ -5,6 +5,6 @@ namespace NomadNodes.ServiceDiscovery;
 internal static class ServiceDiscoverySetup
 {
     public static IServiceCollection AddServiceDiscovery(this IServiceCollection services) => services
-        .AddScoped<ServiceReads>()
-        .AddScoped<ServiceWrites>();
+        .AddScoped<ServiceDiscoveryReadService>()
+        .AddScoped<ServiceDiscoveryWriteService>();
 }

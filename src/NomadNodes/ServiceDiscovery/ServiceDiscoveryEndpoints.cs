@@ -12,7 +12,7 @@ namespace NomadNodes.ServiceDiscovery;
 /// <summary>
 /// The endpoints of services that are registered with Nomad. See https://developer.hashicorp.com/nomad/api-docs/services.
 /// </summary>
-internal static class ServiceEndpoints
+internal static class ServiceDiscoveryEndpoints
 {
     private const NamespaceCapability Deleting = NamespaceCapability.SubmitJob | NamespaceCapability.DeleteServiceRegistration;
 
@@ -26,7 +26,7 @@ internal static class ServiceEndpoints
         group.MapGet("/allocation/{id}/services", ListOfAllocationAsync).Describe(() => ServiceDocs.OfAllocation);
     }
 
-    private static async Task<Response> ListAsync(ReadRequest request, ServiceReads services, BlockingQuery blocking)
+    private static async Task<Response> ListAsync(ReadRequest request, ServiceDiscoveryReadService services, BlockingQuery blocking)
     {
         if (!request.Authenticate(out var caller, out var error))
         {
@@ -49,7 +49,7 @@ internal static class ServiceEndpoints
             request.Aborted);
     }
 
-    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, ServiceReads services)
+    private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, ServiceDiscoveryReadService services)
     {
         var error = id.Split('/') switch
         {
@@ -71,7 +71,7 @@ internal static class ServiceEndpoints
     }
 
     /// <param name="id">The name of the service and the ID of the instance. Nomad: the name is ignored.</param>
-    private static async Task<Response> DeleteAsync(string id, WriteRequest request, ServiceWrites services)
+    private static async Task<Response> DeleteAsync(string id, WriteRequest request, ServiceDiscoveryWriteService services)
     {
         var parts = id.Split('/');
         var error = parts switch
@@ -86,7 +86,7 @@ internal static class ServiceEndpoints
             : error;
     }
 
-    private static async Task<Response> ListOfJobAsync(string id, ReadRequest request, ServiceReads services)
+    private static async Task<Response> ListOfJobAsync(string id, ReadRequest request, ServiceDiscoveryReadService services)
     {
         if (!request.Authorize(NamespaceCapability.ReadJob, out var error))
         {
@@ -97,7 +97,7 @@ internal static class ServiceEndpoints
         return ResponseOf(await services.ListOfJobAsync(job, PageOf(request), request.Options, request.Aborted));
     }
 
-    private static async Task<Response> ListOfAllocationAsync(string id, ReadRequest request, ServiceReads services) =>
+    private static async Task<Response> ListOfAllocationAsync(string id, ReadRequest request, ServiceDiscoveryReadService services) =>
         request.Authorize(
             Permission.Namespace(services.NamespaceOfAllocation(id) ?? request.Namespace, NamespaceCapability.ReadJob),
             out var error)

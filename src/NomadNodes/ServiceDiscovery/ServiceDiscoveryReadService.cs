@@ -6,7 +6,7 @@ using NomadNodes.State;
 namespace NomadNodes.ServiceDiscovery;
 
 /// <summary>Reads of the services that are registered with Nomad.</summary>
-internal sealed class ServiceReads(StateStore store, BlockingQuery blocking)
+internal sealed class ServiceDiscoveryReadService(StateStore store, BlockingQuery blocking)
 {
     public ValueTask<ListResult> ListNamesAsync(Func<string, bool> isWanted, ReadOptions options, CancellationToken aborted) =>
         blocking.RunAsync(new ServiceNamesQuery(store, isWanted), options.Index, options.Wait, aborted);

@@ -5,7 +5,7 @@ using NomadNodes.State;
 namespace NomadNodes.ServiceDiscovery;
 
 /// <summary>The writes of operators to the services that are registered with Nomad.</summary>
-internal sealed class ServiceWrites(StateStore store)
+internal sealed class ServiceDiscoveryWriteService(StateStore store)
 {
     /// <summary>Nomad: deleting an instance that does not exist fails, but increases the index.</summary>
     public Task<Outcome<ulong>> DeleteAsync(string ns, string id) => store.WriteAsync<Outcome<ulong>>(write =>
