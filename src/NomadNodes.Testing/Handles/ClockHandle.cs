@@ -164,7 +164,7 @@ public sealed class ClockHandle
     /// <exception cref="NomadTimeoutException">The condition is not met after the longest advance.</exception>
     public Task RunUntilAsync(
         Func<Task<bool>> condition, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default) =>
-        ServiceRun.RunAsync(_link, Until(condition, atMost, pause), cancellationToken);
+        ClockRunner.RunAsync(_link, Until(condition, atMost, pause), cancellationToken);
 
     /// <summary>Lets time pass until a condition is met, and fails at once if the service does.</summary>
     /// <param name="service">The running work of the service, such as <c>BackgroundService.ExecuteTask</c>.</param>
@@ -223,7 +223,7 @@ public sealed class ClockHandle
     /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
     /// <exception cref="NomadTimeoutException">The service does not wait.</exception>
     public Task RunForAsync(TimeSpan span, TimeSpan? pause = null, CancellationToken cancellationToken = default) =>
-        ServiceRun.RunAsync(_link, For(span, pause), cancellationToken);
+        ClockRunner.RunAsync(_link, For(span, pause), cancellationToken);
 
     /// <summary>Lets a span of time pass, and fails at once if the service does.</summary>
     /// <param name="service">The running work of the service, such as <c>BackgroundService.ExecuteTask</c>.</param>
@@ -342,7 +342,7 @@ public sealed class ClockHandle
 
     private async Task<NomadClock> AdvanceInStepsAsync(RunGoal goal, CancellationToken cancellationToken)
     {
-        await ServiceRun.RunAsync(_link, goal, cancellationToken);
+        await ClockRunner.RunAsync(_link, goal, cancellationToken);
         return await GetAsync(cancellationToken);
     }
 }

@@ -32,7 +32,7 @@ internal static class EmulatorSetup
         .AddScoped<FailedChecks>()
         .AddScoped<OpenRequests>()
         .AddScoped<Sleepers>()
-        .AddScoped<ServiceWait>()
+        .AddScoped<WaitDetector>()
         .AddScoped<ClockStepper>()
         .AddScoped<TimeWithoutSteps>()
         .AddScoped<ClusterWarnings>()

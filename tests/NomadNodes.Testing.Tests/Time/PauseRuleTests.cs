@@ -7,11 +7,11 @@ public sealed class PauseRuleTests
     private const string Pausing = "The service may be at work between two requests.";
 
     private static readonly PauseRule Rule = new(Pause: TimeSpan.FromMilliseconds(50), Silence: TimeSpan.FromSeconds(1));
-    private static readonly ServiceSigns Silent = new();
-    private static readonly ServiceSigns Sleeper = new() { HasTimer = true };
-    private static readonly ServiceSigns Poller = new() { IsPolling = true };
+    private static readonly ActivitySample Silent = new();
+    private static readonly ActivitySample Sleeper = new() { HasTimer = true };
+    private static readonly ActivitySample Poller = new() { IsPolling = true };
 
-    private static readonly Dictionary<string, (ServiceSigns Seen, int IdleMilliseconds, string? Reason)> Verdicts = new()
+    private static readonly Dictionary<string, (ActivitySample Seen, int IdleMilliseconds, string? Reason)> Verdicts = new()
     {
         ["a timer"] = (Sleeper, 50, null),
         ["a watcher"] = (Silent with { Watchers = 1 }, 50, null),
@@ -31,7 +31,7 @@ public sealed class PauseRuleTests
     };
 
     // 20 ms of the pause are over, and the next look comes 8 ms later.
-    private static readonly Dictionary<string, (ServiceSigns? Previous, ServiceSigns Seen, int IdleMilliseconds)> Pauses = new()
+    private static readonly Dictionary<string, (ActivitySample? Previous, ActivitySample Seen, int IdleMilliseconds)> Pauses = new()
     {
         ["nothing happens"] = (Sleeper, Sleeper, 28),
         ["a write that wakes nothing"] = (Sleeper, Sleeper with { Index = 1 }, 28),

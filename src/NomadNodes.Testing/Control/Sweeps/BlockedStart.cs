@@ -50,7 +50,7 @@ internal static class BlockedStart
                 {
                     IsDone = () => Task.FromResult(returned.IsCancellationRequested),
                 };
-                await ServiceRun.TakeStepsAsync(blocking, goal, returned);
+                await ClockRunner.TakeStepsAsync(blocking, goal, returned);
             }
         }
         catch (Exception error) when (error is NomadTimeoutException or NomadAssertionException)

@@ -128,7 +128,7 @@ internal sealed class Prolongation(RunOrder order, bool isRealTime, Func<bool> i
                 Pause = goal.Pause,
                 EndsEarly = () => CanEnd,
             };
-            await ServiceRun.TakeStepsAsync(cluster, reaction, stop);
+            await ClockRunner.TakeStepsAsync(cluster, reaction, stop);
         }
 
         return to > from ? to : from;

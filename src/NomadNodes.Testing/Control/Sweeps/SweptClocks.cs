@@ -99,7 +99,7 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
         try
         {
             var patient = goal.IsDone is { } condition ? goal with { IsDone = () => CheckAsync(condition) } : goal;
-            await ServiceRun.TakeStepsAsync(cluster, patient, cancellationToken);
+            await ClockRunner.TakeStepsAsync(cluster, patient, cancellationToken);
             if (goal is { Kind: RunKind.Background, IsDone: not null })
             {
                 NoteService(goal);

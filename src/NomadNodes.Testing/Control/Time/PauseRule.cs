@@ -16,7 +16,7 @@ internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
     /// <param name="previous">The previous look, or null if a new pause begins.</param>
     /// <param name="seen">The present look.</param>
     /// <param name="passed">The real time between the two looks.</param>
-    public static TimeSpan IdleAfter(TimeSpan idle, ServiceSigns? previous, ServiceSigns seen, TimeSpan passed)
+    public static TimeSpan IdleAfter(TimeSpan idle, ActivitySample? previous, ActivitySample seen, TimeSpan passed)
     {
         if (previous is null || MayHaveWoken(previous, seen))
         {
@@ -31,7 +31,7 @@ internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
         return seen.IsPolling ? idle + (passed * ShareOfBusyPolling) : idle;
     }
 
-    public static bool MayHaveWoken(ServiceSigns previous, ServiceSigns seen) =>
+    public static bool MayHaveWoken(ActivitySample previous, ActivitySample seen) =>
         seen.WakeUps != previous.WakeUps
         || seen.Activity != previous.Activity
         // The service has sent a blocking query, and may go on.
@@ -44,7 +44,7 @@ internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
     /// <summary>Returns why the service does not wait, or null if it does.</summary>
     /// <param name="seen">The present look.</param>
     /// <param name="idle">The result of <see cref="IdleAfter"/>.</param>
-    public string? Judge(ServiceSigns seen, TimeSpan idle)
+    public string? Judge(ActivitySample seen, TimeSpan idle)
     {
         if (WorkOf(seen) is { } work)
         {
@@ -60,7 +60,7 @@ internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
         return idle < Pause || (isSilent && idle < Silence) ? "The service may be at work between two requests." : null;
     }
 
-    private static string? WorkOf(ServiceSigns seen) => seen switch
+    private static string? WorkOf(ActivitySample seen) => seen switch
     {
         { Holders: [_, ..] } => $"It is held by Clock.Hold() at {string.Join(" and at ", seen.Holders)}. Dispose the hold.",
         { RequestInProgress: { } reason } => reason,
@@ -72,7 +72,7 @@ internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
 }
 
 /// <summary>The signs of work and of waiting that the fixture sees in one look.</summary>
-internal sealed record ServiceSigns
+internal sealed record ActivitySample
 {
     /// <summary>Gets the places in the source code that hold the clock.</summary>
     public IReadOnlyList<string> Holders { get; init; } = [];

@@ -21,7 +21,7 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
     private readonly ServiceClock _clock = link.Clock;
     private readonly TimeSpan _interval = TimeSpan.FromMilliseconds(Math.Clamp(rule.Pause.TotalMilliseconds / LooksInAPause, 1, 50));
     private readonly Stopwatch _sinceWakeUp = Stopwatch.StartNew();
-    private ServiceSigns? _previous;
+    private ActivitySample? _previous;
     private TimeSpan _idle;
 
     /// <summary>Begins a new pause, because something that is not visible may have woken the service.</summary>
@@ -70,10 +70,10 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
     private TimeSpan PassedSince(long? lastLook) =>
         lastLook is { } start ? TimeSpan.FromTicks(Math.Min(Stopwatch.GetElapsedTime(start).Ticks, 2 * _interval.Ticks)) : TimeSpan.Zero;
 
-    private ServiceSigns SignsOf(ServiceStep look, RunMode mode)
+    private ActivitySample SignsOf(ServiceStep look, RunMode mode)
     {
         var timers = _clock.Provider?.Timers;
-        return new ServiceSigns
+        return new ActivitySample
         {
             Holders = _clock.Holds.Places,
             RequestInProgress = look.Waiting ? null : look.Reason,

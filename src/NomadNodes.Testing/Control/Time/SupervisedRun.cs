@@ -16,7 +16,7 @@ internal static class SupervisedRun
     {
         using var supervision = goal.Host?.Supervise(() => link.Clock.Holds.Add("the stop of a host"));
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var steps = ServiceRun.RunAsync(link, goal with { Service = service }, ending.Token);
+        var steps = ClockRunner.RunAsync(link, goal with { Service = service }, ending.Token);
         await Task.WhenAny(service, steps);
         var isOver = service.IsCompleted && (goal.Kind is RunKind.Foreground || !service.IsCompletedSuccessfully);
         if (isOver)

@@ -5,7 +5,7 @@ namespace NomadNodes.Emulator;
 
 /// <summary>Moves the clock of a cluster while a script runs.</summary>
 internal sealed class ScriptTime(
-    ClockDriver driver, ServiceWait service, ClockStepper stepper, Sleepers sleepers, LoopWarnings loops, ClusterLifetime lifetime)
+    ClockDriver driver, WaitDetector service, ClockStepper stepper, Sleepers sleepers, LoopWarnings loops, ClusterLifetime lifetime)
 {
     private static readonly StepRequest UsualLook = new() { Timeout = "0s" };
 

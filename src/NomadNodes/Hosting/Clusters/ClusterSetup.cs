@@ -57,7 +57,7 @@ internal static class ClusterSetup
         .AddStateful<RequestJournal>()
         .AddStateful<OpenRequests>()
         .AddStateful<Sleepers>()
-        .AddStateful<ServiceWait>()
+        .AddStateful<WaitDetector>()
         .AddStateful<TimeWithoutSteps>()
         .AddStateful<RunHistory>()
         .AddStateful<ClusterWarnings>()

@@ -3,7 +3,7 @@ using NomadNodes.Simulation;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Advances the clock by one step, after <see cref="ServiceWait"/> has found that the service waits.</summary>
+/// <summary>Advances the clock by one step, after <see cref="WaitDetector"/> has found that the service waits.</summary>
 internal sealed class ClockStepper(OpenRequests requests, LoopWarnings loops, ClockDriver driver)
 {
     /// <summary>Advances to the next time at which something is due. Returns the time that was reached.</summary>

@@ -17,7 +17,7 @@ internal static class StepControlEndpoints
 
     private static async Task<ControlResult<StepResponse>> StepAsync(
         ControlBody<StepRequest> body,
-        ServiceWait service,
+        WaitDetector service,
         OpenRequests requests,
         TimeWithoutSteps withoutSteps,
         ClockStepper stepper,
@@ -44,7 +44,7 @@ internal static class StepControlEndpoints
     }
 
     private static async Task<ControlResult<StepResponse>> WaitAndAdvanceAsync(
-        StepRequest step, ServiceWait service, OpenRequests requests, ClockStepper stepper, ClockDriver driver, CancellationToken aborted)
+        StepRequest step, WaitDetector service, OpenRequests requests, ClockStepper stepper, ClockDriver driver, CancellationToken aborted)
     {
         var clock = driver.Clock;
         // Real time passes also for a service that is silent, because it can sleep in real time.

@@ -87,7 +87,7 @@ internal enum WaitVerdict
 /// <summary>The facts from which <see cref="WaitRule"/> decides.</summary>
 /// <param name="Look">The present look at the service.</param>
 /// <param name="LastWait">The look at which the service last waited, or null if it has not waited yet.</param>
-internal sealed record ServiceObservation(ServiceLook Look, ServiceLook? LastWait)
+internal sealed record ServiceObservation(RequestSample Look, RequestSample? LastWait)
 {
     /// <summary>Gets the number of requests that have not ended, including those that wait.</summary>
     public long Open { get; init; }
@@ -116,7 +116,7 @@ internal sealed record ServiceObservation(ServiceLook Look, ServiceLook? LastWai
 
 /// <summary>The requests of the service at one moment of the cluster.</summary>
 /// <param name="Events">A number that grows when a stream has an event to send.</param>
-internal sealed record ServiceLook(Moment Moment, WaitingRequests Waiting, long Events)
+internal sealed record RequestSample(Moment Moment, WaitingRequests Waiting, long Events)
 {
     public long BegunSleeps { get; init; }
 }

@@ -67,7 +67,7 @@ public sealed class WaitRuleTests
         Assert.Equal(WaitVerdict.Silent, WaitRule.Judge(Quiet with { SinceRequest = TimeSpan.MaxValue }, Pause, silence: null));
 
     private static ServiceObservation With(WaitingRequests waiting) =>
-        new(new ServiceLook(Changed, waiting, Events: 0), new ServiceLook(Earlier, waiting, Events: 0)) { Open = waiting.Total };
+        new(new RequestSample(Changed, waiting, Events: 0), new RequestSample(Earlier, waiting, Events: 0)) { Open = waiting.Total };
 
     private static ServiceObservation Sleeping(int threads, int sinceChange, int sinceLastWait)
     {

@@ -6,7 +6,7 @@ namespace NomadNodes.Testing.Control;
 /// Advances the cluster's clock step by step, each time when the service under test waits. docs/internals.md describes a step and the
 /// modes.
 /// </summary>
-internal sealed class ServiceRun
+internal sealed class ClockRunner
 {
     // Each tick of a service costs a pause, so the day of a run that cannot succeed would take a quarter of an hour or more.
     private const int PatiencesWithoutChange = 8;
@@ -34,7 +34,7 @@ internal sealed class ServiceRun
     private readonly RunProgress _progress;
     private bool _hasLostTheServer;
 
-    private ServiceRun(ServerLink link, RunGoal goal, ClockReading start)
+    private ClockRunner(ServerLink link, RunGoal goal, ClockReading start)
     {
         _link = link;
         _clock = link.Clock;
@@ -57,7 +57,7 @@ internal sealed class ServiceRun
     public static async Task TakeStepsAsync(ServerLink link, RunGoal goal, CancellationToken cancellationToken)
     {
         ServiceThreads.Unmark();
-        var run = new ServiceRun(link, goal, await ReadClockAsync(link, cancellationToken));
+        var run = new ClockRunner(link, goal, await ReadClockAsync(link, cancellationToken));
         try
         {
             while (!await run.TryStepAsync(cancellationToken))

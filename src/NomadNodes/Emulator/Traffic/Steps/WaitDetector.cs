@@ -6,7 +6,7 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>Looks at the requests of the service under test until <see cref="WaitRule"/> finds that the service waits.</summary>
-internal sealed class ServiceWait(
+internal sealed class WaitDetector(
     OpenRequests requests,
     BlockingQuery blocking,
     HeldRequests held,
@@ -21,7 +21,7 @@ internal sealed class ServiceWait(
 
     private readonly Lock _lock = new();
     private readonly TimeProvider _real = driver.Clock.Real;
-    private ServiceLook? _lastWait;
+    private RequestSample? _lastWait;
     private long? _pauseStart;
     private long? _beginsAndEnds;
     private long _lastRequest;
@@ -85,7 +85,7 @@ internal sealed class ServiceWait(
     private ServiceState Look(long begun, long ended, StepRequest step)
     {
         var waiting = CountWaiting();
-        var look = new ServiceLook(requests.Now, waiting, store.Events.Progress) { BegunSleeps = sleepers.Begun };
+        var look = new RequestSample(requests.Now, waiting, store.Events.Progress) { BegunSleeps = sleepers.Begun };
         var isSending = requests.Queues.IsAnySending;
         var nodesAndJobsIndex = Math.Max(store.Current.Nodes.Index, store.Current.Jobs.Index);
         var hasChanged = requests.Begun != begun || requests.Ended != ended || store.Watches.IsWaking;
