@@ -11,6 +11,7 @@ COPY global.json Directory.Build.props Directory.Build.targets Directory.Package
 COPY src/Package.props src/
 COPY src/NomadNodes/*.csproj src/NomadNodes/
 COPY src/NomadNodes.Agent/*.csproj src/NomadNodes.Agent/
+COPY src/NomadNodes.Docs/*.csproj src/NomadNodes.Docs/
 COPY src/NomadNodes.Filtering/*.csproj src/NomadNodes.Filtering/
 COPY src/NomadNodes.Records/*.csproj src/NomadNodes.Records/
 RUN dotnet restore src/NomadNodes.Agent -a $TARGETARCH

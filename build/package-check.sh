@@ -19,6 +19,7 @@ answers() {
         sleep 0.1
     done
     curl -sf "$(cat "$folder/ready")/v1/nodes" | grep -q '"Name":"nomad-4"' || { echo "$* does not answer"; return 1; }
+    curl -sf -o /dev/null "$(cat "$folder/ready")/_emulator/docs/sweep.md" || { echo "$* has no manual"; return 1; }
     kill "$server"
     wait "$server"
     [ -s "$folder/data/nomadnodes.db" ] || { echo "$* stores nothing"; return 1; }

@@ -38,6 +38,8 @@ var node = await nomad.Nodes.AddAsync(n => n.Named("packed"));
 using var http = nomad.CreateClient();
 var nodes = await http.GetFromJsonAsync<JsonElement>("/v1/nodes");
 if (nodes[0].GetProperty("ID").GetString() != node.ID) throw new InvalidOperationException($"The server shows {nodes}.");
+var page = await http.GetStringAsync("/_emulator/docs/sweep.md");
+if (!page.StartsWith("# ", StringComparison.Ordinal)) throw new InvalidOperationException($"The manual has the page {page}.");
 var loaded = AppDomain.CurrentDomain.GetAssemblies()
     .Select(assembly => assembly.GetName().Name!)
     .Where(name =>

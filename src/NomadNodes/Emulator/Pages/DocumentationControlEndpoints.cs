@@ -13,8 +13,6 @@ internal static class DocumentationControlEndpoints
 {
     public const string Path = "/docs";
 
-    private const string Prefix = "NomadNodes.Docs.";
-
     public static void MapDocumentation(this RouteGroupBuilder control)
     {
         control.MapGet(Path, List).WithMetadata(new DocumentationEndpoint()).Describe(() => DocumentationDocs.List);
@@ -39,20 +37,14 @@ internal static class DocumentationControlEndpoints
         var page = names.Contains(name) ? name : MovedPages.Find(name)?.Name;
         return page is null
             ? new ControlError([Suggestion.NotFound("page", name, names)], StatusCodes.Status404NotFound)
-            : TypedResults.Stream(EmbeddedFiles.Open(Prefix + page), "text/plain; charset=utf-8");
+            : TypedResults.Stream(EmbeddedPages.Open(page), "text/plain; charset=utf-8");
     }
 
-    public static List<string> Names() =>
-    [
-        .. EmbeddedFiles.Names
-            .Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
-            .Select(name => name[Prefix.Length..])
-            .Order(StringComparer.OrdinalIgnoreCase),
-    ];
+    public static List<string> Names() => [.. EmbeddedPages.Names.Order(StringComparer.OrdinalIgnoreCase)];
 
     public static string Read(string name)
     {
-        using var reader = new StreamReader(EmbeddedFiles.Open(Prefix + name));
+        using var reader = new StreamReader(EmbeddedPages.Open(name));
         return reader.ReadToEnd();
     }
 
