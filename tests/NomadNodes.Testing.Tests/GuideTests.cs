@@ -6,6 +6,7 @@ using NomadNodes.Tests.Documents.Guides;
 namespace NomadNodes.Testing.Tests;
 
 /// <summary>Compiles the files of the .NET guides at each "dotnet test", and runs their test.</summary>
+[Trait("Suite", "Full")]
 public sealed class GuideTests
 {
     // As in a project of "dotnet new xunit".
@@ -26,8 +27,11 @@ public sealed class GuideTests
             .Select(path => MetadataReference.CreateFromFile(path)),
     ];
 
+    [Fact]
+    [Trait("Suite", "Plain")]
+    public Task FirstTest_FailsAsThePageShows_AndThenPasses() => Test_FailsAsThePageShows_AndThenPasses("first-test.md");
+
     [Theory]
-    [InlineData("first-test.md")]
     [InlineData("test-an-autoscaler.md")]
     [InlineData("sweep.md")]
     public async Task Test_FailsAsThePageShows_AndThenPasses(string page)

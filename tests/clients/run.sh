@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
 # Runs public third-party clients against PROGRAM, the published server, and prints their results. Fails at the first wrong response.
-# Without PROGRAM it publishes the server first.
 set -euo pipefail
-program=${1:+$(realpath "$1")}
+program=$(realpath "${1:?"usage: tests/clients/run.sh PROGRAM"}")
 cd "$(dirname "$0")/../.."
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 # A proxy of the environment is not for this machine's own servers.
@@ -25,10 +24,6 @@ trap cleanup EXIT
 build/tools.sh node npm || fail "the clients are npm packages: they need Node.js 18 or later, with npm"
 
 (cd tests/clients && npm ci --no-audit --no-fund --loglevel=error) || fail "npm could not install what tests/clients/package-lock.json names"
-if [ -z "$program" ]; then
-    program=$PWD/artifacts/published/nomadnodes
-    dotnet publish src/NomadNodes.Agent -c Release -o artifacts/published -v quiet || fail "the server could not be published"
-fi
 
 "$program" -ready-file "$scratch/ready" --Http:Port 0 --Data:Directory "" >"$scratch/log" 2>&1 &
 server=$!

@@ -6,6 +6,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.OpenApi;
 
 /// <summary>NSwag's default client is strict: it throws for a missing member, and for a null that the document does not name.</summary>
+[Trait("Suite", "Full")]
 public sealed class GeneratedClientTests : IDisposable
 {
     private const int EndpointsOfNodesAndPools = 14;
@@ -42,7 +43,7 @@ public sealed class GeneratedClientTests : IDisposable
     private async Task<string> DotnetAsync(params string[] arguments)
     {
         var (code, output) =
-            await SampleRun.RunAsync(SampleRun.TestRunnerLimit, _project.FullName, [], [PublishedProgram.Dotnet, .. arguments]);
+            await SampleRun.RunAsync(SampleRun.TestRunnerLimit, _project.FullName, [], [TestedProgram.Dotnet, .. arguments]);
         Assert.True(code == 0, $"dotnet {string.Join(' ', arguments)}:\n{output}");
         return output;
     }

@@ -8,10 +8,10 @@ internal sealed class AgentDirectory : IDisposable
     /// <summary>The data directory that the settings' default leads to.</summary>
     internal string Data => System.IO.Path.Combine(Path, "data");
 
-    /// <summary>Gets or sets the command that starts the program. By default, it starts the <see cref="PublishedProgram"/>.</summary>
+    /// <summary>Gets or sets the command that starts the program. By default, it starts the <see cref="TestedProgram"/>.</summary>
     internal IReadOnlyList<string> Program
     {
-        get => field ?? [PublishedProgram.Dotnet, "exec", System.IO.Path.Combine(PublishedProgram.Folder, "nomadnodes.dll")];
+        get => field ?? [TestedProgram.Dotnet, "exec", System.IO.Path.Combine(TestedProgram.Folder, "nomadnodes.dll")];
         set;
     }
 

@@ -1,5 +1,6 @@
 namespace NomadNodes.Tests.Processes;
 
+[Trait("Suite", "Full")]
 public sealed class AllAddressesTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();

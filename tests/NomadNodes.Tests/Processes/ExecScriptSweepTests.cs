@@ -2,6 +2,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
+[Trait("Suite", "Full")]
 public sealed class ExecScriptSweepTests : IDisposable
 {
     private readonly ScriptDirectory _scripts = new();

@@ -3,6 +3,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
+[Trait("Suite", "Full")]
 public sealed class ExecScriptTests : IDisposable
 {
     private readonly ScriptDirectory _scripts = new();

@@ -6,6 +6,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
+[Trait("Suite", "Full")]
 public sealed class ExecTests : IDisposable
 {
     private const string Call = "call() { path=$1; shift; curl -fsS --noproxy '*' -o /dev/null \"$NOMAD_ADDR$path\" \"$@\"; }; ";
@@ -15,6 +16,7 @@ public sealed class ExecTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [ToolsFact("sh", "curl")]
+    [Trait("Suite", "Plain")]
     public async Task Command_HasAServerAndTheStreams_AndLeavesNothingBehind()
     {
         _directory.Environment["NOMADNODES_Data__Directory"] = "permanent";

@@ -5,6 +5,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
+[Trait("Suite", "Full")]
 public sealed class FileLimitTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();

@@ -4,6 +4,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
+[Trait("Suite", "Full")]
 public sealed partial class HelpTests
 {
     [Fact]

@@ -53,6 +53,6 @@ public sealed class MissingSqliteTests : IDisposable
         var file = Path.Combine(AppContext.BaseDirectory, "without-sqlite.deps.json");
         File.WriteAllText(file, dependencies.ToJsonString());
         _directory.Program =
-            [PublishedProgram.Dotnet, "exec", "--depsfile", file, Path.Combine(AppContext.BaseDirectory, "nomadnodes.dll")];
+            [TestedProgram.Dotnet, "exec", "--depsfile", file, Path.Combine(AppContext.BaseDirectory, "nomadnodes.dll")];
     }
 }

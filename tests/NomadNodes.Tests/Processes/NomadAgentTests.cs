@@ -8,6 +8,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>The program in the place of Nomad's own, started, used and stopped as test suites do it.</summary>
+[Trait("Suite", "Full")]
 public sealed class NomadAgentTests : IDisposable
 {
     private const string Started = "==> Nomad agent started! Log data will stream in below:";
@@ -117,7 +118,7 @@ public sealed class NomadAgentTests : IDisposable
     public async Task LinkCalledNomad_IsFoundOnThePath()
     {
         var folder = Directory.CreateDirectory(Path.Combine(_directory.Path, "bin")).FullName;
-        File.CreateSymbolicLink(Path.Combine(folder, "nomad"), Path.Combine(PublishedProgram.Folder, "nomadnodes"));
+        File.CreateSymbolicLink(Path.Combine(folder, "nomad"), Path.Combine(TestedProgram.Folder, "nomadnodes"));
         var start = new ProcessStartInfo("sh", ["-c", "nomad -version && nomad agent"])
         {
             RedirectStandardOutput = true,

@@ -2,14 +2,14 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
-/// <summary>The published program under the name <c>nomad</c>.</summary>
+/// <summary>The program under the name <c>nomad</c>.</summary>
 public sealed class NomadLink : IDisposable
 {
     private readonly DirectoryInfo _links = Directory.CreateTempSubdirectory("nomadnodes-link-");
 
     public NomadLink()
     {
-        var program = Path.Combine(PublishedProgram.Folder, Executable.FileName("nomadnodes"));
+        var program = Path.Combine(TestedProgram.Folder, Executable.FileName("nomadnodes"));
         if (OperatingSystem.IsWindows())
         {
             File.Copy(program, Nomad, overwrite: true);
@@ -27,7 +27,7 @@ public sealed class NomadLink : IDisposable
     {
         var directory = new AgentDirectory { Program = [Nomad] };
         directory.Environment.Remove("NOMADNODES_Http__Port");
-        foreach (var (name, value) in PublishedProgram.RuntimeEnvironment)
+        foreach (var (name, value) in TestedProgram.RuntimeEnvironment)
         {
             directory.Environment[name] = value;
         }
@@ -37,5 +37,5 @@ public sealed class NomadLink : IDisposable
 
     // Ordinary users of Windows cannot create links, and a copy finds the libraries only beside it.
     private string Nomad =>
-        Path.Combine(OperatingSystem.IsWindows() ? PublishedProgram.Folder : _links.FullName, Executable.FileName("nomad"));
+        Path.Combine(OperatingSystem.IsWindows() ? TestedProgram.Folder : _links.FullName, Executable.FileName("nomad"));
 }

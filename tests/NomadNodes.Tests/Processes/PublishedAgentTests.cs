@@ -7,8 +7,9 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>
-/// The published program under the name of Nomad's own, started, waited for, used and stopped by test suites that know nothing of it.
+/// The program under the name of Nomad's own, started, waited for, used and stopped by test suites that know nothing of it.
 /// </summary>
+[Trait("Suite", "Full")]
 public sealed class PublishedAgentTests(NomadLink nomad) : IClassFixture<NomadLink>, IDisposable
 {
     private const string Started = "==> Nomad agent started! Log data will stream in below:";
@@ -68,13 +69,13 @@ public sealed class PublishedAgentTests(NomadLink nomad) : IClassFixture<NomadLi
         Assert.Equal(ids.Length, ids.Distinct().Count());
     }
 
-    [Theory]
+    [PublishedTheory]
     [InlineData("nomadnodes.dll")]
     [InlineData("NomadNodes.Server.dll")]
     [InlineData("NomadNodes.Filtering.dll")]
     public void Assemblies_AreCompiledAhead(string file)
     {
-        using var reader = new PEReader(File.OpenRead(Path.Combine(PublishedProgram.Folder, file)));
+        using var reader = new PEReader(File.OpenRead(Path.Combine(TestedProgram.Folder, file)));
 
         Assert.True(reader.PEHeaders.CorHeader!.ManagedNativeHeaderDirectory.Size > 0, "It is compiled at every start.");
     }

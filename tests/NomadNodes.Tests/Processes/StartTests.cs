@@ -3,11 +3,13 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
+[Trait("Suite", "Full")]
 public sealed class StartTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();
 
     [Fact]
+    [Trait("Suite", "Plain")]
     public async Task Server_ReturnsTheDemoNodes_AndStopsOnASignal()
     {
         using var agent = await AgentProcess.StartAsync(_directory);
@@ -56,6 +58,7 @@ public sealed class StartTests : IDisposable
     }
 
     [Fact]
+    [Trait("Suite", "Plain")]
     public async Task State_IsTheSame_AfterARestart()
     {
         string before;

@@ -2,6 +2,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
+[Trait("Suite", "Full")]
 public sealed class StopTests : IDisposable
 {
     private const int Readers = 20;

@@ -4,6 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Samples;
 
 /// <summary>The samples whose tests get their server from nomadnodes exec. A warning fails them.</summary>
+[Trait("Suite", "Full")]
 public sealed class ExecSampleTests
 {
     [ToolsFact("sh", "curl")]

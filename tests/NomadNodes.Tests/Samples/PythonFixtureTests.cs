@@ -2,6 +2,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Samples;
 
+[Trait("Suite", "Full")]
 public sealed class PythonFixtureTests : LanguageFixtureTests
 {
     private const string Tests = """

@@ -3,9 +3,11 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Samples;
 
 /// <summary>The samples in other languages, with the commands of samples/README.md, against a server of this process.</summary>
+[Trait("Suite", "Full")]
 public sealed class ScriptSampleTests
 {
     [ToolsFact("sh", "curl")]
+    [Trait("Suite", "Plain")]
     public Task Shell_Passes() => PassesAsync("shell", "ok: a node that is not there is an error");
 
     [ToolsFact("pytest")]

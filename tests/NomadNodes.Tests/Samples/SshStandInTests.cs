@@ -4,6 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Samples;
 
 /// <summary>samples/shell/fakes/ssh, with a nomad that only prints its call.</summary>
+[Trait("Suite", "Full")]
 public sealed class SshStandInTests : IDisposable
 {
     private static readonly string Setup = $$"""

@@ -7,11 +7,11 @@ namespace NomadNodes.Tests.Samples;
 /// <summary>The variables of a user's shell, in which Python finds the pytest plugin.</summary>
 internal static class UserEnvironment
 {
-    /// <summary>Creates a shell in which <c>nomadnodes</c> is the <see cref="PublishedProgram"/>.</summary>
+    /// <summary>Creates a shell in which <c>nomadnodes</c> is the <see cref="TestedProgram"/>.</summary>
     public static Dictionary<string, string> WithProgram()
     {
         var variables = WithoutProgram();
-        variables["PATH"] = PublishedProgram.Folder + Path.PathSeparator + variables["PATH"];
+        variables["PATH"] = TestedProgram.Folder + Path.PathSeparator + variables["PATH"];
         // The program finds .NET only in its default folder, or through this variable.
         variables["DOTNET_ROOT"] = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", ".."));
         return variables;

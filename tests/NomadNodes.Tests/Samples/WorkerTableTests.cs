@@ -8,6 +8,7 @@ namespace NomadNodes.Tests.Samples;
 /// Sweeps right and wrong workers in Python and Go, with the options that the guide advises. Each worker must start exactly one backup.
 /// The variable STYLE gives it its bug and its kind of pause.
 /// </summary>
+[Trait("Suite", "Full")]
 public sealed class WorkerTableTests
 {
     private const string Job = """

@@ -7,6 +7,7 @@ namespace NomadNodes.Tests.Samples;
 /// <summary>
 /// The steps of the GitHub Actions workflow, run as its runner runs them, in a workspace with a checkout and the published server.
 /// </summary>
+[Trait("Suite", "Full")]
 public sealed class WorkflowSampleTests : IDisposable
 {
     private const string Build = "Build the server";
@@ -22,7 +23,7 @@ public sealed class WorkflowSampleTests : IDisposable
     public WorkflowSampleTests()
     {
         Directory.CreateSymbolicLink(Path.Combine(_workspace.FullName, "nomadnodes"), Repository.Root);
-        Directory.CreateSymbolicLink(Path.Combine(_temp.FullName, "nomadnodes-server"), PublishedProgram.Folder);
+        Directory.CreateSymbolicLink(Path.Combine(_temp.FullName, "nomadnodes-server"), TestedProgram.Folder);
     }
 
     [ToolsFact("bash", "curl", "timeout")]
@@ -51,7 +52,7 @@ public sealed class WorkflowSampleTests : IDisposable
         Assert.Empty(_workspace.EnumerateFileSystemInfos());
     }
 
-    /// <summary><see cref="PublishedProgram"/> stands in for this step.</summary>
+    /// <summary><see cref="TestedProgram"/> stands in for this step.</summary>
     [Fact]
     public void Server_IsBuiltInItsCheckout_WithItsSdk()
     {
@@ -72,7 +73,7 @@ public sealed class WorkflowSampleTests : IDisposable
     /// <summary>Uses a free port, because other tests run on the same machine.</summary>
     private async Task<(string Step, int Code, string Output)> RunAsync(string step)
     {
-        var environment = new Dictionary<string, string>(PublishedProgram.RuntimeEnvironment)
+        var environment = new Dictionary<string, string>(TestedProgram.RuntimeEnvironment)
         {
             ["NOMAD_ADDR"] = OnTestPort("http://127.0.0.1:4646"),
             ["RUNNER_TEMP"] = _temp.FullName,

@@ -7,6 +7,7 @@ namespace NomadNodes.Tests.Documents.Guides;
 /// <summary>
 /// Saves the files of the guides for Python, Go and other languages, and runs their commands. Only the full suite runs their sweeps.
 /// </summary>
+[Trait("Suite", "Full")]
 public sealed class OtherLanguagesTests
 {
     private const string Clone = "../nomadnodes/";
@@ -19,6 +20,7 @@ public sealed class OtherLanguagesTests
     public Task Python_FailsAndThenPasses() => FollowAsync("python.md", "pytest", "1 passed");
 
     [ToolsFact("sh", "curl")]
+    [Trait("Suite", "Plain")]
     public Task Shell_Passes() => FollowAsync("other-languages.md", "sh test.sh", "passed");
 
     [ToolsFact("node", "cp")]
@@ -31,6 +33,7 @@ public sealed class OtherLanguagesTests
     public Task Watcher_FailsAndThenPasses() => FollowAsync("test-a-watcher.md", "go test", "ok ");
 
     [Fact]
+    [Trait("Suite", "Plain")]
     public void WatcherSample_HasTheFinishedFiles()
     {
         var sample = Directory.GetFiles(Repository.PathOf("samples", "go", "watcher")).ToDictionary(
@@ -41,6 +44,7 @@ public sealed class OtherLanguagesTests
     }
 
     [ToolsFact("pytest")]
+    [Trait("Suite", "Plain")]
     public async Task PythonTestsOfTheReadmeFiles_Pass()
     {
         using var directory = new AgentDirectory();

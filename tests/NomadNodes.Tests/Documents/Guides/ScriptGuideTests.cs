@@ -5,6 +5,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>Saves the files of docs/test-a-script.md, and runs its commands.</summary>
+[Trait("Suite", "Full")]
 public sealed class ScriptGuideTests : IDisposable
 {
     private const string WholeSweep = "--sweep --require-all";
@@ -42,6 +43,7 @@ public sealed class ScriptGuideTests : IDisposable
     }
 
     [Fact]
+    [Trait("Suite", "Plain")]
     public void Sample_HasTheFinishedFiles()
     {
         Assert.Equal(5, Runs[^1].Files.Count);
