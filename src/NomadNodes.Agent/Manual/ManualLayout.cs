@@ -11,9 +11,9 @@ internal static class ManualLayout
 
     public static string Start() => Document("Contents", $"""
         <h1>Manual</h1>
-        <p>For NomadNodes {ProductVersion.Text}. Begin with the <a href="{ManualSetup.Address}{ManualFiles.Readme}">overview</a>.</p>
+        <p>For NomadNodes {ProductVersion.Text}. If you are new to it, read {Link(ManualContents.Overview)}
+        and {Link(ManualContents.Beginning)}.</p>
         {ManualContents.Html}
-        {(ManualContents.Others.Count == 0 ? "" : $"<p>Also: {string.Join(", ", ManualContents.Others.Select(Link))}.</p>")}
         """);
 
     public static string NotFound(string path) => Document("Not found", $"""
@@ -42,7 +42,7 @@ internal static class ManualLayout
         {content}
         </main>
         <nav aria-label="Pages">
-        <ul>{Item(ManualContents.Overview, current)}</ul>
+        <ul>{Item(ManualContents.Overview, current)}{Item(ManualContents.Beginning, current)}</ul>
         {string.Join('\n', ManualContents.Groups.Select(group => Group(group, current)))}
         </nav>
         </body>

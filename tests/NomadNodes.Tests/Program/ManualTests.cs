@@ -29,21 +29,24 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
     }
 
     [Fact]
-    public async Task Navigation_HasTheGroupsOfTheReadme_AndEveryPageOnce()
+    public async Task Navigation_HasTheGroupsOfAllPages_AndEveryPageOnce()
     {
         var navigation = (await _client.GetStringAsync(Start)).Split("<nav")[1];
 
-        var rows = File.ReadLines(Repository.PathOf("README.md"))
+        var rows = File.ReadLines(Repository.PathOf("docs", "README.md"))
+            .SkipWhile(line => line != "## All pages")
+            .Where(MarkdownLinks().IsMatch)
             .Select(line => line.Split('|', StringSplitOptions.TrimEntries))
-            .Where(cells => cells is ["", _, var pages, ..] && pages.Contains("](docs/", StringComparison.Ordinal))
             .ToList();
-        var groups = navigation.Split("<h2>")[1..].Select(group => group.Split("</h2>")).Where(group => group[0] != "More").ToList();
+        var groups = navigation.Split("<h2>")[1..].Select(group => group.Split("</h2>")).ToList();
         Assert.True(groups.Count > 3);
+        Assert.Equal(rows.Count, groups.Count);
         foreach (var group in groups)
         {
             var row = Assert.Single(rows, row => row[1] == WebUtility.HtmlDecode(group[0]));
             Assert.Equal(
-                MarkdownLinks().Matches(string.Concat(row)).Select(link => Start + link.Groups[1].Value),
+                MarkdownLinks().Matches(string.Concat(row))
+                    .Select(link => $"{Start}docs/{link.Groups[1].Value}".Replace("docs/../", "", StringComparison.Ordinal)),
                 Links().Matches(group[1]).Select(link => link.Groups[1].Value));
         }
 
@@ -172,7 +175,7 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
     [GeneratedRegex("<(?:a|img|link|script) [^>]*?(?:href|src)=\"([^\"]*)\"")]
     private static partial Regex Links();
 
-    [GeneratedRegex(@"\]\(((?:docs/)?[\w-]+\.md)\)")]
+    [GeneratedRegex(@"\]\(((?:\.\./)?[\w-]+\.md)\)")]
     private static partial Regex MarkdownLinks();
 
     [GeneratedRegex("<code class=\"file\"[^>]*>([^<]*)")]
