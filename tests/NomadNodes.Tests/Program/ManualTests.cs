@@ -35,7 +35,7 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
 
         var rows = File.ReadLines(Repository.PathOf("docs", "README.md"))
             .SkipWhile(line => line != "## All pages")
-            .Where(MarkdownLinks().IsMatch)
+            .Where(line => MarkdownLinks().IsMatch(line))
             .Select(line => line.Split('|', StringSplitOptions.TrimEntries))
             .ToList();
         var groups = navigation.Split("<h2>")[1..].Select(group => group.Split("</h2>")).ToList();
