@@ -19,8 +19,9 @@ internal sealed partial record CommandPage(string Name, string ServerArguments, 
                     .Order(StringComparer.Ordinal))
             .Select(name => Parse(name, File.ReadAllText(Repository.PathOf(name)).ReplaceLineEndings("\n")))];
 
-    /// <summary>Gets the commands that call the server.</summary>
-    internal IEnumerable<CommandBlock> Calls => Blocks.Where(block => block.Text.Contains("curl ", StringComparison.Ordinal));
+    /// <summary>Gets the commands that call the server. One with <c>exec</c> has its own, and its guide has a test.</summary>
+    internal IEnumerable<CommandBlock> Calls => Blocks.Where(block =>
+        block.Text.Contains("curl ", StringComparison.Ordinal) && !block.Text.Contains("nomadnodes exec ", StringComparison.Ordinal));
 
     /// <summary>A page that ends with a reset can be followed again, with the same results.</summary>
     internal bool CanBeRepeated => Calls.LastOrDefault()?.Text.Contains("/_emulator/reset", StringComparison.Ordinal) == true;
