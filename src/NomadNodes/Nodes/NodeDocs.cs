@@ -91,7 +91,7 @@ internal static class NodeDocs
             + "and the node stays ineligible.",
         Parameters = [Id],
         Body = new BodyDoc(
-            "DrainSpec.Deadline is in nanoseconds: 0 means no deadline, and a negative value stops all allocations at once. "
+            "DrainSpec.Deadline is in nanoseconds: 0 means no deadline, and a negative value forces the drain. "
                 + "MarkEligible has an effect only without a DrainSpec. Meta is stored in the node's LastDrain.",
             new Example(
                 """{"DrainSpec": {"Deadline": 3600000000000, "IgnoreSystemJobs": false}, "MarkEligible": false, "Meta": {"message": "maintenance"}}""",
