@@ -28,15 +28,15 @@ internal static class ManualLayout
         <meta charset="utf-8">
         <meta name="viewport" content="width=device-width, initial-scale=1">
         <title>{HtmlEncode(title)} · NomadNodes manual</title>
-        <link rel="icon" href="{DashboardControlEndpoints.Address}icon.svg">
+        <link rel="icon" href="{DashboardFile.Address}icon.svg">
         <link rel="stylesheet" href="{ManualSetup.Address}manual.css">
         <script type="module" src="{ManualSetup.Address}manual.js"></script>
         </head>
         <body>
         <header>
-        <strong><img src="{DashboardControlEndpoints.Address}icon.svg" alt="" width="20" height="20">NomadNodes</strong>
+        <strong><img src="{DashboardFile.Address}icon.svg" alt="" width="20" height="20">NomadNodes</strong>
         <a href="{ManualSetup.Address}">Contents</a>
-        <a href="{DashboardControlEndpoints.Address}">Dashboard</a> <a href="/swagger/index.html">API</a>
+        <a href="{DashboardFile.Address}">Dashboard</a> <a href="/swagger/index.html">API</a>
         </header>
         <main>
         {content}

@@ -7,8 +7,6 @@ namespace NomadNodes.Emulator;
 /// <summary>The endpoints for the files of the dashboard.</summary>
 internal static class DashboardControlEndpoints
 {
-    public const string Address = ControlApi.Prefix + "/ui/";
-
     public static void MapDashboard(this RouteGroupBuilder control)
     {
         var ui = control.MapGroup("/ui").WithMetadata(new DashboardEndpoint());

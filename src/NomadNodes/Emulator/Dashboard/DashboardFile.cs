@@ -7,6 +7,9 @@ namespace NomadNodes.Emulator;
 /// <summary>Sends a file of the dashboard, which is a resource of this assembly.</summary>
 internal sealed class DashboardFile(string name) : IResult
 {
+    /// <summary>The path under which the files are.</summary>
+    public const string Address = ControlApi.Prefix + "/ui/";
+
     private const string Prefix = "NomadNodes.Dashboard.";
 
     private static readonly FrozenSet<string> Names =

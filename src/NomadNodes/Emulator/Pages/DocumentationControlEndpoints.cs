@@ -25,7 +25,7 @@ internal static class DocumentationControlEndpoints
             $"<li><a href=\"{ControlApi.Prefix}{Path}/{name}\">{WebUtility.HtmlEncode(TitleOf(name))}</a></li>");
         return TypedResults.Text(
             "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>NomadNodes "
-                + $"documentation</title><link rel=\"icon\" href=\"{DashboardControlEndpoints.Address}icon.svg\"></head>\n"
+                + $"documentation</title><link rel=\"icon\" href=\"{DashboardFile.Address}icon.svg\"></head>\n"
                 + $"<body><h1>Documentation</h1>\n<ul>\n{string.Join('\n', links)}\n</ul></body></html>\n",
             "text/html; charset=utf-8");
     }

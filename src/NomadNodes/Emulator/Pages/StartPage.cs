@@ -27,7 +27,7 @@ internal sealed class StartPage(ServerSettings settings, CurrentMode mode) : IMi
         }
 
         context.Response.Headers.Vary = "Accept";
-        context.Response.Redirect(DashboardControlEndpoints.Address);
+        context.Response.Redirect(DashboardFile.Address);
         return Task.CompletedTask;
     }
 

@@ -14,11 +14,11 @@ internal sealed class UiHint(ServerSettings settings) : IMiddleware
         <html lang="en">
         <head>
         <meta charset="utf-8"><meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
-        <title>NomadNodes</title><link rel="icon" href="{DashboardControlEndpoints.Address}icon.svg">
+        <title>NomadNodes</title><link rel="icon" href="{DashboardFile.Address}icon.svg">
         </head>
         <body>
         <p>Nomad UI is disabled</p>
-        <p>This server is NomadNodes. Its <a href="{DashboardControlEndpoints.Address}">dashboard</a> shows the nodes, node pools and jobs.</p>
+        <p>This server is NomadNodes. Its <a href="{DashboardFile.Address}">dashboard</a> shows the nodes, node pools and jobs.</p>
         </body>
         </html>
 
