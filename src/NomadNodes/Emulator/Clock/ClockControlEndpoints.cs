@@ -58,14 +58,19 @@ internal static class ClockControlEndpoints
 internal sealed record ClockView(
     string Mode, double Scale, DateTimeOffset Now, DateTimeOffset? Next, string Elapsed, string Waits, long ResetUnixMs)
 {
-    public static ClockView Of(SimulatedClock clock, WaitTime waits) => new(
-        ModeOf(clock),
-        clock.Scale,
-        clock.GetUtcNow(),
-        clock.NextDue,
-        DurationText.Of(clock.Elapsed),
-        waits.Waits.ToString().ToLowerInvariant(),
-        clock.ResetTime().GetUtcNow().ToUnixTimeMilliseconds());
+    public static ClockView Of(SimulatedClock clock, WaitTime waits)
+    {
+        // The fixture fires timers by this time. If an advance came between the two reads, a timer must not see the earlier date.
+        var elapsed = clock.Elapsed;
+        return new(
+            ModeOf(clock),
+            clock.Scale,
+            clock.GetUtcNow(),
+            clock.NextDue,
+            DurationText.Of(elapsed),
+            waits.Waits.ToString().ToLowerInvariant(),
+            clock.ResetTime().GetUtcNow().ToUnixTimeMilliseconds());
+    }
 
     public static string ModeOf(SimulatedClock clock) => clock.IsFollowing ? "provider" : clock.Mode.ToString().ToLowerInvariant();
 }
