@@ -167,9 +167,8 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
     {
         var seen = _settling.Latest;
         var hasActed = false;
-        // An advance can move the clock during a round. Without a common time, components that are due at the same time could run in
-        // another order.
-        var time = new RoundTime(_clock.Epoch, _clock.GetUtcNow(), _clock.StandsStill);
+        // Without a common time, components that are due at the same time could run in another order.
+        var time = new RoundTime(_clock.Epoch, _clock.StandsStill, _clock.GetUtcNow());
         foreach (var runner in _runners)
         {
             if (_stopping.IsCancellationRequested)
@@ -209,7 +208,14 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
             }
 
             RunCallbacks();
-            var context = new SimulationContext(_store.Current, time.Now, time.StandsStill, _mode.Value.Simulation, _random)
+            var snapshot = _store.Current;
+            if (time.StandsStill && time.Now != _clock.GetUtcNow())
+            {
+                // An advance has moved the clock. The snapshot can have later writes, whose delays must not count from the round's time.
+                return true;
+            }
+
+            var context = new SimulationContext(snapshot, time.Now, time.StandsStill, _mode.Value.Simulation, _random)
             {
                 UseJobTimes = _mode.UseJobTimes,
                 Version = _mode.ApiVersion,
@@ -272,5 +278,5 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
     [LoggerMessage(Level = LogLevel.Error, Message = "{Reason}")]
     private static partial void LogStalled(ILogger logger, string reason);
 
-    private readonly record struct RoundTime(int Epoch, DateTimeOffset Now, bool StandsStill);
+    private readonly record struct RoundTime(int Epoch, bool StandsStill, DateTimeOffset Now);
 }

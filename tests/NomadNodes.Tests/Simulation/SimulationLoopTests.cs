@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
@@ -95,28 +96,54 @@ public sealed class SimulationLoopTests
     }
 
     [Fact]
-    public async Task Components_SeeTheSameTimeInARound_IfTheClockMovesMeanwhile()
+    public async Task Components_SeeTheSameTimeInARound_IfTheClockRuns()
     {
         var times = new List<DateTimeOffset>();
-        SimulationBench? moving = null;
+        SimulationBench? running = null;
         var first = new ScriptedComponent(context =>
         {
             times.Add(context.Now);
-            moving?.Clock.RunNext(moving.Clock.GetTimestamp() + Second.Ticks, moving.Clock.Epoch);
+            running?.RealTime.Advance(Second);
             return ValueTask.FromResult(StepResult.Idle);
         });
-        await using var bench = await StartAsync(first, new ScriptedComponent(context =>
+        await using var bench = new SimulationBench(first, new ScriptedComponent(context =>
         {
             times.Add(context.Now);
             return ValueTask.FromResult(StepResult.Idle);
         }));
-        await bench.SettleAsync();
-        moving = bench;
+        bench.Clock.Change(ClockMode.Real, 1);
+        running = bench;
 
+        await bench.InitializeAsync();
         await bench.SettleAsync();
 
-        Assert.All(times.Chunk(2), round => Assert.Equal(round[0], round[1]));
+        Assert.Equal(times[0], times[1]);
         Assert.NotEqual(times[0], bench.Clock.GetUtcNow());
+    }
+
+    [Fact]
+    public async Task Round_BeginsAgain_IfAnAdvanceAndAWriteOvertakeIt()
+    {
+        var goOn = new TaskCompletionSource();
+        var inside = new TaskCompletionSource();
+        var steps = new ConcurrentQueue<(string Name, DateTimeOffset Now, int Nodes)>();
+        ScriptedComponent Part(string name) => new(async context =>
+        {
+            steps.Enqueue((name, context.Now, context.Snapshot.Nodes.Count));
+            inside.TrySetResult();
+            await goOn.Task;
+            return StepResult.Idle;
+        });
+        await using var bench = await StartAsync(Part("a"), Part("b"));
+        var start = bench.Clock.GetUtcNow();
+        await inside.Task.WaitAsync(Timeouts.Long);
+
+        bench.Clock.RunNext(bench.Clock.GetTimestamp() + Second.Ticks, bench.Clock.Epoch);
+        await bench.Store.PutAsync(1);
+        goOn.SetResult();
+        await bench.SettleAsync();
+
+        Assert.Equal([("a", start, 0), ("a", start + Second, 1), ("b", start + Second, 1)], steps.Take(3));
     }
 
     [Fact]
