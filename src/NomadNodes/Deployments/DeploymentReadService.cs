@@ -49,7 +49,7 @@ internal sealed class DeploymentReadService(StateStore store, BlockingQuery bloc
         {
             Choice = _ => alloc => alloc.DeploymentID == deployment.ID,
         };
-        return await blocking.RunAsync(query, options.Index, options.Wait, aborted);
+        return await blocking.RunAsync(query, options, aborted);
     }
 
     public async ValueTask<Outcome<RowResult>> FindAsync(string id, ReadOptions options, CancellationToken aborted)

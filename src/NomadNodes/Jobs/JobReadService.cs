@@ -31,7 +31,7 @@ internal sealed class JobReadService(StateStore store, BlockingQuery blocking)
 
     public ValueTask<Outcome<RowResult>> VersionsAsync(
         string ns, string id, VersionDiffs diffs, ReadOptions options, CancellationToken aborted) =>
-        blocking.RunAsync(new JobVersionsQuery(store, new JobKey(ns, id), diffs), options.Index, options.Wait, aborted);
+        blocking.RunAsync(new JobVersionsQuery(store, new JobKey(ns, id), diffs), options, aborted);
 
     public ValueTask<Outcome<RowResult>> SubmissionAsync(
         string ns, string id, ulong version, ReadOptions options, CancellationToken aborted) =>

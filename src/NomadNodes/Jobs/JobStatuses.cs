@@ -20,7 +20,7 @@ internal sealed class JobStatuses(StateStore store, BlockingQuery blocking)
 
         var query = new JobStatusesQuery(
             store, selection, options.Narrow(filter, static job => job.Namespace, NamespaceCapability.ReadJob));
-        return blocking.RunAsync(query, options.Index, options.Wait, aborted);
+        return blocking.RunAsync(query, options, aborted);
     }
 }
 

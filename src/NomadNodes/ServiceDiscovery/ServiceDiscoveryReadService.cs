@@ -9,7 +9,7 @@ namespace NomadNodes.ServiceDiscovery;
 internal sealed class ServiceDiscoveryReadService(StateStore store, BlockingQuery blocking)
 {
     public ValueTask<ListResult> ListNamesAsync(Func<string, bool> isWanted, ReadOptions options, CancellationToken aborted) =>
-        blocking.RunAsync(new ServiceNamesQuery(store, isWanted), options.Index, options.Wait, aborted);
+        blocking.RunAsync(new ServiceNamesQuery(store, isWanted), options, aborted);
 
     public ValueTask<Outcome<ListResult>> ListAsync(JobKey service, InstancePage page, ReadOptions options, CancellationToken aborted) =>
         ListAsync(
@@ -60,8 +60,7 @@ internal sealed class ServiceDiscoveryReadService(StateStore store, BlockingQuer
         var missing = owner?.Exists(store.Current) == false ? owner : null;
         return RowFilter<ServiceRegistration>.Create(page.Filter, () => ServiceRegistrationFilterType.Instance)
             .Succeeded(out var filter, out var error)
-            ? blocking.RunAsync(
-                new ServiceInstancesQuery(store, watch, select, filter, page, missing), options.Index, options.Wait, aborted)
+            ? blocking.RunAsync(new ServiceInstancesQuery(store, watch, select, filter, page, missing), options, aborted)
             : new(missing?.NotFound ?? error);
     }
 }

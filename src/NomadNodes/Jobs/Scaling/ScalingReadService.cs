@@ -8,20 +8,19 @@ internal sealed class ScalingReadService(StateStore store, BlockingQuery blockin
 {
     public ValueTask<ListResult> ListPoliciesAsync(
         Func<ScalingPolicy, bool> filter, bool isByJob, ReadOptions options, CancellationToken aborted) =>
-        blocking.RunAsync(new ScalingPolicyListQuery(store, filter, isByJob), options.Index, options.Wait, aborted);
+        blocking.RunAsync(new ScalingPolicyListQuery(store, filter, isByJob), options, aborted);
 
     public ValueTask<RowResult> FindPolicyAsync(string id, ReadOptions options, CancellationToken aborted) =>
         blocking.RunAsync(
             new RowQuery<TextKey, ScalingPolicy>(store, Schemas.ScalingPolicies, static state => state.ScalingPolicies, new TextKey(id)),
-            options.Index,
-            options.Wait,
+            options,
             aborted);
 
     /// <summary>The namespace of a policy; null if it does not exist.</summary>
     public string? NamespaceOfPolicy(string id) => store.Current.ScalingPolicies.Find(new TextKey(id))?.Record.Namespace;
 
     public ValueTask<RowResult> FindScaleAsync(string ns, string id, ReadOptions options, CancellationToken aborted) =>
-        blocking.RunAsync(new JobScaleQuery(store, new JobKey(ns, id)), options.Index, options.Wait, aborted);
+        blocking.RunAsync(new JobScaleQuery(store, new JobKey(ns, id)), options, aborted);
 }
 
 /// <summary>

@@ -39,10 +39,6 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
     /// <summary>Gets whether <see cref="WaitForReadersAsync"/> has begun to wait since the last reader did.</summary>
     public bool IsWaitingForReaders => Volatile.Read(ref _rested) is not null;
 
-    /// <summary>Runs a query with the options of a request. See the other overload.</summary>
-    public ValueTask<TResult> RunAsync<TResult>(IBlockingQuery<TResult> query, in ReadOptions options, CancellationToken aborted) =>
-        RunAsync(query, options.Index, options.Wait, aborted, options.Target, options.Arrival);
-
     /// <summary>
     /// Waits until a number of readers have seen every change that was written before the call, and wait for the next one. Returns the
     /// targets of their requests.
@@ -105,35 +101,31 @@ internal sealed class BlockingQuery(WatchRegistry watches, TimeProvider time, Ra
     }
 
     /// <summary>
-    /// Runs a query until its index is greater than <paramref name="index"/>. If the wait ends earlier, the last result is returned. If the
+    /// Runs a query until its index is greater than that of the options. If the wait ends earlier, the last result is returned. If the
     /// index is 0, the query runs once without a watch. After a reset, the new result is returned, whatever its index is.
     /// </summary>
     /// <param name="query">The query.</param>
-    /// <param name="index">The index of the request, or 0.</param>
-    /// <param name="wait">
-    /// The wait time of the request, or zero. Nomad: missing and negative values and those above 300 s stand for 300 s. A random time of up
-    /// to 1/16 is added.
+    /// <param name="options">
+    /// The options of the request. Nomad: a missing or negative wait, and one above 300 s, stands for 300 s. A random time of up to 1/16 is
+    /// added.
     /// </param>
     /// <param name="aborted">A token that is cancelled if the client closes the connection.</param>
-    /// <param name="target">The target of the request, or null to hide the reader from <see cref="WaitForReadersAsync"/>.</param>
-    /// <param name="arrival">The timestamp from which the wait counts, or null for the present.</param>
-    public ValueTask<TResult> RunAsync<TResult>(
-        IBlockingQuery<TResult> query, ulong index, TimeSpan wait, CancellationToken aborted, string? target = null, long? arrival = null)
+    public ValueTask<TResult> RunAsync<TResult>(IBlockingQuery<TResult> query, in ReadOptions options, CancellationToken aborted)
     {
-        if (index == 0)
+        if (options.Index == 0)
         {
             return new ValueTask<TResult>(Run(query));
         }
 
         var waiter = watches.CreateWaiter();
-        waiter.Target = target;
+        waiter.Target = options.Target;
         try
         {
             Register(query, waiter);
             var response = Run(query);
-            if (query.IndexOf(response) <= index)
+            if (query.IndexOf(response) <= options.Index)
             {
-                return WaitAsync(query, waiter, response, index, wait, arrival, aborted);
+                return WaitAsync(query, waiter, response, options.Index, options.Wait, options.Arrival, aborted);
             }
 
             watches.Unregister(waiter);

@@ -11,7 +11,8 @@ public sealed class BlockingDeadlineTests
         var clock = new ManualTimeProvider();
         var blocking = new BlockingQuery(new WatchRegistry(), new LateTimers(clock, TimeSpan.FromMinutes(4)), new Random(1));
 
-        var read = blocking.RunAsync(new UnwatchedIndexQuery(() => 1), 1, TimeSpan.FromMinutes(5), default, arrival: 0).AsTask();
+        var options = new ReadOptions(1, TimeSpan.FromMinutes(5)) { Arrival = 0 };
+        var read = blocking.RunAsync(new UnwatchedIndexQuery(() => 1), options, default).AsTask();
         clock.Advance(TimeSpan.FromMinutes(2));
 
         Assert.Equal(0, clock.ArmedTimers);

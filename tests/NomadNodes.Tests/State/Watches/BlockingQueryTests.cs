@@ -137,7 +137,7 @@ public sealed class BlockingQueryTests
     public async Task RunAsync_GivesTheLastResult_IfTheClientIsGone()
     {
         using var client = new CancellationTokenSource();
-        var response = _blocking.RunAsync(_store.Read("a"), 1, TimeSpan.Zero, client.Token).AsTask();
+        var response = _blocking.RunAsync(_store.Read("a"), new ReadOptions(1, TimeSpan.Zero), client.Token).AsTask();
         Assert.False(response.IsCompleted);
         await client.CancelAsync();
 
@@ -237,7 +237,7 @@ public sealed class BlockingQueryTests
     }
 
     private Task<ulong> Start(TestQuery query, ulong index, TimeSpan wait = default) =>
-        Watch.OutOfContext(() => _blocking.RunAsync(query, index, wait, default).AsTask());
+        Watch.OutOfContext(() => _blocking.RunAsync(query, new ReadOptions(index, wait), default).AsTask());
 
     private ulong ReadThenWrite(ref bool first)
     {

@@ -38,7 +38,7 @@ public sealed class BlockingRaceTests
         var blocking = new BlockingQuery(watches, TimeProvider.System, new Random(1));
         store.Write("a");
         var all = Watch.OutOfContext(() =>
-            Enumerable.Range(0, 10_000).Select(_ => blocking.RunAsync(store.ReadAll(), 1, TimeSpan.Zero, default).AsTask()).ToList());
+            Enumerable.Range(0, 10_000).Select(_ => blocking.RunAsync(store.ReadAll(), new(1, TimeSpan.Zero), default).AsTask()).ToList());
         store.Write("b");
 
         Assert.Equal([2UL], (await Task.WhenAll(all).WaitAsync(Timeouts.Long)).Distinct());
@@ -61,7 +61,7 @@ public sealed class BlockingRaceTests
     {
         for (var index = 1UL; index < last;)
         {
-            var seen = await blocking.RunAsync(query, index, TimeSpan.Zero, default);
+            var seen = await blocking.RunAsync(query, new ReadOptions(index, TimeSpan.Zero), default);
             Assert.True(seen > index);
             index = seen;
         }
