@@ -20,10 +20,10 @@ internal sealed class Scenario
     private readonly RawClient _client;
     private readonly EmulatorDriver _driver;
     private readonly ReplayTime _time;
+    private readonly Watches _watches;
     private readonly ResponseComparer _comparer;
     private readonly CancellationToken _stop;
     private readonly Placeholders _responses = new();
-    private readonly Dictionary<string, Watch> _watches = [];
     private readonly Dictionary<string, EventLines> _streams = [];
 
     private Scenario(Recording recording, ServerUnderTest server, CancellationToken stop)
@@ -31,6 +31,7 @@ internal sealed class Scenario
         _recording = recording;
         _client = new RawClient(server.Address);
         _time = server.Time;
+        _watches = new Watches(server.Cluster);
         _driver = new EmulatorDriver(_client, stop);
         _comparer = new ResponseComparer(recording.Inputs, recording.IsPlain);
         _stop = stop;
@@ -63,6 +64,7 @@ internal sealed class Scenario
         {
             await RunAsync(step);
             await _time.SettleAsync(_stop);
+            await _watches.SettleAsync(_stop);
         }
     }
 
@@ -145,15 +147,17 @@ internal sealed class Scenario
         }
     }
 
-    private Task WatchAsync(Step step)
+    private async Task WatchAsync(Step step)
     {
         _watches[step.Label!] = new Watch(_client, RequestOf(step), _time, _stop);
-        return _time.PassAsync(TimeSpan.FromMilliseconds(150), _stop);
+        await _watches.SettleAsync(_stop);
+        await _time.PassAsync(TimeSpan.FromMilliseconds(150), _stop);
     }
 
     private async Task BlockedAsync(Step step)
     {
         await _time.PassAsync(step.Seconds("for", 0.3), _stop);
+        await _watches.SettleAsync(_stop);
         var watch = _watches[step.Subject];
         if (!watch.HasResponse)
         {

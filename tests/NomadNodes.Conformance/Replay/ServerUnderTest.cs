@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Time.Testing;
+using NomadNodes.Hosting;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 
@@ -18,6 +19,9 @@ internal sealed class ServerUnderTest(Uri address, IAsyncDisposable? owned = nul
     public Uri Address => address;
 
     public ReplayTime Time { get; init; } = ReplayTime.Real;
+
+    /// <summary>Gets the cluster, or null if the server is not in this process.</summary>
+    public Cluster? Cluster { get; init; }
 
     public static Task<ServerUnderTest> StartAsync() =>
         External is null ? StartInProcessAsync() : Task.FromResult(new ServerUnderTest(External));
@@ -41,6 +45,10 @@ internal sealed class ServerUnderTest(Uri address, IAsyncDisposable? owned = nul
         };
         var time = new FakeTimeProvider(DateTimeOffset.UtcNow);
         var app = await ServerApp.StartAsync(settings, time);
-        return new ServerUnderTest(app.Address, app) { Time = new ReplayTime(time, app.Cluster.Get<SimulationLoop>().SettleAsync) };
+        return new ServerUnderTest(app.Address, app)
+        {
+            Time = new ReplayTime(time, app.Cluster.Get<SimulationLoop>().SettleAsync),
+            Cluster = app.Cluster,
+        };
     }
 }
