@@ -3,7 +3,7 @@ namespace NomadNodes.Testing.Records;
 /// <summary>The settings of a drain in progress.</summary>
 public sealed record NomadDrainStrategy
 {
-    /// <summary>Gets the deadline in nanoseconds. 0 means no deadline, and a negative value stops all allocations at once.</summary>
+    /// <summary>Gets the deadline in nanoseconds. 0 means no deadline, and a negative value forces the drain.</summary>
     public long Deadline { get; init; }
 
     /// <summary>Gets whether allocations of system jobs keep running.</summary>
