@@ -60,7 +60,7 @@ internal static class JobEndpoints
     }
 
     /// <summary>Nomad: a GET can have the body of a POST.</summary>
-    private static async Task<Response> ListStatusesAsync(ReadRequest request, JobStatuses statuses)
+    private static async Task<Response> ListStatusesAsync(ReadRequest request, JobReadService reads)
     {
         if (request.Query.ReadBool("include_children", out var withChildren) is { } reason)
         {
@@ -89,7 +89,7 @@ internal static class JobEndpoints
 
         var selection = new JobStatusesSelection(
             ns, body?.Jobs!.Select(job => job.Key).ToHashSet(), withChildren || body?.IncludeChildren == true, request.List);
-        return await statuses.ListAsync(selection, request.Filter, request.Options, request.Aborted);
+        return await reads.ListStatusesAsync(selection, request.Filter, request.Options, request.Aborted);
     }
 
     private static async Task<Response> FindAsync(

@@ -17,6 +17,22 @@ internal sealed class JobReadService(StateStore store, BlockingQuery blocking)
             : new(error);
     }
 
+    /// <summary>
+    /// Lists jobs with their allocations and their latest deployment, the latest change first. User interfaces read this list.
+    /// </summary>
+    public ValueTask<Outcome<ListResult>> ListStatusesAsync(
+        JobStatusesSelection selection, string filterText, ReadOptions options, CancellationToken aborted)
+    {
+        if (!RowFilter<Job>.Create(filterText, () => JobFilterType.Instance).Succeeded(out var filter, out var error))
+        {
+            return new(JobStatusesQuery.ToServerError(error));
+        }
+
+        var query = new JobStatusesQuery(
+            store, selection, options.Narrow(filter, static job => job.Namespace, NamespaceCapability.ReadJob));
+        return blocking.RunAsync(query, options, aborted);
+    }
+
     public ValueTask<Outcome<RowResult>> FindAsync(string ns, string id, ReadOptions options, CancellationToken aborted) =>
         RunAsync(new RowQuery<JobKey, Job>(store, Schemas.Jobs, static state => state.Jobs, new JobKey(ns, id)), options, aborted);
 

@@ -6,7 +6,6 @@ internal static class JobSetup
 {
     public static IServiceCollection AddJobs(this IServiceCollection services) => services
         .AddScoped<JobReadService>()
-        .AddScoped<JobStatuses>()
         .AddScoped<JobWriteService>()
         .AddScoped<JobPlans>()
         .AddScoped<JobActions>()
