@@ -1,4 +1,3 @@
-using NomadNodes.Emulator;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Http;
@@ -26,26 +25,5 @@ public sealed class BlockingReadsTests : ServerTest
         await Server.SendOkAsync("POST", "/_emulator/reset");
 
         Assert.Equal(usual.Status, (await watch).Status);
-    }
-
-    [Theory]
-    [InlineData("/v1/services")]
-    [InlineData("/v1/service/web")]
-    [InlineData("/v1/job/web/services")]
-    [InlineData("/v1/job/web/versions")]
-    [InlineData("/v1/job/web/scale")]
-    [InlineData("/v1/jobs/statuses")]
-    [InlineData("/v1/scaling/policies")]
-    [InlineData("/v1/scaling/policy/" + TestServer.OtherId)]
-    public async Task Reader_CountsAsAWatcher_SoThatTheClockCanMove(string path)
-    {
-        var watch = Server.SendAsync("GET", path + "?index=1000");
-
-        var seen = await Server.SendOkAsync("GET", "/_emulator/requests/watchers");
-
-        Assert.Equal(path, Assert.Single(seen.GetProperty("Watchers").EnumerateArray()).GetProperty("Path").GetString());
-        Assert.Equal(1, Server.Cluster.Get<WaitDetector>().CountWaiting().Queries);
-        await Server.SendOkAsync("POST", "/_emulator/reset");
-        await watch;
     }
 }

@@ -98,17 +98,17 @@ public sealed class SimulationLoopTests
     [Fact]
     public async Task Components_SeeTheSameTimeInARound_IfTheClockRuns()
     {
-        var times = new List<DateTimeOffset>();
+        var times = new ConcurrentQueue<DateTimeOffset>();
         SimulationBench? running = null;
         var first = new ScriptedComponent(context =>
         {
-            times.Add(context.Now);
+            times.Enqueue(context.Now);
             running?.RealTime.Advance(Second);
             return ValueTask.FromResult(StepResult.Idle);
         });
         await using var bench = new SimulationBench(first, new ScriptedComponent(context =>
         {
-            times.Add(context.Now);
+            times.Enqueue(context.Now);
             return ValueTask.FromResult(StepResult.Idle);
         }));
         bench.Clock.Change(ClockMode.Real, 1);
@@ -116,9 +116,10 @@ public sealed class SimulationLoopTests
 
         await bench.InitializeAsync();
         await bench.SettleAsync();
+        await bench.SettleAsync();
 
-        Assert.Equal(times[0], times[1]);
-        Assert.NotEqual(times[0], bench.Clock.GetUtcNow());
+        Assert.All(times.Chunk(2), round => Assert.Equal(round[0], round[^1]));
+        Assert.True(times.Distinct().Count() > 1, "The clock did not run.");
     }
 
     [Fact]

@@ -24,6 +24,27 @@ public sealed class WatcherCallTests : ServerTest
         await reader.Response;
     }
 
+    [Theory]
+    [InlineData("/v1/services")]
+    [InlineData("/v1/service/web")]
+    [InlineData("/v1/job/web/services")]
+    [InlineData("/v1/job/web/versions")]
+    [InlineData("/v1/job/web/scale")]
+    [InlineData("/v1/jobs/statuses")]
+    [InlineData("/v1/scaling/policies")]
+    [InlineData("/v1/scaling/policy/" + TestServer.OtherId)]
+    public async Task Watchers_IncludeTheReadersOfServicesAndJobs(string path)
+    {
+        var watch = Server.SendAsync("GET", path + "?index=1000");
+
+        var seen = await Server.SendOkAsync("GET", Path);
+
+        Assert.Equal(path, Assert.Single(seen.GetProperty("Watchers").EnumerateArray()).GetProperty("Path").GetString());
+        Assert.Equal(1, Server.Cluster.Get<BlockingQuery>().CountResting());
+        await Server.SendOkAsync("POST", "/_emulator/reset");
+        await watch;
+    }
+
     [Fact]
     public async Task Wait_ListsTheJournal_IfNoClientWatches()
     {
