@@ -101,6 +101,24 @@ public sealed class HostLifetimeTests
     }
 
     [Fact]
+    public async Task HostThatStopsInItsStart_Passes_IfItsWorkerEndsAfterTheFixtureGotIt()
+    {
+        var error = await RunAsync(Way.Clock, nomad => Build(
+            _ => WorkIn(Place.Execute, async stop =>
+            {
+                await TickAsync(nomad, CancellationToken.None);
+                stop.ThrowIfCancellationRequested();
+            }),
+            life => WorkIn(Place.Started, async stop =>
+            {
+                await Task.Delay(Seconds(10), nomad.Clock.Provider, stop);
+                life.StopApplication();
+            })));
+
+        Assert.Null(error);
+    }
+
+    [Fact]
     public async Task HostThatHasStoppedItselfBeforeItsRun_IsStopped()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);

@@ -73,7 +73,7 @@ public sealed class HostStyleTests
         var stopsInItsStart = style is { Place: <= Place.Started, End: End.StopsTheApplication or End.StopsTheApplicationAndGoesOn };
         if (way is Way.Clock && stopsInItsStart && reference.Outcome is Passed)
         {
-            // The stop has cancelled a worker before the fixture got the host.
+            // A worker that the stop has cancelled has ended before the fixture got the host.
             return new Result(Cancelled, [.. reference.Writes.Where(write => write.Contains("work", StringComparison.Ordinal))]);
         }
 
@@ -102,11 +102,12 @@ public sealed class HostStyleTests
     {
         private readonly TimeProvider _time = nomad.Clock.Provider;
         private readonly DateTimeOffset _start = nomad.Clock.Provider.GetUtcNow();
+        private BackgroundService? _job;
 
         public IHost Build() => HostKit.Build(
             _ => WorkIn(Place.Stop, token => WriteAsync("sign-off", Seconds(3), token)),
             life => WorkIn(Place.Execute, token => WriteAsync("late", Seconds(100), Obeyed(life, token))),
-            life => WorkIn(Place.Execute, async token =>
+            life => _job = (BackgroundService)WorkIn(Place.Execute, async token =>
             {
                 await WriteAsync("job", Seconds(45), token);
                 life.StopApplication();
@@ -128,13 +129,20 @@ public sealed class HostStyleTests
                 case End.Throws:
                     throw new InvalidOperationException(Bug);
                 case End.StopsTheApplication:
-                    life.StopApplication();
+                    await StopApplicationAsync(life);
                     break;
                 case End.StopsTheApplicationAndGoesOn:
-                    life.StopApplication();
+                    await StopApplicationAsync(life);
                     await WriteAsync("more-work", Seconds(7), token);
                     break;
             }
+        }
+
+        // A stop during the start cancels the worker, which ends on the thread pool. Under Clock, the outcome depends on whether it has.
+        private Task StopApplicationAsync(IHostApplicationLifetime life)
+        {
+            life.StopApplication();
+            return style.Place is Place.Start or Place.Started ? Task.WhenAny(_job!.ExecuteTask!) : Task.CompletedTask;
         }
 
         // No time passes after the run, so its cleanup writes nothing.
