@@ -15,6 +15,7 @@ internal sealed class EventFollower(EventFollowers followers, EventRing ring, IE
     private volatile EventNode? _readUpTo;
     private volatile bool _isOver;
     private volatile bool _isWriteBlocked;
+    private volatile bool _hasTakenBatch;
     private volatile int _blockedWrites;
     private int _heartbeatIsDue = 1;
     private int _isCutOff;
@@ -40,6 +41,7 @@ internal sealed class EventFollower(EventFollowers followers, EventRing ring, IE
     /// <summary>Returns the next selected batch or a heartbeat, or null if the stream has ended.</summary>
     public async ValueTask<EventBatch?> NextAsync()
     {
+        _hasTakenBatch = false;
         _isWriteBlocked = false;
         while (!_isOver)
         {
@@ -104,6 +106,15 @@ internal sealed class EventFollower(EventFollowers followers, EventRing ring, IE
         }
     }
 
+    /// <summary>Gets whether the stream has events that it has yet to write, and is not held up by its client.</summary>
+    public bool IsAboutToWrite()
+    {
+        lock (_positionLock)
+        {
+            return !_isWriteBlocked && (_hasTakenBatch || SkipToSelected() is not null);
+        }
+    }
+
     /// <summary>Requests a heartbeat for the next read. Several requests count as one.</summary>
     public void Beat()
     {
@@ -151,6 +162,7 @@ internal sealed class EventFollower(EventFollowers followers, EventRing ring, IE
             var next = SkipToSelected();
             _readUpTo = next ?? _readUpTo;
             _taken += next is null ? 0 : 1;
+            _hasTakenBatch = next is not null;
             return next?.Batch;
         }
     }

@@ -45,6 +45,15 @@ internal sealed class EventFollowers : IThreadPoolWorkItem, IDisposable
         }
     }
 
+    /// <summary>Gets whether a stream has events that only the server keeps from its client.</summary>
+    public bool IsAnyAboutToWrite()
+    {
+        lock (_lock)
+        {
+            return _all.Exists(follower => follower.IsAboutToWrite());
+        }
+    }
+
     /// <summary>Adds a stream. If the server is stopping, the stream has already ended.</summary>
     public EventFollower Add(IEventSelector? selector, Action cutOff)
     {

@@ -32,6 +32,9 @@ internal sealed class EventLog : IDisposable
     /// <inheritdoc cref="EventFollowers.Progress"/>
     public long Progress => _followers.Progress();
 
+    /// <inheritdoc cref="EventFollowers.IsAnyAboutToWrite"/>
+    public bool IsAnyAboutToWrite => _followers.IsAnyAboutToWrite();
+
     /// <summary>Adds batches. The writer calls this method after the snapshot with the changes is visible.</summary>
     public void Append(IReadOnlyList<EventBatch> batches)
     {

@@ -86,7 +86,7 @@ internal sealed class WaitDetector(
     {
         var waiting = CountWaiting();
         var look = new RequestSample(requests.Now, waiting, store.Events.Progress) { BegunSleeps = sleepers.Begun };
-        var isSending = requests.Queues.IsAnySending;
+        var isSending = (waiting.Streams > 0 && store.Events.IsAnyAboutToWrite) || requests.Queues.IsAnySending;
         var nodesAndJobsIndex = Math.Max(store.Current.Nodes.Index, store.Current.Jobs.Index);
         var hasChanged = requests.Begun != begun || requests.Ended != ended || store.Watches.IsWaking;
         lock (_lock)

@@ -74,7 +74,7 @@ internal enum WaitVerdict
     /// <summary>A request of the service is neither answered nor blocked.</summary>
     RequestInProgress,
 
-    /// <summary>A request has ended, but the operating system has not sent all of its response.</summary>
+    /// <summary>A stream has yet to write its events, or the operating system has not sent all of a response.</summary>
     ResponseOnItsWay,
 
     /// <summary>The service has no waiting request, and does not poll.</summary>
@@ -95,7 +95,7 @@ internal sealed record ServiceObservation(RequestSample Look, RequestSample? Las
     /// <summary>Gets whether a request began, ended or woke during the look, so that its counts do not fit together.</summary>
     public bool HasChangedMeanwhile { get; init; }
 
-    /// <summary>Gets whether the operating system holds back data that the service is ready to receive.</summary>
+    /// <summary>Gets whether a stream or the operating system holds back data that the service is ready to receive.</summary>
     public bool IsSending { get; init; }
 
     /// <summary>Gets whether the service has repeated a request without an effect since the last change.</summary>
