@@ -80,20 +80,27 @@ internal sealed class CrashWatcher(ServerLink link, SweptClocks clocks, SweptSer
 
     private async Task CrashAsync(ServerLink cluster, CancellationToken stop)
     {
-        var holds = cluster.Clock.Holds;
-        Task downtime, ended;
-        using (holds.Add(Holder))
+        Task restart;
+        using (cluster.Clock.Holds.Add(Holder))
         {
-            downtime = DelayAsync(cluster, stop);
-            ended = _ended = services.CrashAsync();
+            var downtime = DelayAsync(cluster, stop);
+            var ended = _ended = services.CrashAsync();
             _isRestarted = false;
             clocks.IsDroppingRequests = true;
             // The server holds the requests until the POST, so a worker that is not cancelled yet has no error to react to.
             await WaitAtMostAsync(ended, FirstHold, stop);
             await cluster.SendAsync(HttpMethod.Post, Path, null, stop);
             await WaitAtMostAsync(ended, FirstHold, stop);
+            // The restart must wait for its timer before the clock can move.
+            restart = RestartAfterAsync(downtime, ended, cluster, stop);
         }
 
+        await restart;
+    }
+
+    private async Task RestartAfterAsync(Task downtime, Task ended, ServerLink cluster, CancellationToken stop)
+    {
+        var holds = cluster.Clock.Holds;
         // This continues inside the timer's callback, so the clock stays until the next hold begins.
         await downtime.ConfigureAwait(false);
         using var patience = holds.Add(Holder);
