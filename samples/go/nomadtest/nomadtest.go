@@ -98,9 +98,10 @@ type Cluster struct {
 	// Timeout limits Run in real time. The default of 30 seconds grows up to five minutes while the clock moves. Other values do not.
 	Timeout time.Duration
 
-	t       testing.TB
-	allowed []string
-	cancels []context.CancelFunc
+	t          testing.TB
+	allowed    []string
+	cancels    []context.CancelFunc
+	firstPause time.Duration
 }
 
 // New creates an empty cluster. Options change it, as Object{"Acl": true} or Object{"NomadVersion": "1.9"} do.
@@ -117,7 +118,7 @@ func New(t testing.TB, options ...Object) *Cluster {
 	path := "/_emulator/clusters/" + clusterName(t)
 	var created struct{ Address string }
 	server.Call("POST", path, body, &created)
-	c := &Cluster{Address: created.Address, Timeout: defaultTimeout, t: t}
+	c := &Cluster{Address: created.Address, Timeout: defaultTimeout, t: t, firstPause: firstPause}
 	t.Cleanup(func() {
 		t.Helper()
 		c.finish()
@@ -312,18 +313,21 @@ func (c *Cluster) Run(worker func(context.Context) error) {
 	c.t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
 	c.cancels = append(c.cancels, cancel)
-	done := make(chan error, 1)
+	done := make(chan struct{})
+	// This error stays if the worker calls t.Fatal, which ends its goroutine.
+	err := errors.New("the worker has not returned")
 	go func() {
-		// This error stays if the worker calls t.Fatal, which ends its goroutine.
-		err := errors.New("the worker has not returned")
-		defer func() { done <- err }()
+		defer close(done)
 		err = worker(ctx)
 	}()
 
 	start := time.Now()
 	limit := runLimit{length: c.Timeout, canGrow: c.Timeout == defaultTimeout}
 	// The server cannot see that a worker has started. If a watcher of an earlier run still waits, it makes no pause.
-	time.Sleep(firstPause)
+	select {
+	case <-done:
+	case <-time.After(c.firstPause):
+	}
 	// Even the fastest worker gets a step, because a sweep refuses a test without steps.
 	for {
 		var step struct {
@@ -334,7 +338,7 @@ func (c *Cluster) Run(worker func(context.Context) error) {
 		c.Call("POST", "/_emulator/clock/step", Object{"By": "0s"}, &step)
 		limit.note(step.Now, time.Since(start))
 		select {
-		case err := <-done:
+		case <-done:
 			if err != nil {
 				c.t.Fatalf("The worker has failed: %v", err)
 			}

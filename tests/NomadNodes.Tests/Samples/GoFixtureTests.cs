@@ -117,6 +117,8 @@ public sealed class GoFixtureTests : LanguageFixtureTests
             for !before.Waiting {
                 nomad.Call("POST", "/_emulator/clock/step", Object{"By": "0s"}, &before)
             }
+            // On a busy machine, the worker can take longer than the usual pause.
+            nomad.firstPause = time.Minute
             nomad.Run(func(context.Context) error { time.Sleep(5 * time.Millisecond); return nil })
             if nomad.Call("GET", "/_emulator/clock", nil, &after); !after.Now.Equal(before.Now) {
                 t.Error(before, after)

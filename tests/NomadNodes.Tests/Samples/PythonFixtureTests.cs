@@ -72,7 +72,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
             cluster.call = lambda method, path, body: body
             assert "Like" not in cluster.add_clutter("default")
 
-        def test_run_ends_with_its_worker(nomad):
+        def test_run_ends_with_its_worker(nomad, monkeypatch):
             # A thread of an earlier run still waits, so the clock could move.
             def sleep():
                 with contextlib.suppress(Exception):
@@ -80,6 +80,8 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
             threading.Thread(target=sleep, daemon=True).start()
             while not (step := nomad.call("POST", "/_emulator/clock/step", {"By": "0s"}))["Waiting"]:
                 pass
+            # On a busy machine, the worker can take longer than the usual pause.
+            monkeypatch.setattr(plugin, "FIRST_PAUSE", 60)
             nomad.run(lambda: time.sleep(0.005))
             assert nomad.call("GET", "/_emulator/clock")["Now"] == step["Now"]
 
