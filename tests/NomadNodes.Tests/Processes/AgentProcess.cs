@@ -17,13 +17,18 @@ internal sealed class AgentProcess : IDisposable
     // Far more than it takes: only a process that hangs meets it.
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(60);
 
+    // A sweep runs its command many times.
+    private static readonly TimeSpan MaxWaitForASweep = TimeSpan.FromMinutes(5);
+
     private readonly Process _process;
+    private readonly bool _isSweep;
     private readonly StringBuilder _output = new();
     private readonly Task<string> _errors;
     private bool _isKilled;
 
     private AgentProcess(AgentDirectory directory, string[] args)
     {
+        _isSweep = args.Any(arg => arg.StartsWith("--sweep", StringComparison.Ordinal));
         string[] command = [.. OperatingSystem.IsLinux() ? InBackground : [], .. directory.Program, .. args];
         var start = new ProcessStartInfo(command[0], command[1..])
         {
@@ -166,7 +171,7 @@ internal sealed class AgentProcess : IDisposable
     /// <summary>Waits for its end; the output is all of it, since the start.</summary>
     internal async Task<(int Code, string Output, string Errors)> EndAsync()
     {
-        using var timeout = new CancellationTokenSource(MaxWait);
+        using var timeout = new CancellationTokenSource(_isSweep ? MaxWaitForASweep : MaxWait);
         var rest = await _process.StandardOutput.ReadToEndAsync(timeout.Token);
         await _process.WaitForExitAsync(timeout.Token);
         return (_process.ExitCode, _output.Append(rest).ToString(), await _errors);

@@ -6,8 +6,8 @@ namespace NomadNodes.Tests.Samples;
 /// <summary>Runs a program of a sample as its user would.</summary>
 internal static class SampleRun
 {
-    /// <summary>The limit for a test runner. The first run of Go compiles its standard library.</summary>
-    internal static readonly TimeSpan TestRunnerLimit = TimeSpan.FromMinutes(5);
+    /// <summary>The limit for a test runner or a sweep that hangs. On a busy machine, a sweep that works can take five minutes.</summary>
+    internal static readonly TimeSpan TestRunnerLimit = TimeSpan.FromMinutes(15);
 
     /// <param name="folder">Where it runs.</param>
     /// <param name="environment">The variables that the user sets. Requests to this machine never use a proxy.</param>
@@ -35,9 +35,17 @@ internal static class SampleRun
         start.Environment["NO_PROXY"] = start.Environment["no_proxy"] = "127.0.0.1";
         using var process = Process.Start(start)!;
         using var timeout = new CancellationTokenSource(limit);
-        var streams = await Task.WhenAll(
-            process.StandardOutput.ReadToEndAsync(timeout.Token), process.StandardError.ReadToEndAsync(timeout.Token));
-        await process.WaitForExitAsync(timeout.Token);
-        return (process.ExitCode, string.Concat(streams));
+        try
+        {
+            var streams = await Task.WhenAll(
+                process.StandardOutput.ReadToEndAsync(timeout.Token), process.StandardError.ReadToEndAsync(timeout.Token));
+            await process.WaitForExitAsync(timeout.Token);
+            return (process.ExitCode, string.Concat(streams));
+        }
+        catch (OperationCanceledException error)
+        {
+            process.Kill(entireProcessTree: true);
+            throw new TimeoutException($"The command has not ended within {limit}: {string.Join(' ', command)}", error);
+        }
     }
 }
