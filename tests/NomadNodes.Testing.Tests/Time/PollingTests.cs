@@ -16,9 +16,11 @@ public sealed class PollingTests
         using var http = nomad.CreateClient();
         using var timer = new PeriodicTimer(Tick, time);
         var start = time.GetUtcNow();
+        // Each of the many responses must reach the service within a pause, also on a busy machine.
+        var pause = TimeSpan.FromMilliseconds(200);
         var tick = TickAsync();
 
-        await nomad.Clock.RunAsync(tick);
+        await nomad.Clock.RunAsync(tick, pause: pause);
 
         Assert.Equal(start + Tick, await tick);
 
@@ -26,7 +28,7 @@ public sealed class PollingTests
         {
             await timer.WaitForNextTickAsync();
             // The reads take the time of many pauses.
-            for (var real = Stopwatch.StartNew(); real.ElapsedMilliseconds < 600;)
+            for (var real = Stopwatch.StartNew(); real.Elapsed < 12 * pause;)
             {
                 await http.GetStringAsync("/v1/node/pool/default");
             }
