@@ -98,9 +98,10 @@ type Cluster struct {
 	// Timeout limits Run in real time. The default of 30 seconds grows up to five minutes while the clock moves. Other values do not.
 	Timeout time.Duration
 
-	t          testing.TB
-	allowed    []string
-	cancels    []context.CancelFunc
+	t       testing.TB
+	allowed []string
+	cancels []context.CancelFunc
+	// The tests of this package set a longer pause, so that they do not depend on the machine's load.
 	firstPause time.Duration
 }
 

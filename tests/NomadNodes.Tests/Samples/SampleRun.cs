@@ -6,7 +6,10 @@ namespace NomadNodes.Tests.Samples;
 /// <summary>Runs a program of a sample as its user would.</summary>
 internal static class SampleRun
 {
-    /// <summary>The limit for a test runner or a sweep that hangs. On a busy machine, a sweep that works can take five minutes.</summary>
+    /// <summary>
+    /// The limit for a test runner or a sweep. The first run of Go compiles its standard library, and on a busy machine, a sweep can take
+    /// more than five minutes.
+    /// </summary>
     internal static readonly TimeSpan TestRunnerLimit = TimeSpan.FromMinutes(15);
 
     /// <param name="folder">Where it runs.</param>

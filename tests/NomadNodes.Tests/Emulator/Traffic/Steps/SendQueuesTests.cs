@@ -36,7 +36,7 @@ public sealed class SendQueuesTests : IAsyncLifetime
 
         await ListNodesAsync(client, "keep-alive");
 
-        Assert.Equal("", await ReasonToStayAsync(timeout: "4s"));
+        Assert.Equal("", await _server.ReasonToStayAsync(timeout: "4s"));
     }
 
     private async Task WaitsForAPacedResponseAsync(string connection)
@@ -49,9 +49,9 @@ public sealed class SendQueuesTests : IAsyncLifetime
 
         await ListNodesAsync(client, connection);
 
-        Assert.Equal("A response is on its way to the service.", await ReasonToStayAsync(timeout: "100ms"));
+        Assert.Equal(StepCalls.OnItsWay, await _server.ReasonToStayAsync(timeout: "100ms"));
         client.Close();
-        Assert.Equal("", await ReasonToStayAsync(timeout: "1m"));
+        Assert.Equal("", await _server.ReasonToStayAsync(timeout: "1m"));
     }
 
     /// <summary>Returns the server's end of the connection.</summary>
@@ -72,11 +72,5 @@ public sealed class SendQueuesTests : IAsyncLifetime
         var request = $"GET /v1/nodes?resources=true HTTP/1.1\r\nHost: localhost\r\nConnection: {connection}\r\n\r\n";
         await client.SendAsync(Encoding.ASCII.GetBytes(request));
         await Timeouts.WaitUntilAsync(() => Requests.Ended == 2 && client.Available > 1000);
-    }
-
-    private async Task<string?> ReasonToStayAsync(string timeout)
-    {
-        var step = $$"""{"By": "0s", "Pause": "0s", "Silence": "0s", "Timeout": "{{timeout}}"}""";
-        return (await _server.SendOkAsync("POST", "/_emulator/clock/step", step)).GetProperty("Reason").GetString();
     }
 }
