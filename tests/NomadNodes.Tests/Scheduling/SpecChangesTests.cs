@@ -25,6 +25,8 @@ public sealed class SpecChangesTests
         ["disk"] = job => job.WithGroup(group => group with { EphemeralDisk = new EphemeralDisk { SizeMB = 151 } }),
         ["group name"] = job => job.WithGroup(group => group with { Name = "other" }),
         ["affinities"] = job => job with { Affinities = [new Affinity { LTarget = "a", Weight = 1 }] },
+        ["spreads"] = job => job.WithGroup(group => group with { Spreads = [new Spread { Attribute = "a", Weight = 1 }] }),
+        ["task affinities"] = job => job.WithTask(task => task with { Affinities = [new Affinity { LTarget = "a", Weight = 1 }] }),
     };
 
     [Theory]
@@ -45,12 +47,26 @@ public sealed class SpecChangesTests
     [InlineData("job meta", true)]
     [InlineData("disk", true)]
     [InlineData("group name", true)]
-    [InlineData("affinities", true)]
+    [InlineData("affinities", false)]
     public void NeedReplacement_IfTheTasksWouldRunOtherwise(string change, bool needed)
     {
         var before = Make.Job().WithTask(task => task with { Config = Map(("a", "1"), ("run_for", "10h")) });
 
-        Assert.Equal(needed, SpecChanges.NeedReplacement(before, Changes[change](before), "g"));
+        Assert.Equal(needed, SpecChanges.NeedReplacement(before, Changes[change](before), "g", ApiVersion.Default));
+    }
+
+    [Theory]
+    [InlineData("affinities")]
+    [InlineData("spreads")]
+    [InlineData("task affinities")]
+    public void NeedReplacement_ForAPreference_OnlyInOlderVersions(string change)
+    {
+        var before = Make.Job();
+
+        var replacing = VersionRules.Columns
+            .Where(column => SpecChanges.NeedReplacement(before, Changes[change](before), "g", column.Version));
+
+        Assert.Equal(["1.6.3", "1.7.7", "1.9.7"], replacing.Select(column => column.Release));
     }
 
     [Fact]
@@ -59,7 +75,7 @@ public sealed class SpecChangesTests
         var before = Make.Job().WithTask(task => task with { Config = Map(("a", "1"), ("b", "2")) });
         var after = Make.Job().WithTask(task => task with { Config = Map(("b", "2"), ("a", "1")), Env = new Dictionary<string, string>() });
 
-        Assert.False(SpecChanges.NeedReplacement(before, after, "g"));
+        Assert.False(SpecChanges.NeedReplacement(before, after, "g", ApiVersion.Default));
     }
 
     private static AnyValue Map(params (string Name, object? Value)[] members) =>

@@ -14,7 +14,8 @@ internal static class PlanDiff
     /// <param name="old">The stored job, or null if the job is new.</param>
     /// <param name="now">The planned job.</param>
     /// <param name="annotations">The scheduler's decision.</param>
-    public static JobDiff Of(Job? old, Job now, PlanAnnotations? annotations)
+    /// <param name="version">The version of Nomad whose rules apply.</param>
+    public static JobDiff Of(Job? old, Job now, PlanAnnotations? annotations, ApiVersion version)
     {
         var diff = JobComparison.Compare(old, now);
         return diff with
@@ -26,23 +27,28 @@ internal static class PlanDiff
                         group,
                         old?.FindGroup(group.Name),
                         now.FindGroup(group.Name),
-                        annotations?.DesiredTGUpdates?.GetValueOrDefault(group.Name))),
+                        annotations?.DesiredTGUpdates?.GetValueOrDefault(group.Name),
+                        version)),
             ],
         };
     }
 
-    private static TaskGroupDiff Annotate(TaskGroupDiff diff, TaskGroup? old, TaskGroup? now, DesiredUpdates? updates) => diff with
+    private static TaskGroupDiff Annotate(
+        TaskGroupDiff diff, TaskGroup? old, TaskGroup? now, DesiredUpdates? updates, ApiVersion version)
     {
-        Fields = [.. diff.Fields.Select(field => Annotate(field, old, now))],
-        Tasks =
-        [
-            .. diff.Tasks.Select(task => task with
-            {
-                Annotations = Annotate(task, Find(old, task.Name), Find(now, task.Name)) is { } annotation ? [annotation] : null,
-            }),
-        ],
-        Updates = updates is null ? null : Count(updates),
-    };
+        return diff with
+        {
+            Fields = [.. diff.Fields.Select(field => Annotate(field, old, now))],
+            Tasks =
+            [
+                .. diff.Tasks.Select(task => task with
+                {
+                    Annotations = Annotate(task, Find(old, task.Name), Find(now, task.Name), version) is { } text ? [text] : null,
+                }),
+            ],
+            Updates = updates is null ? null : Count(updates),
+        };
+    }
 
     private static FieldDiff Annotate(FieldDiff field, TaskGroup? old, TaskGroup? now)
     {
@@ -55,12 +61,12 @@ internal static class PlanDiff
         return field with { Annotations = [grows ? ForcesCreate : ForcesDestroy] };
     }
 
-    private static string? Annotate(TaskDiff diff, JobTask? old, JobTask? now) => diff.Type switch
+    private static string? Annotate(TaskDiff diff, JobTask? old, JobTask? now, ApiVersion version) => diff.Type switch
     {
         DiffType.None => null,
         DiffType.Added => ForcesCreate,
         DiffType.Deleted => ForcesDestroy,
-        _ => SpecChanges.NeedReplacement(old!, now!) ? ForcesReplacement : ForcesInPlace,
+        _ => SpecChanges.NeedReplacement(old!, now!, version) ? ForcesReplacement : ForcesInPlace,
     };
 
     private static JobTask? Find(TaskGroup? group, string name) => group?.Tasks?.FirstOrDefault(task => task.Name == name);

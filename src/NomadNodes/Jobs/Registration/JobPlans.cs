@@ -69,7 +69,7 @@ internal sealed class JobPlans(
         return new JobPlanResponse(
             decision.Completed, created, known?.JobModifyIndex ?? 0, NextLaunch(registration.Job), registered.Warnings)
         {
-            Diff = withDiff ? PlanDiff.Of(known, write.Jobs.Find(key)!, decision.Completed?.PlanAnnotations) : null,
+            Diff = withDiff ? PlanDiff.Of(known, write.Jobs.Find(key)!, decision.Completed?.PlanAnnotations, inputs.Version) : null,
         };
     }
 

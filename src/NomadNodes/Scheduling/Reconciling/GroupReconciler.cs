@@ -216,7 +216,7 @@ internal sealed class GroupReconciler(
     }
 
     private bool CanUpdateInPlace(Allocation alloc) =>
-        alloc.Job is { } old && !SpecChanges.NeedReplacement(old, _job, group.Name) && mayStay(alloc);
+        alloc.Job is { } old && !SpecChanges.NeedReplacement(old, _job, group.Name, run.Inputs.Version) && mayStay(alloc);
 
     private void Update(List<Allocation> canaries, NameIndex names, bool isFirstOfVersion, int placed)
     {

@@ -5,14 +5,19 @@ namespace NomadNodes.Scheduling;
 /// <summary>Decides whether allocations must be replaced for a new version of their job, or can be updated in place.</summary>
 internal static class SpecChanges
 {
-    internal static bool NeedReplacement(Job before, Job after, string groupName)
+    internal static bool NeedReplacement(Job before, Job after, string groupName, ApiVersion version)
     {
         if (before.FindGroup(groupName) is not { } old || after.FindGroup(groupName) is not { } now)
         {
             return true;
         }
 
-        if ((old.Tasks?.Count ?? 0) != (now.Tasks?.Count ?? 0) || GroupDiffers(before, old, after, now))
+        if ((old.Tasks?.Count ?? 0) != (now.Tasks?.Count ?? 0) || GroupDiffers(old, now))
+        {
+            return true;
+        }
+
+        if (version.Has(VersionRules.NewPreferenceReplacesAllocations) && PreferencesDiffer(before, old, after, now))
         {
             return true;
         }
@@ -20,7 +25,9 @@ internal static class SpecChanges
         foreach (var task in now.Tasks ?? [])
         {
             var previous = (old.Tasks ?? []).FirstOrDefault(other => other.Name == task.Name);
-            if (previous is null || TaskDiffers(previous, task) || !SameMaps(Meta(before, old, previous), Meta(after, now, task)))
+            if (previous is null
+                || TaskDiffers(previous, task, version)
+                || !SameMaps(Meta(before, old, previous), Meta(after, now, task)))
             {
                 return true;
             }
@@ -30,18 +37,20 @@ internal static class SpecChanges
     }
 
     /// <summary>Gets whether the new version requires a restart of the task.</summary>
-    internal static bool NeedReplacement(JobTask old, JobTask now) =>
-        TaskDiffers(old, now) || !SameMaps(old.Meta ?? NoTexts, now.Meta ?? NoTexts);
+    internal static bool NeedReplacement(JobTask old, JobTask now, ApiVersion version) =>
+        TaskDiffers(old, now, version) || !SameMaps(old.Meta ?? NoTexts, now.Meta ?? NoTexts);
 
-    private static bool GroupDiffers(Job before, TaskGroup old, Job after, TaskGroup now) =>
+    private static bool GroupDiffers(TaskGroup old, TaskGroup now) =>
         !Same(old.EphemeralDisk, now.EphemeralDisk)
         || !SameLists(old.Networks, now.Networks)
-        || !SameLists([.. before.Affinities ?? [], .. old.Affinities ?? []], [.. after.Affinities ?? [], .. now.Affinities ?? []])
-        || !SameLists([.. before.Spreads ?? [], .. old.Spreads ?? []], [.. after.Spreads ?? [], .. now.Spreads ?? []])
         || !SameVolumes(old.Volumes, now.Volumes)
         || !JsonValues.Same(old.Consul, now.Consul);
 
-    private static bool TaskDiffers(JobTask old, JobTask now) =>
+    private static bool PreferencesDiffer(Job before, TaskGroup old, Job after, TaskGroup now) =>
+        !SameLists([.. before.Affinities ?? [], .. old.Affinities ?? []], [.. after.Affinities ?? [], .. now.Affinities ?? []])
+        || !SameLists([.. before.Spreads ?? [], .. old.Spreads ?? []], [.. after.Spreads ?? [], .. now.Spreads ?? []]);
+
+    private static bool TaskDiffers(JobTask old, JobTask now, ApiVersion version) =>
         old.Driver != now.Driver
         || old.User != now.User
         || !JsonValues.Same(old.Config, now.Config)
@@ -55,7 +64,7 @@ internal static class SpecChanges
         || !SameLists(old.VolumeMounts, now.VolumeMounts)
         || !JsonValues.Same(old.DispatchPayload, now.DispatchPayload)
         || !JsonValues.Same(old.Schedule, now.Schedule)
-        || !SameLists(old.Affinities, now.Affinities)
+        || (version.Has(VersionRules.NewPreferenceReplacesAllocations) && !SameLists(old.Affinities, now.Affinities))
         || !Same(old.Lifecycle, now.Lifecycle)
         || !Same(old.Resources, now.Resources);
 

@@ -323,7 +323,7 @@ internal sealed class SystemGroup(
 
     private void UpdateOrReplace(PlacementNode node, Allocation alloc)
     {
-        if (alloc.Job is { } old && !SpecChanges.NeedReplacement(old, job, group.Name))
+        if (alloc.Job is { } old && !SpecChanges.NeedReplacement(old, job, group.Name, run.Inputs.Version))
         {
             _inPlace.Add(alloc);
             Changes.InPlaceUpdate++;
