@@ -47,7 +47,9 @@ internal static class GenericScheduler
     internal static void Run(EvaluationRun run, Job job, DeploymentPlan deployments)
     {
         var placers = new GroupPlacers(run);
-        var groups = (job.TaskGroups ?? []).Select(group => Reconcile(run, job, group, deployments, placers)).ToList();
+        // Nomad: the distinct rules of an update in place count the allocations before the plan, also those that it stops.
+        var before = new JobPresence(run.Allocs);
+        var groups = (job.TaskGroups ?? []).Select(group => Reconcile(run, job, group, deployments, placers, before)).ToList();
         deployments.Begin();
         foreach (var alloc in groups.SelectMany(group => group.InPlace))
         {
@@ -59,12 +61,14 @@ internal static class GenericScheduler
         deployments.Finish(isSettled: groups.TrueForAll(group => group.IsSettled));
     }
 
-    private static GroupReconciler Reconcile(EvaluationRun run, Job job, TaskGroup group, DeploymentPlan deployments, GroupPlacers placers)
+    private static GroupReconciler Reconcile(
+        EvaluationRun run, Job job, TaskGroup group, DeploymentPlan deployments, GroupPlacers placers, JobPresence before)
     {
+        var distinct = new Lazy<DistinctRules>(() => new DistinctRules(job, group, before, run.FindNode));
         var classifier = new AllocClassifier(job, run.Eval.ID, run.FindNode, run.Now, run.Inputs.Version);
         var own = run.Allocs.Where(alloc => alloc.TaskGroup == group.Name).ToList();
         var reconciler = new GroupReconciler(
-            run, group, new GroupAllocs(own, group, classifier), deployments, alloc => MayStay(run, group, alloc, placers));
+            run, group, new GroupAllocs(own, group, classifier), deployments, alloc => MayStay(run, group, alloc, placers, distinct.Value));
 
         // Nomad: a version whose allocations were all stopped, lost or drained gets another deployment, except in older versions.
         var countsStopped = run.Inputs.Version.Has(VersionRules.JobVersionIsDeployedOnce);
@@ -74,10 +78,14 @@ internal static class GenericScheduler
     }
 
     /// <summary>
-    /// Allocations can stay on a node that is not eligible for new ones, but not on a node that no longer matches the job.
+    /// Allocations can stay on a node that is not eligible for new ones, but not on a node that no longer matches the job. Those
+    /// that break a distinct rule wait for their replacement. Each evaluation asks again, so a rolling update moves only the surplus.
     /// </summary>
-    private static bool MayStay(EvaluationRun run, TaskGroup group, Allocation alloc, GroupPlacers placers) =>
-        run.FindNode(alloc.NodeID) is { } node && run.Job!.Reaches(node) && placers.Of(group).IsFeasible(node);
+    private static bool MayStay(EvaluationRun run, TaskGroup group, Allocation alloc, GroupPlacers placers, DistinctRules distinct) =>
+        run.FindNode(alloc.NodeID) is { } node
+        && run.Job!.Reaches(node)
+        && placers.Of(group).IsFeasible(node)
+        && (alloc.IsTerminal || distinct.LetStay(node));
 }
 
 /// <summary>Schedules system and sysbatch jobs, which have one allocation of each group on every matching node.</summary>

@@ -65,6 +65,13 @@ internal sealed class DistinctRules
         return null;
     }
 
+    /// <summary>Gets whether a live allocation can stay on its node. The counts include it, so they can have reached their limits.</summary>
+    internal bool LetStay(Node node) =>
+        !(_jobHosts && _presence.OnNode(node.ID) > 1)
+        && !(_groupHosts && _presence.OnNode(node.ID, _group) > 1)
+        && _properties.TrueForAll(
+            property => Target.Resolve(property.Counts.Target, node) is { } value && property.Counts.Of(value) <= property.Limit);
+
     private static bool IsDistinctHosts(Constraint constraint) =>
         constraint.Operand == Operators.DistinctHosts && !constraint.RTarget.Equals("false", StringComparison.OrdinalIgnoreCase);
 

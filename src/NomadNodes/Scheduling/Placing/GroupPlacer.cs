@@ -112,6 +112,9 @@ internal sealed class GroupPlacer
     /// <summary>Gets whether an allocation may stay on its node.</summary>
     internal bool IsFeasible(Node node) => _feasibility.Infeasible(node) is null;
 
+    /// <summary>Gets whether the allocations that the plan leaves are distinct enough for one of them to stay on its node.</summary>
+    internal bool IsDistinctOn(Node node) => _distinct.LetStay(node);
+
     /// <summary>
     /// Gets the nodes that do not match. After the first selection, the results of all classes are known, and the metrics contain them.
     /// </summary>

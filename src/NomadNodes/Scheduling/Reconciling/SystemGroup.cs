@@ -305,18 +305,20 @@ internal sealed class SystemGroup(
     private void Keep(PlacementNode node, Allocation alloc)
     {
         var isFeasible = placer.IsFeasible(node.Node);
-        Total += isFeasible ? 1 : 0;
         // Nomad: an allocation stays on a node that has stopped meeting the constraints, until the job is updated.
         if (AllocClassifier.IsCurrent(alloc, job))
         {
+            Total += isFeasible ? 1 : 0;
             Ignore();
         }
-        else if (isFeasible)
+        else if (isFeasible && placer.IsDistinctOn(node.Node))
         {
+            Total++;
             UpdateOrReplace(node, alloc);
         }
         else
         {
+            // Each stop lowers the counts of the distinct rules, so only the surplus stops.
             Stop(alloc);
         }
     }
