@@ -90,6 +90,9 @@ public sealed class MetricsApiTests
         Assert.Equal(200, figures[$"nomad_client_allocated_cpu{{{labels}}}"]);
         Assert.Equal(128, figures[$"nomad_client_allocated_memory{{{labels}}}"]);
         Assert.Equal(2, figures[$"nomad_client_allocations_running{{{labels}}}"]);
+        Assert.Equal(
+            figures.Single(figure => figure.Key.StartsWith("nomad_client_host_cpu_total{", StringComparison.Ordinal)).Value,
+            figures.Single(figure => figure.Key.StartsWith("nomad_client_host_cpu_total_percent{", StringComparison.Ordinal)).Value);
         var stats = await server.SendOkAsync("GET", "/v1/client/stats?node_id=" + Node);
         Assert.Equal(stats.GetProperty("Memory").GetProperty("Total").GetDouble(), figures[$"nomad_client_host_memory_total{{{labels}}}"]);
         Assert.Equal(

@@ -92,6 +92,7 @@ internal static class NodeMetrics
         metrics.Add(new("nomad.client.host.cpu.system", 25 * host.Cpu, cpu));
         metrics.Add(new("nomad.client.host.cpu.user", 75 * host.Cpu, cpu));
         metrics.Add(new("nomad.client.host.cpu.total", 100 * host.Cpu, cpu));
+        metrics.Add(new("nomad.client.host.cpu.total_percent", 100 * host.Cpu, cpu));
         metrics.Add(new("nomad.client.host.memory.total", host.MemoryTotal, labels));
         metrics.Add(new("nomad.client.host.memory.available", host.MemoryAvailable, labels));
         metrics.Add(new("nomad.client.host.memory.used", host.MemoryUsed, labels));
