@@ -24,6 +24,11 @@ internal sealed class ServerLink : IDisposable
     {
         _target = target;
         Guard = InheritedAddressGuard.For(target);
+        if (target.IsInProcess)
+        {
+            ProxyBypass.Add(target.Address);
+        }
+
         _ended = _end.Token;
         _http = target.CreateClient();
         _http.Timeout = Timeout.InfiniteTimeSpan;
