@@ -175,10 +175,12 @@ public sealed class NomadServer : IAsyncDisposable
     /// <summary>
     /// Keeps the calling code, and all work that it starts, from the address in the environment variable NOMAD_ADDR, which can be that of
     /// a real cluster. A request of <see cref="HttpClient"/> to it throws a <see cref="NomadAssertionException"/>, and so does
-    /// <see cref="DisposeAsync"/> afterwards. Other tests of the process are not affected. <c>WithNomad</c> calls this method.
+    /// <see cref="DisposeAsync"/> afterwards. Other tests of the process are not affected. <c>WithNomad</c> and
+    /// <c>StartService</c> call this method.
     /// </summary>
     /// <returns>
     /// Whether an address is refused. This server, other servers of this process, and the address in NOMAD_EMULATOR_ADDR never are.
+    /// Nor is a path under /_emulator.
     /// </returns>
     public bool RefuseInheritedAddress() => _link.Guard.Enter();
 

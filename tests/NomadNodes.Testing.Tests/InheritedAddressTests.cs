@@ -118,6 +118,74 @@ public sealed class InheritedAddressTests : IAsyncLifetime
         Assert.Empty(_received);
     }
 
+    [Fact]
+    public async Task StartService_GuardsATask()
+    {
+        var error = await Assert.ThrowsAsync<NomadAssertionException>(() => NomadSweep.RunAsync(async run =>
+        {
+            run.StartService(_ => GetAsync(ShellsAddress, "task"));
+            await run.Service;
+        }));
+
+        Assert.Contains("/task was refused", error.Message, StringComparison.Ordinal);
+        Assert.Empty(_received);
+    }
+
+    [Fact]
+    public async Task StartService_GuardsAHostEverywhere()
+    {
+        var service = new Service(ShellsAddress);
+        var address = new TaskCompletionSource<Uri>(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        await Assert.ThrowsAsync<NomadAssertionException>(() => NomadSweep.RunAsync(async run =>
+        {
+            run.StartService(() =>
+            {
+                var builder = WebApplication.CreateSlimBuilder();
+                service.AddTo(builder.WebHost.UseUrls("http://127.0.0.1:0"));
+                var app = builder.Build();
+                app.Lifetime.ApplicationStarted.Register(() => address.SetResult(new Uri(app.Urls.Single())));
+                return app;
+            });
+            await GetAsync(await address.Task, "");
+            await service.ExecuteTask!;
+        }));
+        await service.Disposal;
+
+        Assert.Empty(_received);
+        Assert.Equal(Service.Places, service.Refused.Distinct().Order());
+    }
+
+    [Fact]
+    public async Task StartService_LeavesTheTestUnguarded()
+    {
+        var error = await Record.ExceptionAsync(() => NomadSweep.RunAsync(async run =>
+        {
+            run.StartService(_ => Task.CompletedTask);
+            await GetAsync(ShellsAddress, "test");
+        }));
+
+        Assert.DoesNotContain("was refused", error?.Message ?? "", StringComparison.Ordinal);
+        Assert.Equal(["test"], _received);
+    }
+
+    [Theory]
+    [InlineData("_emulator", false)]
+    [InlineData("_emulator/clusters/mine", false)]
+    [InlineData("_emulators", true)]
+    [InlineData("_emulator/../v1/nodes", true)]
+    [InlineData("v1/nodes?path=/_emulator/", true)]
+    public async Task ControlApi_IsNeverRefused(string path, bool isRefused)
+    {
+        var nomad = await NomadServer.StartAsync();
+        nomad.RefuseInheritedAddress();
+
+        var error = await Record.ExceptionAsync(() => GetAsync(ShellsAddress, path));
+
+        Assert.Equal(isRefused, error is NomadAssertionException);
+        Assert.Same(error, await Record.ExceptionAsync(() => nomad.DisposeAsync().AsTask()));
+    }
+
     private static async Task<HttpStatusCode> GetAsync(Uri address, string place)
     {
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace NomadNodes.Testing.Control;
 
@@ -11,6 +12,7 @@ namespace NomadNodes.Testing.Control;
 internal sealed class InheritedAddressGuard(LinkTarget target) : IDisposable
 {
     private const string RequestEvent = "System.Net.Http.Request";
+    private const string ControlPath = "/_emulator";
 
     private static readonly AsyncLocal<InheritedAddressGuard?> Current = new();
     private static readonly Lazy<IDisposable> Subscription = new(() => DiagnosticListener.AllListeners.Subscribe(new Observer()));
@@ -51,6 +53,16 @@ internal sealed class InheritedAddressGuard(LinkTarget target) : IDisposable
         return !_refused.IsEmpty;
     }
 
+    /// <summary>Guards the endpoints of a host that is already built. A web server gives its requests a new execution context.</summary>
+    public void EnterInRequestsOf(IServiceProvider services)
+    {
+        if (!_refused.IsEmpty)
+        {
+            // The subscription ends with the host.
+            services.GetService<DiagnosticListener>()?.Subscribe(new EndpointObserver(this), EndpointObserver.Observes);
+        }
+    }
+
     public void Dispose() => ServersInProcess.TryRemove(this, out _);
 
     private bool IsHarmless(Endpoint endpoint) =>
@@ -62,6 +74,12 @@ internal sealed class InheritedAddressGuard(LinkTarget target) : IDisposable
     private void Check(HttpRequestMessage request)
     {
         if (request.RequestUri is not { IsAbsoluteUri: true } address || !_refused.ContainsKey(Endpoint.Of(address)))
+        {
+            return;
+        }
+
+        // No real Nomad has these paths. The fixture needs them if the variable names a shared server.
+        if (address.AbsolutePath == ControlPath || address.AbsolutePath.StartsWith($"{ControlPath}/", StringComparison.Ordinal))
         {
             return;
         }
@@ -91,6 +109,31 @@ internal sealed class InheritedAddressGuard(LinkTarget target) : IDisposable
             var text = Environment.GetEnvironmentVariable(name)?.Trim() ?? "";
             var url = text.Contains("://", StringComparison.Ordinal) ? text : $"http://{text}";
             return Uri.TryCreate(url, UriKind.Absolute, out var address) && address.Host.Length > 0 ? Of(address) : null;
+        }
+    }
+
+    /// <summary>Receives each request of a host before its first middleware, in the execution context of that request.</summary>
+    private sealed class EndpointObserver(InheritedAddressGuard guard) : IObserver<KeyValuePair<string, object?>>
+    {
+        private const string Activity = "Microsoft.AspNetCore.Hosting.HttpRequestIn";
+        private const string Start = $"{Activity}.Start";
+
+        public static bool Observes(string name) => name is Activity or Start;
+
+        public void OnNext(KeyValuePair<string, object?> value)
+        {
+            if (value.Key == Start)
+            {
+                guard.Enter();
+            }
+        }
+
+        public void OnCompleted()
+        {
+        }
+
+        public void OnError(Exception error)
+        {
         }
     }
 

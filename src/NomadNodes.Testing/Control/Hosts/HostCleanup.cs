@@ -47,8 +47,9 @@ internal sealed class HostCleanup
     private static async Task WaitBrieflyAsync(Task task) =>
         await task.WaitAsync(LongestStep).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    private static async Task DisposeAsync(IHost host)
+    private async Task DisposeAsync(IHost host)
     {
+        _stop.Guard?.Enter();
         if (host is IAsyncDisposable disposable)
         {
             await disposable.DisposeAsync();

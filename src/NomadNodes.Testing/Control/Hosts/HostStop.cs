@@ -48,6 +48,9 @@ internal sealed class HostStop
     /// <summary>Gets or sets whether the fixture has started the host.</summary>
     public bool IsStartedHere { get; set; }
 
+    /// <summary>Gets or sets what keeps the stop and the disposal from the cluster of the shell, or null.</summary>
+    public InheritedAddressGuard? Guard { get; set; }
+
     /// <summary>Gets or sets whether the program's entry point runs the host, as in a WebApplicationFactory.</summary>
     public bool HasEntryPoint { get; set; }
 
@@ -117,6 +120,7 @@ internal sealed class HostStop
         try
         {
             _isCalledHere = true;
+            Guard?.Enter();
             await _host.StopAsync(_cancellation.Token);
         }
         catch (Exception error)

@@ -127,6 +127,16 @@ internal sealed class ServiceHost
     public CancellationTokenRegistration Supervise(Func<IDisposable> hold) => _lifetime.ApplicationStopping.Register(() =>
         _lifetime.ApplicationStarted.Register(() => _ = Stop.RunOnceAsync(waitsForOthers: true, hold)));
 
+    /// <summary>Guards the code that does not run in the execution context of the start: requests, the stop and the disposal.</summary>
+    public void Guard(InheritedAddressGuard guard)
+    {
+        if (Stop.Guard is null)
+        {
+            Stop.Guard = guard;
+            guard.EnterInRequestsOf(_host.Services);
+        }
+    }
+
     /// <summary>Cancels a start that other code waits for.</summary>
     public void CancelStart() => _lifetime.StopApplication();
 

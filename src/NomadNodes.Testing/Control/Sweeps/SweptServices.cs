@@ -87,6 +87,7 @@ internal sealed class SweptServices(NomadServer nomad, SweptClocks clocks)
     private void Supervise(ServiceHost host)
     {
         clocks.AddHost(host);
+        host.Guard(nomad.Link.Guard);
         // The service uses the clock of the newest cluster whose provider the test has taken.
         host.Supervise(() => clocks.Links.First(link => link.Clock.IsInUse).Clock.Holds.Add("the stop of a host"));
     }
@@ -115,6 +116,7 @@ internal sealed class SweptServices(NomadServer nomad, SweptClocks clocks)
     {
         try
         {
+            nomad.Link.Guard.Enter();
             cluster.Clock.Threads.Mark();
             // The hold covers only the synchronous part, because the rest of a start can wait for the cluster or its clock.
             var start = BlockedStart.Call(clocks, cluster, () => service.Start(stop), error => NoteEnd(service, started.Task, error));
