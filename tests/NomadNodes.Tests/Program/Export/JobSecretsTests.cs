@@ -7,6 +7,8 @@ namespace NomadNodes.Tests.Program.Export;
 
 public sealed class JobSecretsTests
 {
+    private const string Digest = "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
+
     [Theory]
     [InlineData("""{"Env":{"A":"b"}}""")]
     [InlineData("""{"Config":{"auth":{"username":"u"}}}""")]
@@ -61,6 +63,14 @@ public sealed class JobSecretsTests
     [InlineData("git@nomad.example:a.git?ref=v1&sshkey=YQ==", "git@nomad.example:a.git?ref=v1&sshkey=redacted")]
     [InlineData("nomad.example/a?X-Amz-Signature=1&api%5Fkey=2", "nomad.example/a?X-Amz-Signature=redacted&api%5Fkey=redacted")]
     [InlineData("ssh://git@nomad.example:22/a@b?ref=v1", "ssh://git@nomad.example:22/a@b?ref=v1")]
+    [InlineData("docker://redis:7.2@" + Digest, "docker://redis:7.2@" + Digest)]
+    [InlineData("https://redis@" + Digest, "https://redis@" + Digest)]
+    [InlineData("docker://me:abc@nomad.example/redis:7@" + Digest, "docker://me:redacted@nomad.example/redis:7@" + Digest)]
+    [InlineData("redis://me:abc@sha256:6379", "redis://me:redacted@sha256:6379")]
+    [InlineData("sqlserver://db:1433;user=me@corp;password=a@b&c?;x=1", "sqlserver://db:1433;user=me@corp;password=redacted;x=1")]
+    [InlineData("jdbc:sqlserver://db;Password={a;b};x=1 -v", "jdbc:sqlserver://db;Password=redacted;x=1 -v")]
+    [InlineData("nomad.example/a?ref=v1;token=abc&region=eu", "nomad.example/a?ref=v1;token=redacted&region=eu")]
+    [InlineData("curl http://nomad.example; a=1;password=$1", "curl http://nomad.example; a=1;password=$1")]
     public void Url_LosesOnlyItsSecrets(string sent, string shown)
     {
         var job = new JsonObject { ["GetterSource"] = sent };
