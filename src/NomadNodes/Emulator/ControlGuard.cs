@@ -110,17 +110,19 @@ internal sealed class ControlGuard(ServerSettings server) : IMiddleware
     private static bool IsLoopback(IPAddress? address) =>
         address is not null && IPAddress.IsLoopback(address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address);
 
-    // Browsers send no Origin header with a simple GET request to another site, but they always send Sec-Fetch-Site.
-    private bool IsFromOtherSite(HttpRequest request) =>
-        request.Headers["Sec-Fetch-Site"].Any(site => site is not ("none" or "same-origin"))
-        || (request.Headers.Origin.Count > 0 && !IsOwnOrigin(request));
+    // A page cannot set Sec-Fetch-Site, and a reverse proxy can change the scheme and the host, so that header decides. Browsers send it
+    // only to HTTPS and to localhost. A page whose name was pointed to this server has the same origin, but not the token or a known host.
+    private static bool IsFromOtherSite(HttpRequest request) => request.Headers["Sec-Fetch-Site"].ToString() switch
+    {
+        "same-origin" => false,
+        "" or "none" => request.Headers.Origin.Count > 0 && !IsOwnOrigin(request),
+        _ => true,
+    };
 
-    // The Host header must be checked even if there is a token, because another site can point its name to this server. Its pages would
-    // then have that origin.
-    private bool IsOwnOrigin(HttpRequest request) =>
+    private static bool IsOwnOrigin(HttpRequest request) =>
         request.Headers.Origin is [{ } origin]
-        && origin.Equals($"{request.Scheme}://{request.Host.Value}", StringComparison.OrdinalIgnoreCase)
-        && IsKnownHost(request.Host.Host);
+        && (origin.Equals($"{request.Scheme}://{request.Host.Value}", StringComparison.OrdinalIgnoreCase)
+            || origin.Equals($"https://{request.Host.Value}", StringComparison.OrdinalIgnoreCase));
 
     /// <summary>
     /// Compares in constant time, so that the duration reveals nothing about the token. Header values are decoded as Latin-1, which keeps

@@ -47,17 +47,23 @@ public sealed class GuardSettingsTests
         Assert.Equal(403, await StatusAsync(any, "10.0.0.1", headers: [("Origin", "null")]));
     }
 
-    [Fact]
-    public async Task Token_DoesNotOpenTheApiToPagesOfAForeignName()
+    [Theory]
+    [InlineData("buildbox:4646", "http://buildbox:4646", null, 200)]
+    [InlineData("nomad.example", "https://nomad.example", null, 200)]
+    [InlineData("nomad.example", "https://nomad.example", "same-origin", 200)]
+    [InlineData("upstream:4646", "https://nomad.example", "same-origin", 200)]
+    [InlineData("buildbox:4646", "http://buildbox:8080", null, 403)]
+    [InlineData("nomad.example", "https://other.nomad.example", "same-site", 403)]
+    [InlineData("nomad.example", "http://nomad.example", "cross-site", 403)]
+    [InlineData("nomad.example", "chrome-extension://abc", "none", 403)]
+    public async Task Token_OpensTheApiToItsOwnPages_UnderAnyName(string host, string origin, string? site, int status)
     {
-        // The name of another site can be made to point here; its page would have the origin of this server.
-        (string, string)[] headers = [("Origin", "http://site.example"), ("X-Emulator-Token", "secret")];
+        (string, string)[] page = site is null ? [("Origin", origin)] : [("Origin", origin), ("Sec-Fetch-Site", site)];
 
-        Assert.Equal(403, await StatusAsync(new ControlSettings { Token = "secret" }, "127.0.0.1", host: "site.example", headers: headers));
-        Assert.Equal(
-            200,
-            await StatusAsync(
-                new ControlSettings { Token = "secret", Hosts = ["site.example"] }, "127.0.0.1", host: "site.example", headers: headers));
+        Assert.Equal(status, await StatusAsync(WithToken, "127.0.0.1", host, [.. page, ("X-Emulator-Token", Wire("gehéim"))]));
+        // The name of another site can be made to point here. Its page then has the origin of this server, but not the token.
+        Assert.Equal(403, await StatusAsync(WithToken, "127.0.0.1", host, page));
+        Assert.Equal(403, await StatusAsync(new ControlSettings(), "127.0.0.1", host, page));
     }
 
     [Theory]
