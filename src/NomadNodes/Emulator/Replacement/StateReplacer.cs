@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
@@ -23,8 +24,18 @@ internal sealed class StateReplacer(
 {
     /// <summary>Tells the services of the first state. Call it before the first write.</summary>
     /// <param name="handover">The result of <see cref="SaveForRestart"/> before a restart, or null at a start.</param>
-    public void Begin(SavedParts? handover) =>
-        Notify(handover is null ? ReplacementKind.Start : ReplacementKind.Restart, handover ?? SavedParts.None, store.Current);
+    /// <param name="isFromSeed">Whether the state is new, and was not loaded from the data directory.</param>
+    public void Begin(SavedParts? handover, bool isFromSeed)
+    {
+        if (handover is not null)
+        {
+            Notify(ReplacementKind.Restart, handover, store.Current);
+            return;
+        }
+
+        var agents = isFromSeed ? SavedAgents.None : SavedAgents.InferFrom(store.Current, clock.GetUtcNow());
+        Notify(ReplacementKind.Start, SavedParts.None.With(agents), store.Current);
+    }
 
     /// <summary>Collects what outlives a restart. Call it after the cluster has stopped.</summary>
     public SavedParts SaveForRestart() => Save(ReplacementKind.Restart);

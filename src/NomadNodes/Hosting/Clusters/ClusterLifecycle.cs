@@ -12,6 +12,7 @@ namespace NomadNodes.Hosting;
 internal sealed partial class ClusterLifecycle(
     ServerOptions server,
     ClusterOptions options,
+    StateOpener opener,
     StateStore store,
     NodeAgentStates agents,
     MachineFacts machines,
@@ -43,7 +44,7 @@ internal sealed partial class ClusterLifecycle(
         agents.Changed = simulation.OnAgentChanged;
         agents.TurningOff = OnTurningOff;
         agents.TurnedOff = watches.CloseAt;
-        replacer.Begin(options.Handover);
+        replacer.Begin(options.Handover, opener.IsFromSeed);
         store.Observe(new StateObservers(failed, options.IsRehearsal ? [history] : [history, detectors, machines], agents, simulation));
         simulation.Start();
     }

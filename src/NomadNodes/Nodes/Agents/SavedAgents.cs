@@ -12,6 +12,25 @@ internal sealed record SavedAgents(IReadOnlyDictionary<UuidKey, NodeAgentState> 
 {
     public static SavedAgents None { get; } = new(ImmutableDictionary<UuidKey, NodeAgentState>.Empty, [], 0);
 
+    /// <summary>
+    /// Infers the agents of a state that a new process has loaded, because they are not stored. A machine whose node is down for missed
+    /// heartbeats is off. The client of this agent starts with the process.
+    /// </summary>
+    public static SavedAgents InferFrom(Snapshot stored, DateTimeOffset now)
+    {
+        var ownClient = LocalClients.IdOf(stored.Identity.ServerId);
+        var states = new Dictionary<UuidKey, NodeAgentState>();
+        foreach (var (id, row) in stored.Nodes.Rows)
+        {
+            if (id != ownClient && row.Record.Status == NodeStatus.Down && NodeStatusRules.MissedHeartbeatAt(row.Record) is not null)
+            {
+                states[id] = new NodeAgentState { Phase = new AgentPhase.Off(), Since = now };
+            }
+        }
+
+        return None with { States = states };
+    }
+
     /// <summary>A restart of the server ends the faults that a test has set.</summary>
     public SavedAgents ForRestart() => this with { States = States.ToDictionary(agent => agent.Key, agent => WithoutFaults(agent.Value)) };
 
