@@ -39,7 +39,7 @@ export async function start({ port = 0, clock = "manual", args = [] } = {}) {
   };
 }
 
-export const launch = () => chromium.launch({ executablePath: process.env.CHROMIUM, args: ["--no-sandbox"] });
+export const launch = (args = []) => chromium.launch({ executablePath: process.env.CHROMIUM, args: ["--no-sandbox", ...args] });
 
 /** Opens a page with separate storage, in a shared browser or a new one. Errors in the page's own code fail the test that closes it. */
 export async function open(options = {}, shared = undefined) {

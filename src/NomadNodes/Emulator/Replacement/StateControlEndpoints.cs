@@ -27,8 +27,14 @@ internal static class StateControlEndpoints
         _ => new ControlError(["secrets: is not true or false."]),
     };
 
-    private static async Task<ControlResult<IndexResponse>> ImportAsync(ControlBody body, StateReplacer replacer) =>
-        StateDocumentReader.Read(body.Bytes, body.Errors) is { } document
-            ? new IndexResponse(await replacer.ImportAsync(document))
-            : new ControlError(body.Errors);
+    private static async Task<ControlResult<IndexResponse>> ImportAsync(ControlBody body, StateStore store, StateReplacer replacer)
+    {
+        if (StateDocumentReader.Read(body.Bytes, body.Errors) is not { } document)
+        {
+            return new ControlError(body.Errors);
+        }
+
+        ExportedStateSecrets.WarnOfMissing(document, store.Current, body.Errors);
+        return new IndexResponse(await replacer.ImportAsync(document));
+    }
 }

@@ -42,6 +42,7 @@ internal static class StateDocs
             * Without an `Index`, the document is a seed. `{}` is a fresh server.
             * With an `Index`, it is an exported state, and is restored exactly. It needs `Identity`, `TableIndexes`, the built-in pools,
               each node's pool, and everything that a registration would generate. No index can be above that of the object around it.
+            * `Warnings` says if a variable is left empty, or a token gets a new secret, because the document has no secrets.
             * Blocking queries continue to wait if the new index is not above theirs, as after a restore on a real server.
             """,
     };

@@ -57,6 +57,39 @@ internal static class ExportedStateSecrets
         };
     }
 
+    /// <summary>Warns of the variables and tokens that are of no use after the document is loaded, because it lacks their secrets.</summary>
+    /// <param name="document">An exported state or a seed.</param>
+    /// <param name="known">The state from which an exported one takes missing secrets, or null.</param>
+    /// <param name="errors">Receives the warnings.</param>
+    public static void WarnOfMissing(StateDocument document, Snapshot? known, DocumentErrors errors)
+    {
+        var isSeed = document.Index is null;
+        var source = isSeed ? null : known;
+        var remedy = isSeed ? "Set SecretID to choose one." : "Export the state with ?secrets=true to keep them.";
+        var empty = (document.Variables ?? [])
+            .Where(variable => variable.Items is null
+                && source?.Variables.Find(new VariableKey(variable.Namespace, variable.Path))?.Record.Items is null)
+            .ToList();
+        if (empty.Count > 0)
+        {
+            errors.Warn("empty variables", () =>
+                $"Variables: the document has no items for {Describe(empty[0].Path, empty.Count)}, so they are empty. {remedy}");
+        }
+
+        var generated = (document.ACL?.Tokens ?? [])
+            .Where(token => token.SecretID.Length == 0 && source?.Acl.Tokens.Find(UuidKey.Of(token.AccessorID)) is null)
+            .ToList();
+        if (generated.Count > 0)
+        {
+            var first = generated[0].Name.Length > 0 ? generated[0].Name : generated[0].AccessorID;
+            errors.Warn("generated secrets", () =>
+                $"ACL.Tokens: the document has no secret for {Describe(first, generated.Count)}, so new secrets are generated. {remedy}");
+        }
+    }
+
+    private static string Describe(string first, int count) =>
+        $"'{PrintableText.Escape(first)}'" + (count > 1 ? $" and {count - 1} more" : "");
+
     private static StateAcl Without(StateAcl acl) => acl with
     {
         Tokens = new ChangedList<ACLToken>(acl.Tokens ?? [], static token => token with { SecretID = "" }),

@@ -63,6 +63,12 @@ internal sealed partial class SeedCatalog(ServerSettings settings)
     {
         var own = new DocumentErrors();
         var document = TryReadBytes(path, own) is { } json ? StateDocumentReader.Read(json, own, DocumentSource.File) : null;
+        // An exported state can be a backup that is loaded as a seed.
+        if (document?.Index is not null)
+        {
+            ExportedStateSecrets.WarnOfMissing(document, known: null, own);
+        }
+
         errors.AddRange(own.Select(error => $"Seed {path}: {error}"));
         foreach (var warning in own.Warnings)
         {

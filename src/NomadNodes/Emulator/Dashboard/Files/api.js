@@ -60,8 +60,10 @@ function messageOf(text) {
 export async function act(method, path, body) {
   try {
     const text = await (await request(path, { method, body })).text();
-    announce([curl(method, path, body)]);
-    return text ? JSON.parse(text) : {};
+    const response = text ? JSON.parse(text) : {};
+    // Only an import has warnings that the user must not miss: it can lose secrets.
+    announce([curl(method, path, body)], undefined, path === "/_emulator/state" ? response.Warnings : []);
+    return response;
   } catch (error) {
     announce([curl(method, path, body)], error);
     return null;
@@ -89,9 +91,9 @@ export async function actOnAll(items, requestOf) {
   announce(items.map(item => curl(...requestOf(item))), errors[0]);
 }
 
-/** Shows the commands of an action, and its error. @param {string[]} commands @param {unknown} [error] */
-export function announce(commands, error) {
-  document.dispatchEvent(new CustomEvent("action", { detail: { commands, error: error instanceof Error ? error.message : "" } }));
+/** Shows the commands of an action, and its error or warnings. @param {string[]} commands @param {unknown} [error] @param {string[]} [warnings] */
+export function announce(commands, error, warnings = []) {
+  document.dispatchEvent(new CustomEvent("action", { detail: { commands, warnings, error: error instanceof Error ? error.message : "" } }));
 }
 
 /** @param {string} text */

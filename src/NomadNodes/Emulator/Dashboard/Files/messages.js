@@ -4,6 +4,17 @@ import { ask } from "./dialog.js";
 import { html, render } from "./html.js";
 import { plural } from "./text.js";
 
+/** @param {string} text @returns {Promise<void>} */
+async function copy(text) {
+  if (navigator.clipboard) return navigator.clipboard.writeText(text);
+  // Browsers offer that object only to localhost and HTTPS, and a shared server can have neither.
+  document.addEventListener("copy", event => {
+    event.clipboardData?.setData("text/plain", text);
+    event.preventDefault();
+  }, { once: true });
+  document.execCommand("copy");
+}
+
 customElements.define("nn-messages", class extends HTMLElement {
   /** The commands of all actions that succeeded: together they repeat what the user did. @type {string[]} */
   #all = [];
@@ -21,7 +32,7 @@ customElements.define("nn-messages", class extends HTMLElement {
         return;
       }
 
-      await navigator.clipboard.writeText((button.value === "all" ? this.#all : this.#last).join("\n"));
+      await copy((button.value === "all" ? this.#all : this.#last).join("\n"));
       button.textContent = "Copied";
     });
     document.addEventListener("requests-sent", event => {
@@ -41,11 +52,11 @@ customElements.define("nn-messages", class extends HTMLElement {
     });
   }
 
-  /** @param {{commands: string[], error: string}} action */
-  #show({ commands, error }) {
+  /** @param {{commands: string[], warnings: string[], error: string}} action */
+  #show({ commands, warnings, error }) {
     this.#last = commands;
     if (!error) this.#all.push(...commands);
-    render(this, html`<article class="${error && "error"}">${error && html`<p>${error}</p>`}
+    render(this, html`<article class="${(error || warnings.length > 0) && "error"}">${error && html`<p>${error}</p>`}${warnings.map(warning => html`<p>${warning}</p>`)}
       <code title="${commands[0]}">${commands[0]}</code>${commands.length > 1 && html`<small>and ${plural(commands.length - 1, "more", "more")}</small>`}
       <button value="last" data-key="last ${this.#all.length}" title="Copy what does the same in a terminal">Copy</button>
       ${this.#all.length > commands.length && html`<button value="all" data-key="all ${this.#all.length}" title="Copy the commands of everything that was done on this page">Copy all ${this.#all.length.toLocaleString("en")}</button>`}

@@ -31,7 +31,7 @@ customElements.define("nn-state", class extends HTMLElement {
         <footer><button class="primary" data-do="save">Save a snapshot…</button></footer></section>
       <section class="card"><h2>Seeds</h2><p class="hint">What a cluster starts with. A reset replaces everything in it.</p>
         <table>${seeds.map(name => html`<tr data-key="${name}"><td class="wide"><b>${name}</b></td><td class="actions"><button data-do="reset" value="${name}" aria-label="Reset to ${name}">Reset…</button></td></tr>`)}</table></section>
-      <section class="card"><h2>File</h2><p class="hint">The state as JSON. Each file can be a seed, too.</p>
+      <section class="card"><h2>File</h2><p class="hint">The state as JSON. Each file can be a seed, too. A download has no secrets of tokens or variables, so it is no <a href="/_emulator/docs/back-up-data.md" target="_blank">backup</a>.</p>
         <footer><button data-do="download">Download the state</button> <label class="button">Upload a state or seed<input type="file" accept=".json,application/json"></label></footer></section>
       <section class="card"><h2>Clusters</h2><p class="hint">One server can run many, each with a state, a clock and faults of its own.</p>
         <table><tr data-key=" default"><td class="wide">${cluster ? html`<a href="?#state">default cluster</a>` : html`<b>default cluster</b>`}</td><td></td></tr>${model.clusters.map(name => html`
