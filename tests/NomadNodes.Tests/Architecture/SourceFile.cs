@@ -8,7 +8,8 @@ internal sealed partial record SourceFile(string Path, string Text)
 {
     public static IReadOnlyList<SourceFile> All { get; } = ReadAll();
 
-    public string Folder => Path[..Path.IndexOf('/')];
+    /// <summary>The top folder. A file that the server shares with the fixture belongs to the folder of its namespace.</summary>
+    public string Folder => Path.StartsWith("../", StringComparison.Ordinal) ? Namespace.Split('.')[1] : Path[..Path.IndexOf('/')];
 
     public string Namespace => Declaration().Match(Text).Groups[1].Value;
 
@@ -28,7 +29,8 @@ internal sealed partial record SourceFile(string Path, string Text)
     private static List<SourceFile> ReadAll()
     {
         var root = Repository.PathOf("src", "NomadNodes");
-        return [.. Directory.EnumerateFiles(root, "*.cs", SearchOption.AllDirectories)
+        string[] folders = [root, Repository.PathOf("src", "Shared", "Testing")];
+        return [.. folders.SelectMany(folder => Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories))
             .Select(path => System.IO.Path.GetRelativePath(root, path).Replace('\\', '/'))
             .Where(path => !path.StartsWith("obj/", StringComparison.Ordinal) && !path.StartsWith("bin/", StringComparison.Ordinal))
             .Select(path => new SourceFile(path, File.ReadAllText(System.IO.Path.Combine(root, path))))];

@@ -24,7 +24,7 @@ public sealed partial class TroubleshootingTests
     [InlineData("| message | cause |")]
     public void QuotedMessages_AreInTheSource(string table)
     {
-        string[] projects = ["NomadNodes", "NomadNodes.Testing"];
+        string[] projects = ["NomadNodes", "NomadNodes.Testing", "Shared"];
         var source = string.Concat(
             projects.SelectMany(project => Directory.GetFiles(Repository.PathOf("src", project), "*.cs", SearchOption.AllDirectories))
                 .Select(File.ReadAllText));
