@@ -12,22 +12,18 @@ import tempfile
 from typing import Any
 
 sys.dont_write_bytecode = True
-from stored_data import RELEASED, load_check
+from common import stored
 
+RELEASED = pathlib.Path(__file__).resolve().parent
 CHECK_SCRIPT = '''#!/usr/bin/env python3
 """Checks that a later version opens the data directories in this folder whole: check.py --program PATH"""
 
-import pathlib
 import sys
 
-sys.dont_write_bytecode = True
-FOLDER = pathlib.Path(__file__).resolve().parent
-sys.path.insert(0, str(FOLDER.parent))
+from common.stored import main
 
 if __name__ == "__main__":
-    from stored_data import load_check
-
-    sys.exit(load_check(FOLDER).main())
+    sys.exit(main({names}))
 '''
 DIRECTORIES = {
     "imported": "a new directory that has imported a state with every table",
@@ -36,20 +32,20 @@ DIRECTORIES = {
 }
 # This directory has rows in every table. Its arguments, token and reads serve the new directories too.
 SOURCE_NAME = "every-table"
-rules = load_check(RELEASED / "3f39038")
-source = rules.read(SOURCE_NAME)
+SOURCE_RELEASE = RELEASED / "3f39038"
+source = stored.read(SOURCE_NAME, SOURCE_RELEASE)
 
 
 def start(program: str, data: pathlib.Path) -> Any:
     (data.parent / "ready").unlink(missing_ok=True)
-    return rules.Server(program, rules.arguments(source["Arguments"], data), data.parent)
+    return stored.Server(program, stored.arguments(source["Arguments"], data), data.parent)
 
 
 def fill(program: str, data: pathlib.Path) -> Any:
     """Writes a data directory, and returns the state that the server has acknowledged."""
     writes = json.loads((RELEASED / "writes.json").read_text())
     if data.name == "upgraded":
-        rules.unpack(SOURCE_NAME, data.parent).rename(data)
+        stored.unpack(SOURCE_NAME, data.parent, SOURCE_RELEASE).rename(data)
     else:
         writes.insert(0, ["PUT", "/_emulator/state", source["Answers"][0]["Body"]])
     server = start(program, data)
@@ -89,7 +85,7 @@ def add_directory(program: str, folder: pathlib.Path, name: str) -> None:
         with tarfile.open(folder / f"{name}.tar.xz", "w:xz") as archive:
             archive.add(data, name, filter=without_owner)
         responses = read_responses(program, data)
-    if lost := list(rules.differences(acknowledged, responses[0]["Body"], exact=True)):
+    if lost := list(stored.differences(acknowledged, responses[0]["Body"], exact=True)):
         sys.exit("\n".join([f"{name}: the state differs after a restart:", *lost]))
     recorded = {**source, "About": DIRECTORIES[name], "Answers": responses}
     (folder / f"{name}.answers.json.xz").write_bytes(lzma.compress(json.dumps(recorded).encode()))
@@ -98,7 +94,7 @@ def add_directory(program: str, folder: pathlib.Path, name: str) -> None:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=pathlib.Path, help="the published nomadnodes")
-    parser.add_argument("folder", type=pathlib.Path, help="a new folder beside this script, such as tests/released/0.1.0")
+    parser.add_argument("folder", type=pathlib.Path, help="a new folder beside this script, such as tests/released/0.4.0")
     options = parser.parse_args()
     program, folder = str(options.program.resolve()), options.folder.resolve()
     if folder.exists() or folder.parent != RELEASED:
@@ -107,9 +103,9 @@ def main() -> int:
     for name in DIRECTORIES:
         add_directory(program, folder, name)
     check = folder / "check.py"
-    check.write_text(CHECK_SCRIPT)
+    check.write_text(CHECK_SCRIPT.format(names=json.dumps(list(DIRECTORIES))))
     check.chmod(0o755)
-    return subprocess.run([check, "--program", program, "--exact"], check=False).returncode
+    return subprocess.run([RELEASED / "run.sh", program, check, "--exact"], check=False).returncode
 
 
 if __name__ == "__main__":

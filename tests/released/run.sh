@@ -1,8 +1,12 @@
 #!/usr/bin/env bash
 # Checks that PROGRAM, the published server, keeps what each release promised. README.md lists the checks.
+# With SCRIPT, only that script runs, with the further arguments.
 set -uo pipefail
-program=$(realpath "${1:?"usage: tests/released/run.sh PROGRAM"}")
+shopt -s extglob
+program=$(realpath "${1:?"usage: tests/released/run.sh PROGRAM [SCRIPT [ARGUMENT...]]"}")
+only=${2:+$(realpath "$2")}
 cd "$(dirname "$0")" || exit
+export PYTHONPATH=$PWD${PYTHONPATH:+:$PYTHONPATH} PYTHONDONTWRITEBYTECODE=1
 export CORRECTED=$PWD/corrected.txt
 export NO_PROXY=127.0.0.1 no_proxy=127.0.0.1
 scratch=$(mktemp -d)
@@ -27,15 +31,22 @@ if unshare --map-root-user --net ip link set lo up 2>/dev/null; then
     namespace=(unshare --map-root-user --net sh -c 'ip link set lo up && exec "$@"' sh)
 fi
 
+# run SCRIPT [ARGUMENT...]
 run() {
     case $1 in
         */settings.sh) "${namespace[@]}" "$1" "$program" ;;
-        */settings.py | */samples.py) "$1" "$program" ;;
-        */check.py) "$1" --program "$program" ;;
+        */settings.py | */samples.py) "$1" "$program" "${@:2}" ;;
+        */check.py) "$1" --program "$program" "${@:2}" ;;
         */control.py) with_server "$1" ;;
         */api.py) "$1" ../.. ;;
+        *) echo "$1 is not a check. README.md lists the names of the scripts." >&2; return 2 ;;
     esac
 }
+
+if [ -n "$only" ]; then
+    (run "$only" "${@:3}")
+    exit
+fi
 
 # in_turn SCRIPT...: runs all scripts, and fails if one does.
 in_turn() {
@@ -47,7 +58,7 @@ in_turn() {
 }
 
 # Three at a time keep two cores busy. With more, the checks that have time limits can fail.
-in_turn ./*/settings.sh ./*/samples.py >"$scratch/1.txt" &
+in_turn ./*/settings.sh ./!(common)/samples.py >"$scratch/1.txt" &
 pids=($!)
 in_turn ./*/settings.py ./*/api.py >"$scratch/2.txt" &
 pids+=($!)

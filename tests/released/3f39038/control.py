@@ -3,60 +3,38 @@
 
     control.py http://127.0.0.1:4646
 
-The rules are those of 71344ee's control.py: a server with the default settings on this machine; everything happens in clusters of its
-own; members that are new are let pass.
+Needs a server with the default settings on this machine.
 """
 
-import contextlib
-import http.client
 import json
 import re
 import socket
 import sys
 import threading
 
-sys.dont_write_bytecode = True
-import earlier
-
-old = earlier.load("control")
-A, B, C, ROOT, UNKNOWN, MAIN, OTHER = old.A, old.B, old.C, old.ROOT, old.UNKNOWN, old.MAIN, old.OTHER
-Some, MISSING, INDEX, JOB, UUID, TIME, DURATION, NUMBER = (
-    old.Some,
-    old.MISSING,
-    old.INDEX,
-    old.JOB,
-    old.UUID,
-    old.TIME,
-    old.DURATION,
-    old.NUMBER,
+from common.calls import (
+    DURATION,
+    INDEX,
+    JOB,
+    MAIN,
+    MISSING,
+    NUMBER,
+    OTHER,
+    ROOT,
+    TIME,
+    UNKNOWN,
+    UUID,
+    A,
+    B,
+    C,
+    Conversation,
+    Some,
+    main,
+    opened,
+    same,
 )
-METHODS = ("GET", "HEAD", "OPTIONS", "PATCH", "PUT", "POST", "DELETE")
-TWO_NODES = {
-    "Nodes": [{"ID": A, "Name": "a", "NodeClass": "old", "Status": "ready"}, {"ID": B, "Name": "b", "Status": "ready"}],
-    "Fill": True,
-}
-
-
-def same(ask, what, want, got):
-    """One check of something that is not a single answer."""
-    wrong = [one for one in old.faults(want, got) if not any(right.search(f"{what}: {one}") for right in old.CORRECTED)]
-    ask.failed, ask.passed = ask.failed + bool(wrong), ask.passed + (not wrong)
-    if wrong:
-        print(f"FAILED {what}\n    " + "\n    ".join(wrong[:8]), flush=True)
-
-
-@contextlib.contextmanager
-def opened(ask, method, path):
-    """An answer whose body need not end."""
-    with contextlib.closing(http.client.HTTPConnection(ask.host, timeout=30)) as connection:
-        connection.request(method, path, headers={"X-Emulator-Cluster": MAIN})
-        with connection.getresponse() as answer:
-            yield answer
-
-
-def start(ask, state, **settings):
-    ask("POST", "/_emulator/reset", settings, INDEX)
-    ask("PUT", "/_emulator/state", state, INDEX)
+from common.routes import operations, routes
+from common.steps import TWO_NODES, start
 
 
 def clusters(ask):
@@ -75,7 +53,7 @@ def clusters(ask):
         {"Seed": "empty", "Edition": "community", "Port": 0},
         {"Name": OTHER, "Host": str, "Address": re.compile(r"http://127\.0\.0\.1:\d+")},
     )
-    own = old.Conversation(made["Address"])
+    own = Conversation(made["Address"])
     port = int(own.host.split(":")[1])
     same(ask, "a cluster's own port", {"Edition": "community", "Counts": {"Nodes": 0}}, own.send("GET", "/_emulator", cluster=None)[2])
     same(
@@ -349,68 +327,5 @@ def feeds(ask):
     ask("DELETE", "/_emulator/snapshots/kept")
 
 
-def route(ask, method, path):
-    """What routes.txt holds of an answer."""
-    with opened(ask, method, path) as answer:
-        allow = answer.getheader("Allow") and ",".join(sorted(answer.getheader("Allow").replace(" ", "").split(",")))
-        empty = "-" if answer.status == 404 and answer.getheader("Content-Length") == "0" else ""
-        return (
-            f"{answer.status}{empty}"
-            + (f">{answer.getheader('Location')}" if answer.getheader("Location") else "")
-            + (f"[{allow}]" if allow else "")
-        )
-
-
-def arrange_routes(ask):
-    start(
-        ask,
-        {
-            **TWO_NODES,
-            "Jobs": [{**JOB, "ID": name, "Stop": True} for name in ("a/b", "a+ü", "a%2Fb", "a/summary")],
-            "Variables": [{"Path": "a/b", "Items": {"k": "v"}}],
-        },
-        Simulation="manual",
-    )
-    ask("PUT", "/_emulator/snapshots/routes")
-
-
-def row(ask, path):
-    answers = [route(ask, method, path) for method in METHODS]
-    if any(one.startswith("2") for one in answers[4:]):
-        ask.send("POST", "/_emulator/snapshots/routes/restore")
-    return answers
-
-
-def routes(ask):
-    arrange_routes(ask)
-    for line in (earlier.HERE / "routes.txt").read_text().splitlines():
-        if line[0] != "#":
-            path, *wanted = line.split()
-            same(ask, f"route {path}", dict(zip(METHODS, wanted)), dict(zip(METHODS, row(ask, path))))
-
-
-def operations(ask):
-    document = ask("GET", "/openapi/v1.json", want={"openapi": str, "paths": dict})
-    found = {f"{method.upper()} {path}": one.get("operationId") for path, item in document["paths"].items() for method, one in item.items()}
-    same(ask, "operationId", dict(line.rsplit(" ", 1) for line in (earlier.HERE / "operations.txt").read_text().splitlines()), found)
-
-
-def main():
-    if len(sys.argv) != 2 or not sys.argv[1].startswith("http://"):
-        sys.exit(__doc__)
-    ask = old.Conversation(sys.argv[1])
-    if not ask.send("GET", "/_emulator/health", cluster=None)[0]:
-        sys.exit(f"Nobody answers at {sys.argv[1]}.")
-    for part in (clusters, pages, bodies, seeds, clocks, watchers, rehearsals, feeds, routes, operations):
-        try:
-            part(ask)
-        except (KeyError, TypeError, ValueError, AttributeError, OSError, http.client.HTTPException) as error:
-            ask.failed += 1
-            print(f"FAILED {part.__name__}: the rest of it could not be asked: {error!r}", flush=True)
-    ask("DELETE", f"/_emulator/clusters/{MAIN}", want={"Name": MAIN}, cluster=None)
-    print(f"{ask.passed} passed, {ask.failed} failed")
-    return 1 if ask.failed else 0
-
-
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(clusters, pages, bodies, seeds, clocks, watchers, rehearsals, feeds, routes, operations))

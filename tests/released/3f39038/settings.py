@@ -7,151 +7,22 @@ Starts the program some forty times, two at a time, on free ports of this machin
 The part `tls` needs openssl.
 """
 
-import concurrent.futures
-import http.client
 import http.server
 import json
 import os
-import pathlib
 import re
 import shutil
 import signal
 import socket
 import subprocess
 import sys
-import tempfile
 import threading
-import time
 
-sys.dont_write_bytecode = True
-import earlier
+from common.calls import JOB, MISSING, NUMBER, ROOT, TIME, UUID, A, B, Some
+from common.processes import Server, free_port, given, has, line, main, run, same, until, with_file
 
-old = earlier.load("control")
-A, B, Some, MISSING, JOB, NUMBER = old.A, old.B, old.Some, old.MISSING, old.JOB, old.NUMBER
-PATIENCE = 60
 STAMP = r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z"
 MEMORY = ["--Data:Directory", "", "--Http:Port", "0"]
-results = []
-
-
-def same(what, want, got):
-    wrong = [one for one in old.faults(want, got) if not any(right.search(f"{what}: {one}") for right in old.CORRECTED)]
-    results.append(not wrong)
-    if wrong:
-        print(f"FAILED {what}\n    " + "\n    ".join(wrong[:8]), flush=True)
-
-
-def has(*texts):
-    """A text that holds each of these."""
-    return re.compile("".join(f"(?=.*{re.escape(one)})" for one in texts) + ".*", re.DOTALL)
-
-
-def line(pattern):
-    """A text with such a line."""
-    return re.compile(f"(?s:.*\n)?{pattern}\n(?s:.*)")
-
-
-def environment(more):
-    return {**{name: value for name, value in os.environ.items() if not name.startswith(("NOMAD", "ASPNETCORE_"))}, **(more or {})}
-
-
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as one:
-        return one.getsockname()[1]
-
-
-def run(folder, *arguments, env=None, program=None):
-    ended = subprocess.run(
-        [program or PROGRAM, *arguments],
-        cwd=folder,
-        env=environment(env),
-        capture_output=True,
-        encoding="utf-8",
-        timeout=PATIENCE,
-        stdin=subprocess.DEVNULL,
-        check=False,
-    )
-    return {"code": ended.returncode, "out": ended.stdout, "err": ended.stderr}
-
-
-class Server:
-    def __init__(self, folder, *arguments, env=None, program=None, ready=("-ready-file", "{}"), before=()):
-        self.folder = pathlib.Path(tempfile.mkdtemp(dir=folder))
-        self.ready, self.headers = self.folder / "ready", {}
-        with open(self.folder / "out", "wb") as out, open(self.folder / "err", "wb") as err:
-            self.process = subprocess.Popen(
-                [*before, program or PROGRAM, *arguments, *(one.format(self.ready) for one in ready)],
-                cwd=folder,
-                env=environment(env),
-                stdin=subprocess.DEVNULL,
-                stdout=out,
-                stderr=err,
-            )
-        if not until(lambda: self.ready.exists() or self.process.poll() is not None) or not self.ready.exists():
-            raise RuntimeError(f"does not start: {self.stop()}")
-        self.url = self.ready.read_text().strip()
-        self.talk = old.Conversation(self.url)
-
-    def send(self, method, path, body=None, headers=None):
-        return self.talk.send(method, path, body, None, {**self.headers, **(headers or {})})
-
-    def get(self, path):
-        return self.send("GET", path)[2]
-
-    def printed(self, name="out"):
-        return (self.folder / name).read_text("utf-8")
-
-    def stop(self, by=signal.SIGTERM):
-        if self.process.poll() is None:
-            self.process.send_signal(by)
-            try:
-                self.process.wait(PATIENCE)
-            except subprocess.TimeoutExpired:
-                self.process.kill()
-        return {"code": self.process.wait(), "out": self.printed(), "err": self.printed("err")}
-
-    def __enter__(self):
-        return self
-
-    def __exit__(self, *_):
-        self.stop()
-
-
-def until(test, seconds=PATIENCE):
-    end = time.monotonic() + seconds
-    while not (found := test()) and time.monotonic() < end:
-        time.sleep(0.02)
-    return found
-
-
-def with_file(folder, text):
-    """A copy of the program that has this appsettings.json."""
-    copy = folder / "program"
-    if not copy.exists():
-        if (PROGRAM.parent / "nomadnodes.dll").exists():
-            shutil.copytree(PROGRAM.parent, copy)
-        else:
-            copy.mkdir()
-            shutil.copy(PROGRAM, copy)
-    (copy / "appsettings.json").write_text(text, "utf-8")
-    return copy / PROGRAM.name
-
-
-def given(source, folder, values):
-    """The arguments and options that give these settings by one source."""
-    text = lambda value: ",".join(value) if isinstance(value, list) else value if isinstance(value, str) else json.dumps(value)
-    if source == "flag":
-        return [one for name, value in values.items() for one in (f"--{name}", text(value))], {}
-    if source == "environment":
-        return [], {"env": {"NOMADNODES_" + name.replace(":", "__"): text(value) for name, value in values.items()}}
-    tree = {}
-    for name, value in values.items():
-        *sections, last = name.split(":")
-        branch = tree
-        for section in sections:
-            branch = branch.setdefault(section, {})
-        branch[last] = value
-    return [], {"program": with_file(folder, "\ufeff// mine\r\n" + json.dumps(tree))}
 
 
 def vault_job(server):
@@ -229,7 +100,7 @@ def by(source, folder):
     (folder / "seeds").mkdir()
     (folder / "seeds/mine.json").write_text(
         json.dumps(
-            {"Nodes": [{"ID": A, "Status": "ready"}], "Fill": True, "ACL": {"Tokens": [{"Type": "management", "SecretID": old.ROOT}]}}
+            {"Nodes": [{"ID": A, "Status": "ready"}], "Fill": True, "ACL": {"Tokens": [{"Type": "management", "SecretID": ROOT}]}}
         )
     )
     arguments, options = given(source, folder, {**{name: pair[0] for name, pair in SETTINGS.items()}, **LOGS[source]})
@@ -237,7 +108,7 @@ def by(source, folder):
         check = lambda names, want, got: same(f"{names} by {source}", want, got)
         check("Http:Address, Http:Port", re.compile(rf"http://127\.0\.0\.{2 if sys.platform == 'linux' else 1}:(?!4646$)\d+"), server.url)
         check("Control:Token, Acl:Enabled", [403, 403], [server.send("GET", path)[0] for path in ("/_emulator", "/v1/nodes")])
-        server.headers = {"X-Emulator-Token": "hush", "X-Nomad-Token": old.ROOT}
+        server.headers = {"X-Emulator-Token": "hush", "X-Nomad-Token": ROOT}
         check("Data:Directory is relative to the current folder", True, (folder / "kept/nomadnodes.db").exists())
         check(
             "Edition, Clock:*",
@@ -289,7 +160,7 @@ def by(source, folder):
     check(
         "the log is on standard output, without secrets and queries",
         {"code": 0, "err": "", "secrets": []},
-        {**ended, "secrets": [one for one in ("hush", old.ROOT, "hidden") if one in ended["out"]]},
+        {**ended, "secrets": [one for one in ("hush", ROOT, "hidden") if one in ended["out"]]},
     )
     request, warning = r"GET /v1/node/pools 200 \d+\.\d\d ms index \d+", r"PUT /_emulator/nodes: Staus: .*"
     if source == "flag":
@@ -309,7 +180,7 @@ def by(source, folder):
             [ended["out"]] * 2,
         )
     else:
-        head = {"Timestamp": old.TIME, "MessageTemplate": str, "RenderedMessage": str}
+        head = {"Timestamp": TIME, "MessageTemplate": str, "RenderedMessage": str}
         same(
             "a JSON log line",
             Some(
@@ -721,7 +592,7 @@ preemption_config {{ batch_scheduler_enabled = true }} }}
         rf" +Bind Addrs: HTTP: \[127\.0\.0\.1:{port}\]; .*",
         " +Client: true",
         " +Log Level: INFO",
-        f" +Node Id: {old.UUID.pattern}",
+        f" +Node Id: {UUID.pattern}",
         r" +Region: global \(DC: dc1\)",
         " +Server: true",
         r" +Version: \d\S+",
@@ -752,30 +623,5 @@ preemption_config {{ batch_scheduler_enabled = true }} }}
         )
 
 
-def attempt(part):
-    with tempfile.TemporaryDirectory(prefix="released-") as folder:
-        try:
-            part(pathlib.Path(folder).resolve())
-        except (RuntimeError, OSError, LookupError, TypeError, ValueError, AttributeError, subprocess.SubprocessError) as error:
-            results.append(False)
-            print(f"FAILED {part.__name__}: the rest of it could not be asked: {error!r}"[:900], flush=True)
-
-
 if __name__ == "__main__":
-    if len(sys.argv) < 2 or not os.access(sys.argv[1], os.X_OK):
-        sys.exit(__doc__)
-    PROGRAM = pathlib.Path(sys.argv[1]).resolve()
-    signal.signal(signal.SIGHUP, signal.SIG_DFL)  # under nohup, the program would inherit that it is ignored
-    with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        list(
-            pool.map(
-                attempt,
-                [
-                    part
-                    for part in (agent, plain, file, commands, flags, variables, tls)
-                    if part.__name__ in sys.argv[2:] or not sys.argv[2:]
-                ],
-            )
-        )
-    print(f"{sum(results)} passed, {len(results) - sum(results)} failed")
-    sys.exit(0 if results and all(results) else 1)
+    sys.exit(main(agent, plain, file, commands, flags, variables, tls))

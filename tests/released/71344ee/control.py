@@ -9,143 +9,13 @@ Everything happens in clusters of its own, which are removed in the end: what el
 with the settings as they are by default, on this machine. Standard library alone; exit code 0 when all pass.
 """
 
-import http.client
-import json
-import os
-import pathlib
 import re
 import sys
 import threading
-import time
-import urllib.parse
 
-UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)")
-DURATION = re.compile(r"(\d+(\.\d+)?(ns|µs|us|ms|s|m|h))+")
-NUMBER = (int, float)
-MISSING = object()
-# Differences that a later version made on purpose: regular expressions, one a line, in the file that CORRECTED names.
-CORRECTED = (
-    [re.compile(line) for line in pathlib.Path(os.environ["CORRECTED"]).read_text().splitlines() if line and line[0] != "#"]
-    if "CORRECTED" in os.environ
-    else []
-)
-MAIN, OTHER = "promises-main", "promises-other"
-A, B, C = (f"5eed0001-0000-4000-8000-00000000000{i}" for i in (1, 2, 3))
-ROOT, SUITE = "5ec4e7a0-0000-4000-8000-000000000001", "5ec4e7a0-0000-4000-8000-000000000002"
-UNKNOWN = "00000000-0000-4000-8000-00000000dead"
+from common.calls import DURATION, INDEX, JOB, MAIN, MISSING, NUMBER, OTHER, ROOT, SUITE, TIME, UNKNOWN, UUID, A, B, C, Some, main
 
-
-class Some:
-    """A list that holds, among others, something like each of these."""
-
-    def __init__(self, *wanted):
-        self.wanted = wanted
-
-
-def faults(want, got, place=""):
-    """What differs: a dict wants its members, a list its elements in order, a type that kind, a pattern a text that it matches, anything
-    else exactly that.
-    """
-    if isinstance(want, dict):
-        if not isinstance(got, dict):
-            return [f"{place or '/'}: is no object: {got!r}"]
-        return [
-            one
-            for name, value in want.items()
-            for one in (
-                ([f"{place}/{name}: is there"] if name in got else [])
-                if value is MISSING
-                else faults(value, got[name], f"{place}/{name}")
-                if name in got
-                else [f"{place}/{name}: is missing"]
-            )
-        ]
-    if isinstance(want, Some):
-        return [
-            f"{place}: has nothing like {one!r}: {got!r}"[:400]
-            for one in want.wanted
-            if not isinstance(got, list) or all(faults(one, other) for other in got)
-        ]
-    if isinstance(want, list):
-        if not isinstance(got, list) or len(got) != len(want):
-            return [f"{place}: is not {len(want)} elements: {got!r}"[:400]]
-        return [one for i, pair in enumerate(zip(want, got)) for one in faults(*pair, f"{place}/{i}")]
-    if isinstance(want, (type, tuple)):
-        fits = isinstance(got, want) and (want is bool or not isinstance(got, bool))
-    elif isinstance(want, re.Pattern):
-        fits = isinstance(got, str) and want.fullmatch(got)
-    else:
-        fits = (
-            type(want) is type(got)
-            and want == got
-            or isinstance(want, NUMBER)
-            and isinstance(got, NUMBER)
-            and not isinstance(got, bool)
-            and want == got
-        )
-    return [] if fits else [f"{place or '/'}: is {got!r}"[:400]]
-
-
-class Conversation:
-    def __init__(self, url):
-        self.host = urllib.parse.urlsplit(url).netloc
-        self.passed = self.failed = 0
-
-    def send(self, method, path, body=None, cluster=MAIN, headers=None):
-        connection = http.client.HTTPConnection(self.host, timeout=60)
-        sent = {**({"X-Emulator-Cluster": cluster} if cluster else {}), **(headers or {})}
-        data = body if body is None or isinstance(body, bytes) else json.dumps(body).encode()
-        try:
-            connection.request(method, path, data, sent)
-            answer = connection.getresponse()
-            try:
-                text = answer.read()
-            except http.client.IncompleteRead as cut:
-                return answer.status, answer.headers, ("cut after", len(cut.partial))
-            try:
-                return answer.status, answer.headers, json.loads(text) if text else None
-            except ValueError:
-                return answer.status, answer.headers, text.decode("utf-8", "replace")
-        except (http.client.HTTPException, ConnectionError) as error:
-            return 0, {}, type(error).__name__
-        finally:
-            connection.close()
-
-    def __call__(self, method, path, body=None, want=None, status=200, cluster=MAIN, headers=None, heads=None, like=None):
-        """One call, checked. like: a text that one of the Errors must hold. Gives the answer's body."""
-        got, answer_headers, answer = self.send(method, path, body, cluster, headers)
-        wrong = [] if got == status else [f"status {got}, not {status}: {answer!r}"[:500]]
-        if not wrong and status >= 400 and want is None and path.startswith("/_emulator"):
-            wrong = faults({"Errors": list}, answer)
-            if (
-                not wrong
-                and not all(isinstance(one, str) and one for one in answer["Errors"])
-                or not wrong
-                and like
-                and not any(like in one for one in answer["Errors"])
-            ):
-                wrong = [f"Errors: {answer['Errors']!r} do not speak of {like!r}"[:500]]
-        if not wrong and want is not None:
-            wrong = faults(want, answer)
-        wrong += [
-            f"header {name}: is {answer_headers.get(name)!r}"
-            for name, value in (heads or {}).items()
-            if faults(value, answer_headers.get(name))
-        ]
-        wrong = [one for one in wrong if not any(right.search(f"{method} {path}: {one}") for right in CORRECTED)]
-        if wrong:
-            self.failed += 1
-            shown = "" if body is None else " " + (json.dumps(body) if not isinstance(body, bytes) else repr(body))[:300]
-            print(f"FAILED {method} {path}{shown}\n    " + "\n    ".join(wrong[:8]), flush=True)
-        else:
-            self.passed += 1
-        return answer if isinstance(answer, (dict, list)) else {}
-
-
-INDEX = {"Index": int}
 CLOCK = {"Mode": str, "Scale": NUMBER, "Now": TIME}
-JOB = {"ID": "web", "TaskGroups": [{"Name": "g", "Count": 2, "Tasks": [{"Name": "t", "Driver": "docker", "Config": {"image": "nginx"}}]}]}
 
 
 def clusters(ask):
@@ -684,28 +554,5 @@ def journal(ask):
     ask("GET", "/_emulator/requests/wait?timeout=long", status=400, like="timeout")
 
 
-def main():
-    if len(sys.argv) != 2 or not sys.argv[1].startswith("http://"):
-        sys.exit(__doc__)
-    ask = Conversation(sys.argv[1])
-    if not ask.send("GET", "/_emulator/health", cluster=None)[0]:
-        sys.exit(f"Nobody answers at {sys.argv[1]}.")
-    started = time.monotonic()
-    for part in (clusters, basics, resets, states, nodes, fleets, allocations, clocks, snapshots, wrong_answers, journal):
-        try:
-            part(ask)
-        except (
-            KeyError,
-            TypeError,
-            ValueError,
-            AttributeError,
-        ) as error:  # an answer on which the part's next steps rest was not what it should be
-            ask.failed += 1
-            print(f"FAILED {part.__name__}: the rest of it could not be asked: {error!r}", flush=True)
-    ask("DELETE", f"/_emulator/clusters/{MAIN}", want={"Name": MAIN}, cluster=None)
-    print(f"{ask.passed} passed, {ask.failed} failed ({time.monotonic() - started:.1f} s)")
-    return 1 if ask.failed else 0
-
-
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(clusters, basics, resets, states, nodes, fleets, allocations, clocks, snapshots, wrong_answers, journal))

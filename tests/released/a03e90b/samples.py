@@ -6,42 +6,9 @@
 Each sample of samples.tar.xz runs twice: the fixture starts the program, or it uses the server of `exec`. Needs pytest and go.
 """
 
-import os
-import pathlib
-import shutil
-import subprocess
 import sys
-import tempfile
 
-RUNNERS = {"python": ["pytest", "-q"], "go": ["go", "test", "-count=1", "-vet=off", "./..."]}
-
-
-def passes(command: list[str], folder: pathlib.Path, first_on_path: pathlib.Path) -> bool:
-    environment = {name: value for name, value in os.environ.items() if not name.startswith("NOMAD")}
-    environment["PATH"] = f"{first_on_path}{os.pathsep}{environment['PATH']}"
-    ended = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=600, check=False)
-    if ended.returncode != 0:
-        print(f"FAILED {' '.join(command)}\n{ended.stdout}{ended.stderr}")
-    return ended.returncode == 0
-
-
-def main() -> int:
-    if len(sys.argv) != 2 or not all(map(shutil.which, [sys.argv[1], "pytest", "go"])):
-        sys.exit(__doc__)
-    program = pathlib.Path(sys.argv[1]).resolve()
-    results = []
-    with tempfile.TemporaryDirectory() as name:
-        scratch = pathlib.Path(name)
-        shutil.unpack_archive(pathlib.Path(__file__).with_name("samples.tar.xz"), scratch)
-        # A fixture that does not recognize the server of exec starts a second one. This program makes that fail.
-        (scratch / "nomadnodes").write_text("#!/bin/sh\necho 'The fixture has not used the server of exec.' >&2\nexit 1\n")
-        (scratch / "nomadnodes").chmod(0o755)
-        for language, runner in RUNNERS.items():
-            results.append(passes(runner, scratch / language, first_on_path=program.parent))
-            results.append(passes([str(program), "exec", "--", *runner], scratch / language, first_on_path=scratch))
-    print(f"{results.count(True)} passed, {results.count(False)} failed")
-    return 0 if all(results) else 1
-
+from common.samples import main
 
 if __name__ == "__main__":
     sys.exit(main())

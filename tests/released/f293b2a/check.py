@@ -4,26 +4,18 @@
     check.py --program PATH [--only NAME] [--exact]
     check.py --program PATH --prove
 
-The steps, the format and the rules of comparison are those of 71344ee's check.py, for the directories beside this file. Then come the
-checks of EF Core's own tables (--only migrations). --prove tests the check itself: it takes each new member out of the stored documents
-in turn, and passes where the answers then differ.
+After the directories beside this file come the checks of EF Core's own tables (--only migrations). --prove tests the check itself: it
+takes each new member out of the stored documents in turn, and passes where the answers then differ.
 """
 
-import argparse
 import contextlib
-import http.client
 import io
-import pathlib
-import sqlite3
 import subprocess
 import sys
 
-sys.dont_write_bytecode = True
-import earlier
+from common.release import CORRECTED
+from common.stored import PATIENCE, Checks, Server, arguments, change, copy_of, main, read
 
-previous = earlier.load("check", "3f39038")
-old, copy_of, change = previous.old, previous.copy_of, previous.change
-NAMES = ("new-members", "killed-members", "adopted")
 BASELINE = "20261226032547_Baseline"
 MEMBERS = [
     ("namespaces", "NodePoolConfiguration"),
@@ -41,7 +33,7 @@ def migrations(program, checks):
     """docs/back-up-data.md: a later version's database is refused and stays as it is; a server that was killed in a migration continues."""
 
     def note(what, fault):
-        checks.note(what, "" if any(right.search(f"{what}: {fault}") for right in old.CORRECTED) else fault)
+        checks.note(what, "" if any(right.search(f"{what}: {fault}") for right in CORRECTED) else fault)
 
     with copy_of("new-members") as data:
         change(data, "INSERT INTO __EFMigrationsHistory VALUES ('99990101000000_Later', '99.0.0')")
@@ -51,7 +43,7 @@ def migrations(program, checks):
                 [program, "--Data:Directory", data, "--Http:Port", "0"],
                 capture_output=True,
                 text=True,
-                timeout=old.PATIENCE,
+                timeout=PATIENCE,
                 cwd=data.parent,
                 check=False,
             )
@@ -70,8 +62,8 @@ def migrations(program, checks):
         # What a kill inside the baseline leaves: EF Core's lock is taken, and its history is empty.
         change(data, "DELETE FROM __EFMigrationsHistory")
         change(data, "INSERT INTO __EFMigrationsLock VALUES (1, '2026-12-26 19:00:00+00:00')")
-        recorded = old.read("adopted")
-        server = old.Server(program, old.arguments(recorded["Arguments"], data), data.parent)
+        recorded = read("adopted")
+        server = Server(program, arguments(recorded["Arguments"], data), data.parent)
         try:
             checks.compare(
                 "migrations: killed in the baseline: GET /_emulator/state?secrets=true", recorded["Answers"][0]["Body"], server.state()
@@ -89,12 +81,12 @@ def migrations(program, checks):
 
 
 def prove(program, checks):
-    recorded = old.read("new-members")
+    recorded = read("new-members")
     for table, member in MEMBERS:
         with copy_of("new-members") as data:
             change(data, f"UPDATE {table} SET Document = CAST(json_remove(CAST(Document AS TEXT), '$.{member}') AS BLOB)")
-            inner, said = old.Checks(False), io.StringIO()
-            server = old.Server(program, old.arguments(recorded["Arguments"], data), data.parent)
+            inner, said = Checks(False), io.StringIO()
+            server = Server(program, arguments(recorded["Arguments"], data), data.parent)
             try:
                 with contextlib.redirect_stdout(said):
                     inner.compare("state", recorded["Answers"][0]["Body"], server.state())
@@ -104,25 +96,5 @@ def prove(program, checks):
             checks.note(f"{table} without {member}", "" if inner.failed else "is not noticed")
 
 
-def main():
-    options = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    options.add_argument("--program", required=True, help="the server's executable")
-    options.add_argument("--only", choices=(*NAMES, "migrations"))
-    options.add_argument("--exact", action="store_true", help="refuse members that are new, too")
-    options.add_argument("--prove", action="store_true", help="take out each new member, and expect a difference")
-    chosen = options.parse_args()
-    program, checks = str(pathlib.Path(chosen.program).resolve()), old.Checks(chosen.exact)
-    if chosen.prove:
-        prove(program, checks)
-    else:
-        for name in [chosen.only] if chosen.only else (*NAMES, "migrations"):
-            try:
-                migrations(program, checks) if name == "migrations" else old.check(name, program, checks)
-            except (RuntimeError, OSError, LookupError, sqlite3.Error, http.client.HTTPException) as error:
-                checks.note(name, repr(error))
-    print(f"{checks.passed} passed, {checks.failed} failed")
-    return 1 if checks.failed or not checks.passed else 0
-
-
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(["new-members", "killed-members", "adopted"], {"migrations": migrations}, prove))

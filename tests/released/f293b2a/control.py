@@ -3,70 +3,22 @@
 
     control.py http://127.0.0.1:4646
 
-The rules are those of 71344ee's control.py: a server with the default settings on this machine; everything happens in clusters of its
-own; members that are new are let pass.
+Needs a server with the default settings on this machine.
 """
 
 import concurrent.futures
-import http.client
 import json
 import re
 import sys
 import urllib.parse
 
-sys.dont_write_bytecode = True
-import earlier
-
-previous = earlier.load("control", "3f39038")
-old, same, opened, start, routes, operations = (
-    previous.old,
-    previous.same,
-    previous.opened,
-    previous.start,
-    previous.routes,
-    previous.operations,
-)
-A, B, C, MAIN, OTHER, UNKNOWN = old.A, old.B, old.C, old.MAIN, old.OTHER, old.UNKNOWN
-Some, MISSING, INDEX, JOB, TIME, DURATION, NUMBER = old.Some, old.MISSING, old.INDEX, old.JOB, old.TIME, old.DURATION, old.NUMBER
-TWO_NODES, HOUR, UNSEEN = previous.TWO_NODES, 3600 * 10**9, {"X-Emulator-Unseen": "1"}
-RUNNING = {**TWO_NODES, "Jobs": [JOB], "Allocs": [{"JobID": "web", "NodeID": A, "ClientStatus": "running", "Healthy": True}] * 2}
-CALM = dict.fromkeys(("Follower", "Lagging", "NoQuorum", "Gradual", "Election"), False)
-BESIDE = concurrent.futures.ThreadPoolExecutor(2)
+from common.calls import DURATION, INDEX, JOB, MISSING, TIME, UNKNOWN, A, B, C, Some, main, opened, same
+from common.routes import operations, routes
+from common.steps import BESIDE, CALM, HOUR, RUNNING, TWO_NODES, UNSEEN, advance, clusters, start, watch
 
 
 def query(**values):
     return urllib.parse.urlencode({name: value if isinstance(value, (str, int)) else json.dumps(value) for name, value in values.items()})
-
-
-def advance(ask, by):
-    ask("POST", "/_emulator/clock/advance", {"By": by}, INDEX)
-
-
-def watch(ask):
-    """A blocking query that waits by the time this returns, and that no write of these checks wakes."""
-    index = ask.send("GET", "/v1/namespaces", headers=UNSEEN)[1]["X-Nomad-Index"]
-    waiting = BESIDE.submit(ask.send, "GET", f"/v1/namespaces?index={index}&wait=50s")
-    ask("GET", "/_emulator/requests/watchers?path=/v1/namespaces&timeout=50s", want={"Watchers": [dict]})
-    return waiting
-
-
-def clusters(ask):
-    for name in (MAIN, OTHER):
-        ask.send("DELETE", f"/_emulator/clusters/{name}", cluster=None)
-    ask(
-        "POST",
-        f"/_emulator/clusters/{MAIN}",
-        {"Seed": "empty", "Simulation": "auto", "Clock": {"Mode": "manual"}},
-        {"Name": MAIN},
-        cluster=None,
-    )
-    ask("POST", f"/_emulator/clusters/{OTHER}", {"Seed": "empty", "NomadVersion": "1.9", "UseJobTimes": True}, {"Name": OTHER})
-    ask("POST", "/_emulator/reset", want=INDEX, cluster=OTHER)
-    ask("GET", "/_emulator", want={"NomadVersion": "1.9"}, cluster=OTHER)
-    ask("GET", "/_emulator", want={"NomadVersion": "2.0"})
-    ask("DELETE", f"/_emulator/clusters/{OTHER}", want={"Name": OTHER})
-    ask("GET", "/_emulator/restart", want={"Restarts": int})
-    ask("POST", "/_emulator/restart", status=409)
 
 
 def versions(ask):
@@ -480,37 +432,9 @@ def journal(ask):
     ask("GET", "/_emulator/requests?query=x", status=400, like="query")
 
 
-def main():
-    if len(sys.argv) != 2 or not sys.argv[1].startswith("http://"):
-        sys.exit(__doc__)
-    ask = old.Conversation(sys.argv[1])
-    if not ask.send("GET", "/_emulator/health", cluster=None)[0]:
-        sys.exit(f"Nobody answers at {sys.argv[1]}.")
-    for part in (
-        clusters,
-        versions,
-        job_times,
-        saved_output,
-        small_calls,
-        drains,
-        history,
-        steps,
-        conditions,
-        restores,
-        faults,
-        journal,
-        routes,
-        operations,
-    ):
-        try:
-            part(ask)
-        except (LookupError, TypeError, ValueError, AttributeError, OSError, http.client.HTTPException) as error:
-            ask.failed += 1
-            print(f"FAILED {part.__name__}: the rest of it could not be asked: {error!r}", flush=True)
-    ask("DELETE", f"/_emulator/clusters/{MAIN}", want={"Name": MAIN}, cluster=None)
-    print(f"{ask.passed} passed, {ask.failed} failed")
-    return 1 if ask.failed else 0
-
-
 if __name__ == "__main__":
-    sys.exit(main())
+    parts = (
+        clusters, versions, job_times, saved_output, small_calls, drains, history, steps, conditions, restores, faults, journal, routes,
+        operations,
+    )
+    sys.exit(main(*parts))

@@ -6,24 +6,17 @@
 Starts the program some twenty times, two at a time, on free ports of this machine. For appsettings.json it copies the program's folder.
 """
 
-import concurrent.futures
 import contextlib
 import http.client
 import json
 import os
-import pathlib
 import re
 import stat
 import sys
 
-sys.dont_write_bytecode = True
-import earlier
+from common.calls import JOB, ROOT, A, B, C, Some
+from common.processes import PATIENCE, Server, free_port, given, has, line, main, run, same, until
 
-previous = earlier.load("settings", "3f39038")
-old, Server, run, given, same, has, line, until = (
-    getattr(previous, name) for name in ["old", "Server", "run", "given", "same", "has", "line", "until"]
-)
-A, B, C, JOB, Some = old.A, old.B, old.C, old.JOB, old.Some
 STILL = ["--Data:Directory", "", "--Http:Port", "0", "--Clock:Mode", "manual"]
 NODES = {"Nodes": [{"ID": one, "Name": name, "Status": "ready"} for one, name in ((A, "a"), (B, "b"), (C, "c"))], "Fill": True}
 
@@ -48,8 +41,8 @@ SETTINGS = {
 def collection(server, check):
     """What is left after 3, 13, 23, 33, 43 and 53 minutes."""
     put = lambda path, body=None: server.send("PUT", path, body)[2]
-    server.headers = {"X-Nomad-Token": old.ROOT}
-    put("/_emulator/state", {**NODES, "ACL": {"Tokens": [{"Type": "management", "SecretID": old.ROOT}]}})
+    server.headers = {"X-Nomad-Token": ROOT}
+    put("/_emulator/state", {**NODES, "ACL": {"Tokens": [{"Type": "management", "SecretID": ROOT}]}})
     put(f"/_emulator/node/{C}/status", {"Status": "down"})
     token = put("/v1/acl/token", {"Type": "management", "ExpirationTTL": "1m"})["AccessorID"]
     put("/v1/jobs", {"Job": {**JOB, "ID": "dead", "Stop": True}})
@@ -89,7 +82,7 @@ def too_many(server, check):
     with contextlib.ExitStack() as stack:
 
         def knock():
-            connection = stack.enter_context(contextlib.closing(http.client.HTTPConnection(server.talk.host, timeout=previous.PATIENCE)))
+            connection = stack.enter_context(contextlib.closing(http.client.HTTPConnection(server.talk.host, timeout=PATIENCE)))
             with contextlib.suppress(ConnectionError):  # the server closes it by itself if the request is late
                 connection.request("GET", "/v1/status/leader")
                 return connection.getresponse().status
@@ -102,7 +95,7 @@ def too_many(server, check):
 
 def keep_one_connection(server):
     """Under a limit of connections, a closed one counts until the server has noticed."""
-    connection = http.client.HTTPConnection(server.talk.host, timeout=previous.PATIENCE)
+    connection = http.client.HTTPConnection(server.talk.host, timeout=PATIENCE)
 
     def send(method, path, body=None, headers=None):
         connection.request(method, path, None if body is None else json.dumps(body), {**server.headers, **(headers or {})})
@@ -155,7 +148,7 @@ def file(folder):
 def agent(folder):
     keys = "\n".join(f'{key} = "{value}"' for value, _, key in SETTINGS.values() if key)
     (folder / "a.hcl").write_text(
-        f'data_dir = "{folder}/d"\nports {{ serf = {previous.free_port()} }}\nacl {{ enabled = true }}\n'
+        f'data_dir = "{folder}/d"\nports {{ serf = {free_port()} }}\nacl {{ enabled = true }}\n'
         f'limits {{ http_max_conns_per_client = 5 }}\nserver {{\nenabled = true\njob_max_source_size = "10B"\n{keys}\n}}\n'
     )
     with (
@@ -252,16 +245,4 @@ def commands(folder):
 
 
 if __name__ == "__main__":
-    if len(sys.argv) < 2 or not os.access(sys.argv[1], os.X_OK):
-        sys.exit(__doc__)
-    previous.PROGRAM = pathlib.Path(sys.argv[1]).resolve()
-    with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        list(
-            pool.map(
-                previous.attempt,
-                [part for part in (restart, file, agent, commands, flags, variables) if part.__name__ in sys.argv[2:] or not sys.argv[2:]],
-            )
-        )
-    results = previous.results
-    print(f"{sum(results)} passed, {len(results) - sum(results)} failed")
-    sys.exit(0 if results and all(results) else 1)
+    sys.exit(main(restart, file, agent, commands, flags, variables))

@@ -1,0 +1,38 @@
+"""Runs each sample of a release's samples.tar.xz twice: the fixture starts the program, or it uses the server of `exec`."""
+
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+
+from common.release import FOLDER, summary, usage
+
+RUNNERS = {"python": ["pytest", "-q"], "go": ["go", "test", "-count=1", "-vet=off", "./..."]}
+
+
+def passes(command: list[str], folder: pathlib.Path, first_on_path: pathlib.Path) -> bool:
+    environment = {name: value for name, value in os.environ.items() if not name.startswith("NOMAD")}
+    environment["PATH"] = f"{first_on_path}{os.pathsep}{environment['PATH']}"
+    ended = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=600, check=False)
+    if ended.returncode != 0:
+        print(f"FAILED {' '.join(command)}\n{ended.stdout}{ended.stderr}")
+    return ended.returncode == 0
+
+
+def main() -> int:
+    if len(sys.argv) != 2 or not all(map(shutil.which, [sys.argv[1], "pytest", "go"])):
+        usage()
+    program = pathlib.Path(sys.argv[1]).resolve()
+    results = []
+    with tempfile.TemporaryDirectory() as name:
+        scratch = pathlib.Path(name)
+        shutil.unpack_archive(FOLDER / "samples.tar.xz", scratch)
+        # A fixture that does not recognize the server of exec starts a second one. This program makes that fail.
+        (scratch / "nomadnodes").write_text("#!/bin/sh\necho 'The fixture has not used the server of exec.' >&2\nexit 1\n")
+        (scratch / "nomadnodes").chmod(0o755)
+        for language, runner in RUNNERS.items():
+            results.append(passes(runner, scratch / language, first_on_path=program.parent))
+            results.append(passes([str(program), "exec", "--", *runner], scratch / language, first_on_path=scratch))
+    return summary(results.count(True), results.count(False))
