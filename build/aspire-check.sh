@@ -9,5 +9,7 @@ trap 'until rm -rf "$scratch" 2>/dev/null; do sleep 0.1; done' EXIT
 
 dotnet build samples/Aspire.slnx -c Release -warnaserror -v quiet
 dotnet pack src/NomadNodes.Aspire.Hosting --no-build -c Release -o "$scratch/packages" -v quiet
+python3 -m zipfile -l "$scratch"/packages/*.nupkg | grep THIRD-PARTY-NOTICES.txt >/dev/null ||
+    { echo "The package has no third-party notices."; exit 1; }
 # Aspire keeps files in the user's home folder.
 NUGET_PACKAGES=${NUGET_PACKAGES:-$HOME/.nuget/packages} HOME=$scratch dotnet test samples/Aspire.slnx --no-build -c Release

@@ -80,6 +80,7 @@ env -i PATH=/usr/bin:/bin HOME="$scratch" "$scratch/file/nomadnodes" exec --Data
     sh -c '"$0" probe "$NOMAD_ADDR/v1/nodes" && ! grep Microsoft.NETCore.App "/proc/$PPID/maps"' "$scratch/file/nomadnodes" \
     >"$scratch/log" 2>&1 || fail "the program of the target file does not run without .NET"
 
+cmp THIRD-PARTY-NOTICES.txt "$scratch/image/app/THIRD-PARTY-NOTICES.txt" || fail "the image does not have the third-party notices"
 [[ $("$scratch/image/app/nomadnodes" --version) == *"NomadNodes v"+([^+]) ]] || fail "a build without Git does not print the plain version"
 
 as_user=()

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Makes the files of a release in artifacts/release: the self-contained files, the wheels, the packages, and their checksums.
-# It publishes nothing.
+# Makes the files of a release in artifacts/release: the self-contained files with the third-party notices, the wheels, the packages,
+# and their checksums. It publishes nothing.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1

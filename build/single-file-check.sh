@@ -42,6 +42,7 @@ system=linux-x64
 [ "$(uname -m)" != aarch64 ] || system=linux-arm64
 build/single-files.sh "${out:=$scratch}" "$system"
 program=$out/nomadnodes-$system
+cmp THIRD-PARTY-NOTICES.txt "$out/THIRD-PARTY-NOTICES.txt"
 cd "$scratch"
 
 start

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Makes the program as one self-contained file for each system: OUT/nomadnodes-SYSTEM, with .exe for Windows.
+# THIRD-PARTY-NOTICES.txt goes beside them.
 # Without SYSTEM, it skips the systems whose runtime the package source lacks. For a system that is named, that is an error.
 set -euo pipefail
 [[ $# -ge 1 && $1 != -* ]] || { echo "Usage: build/single-files.sh OUT [SYSTEM...], with systems such as linux-x64" >&2; exit 2; }
@@ -38,5 +39,6 @@ for system in "${systems[@]}"; do
     fi
 done
 
+install -m 644 THIRD-PARTY-NOTICES.txt "$out"
 echo "Made $((${#systems[@]} - ${#skipped[@]})) of ${#systems[@]} files. Skipped: ${skipped[*]:-none}."
 [ "${#skipped[@]}" -lt "${#systems[@]}" ]

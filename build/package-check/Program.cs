@@ -21,7 +21,16 @@ foreach (var name in new[] { "NomadNodes.Filtering", "NomadNodes.Server", "Nomad
     if (!File.Exists(Path.ChangeExtension(file, ".snupkg"))) throw new InvalidOperationException($"{file} has no symbols beside it.");
 }
 
+// All packages, also those of the command.
+const string Notices = "THIRD-PARTY-NOTICES.txt";
+foreach (var file in Directory.GetFiles(args[0], "*.nupkg"))
+{
+    using var package = ZipFile.OpenRead(file);
+    if (package.GetEntry(Notices) is null) throw new InvalidOperationException($"{file} has no {Notices}.");
+}
+
 // The installed command.
+if (!File.Exists(Path.Combine(args[1], Notices))) throw new InvalidOperationException($"The installed command has no {Notices}.");
 foreach (var name in new[] { "nomadnodes.dll", "NomadNodes.Server.dll" })
 {
     using var assembly = new PEReader(File.OpenRead(Path.Combine(args[1], name)));
