@@ -72,6 +72,8 @@ def check_wheel(scratch: Path, file: Path) -> tuple[Path, str]:
     project = Project(scratch / "with-wheel", "python.md", path=str(scratch / "other"))
     python = project.install(wheel)
     program = python.with_name("nomadnodes")
+    if not any(project.folder.glob(".venv/**/pytest_nomadnodes-*.dist-info/THIRD-PARTY-NOTICES.txt")):
+        sys.exit("fixtures: the wheel has no third-party notices.")
 
     project.run(python, "-m", "pytest", prints="The Deadline of a drain is in nanoseconds", code=1)
     project.fix_bugs()

@@ -80,6 +80,7 @@ def make_wheel(file: Path, out: Path) -> Path:
         "pytest_nomadnodes.py": (PLUGIN / "pytest_nomadnodes.py").read_bytes(),
         script: program,
         f"{name}.dist-info/LICENSE": (PLUGIN / "LICENSE").read_bytes(),
+        f"{name}.dist-info/THIRD-PARTY-NOTICES.txt": (ROOT / "THIRD-PARTY-NOTICES.txt").read_bytes(),
         f"{name}.dist-info/METADATA": metadata_of(project).encode(),
         f"{name}.dist-info/WHEEL": f"Wheel-Version: 1.0\nGenerator: NomadNodes\nRoot-Is-Purelib: false\nTag: {tag}\n".encode(),
     }
@@ -101,7 +102,7 @@ def make_own_file(folder: Path) -> Path:
     system = subprocess.check_output(query, cwd=ROOT, text=True).split()[-1]
     # Windows would prefer the bash of WSL to that of the PATH.
     subprocess.run([shutil.which("bash") or "bash", "build/single-files.sh", folder.as_posix(), system], cwd=ROOT, check=True)
-    [file] = folder.iterdir()
+    [file] = folder.glob("nomadnodes-*")
     return file
 
 
