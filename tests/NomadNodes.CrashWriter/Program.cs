@@ -5,7 +5,9 @@ using NomadNodes.Storage;
 
 // CrashWriter DIRECTORY [BATCHES]: continues from the stored data. Batch N adds the row N, and records N in a row that all batches change.
 var batches = args.Length > 1 ? ulong.Parse(args[1], CultureInfo.InvariantCulture) : ulong.MaxValue;
-using var storage = SqliteStorage.Open(new SqliteStorageOptions(args[0]) { CheckpointBytes = 256 << 10 }, NullLogger.Instance);
+using var storage = SqliteStorage.Open(new SqliteStorageOptions(args[0]), NullLogger.Instance);
+// Frequent checkpoints, so that some kills come during one.
+storage.Connection.Run("PRAGMA wal_autocheckpoint = 64");
 var first = storage.Load().RaftIndex + 1;
 var padding = new string('x', 2000);
 for (var index = first; index - first < batches; index++)

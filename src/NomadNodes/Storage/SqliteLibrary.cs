@@ -34,9 +34,6 @@ internal static class SqliteLibrary
         }
     }
 
-    /// <summary>Earlier versions can lose writes that are made during a checkpoint: https://sqlite.org/wal.html#walresetbug.</summary>
-    internal static bool CanWriteDuringCheckpoint(Version version) => version >= new Version(3, 51, 3);
-
     private static Version Initialize()
     {
         // The first connection initializes the bundle of the application, if it has one.

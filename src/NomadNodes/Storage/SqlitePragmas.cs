@@ -48,9 +48,7 @@ internal static class SqlitePragmas
         }
     }
 
-    /// <summary>
-    /// Configures the connection of the writer: the page size and the write-ahead log of a new file, and no automatic checkpoints.
-    /// </summary>
+    /// <summary>Configures the connection of the writer: its cache, and the page size and the write-ahead log of a new file.</summary>
     internal static void PrepareWriter(this SqliteConnection connection, string file)
     {
         // SQLite opens a read-only file without an error, and even BEGIN IMMEDIATE succeeds.
@@ -60,8 +58,7 @@ internal static class SqlitePragmas
         }
 
         connection.Run(
-            $"PRAGMA page_size = {PageSize}; PRAGMA cache_size = -{CacheKilobytes}; PRAGMA cache_spill = {PagesBeforeSpilling}; "
-            + "PRAGMA wal_autocheckpoint = 0;");
+            $"PRAGMA page_size = {PageSize}; PRAGMA cache_size = -{CacheKilobytes}; PRAGMA cache_spill = {PagesBeforeSpilling};");
         var mode = connection.Read("PRAGMA journal_mode = WAL");
         if (mode != "wal")
         {

@@ -18,7 +18,6 @@ internal sealed class SqliteStorage : IStateStorage
     private readonly Stack<IDisposable> _owned = new();
     private readonly string _file;
     private readonly StateContext _context;
-    private readonly Checkpointer _checkpointer;
     private readonly FileWatch _watch;
 
     // Not File.Exists: it reads the file's times. Linux then updates them at the next write, which slows down the sync.
@@ -49,11 +48,7 @@ internal sealed class SqliteStorage : IStateStorage
             _context = Own(new StateContext(Connection));
             new SchemaUpgrade(_context, Connection, _file).Run();
             _logWatch = Own(new FileWatch(WriteAheadLog.Of(_file)));
-            _checkpointer = Own(new Checkpointer(
-                SqlitePragmas.Connect(_file, options.Synchronous),
-                options.CheckpointBytes,
-                SqliteLibrary.CanWriteDuringCheckpoint(SqliteLibrary.Load()),
-                log));
+            Own(new FinalCheckpoint(Connection, log));
         }
         catch (SqliteException e)
         {
@@ -99,11 +94,7 @@ internal sealed class SqliteStorage : IStateStorage
 
     public void Save(StorageBatch batch) => InTransaction(() => _context.Save(batch));
 
-    public void VerifyWritable() => InTransaction(() =>
-    {
-        _context.SaveTrial(TrialBytes);
-        return TrialBytes;
-    });
+    public void VerifyWritable() => InTransaction(() => _context.SaveTrial(TrialBytes));
 
     public void Dispose()
     {
@@ -119,8 +110,7 @@ internal sealed class SqliteStorage : IStateStorage
         }
     }
 
-    /// <param name="write">Writes in the transaction, and returns the estimated number of bytes that it adds to the log.</param>
-    private void InTransaction(Func<long> write)
+    private void InTransaction(Action write)
     {
         if (_unknown is not null)
         {
@@ -142,11 +132,9 @@ internal sealed class SqliteStorage : IStateStorage
 
             _mark.Set();
             _isSound = true;
-            _checkpointer.CompleteMove();
             using var transaction = _context.Database.BeginTransaction();
-            var logBytes = write();
+            write();
             Commit(transaction);
-            _checkpointer.Added(logBytes);
         }
         catch (SqliteException e)
         {
@@ -230,10 +218,4 @@ internal sealed record SqliteStorageOptions(string Directory)
 
     /// <summary>Gets a callback that runs as the last part of each commit. Tests use it to make the disk fail.</summary>
     internal Action? AfterCommit { get; init; }
-
-    /// <summary>
-    /// Gets the length of the write-ahead log in bytes at which it is moved to the database. At four times this length, the writer waits
-    /// for that.
-    /// </summary>
-    internal long CheckpointBytes { get; init; } = 32 << 20;
 }

@@ -10,9 +10,6 @@ namespace NomadNodes.Storage;
 /// <summary>The EF Core context of the database, which loads and saves its rows. It does not close the connection.</summary>
 internal sealed class StateContext(SqliteConnection connection) : DbContext
 {
-    // Besides its document, a row adds the rest of its page to the log, and sometimes a page of the key index.
-    private const int LogBytesPerRow = 2 * SqlitePragmas.PageSize;
-
     // RelationalEventId.PendingModelChangesWarning, which EF Core 8 does not have.
     private static readonly EventId PendingModelChanges = new(20409);
 
@@ -27,18 +24,16 @@ internal sealed class StateContext(SqliteConnection connection) : DbContext
             meta);
     }
 
-    /// <summary>Saves a batch in the open transaction. Returns the estimated number of bytes that it adds to the log.</summary>
+    /// <summary>Saves a batch in the open transaction.</summary>
     /// <remarks>
     /// Not SaveChanges: with it, a client that sends one write after the other is slower than with a real Nomad server, even with one
     /// statement less in each commit. The state is immutable and knows its changes, so there is nothing to track.
     /// </remarks>
-    public long Save(StorageBatch batch)
+    public void Save(StorageBatch batch)
     {
-        long logBytes = LogBytesPerRow;
         foreach (var change in batch.Rows)
         {
             Save(change);
-            logBytes += LogBytesPerRow + change.Row.Document.Length;
         }
 
         foreach (var (table, index) in batch.TableIndexes)
@@ -53,7 +48,6 @@ internal sealed class StateContext(SqliteConnection connection) : DbContext
         }
 
         SaveMeta(MetaKeys.RaftIndex, batch.RaftIndex.ToString(CultureInfo.InvariantCulture));
-        return logBytes;
     }
 
     /// <summary>Adds a value of some length in the open transaction, and removes it again.</summary>

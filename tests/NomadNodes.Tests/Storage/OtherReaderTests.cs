@@ -70,13 +70,13 @@ public sealed class OtherReaderTests : IDisposable
     [Fact]
     public void Stop_NamesTheLog_IfWritesStayInIt()
     {
-        using var storage = _directory.Open();
-        using var reader = BeginReading();
+        using var storage = _directory.Open(log: _log);
+        storage.Connection.Run("PRAGMA busy_timeout = 0");
         storage.Save(Batch.Of(1, Batch.Node("a", 1)));
-        var connection = SqlitePragmas.Connect(_directory.Database, Durability.Off);
-        connection.Run("PRAGMA busy_timeout = 0");
+        using var reader = BeginReading();
+        storage.Save(Batch.Of(2, Batch.Node("b", 2)));
 
-        new Checkpointer(connection, 1 << 20, movesInBackground: true, _log).Dispose();
+        storage.Dispose();
 
         Assert.Contains("the newest writes stay in", Assert.Single(_log.Written), StringComparison.Ordinal);
     }

@@ -12,7 +12,7 @@ public sealed class PragmaTests : IDisposable
     [InlineData("synchronous", "2")]
     [InlineData("fullfsync", "1")]
     [InlineData("checkpoint_fullfsync", "1")]
-    [InlineData("wal_autocheckpoint", "0")]
+    [InlineData("wal_autocheckpoint", "1000")]
     [InlineData("busy_timeout", "5000")]
     [InlineData("page_size", "4096")]
     [InlineData("cache_spill", "1000")]
