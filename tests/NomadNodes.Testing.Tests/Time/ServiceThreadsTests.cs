@@ -1,4 +1,5 @@
 using NomadNodes.Testing.Control;
+using NomadNodes.Testing.Tests.Support;
 
 namespace NomadNodes.Testing.Tests.Time;
 
@@ -41,5 +42,29 @@ public sealed class ServiceThreadsTests
             {
             }
         }
+    }
+
+    [Fact]
+    public void Thread_DoesNotCount_WhileItBlocks()
+    {
+        var threads = new ServiceThreads();
+        using var hasBegun = new ManualResetEventSlim();
+        using var stop = new ManualResetEventSlim();
+        var thread = new Thread(() =>
+        {
+            threads.Mark();
+            hasBegun.Set();
+            stop.Wait();
+        });
+        thread.Start();
+        hasBegun.Wait();
+
+        var isBlocked = SpinWait.SpinUntil(() => thread.ThreadState.HasFlag(ThreadState.WaitSleepJoin), Timeouts.TooLong);
+        var isRunning = threads.IsAnyRunning;
+        stop.Set();
+        thread.Join();
+
+        Assert.True(isBlocked);
+        Assert.False(isRunning);
     }
 }
