@@ -1,6 +1,6 @@
 namespace NomadNodes.Filtering.Compilation;
 
-/// <summary>The result of parsing a number.</summary>
+/// <summary>A parsed value, or the default value and the reason why the text is not one.</summary>
 internal readonly record struct GoNumber<T>(T Value, NumberError Error)
     where T : struct;
 
@@ -11,105 +11,69 @@ internal enum NumberError
     Range,
 }
 
-/// <summary>
-/// Parses numbers like Go's strconv. Whole numbers can have the prefixes 0x, 0b, 0o and 0, and underscores between digits.
-/// </summary>
+/// <summary>Parses booleans, and whole numbers in Go's notation, such as <c>0x1F</c>, <c>017</c> and <c>1_000</c>.</summary>
 internal static class GoNumber
 {
     public static GoNumber<bool> ParseBool(string text) => text switch
     {
-        "1" or "t" or "T" or "TRUE" or "true" or "True" => new(true, NumberError.None),
-        "0" or "f" or "F" or "FALSE" or "false" or "False" => new(false, NumberError.None),
+        "1" or "t" or "T" or "true" or "True" or "TRUE" => new(true, NumberError.None),
+        "0" or "f" or "F" or "false" or "False" or "FALSE" => new(false, NumberError.None),
         _ => new(false, NumberError.Syntax),
     };
 
     public static GoNumber<long> ParseInt(string text)
     {
-        var negative = text.StartsWith('-');
-        var (magnitude, error) = ParseUint(negative || text.StartsWith('+') ? text[1..] : text);
-        if (error != NumberError.None)
-        {
-            return new(0, error);
-        }
-
-        var limit = (ulong)long.MaxValue + (negative ? 1UL : 0UL);
-        return magnitude > limit ? new(0, NumberError.Range) : new(negative ? -(long)magnitude : (long)magnitude, NumberError.None);
+        var (magnitude, error) = ParseUint(WithoutSign(text));
+        var value = text.StartsWith('-') ? -(Int128)magnitude : magnitude;
+        return value < long.MinValue || value > long.MaxValue ? new(0, NumberError.Range) : new((long)value, error);
     }
 
     public static GoNumber<ulong> ParseUint(string text)
     {
-        var (radix, digits) = SplitPrefix(text);
-        if (text.Length == 0)
+        var notation = Notation.Of(text);
+        var body = text.AsSpan(notation.PrefixLength);
+        var rest = body.TrimStart(notation.Characters);
+        var digits = body[..^rest.Length].ToString().Replace("_", "", StringComparison.Ordinal);
+        if (digits.Length == 0)
         {
             return new(0, NumberError.Syntax);
         }
 
-        UInt128 value = 0;
-        foreach (var c in digits)
+        try
         {
-            if (c == '_')
-            {
-                continue;
-            }
-
-            var digit = Digit(c);
-            if (digit >= radix)
-            {
-                return new(0, NumberError.Syntax);
-            }
-
-            value = (value * (uint)radix) + (uint)digit;
-            if (value > ulong.MaxValue)
-            {
-                return new(0, NumberError.Range);
-            }
+            // Nomad: digits that are too many for 64 bits are reported, even if the text has another mistake.
+            var value = Convert.ToUInt64(digits, notation.Radix);
+            return rest.IsEmpty && UnderscoresAreFine(text) ? new(value, NumberError.None) : new(0, NumberError.Syntax);
         }
-
-        return UnderscoresAreFine(text) ? new((ulong)value, NumberError.None) : new(0, NumberError.Syntax);
+        catch (OverflowException)
+        {
+            return new(0, NumberError.Range);
+        }
     }
 
-    /// <summary>Checks that underscores are between digits, or between the prefix and a digit.</summary>
+    /// <summary>Gets whether each underscore of a number is before a digit, and after a digit or a prefix such as <c>0x</c>.</summary>
     public static bool UnderscoresAreFine(string text)
     {
-        var start = text.Length > 0 && text[0] is '+' or '-' ? 1 : 0;
-        var hasPrefix = text.Length >= start + 2 && text[start] == '0' && char.ToLowerInvariant(text[start + 1]) is 'b' or 'o' or 'x';
-        var isHex = hasPrefix && char.ToLowerInvariant(text[start + 1]) == 'x';
-        var last = hasPrefix ? '0' : '^';
-        foreach (var c in text.AsSpan(hasPrefix ? start + 2 : start))
-        {
-            var kind = char.IsAsciiDigit(c) || (isHex && char.IsAsciiHexDigit(c)) ? '0' : c == '_' ? '_' : '!';
-            if ((kind == '_' && last != '0') || (kind == '!' && last == '_'))
-            {
-                return false;
-            }
+        var number = WithoutSign(text);
+        var notation = Notation.Of(number);
+        Func<char, bool> isDigit = notation.Radix == 16 ? char.IsAsciiHexDigit : char.IsAsciiDigit;
 
-            last = kind;
-        }
-
-        return last != '_';
+        // A zero takes the place of the prefix, so that one rule covers both cases.
+        var groups = (notation.PrefixLength > 0 ? "0" + number[notation.PrefixLength..] : number).Split('_');
+        return groups.Zip(groups.Skip(1)).All(pair => pair is ([.., var before], [var after, ..]) && isDigit(before) && isDigit(after));
     }
 
-    private static (int Radix, string Digits) SplitPrefix(string text)
-    {
-        if (!text.StartsWith('0'))
-        {
-            return (10, text);
-        }
+    private static string WithoutSign(string text) => text is ['+' or '-', ..] ? text[1..] : text;
 
-        return (text.Length >= 3 ? char.ToLowerInvariant(text[1]) : '\0') switch
+    private readonly record struct Notation(int Radix, int PrefixLength, string Characters)
+    {
+        public static Notation Of(string number) => number switch
         {
-            'b' => (2, text[2..]),
-            'o' => (8, text[2..]),
-            'x' => (16, text[2..]),
-            _ => (8, text[1..]),
+            ['0', 'x' or 'X', ..] => new(16, 2, "_0123456789abcdefABCDEF"),
+            ['0', 'b' or 'B', ..] => new(2, 2, "_01"),
+            ['0', 'o' or 'O', ..] => new(8, 2, "_01234567"),
+            ['0', ..] => new(8, 0, "_01234567"),
+            _ => new(10, 0, "_0123456789"),
         };
     }
-
-    private static int Digit(char c) => c switch
-    {
-        >= '0' and <= '9' => c - '0',
-        >= 'a' and <= 'f' => c - 'a' + 10,
-        >= 'A' and <= 'F' => c - 'A' + 10,
-        _ => int.MaxValue,
-    };
 }
