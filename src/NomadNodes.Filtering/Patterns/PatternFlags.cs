@@ -8,5 +8,4 @@ internal enum PatternFlags
     IgnoreCase = 1,
     MultiLine = 2,
     DotMatchesNewline = 4,
-    Ungreedy = 8,
 }

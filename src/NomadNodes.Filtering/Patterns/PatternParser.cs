@@ -1,272 +1,284 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
 namespace NomadNodes.Filtering.Patterns;
 
-/// <summary>Parses RE2's syntax and reports the same errors as Go's regexp package.</summary>
-internal sealed class PatternParser
+/// <summary>
+/// Builds the tree of a pattern in RE2's syntax. Groups such as <c>(?:…)</c> can be nested without limit, so the open groups are kept in
+/// a collection, and not on the stack of the thread. <see cref="SetParser"/> reads the parts that match one code point.
+/// </summary>
+internal sealed partial class PatternParser(string pattern, FilterDialect dialect)
 {
-    /// <summary>RE2: the maximum depth of parentheses and repetitions.</summary>
     private const int MaxHeight = 1_000;
+    private const int MaxCopies = 1_000;
 
-    private readonly PatternCursor _cursor;
-    private readonly ClassReader _classes;
-    private readonly FilterDialect _dialect;
+    private static readonly CodePoints AllButLineFeed = CodePoints.Of('\n').Negate();
+
+    private readonly SetParser _sets = new(pattern);
     private readonly Stack<OpenGroup> _outer = new();
     private OpenGroup _group = new(PatternFlags.None, captures: false);
-    private PatternFlags _flags;
+    private int _offset;
 
-    private PatternParser(string pattern, FilterDialect dialect)
-    {
-        _dialect = dialect;
-        _cursor = new PatternCursor(pattern);
-        _classes = new ClassReader(_cursor);
-    }
+    private ReadOnlySpan<char> Rest => pattern.AsSpan(_offset);
 
-    /// <summary>Returns the tree, or null and RE2's error text.</summary>
-    public static Node? Parse(string pattern, out string? error, FilterDialect dialect = FilterDialect.None)
+    /// <summary>Returns the tree, or null and the error text of a real server.</summary>
+    public static Node? Parse(string text, out string? error, FilterDialect dialect = FilterDialect.None)
     {
-        var parser = new PatternParser(pattern, dialect);
-        var root = parser.Parse();
-        error = parser._cursor.Error;
-        return error is null ? root : null;
-    }
-
-    private Node? Parse()
-    {
-        if (GoText.HasEscapedBytes(_cursor.Pattern))
+        try
         {
-            _cursor.Fail("invalid UTF-8", _cursor.Pattern);
+            error = null;
+            return new PatternParser(text, dialect).ReadPattern();
+        }
+        catch (PatternException exception)
+        {
+            error = exception.Message;
             return null;
         }
-
-        int? lastRepeat = null;
-        while (!_cursor.IsEnd)
-        {
-            var start = _cursor.At;
-            var isRepeat = IsRepetition(out var minimum, out var maximum);
-            if (!(isRepeat ? Repeat(minimum, maximum, start, lastRepeat) : ReadPart()))
-            {
-                return null;
-            }
-
-            lastRepeat = isRepeat ? start : null;
-        }
-
-        if (_outer.Count > 0)
-        {
-            _cursor.Fail("missing closing )", _cursor.Pattern);
-            return null;
-        }
-
-        return Checked(_group.Close());
     }
 
-    private bool ReadPart()
+    private Node ReadPattern()
     {
-        switch (_cursor.Peek())
+        if (GoText.HasEscapedBytes(pattern))
         {
-            case '(':
-                return Open();
-            case ')':
-                return Close();
-            case '|':
-                _cursor.At++;
-                _group.NextAlternative();
-                return true;
-            case '[':
-                return _classes.TryReadBrackets(_flags, out var set) && Add(new OneOf(set));
-            case '\\':
-                return ReadEscape();
+            throw new PatternException("invalid UTF-8", pattern);
+        }
+
+        while (!Rest.IsEmpty)
+        {
+            ReadItem();
+        }
+
+        var tree = CheckHeight(_group.Finish());
+        return _outer.Count == 0 ? tree : throw new PatternException("missing closing )", pattern);
+    }
+
+    private void ReadItem()
+    {
+        switch (Rest)
+        {
+            case ['(', ..]:
+                ReadOpening();
+                break;
+            case [')', ..]:
+                CloseGroup();
+                break;
+            case ['|', ..]:
+                _offset++;
+                _group.EndBranch();
+                break;
+            case ['\\', 'Q', ..]:
+                ReadQuotation();
+                break;
+            case ['*' or '+' or '?' or '{', ..] when ReadRepeat() is { } repeat:
+                Apply(repeat);
+                break;
             default:
-                return Add(Single());
+                _group.Items.Add(ReadAssertion() ?? (Node)new OneOf(ReadSet()));
+                break;
         }
     }
 
-    private Node Single()
+    private Assertion? ReadAssertion()
     {
-        var c = _cursor.TakeCodePoint();
-        var isMultiLine = _flags.HasFlag(PatternFlags.MultiLine);
-        return c switch
+        var isMultiLine = _group.Flags.HasFlag(PatternFlags.MultiLine);
+        AssertionKind? found = Rest switch
         {
-            '^' => new Assertion(isMultiLine ? AssertionKind.LineStart : AssertionKind.TextStart),
-            '$' => new Assertion(isMultiLine ? AssertionKind.LineEnd : AssertionKind.TextEnd),
-            '.' when _flags.HasFlag(PatternFlags.DotMatchesNewline) => new OneOf(CodePoints.All),
-            '.' => new OneOf(CodePoints.Of('\n').Negate()),
-            _ => Literal(c),
-        };
-    }
-
-    private OneOf Literal(int codePoint)
-    {
-        var set = CodePoints.Of(codePoint);
-        return new OneOf(_flags.HasFlag(PatternFlags.IgnoreCase) ? CaseFolding.Fold(set) : set);
-    }
-
-    private bool ReadEscape()
-    {
-        AssertionKind? assertion = _cursor.Peek(1) switch
-        {
-            'A' => AssertionKind.TextStart,
-            'z' => AssertionKind.TextEnd,
-            'b' => AssertionKind.WordBoundary,
-            'B' => AssertionKind.NoWordBoundary,
+            ['^', ..] => isMultiLine ? AssertionKind.LineStart : AssertionKind.TextStart,
+            ['$', ..] => isMultiLine ? AssertionKind.LineEnd : AssertionKind.TextEnd,
+            ['\\', 'A', ..] => AssertionKind.TextStart,
+            ['\\', 'z', ..] => AssertionKind.TextEnd,
+            ['\\', 'b', ..] => AssertionKind.WordBoundary,
+            ['\\', 'B', ..] => AssertionKind.NoWordBoundary,
             _ => null,
         };
-        if (assertion is { } kind)
+        if (found is not { } kind)
         {
-            _cursor.At += 2;
-            return Add(new Assertion(kind));
+            return null;
         }
 
-        if (_cursor.Take("\\Q"))
-        {
-            return ReadQuoted();
-        }
-
-        if (!_classes.TryReadEscapedClass(_flags, out var set))
-        {
-            return false;
-        }
-
-        return set is not null ? Add(new OneOf(set)) : EscapeReader.TryRead(_cursor, out var codePoint) && Add(Literal(codePoint));
+        _offset += Rest[0] == '\\' ? 2 : 1;
+        return new Assertion(kind);
     }
 
-    /// <summary>Parses <c>\Q…\E</c>. The end is optional.</summary>
-    private bool ReadQuoted()
+    private CodePoints ReadSet()
     {
-        while (!_cursor.IsEnd && !_cursor.Take("\\E"))
+        if (Rest[0] != '.')
         {
-            Add(Literal(_cursor.TakeCodePoint()));
+            return _sets.Read(ref _offset, _group.IgnoresCase);
         }
 
-        return true;
+        _offset++;
+        return _group.Flags.HasFlag(PatternFlags.DotMatchesNewline) ? CodePoints.All : AllButLineFeed;
     }
 
-    private bool Open()
+    /// <summary>Reads <c>\Q…\E</c>. Each code point is an item, so a repetition applies only to the last one.</summary>
+    private void ReadQuotation()
     {
-        var outerFlags = _flags;
-        var opens = true;
-        var captures = _cursor.Peek(1) != '?';
-        if (captures)
+        var quoted = Rest[2..];
+        var length = quoted.IndexOf(@"\E");
+        foreach (var character in (length < 0 ? quoted : quoted[..length]).EnumerateRunes())
         {
-            _cursor.At++;
-        }
-        else if (!new GroupReader(_cursor, _dialect).TryRead(ref _flags, out opens, out captures))
-        {
-            return false;
+            _group.Items.Add(new OneOf(SetParser.WithCase(CodePoints.Of(character.Value), _group.IgnoresCase)));
         }
 
-        if (opens)
-        {
-            _outer.Push(_group);
-            _group = new OpenGroup(outerFlags, captures);
-        }
-
-        return true;
+        _offset = length < 0 ? pattern.Length : _offset + length + @"\Q\E".Length;
     }
 
-    private bool Close()
+    private void ReadOpening()
     {
-        if (_outer.Count == 0)
+        switch (Rest)
         {
-            return _cursor.Fail("unexpected )", _cursor.Pattern);
+            case ['(', '?', 'P', '<', ..]:
+            case ['(', '?', '<', _, ..] when !dialect.HasFlag(FilterDialect.WithoutShortNamedGroups):
+                SkipGroupName();
+                Open(_group.Flags, captures: true);
+                break;
+            case ['(', '?', ..]:
+                ReadFlags();
+                break;
+            default:
+                _offset++;
+                Open(_group.Flags, captures: true);
+                break;
+        }
+    }
+
+    private void SkipGroupName()
+    {
+        var end = Rest.IndexOf('>');
+        var opening = end < 0 ? Rest : Rest[..(end + 1)];
+        if (!NamedOpening().IsMatch(opening))
+        {
+            throw new PatternException("invalid named capture", opening.ToString());
         }
 
-        _cursor.At++;
-        _flags = _group.OuterFlags;
-        var closed = _group.Close();
-        _group = _outer.Pop();
-        return Add(closed);
+        _offset += opening.Length;
     }
 
-    private bool Repeat(int minimum, int? maximum, int start, int? lastRepeat)
+    /// <summary>Reads <c>(?i-s)</c>, which applies to the rest of the current group, or <c>(?i-s:</c>, which opens a group.</summary>
+    private void ReadFlags()
     {
-        if (minimum > RepetitionReader.MaxCount || maximum > RepetitionReader.MaxCount || maximum < minimum)
+        var match = FlagSyntax().Match(pattern, _offset);
+        var (on, off, end) = (match.Groups["on"], match.Groups["off"], match.Groups["end"].Value);
+        if (end is not (":" or ")") || off is { Success: true, Length: 0 })
         {
-            return _cursor.Fail("invalid repeat count", start);
+            throw new PatternException("invalid or unsupported Perl syntax", match.Value);
         }
 
-        _cursor.Take("?");
-        if (lastRepeat is { } last)
+        _offset += match.Length;
+        var flags = (_group.Flags | FlagsOf(on.ValueSpan)) & ~FlagsOf(off.ValueSpan);
+        if (end == ":")
         {
-            return _cursor.Fail("invalid nested repetition operator", last);
+            Open(flags, captures: false);
+        }
+        else
+        {
+            _group.Flags = flags;
+        }
+    }
+
+    private static PatternFlags FlagsOf(ReadOnlySpan<char> letters) =>
+        (letters.Contains('i') ? PatternFlags.IgnoreCase : PatternFlags.None)
+        | (letters.Contains('m') ? PatternFlags.MultiLine : PatternFlags.None)
+        | (letters.Contains('s') ? PatternFlags.DotMatchesNewline : PatternFlags.None);
+
+    private void Open(PatternFlags flags, bool captures)
+    {
+        _outer.Push(_group);
+        _group = new OpenGroup(flags, captures);
+    }
+
+    private void CloseGroup()
+    {
+        var closed = CheckHeight(_group.Finish());
+        _group = _outer.TryPop(out var outer) ? outer : throw new PatternException("unexpected )", pattern);
+        _group.Items.Add(closed);
+        _offset++;
+    }
+
+    /// <summary>Returns null if there is no repetition. A brace that does not begin one, as in <c>{,2}</c>, is a plain character.</summary>
+    private Repeat? ReadRepeat()
+    {
+        if (RepeatSyntax().Match(pattern, _offset) is not { Success: true } match)
+        {
+            return null;
         }
 
-        if (!_group.HasPart)
+        _offset += match.Length;
+        var (from, to) = (match.Groups["from"], match.Groups["to"]);
+        var repeat = match.ValueSpan[0] switch
         {
-            return _cursor.Fail("missing argument to repetition operator", start);
+            '*' => new Repeat(match.Value, 0, null),
+            '+' => new Repeat(match.Value, 1, null),
+            '?' => new Repeat(match.Value, 0, 1),
+            _ when !to.Success => new Repeat(match.Value, Count(from), Count(from)),
+            _ => new Repeat(match.Value, Count(from), to.Length == 0 ? null : Count(to)),
+        };
+        var isValid = repeat is not ({ Minimum: > MaxCopies } or { Maximum: > MaxCopies }) && !(repeat.Maximum < repeat.Minimum);
+        return isValid ? repeat : throw new PatternException("invalid repeat count", repeat.Text);
+    }
+
+    private static int Count(Capture digits) =>
+        int.TryParse(digits.ValueSpan, CultureInfo.InvariantCulture, out var count) ? count : int.MaxValue;
+
+    private void Apply(Repeat repeat)
+    {
+        if (_group.Items is not [.., var last])
+        {
+            throw new PatternException("missing argument to repetition operator", repeat.Text);
         }
 
-        var repetition = new Repetition(_group.LastPart, minimum, maximum);
-        if (repetition.IsCounted && !RepetitionReader.IsWithin(repetition, RepetitionReader.MaxCount))
+        var repetition = new Repetition(last, repeat.Minimum, repeat.Maximum);
+        if (repetition.Copies > MaxCopies)
         {
-            return _cursor.Fail("invalid repeat count", start);
+            throw new PatternException("invalid repeat count", repeat.Text);
         }
 
-        _group.LastPart = repetition;
-        return Checked(repetition) is not null;
+        _group.Items[^1] = CheckHeight(repetition);
+        if (ReadRepeat() is { } next)
+        {
+            throw new PatternException("invalid nested repetition operator", repeat.Text + next.Text);
+        }
     }
 
-    private bool IsRepetition(out int minimum, out int? maximum)
+    private Node CheckHeight(Node node) =>
+        node.Height <= MaxHeight ? node : throw new PatternException("expression nests too deeply", pattern);
+
+    [GeneratedRegex(@"\A\(\?P?<[A-Za-z0-9_]+>\z")]
+    private static partial Regex NamedOpening();
+
+    // The end is any one code point, because the error text shows it.
+    [GeneratedRegex(@"\G\(\?(?<on>[imsU]*)(?:-(?<off>[imsU]*))?(?<end>[\uD800-\uDBFF]?.)?", RegexOptions.Singleline)]
+    private static partial Regex FlagSyntax();
+
+    [GeneratedRegex(@"\G(?:[*+?]|\{(?<from>0|[1-9][0-9]*)(?:,(?<to>0|[1-9][0-9]*|))?\})\??")]
+    private static partial Regex RepeatSyntax();
+
+    private sealed record Repeat(string Text, int Minimum, int? Maximum);
+
+    /// <summary>What was read so far of a group, or of the whole pattern.</summary>
+    private sealed class OpenGroup(PatternFlags flags, bool captures)
     {
-        (minimum, maximum) = (_cursor.Peek() == '+' ? 1 : 0, _cursor.Peek() == '?' ? 1 : null);
-        if (_cursor.Peek() == '{')
+        private readonly List<Node> _branches = [];
+
+        public PatternFlags Flags { get; set; } = flags;
+
+        public bool IgnoresCase => Flags.HasFlag(PatternFlags.IgnoreCase);
+
+        /// <summary>Gets the items since the last <c>|</c>.</summary>
+        public List<Node> Items { get; private set; } = [];
+
+        public void EndBranch()
         {
-            return RepetitionReader.TryRead(_cursor, out minimum, out maximum);
+            _branches.Add(Items is [var single] ? single : new Concatenation(Items));
+            Items = [];
         }
 
-        var isRepetition = _cursor.Peek() is '*' or '+' or '?';
-        _cursor.At += isRepetition ? 1 : 0;
-        return isRepetition;
-    }
-
-    private bool Add(Node part)
-    {
-        _group.Add(part);
-        return Checked(part) is not null;
-    }
-
-    private Node? Checked(Node node)
-    {
-        if (node.Height <= MaxHeight)
+        public Node Finish()
         {
-            return node;
+            EndBranch();
+            var body = _branches is [var single] ? single : new Alternation(_branches);
+            return captures ? new Group(body) : body;
         }
-
-        _cursor.Fail("expression nests too deeply", _cursor.Pattern);
-        return null;
     }
-}
-
-/// <summary>A group that is not closed yet, or the whole pattern.</summary>
-internal sealed class OpenGroup(PatternFlags outerFlags, bool captures)
-{
-    private readonly List<Node> _alternatives = [];
-    private List<Node> _parts = [];
-
-    /// <summary>Gets the flags that apply after the group.</summary>
-    public PatternFlags OuterFlags { get; } = outerFlags;
-
-    public bool HasPart => _parts.Count > 0;
-
-    public Node LastPart
-    {
-        get => _parts[^1];
-        set => _parts[^1] = value;
-    }
-
-    public void Add(Node part) => _parts.Add(part);
-
-    public void NextAlternative()
-    {
-        _alternatives.Add(Sequence());
-        _parts = [];
-    }
-
-    public Node Close()
-    {
-        var last = Sequence();
-        var body = _alternatives.Count == 0 ? last : new Alternation([.. _alternatives, last]);
-        return captures ? new Group(body) : body;
-    }
-
-    private Node Sequence() => _parts.Count == 1 ? _parts[0] : new Concatenation(_parts);
 }

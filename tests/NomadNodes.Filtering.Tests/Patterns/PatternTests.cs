@@ -42,6 +42,7 @@ public sealed class PatternTests
     [Theory]
     [InlineData("(a{900}b{900}){1}")]
     [InlineData("(?:a?){1000}")]
+    [InlineData("((a{1000}){0}){2}")]
     [InlineData("[ab]{1000}[bc]{900}")]
     public void Compile_Accepts_IfSizeIsWithinTheLimit(string pattern) => Assert.Null(Pattern.Compile(pattern).Error);
 
