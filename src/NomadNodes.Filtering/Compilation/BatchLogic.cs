@@ -1,54 +1,76 @@
 namespace NomadNodes.Filtering.Compilation;
 
-internal sealed class BatchNot<T>(BatchTest<T> operand) : BatchTest<T>
+/// <summary>Follows the branches of a <see cref="LogicTest"/>. Each branch tests all values that reach it together.</summary>
+/// <param name="branches">The branches.</param>
+/// <param name="tests">The batch test of each branch, or null if it has none.</param>
+internal sealed class BatchLogic<T>(Branch[] branches, BatchTest<T>?[] tests) : BatchTest<T>
 {
+    private const int Unsure = int.MinValue;
+
     public override void Run(ReadOnlySpan<T> values, Span<BatchResult> results)
     {
-        operand.Run(values, results);
-        foreach (ref var result in results[..values.Length])
+        // The branch that each value has reached, or its result.
+        Span<int> places = stackalloc int[values.Length];
+        var current = branches.Length - 1;
+        places.Fill(current);
+        while (current >= 0)
         {
-            if (result != BatchResult.Unsure)
+            if (tests[current] is { } test)
             {
-                result = result == BatchResult.Yes ? BatchResult.No : BatchResult.Yes;
+                RunAt(current, test, values, places, results);
             }
-        }
-    }
-}
 
-/// <summary>A chain of operands. Each operand tests only the values for which the earlier ones have no result.</summary>
-/// <param name="operands">The operands, at least one.</param>
-/// <param name="undecided">The result with which an operand leaves the decision to the next one.</param>
-/// <param name="atEnd">The result if no operand decides.</param>
-internal sealed class BatchChain<T>(BatchTest<T>[] operands, BatchResult undecided, BatchResult atEnd) : BatchTest<T>
-{
-    public override void Run(ReadOnlySpan<T> values, Span<BatchResult> results)
-    {
-        results = results[..values.Length];
-        operands[0].Run(values, results);
-        foreach (var operand in operands.AsSpan(1))
-        {
-            RunForUndecided(operand, values, results);
+            current = Follow(current, places, results);
         }
 
-        if (atEnd != undecided)
+        for (var i = 0; i < places.Length; i++)
         {
-            results.Replace(undecided, atEnd);
+            results[i] = places[i] == Unsure ? BatchResult.Unsure : BatchResults.Of(places[i] == Branch.Yes);
         }
     }
 
-    private void RunForUndecided(BatchTest<T> operand, ReadOnlySpan<T> values, Span<BatchResult> results)
+    private static void RunAt(int current, BatchTest<T> test, ReadOnlySpan<T> values, ReadOnlySpan<int> places, Span<BatchResult> results)
     {
+        if (!places.ContainsAnyExcept(current))
+        {
+            test.Run(values, results);
+            return;
+        }
+
         var buffer = default(Batch<T>);
-        var rest = new Selected<T>(buffer, stackalloc byte[Batch.Size], stackalloc BatchResult[Batch.Size]);
+        var reached = new Selected<T>(buffer, stackalloc byte[Batch.Size], stackalloc BatchResult[Batch.Size]);
         for (var i = 0; i < values.Length; i++)
         {
-            if (results[i] == undecided)
+            if (places[i] == current)
             {
-                rest.Add(values[i], i);
+                reached.Add(values[i], i);
             }
         }
 
-        rest.Run(operand, results);
+        reached.Run(test, results);
+    }
+
+    /// <summary>Moves the values on that were at a branch. Returns the next branch that has values, or a negative number.</summary>
+    private int Follow(int current, Span<int> places, ReadOnlySpan<BatchResult> results)
+    {
+        var (branch, next) = (branches[current], Unsure);
+        for (var i = 0; i < places.Length; i++)
+        {
+            if (places[i] == current)
+            {
+                places[i] = results[i] switch
+                {
+                    _ when tests[current] is null => Unsure,
+                    BatchResult.Yes => branch.IfTrue,
+                    BatchResult.No => branch.IfFalse,
+                    _ => Unsure,
+                };
+            }
+
+            next = Math.Max(next, places[i]);
+        }
+
+        return next;
     }
 }
 

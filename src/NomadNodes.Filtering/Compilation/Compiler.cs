@@ -13,8 +13,7 @@ internal sealed class Compiler(FilterType record, FilterDialect dialect)
 
     private Test Compile(Expression expression, Scope? scope) => expression switch
     {
-        Logical logical => new ChainTest([.. logical.Operands.Select(o => Compile(o, scope))], logical.Operator == LogicalOperator.Or),
-        Not not => new NotTest(Compile(not.Operand, scope)),
+        Logical or Not => LogicTest.Create(expression, operand => Compile(operand, scope)),
         Collection collection => CompileCollection(collection, scope),
         Match match => CompileMatch(match, CompilePath(match.Selector, scope)),
         _ => throw new ArgumentException($"unknown expression {expression.GetType()}", nameof(expression)),
