@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using NomadNodes.Filtering.Grammar;
 using NomadNodes.Filtering.Parsing;
 
 namespace NomadNodes.Filtering;
@@ -51,12 +50,8 @@ public static class Filter
         [NotNullWhen(true)] out FilterExpression? expression,
         [NotNullWhen(false)] out string? error)
     {
-        var source = new SourceText(utf8.ToArray());
-        var grammar = dialect.HasFlag(FilterDialect.WithoutIsNil) ? FilterGrammar.ProgramWithoutIsNil : FilterGrammar.Program;
-        var tokens = new GrammarMachine(grammar, source).Run(out var syntaxError);
-        var tree = tokens is null ? null : new TreeBuilder(source, tokens).Build(out syntaxError);
+        var tree = FilterParser.Parse(utf8, dialect, out error);
         expression = tree is null ? null : new FilterExpression(tree, dialect);
-        error = tree is null ? syntaxError : null;
         return tree is not null;
     }
 }

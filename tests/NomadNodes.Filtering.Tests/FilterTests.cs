@@ -58,17 +58,6 @@ public sealed class FilterTests
         Assert.True(Filter.Parse("First == 1000").Compile(speeds).Evaluate([1000]).IsMatch);
     }
 
-    [Theory]
-    [InlineData(6, true)]
-    [InlineData(7, false)]
-    public void Parse_GivesUp_IfBracketsAreDeeperThanSix(int depth, bool expected)
-    {
-        var parsed = Filter.TryParse(new string('(', depth) + "Name == \"node-0\"" + new string(')', depth), out _, out var error);
-
-        Assert.Equal(expected, parsed);
-        Assert.Equal(!expected, error?.EndsWith(": max number of expressions parsed", StringComparison.Ordinal) ?? false);
-    }
-
     [Fact]
     public void Parse_TakesLongChains_IfTheyAreFlat()
     {

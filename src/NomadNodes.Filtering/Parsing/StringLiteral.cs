@@ -6,9 +6,6 @@ namespace NomadNodes.Filtering.Parsing;
 /// <summary>Parses string literals like Go: <c>`raw`</c> and <c>"with \n escapes"</c>.</summary>
 internal static class StringLiteral
 {
-    public static bool IsWellFormed(ReadOnlySpan<byte> literal) =>
-        literal.IndexOfAny((byte)'\\', (byte)'\n') < 0 || TryUnquote(literal, out _);
-
     /// <summary>Gets the text of a literal in quotes.</summary>
     public static bool TryUnquote(ReadOnlySpan<byte> literal, out string text)
     {

@@ -1,12 +1,11 @@
 using System.Collections.Immutable;
-using NomadNodes.Filtering.Grammar;
 
 namespace NomadNodes.Filtering.Tree;
 
 /// <summary>A node of the tree. <see cref="object.ToString"/> returns an equivalent expression.</summary>
 internal abstract class Expression
 {
-    public abstract override string ToString();
+    public sealed override string ToString() => SourceWriter.Expression(this);
 }
 
 /// <summary>A selector, such as <c>Attributes["os.name"]</c>, <c>Events.0.Message</c> or <c>"/Attributes/os.name"</c>.</summary>
@@ -24,8 +23,6 @@ internal sealed record Selector(ImmutableArray<string> Parts, bool IsPointer)
 internal sealed class Not(Expression operand) : Expression
 {
     public Expression Operand { get; } = operand;
-
-    public override string ToString() => Operand is Match ? $"not {Operand}" : $"not ({Operand})";
 }
 
 /// <summary>
@@ -37,24 +34,6 @@ internal sealed class Logical(LogicalOperator logical, ImmutableArray<Expression
     public LogicalOperator Operator { get; } = logical;
 
     public ImmutableArray<Expression> Operands { get; } = operands;
-
-    public override string ToString()
-    {
-        var last = Operands.Length - 1;
-        return string.Join(Operator == LogicalOperator.Or ? " or " : " and ", Operands.Select((o, i) => Print(o, i == last)));
-    }
-
-    /// <summary>In the grammar, a collection can only be the last operand of an <c>or</c>. Elsewhere, it needs parentheses.</summary>
-    private string Print(Expression operand, bool isLast)
-    {
-        var bare = operand switch
-        {
-            Collection => isLast && Operator == LogicalOperator.Or,
-            Logical => Operator == LogicalOperator.Or,
-            _ => true,
-        };
-        return bare ? operand.ToString() : $"({operand})";
-    }
 }
 
 internal enum LogicalOperator
@@ -77,12 +56,6 @@ internal sealed class Match(Selector selector, MatchOperator operation, bool neg
 
     /// <summary>Gets the value on the right side. It is empty for operators without one.</summary>
     public string Value { get; } = value;
-
-    public override string ToString()
-    {
-        var test = $"{Selector} {Operator.Source(Negated)}";
-        return Operator.HasValue() ? $"{test} {SourceWriter.Value(Value)}" : test;
-    }
 }
 
 /// <summary>The operator of a comparison. Each operator can also be negated.</summary>
@@ -99,21 +72,6 @@ internal static class MatchOperators
 {
     public static bool HasValue(this MatchOperator operation) =>
         operation is MatchOperator.Equal or MatchOperator.Contains or MatchOperator.Matches;
-
-    public static (MatchOperator Operation, bool Negated) FromToken(TokenKind token) => token switch
-    {
-        TokenKind.Equal => (MatchOperator.Equal, false),
-        TokenKind.NotEqual => (MatchOperator.Equal, true),
-        TokenKind.Contains or TokenKind.In => (MatchOperator.Contains, false),
-        TokenKind.NotContains or TokenKind.NotIn => (MatchOperator.Contains, true),
-        TokenKind.Matches => (MatchOperator.Matches, false),
-        TokenKind.NotMatches => (MatchOperator.Matches, true),
-        TokenKind.IsEmpty => (MatchOperator.IsEmpty, false),
-        TokenKind.IsNotEmpty => (MatchOperator.IsEmpty, true),
-        TokenKind.IsNil => (MatchOperator.IsNil, false),
-        TokenKind.IsNotNil => (MatchOperator.IsNil, true),
-        _ => throw new ArgumentOutOfRangeException(nameof(token), token, "not an operator"),
-    };
 
     public static string Source(this MatchOperator operation, bool negated) => (operation, negated) switch
     {
@@ -140,8 +98,6 @@ internal sealed class Collection(Quantifier quantifier, Selector selector, NameB
     public NameBinding Names { get; } = names;
 
     public Expression Body { get; } = body;
-
-    public override string ToString() => $"{(Quantifier == Quantifier.Any ? "any" : "all")} {Selector} as {Names} {{ {Body} }}";
 }
 
 internal enum Quantifier

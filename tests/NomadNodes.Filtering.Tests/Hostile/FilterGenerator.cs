@@ -25,15 +25,16 @@ internal sealed class FilterGenerator(Random random)
     [
         .. Selectors, .. Values, " ", " ", " ", " ", "\t", "\n", "==", "!=", " in ", " not in ", " contains ", " matches ", " is nil",
         " is not empty", " and ", " or ",
-        "not ", "any ", "all ", " as ", "{", "}", ",", "_", ")", ".", "[", "]", "\"", "`", "'", "&&", "ö", "😀", "\0", "\\", "1", "-", "/",
+        "not ", "any ", "all ", " as ", "{", "}", ",", "_", "(", "(", ")", ".", "[", "]", "\"", "`", "'", "&&", "ö", "😀", "\0", "\\",
+        "1", "-", "/",
     ];
 
     public string Valid() => Or(3);
 
-    /// <summary>Tokens in any order; few opening brackets, as each costs the grammar eight times the work.</summary>
+    /// <summary>Tokens in any order.</summary>
     public string Tokens()
     {
-        var text = new StringBuilder(random.Next(40) == 0 ? "(" : "");
+        var text = new StringBuilder();
         for (var i = random.Next(1, 9); i > 0; i--)
         {
             text.Append(Pick(Soup));

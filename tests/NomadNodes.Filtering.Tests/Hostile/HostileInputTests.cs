@@ -43,7 +43,7 @@ public sealed class HostileInputTests
     [Theory]
     [InlineData("brackets")]
     [InlineData("brackets around a comparison")]
-    [InlineData("negations")]
+    [InlineData("negations without an operand")]
     [InlineData("chain")]
     [InlineData("string")]
     [InlineData("open string")]
@@ -96,7 +96,7 @@ public sealed class HostileInputTests
         {
             "brackets" => new string('(', 1_000_000),
             "brackets around a comparison" => new string('(', 50) + "a==b" + new string(')', 50),
-            "negations" => Repeat("not ", 250_000) + "a==b",
+            "negations without an operand" => Repeat("not ", 250_000),
             "chain" => Repeat("a==b or ", 120_000) + "a==b",
             "string" => $"a==\"{new string('x', 1_000_000)}\"",
             "open string" => "a==\"" + new string('x', 1_000_000),
