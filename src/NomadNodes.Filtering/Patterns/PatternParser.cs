@@ -215,7 +215,9 @@ internal sealed partial class PatternParser(string pattern, FilterDialect dialec
             _ => new Repeat(match.Value, Count(from), to.Length == 0 ? null : Count(to)),
         };
         var isValid = repeat is not ({ Minimum: > MaxCopies } or { Maximum: > MaxCopies }) && !(repeat.Maximum < repeat.Minimum);
-        return isValid ? repeat : throw new PatternException("invalid repeat count", repeat.Text);
+
+        // Nomad: this error text does not show the question mark of a lazy repetition.
+        return isValid ? repeat : throw new PatternException("invalid repeat count", repeat.Text.TrimEnd('?'));
     }
 
     private static int Count(Capture digits) =>
