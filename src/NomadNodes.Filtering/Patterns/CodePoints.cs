@@ -7,8 +7,6 @@ internal sealed class CodePoints
 
     private CodePoints((int Low, int High)[] ranges) => Ranges = ranges;
 
-    public static CodePoints None { get; } = new([]);
-
     public static CodePoints All { get; } = new([(0, Last)]);
 
     public (int Low, int High)[] Ranges { get; }
