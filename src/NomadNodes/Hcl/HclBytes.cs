@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace NomadNodes.Hcl;
 
@@ -7,11 +8,10 @@ namespace NomadNodes.Hcl;
 /// Converts the bytes of a file to text. HCL is UTF-8 without a byte order mark. A byte that is not valid UTF-8 becomes a placeholder
 /// character, so that the parser can report its position.
 /// </summary>
-internal static class HclBytes
+internal static partial class HclBytes
 {
     // An unpaired surrogate, which valid UTF-8 never contains.
     private const int FirstPlaceholder = 0xDC00;
-    private const int LastPlaceholder = 0xDCFF;
 
     public static string ToText(ReadOnlySpan<byte> bytes)
     {
@@ -34,5 +34,9 @@ internal static class HclBytes
         return text.ToString();
     }
 
-    public static bool IsPlaceholder(int character) => character is >= FirstPlaceholder and <= LastPlaceholder;
+    /// <summary>Gets the offset of the first null character or placeholder, or <see cref="int.MaxValue"/> if there is none.</summary>
+    public static int FindForbidden(string text) => Forbidden().Match(text) is { Success: true } match ? match.Index : int.MaxValue;
+
+    [GeneratedRegex(@"\x00|(?<![\uD800-\uDBFF])[\uDC00-\uDCFF]")]
+    private static partial Regex Forbidden();
 }

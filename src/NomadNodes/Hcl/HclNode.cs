@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace NomadNodes.Hcl;
 
 /// <summary>A value in HCL.</summary>
@@ -55,12 +53,4 @@ internal static class HclItems
             .Where(item => item.Keys[0].Value.Equals(name, StringComparison.OrdinalIgnoreCase))
             .Select(item => item with { Keys = [.. item.Keys.Skip(1)] }),
     ];
-}
-
-/// <summary>
-/// A position in a text. Lines and columns start at 1. Values from JSON have the default value, because HCL does not store their position.
-/// </summary>
-internal readonly record struct HclPosition(int Line, int Column)
-{
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Line}:{Column}");
 }

@@ -2,271 +2,160 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace NomadNodes.Hcl;
 
-/// <summary>
-/// Parses version 1 of HCL: <c>name = value</c>, <c>name "label" { … }</c>, lists and literals. It is as lenient as HCL's own parser. For
-/// example, a name with an equals sign and no value ends the text.
-/// </summary>
+/// <summary>Parses HCL to a tree. The error texts are those of Nomad.</summary>
 internal sealed class HclParser
 {
-    // A deeper text could overflow the stack.
-    private const int MaxDepth = 500;
+    /// <summary>The number of objects and lists that can be inside each other. It protects the stack.</summary>
+    public const int MaxDepth = 500;
 
-    private readonly HclScanner _scanner;
+    private readonly HclLexer _lexer;
     private readonly bool _isVersion2;
-    private HclToken _token = HclToken.None;
-    private bool _isBuffered;
-    private bool _isOver;
-    private int _depth;
-    private string? _error;
 
-    private HclParser(string text, bool isVersion2) => (_scanner, _isVersion2) = (new HclScanner(text, isVersion2), isVersion2);
+    /// <summary>The braces and brackets that are not closed yet, from the outside to the inside.</summary>
+    private readonly List<HclToken> _open = [];
 
-    /// <summary>Parses a text.</summary>
-    /// <param name="text">The text. It is JSON if the first character after white space is a brace, and otherwise HCL.</param>
-    /// <param name="root">The items of the text.</param>
-    /// <param name="error">The error with its position.</param>
-    public static bool TryParse(string text, [NotNullWhen(true)] out HclObject? root, [NotNullWhen(false)] out string? error)
-    {
-        if (text.AsSpan().TrimStart() is ['{', ..])
-        {
-            return HclJson.TryParse(text, out root, out error);
-        }
+    private HclParser(string text, HclSyntax syntax) => (_lexer, _isVersion2) = (new HclLexer(text, syntax), syntax is HclSyntax.Version2);
 
-        return new HclParser(text.Replace("\r\n", "\n", StringComparison.Ordinal), isVersion2: false).TryRead(out root, out error);
-    }
+    /// <summary>Parses HCL 1, or JSON if the text begins with a brace.</summary>
+    public static bool TryParse(string text, [NotNullWhen(true)] out HclObject? root, [NotNullWhen(false)] out string? error) =>
+        TryParseAs(text, text.AsSpan().TrimStart() is ['{', ..] ? HclSyntax.Json : HclSyntax.Version1, out root, out error);
 
-    /// <summary>
-    /// Parses a text in version 2 of HCL whose values are literals. Strings follow <see cref="HclTemplate"/>, and a value can be a name,
-    /// such as <c>null</c>. The rules for blocks and separators are the more lenient ones of version 1.
-    /// </summary>
+    /// <summary>Parses HCL with the strings and heredocs of version 2. A name can be a value, and a boolean can be a key.</summary>
     public static bool TryParseVersion2(string text, [NotNullWhen(true)] out HclObject? root, [NotNullWhen(false)] out string? error) =>
-        new HclParser(text, isVersion2: true).TryRead(out root, out error);
+        TryParseAs(text, HclSyntax.Version2, out root, out error);
 
-    private bool TryRead([NotNullWhen(true)] out HclObject? root, [NotNullWhen(false)] out string? error)
+    private static bool TryParseAs(
+        string text, HclSyntax syntax, [NotNullWhen(true)] out HclObject? root, [NotNullWhen(false)] out string? error)
     {
-        var items = ReadItems(isInObject: false);
-        // HCL: an error of the scanner takes precedence over an error of the parser.
-        error = _scanner.Error ?? _error;
-        root = error is null ? new HclObject(new(1, 1), items) : null;
-        return error is null;
+        try
+        {
+            root = syntax switch
+            {
+                HclSyntax.Json => HclJsonParser.Parse(text),
+                HclSyntax.Version1 => new HclParser(text.Replace("\r\n", "\n", StringComparison.Ordinal), syntax).ReadFile(),
+                _ => new HclParser(text, syntax).ReadFile(),
+            };
+            error = null;
+            return true;
+        }
+        catch (HclSyntaxException exception)
+        {
+            (root, error) = (null, exception.Message);
+            return false;
+        }
     }
 
-    private List<HclItem> ReadItems(bool isInObject)
+    private HclObject ReadFile() => new(_lexer.Start, ReadItems());
+
+    /// <summary>Reads the items of the file, or those of an object with its closing brace. A comma can follow each item.</summary>
+    private List<HclItem> ReadItems()
     {
         var items = new List<HclItem>();
-        while (_error is null)
+        var isNested = _open.Count > 0;
+        var token = _lexer.Read();
+        while (token.Kind is not HclTokenKind.End && !(isNested && token.Text == "}"))
         {
-            if (isInObject && Peek().Kind == HclTokenKind.RBrace)
+            if (ReadItem(token) is { } item)
             {
-                break;
+                items.Add(item);
             }
 
-            _isOver = false;
-            if (ReadItem() is not { } item)
-            {
-                break;
-            }
-
-            items.Add(item);
-            if (Take().Kind != HclTokenKind.Comma)
-            {
-                _isBuffered = true;
-            }
+            token = _lexer.Read();
+            token = token.Text == "," ? _lexer.Read() : token;
         }
 
-        return items;
+        // Nomad: this error is one column to the right of the end.
+        return isNested && token.Kind is HclTokenKind.End
+            ? throw Error(token.Position with { Offset = token.Position.Offset + 1 }, "object expected closing RBRACE got: EOF")
+            : items;
     }
 
-    /// <summary>Returns null at the end of the text and after an error.</summary>
-    private HclItem? ReadItem()
-    {
-        var keys = ReadKeys();
-        if (_error is not null || (keys.Count == 0 && _isOver))
-        {
-            return null;
-        }
-
-        var value = _token.Kind switch
-        {
-            HclTokenKind.Assign => ReadValue(),
-            HclTokenKind.LBrace => ReadObject(),
-            _ => Fail<HclNode>(
-                $"key '{string.Join(' ', keys.Select(key => key.Text))}' expected start of object ('{{') or assignment ('=')"),
-        };
-        return value is null ? null : new HclItem(keys, value);
-    }
-
-    private List<HclToken> ReadKeys()
+    /// <summary>Returns null if the text ends after the equals sign. Nomad: that is no error.</summary>
+    private HclItem? ReadItem(HclToken token)
     {
         var keys = new List<HclToken>();
-        while (true)
+        while (token.Kind is HclTokenKind.Ident or HclTokenKind.String || (_isVersion2 && token.Kind is HclTokenKind.Bool))
         {
-            switch (Take().Kind)
-            {
-                case HclTokenKind.Ident or HclTokenKind.String:
-                case HclTokenKind.Bool when _isVersion2:
-                    keys.Add(_token);
-                    continue;
-                case HclTokenKind.Eof:
-                    _isOver = true;
-                    break;
-                case HclTokenKind.Assign when keys.Count > 1:
-                    Fail($"nested object expected: LBRACE got: {_token.KindName}");
-                    break;
-                case HclTokenKind.Assign when keys.Count == 0:
-                    Fail("no object keys found!");
-                    break;
-                case HclTokenKind.LBrace when keys.Count == 0:
-                    Fail($"expected: IDENT | STRING got: {_token.KindName}");
-                    break;
-                case HclTokenKind.Assign or HclTokenKind.LBrace:
-                    break;
-                // HCL: a name before a closing brace is an item without a value.
-                case HclTokenKind.RBrace when keys.Count > 0:
-                    break;
-                case HclTokenKind.Illegal:
-                    Fail("illegal character");
-                    break;
-                default:
-                    Fail($"expected: IDENT | STRING | ASSIGN | LBRACE got: {_token.KindName}");
-                    break;
-            }
-
-            return keys;
+            keys.Add(token);
+            token = _lexer.Read();
         }
+
+        if (token.Text == "{" && keys.Count > 0)
+        {
+            return new HclItem(keys, ReadNested(token));
+        }
+
+        if (token.Text != "=" || keys.Count != 1)
+        {
+            throw Error(token.Position, DescribeWrongItem(keys, token));
+        }
+
+        var value = _lexer.Read();
+        return value.Kind switch
+        {
+            HclTokenKind.End => null,
+            HclTokenKind.Ident when _isVersion2 => new HclItem(keys, new HclLiteral(value)),
+            _ => new HclItem(
+                keys, ReadValue(value) ?? throw Error(value.Position, $"Unknown token: {value.Position} {value.GoName} {value.Text}")),
+        };
     }
 
-    private HclNode? ReadValue() => Take().Kind switch
+    private static string DescribeWrongItem(List<HclToken> keys, HclToken next) => (keys.Count, next.Text) switch
     {
-        HclTokenKind.Number or HclTokenKind.Float or HclTokenKind.Bool or HclTokenKind.String or HclTokenKind.Heredoc =>
-            new HclLiteral(_token),
-        HclTokenKind.Ident when _isVersion2 => new HclLiteral(_token),
-        HclTokenKind.LBrace => ReadObject(),
-        HclTokenKind.LBrack => ReadList(),
-        HclTokenKind.Eof => null,
-        _ => Fail<HclNode>($"Unknown token: {_token}"),
+        (0, "=") => "no object keys found!",
+        (0, "{") => "expected: IDENT | STRING got: LBRACE",
+        (_, "=") => "nested object expected: LBRACE got: ASSIGN",
+        ( > 0, "}" or "") => $"key '{string.Join(' ', keys.Select(key => key.Text))}' expected start of object ('{{') or assignment ('=')",
+        _ => $"expected: IDENT | STRING | ASSIGN | LBRACE got: {next.GoName}",
     };
 
-    private HclObject? ReadObject()
+    /// <summary>Returns null if no value begins with the token.</summary>
+    private HclNode? ReadValue(HclToken token) => token switch
     {
-        var start = _token.Position;
-        if (!Enter())
+        { Text: "{" or "[" } => ReadNested(token),
+        { Kind: HclTokenKind.End or HclTokenKind.Punctuation or HclTokenKind.Ident } => null,
+        _ => new HclLiteral(token),
+    };
+
+    private HclNode ReadNested(HclToken opening)
+    {
+        _open.Add(opening);
+        if (_open.Count > MaxDepth)
         {
-            return null;
+            throw Error(opening.Position, "nested too deep");
         }
 
-        var items = ReadItems(isInObject: true);
-        _depth--;
-        if (_error is not null)
-        {
-            return null;
-        }
-
-        return Take().Kind == HclTokenKind.RBrace
-            ? new HclObject(start, items)
-            : Fail<HclObject>($"object expected closing RBRACE got: {_token.KindName}");
+        HclNode node = opening.Text == "{" ? new HclObject(opening.Position, ReadItems()) : new HclList(opening.Position, ReadElements());
+        _open.RemoveAt(_open.Count - 1);
+        return node;
     }
 
-    private HclList? ReadList()
+    /// <summary>Reads the elements of a list, and its closing bracket. HCL: additional commas are ignored.</summary>
+    private List<HclNode> ReadElements()
     {
-        var start = _token.Position;
-        if (!Enter())
+        var elements = new List<HclNode>();
+        var isSeparated = true;
+        while (_lexer.Read() is { Text: not "]" } token)
         {
-            return null;
-        }
-
-        var items = new List<HclNode>();
-        var needsComma = false;
-        while (Take().Kind != HclTokenKind.RBrack)
-        {
-            if (needsComma && _token.Kind != HclTokenKind.Comma)
+            if (token.Text != ",")
             {
-                return Fail<HclList>($"error parsing list, expected comma or list end, got: {_token.KindName}");
+                elements.Add(isSeparated
+                    ? ReadValue(token) ?? throw Error(token.Position, $"unexpected token while parsing list: {token.GoName}")
+                    : throw Error(token.Position, $"error parsing list, expected comma or list end, got: {token.GoName}"));
             }
 
-            needsComma = _token.Kind != HclTokenKind.Comma;
-            if (!needsComma)
-            {
-                continue;
-            }
-
-            if (ReadElement() is not { } element)
-            {
-                return null;
-            }
-
-            items.Add(element);
+            isSeparated = token.Text == ",";
         }
 
-        _depth--;
-        return new HclList(start, items);
+        return elements;
     }
 
-    private HclNode? ReadElement()
+    // Nomad: the text first names each element of a list that contains the error.
+    private HclSyntaxException Error(HclPosition position, string cause)
     {
-        var start = _token;
-        switch (start.Kind)
-        {
-            case HclTokenKind.Bool or HclTokenKind.Number or HclTokenKind.Float or HclTokenKind.String or HclTokenKind.Heredoc:
-                return new HclLiteral(start);
-            case HclTokenKind.LBrace:
-                return ReadObject() ?? FailWithin(start, "object");
-            case HclTokenKind.LBrack:
-                return ReadList() ?? FailWithin(start, "list");
-            default:
-                return Fail<HclNode>($"unexpected token while parsing list: {start.KindName}");
-        }
-    }
-
-    private bool Enter()
-    {
-        if (++_depth > MaxDepth)
-        {
-            Fail("nested too deep");
-        }
-
-        return _error is null;
-    }
-
-    private HclToken Peek()
-    {
-        Take();
-        _isBuffered = true;
-        return _token;
-    }
-
-    private HclToken Take()
-    {
-        if (_isBuffered)
-        {
-            _isBuffered = false;
-            return _token;
-        }
-
-        do
-        {
-            _token = _scanner.Scan();
-        }
-        while (_token.Kind == HclTokenKind.Comment && _scanner.Error is null);
-        return _token;
-    }
-
-    private void Fail(string what) => _error ??= $"At {_token.Position}: {what}";
-
-    private T? Fail<T>(string what)
-        where T : class
-    {
-        Fail(what);
-        return null;
-    }
-
-    private HclNode? FailWithin(HclToken start, string kind)
-    {
-        if (_error is not null)
-        {
-            _error = $"At {start.Position}: error while trying to parse {kind} within list: {_error}";
-        }
-
-        return null;
+        var elements = _open.Skip(1)
+            .Where((_, outer) => _open[outer].Text == "[")
+            .Select(inner => $"At {inner.Position}: error while trying to parse {(inner.Text == "[" ? "list" : "object")} within list: ");
+        return new HclSyntaxException($"{string.Concat(elements)}At {position}: {cause}");
     }
 }

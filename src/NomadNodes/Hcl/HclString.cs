@@ -1,293 +1,91 @@
-using System.Globalization;
 using System.Text;
 
 namespace NomadNodes.Hcl;
 
-/// <summary>Reads strings in double quotes. Text in <c>${ … }</c> is not changed.</summary>
+/// <summary>Reads the quoted strings of HCL 1 and of its JSON.</summary>
 internal static class HclString
 {
-    /// <summary>Reads a string.</summary>
-    /// <param name="source">The text after the opening quote.</param>
-    /// <param name="complain">Receives errors.</param>
-    /// <param name="value">The value of the string.</param>
-    public static bool Scan(HclSource source, Action<string> complain, out string value)
+    public const string NotTerminated = "literal not terminated";
+
+    /// <param name="text">The text from the opening quote on.</param>
+    public static HclMatch Match(ReadOnlySpan<char> text)
     {
-        var text = new StringBuilder();
-        var depth = 0;
-        value = "";
-        while (true)
+        var value = new StringBuilder();
+        var index = 1;
+        while (index < text.Length && text[index] is not ('"' or '\n'))
         {
-            var next = source.Next();
-            if (next == HclSource.Eof || (next == '\n' && depth == 0))
+            var rest = text[index..];
+            if (rest[0] == '\\')
             {
-                complain("literal not terminated");
-                return false;
-            }
-
-            if (next == '"' && depth == 0)
-            {
-                break;
-            }
-
-            if (next == '\\' && depth == 0)
-            {
-                if (!ScanEscape(source, complain, text))
+                var escape = MatchEscape(rest);
+                if (escape.Error is not null)
                 {
-                    return false;
+                    return escape with { End = index + escape.End };
                 }
 
-                continue;
-            }
-
-            if (depth == 0 && next == '$' && source.Peek() == '{')
-            {
-                depth = Enter(source, text);
+                value.Append(escape.Value);
+                index += escape.End;
             }
             else
             {
-                if (depth > 0)
-                {
-                    depth += next switch { '{' => 1, '}' => -1, _ => 0 };
-                }
-
-                Append(text, next);
+                var length = rest.StartsWith("${") ? LengthOfInterpolation(rest) : 1;
+                value.Append(rest[..length]);
+                index += length;
             }
         }
 
-        value = text.ToString();
-        return true;
+        return text[index..] is ['"', ..]
+            ? new HclMatch(HclTokenKind.String, index + 1, value.ToString())
+            : HclMatch.Failure(index, NotTerminated);
     }
 
-    private static int Enter(HclSource source, StringBuilder text)
+    /// <summary>Reads an escape sequence. A number is a code point, also in <c>\xNN</c> and in the octal <c>\NNN</c>.</summary>
+    /// <param name="text">The text from the backslash on.</param>
+    public static HclMatch MatchEscape(ReadOnlySpan<char> text) => text[1..] switch
     {
-        text.Append("${");
-        source.Next();
-        return 1;
-    }
+        [>= '0' and <= '7', ..] => MatchCodePoint(text, start: 1, count: 3, radix: 8),
+        ['x', ..] => MatchCodePoint(text, start: 2, count: 2, radix: 16),
+        ['u', ..] => MatchCodePoint(text, start: 2, count: 4, radix: 16),
+        ['U', ..] => MatchCodePoint(text, start: 2, count: 8, radix: 16),
+        [var letter, ..] when "abfnrtv\"\\".IndexOf(letter) is >= 0 and var index => Escaped("\a\b\f\n\r\t\v\"\\"[index].ToString(), 2),
+        _ => IllegalEscape(1),
+    };
 
-    private static bool ScanEscape(HclSource source, Action<string> complain, StringBuilder text)
+    private static HclMatch MatchCodePoint(ReadOnlySpan<char> text, int start, int count, int radix)
     {
-        var letter = source.Next();
-        if ("abfnrtv\\\"".IndexOf((char)letter) is var known and >= 0 && letter != HclSource.Eof)
+        var end = start + count;
+        var digits = text[start..Math.Min(end, text.Length)];
+        var wrong = digits.IndexOfAnyExcept(radix == 8 ? "01234567" : "0123456789abcdefABCDEF");
+        if (wrong >= 0 || digits.Length < count)
         {
-            text.Append("\a\b\f\n\r\t\v\\\""[known]);
-            return true;
+            return IllegalEscape(wrong >= 0 ? start + wrong : text.Length);
         }
 
-        var (digits, radix) = letter switch
-        {
-            >= '0' and <= '7' => (2, 8),
-            'x' => (2, 16),
-            'u' => (4, 16),
-            'U' => (8, 16),
-            _ => (0, 0),
-        };
-        return digits > 0 && ScanCode(source, digits, radix, radix == 8 ? letter - '0' : 0, text) || Reject(complain);
+        return Rune.TryCreate(Convert.ToUInt32(digits.ToString(), radix), out var rune)
+            ? Escaped(rune.ToString(), end)
+            : IllegalEscape(end - 1);
     }
 
-    private static bool ScanCode(HclSource source, int digits, int radix, long code, StringBuilder text)
+    private static HclMatch Escaped(string value, int end) => new(HclTokenKind.String, end, value);
+
+    private static HclMatch IllegalEscape(int index) => HclMatch.Failure(index, "illegal char escape");
+
+    // HCL: everything up to the matching brace stays as it is written, also quotes, backslashes and line ends.
+    private static int LengthOfInterpolation(ReadOnlySpan<char> text)
     {
-        for (; digits > 0; digits--)
+        var depth = 0;
+        for (var index = 0; index < text.Length; index++)
         {
-            var next = source.Next();
-            if (!HclCharacters.IsHexDigit(next))
+            if (text[index] == '{')
             {
-                return false;
+                depth++;
             }
-
-            var digit = int.Parse([(char)next], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
-            if (digit >= radix)
+            else if (text[index] == '}' && --depth == 0)
             {
-                return false;
+                return index + 1;
             }
-
-            code = (code * radix) + digit;
         }
 
-        if (code > int.MaxValue || !Rune.IsValid((int)code))
-        {
-            return false;
-        }
-
-        text.Append(new Rune((int)code).ToString());
-        return true;
-    }
-
-    private static bool Reject(Action<string> complain)
-    {
-        complain("illegal char escape");
-        return false;
-    }
-
-    private static void Append(StringBuilder text, int value)
-    {
-        if (value > 0xFFFF)
-        {
-            text.Append(char.ConvertFromUtf32(value));
-        }
-        else
-        {
-            text.Append((char)value);
-        }
-    }
-}
-
-/// <summary>
-/// Reads heredocs: <c>&lt;&lt;END</c>, the lines, and <c>END</c>. With <c>&lt;&lt;-END</c>, the last line can be indented. The same
-/// indentation is then removed from the other lines, if all of them have it.
-/// </summary>
-internal static class HclHeredoc
-{
-    /// <summary>Reads a heredoc.</summary>
-    /// <param name="source">The text after the first angle bracket.</param>
-    /// <param name="complain">Receives errors.</param>
-    /// <param name="value">The lines with their line ends.</param>
-    public static bool Scan(HclSource source, Action<string> complain, out string value)
-    {
-        value = "";
-        if (source.Next() != '<')
-        {
-            return Reject(complain, "heredoc expected second '<', didn't see it");
-        }
-
-        if (!ReadLine(source, out var anchor))
-        {
-            return Reject(complain, "heredoc not terminated");
-        }
-
-        var isIndented = anchor.StartsWith('-');
-        anchor = anchor.TrimStart('-').TrimEnd('\r');
-        if (anchor.Length == 0)
-        {
-            return Reject(complain, "zero-length heredoc anchor");
-        }
-
-        if (!anchor.All(char.IsLetterOrDigit))
-        {
-            return Reject(complain, "invalid characters in heredoc anchor");
-        }
-
-        var lines = new List<string>();
-        string indentation;
-        while (true)
-        {
-            var hasEnd = ReadLine(source, out var line);
-            if ((isIndented ? line.TrimStart(' ', '\t') : line).TrimEnd('\r') == anchor)
-            {
-                indentation = line[..^line.TrimStart(' ', '\t').Length];
-                break;
-            }
-
-            if (!hasEnd)
-            {
-                return Reject(complain, "heredoc not terminated");
-            }
-
-            lines.Add(line);
-        }
-
-        var width = lines.TrueForAll(line => line.StartsWith(indentation, StringComparison.Ordinal)) ? indentation.Length : 0;
-        value = string.Concat(lines.Select(line => line[width..] + "\n"));
-        return true;
-    }
-
-    /// <summary>Returns false if the text ends before the line does.</summary>
-    private static bool ReadLine(HclSource source, out string line)
-    {
-        var start = source.Offset;
-        while (source.Peek() is not ('\n' or HclSource.Eof))
-        {
-            source.Next();
-        }
-
-        line = source.Since(start);
-        if (source.Peek() == HclSource.Eof)
-        {
-            return false;
-        }
-
-        source.Next();
-        return true;
-    }
-
-    private static bool Reject(Action<string> complain, string error)
-    {
-        complain(error);
-        return false;
-    }
-}
-
-/// <summary>Reads decimal, octal and hexadecimal numbers, and numbers with a fraction or an exponent.</summary>
-internal static class HclNumber
-{
-    /// <summary>Reads a number.</summary>
-    /// <param name="source">The text after the first digit.</param>
-    /// <param name="first">The first digit.</param>
-    /// <param name="complain">Receives errors.</param>
-    public static HclTokenKind Scan(HclSource source, int first, Action<string> complain)
-    {
-        if (first == '0' && source.Peek() is 'x' or 'X')
-        {
-            return ScanHex(source, complain);
-        }
-
-        SkipDigits(source);
-        if (source.Peek() is '.')
-        {
-            source.Next();
-            return ScanFraction(source);
-        }
-
-        return ScanExponent(source) ? HclTokenKind.Float : HclTokenKind.Number;
-    }
-
-    /// <summary>Reads the part of a number after its decimal point.</summary>
-    /// <param name="source">The text after the decimal point.</param>
-    public static HclTokenKind ScanFraction(HclSource source)
-    {
-        SkipDigits(source);
-        ScanExponent(source);
-        return HclTokenKind.Float;
-    }
-
-    private static HclTokenKind ScanHex(HclSource source, Action<string> complain)
-    {
-        source.Next();
-        if (!HclCharacters.IsHexDigit(source.Peek()))
-        {
-            complain("illegal hexadecimal number");
-        }
-
-        while (HclCharacters.IsHexDigit(source.Peek()))
-        {
-            source.Next();
-        }
-
-        return HclTokenKind.Number;
-    }
-
-    private static bool ScanExponent(HclSource source)
-    {
-        if (source.Peek() is not ('e' or 'E'))
-        {
-            return false;
-        }
-
-        source.Next();
-        if (source.Peek() is '+' or '-')
-        {
-            source.Next();
-        }
-
-        SkipDigits(source);
-        return true;
-    }
-
-    private static void SkipDigits(HclSource source)
-    {
-        while (HclCharacters.IsDigit(source.Peek()))
-        {
-            source.Next();
-        }
+        return text.Length;
     }
 }

@@ -1,5 +1,5 @@
-using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace NomadNodes.Hcl;
 
@@ -7,68 +7,68 @@ namespace NomadNodes.Hcl;
 /// Reads the strings and heredocs of HCL 2, which are templates. <c>$${</c> and <c>%%{</c> stand for <c>${</c> and <c>%{</c>. Expressions
 /// in a template are not evaluated, so they are errors.
 /// </summary>
-internal static class HclTemplate
+internal static partial class HclTemplate
 {
-    /// <summary>Reads a string.</summary>
-    /// <param name="source">The text after the opening quote.</param>
-    /// <param name="complain">Receives errors.</param>
-    /// <param name="value">The value of the string.</param>
-    public static bool ScanString(HclSource source, Action<string> complain, out string value)
+    private const string EscapeError =
+        @"a backslash begins one of \n, \r, \t, \"", \uNNNN and \UNNNNNNNN. Write \\ for the backslash itself";
+
+    /// <param name="text">The text from the opening quote on.</param>
+    public static HclMatch MatchString(ReadOnlySpan<char> text)
     {
-        var text = new StringBuilder();
-        string? error = null;
-        while (error is null && source.Peek() != '"')
+        var value = new StringBuilder();
+        var index = 1;
+        while (index < text.Length && text[index] is not ('"' or '\n'))
         {
-            error = source.Peek() switch
+            var rest = text[index..];
+            var plain = rest.IndexOfAny("\"\\\n") is >= 0 and var end ? rest[..end] : rest;
+            var part = plain.IsEmpty ? MatchEscape(rest) : MatchPlainText(plain);
+            index += part.End;
+            if (part.Error is not null)
             {
-                HclSource.Eof or '\n' => "literal not terminated",
-                '\\' => ScanEscape(source, text),
-                _ => ScanText(source, text),
-            };
+                return part with { End = index };
+            }
+
+            value.Append(part.Value);
         }
 
-        value = text.ToString();
-        if (error is not null)
-        {
-            complain(error);
-            return false;
-        }
-
-        source.Next();
-        return true;
+        return text[index..] is ['"', ..]
+            ? new HclMatch(HclTokenKind.String, index + 1, value.ToString())
+            : HclMatch.Failure(index - 1, HclString.NotTerminated);
     }
 
     /// <summary>Reads a heredoc. With <c>&lt;&lt;-END</c>, the indentation that its lines have in common is removed.</summary>
-    /// <param name="source">The text after the first angle bracket.</param>
-    /// <param name="complain">Receives errors.</param>
-    /// <param name="value">The lines with their line ends.</param>
-    public static bool ScanHeredoc(HclSource source, Action<string> complain, out string value)
+    /// <param name="text">The text from the first angle bracket on.</param>
+    public static HclMatch MatchHeredoc(ReadOnlySpan<char> text)
     {
-        var lines = new List<string>();
-        var error = ScanLine(source, out var first);
-        var isIndented = first.StartsWith("<-", StringComparison.Ordinal);
-        var anchor = first.StartsWith('<') ? first[(isIndented ? 2 : 1)..].TrimEnd('\r') : "";
-        error ??= anchor.Length > 0 && anchor.All(sign => HclCharacters.IsOfName(sign)) ? null : "invalid heredoc anchor";
-        while (error is null)
+        var ranges = text.Split('\n');
+        ranges.MoveNext();
+        var head = text[ranges.Current];
+        var isIndented = head.StartsWith("<<-");
+        var anchor = head.StartsWith("<<") ? head[(isIndented ? 3 : 2)..].TrimEnd('\r').ToString() : "";
+        if (anchor.Length == 0 || !anchor.All(sign => Rune.TryCreate(sign, out var rune) && HclLexer.ContinuesName(rune)))
         {
-            if (source.Next() == HclSource.Eof)
-            {
-                error = "heredoc not terminated";
-            }
-            else if ((error = ScanLine(source, out var line)) is null && line.Trim() == anchor)
-            {
-                value = Join(lines, isIndented);
-                return true;
-            }
-            else
-            {
-                lines.Add(line);
-            }
+            return HclMatch.Failure(head.Length - 1, "invalid heredoc anchor");
         }
 
-        value = "";
-        complain(error);
-        return false;
+        var lines = new List<string>();
+        while (ranges.MoveNext())
+        {
+            var range = ranges.Current;
+            if (text[range].Trim().SequenceEqual(anchor))
+            {
+                return new HclMatch(HclTokenKind.Heredoc, range.End.Value, Join(lines, isIndented));
+            }
+
+            var line = MatchPlainText(text[range]);
+            if (line.Value is null)
+            {
+                return line with { End = range.Start.Value + line.End };
+            }
+
+            lines.Add(line.Value);
+        }
+
+        return HclMatch.Failure(text.Length, HclHeredoc.NotTerminated);
     }
 
     // HCL: lines that have only white space do not count, and stay as they are.
@@ -80,65 +80,33 @@ internal static class HclTemplate
         return string.Concat(lines.Select(line => (string.IsNullOrWhiteSpace(line) ? line : line[width..]) + "\n"));
     }
 
-    private static string? ScanLine(HclSource source, out string line)
+    /// <summary>Reads the whole span, in which a backslash has no meaning.</summary>
+    private static HclMatch MatchPlainText(ReadOnlySpan<char> text)
     {
-        var text = new StringBuilder();
-        string? error = null;
-        while (error is null && source.Peek() is not ('\n' or HclSource.Eof))
+        var expressions = ExpressionStart().EnumerateMatches(text);
+        if (expressions.MoveNext())
         {
-            error = ScanText(source, text);
+            var index = expressions.Current.Index;
+            var sign = text[index];
+            return HclMatch.Failure(index, $"{sign}{{ begins a variable or an expression. Write {sign}{sign}{{ for the text {sign}{{");
         }
 
-        line = text.ToString();
-        return error;
+        var value = text.ToString().Replace("$${", "${", StringComparison.Ordinal).Replace("%%{", "%{", StringComparison.Ordinal);
+        return new HclMatch(HclTokenKind.String, text.Length, value);
     }
 
-    /// <summary>Reads a character, or a series of dollar or percent signs.</summary>
-    /// <returns>The error, or null.</returns>
-    private static string? ScanText(HclSource source, StringBuilder text)
+    // HCL 2 has only some of the escape sequences of HCL 1.
+    private static HclMatch MatchEscape(ReadOnlySpan<char> text)
     {
-        var start = source.Offset;
-        var sign = source.Next();
-        while (sign is '$' or '%' && source.Peek() == sign)
+        if (text is not [_, 'n' or 'r' or 't' or '"' or '\\' or 'u' or 'U', ..])
         {
-            source.Next();
+            return HclMatch.Failure(1, EscapeError);
         }
 
-        var read = source.Since(start);
-        var isBeforeBrace = sign is '$' or '%' && source.Peek() == '{';
-        text.Append(isBeforeBrace ? read[1..] : read);
-        return isBeforeBrace && read.Length == 1
-            ? $"{read}{{ begins a variable or an expression. Write {read}{read}{{ for the text {read}{{"
-            : null;
+        var escape = HclString.MatchEscape(text);
+        return escape.Error is null ? escape : escape with { Error = EscapeError };
     }
 
-    private static string? ScanEscape(HclSource source, StringBuilder text)
-    {
-        const string Error = @"a backslash begins one of \n, \r, \t, \"", \uNNNN and \UNNNNNNNN. Write \\ for the backslash itself";
-        source.Next();
-        var letter = source.Next();
-        if (letter is 'n' or 'r' or 't' or '"' or '\\')
-        {
-            text.Append(letter switch { 'n' => '\n', 'r' => '\r', 't' => '\t', _ => (char)letter });
-            return null;
-        }
-
-        var start = source.Offset;
-        for (var digits = letter switch { 'u' => 4, 'U' => 8, _ => 0 }; digits > 0; digits--)
-        {
-            if (!HclCharacters.IsHexDigit(source.Next()))
-            {
-                return Error;
-            }
-        }
-
-        if (!uint.TryParse(source.Since(start), NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var code)
-            || !Rune.TryCreate(code, out var rune))
-        {
-            return Error;
-        }
-
-        text.Append(rune.ToString());
-        return null;
-    }
+    [GeneratedRegex(@"(?<!\$)\$\{|(?<!%)%\{")]
+    private static partial Regex ExpressionStart();
 }

@@ -1,4 +1,5 @@
 using NomadNodes.Hcl;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Hcl;
 
@@ -28,6 +29,10 @@ public sealed class HclParserTests
     [InlineData("a = <<-END\n one\n  END", "a=Heredoc: one\n")]
     [InlineData("a = <<-END\n  one\n   two\n  END", "a=Heredoc:one\n two\n")]
     [InlineData("a = <<END\r\none\r\nEND\r\n", "a=Heredoc:one\n")]
+    [InlineData("a = [,1,,2]", "a=[Number:1 Number:2]")]
+    [InlineData("a = 1e b = -0xe", "a=Float:1e b=Number:-0xe")]
+    [InlineData("a = \"${{\n}\\q}\\n\"", "a=String:${{\n}\\q}\n")]
+    [InlineData("𝐚1 = 1", "𝐚1=Number:1")]
     // HCL: a name with an equals sign and nothing behind it ends the text.
     [InlineData("a = 1\nb =", "a=Number:1")]
     public void Parse_GivesTheItems(string text, string items) => Assert.Equal(items, HclText.Of(text));
@@ -56,6 +61,12 @@ public sealed class HclParserTests
     [InlineData("a = <<END\nx", "At 2:1: heredoc not terminated")]
     [InlineData("a = <x", "At 1:6: heredoc expected second '<', didn't see it")]
     [InlineData("a = <<\nx", "At 1:7: zero-length heredoc anchor")]
+    [InlineData("a = \"\\ud800\"", "At 1:11: illegal char escape")]
+    [InlineData("a = \"\\u12", "At 1:10: illegal char escape")]
+    [InlineData("a = 1\r\nb = \"😀\" ?", "At 2:9: illegal char")]
+    [InlineData("a = \"\0\" ?", "At 1:6: unexpected null character (0x00)")]
+    [InlineData("a { # b", "At 1:10: object expected closing RBRACE got: EOF")]
+    [InlineData("a = [[b]]", "At 1:6: error while trying to parse list within list: At 1:7: unexpected token while parsing list: IDENT")]
     public void Parse_SaysWhatIsWrongAndWhere(string text, string error) => Assert.Equal("error: " + error, HclText.Of(text));
 
     [Fact]
@@ -76,6 +87,8 @@ public sealed class HclParserTests
     [InlineData("{\"a\": ", "")]
     [InlineData("{\"a\": 1", "a=Number:1")]
     [InlineData("{\"a\": {\"b\": 1", "a={b=Number:1}")]
+    [InlineData("{\"a\": [1 2]} ?\0", "a=[Number:1 Number:2]")]
+    [InlineData("{\"a\": {\"b\": 1 ], \"c\" \"d\": 2}", "a={b=Number:1} c.d=Number:2")]
     [InlineData("{\"a\" 1}", "error: expected: STRING got: NUMBER")]
     [InlineData("{: 1}", "error: expected: STRING got: COLON")]
     [InlineData("{\"a\": ]}", "error: Expected object value, got unknown token: 0:0 RBRACK ]")]
@@ -92,4 +105,33 @@ public sealed class HclParserTests
     [InlineData("", "{\"a\": ", "nested too deep")]
     public void Parse_RejectsTextsThatWouldExhaustTheStack(string head, string repeated, string error) =>
         Assert.Contains(error, HclText.Of(head + string.Concat(Enumerable.Repeat(repeated, 100_000))));
+
+    [Theory]
+    [InlineData("a {", "")]
+    [InlineData("{\"a\": ", "1")]
+    public void Parse_AcceptsUpTo500Levels(string opening, string value)
+    {
+        string Nested(int depth) => string.Concat(Enumerable.Repeat(opening, depth)) + value + new string('}', depth);
+
+        Assert.True(HclParser.TryParse(Nested(500), out _, out var error), error);
+        Assert.False(HclParser.TryParse(Nested(501), out _, out _));
+    }
+
+    [Theory]
+    [InlineData("a \"b\" { c = [1, -2.5e3, 0x1F, { d = true }] } # e\n/* f */ g = \"\\u00e9\\n$${h}\"\ni = <<-E\n  j\n  E\n")]
+    [InlineData("{\"a\": {\"b\": [{\"c\": null}, 1.5, \"\\x41${d}\"], \"e\": {\"f\": {\"g\": false}}}}")]
+    public void Parse_GivesATreeOrAnError_IfTheTextIsMistyped(string valid)
+    {
+        string[] pieces = ["{", "}", "[", "]", "=", ",", ":", "\"", "\\", "${", "<<", "/*", "#", "-", ".", "\n", "\0", "\uDC80", "😀"];
+        var results = new HashSet<bool>();
+        foreach (var text in Typos.Of(valid, pieces))
+        {
+            results.Add(HclParser.TryParse(text, out var root, out var error));
+            Assert.True(root is null != string.IsNullOrEmpty(error), text);
+
+            Assert.True(HclParser.TryParseVersion2(text, out _, out error) || error.StartsWith("At ", StringComparison.Ordinal), text);
+        }
+
+        Assert.Equal(2, results.Count);
+    }
 }
