@@ -1,20 +1,25 @@
-using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace NomadNodes.Model;
 
 /// <summary>
 /// Parses and formats Go's durations (<c>1h30m</c>, <c>1.5s</c>, <c>-2us</c>) in nanoseconds, with the error texts of Go's parser.
 /// </summary>
-internal static class GoDuration
+internal static partial class GoDuration
 {
     internal const long Microsecond = 1_000;
     internal const long Millisecond = 1_000_000;
     internal const long Second = 1_000_000_000;
     internal const long Minute = 60 * Second;
     internal const long Hour = 60 * Minute;
+
+    /// <summary>The absolute value of <see cref="long.MinValue"/>, which is the longest duration.</summary>
+    private const ulong MaxMagnitude = 1UL << 63;
+
+    private const string Invalid = "invalid duration";
 
     /// <summary>Adds two durations. A sum that is too large for a number becomes the longest duration, not a negative one.</summary>
     internal static long Add(long left, long right)
@@ -24,194 +29,96 @@ internal static class GoDuration
         return !isTooLarge ? sum : left < 0 ? long.MinValue : long.MaxValue;
     }
 
-    /// <summary>
-    /// Parses a duration. It consists of an optional sign and numbers with the units <c>ns us µs μs ms s m h</c> in any order, or is
-    /// <c>0</c>.
-    /// </summary>
-    /// <param name="text">The text, which can contain placeholders for raw bytes (<see cref="RawText"/>).</param>
-    /// <param name="nanoseconds">The duration, or 0 after an error.</param>
-    /// <param name="error">The error text, such as <c>time: unknown unit "d" in duration "1d"</c>.</param>
+    /// <summary>Parses a duration: an optional sign, and then <c>0</c> or numbers with units.</summary>
+    /// <remarks><paramref name="error"/>: Go's error text.</remarks>
     internal static bool TryParse(string text, out long nanoseconds, [NotNullWhen(false)] out string? error)
     {
-        nanoseconds = 0;
-        var negative = text.StartsWith('-');
-        var rest = negative || text.StartsWith('+') ? text.AsSpan(1) : text;
-        if (rest is "0")
-        {
-            error = null;
-            return true;
-        }
-        if (!TrySum(rest, text, out var sum, out error))
-        {
-            return false;
-        }
+        var start = text is ['+' or '-', ..] ? 1 : 0;
+        var magnitude = 0UL;
+        var problem = text.AsSpan(start) is "0" ? null : AddTerms(text, start, ref magnitude);
+        var signed = text is ['-', ..] ? -(Int128)magnitude : magnitude;
+        problem ??= signed > long.MaxValue ? Invalid : null;
 
-        if (!negative && sum > long.MaxValue)
-        {
-            error = Invalid(text);
-            return false;
-        }
-        nanoseconds = unchecked(negative ? -(long)sum : (long)sum);
-        return true;
+        nanoseconds = problem is null ? (long)signed : 0;
+        error = problem is null ? null : $"time: {problem} {GoDurationText.Quote(text)}";
+        return error is null;
     }
 
     /// <summary>Formats a duration like Go: <c>24h0m0s</c>, <c>1.5s</c>, <c>250ms</c>, <c>0s</c>.</summary>
     internal static string Format(long nanoseconds) => GoDurationText.Format(nanoseconds);
 
-    private static bool TrySum(ReadOnlySpan<char> rest, string text, out ulong sum, [NotNullWhen(false)] out string? error)
+    /// <summary>Returns the problem of the first term that has one, or null.</summary>
+    private static string? AddTerms(string text, int start, ref ulong sum)
     {
-        sum = 0;
-        error = rest.IsEmpty ? Invalid(text) : null;
-        while (error is null && !rest.IsEmpty)
+        do
         {
-            var part = GoDurationPart.Read(ref rest);
-            error = ErrorText(part, text);
-            // The sum is at most twice 2^63, so it fits in 64 bits.
-            sum += part.Nanoseconds;
-            if (sum > GoDurationPart.Limit)
+            var term = Term().Match(text, start);
+            if (!term.Success
+                || !ulong.TryParse("0" + term.Groups["whole"].Value, CultureInfo.InvariantCulture, out var whole)
+                || whole > MaxMagnitude)
             {
-                error ??= Invalid(text);
-            }
-        }
-        return error is null;
-    }
-
-    private static string? ErrorText(GoDurationPart part, string text) => part.Error switch
-    {
-        GoDurationError.None => null,
-        GoDurationError.MissingUnit => $"time: missing unit in duration {GoDurationText.Quote(text)}",
-        GoDurationError.UnknownUnit => $"time: unknown unit {GoDurationText.Quote(part.Unit)} in duration {GoDurationText.Quote(text)}",
-        _ => Invalid(text),
-    };
-
-    private static string Invalid(string text) => $"time: invalid duration {GoDurationText.Quote(text)}";
-}
-
-internal enum GoDurationError
-{
-    None,
-    Invalid,
-    MissingUnit,
-    UnknownUnit,
-}
-
-/// <summary>A number with its unit at the beginning of a duration.</summary>
-internal readonly ref struct GoDurationPart
-{
-    /// <summary>The maximum of 2^63, which is valid only with a minus sign.</summary>
-    internal const ulong Limit = 1UL << 63;
-
-    private static readonly SearchValues<char> UnitEnd = SearchValues.Create(".0123456789");
-
-    internal ulong Nanoseconds { get; private init; }
-
-    internal ReadOnlySpan<char> Unit { get; private init; }
-
-    internal GoDurationError Error { get; private init; }
-
-    internal static GoDurationPart Read(scoped ref ReadOnlySpan<char> rest)
-    {
-        var digits = TakeDigits(ref rest);
-        var fraction = default(ReadOnlySpan<char>);
-        if (rest.StartsWith('.'))
-        {
-            rest = rest[1..];
-            fraction = TakeDigits(ref rest);
-        }
-        if (digits.IsEmpty && fraction.IsEmpty || !TryWhole(digits, out var whole))
-        {
-            return new() { Error = GoDurationError.Invalid };
-        }
-
-        var unit = TakeUnit(ref rest);
-        if (unit.IsEmpty)
-        {
-            return new() { Error = GoDurationError.MissingUnit };
-        }
-
-        return Scale(unit) is { } scale ? Multiply(whole, fraction, scale) : new() { Error = GoDurationError.UnknownUnit, Unit = unit };
-    }
-
-    private static GoDurationPart Multiply(ulong whole, ReadOnlySpan<char> fraction, ulong scale)
-    {
-        if (whole > Limit / scale)
-        {
-            return new() { Error = GoDurationError.Invalid };
-        }
-
-        var sum = whole * scale + Fraction(fraction, scale);
-        return sum > Limit ? new() { Error = GoDurationError.Invalid } : new() { Nanoseconds = sum };
-    }
-
-    private static bool TryWhole(ReadOnlySpan<char> digits, out ulong value)
-    {
-        value = 0;
-        foreach (var digit in digits)
-        {
-            if (value > Limit / 10)
-            {
-                return false;
+                return Invalid;
             }
 
-            value = value * 10 + (ulong)(digit - '0');
-            if (value > Limit)
+            var name = term.Groups["unit"].ValueSpan;
+            if (LengthOfUnit(name) is not { } unit)
             {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /// <summary>
-    /// Go: digits after about the 18th one are ignored, because they do not fit in 64 bits. The result is rounded toward zero.
-    /// </summary>
-    private static ulong Fraction(ReadOnlySpan<char> digits, ulong unit)
-    {
-        var value = 0UL;
-        var scale = 1.0;
-        foreach (var digit in digits)
-        {
-            var next = value * 10 + (ulong)(digit - '0');
-            if (value > (Limit - 1) / 10 || next > Limit)
-            {
-                break;
+                return name.IsEmpty ? "missing unit in duration" : $"unknown unit {GoDurationText.Quote(name)} in duration";
             }
 
-            value = next;
-            scale *= 10;
+            var length = ((UInt128)whole * unit) + LengthOfFraction(term.Groups["fraction"].ValueSpan, unit);
+
+            // Go: the sum has 64 bits, so two terms of the greatest length add up to zero.
+            sum = unchecked(sum + (ulong)length);
+            if (length > MaxMagnitude || sum > MaxMagnitude)
+            {
+                return Invalid;
+            }
+
+            start += term.Length;
         }
-        return (ulong)(value * (unit / scale));
+        while (start < text.Length);
+
+        return null;
     }
 
-    private static ulong? Scale(ReadOnlySpan<char> unit) => unit switch
+    private static ulong? LengthOfUnit(ReadOnlySpan<char> name) => name switch
     {
+        "h" => Hour,
+        "m" => Minute,
+        "s" => Second,
+        "ms" => Millisecond,
+        "us" or "\u00B5s" or "\u03BCs" => Microsecond,
         "ns" => 1,
-        "us" or "\u00B5s" or "\u03BCs" => GoDuration.Microsecond,
-        "ms" => GoDuration.Millisecond,
-        "s" => GoDuration.Second,
-        "m" => GoDuration.Minute,
-        "h" => GoDuration.Hour,
         _ => null,
     };
 
-    private static ReadOnlySpan<char> TakeDigits(scoped ref ReadOnlySpan<char> rest)
+    // Go: a fraction has the rounding errors of a double, and only as many digits count as fit into 63 bits. With decimal,
+    // 0.3333333333333333333h would be one nanosecond less than 20m.
+    private static ulong LengthOfFraction(ReadOnlySpan<char> digits, ulong unit)
     {
-        var end = rest.IndexOfAnyExceptInRange('0', '9');
-        return Take(ref rest, end);
+        const int MostDigits = 19;
+        var significant = digits.TrimStart('0');
+        if (significant.IsEmpty)
+        {
+            return 0;
+        }
+
+        var count = Math.Min(significant.Length, MostDigits);
+        var number = ulong.Parse(significant[..count], CultureInfo.InvariantCulture);
+        if (number > MaxMagnitude)
+        {
+            (number, count) = (number / 10, count - 1);
+        }
+
+        // Math.Pow rounds differently from 23 places on.
+        var places = digits.Length - significant.Length + count;
+        var divisor = Enumerable.Repeat(10.0, places).Aggregate((product, ten) => product * ten);
+        return (ulong)(number * (unit / divisor));
     }
 
-    private static ReadOnlySpan<char> TakeUnit(scoped ref ReadOnlySpan<char> rest)
-    {
-        var end = rest.IndexOfAny(UnitEnd);
-        return Take(ref rest, end);
-    }
-
-    private static ReadOnlySpan<char> Take(scoped ref ReadOnlySpan<char> rest, int end)
-    {
-        var taken = end < 0 ? rest : rest[..end];
-        rest = rest[taken.Length..];
-        return taken;
-    }
+    [GeneratedRegex(@"\G(?=\.?[0-9])(?<whole>[0-9]*)(\.(?<fraction>[0-9]*))?(?<unit>[^0-9.]*)", RegexOptions.ExplicitCapture)]
+    private static partial Regex Term();
 }
 
 /// <summary>Formats a duration, and quotes a text in the error texts of Go's parser.</summary>

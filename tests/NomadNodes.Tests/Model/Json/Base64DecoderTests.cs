@@ -1,5 +1,6 @@
 using System.Text;
 using NomadNodes.Model;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Model;
 
@@ -27,6 +28,10 @@ public sealed class Base64DecoderTests
         { "AQ-_", 2 },
         { "AQ I", 2 },
         { "é", 0 },
+        { "AQ\n\n", 2 },
+        { "AQ=\n\nA", 4 },
+        { "AQ==\nA", 5 },
+        { "AQ==\t", 4 },
     };
 
     [Theory]
@@ -50,6 +55,16 @@ public sealed class Base64DecoderTests
         Assert.True(Base64Decoder.TryDecode(Encoding.UTF8.GetBytes(text), out var bytes, out var wrongAt));
         Assert.Equal(expected, bytes);
         Assert.Equal(-1, wrongAt);
+    }
+
+    [Fact]
+    public void TryDecode_GivesBytesOrAPosition_IfTheTextIsMistyped()
+    {
+        foreach (var text in Typos.Of("AQIDBA==", ["A", "/", "=", "\n", "\r", " ", "é"]).Select(Encoding.UTF8.GetBytes))
+        {
+            var isValid = Base64Decoder.TryDecode(text, out _, out var wrongAt);
+            Assert.InRange(wrongAt, isValid ? -1 : 0, isValid ? -1 : text.Length);
+        }
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Model;
 
@@ -23,6 +24,9 @@ public sealed class GoDurationTests
     [InlineData("0.9ns", 0)]
     [InlineData("0.3333333333333333333h", 20 * GoDuration.Minute)]
     [InlineData("0.9223372036854775807h", 3_320_413_933_267)]
+    [InlineData("0.57m", 34_200_000_000)]
+    [InlineData("0.00001999999999999999999s", 20_000)]
+    [InlineData("9223372036854775808ns9223372036854775808ns", 0)]
     [InlineData("2562047h47m16.854775807s", long.MaxValue)]
     [InlineData("-9223372036854775808ns", long.MinValue)]
     public void TryParse_Nanoseconds_IfText(string text, long expected)
@@ -84,6 +88,16 @@ public sealed class GoDurationTests
     [InlineData(long.MinValue, "-2562047h47m16.854775808s")]
     public void Format_GoText_IfNanoseconds(long nanoseconds, string expected)
         => Assert.Equal(expected, GoDuration.Format(nanoseconds));
+
+    [Fact]
+    public void TryParse_ValueOrGoErrorText_IfMistyped()
+    {
+        foreach (var text in Typos.Of("-1h2.5m.25s3us", ["0", "9", ".", "-", "h", "ns", " ", "٣", "\uD83D"]))
+        {
+            var isValid = GoDuration.TryParse(text, out _, out var error);
+            Assert.True(isValid || error!.EndsWith("duration " + GoDurationText.Quote(text), StringComparison.Ordinal), text);
+        }
+    }
 
     [Fact]
     public void TryParse_SameValue_IfFormatted()
