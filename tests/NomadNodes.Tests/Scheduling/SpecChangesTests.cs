@@ -23,6 +23,20 @@ public sealed class SpecChangesTests
         ["tasks"] = job => job.WithGroup(group => group with { Tasks = [.. group.Tasks!, new JobTask { Name = "second" }] }),
         ["job meta"] = job => job with { Meta = new Dictionary<string, string> { ["a"] = "b" } },
         ["disk"] = job => job.WithGroup(group => group with { EphemeralDisk = new EphemeralDisk { SizeMB = 151 } }),
+        ["group consul"] = job => job.WithGroup(group => group with { Consul = Map(("a", "1")) }),
+        ["networks"] = job => job.WithGroup(group => group with { Networks = [new()] }),
+        ["volumes"] = job => job.WithGroup(group => group with { Volumes = new Dictionary<string, GroupVolume> { ["a"] = new() } }),
+        ["artifacts"] = job => job.WithTask(task => task with { Artifacts = [new()] }),
+        ["no artifacts"] = job => job.WithTask(task => task with { Artifacts = [] }),
+        ["task consul"] = job => job.WithTask(task => task with { Consul = Map(("a", "1")) }),
+        ["plugin"] = job => job.WithTask(task => task with { CSIPluginConfig = new() }),
+        ["payload"] = job => job.WithTask(task => task with { DispatchPayload = Map(("a", "1")) }),
+        ["lifecycle"] = job => job.WithTask(task => task with { Lifecycle = new() }),
+        ["schedule"] = job => job.WithTask(task => task with { Schedule = Map(("a", "1")) }),
+        ["secrets"] = job => job.WithTask(task => task with { Secrets = Map(("a", "1")) }),
+        ["templates"] = job => job.WithTask(task => task with { Templates = [new()] }),
+        ["vault"] = job => job.WithTask(task => task with { Vault = Map(("a", "1")) }),
+        ["mounts"] = job => job.WithTask(task => task with { VolumeMounts = [new()] }),
         ["group name"] = job => job.WithGroup(group => group with { Name = "other" }),
         ["affinities"] = job => job with { Affinities = [new Affinity { LTarget = "a", Weight = 1 }] },
         ["spreads"] = job => job.WithGroup(group => group with { Spreads = [new Spread { Attribute = "a", Weight = 1 }] }),
@@ -46,6 +60,20 @@ public sealed class SpecChangesTests
     [InlineData("tasks", true)]
     [InlineData("job meta", true)]
     [InlineData("disk", true)]
+    [InlineData("group consul", true)]
+    [InlineData("networks", true)]
+    [InlineData("volumes", true)]
+    [InlineData("artifacts", true)]
+    [InlineData("no artifacts", false)]
+    [InlineData("task consul", true)]
+    [InlineData("plugin", true)]
+    [InlineData("payload", true)]
+    [InlineData("lifecycle", true)]
+    [InlineData("schedule", true)]
+    [InlineData("secrets", true)]
+    [InlineData("templates", true)]
+    [InlineData("vault", true)]
+    [InlineData("mounts", true)]
     [InlineData("group name", true)]
     [InlineData("affinities", false)]
     public void NeedReplacement_IfTheTasksWouldRunOtherwise(string change, bool needed)

@@ -1,10 +1,51 @@
+using System.Collections.ObjectModel;
 using NomadNodes.Model;
 
 namespace NomadNodes.Scheduling;
 
-/// <summary>Decides whether allocations must be replaced for a new version of their job, or can be updated in place.</summary>
+/// <summary>
+/// Decides whether allocations must be replaced for a new version of their job, or can be updated in place. The tables list the members
+/// whose change replaces them.
+/// </summary>
 internal static class SpecChanges
 {
+    private static readonly Member<Job>[] JobMembers =
+    [
+        new(job => job.Affinities) { OnlyIn = VersionRules.NewPreferenceReplacesAllocations },
+        new(job => job.Spreads) { OnlyIn = VersionRules.NewPreferenceReplacesAllocations },
+    ];
+
+    private static readonly Member<TaskGroup>[] GroupMembers =
+    [
+        new(group => group.Affinities) { OnlyIn = VersionRules.NewPreferenceReplacesAllocations },
+        new(group => group.Consul),
+        new(group => group.EphemeralDisk),
+        new(group => group.Networks),
+        new(group => group.Spreads) { OnlyIn = VersionRules.NewPreferenceReplacesAllocations },
+        new(group => group.Volumes),
+    ];
+
+    private static readonly Member<JobTask>[] TaskMembers =
+    [
+        new(task => task.Affinities) { OnlyIn = VersionRules.NewPreferenceReplacesAllocations },
+        new(task => task.Artifacts),
+        new(task => task.Config),
+        new(task => task.Consul),
+        new(task => task.CSIPluginConfig),
+        new(task => task.DispatchPayload),
+        new(task => task.Driver),
+        new(task => task.Env),
+        new(task => task.Lifecycle),
+        new(task => task.Resources),
+        new(task => task.Schedule),
+        new(task => task.Secrets),
+        new(task => task.Templates),
+        new(task => task.User),
+        new(task => task.Vault),
+        new(task => task.VolumeMounts),
+    ];
+
+    /// <summary>Compares a group in two versions of its job. Tasks are matched by name.</summary>
     internal static bool NeedReplacement(Job before, Job after, string groupName, ApiVersion version)
     {
         if (before.FindGroup(groupName) is not { } old || after.FindGroup(groupName) is not { } now)
@@ -12,61 +53,25 @@ internal static class SpecChanges
             return true;
         }
 
-        if ((old.Tasks?.Count ?? 0) != (now.Tasks?.Count ?? 0) || GroupDiffers(old, now))
-        {
-            return true;
-        }
+        var (oldTasks, newTasks) = (old.Tasks ?? [], now.Tasks ?? []);
+        return !ReferenceEquals(before, after)
+            && (Differ(JobMembers, before, after, version)
+                || Differ(GroupMembers, old, now, version)
+                || oldTasks.Count != newTasks.Count
+                || oldTasks.Any(IsReplaced));
 
-        if (version.Has(VersionRules.NewPreferenceReplacesAllocations) && PreferencesDiffer(before, old, after, now))
-        {
-            return true;
-        }
-
-        foreach (var task in now.Tasks ?? [])
-        {
-            var previous = (old.Tasks ?? []).FirstOrDefault(other => other.Name == task.Name);
-            if (previous is null
-                || TaskDiffers(previous, task, version)
-                || !SameMaps(Meta(before, old, previous), Meta(after, now, task)))
-            {
-                return true;
-            }
-        }
-
-        return false;
+        bool IsReplaced(JobTask task) =>
+            newTasks.FirstOrDefault(other => other.Name == task.Name) is not { } successor
+            || Differ(TaskMembers, task, successor, version)
+            || !Same(Meta(before, old, task), Meta(after, now, successor));
     }
 
-    /// <summary>Gets whether the new version requires a restart of the task.</summary>
+    /// <summary>Compares two versions of a task, without its group and its job.</summary>
     internal static bool NeedReplacement(JobTask old, JobTask now, ApiVersion version) =>
-        TaskDiffers(old, now, version) || !SameMaps(old.Meta ?? NoTexts, now.Meta ?? NoTexts);
+        Differ(TaskMembers, old, now, version) || !Same(old.Meta, now.Meta);
 
-    private static bool GroupDiffers(TaskGroup old, TaskGroup now) =>
-        !Same(old.EphemeralDisk, now.EphemeralDisk)
-        || !SameLists(old.Networks, now.Networks)
-        || !SameVolumes(old.Volumes, now.Volumes)
-        || !JsonValues.Same(old.Consul, now.Consul);
-
-    private static bool PreferencesDiffer(Job before, TaskGroup old, Job after, TaskGroup now) =>
-        !SameLists([.. before.Affinities ?? [], .. old.Affinities ?? []], [.. after.Affinities ?? [], .. now.Affinities ?? []])
-        || !SameLists([.. before.Spreads ?? [], .. old.Spreads ?? []], [.. after.Spreads ?? [], .. now.Spreads ?? []]);
-
-    private static bool TaskDiffers(JobTask old, JobTask now, ApiVersion version) =>
-        old.Driver != now.Driver
-        || old.User != now.User
-        || !JsonValues.Same(old.Config, now.Config)
-        || !SameMaps(old.Env ?? NoTexts, now.Env ?? NoTexts)
-        || !SameLists(old.Artifacts, now.Artifacts)
-        || !JsonValues.Same(old.Vault, now.Vault)
-        || !JsonValues.Same(old.Consul, now.Consul)
-        || !JsonValues.Same(old.Secrets, now.Secrets)
-        || !SameLists(old.Templates, now.Templates)
-        || !Same(old.CSIPluginConfig, now.CSIPluginConfig)
-        || !SameLists(old.VolumeMounts, now.VolumeMounts)
-        || !JsonValues.Same(old.DispatchPayload, now.DispatchPayload)
-        || !JsonValues.Same(old.Schedule, now.Schedule)
-        || (version.Has(VersionRules.NewPreferenceReplacesAllocations) && !SameLists(old.Affinities, now.Affinities))
-        || !Same(old.Lifecycle, now.Lifecycle)
-        || !Same(old.Resources, now.Resources);
+    private static bool Differ<T>(Member<T>[] members, T old, T now, ApiVersion version) => members.Any(member =>
+        (member.OnlyIn is not { } rule || version.Has(rule)) && !Same(member.Read(old), member.Read(now)));
 
     /// <summary>Nomad: the environment of a task contains the metadata of the job, the group and the task.</summary>
     private static Dictionary<string, string> Meta(Job job, TaskGroup group, JobTask task)
@@ -74,7 +79,7 @@ internal static class SpecChanges
         var all = new Dictionary<string, string>();
         foreach (var map in new[] { job.Meta, group.Meta, task.Meta })
         {
-            foreach (var (key, value) in map ?? NoTexts)
+            foreach (var (key, value) in map ?? ReadOnlyDictionary<string, string>.Empty)
             {
                 all[key] = value;
             }
@@ -83,37 +88,32 @@ internal static class SpecChanges
         return all;
     }
 
-    private static readonly IReadOnlyDictionary<string, string> NoTexts = new Dictionary<string, string>();
-
-    private static bool SameMaps(IReadOnlyDictionary<string, string> left, IReadOnlyDictionary<string, string> right) =>
-        left.Count == right.Count && left.All(entry => right.TryGetValue(entry.Key, out var value) && value == entry.Value);
-
-    private static bool SameVolumes(IReadOnlyDictionary<string, GroupVolume>? left, IReadOnlyDictionary<string, GroupVolume>? right) =>
-        (left?.Count ?? 0) == (right?.Count ?? 0)
-        && (left is null || right is null || left.All(entry => right.TryGetValue(entry.Key, out var other) && Same(entry.Value, other)));
-
-    private static bool SameLists<T>(IReadOnlyList<T>? left, IReadOnlyList<T>? right)
-        where T : IWireForm
+    /// <summary>Compares two values of a member. A missing list or map equals an empty one, and records are compared as JSON.</summary>
+    private static bool Same(object? left, object? right) => ReferenceEquals(left, right) || (left ?? right) switch
     {
-        if ((left?.Count ?? 0) != (right?.Count ?? 0))
-        {
-            return false;
-        }
+        AnyValue => JsonValues.Same((AnyValue?)left, (AnyValue?)right),
+        IReadOnlyDictionary<string, string> => SameMaps<string>(left, right),
+        IReadOnlyDictionary<string, GroupVolume> => SameMaps<GroupVolume>(left, right),
+        IReadOnlyList<IWireForm> => SameLists((IReadOnlyList<IWireForm>?)left ?? [], (IReadOnlyList<IWireForm>?)right ?? []),
+        IWireForm => left is IWireForm one && right is IWireForm other && WireBytes.Of(one).AsSpan().SequenceEqual(WireBytes.Of(other)),
+        _ => Equals(left, right),
+    };
 
-        for (var i = 0; i < (left?.Count ?? 0); i++)
-        {
-            if (!Same(left![i], right![i]))
-            {
-                return false;
-            }
-        }
+    private static bool SameLists(IReadOnlyList<IWireForm> left, IReadOnlyList<IWireForm> right) =>
+        left.Count == right.Count && left.Zip(right).All(pair => Same(pair.First, pair.Second));
 
-        return true;
+    private static bool SameMaps<T>(object? left, object? right)
+    {
+        var one = (IReadOnlyDictionary<string, T>?)left ?? ReadOnlyDictionary<string, T>.Empty;
+        var other = (IReadOnlyDictionary<string, T>?)right ?? ReadOnlyDictionary<string, T>.Empty;
+        return one.Count == other.Count && one.All(entry => other.TryGetValue(entry.Key, out var value) && Same(entry.Value, value));
     }
 
-    private static bool Same(IWireForm? left, IWireForm? right) =>
-        ReferenceEquals(left, right)
-        || (left is not null && right is not null && WireBytes.Of(left).AsSpan().SequenceEqual(WireBytes.Of(right)));
+    private sealed record Member<T>(Func<T, object?> Read)
+    {
+        /// <summary>Gets the rule that names the versions of Nomad in which the member counts, or null for all versions.</summary>
+        public ApiVersion? OnlyIn { get; init; }
+    }
 }
 
 internal static class JsonValues
