@@ -204,7 +204,7 @@ public abstract class LanguageFixtureTests : IDisposable
         }
     }
 
-    private static Task<WebApplication> StartMockAsync(ConcurrentQueue<string> requests) => StartMockAsync(context =>
+    protected static Task<WebApplication> StartMockAsync(ConcurrentQueue<string> requests) => StartMockAsync(context =>
     {
         requests.Enqueue($"{context.Request.Method} {context.Request.Path}, token '{context.Request.Headers["X-Nomad-Token"]}'");
         context.Response.StatusCode = StatusCodes.Status404NotFound;

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Samples;
@@ -202,6 +203,58 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
         Assert.Matches(@"Delete \S+drain.conftest\.py", output);
     }
 
+    [ToolsFact("pytest")]
+    public async Task Conftest_DoesNotReachTheRealCluster()
+    {
+        var requests = await RunConftestBesideARealClusterAsync("""
+            import contextlib, os, urllib.request
+            assert "NOMAD_TOKEN" not in os.environ
+            with contextlib.suppress(OSError):
+                urllib.request.urlopen(os.environ["NOMAD_ADDR"] + "/v1/system/gc", b"")
+            """);
+
+        Assert.Equal("GET /_emulator/health, token ''", Assert.Single(requests));
+    }
+
+    [ToolsFact("pytest")]
+    public async Task VariablesThatConftestSetsAgain_AreHiddenAgain()
+    {
+        var requests = await RunConftestBesideARealClusterAsync("""
+            import os
+            os.environ.update(NOMAD_ADDR=os.environ["TF_VAR_nomad"], NOMAD_TOKEN="secret", NOMAD_REGION="eu")
+            """);
+
+        Assert.All(requests, request => Assert.Equal("GET /_emulator/health, token ''", request));
+    }
+
+    [ToolsFact("pytest")]
+    public async Task Conftest_ReachesTheServerOfExec()
+    {
+        await WriteAsync("conftest.py", """
+            import os, urllib.request
+            headers = {"X-Nomad-Token": os.environ["NOMAD_TOKEN"]}
+            urllib.request.urlopen(urllib.request.Request(os.environ["NOMAD_ADDR"] + "/v1/nodes", headers=headers)).close()
+            """);
+        await WriteAsync("test_it.py", "def test_it(nomad): pass");
+
+        var (code, output) = await RunPluginAsync(UserEnvironment.WithProgram(), "nomadnodes", "exec", "--Acl:Enabled", "true", "--");
+
+        Assert.True(code == 0, output);
+        Assert.DoesNotContain("was hidden", output, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("pytest")]
+    public async Task Conftest_ChoosesTheServer_IfTheShellNamesNone()
+    {
+        await using var server = await TestServer.StartAsync();
+        await WriteAsync("conftest.py", $"import os\nos.environ['NOMAD_ADDR'] = os.environ.get('NOMAD_ADDR') or '{server.Address}'");
+        await WriteAsync("test_it.py", "def test_it(nomad): pass");
+
+        var (code, output) = await RunPluginAsync(UserEnvironment.WithoutProgram());
+
+        Assert.True(code == 0, output);
+    }
+
     protected override async Task RunEarlyReadersAsync(Dictionary<string, string> environment)
     {
         File.Copy(Copy, Path.Combine(Folder, "nomad_fixture.py"));
@@ -228,6 +281,29 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
         Assert.True(output.Contains("4 failed, 12 passed in", StringComparison.Ordinal), output);
         Assert.Contains("test_allowed PASSED", output, StringComparison.Ordinal);
         Assert.Contains("test_environment PASSED", output, StringComparison.Ordinal);
+    }
+
+    /// <summary>Asserts that a test does not see the variables of the real cluster, and returns the requests to that cluster.</summary>
+    private async Task<ConcurrentQueue<string>> RunConftestBesideARealClusterAsync(string conftest)
+    {
+        var requests = new ConcurrentQueue<string>();
+        await using var real = await StartMockAsync(requests);
+        var environment = UserEnvironment.WithoutProgram();
+        environment["NOMAD_ADDR"] = environment["TF_VAR_nomad"] = real.Urls.Single();
+        environment["NOMAD_TOKEN"] = "secret";
+        await WriteAsync("conftest.py", conftest);
+        await WriteAsync("test_it.py", """
+            import os
+            def test_it():
+                assert os.environ["NOMAD_ADDR"].startswith("use-the-nomad-fixture:")
+                assert not {"NOMAD_TOKEN", "NOMAD_REGION"} & set(os.environ)
+            """);
+
+        var (code, output) = await RunPluginAsync(environment);
+
+        Assert.True(code == 0, output);
+        Assert.Contains("NOMAD_ADDR was hidden", output, StringComparison.Ordinal);
+        return requests;
     }
 
     private Task<(int Code, string Output)> RunPluginAsync(Dictionary<string, string> environment, params string[] prefix) =>
