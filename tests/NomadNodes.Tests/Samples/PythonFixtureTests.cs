@@ -255,6 +255,25 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
         Assert.True(code == 0, output);
     }
 
+    [ToolsFact("pytest")]
+    public async Task Worker_ReachesItsCluster_BesideAProxy()
+    {
+        using var proxy = new ClosedPort();
+        await using var server = await TestServer.StartAsync();
+        var environment = UserEnvironment.WithoutProgram();
+        environment["NOMAD_ADDR"] = $"http://localhost:{server.Address.Port}";
+        environment["HTTP_PROXY"] = environment["http_proxy"] = proxy.Address.ToString();
+        await WriteAsync("test_it.py", """
+            import urllib.request
+            def test_it(nomad):
+                urllib.request.urlopen(nomad.address + "/v1/nodes").close()
+            """);
+
+        var (code, output) = await RunPluginAsync(environment);
+
+        Assert.True(code == 0, output);
+    }
+
     protected override async Task RunEarlyReadersAsync(Dictionary<string, string> environment)
     {
         File.Copy(Copy, Path.Combine(Folder, "nomad_fixture.py"));
