@@ -2,7 +2,7 @@
 # Gives the packages in fixtures/ the product's version and licence, and renews their copies in samples/, which users' scripts take.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-python=fixtures/python/pytest_nomadnodes.py
+python=fixtures/python/pytest_nomadnodes/version.py
 go=fixtures/go/nomadtest/nomadtest.go
 
 version=$(sed -n 's|.*<Version>\(.*\)</Version>.*|\1|p' Directory.Build.props)
@@ -13,6 +13,6 @@ done
 cp LICENSE fixtures/python
 cp LICENSE fixtures/go
 
-{ echo "# Code generated from $python of NomadNodes. DO NOT EDIT."; cat "$python"; } >samples/python/conftest.py
+build/join-python.py >samples/python/conftest.py
 # Without the empty line, the comment would become the documentation of the package.
 { echo "// Code generated from $go of NomadNodes. DO NOT EDIT."; echo; cat "$go"; } >samples/go/nomadtest/nomadtest.go

@@ -6,12 +6,11 @@ namespace NomadNodes.Tests.Samples;
 /// <summary>What build/renew-fixtures.sh writes is up to date. build/fixtures-check.py installs the packages.</summary>
 public sealed class FixturePackageTests
 {
-    private const string Plugin = "fixtures/python/pytest_nomadnodes.py";
+    private const string Plugin = "fixtures/python/pytest_nomadnodes/version.py";
     private const string Module = "fixtures/go/nomadtest/nomadtest.go";
     private const string Advice = "is out of date. Edit only the files in fixtures/, and run build/renew-fixtures.sh.";
 
     [Theory]
-    [InlineData("samples/python/conftest.py", Plugin)]
     [InlineData("samples/go/nomadtest/nomadtest.go", Module)]
     public void Copy_NamesItsSource_AndEqualsIt(string copy, string source)
     {

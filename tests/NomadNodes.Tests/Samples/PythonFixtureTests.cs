@@ -15,7 +15,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
         def send(path, address=None, body=None):
             headers = {"X-Nomad-Token": os.environ.get("NOMAD_TOKEN", "")}
             request = urllib.request.Request((address or os.environ["NOMAD_ADDR"]) + path, body, headers)
-            return json.load(urllib.request.urlopen(request, context=plugin.tls_context()))
+            return json.load(urllib.request.urlopen(request, context=plugin.connection.tls_context()))
 
         def test_warning(nomad):
             send("/v1/nodes?per-page=1")
@@ -82,7 +82,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
             while not (step := nomad.call("POST", "/_emulator/clock/step", {"By": "0s"}))["Waiting"]:
                 pass
             # On a busy machine, the worker can take longer than the usual pause.
-            monkeypatch.setattr(plugin, "FIRST_PAUSE", 60)
+            monkeypatch.setattr(plugin.runs, "FIRST_PAUSE", 60)
             nomad.run(lambda: time.sleep(0.005))
             assert nomad.call("GET", "/_emulator/clock")["Now"] == step["Now"]
 
@@ -96,7 +96,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
             assert "T00:06:00" in nomad.call("GET", "/_emulator/clock")["Now"]
 
         def limit_after(timeout, seconds, clock):
-            limit = plugin.RunLimit(timeout)
+            limit = plugin.runs.RunLimit(timeout)
             limit.elapsed = lambda: seconds
             limit.note({"Now": "2026-01-01T00:00:00+00:00"})
             limit.note({"Now": f"2026-01-{clock}+00:00"})
