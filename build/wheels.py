@@ -52,6 +52,7 @@ def python_version(version: str) -> str:
 
 
 def metadata_of(project: dict[str, Any]) -> str:
+    extras = project["optional-dependencies"]
     headers = [
         "Metadata-Version: 2.1",
         f"Name: {project['name']}",
@@ -60,6 +61,8 @@ def metadata_of(project: dict[str, Any]) -> str:
         *(f"Classifier: {classifier}" for classifier in project["classifiers"]),
         f"Requires-Python: {project['requires-python']}",
         *(f"Requires-Dist: {dependency}" for dependency in project["dependencies"]),
+        *(f"Provides-Extra: {extra}" for extra in extras),
+        *(f"Requires-Dist: {dependency}; extra == '{extra}'" for extra in extras for dependency in extras[extra]),
         "Description-Content-Type: text/markdown",
     ]
     return "\n".join([*headers, "", (PLUGIN / project["readme"]).read_text("utf-8")])

@@ -187,7 +187,7 @@ public abstract class LanguageFixtureTests : IDisposable
         Assert.Contains("Did you mean per_page?", output, StringComparison.Ordinal);
         Assert.Matches(@"no hints, but found 1:\s+(E\s+)?unread-page", output);
         Assert.Contains("no drain has completed", output, StringComparison.Ordinal);
-        Assert.Matches(@"If it sleeps, give it.*If it never ends, see the guide docs/test-a-watcher\.md", output);
+        Assert.Matches(@"If it sleeps, give it.*If it never ends, (use nomad\.start|see the guide docs/test-a-watcher\.md)", output);
         Assert.Matches("(?s)Explanation of NomadNodes.*the condition was set: follower.*GET /v1/node/pool/missing", output);
     }
 

@@ -96,7 +96,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
             assert "T00:06:00" in nomad.call("GET", "/_emulator/clock")["Now"]
 
         def limit_after(timeout, seconds, clock):
-            limit = plugin.runs.RunLimit(timeout)
+            limit = plugin.limit.RunLimit(timeout)
             limit.elapsed = lambda: seconds
             limit.note({"Now": "2026-01-01T00:00:00+00:00"})
             limit.note({"Now": f"2026-01-{clock}+00:00"})

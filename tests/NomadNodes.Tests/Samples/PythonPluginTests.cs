@@ -1,0 +1,22 @@
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Samples;
+
+/// <summary>Runs fixtures/python/tests. build/plugin-check.sh also runs those that need pytest-xdist or time-machine.</summary>
+[Trait("Suite", "Full")]
+public sealed class PythonPluginTests
+{
+    [ToolsFact("pytest")]
+    public async Task TestsOfThePlugin_Pass()
+    {
+        var (code, output) = await SampleRun.RunAsync(
+            SampleRun.TestRunnerLimit,
+            Repository.PathOf("fixtures", "python"),
+            UserEnvironment.WithProgram(),
+            "pytest",
+            "-p",
+            "no:cacheprovider");
+
+        Assert.True(code == 0, output);
+    }
+}
