@@ -21,8 +21,9 @@ NAMED_BLOCK = re.compile(r"`([\w.]+)`:\n\n```(\w+)\n(.*?)^```$", re.DOTALL | re.
 DESCRIBE_PACKAGE = """
 import importlib.metadata, re
 package = importlib.metadata.distribution("pytest-nomadnodes")
-requires = [re.sub("[ ()]", "", requirement) for requirement in package.requires]
-print(package.version, requires, package.metadata["Requires-Python"], list(package.entry_points))
+requires = [re.sub("[ ()'\"]", "", requirement) for requirement in package.requires]
+print(package.version, requires, package.metadata.get_all("Provides-Extra"))
+print(package.metadata["Requires-Python"], list(package.entry_points))
 print([file.name for file in package.files if file.name == "LICENSE"], package.metadata.get_payload().split("\\n")[0])
 """
 
@@ -36,7 +37,8 @@ class Project:
         self.variables = {"PATH": path, "HOME": str(Path.home()), "DOTNET_BUNDLE_EXTRACT_BASE_DIR": str(folder.parent / "extracted")}
         folder.mkdir()
         for name, language, text in NAMED_BLOCK.findall(self.guide):
-            if language != "diff":
+            # The guide's conftest.py is for other code than its examples.
+            if language != "diff" and name != "conftest.py":
                 (folder / name).write_text(text, "utf-8")
 
     def fix_bugs(self) -> None:
@@ -77,8 +79,8 @@ def check_wheel(scratch: Path, file: Path) -> tuple[Path, str]:
 
     project.run(python, "-m", "pytest", prints="The Deadline of a drain is in nanoseconds", code=1)
     project.fix_bugs()
-    project.run(python, "-m", "pytest", prints="1 passed")
-    project.run(program, "exec", "--sweep", "--require-all", "--failures", "error", "--", python, "-m", "pytest")
+    project.run(python, "-m", "pytest", prints="3 passed")
+    project.run(program, "exec", "--sweep", "--require-all", "--failures", "error", "--", python, "-m", "pytest", "-k", "no_force")
     version = project.run(python, "-c", "import pytest_nomadnodes; print(pytest_nomadnodes.__version__)").strip()
     project.run(program, "--version", prints=f"NomadNodes v{version}")
     (project.folder / "pytest.ini").unlink()
@@ -92,7 +94,7 @@ def check_git_url(scratch: Path, clone: Path, programs: Path, description_of_whe
     project.fix_bugs()
 
     project.run(python, "-m", "pytest", prints="nomadnodes is not on the PATH: install", code=1)
-    project.run(python, "-m", "pytest", prints="1 passed", PATH=str(programs))
+    project.run(python, "-m", "pytest", "-k", "no_force", prints="1 passed", PATH=str(programs))
     project.run(python, "-c", DESCRIBE_PACKAGE, prints=description_of_wheel)
 
 
