@@ -95,6 +95,14 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
             nomad.run_job("db", 1)
             assert "T00:06:00" in nomad.call("GET", "/_emulator/clock")["Now"]
 
+        @pytest.mark.filterwarnings("ignore:datetime.now")
+        def test_time(nomad, nomad_time):
+            stop = threading.Event()
+            service = nomad.start(lambda: (time.sleep(60), stop.wait(3600)))
+            nomad.run_for(90)
+            stop.set()
+            assert service.result() == (None, True)
+
         def limit_after(timeout, seconds, clock):
             limit = plugin.limit.RunLimit(timeout)
             limit.elapsed = lambda: seconds
@@ -297,7 +305,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
 
     protected override void AssertVerdicts(string output)
     {
-        Assert.True(output.Contains("4 failed, 12 passed in", StringComparison.Ordinal), output);
+        Assert.True(output.Contains("4 failed, 13 passed in", StringComparison.Ordinal), output);
         Assert.Contains("test_allowed PASSED", output, StringComparison.Ordinal);
         Assert.Contains("test_environment PASSED", output, StringComparison.Ordinal);
     }
