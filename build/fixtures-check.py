@@ -21,7 +21,7 @@ NAMED_BLOCK = re.compile(r"`([\w.]+)`:\n\n```(\w+)\n(.*?)^```$", re.DOTALL | re.
 DESCRIBE_PACKAGE = """
 import importlib.metadata, re
 package = importlib.metadata.distribution("pytest-nomadnodes")
-requires = [re.sub("[ ()'\"]", "", requirement) for requirement in package.requires]
+requires = [re.sub("[ ()]", "", requirement).replace('"', "'") for requirement in package.requires]
 print(package.version, requires, package.metadata.get_all("Provides-Extra"))
 print(package.metadata["Requires-Python"], list(package.entry_points))
 print([file.name for file in package.files if file.name == "LICENSE"], package.metadata.get_payload().split("\\n")[0])
