@@ -14,5 +14,4 @@ cp LICENSE fixtures/python
 cp LICENSE fixtures/go
 
 build/join-python.py >samples/python/conftest.py
-# Without the empty line, the comment would become the documentation of the package.
-{ echo "// Code generated from $go of NomadNodes. DO NOT EDIT."; echo; cat "$go"; } >samples/go/nomadtest/nomadtest.go
+build/join-go.sh >samples/go/nomadtest/nomadtest.go

@@ -11,16 +11,6 @@ public sealed class FixturePackageTests
     private const string Advice = "is out of date. Edit only the files in fixtures/, and run build/renew-fixtures.sh.";
 
     [Theory]
-    [InlineData("samples/go/nomadtest/nomadtest.go", Module)]
-    public void Copy_NamesItsSource_AndEqualsIt(string copy, string source)
-    {
-        var parts = Read(copy).Split('\n', 2);
-
-        Assert.Contains($"generated from {source}", parts[0], StringComparison.Ordinal);
-        Assert.True(parts[1].TrimStart() == Read(source), $"{copy} {Advice}");
-    }
-
-    [Theory]
     [InlineData("fixtures/python/pyproject.toml", "version")]
     [InlineData(Plugin, "__version__")]
     [InlineData(Module, "const Version")]

@@ -191,7 +191,6 @@ public sealed class GoFixtureTests : LanguageFixtureTests
         }
         """;
 
-    private static readonly string Fixture = Repository.PathOf("fixtures", "go", "nomadtest", "nomadtest.go");
     private static readonly string[] GoTest = ["go", "test", "-count=1", "-v", "-vet=off"];
 
     [ToolsFact("go")]
@@ -230,7 +229,7 @@ public sealed class GoFixtureTests : LanguageFixtureTests
     protected override async Task RunEarlyReadersAsync(Dictionary<string, string> environment)
     {
         await WriteAsync("go.mod", "module drain\n\ngo 1.19\n");
-        await WriteAsync("nomadtest/nomadtest.go", await File.ReadAllTextAsync(Fixture));
+        await CopyFixtureAsync("nomadtest");
         await WriteAsync("config/config.go", Config);
         await WriteAsync("early_test.go", EarlyReader);
 
@@ -242,10 +241,10 @@ public sealed class GoFixtureTests : LanguageFixtureTests
 
     protected override async Task<(int Code, string Output)> RunAsync(Dictionary<string, string> environment, params string[] prefix)
     {
-        File.Copy(Fixture, Path.Combine(Folder, "nomadtest.go"));
+        await WriteAsync("go.mod", "module nomadtest\n\ngo 1.19\n");
+        await CopyFixtureAsync(".");
         await WriteAsync("fixture_test.go", Tests);
-        return await SampleRun.RunAsync(
-            SampleRun.TestRunnerLimit, Folder, environment, [.. prefix, .. GoTest, "nomadtest.go", "fixture_test.go"]);
+        return await SampleRun.RunAsync(SampleRun.TestRunnerLimit, Folder, environment, [.. prefix, .. GoTest]);
     }
 
     protected override void AssertVerdicts(string output)
@@ -257,5 +256,13 @@ public sealed class GoFixtureTests : LanguageFixtureTests
             "PASS: TestRunEndsWithItsWorker", "PASS: TestRunJob", "PASS: TestChild", "PASS: TestExtraClutter",
         ];
         Assert.True(verdicts.All(verdict => output.Contains(verdict, StringComparison.Ordinal)), output);
+    }
+
+    private async Task CopyFixtureAsync(string folder)
+    {
+        foreach (var file in Directory.GetFiles(Repository.PathOf("fixtures", "go", "nomadtest"), "*.go"))
+        {
+            await WriteAsync(Path.Combine(folder, Path.GetFileName(file)), await File.ReadAllTextAsync(file));
+        }
     }
 }
