@@ -29,6 +29,7 @@ func TestFollowsTheCluster(t *testing.T) {
 // start runs the service until the test ends.
 func start(t *testing.T, nomad *nomadtest.Cluster) *Directory {
 	directory := &Directory{Address: nomad.Address, Sleep: nomad.Sleep}
+	nomad.WaitForThreads = true
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan struct{})
 	go func() {

@@ -8,7 +8,7 @@ public sealed class GoFixtureTests : LanguageFixtureTests
     private const string Tests = """
         package nomadtest
 
-        import ("context"; "net/http"; "os"; "os/exec"; "strings"; "testing"; "time")
+        import ("context"; "io"; "net/http"; "net/http/httptest"; "os"; "os/exec"; "strings"; "testing"; "time")
 
         func get(nomad *Cluster, path string) {
             request, _ := http.NewRequest("GET", nomad.Address+path, nil)
@@ -122,6 +122,86 @@ public sealed class GoFixtureTests : LanguageFixtureTests
             nomad.Run(func(context.Context) error { time.Sleep(5 * time.Millisecond); return nil })
             if nomad.Call("GET", "/_emulator/clock", nil, &after); !after.Now.Equal(before.Now) {
                 t.Error(before, after)
+            }
+        }
+
+        func elapsed(nomad *Cluster) time.Duration {
+            var clock struct{ Now time.Time }
+            nomad.Try(context.Background(), "GET", "/_emulator/clock", nil, &clock)
+            return clock.Now.Sub(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC))
+        }
+
+        func TestHoldStopsTheClock(t *testing.T) {
+            t.Parallel()
+            nomad := New(t)
+            first, second := nomad.Hold(), nomad.Hold()
+            go nomad.Sleep(context.Background(), time.Hour)
+            nomad.Run(func(ctx context.Context) error {
+                first()
+                first()
+                time.Sleep(500 * time.Millisecond)
+                if moved := elapsed(nomad); moved != 0 {
+                    t.Error(moved)
+                }
+                second()
+                return nomad.Sleep(ctx, time.Minute)
+            })
+        }
+
+        func TestPauseAfterHold(t *testing.T) {
+            // The milliseconds of a hold, and of its pause.
+            for _, row := range [][2]time.Duration{{0, 50}, {300, 300}, {5000, 1000}} {
+                h, before := holds{open: 1}, time.Now()
+                h.end(row[0] * time.Millisecond)
+                if end := h.stillUntil.Add(-row[1] * time.Millisecond); end.Before(before) || end.After(time.Now()) {
+                    t.Error(row, h.stillUntil.Sub(before))
+                }
+            }
+            if h := (holds{stillUntil: time.Now().Add(time.Hour)}); !h.unlessHeld(func() { t.Error("the clock has moved") }) {
+                t.Error("the pause does not hold the clock")
+            }
+        }
+
+        func TestSleepInHold(t *testing.T) {
+            t.Parallel()
+            nomad := New(t)
+            nomad.Timeout = 200 * time.Millisecond
+            defer nomad.Hold()()
+            nomad.Run(func(ctx context.Context) error { return nomad.Sleep(ctx, time.Second) })
+        }
+
+        func TestWaitForThreads(t *testing.T) {
+            t.Parallel()
+            nomad := New(t)
+            nomad.WaitForThreads = true
+            go nomad.Sleep(context.Background(), time.Hour)
+            nomad.Run(func(ctx context.Context) error {
+                nomad.Sleep(ctx, 10*time.Second)
+                woken := elapsed(nomad)
+                // This work is longer than the usual pause.
+                time.Sleep(150 * time.Millisecond)
+                if now := elapsed(nomad); now != woken {
+                    t.Error(woken, now)
+                }
+                return nil
+            })
+        }
+
+        func TestOldServer(t *testing.T) {
+            t.Parallel()
+            old := httptest.NewServer(http.HandlerFunc(func(response http.ResponseWriter, request *http.Request) {
+                if body, _ := io.ReadAll(request.Body); strings.Contains(string(body), "WaitForThreads") {
+                    http.Error(response, `{"Errors": ["WaitForThreads: unknown member."]}`, 400)
+                } else {
+                    io.WriteString(response, "{}")
+                }
+            }))
+            defer old.Close()
+            for name, waits := range map[string]bool{"without": false, "with": true} {
+                t.Run(name, func(t *testing.T) {
+                    nomad := &Cluster{Address: old.URL, Timeout: time.Minute, WaitForThreads: waits, t: t}
+                    nomad.Run(func(context.Context) error { return nil })
+                })
             }
         }
 
@@ -254,6 +334,8 @@ public sealed class GoFixtureTests : LanguageFixtureTests
             "FAIL: TestWarning", "FAIL: TestHint", "FAIL: TestCheck", "FAIL: TestTimeout", "FAIL: TestJobWithoutNode",
             "PASS: TestAllowed", "PASS: TestEnvironment", "PASS: TestLimit", "PASS: TestBusyMachine", "PASS: TestClutter",
             "PASS: TestRunEndsWithItsWorker", "PASS: TestRunJob", "PASS: TestChild", "PASS: TestExtraClutter",
+            "PASS: TestHoldStopsTheClock", "PASS: TestPauseAfterHold", "FAIL: TestSleepInHold", "A hold stops the clock",
+            "PASS: TestWaitForThreads", "PASS: TestOldServer/without", "too old for WaitForThreads: install ",
         ];
         Assert.True(verdicts.All(verdict => output.Contains(verdict, StringComparison.Ordinal)), output);
     }
