@@ -33,7 +33,7 @@ internal sealed class CommandSweep(
             SweepFlags.HowToRepeat,
             TestRunner.HowToMoveTheClock,
             SweepFlags.RequireAllName,
-            SweepFlags.RealTimeName,
+            $"{SweepFlags.RealTimeName}, which a test in Go's Bubble does not need",
             SweepFlags.StreamFailures);
         var setup = new SweepSetup(terms)
         {

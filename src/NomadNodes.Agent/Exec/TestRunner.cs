@@ -8,8 +8,8 @@ namespace NomadNodes.Cli.Exec;
 internal sealed class TestRunner(ChildCommand command, ClutterOption clutter, MistakeRules rules, ExecConsole console) : ICommandRunner
 {
     public const string HowToMoveTheClock =
-        "Let the service work inside nomad.run in Python, or Run in Go. In another language, call POST /_emulator/clock/step "
-        + "while the service works. For a script that is no test, add --script.";
+        "Let the service work inside nomad.run in Python, or Run in Go, or use Go's Bubble. In another language, call "
+        + "POST /_emulator/clock/step while the service works. For a script that is no test, add --script.";
 
     private const string RealMinutes = "The clock is real, so failures take real minutes. A manual clock with steps is faster. "
         + "For a script that is no test, add --script.";

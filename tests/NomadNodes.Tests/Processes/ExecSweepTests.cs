@@ -24,7 +24,7 @@ public sealed class ExecSweepTests : IDisposable
         Assert.StartsWith(
             """
             The sweep has failed. 3 runs at 1 point: 2 failed, 1 passed, 0 not reached.
-            Timeouts and retries in real time were not tested. To test them, use --real-time.
+            Timeouts and retries in real time were not tested. To test them, use --real-time, which a test in Go's Bubble does not need.
 
             At GET /v1/nodes#1, 2 runs failed:
               GET /v1/nodes#1:error
