@@ -16,7 +16,7 @@ env:
 
 jobs:
   linux:
-    # This image has the other programs that .ci/run needs: Chromium, conda, curl, Git, Go, jq, OpenSSL and Python.
+    # This image has the other programs that .ci/run needs: Chromium, conda, curl, Git, jq, OpenSSL and Python.
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -30,6 +30,11 @@ jobs:
         with:
           node-version: 22
           package-manager-cache: false
+      - name: Install the oldest Go that the module supports. build/bubble-check.sh gets a new one
+        uses: actions/setup-go@v6
+        with:
+          go-version: "1.19"
+          cache: false
       - name: Install pytest, which the image lacks, and what builds and installs its plugin
         run: sudo build/tools.sh python3-pytest python3-pip python3-setuptools python3-wheel
       - run: .ci/run
@@ -56,6 +61,13 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
+      # With an older Go, the tests of the guides for Go would be skipped.
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          cache: false
+      - run: go vet ./...
+        working-directory: tests/go
       - run: dotnet test NomadNodes.sln -c Release --logger trx --results-directory artifacts/test-results
       - if: failure()
         uses: actions/upload-artifact@v6

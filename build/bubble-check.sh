@@ -1,0 +1,47 @@
+#!/usr/bin/env bash
+# Vets and tests the Go code that needs Go 1.25 or later: nomadtest.Bubble, its tests and the watcher of the samples.
+# Without such a Go, it installs one in artifacts/go, where the .NET tests of the guides find it, too.
+# Usage: build/bubble-check.sh PROGRAM [OPTION OF GO TEST]...
+set -euo pipefail
+[ -x "${1:-}" ] || { echo "Usage: build/bubble-check.sh PROGRAM [OPTION OF GO TEST]..." >&2; exit 2; }
+PATH=$(cd "$(dirname "$1")" && pwd):$PATH
+shift
+cd "$(dirname "$0")/.."
+unset GOROOT NOMAD_ADDR NOMAD_EMULATOR_ADDR
+# The Go of conda-forge names a C compiler that need not be installed. For -race, set CGO_ENABLED=1 and CC.
+export GOTOOLCHAIN=local GOPROXY=off CGO_ENABLED=${CGO_ENABLED:-0}
+
+is_new() {
+    [[ $("$1" version 2>/dev/null) =~ go1\.([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 25 ]
+}
+
+if ! is_new go; then
+    if ! is_new artifacts/go/bin/go; then
+        installer=$(command -v micromamba || command -v conda) ||
+            { echo "bubbles: install micromamba or conda, or else Go 1.25 or later" >&2; exit 1; }
+        rm -rf artifacts/go
+        "$installer" create -q -y -p "$PWD/artifacts/go" -c conda-forge --override-channels go-nocgo=1.25 >/dev/null
+    fi
+    PATH=$PWD/artifacts/go/bin:$PATH
+fi
+
+unformatted=$(gofmt -l fixtures/go samples/go tests/go)
+[ -z "$unformatted" ] || { echo "bubbles: run gofmt -w on: $unformatted" >&2; exit 1; }
+go -C fixtures/go vet ./...
+
+log=$(mktemp)
+trap 'rm -f "$log"' EXIT
+for module in tests/go samples/go/watcher; do
+    go -C "$module" vet ./...
+    # Most tests wait for a child process. They share the server of exec.
+    if ! (cd "$module" && nomadnodes exec --Seed empty --Log:Level off -- go test -count=1 -v -parallel 16 "$@") >"$log" 2>&1; then
+        grep -v '^=== \|^ *--- PASS' "$log" >&2
+        exit 1
+    fi
+    passed=$(grep -c '^ *--- PASS' "$log") || true
+    if grep '^ *--- SKIP' "$log" >&2 || [ "$passed" -eq 0 ]; then
+        echo "bubbles: tests of $module were skipped" >&2
+        exit 1
+    fi
+    echo "bubbles: $passed tests of $module pass with $(go env GOVERSION)"
+done
