@@ -4,20 +4,22 @@ import (
 	"testing"
 	"time"
 
-	"nomad.example/drainer/nomadtest"
+	"git.nomad.example/nomadnodes.git/fixtures/go/nomadtest"
 )
 
 func TestUntidyCluster(t *testing.T) {
 	t.Parallel()
-	nomad := nomadtest.New(t)
-	nomad.AddNodes(nil, "a", "b")
-	nomad.RunJob("web", 1)
-	nomad.AddClutter("default", "default", nomadtest.ClutterOtherNamespace, nomadtest.ClutterPurgedNode)
-	directory := start(t, nomad)
-	runFor(nomad, time.Minute)
+	nomadtest.Bubble(t, func(t *testing.T, nomad *nomadtest.Cluster) {
+		nomad.AddNodes(nil, "a", "b")
+		nomad.RunJob("web", 1)
+		nomad.AddClutter("default", "default", nomadtest.ClutterOtherNamespace, nomadtest.ClutterPurgedNode)
+		directory := &Directory{Address: nomad.Address}
+		go directory.Run(t.Context())
+		time.Sleep(time.Minute)
 
-	nomad.RunJob("api", 1)
-	runFor(nomad, time.Minute)
+		nomad.RunJob("api", 1)
+		time.Sleep(time.Minute)
 
-	compare(t, nomad, directory)
+		compare(t, nomad, directory)
+	})
 }

@@ -20,7 +20,6 @@ type Allocation struct{ ID, Namespace, Name, ClientStatus string }
 // Directory has a view of the running allocations, as a service discovery does.
 type Directory struct {
 	Address string
-	Sleep   func(context.Context, time.Duration) error
 
 	lock  sync.Mutex
 	view  map[string]Allocation
@@ -28,13 +27,15 @@ type Directory struct {
 }
 
 // Run works until its context ends.
-func (d *Directory) Run(ctx context.Context) error {
+func (d *Directory) Run(ctx context.Context) {
 	for {
 		if err := d.follow(ctx); ctx.Err() == nil {
 			log.Printf("The directory will connect again: %v", err)
 		}
-		if err := d.Sleep(ctx, 5*time.Second); err != nil {
-			return err
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(5 * time.Second):
 		}
 	}
 }

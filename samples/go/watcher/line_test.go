@@ -4,19 +4,21 @@ import (
 	"testing"
 	"time"
 
-	"nomad.example/drainer/nomadtest"
+	"git.nomad.example/nomadnodes.git/fixtures/go/nomadtest"
 )
 
 func TestLongLine(t *testing.T) {
 	t.Parallel()
-	nomad := nomadtest.New(t)
-	nomad.AddNodes(nil, "a", "b", "c")
-	directory := start(t, nomad)
-	runFor(nomad, time.Minute)
+	nomadtest.Bubble(t, func(t *testing.T, nomad *nomadtest.Cluster) {
+		nomad.AddNodes(nil, "a", "b", "c")
+		directory := &Directory{Address: nomad.Address}
+		go directory.Run(t.Context())
+		time.Sleep(time.Minute)
 
-	nomad.RunJob("large", 50)
-	runFor(nomad, time.Minute)
+		nomad.RunJob("large", 50)
+		time.Sleep(time.Minute)
 
-	compare(t, nomad, directory)
-	nomad.Call("GET", "/_emulator/requests/check?path=/v1/event/stream&count=1", nil, nil)
+		compare(t, nomad, directory)
+		nomad.Call("GET", "/_emulator/requests/check?path=/v1/event/stream&count=1", nil, nil)
+	})
 }

@@ -11,8 +11,6 @@ namespace NomadNodes.Tests.Documents.Guides;
 public sealed class OtherLanguagesTests
 {
     private const string Clone = "../nomadnodes/";
-    private const string SampleModule = "nomad.example/drainer";
-    private const string FixtureModule = "git.nomad.example/nomadnodes.git/fixtures/go";
 
     private static readonly string[] Readmes = ["README.md", "fixtures/python/README.md"];
 
@@ -26,19 +24,18 @@ public sealed class OtherLanguagesTests
     [ToolsFact("node", "cp")]
     public Task JavaScript_Passes() => FollowAsync("other-languages.md", "node --test", "pass 1");
 
-    [ToolsFact("go")]
+    [NewGoFact]
     public Task Go_Passes() => FollowAsync("go.md", "go test", "ok ");
 
-    [ToolsFact("go")]
+    [NewGoFact]
     public Task Watcher_FailsAndThenPasses() => FollowAsync("test-a-watcher.md", "go test", "ok ");
 
     [Fact]
     [Trait("Suite", "Plain")]
     public void WatcherSample_HasTheFinishedFiles()
     {
-        var sample = Directory.GetFiles(Repository.PathOf("samples", "go", "watcher")).ToDictionary(
-            file => Path.GetFileName(file),
-            file => File.ReadAllText(file).ReplaceLineEndings("\n").Replace(SampleModule, FixtureModule, StringComparison.Ordinal));
+        var sample = Directory.GetFiles(Repository.PathOf("samples", "go", "watcher"), "*.go")
+            .ToDictionary(file => Path.GetFileName(file), file => File.ReadAllText(file).ReplaceLineEndings("\n"));
 
         Assert.Equal(sample, Guide.RunsOf("test-a-watcher.md")[^1].Files);
     }
@@ -96,7 +93,15 @@ public sealed class OtherLanguagesTests
     private static Task<(int Code, string Output)> RunAsync(AgentDirectory directory, string line)
     {
         var words = line.Split(' ').Select(word => word.Replace(Clone, Repository.Root + "/", StringComparison.Ordinal)).ToArray();
+        var environment = UserEnvironment.WithProgram();
+        if (words.Contains("go"))
+        {
+            environment["PATH"] = NewGo.Folder + Path.PathSeparator + environment["PATH"];
+            // The Go of conda-forge names a C compiler that need not be installed.
+            environment["CGO_ENABLED"] = "0";
+        }
+
         var command = words[0] == "nomadnodes" ? [.. directory.Program, .. words[1..]] : words;
-        return SampleRun.RunAsync(SampleRun.TestRunnerLimit, directory.Path, UserEnvironment.WithProgram(), command);
+        return SampleRun.RunAsync(SampleRun.TestRunnerLimit, directory.Path, environment, command);
     }
 }

@@ -1,0 +1,41 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace NomadNodes.Tests.Support;
+
+/// <summary>A test that needs Go 1.25 or later, as <c>nomadtest.Bubble</c> does. It is skipped where there is none.</summary>
+[AttributeUsage(AttributeTargets.Method)]
+internal sealed class NewGoFactAttribute : FactAttribute
+{
+    public NewGoFactAttribute() =>
+        Skip = NewGo.Folder is null ? "Not installed: Go 1.25 or later. build/bubble-check.sh installs it." : null;
+}
+
+internal static partial class NewGo
+{
+    private const int OldestMinorVersion = 25;
+
+    /// <summary>Gets the folder of the Go on the PATH if it is new enough, or else that of build/bubble-check.sh, or null.</summary>
+    public static string? Folder { get; } = Find();
+
+    private static string? Find()
+    {
+        var onPath = Environment.GetEnvironmentVariable("PATH")?.Split(Path.PathSeparator).FirstOrDefault(HasGo);
+        return new[] { onPath, Repository.PathOf("artifacts", "go", "bin") }.OfType<string>().Where(HasGo).FirstOrDefault(IsNew);
+    }
+
+    private static string ProgramIn(string folder) => Path.Combine(folder, Executable.FileName("go"));
+
+    private static bool HasGo(string folder) => File.Exists(ProgramIn(folder));
+
+    private static bool IsNew(string folder)
+    {
+        using var go = Process.Start(new ProcessStartInfo(ProgramIn(folder), "version") { RedirectStandardOutput = true })!;
+        var version = MinorVersion().Match(go.StandardOutput.ReadToEnd());
+        return version.Success && int.Parse(version.Groups[1].Value, CultureInfo.InvariantCulture) >= OldestMinorVersion;
+    }
+
+    [GeneratedRegex(@"\bgo1\.(\d+)")]
+    private static partial Regex MinorVersion();
+}
