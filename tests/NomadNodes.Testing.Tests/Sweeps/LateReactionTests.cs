@@ -34,7 +34,7 @@ public sealed class LateReactionTests
     {
         var report = await PassAsync(new Backup(5 * Minute) { HasToken = true, Deadline = 4 * Minute });
 
-        Assert.Contains("more than 2 minutes after a failure were not tested, because the clean run", report, StringComparison.Ordinal);
+        Assert.Contains("more than 2 minutes after a failure were not tested, because the test", report, StringComparison.Ordinal);
     }
 
     [FullSuiteFact]

@@ -106,7 +106,7 @@ internal sealed class Prolongation(RunOrder order, bool isRealTime, Func<bool> i
     /// <summary>Goes on until the timers that are set have fired once.</summary>
     private async Task AwaitTimersAsync(ServerLink cluster, RunGoal goal, TimeSpan passed, CancellationToken stop)
     {
-        var span = order.Name is null ? RunVerdict.LongestTimeToReact - passed : UntilLastTimer(cluster, passed);
+        var span = order.WaitsLongest ? RunVerdict.LongestTimeToReact - passed : UntilLastTimer(cluster, passed);
         span = order.Reaction is Reaction.Timers ? span : TimeSpan.Zero;
         HasLaterTimer |= TimersOf(cluster).Any(delay => delay > span);
         if (span > TimeSpan.Zero)

@@ -20,7 +20,7 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
     // A test can work for a while without steps. The clean run shows for how long, and this time is added.
     private static readonly TimeSpan ShortestStall = TimeSpan.FromSeconds(5);
 
-    private readonly ConcurrentDictionary<Reaction, Lazy<Task<SweepOutcome>>> _prolongedCleanRuns = [];
+    private readonly ConcurrentDictionary<(Reaction, bool), Lazy<Task<SweepOutcome>>> _prolongedCleanRuns = [];
 
     /// <summary>Gets the results so far, or null before the first run with a failure.</summary>
     public SweepReport? Report { get; private set; }
@@ -65,8 +65,7 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
                 outcome = outcome with { ErrorAfterWaiting = error };
                 // An interrupt during the repetition must not lose the finding.
                 var progress = report.Add(run, outcome);
-                var passesAgain = RunVerdict.Of(run, outcome).Result is RunResult.Failed
-                    && RunVerdict.Of(run, await runOnce(own, stop)).Result is RunResult.Passed;
+                var passesAgain = RunVerdict.Of(run, outcome).Result is RunResult.Failed && await PassesAsync(own, stop);
                 setup.Progress(passesAgain ? report.Add(run, outcome with { HasPassedAgain = true }) : progress);
             });
         return null;
@@ -87,10 +86,7 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
             : (await RunWithReactionAsync(FirstOrder with { Name = run, ProlongedCall = call }, stop)).Outcome;
     }
 
-    /// <summary>
-    /// Makes a run with the longest time to react that the test can bear. A long clean run is slow, so it is made only to tell whether the
-    /// service or that time has failed a run.
-    /// </summary>
+    /// <summary>Makes a run with the longest time to react that the test can bear.</summary>
     private async Task<(RunOrder Order, SweepOutcome Outcome)> RunWithReactionAsync(RunOrder order, CancellationToken stop)
     {
         order = order with { Reaction = Reaction.Timers };
@@ -98,7 +94,7 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
         {
             var outcome = await runOnce(order, stop);
             if (outcome is { Error: null } or { Reaction: Reaction.TwoMinutes }
-                || await ErrorOfCleanRunAsync(order with { Reaction = outcome.Reaction }, stop) is null)
+                || !await IsFailedByItsEndAsync(order with { Reaction = outcome.Reaction }, stop))
             {
                 return (order, outcome with { IsShortened = order.Reaction is not Reaction.Timers });
             }
@@ -107,11 +103,40 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
         }
     }
 
+    /// <summary>
+    /// Decides whether a run has failed only because of the time at which it ended. Long runs are slow, so passing runs do not ask.
+    /// </summary>
+    private async Task<bool> IsFailedByItsEndAsync(RunOrder order, CancellationToken stop)
+    {
+        if (await ErrorOfCleanRunAsync(order, stop) is not null)
+        {
+            return true;
+        }
+
+        if (order.Reaction is not Reaction.Timers)
+        {
+            return false;
+        }
+
+        var longest = order with { WaitsLongest = true };
+        if (await ErrorOfCleanRunAsync(longest, stop) is not null)
+        {
+            return true;
+        }
+
+        // The last timer can begin a round that only a failure causes, such as the first one after a restart. A round ends, and the harm
+        // of a wrong retry stays.
+        return await PassesAsync(order with { Reaction = Reaction.RealMinutes }, stop) && await PassesAsync(longest, stop);
+    }
+
+    private async Task<bool> PassesAsync(RunOrder order, CancellationToken stop) =>
+        RunVerdict.Of(order.Name!, await runOnce(order, stop)).Result is RunResult.Passed;
+
     /// <summary>The first run that needs a prolonged clean run makes it, while other runs go on.</summary>
     private async Task<string?> ErrorOfCleanRunAsync(RunOrder order, CancellationToken stop)
     {
         var run = new Lazy<Task<SweepOutcome>>(() => runOnce(order with { Name = null }, stop));
-        return (await _prolongedCleanRuns.GetOrAdd(order.Reaction, run).Value).Error;
+        return (await _prolongedCleanRuns.GetOrAdd((order.Reaction, order.WaitsLongest), run).Value).Error;
     }
 
     /// <summary>Makes the second clean run, which shows whether the test still passes if its last RunUntilAsync goes on.</summary>
@@ -185,4 +210,7 @@ internal sealed record RunOrder(string? Name, TimeSpan Limit)
 
     /// <summary>Gets how that call goes on.</summary>
     public Reaction Reaction { get; init; }
+
+    /// <summary>Gets whether <see cref="Reaction.Timers"/> takes the longest time to react, and does not end at the last timer.</summary>
+    public bool WaitsLongest { get; init; }
 }

@@ -138,8 +138,7 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
         if (Results.FindAll(run => run.Outcome.HasLaterTimer) is [_, ..] late)
         {
             yield return late.Exists(run => run.Outcome.IsShortened)
-                ? $"{LaterTimers(RunVerdict.TimeToReact)}, because the clean run fails if its last RunUntilAsync goes on for "
-                    + $"{RunVerdict.LongestTimeToReact.Minutes} minutes."
+                ? $"{LaterTimers(RunVerdict.TimeToReact)}, because the test's result depends on when it ends."
                 : $"{LaterTimers(RunVerdict.LongestTimeToReact)}.";
         }
 
