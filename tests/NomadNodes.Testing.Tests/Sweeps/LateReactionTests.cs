@@ -10,6 +10,7 @@ public sealed class LateReactionTests
 {
     private const string Lost = "WRITE /v1/job/:id/dispatch#1:lost";
     private const string SecondBackup = "There is a second backup.";
+    private const string StillSet = "Timers of the service were still set at the end of 1 run, and were not tested.";
 
     [Theory]
     [InlineData(null)]
@@ -25,16 +26,23 @@ public sealed class LateReactionTests
     public async Task RightRetry_AfterFiveMinutes_Passes() => Assert.DoesNotContain(
         "Timers of the service", await PassAsync(new Backup(5 * Minute) { HasToken = true }), StringComparison.Ordinal);
 
-    [Fact]
-    public async Task RetryAfterTheLongestTime_IsNamedInTheReport() => Assert.Contains(
-        "more than 15 minutes after a failure were not", await PassAsync(new Backup(16 * Minute)), StringComparison.Ordinal);
+    [Theory]
+    [InlineData(16, 1, false)]
+    [InlineData(1, 5, false)]
+    [InlineData(5, 1, true)]
+    public async Task RetryThatTheRunDoesNotReach_IsNamedOnce_AndPassesWithRequireAll(int minutes, int ticks, bool runsForATime)
+    {
+        var report = await PassAsync(new Backup(minutes * Minute) { Ticks = ticks, RunsForATime = runsForATime });
+
+        Assert.Single(report.Split('\n'), line => line.StartsWith(StillSet, StringComparison.Ordinal));
+    }
 
     [Fact]
     public async Task TestThatCannotBearTheLongestTime_GetsTwoMinutes_AndTheReportSaysSo()
     {
         var report = await PassAsync(new Backup(5 * Minute) { HasToken = true, Deadline = 4 * Minute });
 
-        Assert.Contains("more than 2 minutes after a failure were not tested, because the test", report, StringComparison.Ordinal);
+        Assert.Contains($"{StillSet} The last RunUntilAsync went on for only 2 minutes", report, StringComparison.Ordinal);
     }
 
     [FullSuiteFact]
@@ -57,6 +65,11 @@ public sealed class LateReactionTests
 
         public bool IsInRealTime { get; init; }
 
+        /// <summary>Gets the number of pauses before a retry.</summary>
+        public int Ticks { get; init; } = 1;
+
+        public bool RunsForATime { get; init; }
+
         /// <summary>Gets the cluster's time by which the test must have ended.</summary>
         public TimeSpan Deadline { get; init; } = TimeSpan.MaxValue;
 
@@ -69,7 +82,9 @@ public sealed class LateReactionTests
             using var http = nomad.CreateClient();
             run.StartService(stop => StartAsync(http, IsInRealTime ? TimeProvider.System : time, stop));
 
-            await nomad.Clock.RunUntilAsync(run.Service, async () => await CountAsync() > 0);
+            await (RunsForATime
+                ? nomad.Clock.RunForAsync(2 * Minute)
+                : nomad.Clock.RunUntilAsync(run.Service, async () => await CountAsync() > 0));
 
             Assert.True(await CountAsync() == 1, SecondBackup);
             Assert.InRange(time.GetUtcNow().TimeOfDay, TimeSpan.Zero, Deadline);
@@ -82,7 +97,11 @@ public sealed class LateReactionTests
             var path = HasToken ? "/v1/job/backup/dispatch?idempotency_token=monday" : "/v1/job/backup/dispatch";
             while (await Record.ExceptionAsync(() => http.PostAsJsonAsync(path, new { }, stop)) is not null)
             {
-                await Task.Delay(pause, time, stop);
+                for (var tick = 0; tick < Ticks; tick++)
+                {
+                    await Task.Delay(pause, time, stop);
+                }
+
                 Retries++;
             }
         }

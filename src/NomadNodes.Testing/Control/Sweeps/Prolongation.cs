@@ -24,9 +24,6 @@ internal sealed class Prolongation(RunOrder order, bool isRealTime, Func<bool> i
     /// <inheritdoc cref="SweepOutcome.Reaction"/>
     public Reaction Reaction { get; private set; }
 
-    /// <inheritdoc cref="SweepOutcome.HasLaterTimer"/>
-    public bool HasLaterTimer { get; private set; }
-
     // In the clean run, the service can end sooner than after a failure. So the test must bear the whole time there.
     private bool CanEnd => order.Name is not null && !isServiceRunning();
 
@@ -79,10 +76,11 @@ internal sealed class Prolongation(RunOrder order, bool isRealTime, Func<bool> i
         await (CanEnd ? Task.CompletedTask : AwaitTimersAsync(cluster, goal, passed, stop));
     }
 
-    private static List<TimeSpan> TimersOf(ServerLink cluster) => cluster.Clock.Provider?.UntilTimers() ?? [];
-
-    private static TimeSpan UntilLastTimer(ServerLink cluster, TimeSpan passed) =>
-        TimersOf(cluster).Where(delay => passed + delay <= RunVerdict.LongestTimeToReact).DefaultIfEmpty().Max();
+    private static TimeSpan UntilLastTimer(ServerLink cluster, TimeSpan passed)
+    {
+        var timers = cluster.Clock.Provider?.UntilTimers() ?? [];
+        return timers.Where(delay => passed + delay <= RunVerdict.LongestTimeToReact).DefaultIfEmpty().Max();
+    }
 
     /// <summary>Waits until two real minutes after the failure. The cluster's clock follows until its own two minutes are over.</summary>
     /// <returns>The cluster's time since the failure.</returns>
@@ -107,9 +105,7 @@ internal sealed class Prolongation(RunOrder order, bool isRealTime, Func<bool> i
     private async Task AwaitTimersAsync(ServerLink cluster, RunGoal goal, TimeSpan passed, CancellationToken stop)
     {
         var span = order.WaitsLongest ? RunVerdict.LongestTimeToReact - passed : UntilLastTimer(cluster, passed);
-        span = order.Reaction is Reaction.Timers ? span : TimeSpan.Zero;
-        HasLaterTimer |= TimersOf(cluster).Any(delay => delay > span);
-        if (span > TimeSpan.Zero)
+        if (order.Reaction is Reaction.Timers && span > TimeSpan.Zero)
         {
             Reaction = Reaction.Timers;
             // Each tick of the service costs real time, and the limit was chosen for two minutes of them.

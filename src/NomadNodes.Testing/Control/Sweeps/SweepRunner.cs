@@ -135,7 +135,7 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
             UntilCalls = clocks.Prolongation.UntilCalls,
             HasEndedEarly = clocks.Prolongation.HasEndedEarly,
             Reaction = clocks.Prolongation.Reaction,
-            HasLaterTimer = clocks.Prolongation.HasLaterTimer,
+            HasLaterTimer = clocks.HadTimer,
             Log = log,
         };
     }

@@ -47,6 +47,9 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
     /// <summary>Gets whether the service ran when time last passed. The end of a test can then cancel it, or dispose its client.</summary>
     public bool WasServiceRunning { get; private set; }
 
+    /// <summary>Gets whether the service ran and had a timer when time last passed.</summary>
+    public bool HadTimer { get; private set; }
+
     private bool IsServiceRunning => _isServiceUnseen || _work.Keys.Any(work => !work.IsCompleted);
 
     public void AddCluster(string name, ServerLink link) => _clusters.Push((name, link));
@@ -109,8 +112,10 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
         finally
         {
             NoteService(goal);
+            var hasTimer = cluster.Clock.Provider?.Timers.Next is not null;
             // An advance names no service, but a timer shows that there is one.
-            WasServiceRunning = IsServiceRunning || (_work.IsEmpty && cluster.Clock.Provider?.Timers.Next is not null);
+            WasServiceRunning = IsServiceRunning || (_work.IsEmpty && hasTimer);
+            HadTimer = WasServiceRunning && hasTimer;
             Interlocked.Increment(ref _ended);
         }
     }

@@ -34,7 +34,7 @@ internal sealed record SweepOutcome(string? Error, SweepView Seen)
     /// <summary>Gets the longest way in which such a call has gone on.</summary>
     public Reaction Reaction { get; init; }
 
-    /// <summary>Gets whether the service had a timer for which the prolonged call did not wait.</summary>
+    /// <summary>Gets whether the service was still running at the end, and had a timer.</summary>
     public bool HasLaterTimer { get; init; }
 
     /// <summary>Gets whether the run was made again with less time to react, because the test cannot bear the whole time.</summary>

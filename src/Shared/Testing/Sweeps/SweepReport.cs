@@ -86,8 +86,14 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
 
     private static string Count(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
 
-    private static string LaterTimers(TimeSpan limit) =>
-        $"Timers of the service that fire more than {limit.Minutes} minutes after a failure were not tested";
+    private static string LaterTimers(List<JudgedRun> runs)
+    {
+        var advice = runs.Exists(run => run.Outcome.IsShortened)
+            ? $"The last RunUntilAsync went on for only {RunVerdict.TimeToReact.Minutes} minutes, because the test's result depends on "
+                + "when it ends."
+            : "If the service can react that late, let it run for longer with Clock.RunForAsync.";
+        return $"Timers of the service were still set at the end of {Count(runs.Count, "run")}, and were not tested. {advice}";
+    }
 
     private static IEnumerable<string> List(IReadOnlyList<string> runs) =>
         runs.Count > MaxListed ? runs.Take(MaxListed).Append($"and {runs.Count - MaxListed} more").Select(Indent) : runs.Select(Indent);
@@ -135,11 +141,9 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
             yield return LimitsOfRealTime();
         }
 
-        if (Results.FindAll(run => run.Outcome.HasLaterTimer) is [_, ..] late)
+        if (With(RunResult.Passed).FindAll(run => run.Outcome.HasLaterTimer) is [_, ..] late)
         {
-            yield return late.Exists(run => run.Outcome.IsShortened)
-                ? $"{LaterTimers(RunVerdict.TimeToReact)}, because the test's result depends on when it ends."
-                : $"{LaterTimers(RunVerdict.LongestTimeToReact)}.";
+            yield return LaterTimers(late);
         }
 
         var hasStream = points.Any(point => point.Name.StartsWith($"{RunName.EventStream}#", StringComparison.Ordinal));
