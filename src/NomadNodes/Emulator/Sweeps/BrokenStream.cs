@@ -8,9 +8,16 @@ namespace NomadNodes.Emulator;
 /// Sends one event stream with the <see cref="FaultRule.Break"/> of a planned failure. Empty lines and the events from before the request
 /// are sent as usual.
 /// </summary>
+/// <param name="ticket">The result of <see cref="PlannedBreak.Join"/>.</param>
 /// <param name="gone">A token that is cancelled when the connection closes.</param>
 internal sealed class BrokenStream(
-    AppliedFault fault, StateStore store, SimulatedClock clock, ReleasedRequests released, CancellationToken gone) : IStreamSender
+    AppliedFault fault,
+    PlannedBreak planned,
+    object ticket,
+    StateStore store,
+    SimulatedClock clock,
+    ReleasedRequests released,
+    CancellationToken gone) : IStreamSender
 {
     private readonly Lock _lock = new();
     private readonly ulong _indexAtArrival = store.Current.Index;
@@ -39,12 +46,12 @@ internal sealed class BrokenStream(
             case (StreamBreak.Cut, 1):
                 return await write(line);
             case (StreamBreak.Cut, _):
-                fault.Confirm();
+                Confirm();
                 fault.IsCutOff = true;
                 await write(line[..(line.Length / 2)]);
                 return false;
             case (StreamBreak.Closed, _):
-                fault.Confirm();
+                Confirm();
                 await write(line);
                 return false;
             case (StreamBreak.Gap, 1):
@@ -55,12 +62,18 @@ internal sealed class BrokenStream(
         }
     }
 
+    private void Confirm()
+    {
+        planned.NoteHappened();
+        fault.Confirm();
+    }
+
     private void BeginGap(EventStream stream)
     {
         lock (_lock)
         {
             var end = clock.GetCaughtUpTimestamp() + RunName.Gap.Ticks;
-            fault.Confirm();
+            Confirm();
             _endOfGap = clock.ScheduleAt(end, () => EndGap(stream));
         }
     }
@@ -86,6 +99,7 @@ internal sealed class BrokenStream(
 
     private void Leave()
     {
+        planned.Leave(ticket);
         lock (_lock)
         {
             // A client that leaves during the gap has lost its events, too. After a reset or a restore, the events are new ones.

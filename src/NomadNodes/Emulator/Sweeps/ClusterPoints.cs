@@ -26,6 +26,7 @@ internal sealed class ClusterPoints(
     private readonly Lock _lock = new();
     private volatile ConcurrentDictionary<RequestShape, int> _counts = [];
     private volatile BegunFailure? _begun;
+    private PlannedBreak? _break;
 
     /// <summary>Counts a client's request. Returns the planned failure if it applies to the request, or null.</summary>
     public AppliedFault? Arrive(HttpContext context, ClassifiedRequest request)
@@ -53,22 +54,25 @@ internal sealed class ClusterPoints(
             var isPoint = Count(shape, request) == run.Point.Nth || (_begun is { IsPostponed: true } && ReferenceEquals(_begun.Run, run));
             if (isPoint)
             {
-                Replace(new BegunFailure(run, Begin(run, context)));
+                course.Prepare(run.Failure);
             }
             else
             {
                 course.NoteRetry(request.IsWrite);
             }
 
-            var lasts = run.Failure.Rule.For is not null && ReferenceEquals(_begun?.Run, run);
-            var sent = new ArrivedRequest(0, context.Request.Method, request.Target, [], "") { Route = request.Route };
-            var fault = isPoint || lasts ? _begun!.Rule.Match(request, sent, body: null) : null;
-            if (fault is { Rule.Break: not null })
+            if (run.Failure.BreaksStream)
             {
-                context.Features.Set<IStreamSender>(new BrokenStream(fault, store, clock, released, context.RequestAborted));
+                return OfferBreak(run, context, request, isPoint);
             }
 
-            return fault;
+            if (isPoint)
+            {
+                Replace(new BegunFailure(run, Begin(run, context)));
+            }
+
+            var lasts = run.Failure.Rule.For is not null && ReferenceEquals(_begun?.Run, run);
+            return isPoint || lasts ? Apply(_begun!.Rule, context, request) : null;
         }
     }
 
@@ -89,7 +93,7 @@ internal sealed class ClusterPoints(
         _begun?.Rule.Remove();
     }
 
-    public object? SaveFor(ReplacementKind kind) => kind is ReplacementKind.Restart ? new SavedCounts(_counts) : null;
+    public object? SaveFor(ReplacementKind kind) => kind is ReplacementKind.Restart ? new SavedPoints(_counts, _break) : null;
 
     public void OnReplaced(Replacement replacement)
     {
@@ -98,14 +102,18 @@ internal sealed class ClusterPoints(
             if (replacement.Kind is ReplacementKind.Reset)
             {
                 _counts = [];
+                _break = null;
                 Replace(null);
             }
-            else if (replacement.Saved.Find<SavedCounts>() is { } saved)
+            else if (replacement.Saved.Find<SavedPoints>() is { } saved)
             {
-                _counts = saved.Counts;
+                (_counts, _break) = saved;
             }
         }
     }
+
+    private static AppliedFault? Apply(ActiveFault rule, HttpContext context, ClassifiedRequest request) =>
+        rule.Match(request, new ArrivedRequest(0, context.Request.Method, request.Target, [], "") { Route = request.Route }, body: null);
 
     /// <summary>Returns the number of the request, or 0 if it is beyond the deepest point.</summary>
     private int Count(RequestShape shape, ClassifiedRequest request)
@@ -121,11 +129,33 @@ internal sealed class ClusterPoints(
         return nth;
     }
 
+    private AppliedFault? OfferBreak(PlannedRun run, HttpContext context, ClassifiedRequest request, bool isPoint)
+    {
+        var planned = _break = ReferenceEquals(_break?.Run, run) ? _break : new PlannedBreak(run);
+        if (planned.Join(context.Request, isPoint) is not { } ticket)
+        {
+            return null;
+        }
+
+        // A request that is refused never reaches the sender.
+        context.Response.OnCompleted(() =>
+        {
+            planned.Leave(ticket);
+            return Task.CompletedTask;
+        });
+        var fault = Apply(Begin(run, context), context, request);
+        if (fault is not null)
+        {
+            context.Features.Set<IStreamSender>(new BrokenStream(fault, planned, ticket, store, clock, released, context.RequestAborted));
+        }
+
+        return fault;
+    }
+
     private ActiveFault Begin(PlannedRun run, HttpContext context)
     {
         var failure = run.Failure;
         var request = RequestText.Of(context, secrets);
-        course.Prepare(failure);
         if (failure.IsSlow)
         {
             context.Response.OnCompleted(() =>
@@ -173,5 +203,5 @@ internal sealed class ClusterPoints(
 
     private sealed record BegunFailure(PlannedRun Run, ActiveFault Rule, bool IsPostponed = false);
 
-    private sealed record SavedCounts(ConcurrentDictionary<RequestShape, int> Counts);
+    private sealed record SavedPoints(ConcurrentDictionary<RequestShape, int> Counts, PlannedBreak? Break);
 }

@@ -50,6 +50,8 @@ internal static class SweepDocs
               whatever `Waits` is. If a rule of the test refuses the request, `lost`, `slow`, `crash-after`, `cut`, `closed` and `gap`
               take the next one.
             * `cut`, `closed` and `gap` apply only to `WATCH /v1/event/stream`. They count the lines whose events came after the request.
+              Until the break has happened, later streams with the same topics get it, too. After the end of all these streams, so does
+              one with new topics.
             * With `RealTime`, every clock goes no faster than real time while the failure lasts, and for at most 30 s after it, so that
               the client can repeat its request. `slow` ends when the client gives up.
             * A failure can have no effect: `lost` and `crash-after` on a write that the server rejects, `slow` on a watch without a

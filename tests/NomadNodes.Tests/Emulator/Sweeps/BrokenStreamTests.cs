@@ -95,7 +95,7 @@ public sealed class BrokenStreamTests : IAsyncLifetime
     public async Task Gap_LosesTheEventsOfAMinute_ForThisStreamAndLaterOnes()
     {
         using var stream = await BeginAsync("gap");
-        using var other = await OpenAsync($"{Pools}&index={_server.Index}");
+        using var other = await OpenAsync($"{Pools}&topic=Job&index={_server.Index}");
         await AdvanceAsync("10m");
         await BeginGapAsync();
         await AdvanceAsync("59s");
@@ -144,6 +144,54 @@ public sealed class BrokenStreamTests : IAsyncLifetime
         Assert.Equal("after", await NextKeyAsync(next));
     }
 
+    [Theory]
+    [InlineData(Pools, false)]
+    [InlineData(Pools, true)]
+    [InlineData($"{Pools}&topic=Node", false)]
+    public async Task StreamThatClosesFirst_LeavesItsBreakToTheNext_Once(string query, bool lingers)
+    {
+        using var first = await BeginAsync("closed");
+        await (lingers ? Task.CompletedTask : CloseAsync(first, openAfterwards: 0));
+        using var next = await OpenAsync(query);
+
+        await AddAsync(_server, "first");
+
+        Assert.Equal(("old", "first", null), (await NextKeyAsync(next), await NextKeyAsync(next), await NextKeyAsync(next)));
+        using var later = await OpenAsync(query);
+        await AddAsync(_server, "second");
+        Assert.Equal(("old", "first", "second"), (await NextKeyAsync(later), await NextKeyAsync(later), await NextKeyAsync(later)));
+        Assert.Contains((await ShowAsync()).Injections, injection => injection.Request == $"GET /v1/event/stream{query}");
+    }
+
+    [Fact]
+    public async Task Break_DoesNotMoveToTheSuccessorOfAnotherStream()
+    {
+        const string Others = $"{Pools}&topic=Job";
+        var first = await BeginAsync("closed");
+        await CloseAsync(await OpenAsync(Others), openAfterwards: 1);
+        await CloseAsync(first, openAfterwards: 0);
+        using var other = await OpenAsync(Others);
+        using var next = await OpenAsync();
+
+        await AddAsync(_server, "first");
+
+        Assert.Equal(("old", "first", null), (await NextKeyAsync(next), await NextKeyAsync(next), await NextKeyAsync(next)));
+        Assert.Equal($"GET /v1/event/stream{Pools}", Assert.Single((await ShowAsync()).Injections).Request);
+    }
+
+    [Fact]
+    public async Task RefusedStream_LeavesItsBreakToTheNext()
+    {
+        await _server.SendOkAsync("PUT", "/_emulator/sweep", $$"""{"Run": "{{Point}}:closed"}""");
+        await _server.SendOkAsync("POST", "/_emulator/faults", """{"Path": "/v1/event/stream", "Status": 503, "Count": 1}""");
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, (await _server.SendAsync("GET", $"/v1/event/stream{Pools}")).Status);
+        using var next = await OpenAsync();
+
+        await AddAsync(_server, "first");
+
+        Assert.Equal(("first", null), (await NextKeyAsync(next), await NextKeyAsync(next)));
+    }
+
     [Fact]
     public async Task RealTime_BeginsAtTheBreak()
     {
@@ -183,6 +231,12 @@ public sealed class BrokenStreamTests : IAsyncLifetime
         var stream = await OpenAsync($"{Pools}&index={_server.Index}");
         Assert.Equal("old", await NextKeyAsync(stream));
         return stream;
+    }
+
+    private Task CloseAsync(RawStream stream, int openAfterwards)
+    {
+        stream.Dispose();
+        return Timeouts.WaitUntilAsync(() => _server.Cluster.Store.Events.Followers == openAfterwards);
     }
 
     private async Task BeginGapAsync()
