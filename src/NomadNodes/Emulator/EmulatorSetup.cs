@@ -30,6 +30,7 @@ internal static class EmulatorSetup
         .AddScoped<Explainer>()
         .AddScoped<Disturbances>()
         .AddScoped<FailedChecks>()
+        .AddScoped<CheckResponses>()
         .AddScoped<OpenRequests>()
         .AddScoped<Sleepers>()
         .AddScoped<WaitDetector>()

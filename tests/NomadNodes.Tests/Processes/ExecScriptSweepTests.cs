@@ -93,17 +93,35 @@ public sealed class ExecScriptSweepTests : IDisposable
     }
 
     [ToolsFact("sh", "curl")]
-    public async Task OwnCheckThatFailsInBothStarts_Fails()
+    public async Task OwnCheckThatFails_FailsTheRun_AlsoIfTheScriptCannotStartTwice()
     {
         const string Script = """
+            set -e
             drain || send v1/node/$node/drain -d '{"DrainSpec": {"Deadline": -1}}'
-            await; open; send _emulator/history/check/drained-without-force
+            await; sleep 1m; send _emulator/node/$node/terminate -X PUT; sleep 2m; send v1/node/$node/purge -X PUT
+            send _emulator/history/check/drained-without-force
             """;
 
         var errors = await _scripts.RunAsync(1, Script, "--sweep-only", "WRITE /v1/node/:id/drain#1:error");
 
-        Assert.Contains("exited with 22, and a second start exited with 22, although", errors, StringComparison.Ordinal);
+        Assert.Contains("22, and failed its check /_emulator/history/check/drained-without-force (", errors, StringComparison.Ordinal);
     }
+
+    [ToolsFact("sh", "curl")]
+    public Task OwnCheckThatTheSecondStartFulfils_Passes() => _scripts.RunAsync(
+        0, "drain && await; send _emulator/history/check/drained-without-force", "--sweep-only", "WRITE /v1/node/:id/drain#1:error");
+
+    [ToolsFact("sh", "curl")]
+    public Task PolledCheckThatWasUnmetBeforeTheFailure_Passes() => _scripts.RunAsync(
+        0,
+        """
+        set -e
+        if drains || send v1/nodes | grep -q ineligible; then exit; fi
+        drain
+        until send _emulator/history/check/drained-without-force; do send v1/jobs; sleep 5m; done
+        """,
+        "--sweep-only",
+        "GET /v1/jobs#1:error");
 
     [ToolsFact("sh", "curl")]
     public async Task SuccessWithoutWork_Passes_AndIsListed()

@@ -11,12 +11,6 @@ internal sealed class ScriptRunner(ChildCommand command, ClutterOption clutter, 
         + "commands. Give it stand-ins for them, and run it without a network. "
         + "Its files stay from run to run. " + CommandSweep.NoInput;
 
-    private const string NotRepeatable = "A second start cannot show more, because it also changes the result of the clean run. "
-        + "Check by hand what was left, or let the script skip the work that is done.";
-
-    private const string NeedsAnotherStart = "That is safe only if something starts it again, as a timer does. "
-        + "Test a hook together with the next step of its caller, as in sh -c './hook.sh && ./terminate-stand-in.sh'.";
-
     private ScriptEnd? _clean;
     private ScriptEnd? _cleanSecond;
 
@@ -26,7 +20,7 @@ internal sealed class ScriptRunner(ChildCommand command, ClutterOption clutter, 
     public bool ComparesWithCleanRun => true;
 
     public ServerOptions OptionsFor(ServerSettings settings) =>
-        new(settings) { MachinesEndByService = true, Sweep = { ListsReadsAfterWrite = true } };
+        new(settings) { MachinesEndByService = true, Sweep = { ListsReadsAfterWrite = true, Checks = new SentChecks() } };
 
     public async Task<CommandResult> RunAloneAsync(ServerApp server, ServerOptions options, IReadOnlyDictionary<string, string?> variables)
     {
@@ -58,8 +52,8 @@ internal sealed class ScriptRunner(ChildCommand command, ClutterOption clutter, 
 
         var outcome = new SweepOutcome(verdict.Result is ScriptResult.Failed ? verdict.Sentence : null, run.Seen)
         {
-            Untested = verdict.Result is ScriptResult.NotTested ? $"{verdict.Sentence}\n{NotRepeatable}" : null,
-            Caveat = verdict is { Result: ScriptResult.Passed, Finding: not "" } ? $"{verdict.Sentence} {NeedsAnotherStart}" : null,
+            Untested = verdict.Result is ScriptResult.NotTested ? $"{verdict.Sentence}\n{verdict.Advice}" : null,
+            Caveat = verdict is { Result: ScriptResult.Passed, Finding: not "" } ? $"{verdict.Sentence} {verdict.Advice}" : null,
             HasRunTheClock = true,
         };
         return (outcome, run.Output);

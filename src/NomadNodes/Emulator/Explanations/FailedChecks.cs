@@ -3,13 +3,10 @@ using NomadNodes.Simulation;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Creates the responses to checks that have failed, with what has gone wrong in the run before.</summary>
+/// <summary>Tells what has gone wrong in the run before a check or a test failed.</summary>
 internal sealed class FailedChecks(
     Disturbances disturbances, RequestJournal journal, OpenRequests open, ClusterWarnings warnings, SimulatedClock clock, CurrentMode mode)
 {
-    /// <param name="lines">Why the check has failed.</param>
-    public ControlError Respond(IReadOnlyList<string> lines) => ControlError.Unmet(lines, Story(shown: lines));
-
     /// <summary>Writes what has gone wrong in the run. The text is empty if nothing has.</summary>
     /// <param name="shown">Lines that the reader gets anyway. Their warnings and hints are not repeated.</param>
     public string Story(params IReadOnlyList<string> shown)

@@ -23,14 +23,14 @@ internal static class HistoryCheckControlEndpoints
 
         RouteHandlerBuilder Map(string name, Func<ControlQuery, Rule> read) => control.MapGet(
             $"/history/check/{name}",
-            (HttpRequest request, RunHistory history, StateStore store, FailedParts failed, FailedChecks checks) =>
+            (HttpRequest request, RunHistory history, StateStore store, FailedParts failed, CheckResponses checks) =>
                 Check(read, request, history, store, failed, checks));
     }
 
     private delegate IReadOnlyList<string>? Rule(HistoryView history, Snapshot state);
 
     private static ControlResult<IndexResponse> Check(
-        Func<ControlQuery, Rule> read, HttpRequest request, RunHistory history, StateStore store, FailedParts failed, FailedChecks checks)
+        Func<ControlQuery, Rule> read, HttpRequest request, RunHistory history, StateStore store, FailedParts failed, CheckResponses checks)
     {
         var query = new ControlQuery(request.Query, []);
         var rule = read(query);
@@ -46,7 +46,9 @@ internal static class HistoryCheckControlEndpoints
 
         // The state is read before the history, so the history contains every write of this state.
         var state = store.Current;
-        return rule(history.Read(), state) is { } failure ? checks.Respond(failure) : new IndexResponse(state.Index);
+        return rule(history.Read(), state) is { } failure
+            ? checks.Fail(request, failure)
+            : checks.Pass(request, new IndexResponse(state.Index));
     }
 
     private static Rule DrainedAtMost(ControlQuery query)

@@ -8,6 +8,15 @@ internal static class ScriptJudge
     private const int MaxShown = 3;
     private const string NoChange = "exited with 0 without a change";
 
+    private const string NotRepeatable = "A second start cannot show more, because it also changes the result of the clean run. "
+        + "Check by hand what was left, or let the script skip the work that is done.";
+
+    private const string NeedsAnotherStart = "That is safe only if something starts it again, as a timer does. "
+        + "Test a hook together with the next step of its caller, as in sh -c './hook.sh && ./terminate-stand-in.sh'.";
+
+    private const string CountsBothStarts = "That fails no run, because the check also sees the first start, and the script cannot "
+        + "start twice in a clean run. Check by hand whether the second start has made a mistake.";
+
     // Whether a smaller group stops depends on which node the script chooses.
     private const int FewestThatCount = 2;
 
@@ -38,7 +47,7 @@ internal static class ScriptJudge
         {
             var verdict = second is null ? new(ScriptResult.NeedsSecondStart) : JudgeSecondStart(first, clean, second, cleanSecond);
             // A timer's script can rightly skip a turn, and a hook cannot. The server sees the same in both.
-            return verdict.Result is ScriptResult.Passed && first.Code == 0 ? new(ScriptResult.Passed, NoChange) : verdict;
+            return verdict == Passed && first.Code == 0 ? new(ScriptResult.Passed, NoChange, NeedsAnotherStart) : verdict;
         }
 
         if (Difference(first, clean) is { } left)
@@ -53,6 +62,12 @@ internal static class ScriptJudge
 
     private static ScriptVerdict JudgeSecondStart(ScriptEnd first, ScriptEnd clean, ScriptEnd second, ScriptEnd? cleanSecond)
     {
+        // A script can poll a check, or fulfil it in its second start.
+        if (first.Code != 0 && UnmetOnlyIn(first, clean).Find(check => IsUnmetIn(second, check)) is { } unmet)
+        {
+            return Fail($"{Exit(first)}, and failed its check {unmet.Text}");
+        }
+
         var trouble = TroubleOf(second, clean);
         // The second start can withdraw a hint of the first one.
         if ((trouble is null && second.Code == 0) || second.Mistakes.Intersect(first.Mistakes).Any())
@@ -79,12 +94,19 @@ internal static class ScriptJudge
 
         if (trouble is null)
         {
-            return PassUnlessStrict(first, second);
+            return UnmetOnlyIn(second, cleanSecond).Find(check => !IsUnmetIn(first, check)) is { Text: var late }
+                ? new(ScriptResult.Passed, PrintableText.Escape($"{exit}, and a second start failed its check {late}"), CountsBothStarts)
+                : Passed;
         }
 
         var left = Difference(first, clean) ?? "left the nodes and pools as the clean run does";
-        return new(ScriptResult.NotTested, PrintableText.Escape($"{exit}, and {left}"));
+        return new(ScriptResult.NotTested, PrintableText.Escape($"{exit}, and {left}"), NotRepeatable);
     }
+
+    private static List<UnmetCheck> UnmetOnlyIn(ScriptEnd end, ScriptEnd clean) =>
+        [.. end.UnmetChecks.Where(check => !IsUnmetIn(clean, check))];
+
+    private static bool IsUnmetIn(ScriptEnd end, UnmetCheck check) => end.UnmetChecks.Any(other => other.Id == check.Id);
 
     /// <summary>Returns what is wrong after a second start, apart from its exit code, or null.</summary>
     private static string? TroubleOf(ScriptEnd second, ScriptEnd clean) =>
@@ -121,7 +143,8 @@ internal static class ScriptJudge
 }
 
 /// <param name="Finding">One line that continues the words "The script"; empty if there is nothing to report.</param>
-internal sealed record ScriptVerdict(ScriptResult Result, string Finding = "")
+/// <param name="Advice">What the user can do about a finding that fails no run.</param>
+internal sealed record ScriptVerdict(ScriptResult Result, string Finding = "", string Advice = "")
 {
     public string Sentence => $"The script {Finding}.";
 }

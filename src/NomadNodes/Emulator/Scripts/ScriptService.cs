@@ -41,6 +41,7 @@ internal sealed class ScriptService(
             HasChanged = baseline.HasChanged(past, agents),
             OpenDrains = baseline.OpenDrainsIn(atExit),
             LowestRunning = baseline.LowestRunningIn(past),
+            UnmetChecks = sweep.Checks?.Unmet ?? [],
         };
     }
 

@@ -27,6 +27,9 @@ internal sealed class ServerSweep
     /// <summary>Gets or sets whether the default points have the first read of each shape after the first write: a wait loop.</summary>
     public bool ListsReadsAfterWrite { get; set; }
 
+    /// <summary>Gets or sets what keeps the results of a script's checks, or null if they are not needed.</summary>
+    public SentChecks? Checks { get; set; }
+
     public ServiceCrash Crash { get; } = new();
 
     public FailedClusters FailedClusters { get; } = new();
@@ -76,6 +79,12 @@ internal sealed class ServerSweep
     {
         lock (_lock)
         {
+            // Up to its failure, a run is like the clean run. So an earlier response says nothing about the failure.
+            if (_injections.Count == 0)
+            {
+                Checks?.Clear();
+            }
+
             if (_injections.Count < MaxInjections)
             {
                 _injections.Add(injection);

@@ -21,7 +21,7 @@ internal static class WarningControlEndpoints
     private static ControlResult<WarningsView> Read(ClusterWarnings warnings) => WarningsView.Of(warnings);
 
     private static ControlResult<WarningsView> Check(
-        HttpRequest request, ClusterWarnings warnings, Detectors detectors, FailedChecks checks)
+        HttpRequest request, ClusterWarnings warnings, Detectors detectors, CheckResponses checks)
     {
         var allowed = request.Query[Allow].SelectMany(kinds => kinds!.Split(',', StringSplitOptions.RemoveEmptyEntries)).ToList();
         List<string> errors =
@@ -51,11 +51,11 @@ internal static class WarningControlEndpoints
         var found = view.Warnings.Concat(checksHints ? view.Hints : []).Where(warning => !allowed.Contains(warning.Kind)).ToList();
         if (found.Count == 0)
         {
-            return view;
+            return checks.Pass(request, view);
         }
 
         var expected = checksHints ? "no warnings and no hints" : "no warnings";
-        return checks.Respond([$"Expected {expected}, but found {found.Count}:", .. found.Select(warning => warning.Line)]);
+        return checks.Fail(request, [$"Expected {expected}, but found {found.Count}:", .. found.Select(warning => warning.Line)]);
     }
 }
 

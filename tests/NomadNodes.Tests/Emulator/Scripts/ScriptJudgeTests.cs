@@ -22,6 +22,9 @@ public sealed class ScriptJudgeTests
         ["hang"] = Done with { Code = 137, HungAfter = TimeSpan.FromSeconds(9) },
         ["hint"] = Done with { Mistakes = ["unread-page"] },
         ["error, hint"] = Done with { Code = 3, Mistakes = ["unread-page"] },
+        ["unmet x"] = Done with { UnmetChecks = [new("x", "X")] },
+        ["error, unmet x"] = Done with { Code = 3, UnmetChecks = [new("x", "X")] },
+        ["error, unmet y"] = Done with { Code = 3, UnmetChecks = [new("y", "Y")] },
         ["a closed"] = Leaving(ClosedA, B),
         ["b closed"] = Leaving(A, ClosedB),
         ["both closed"] = Leaving(ClosedA, ClosedB),
@@ -98,6 +101,16 @@ public sealed class ScriptJudgeTests
     [InlineData("error", "keeps 2", "outage", null, "Passed")]
     [InlineData("idle", "done", "done", null, "Passed exited with 0 without a change")]
     [InlineData("idle", "done", "error", "error", "Passed exited with 0 without a change")]
+    [InlineData("error, unmet x", null, null, null, "Failed exited with 3")]
+    [InlineData("unmet x", "done", null, null, "Passed")]
+    [InlineData("error, unmet x", "done", null, null, "NeedsSecondStart")]
+    [InlineData("error, unmet x", "done", "error, unmet x", null, "Failed exited with 3, and failed its check X")]
+    [InlineData("error, unmet x", "done", "unmet x", null, "Failed exited with 3, and failed its check X")]
+    [InlineData("error, unmet y", "unmet x", "error, unmet y", null, "Failed exited with 3, and failed its check Y")]
+    [InlineData("error, unmet x", "done", "done", null, "Passed")]
+    [InlineData("error, unmet x", "unmet x", "error, unmet x", "error, unmet x", "Passed")]
+    [InlineData("error", "done", "error, unmet x", "error, unmet x", "Passed")]
+    [InlineData("error", "done", "error, unmet x", "error", "Passed exited with 3, and a second start failed its check X")]
     public void Judge_FollowsTheTable(string first, string? clean, string? second, string? cleanSecond, string expected)
     {
         var verdict = ScriptJudge.Judge(Ends[first], Find(clean), Find(second), Find(cleanSecond));

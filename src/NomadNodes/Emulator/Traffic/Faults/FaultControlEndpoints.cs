@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Errors;
 using NomadNodes.Http;
@@ -21,7 +22,8 @@ internal static class FaultControlEndpoints
 
     private static ControlResult<FaultList> List(FaultRules rules) => new FaultList(rules.List().Select(FaultView.Of));
 
-    private static ControlResult<FaultList> Check(string? name, FaultRules rules, RequestJournal journal, FailedChecks checks)
+    private static ControlResult<FaultList> Check(
+        HttpRequest request, string? name, FaultRules rules, RequestJournal journal, CheckResponses checks)
     {
         var all = rules.List();
         List<FaultCount> selected = [.. all.Where(count => name is null || count.Rule.Name == name)];
@@ -36,7 +38,7 @@ internal static class FaultControlEndpoints
             unused.Add(name is null ? "There are no rules." : FaultErrors.NotFound(name, [.. all.Select(one => one.Rule.Name)]).Text);
         }
 
-        return unused.Count > 0 ? checks.Respond(unused) : List(rules);
+        return unused.Count > 0 ? checks.Fail(request, unused) : checks.Pass(request, List(rules));
     }
 
     private static ControlResult<FaultList> Replace(ControlBody<FaultsRequest> body, FaultRules rules, SelectorCheck selectors) =>

@@ -15,7 +15,7 @@ internal static class RequestCheckControlEndpoints
     }
 
     private static ControlResult<RequestCount> Count(
-        HttpRequest request, RequestJournal journal, SelectorCheck selectors, FailedChecks checks)
+        HttpRequest request, RequestJournal journal, SelectorCheck selectors, CheckResponses checks)
     {
         var errors = new List<string>();
         var query = RequestsQuery.Read(request.Query, selectors, errors);
@@ -25,11 +25,13 @@ internal static class RequestCheckControlEndpoints
         }
 
         var page = journal.Read(query);
-        return MissingEvidence(journal, query, checks) is { } missing ? missing : new RequestCount(page.Entries.Count);
+        return MissingEvidence(journal, query) is { } missing
+            ? checks.Fail(request, missing)
+            : checks.Pass(request, new RequestCount(page.Entries.Count));
     }
 
     private static ControlResult<RequestList> Check(
-        HttpRequest request, RequestJournal journal, SelectorCheck selectors, FailedChecks checks)
+        HttpRequest request, RequestJournal journal, SelectorCheck selectors, CheckResponses checks)
     {
         var errors = new List<string>();
         var (query, count) = RequestsQuery.ReadCheck(request.Query, selectors, errors);
@@ -43,37 +45,34 @@ internal static class RequestCheckControlEndpoints
         var result = $"Expected {(object?)count ?? "at least 1"} request(s) {query.Describe()}, but found {found}";
         if (found > count)
         {
-            return checks.Respond([$"{result}:", .. page.Entries.Take(MissedRequests.Shown).Select(MissedRequests.Describe)]);
+            return checks.Fail(request, [$"{result}:", .. page.Entries.Take(MissedRequests.Shown).Select(MissedRequests.Describe)]);
         }
 
         // Further requests cannot change that there is at least one.
-        if ((count is not null || found == 0) && MissingEvidence(journal, query, checks) is { } missing)
+        if ((count is not null || found == 0) && MissingEvidence(journal, query) is { } missing)
         {
-            return missing;
+            return checks.Fail(request, missing);
         }
 
         return found < (count ?? 1)
-            ? checks.Respond(MissedRequests.Nearest(journal, query, $"{result}."))
-            : RequestList.Of(page, journal);
+            ? checks.Fail(request, MissedRequests.Nearest(journal, query, $"{result}."))
+            : checks.Pass(request, RequestList.Of(page, journal));
     }
 
-    private static ControlError? MissingEvidence(RequestJournal journal, JournalQuery query, FailedChecks checks)
+    private static string[]? MissingEvidence(RequestJournal journal, JournalQuery query)
     {
         var unknown = $"The number of requests {query.Describe()} is not known.";
         if (journal.Read(new JournalQuery()).Entries.FirstOrDefault(query.IsUndecided) is { } partial)
         {
-            return checks.Respond(
-                [$"{unknown} The journal has redacted or not stored the part of request {partial.Sequence} that decides."]);
+            return [$"{unknown} The journal has redacted or not stored the part of request {partial.Sequence} that decides."];
         }
 
         // Dropped requests are checked last, because the journal can drop one during the check above.
-        return journal.FindDropped(query) is { } dropped
-            ? checks.Respond(
-            [
-                $"{unknown} {MissedRequests.Dropped(journal, journal.Read(query))} Raise it, or clear the journal earlier.",
-                $"These dropped requests may match: {dropped}",
-            ])
-            : null;
+        return journal.FindDropped(query) is not { } dropped ? null :
+        [
+            $"{unknown} {MissedRequests.Dropped(journal, journal.Read(query))} Raise it, or clear the journal earlier.",
+            $"These dropped requests may match: {dropped}",
+        ];
     }
 }
 
