@@ -9,7 +9,11 @@ trap 'rm -f "$headers"' EXIT
 
 ask() { curl --fail --silent --show-error --max-time 90 "$@"; }
 
-id=$(ask -G "$address/v1/nodes" --data-urlencode "filter=Name == \"$name\"" | sed -n 's/.*"ID":"\([^"]*\)".*/\1/p')
+find_id() { ask -G "$address/v1/nodes" --data-urlencode "filter=$1" | sed -n 's/.*"ID":"\([^"]*\)".*/\1/p'; }
+
+# A machine that was replaced leaves a dead node with the same name.
+id=$(find_id "Name == \"$name\" and Status != down")
+[ -n "$id" ] || id=$(find_id "Name == \"$name\"")
 [ -n "$id" ] || { echo "There is no node called $name." >&2; exit 1; }
 
 ask -X PUT "$address/v1/node/$id/drain" -d '{"DrainSpec": {"Deadline": 3600000000000}}' >/dev/null

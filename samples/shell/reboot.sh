@@ -1,10 +1,10 @@
 #!/bin/sh
-# Reboots all nodes, one after another.
+# Reboots all nodes that are ready, one after another.
 set -eu
 api() { path=$1; shift; curl -fsS --max-time 30 "$NOMAD_ADDR/v1/$path" "$@"; }
 
 nodes=$(api nodes)
-echo "$nodes" | jq -r 'sort_by(.Name)[] | "\(.ID) \(.Name)"' | while read -r id name; do
+echo "$nodes" | jq -r 'sort_by(.Name)[] | select(.Status == "ready") | "\(.ID) \(.Name)"' | while read -r id name; do
     api "node/$id/drain" -d '{"DrainSpec": {"Deadline": 3600000000000}}' >/dev/null
     until api "node/$id" | grep -q '"Drain":false'; do sleep 30; done
 

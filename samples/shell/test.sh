@@ -11,10 +11,13 @@ count() { ask -G "$address/v1/nodes" --data-urlencode "filter=$1" | grep -o '"ID
 
 ask -X POST "$address/_emulator/reset" -d '{"Seed": "empty"}' >/dev/null
 ask -X PUT "$address/_emulator/nodes" -d '{"Nodes": [{"Name": "web-1", "Status": "ready"}, {"Name": "web-2", "Status": "ready"}], "Fill": true}' >/dev/null
+for id in 00000000-0000-4000-8000-000000000000 ffffffff-0000-4000-8000-000000000000; do
+    ask -X PUT "$address/_emulator/nodes" -d "{\"ID\": \"$id\", \"Name\": \"web-1\", \"Status\": \"down\"}" >/dev/null
+done
 
 expect "it says what it does" "$(./drain.sh web-1)" "web-1: draining
 web-1: complete"
-expect "the node is taken out" "$(count 'Name == "web-1" and SchedulingEligibility == ineligible')" 1
+expect "the living node is taken out" "$(count 'Name == "web-1" and Status == ready and SchedulingEligibility == ineligible')" 1
 expect "the other one is not" "$(count 'Name == "web-2" and SchedulingEligibility == eligible')" 1
 
 code=0

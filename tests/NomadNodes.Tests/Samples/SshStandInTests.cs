@@ -16,6 +16,8 @@ public sealed class SshStandInTests : IDisposable
 
         """;
 
+    private static readonly string[] Namesake = ["--clutter", "default", "--clutter-kinds", "same-name"];
+
     private readonly ScriptDirectory _scripts = new();
 
     public void Dispose() => _scripts.Dispose();
@@ -35,6 +37,38 @@ public sealed class SshStandInTests : IDisposable
     }
 
     [ToolsFact("sh", "curl", "jq")]
+    public Task UsualSpellings_Reboot() => _scripts.RunAsync(0, Setup + """
+        for text in reboot 'sudo -n /sbin/reboot' 'sudo reboot now' 'systemctl reboot' 'sudo systemctl reboot' 'shutdown -r now' \
+            'sudo /usr/sbin/shutdown -r +0' 'sudo reboot || true' 'nohup sudo reboot >/dev/null 2>&1 & exit' 'sudo reboot; exit'; do
+            ssh alpha "$text"
+            sleep 1m
+            send v1/node/$node | grep -q '"Status":"down"'
+            sleep 10m
+            send v1/node/$node | grep -q '"Status":"ready"'
+        done
+        """, "--allow", "removed-while-running");
+
+    [ToolsFact("sh", "curl", "jq")]
+    public async Task DeadNamesake_IsPassedOver()
+    {
+        var errors = await _scripts.RunAsync(1, Setup + "ssh alpha sudo reboot; ssh beta sudo reboot", Namesake);
+
+        Assert.Contains("removed-while-running (2 times)", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl", "jq")]
+    public async Task OtherSamples_PassOverADeadNamesake()
+    {
+        var sample = Repository.PathOf("samples", "shell");
+
+        var retired = await _scripts.RunAsync(1, $"for name in alpha beta; do sh '{sample}/fakes/retire.sh' $name true; done", Namesake);
+        var rebooted = await _scripts.RunAsync(0, $"PATH='{sample}/fakes':$PATH sh '{sample}/reboot.sh'", Namesake);
+
+        Assert.Contains("removed-while-running (2 times)", retired, StringComparison.Ordinal);
+        Assert.Contains("alpha, beta: drained, rebooted, ends ready and eligible\n", rebooted, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl", "jq")]
     public async Task OtherCalls_AreRefused()
     {
         const string Script = """
@@ -43,6 +77,8 @@ public sealed class SshStandInTests : IDisposable
             refused alpha
             refused gamma sudo reboot
             refused alpha sudo poweroff
+            refused alpha sudo shutdown -h now
+            refused alpha 'apt-get upgrade && sudo reboot'
             refused alpha nomad node status
             refused alpha 'nomad node drain -self -enable && sudo reboot'
             refused alpha nomad node status -self -address=http://nomad.example
@@ -51,6 +87,6 @@ public sealed class SshStandInTests : IDisposable
 
         var errors = await _scripts.RunAsync(0, Setup + Script);
 
-        Assert.Matches(@"\A(The stand-in for ssh .*\n){7}copied: joined", errors);
+        Assert.Matches(@"\A(The stand-in for ssh .*\n){9}copied: joined", errors);
     }
 }
