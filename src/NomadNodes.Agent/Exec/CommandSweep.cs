@@ -42,6 +42,7 @@ internal sealed class CommandSweep(
             RequireAll = plan.RequireAll,
             RealTime = plan.RealTime,
             ComparesWithCleanRun = runner.ComparesWithCleanRun,
+            Progress = _ => ExecConsole.LogProgress(_loop!.Report!.Tally),
         };
         _loop = new SweepLoop(setup, (order, _) => RunWithProgressAsync(order));
         string? refusal = null;

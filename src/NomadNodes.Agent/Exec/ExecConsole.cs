@@ -8,6 +8,15 @@ internal sealed class ExecConsole
     private readonly HashSet<string> _written = [];
     private string _progress = "";
 
+    /// <summary>Writes a line of progress to a log, in which no line can be replaced. A terminal does not get it.</summary>
+    public static void LogProgress(string line)
+    {
+        if (Console.IsErrorRedirected)
+        {
+            Console.Error.WriteLine(line);
+        }
+    }
+
     /// <summary>Writes a note, unless an earlier run had the same one.</summary>
     public Task NoteAsync(string text) => WriteOnceAsync($"nomadnodes: note: {text}");
 

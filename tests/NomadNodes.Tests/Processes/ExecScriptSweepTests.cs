@@ -17,7 +17,7 @@ public sealed class ExecScriptSweepTests : IDisposable
 
         Assert.StartsWith("nomadnodes: warning: Only Nomad is replaced.", errors, StringComparison.Ordinal);
         Assert.Contains("Its files stay from run to run. A swept command gets no standard input.", errors, StringComparison.Ordinal);
-        Assert.Matches(@"\nThe clean run:\n  alpha: drained, rebooted, .*\n  JOB .*\n  web +g +4 +3 +4 .*\n\nThe sweep has passed", errors);
+        Assert.Matches(@"\nThe clean run:\n  alpha: drained, rebooted, .*\n  JOB .*\n  web +g +4 +3 +4 .*\n\n1/9, 0 failed\n", errors);
         Assert.Contains("0 failed, 9 passed", errors, StringComparison.Ordinal);
     }
 

@@ -23,6 +23,9 @@ public sealed class ExecSweepTests : IDisposable
         Assert.Equal((1, ""), (code, output));
         Assert.StartsWith(
             """
+            1/3, 1 failed
+            2/3, 2 failed
+            3/3, 2 failed
             The sweep has failed. 3 runs at 1 point: 2 failed, 1 passed, 0 not reached.
             Timeouts and retries in real time were not tested. To test them, use --real-time, which a test in Go's Bubble does not need.
 
@@ -46,7 +49,7 @@ public sealed class ExecSweepTests : IDisposable
         var (code, output, errors) = await ExecAsync(["--sweep", "--failures=error"], $"echo starting; {Read} || {Read}");
 
         Assert.Equal((0, ""), (code, output));
-        Assert.Matches(@"\Anomadnodes: note: The clock is real, so failures take real minutes.*\nThe sweep has passed.*\n\z", errors);
+        Assert.Matches(@"\Anomadnodes: note: The clock is real.*\n1/1, 0 failed\nThe sweep has passed.*\n\z", errors);
     }
 
     [ToolsFact("sh", "curl")]
@@ -139,7 +142,7 @@ public sealed class ExecSweepTests : IDisposable
         var (code, _, errors) = await ExecAsync(["--sweep", .. Scaled], Script);
 
         Assert.Equal(130, code);
-        Assert.StartsWith("The sweep was stopped after 1 of 6 runs: 1 failed,", errors, StringComparison.Ordinal);
+        Assert.StartsWith("1/6, 1 failed\nThe sweep was stopped after 1 of 6 runs: 1 failed,", errors, StringComparison.Ordinal);
         Assert.Contains("  GET /v1/nodes#1:error\n", errors, StringComparison.Ordinal);
     }
 

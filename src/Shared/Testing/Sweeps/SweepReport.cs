@@ -29,6 +29,9 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
     /// <summary>Gets whether no run has failed, and enough runs have tested something.</summary>
     public bool HasPassed => Failed.Count == 0 && Passed.Count > 0 && !(setup.RequireAll && HasMissedARun);
 
+    /// <summary>Gets how far the sweep has come. It names no run, so a search of a log finds only the runs that need a look.</summary>
+    public string Tally => $"{Results.Count}/{Runs.Count}, {Failed.Count} failed";
+
     /// <summary>Gets the exception of the first run that has failed, or null.</summary>
     public Exception? FirstException => With(RunResult.Failed).FirstOrDefault()?.Outcome.Exception;
 
