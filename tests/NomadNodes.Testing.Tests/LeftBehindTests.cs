@@ -49,12 +49,50 @@ public sealed class LeftBehindTests
         Assert.DoesNotContain("sweep", await ExplainAsync(client), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("slow")]
+    [InlineData("lag")]
+    [InlineData("election")]
+    public async Task WhatClutterAndASweepHaveArranged_ComesAfterTheCause(string failure)
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        var node = await nomad.Nodes.AddAsync();
+        await nomad.Pools.AddClutterAsync("default", [ClutterKinds.Draining]);
+        await nomad.Nodes.DrainAsync(node.ID);
+        await PutAsync(client, "/_emulator/sweep", $$"""{"Run": "GET /v1/nodes#1:{{failure}}"}""");
+        await nomad.Clock.RunAsync(client.GetAsync("/v1/nodes"));
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(2));
+
+        var text = await ExplainAsync(client);
+
+        Assert.DoesNotContain("The test has caused", text, StringComparison.Ordinal);
+        Assert.Matches(
+            @"These nodes remain after their drain:\n.*\nClutter has added these drains:\n.*\n.*\nA sweep has caused this trouble:\n"
+                + @"(  .*\n)+The failure .* of a sweep is planned\. If no sweep is running, .*\z",
+            text);
+    }
+
+    [Fact]
+    public async Task DrainOfClutter_IsACause_IfTheTestWaitsForIt_OrTheServiceHasChangedIt()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        var nodes = (await nomad.Pools.AddClutterAsync("default", [ClutterKinds.Draining])).Nodes;
+        await PutAsync(client, $"/v1/node/{nodes[0].ID}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
+
+        var text = await ExplainAsync(client, $"?about={nodes[1].ID}");
+
+        Assert.Matches($"These drains have not ended:\n.*{nodes[1].Name}.*\n.*{nodes[0].Name}", text);
+        Assert.DoesNotContain("Clutter has added", text, StringComparison.Ordinal);
+    }
+
     private static async Task PutAsync(HttpClient client, string path, string body)
     {
         using var response = await client.PutAsync(path, new StringContent(body));
         response.EnsureSuccessStatusCode();
     }
 
-    private static async Task<string> ExplainAsync(HttpClient client) =>
-        (await client.GetFromJsonAsync<JsonElement>("/_emulator/explanation")).GetProperty("Text").GetString()!;
+    private static async Task<string> ExplainAsync(HttpClient client, string query = "") =>
+        (await client.GetFromJsonAsync<JsonElement>($"/_emulator/explanation{query}")).GetProperty("Text").GetString()!;
 }

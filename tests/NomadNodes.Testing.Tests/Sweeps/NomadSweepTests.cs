@@ -57,10 +57,10 @@ public sealed class NomadSweepTests
               The service has failed: Response status code does not indicate success: 500 (Internal Server Error).
               It gave up after the request 1: GET /v1/nodes: 500 Internal Server Error
               The exception is HttpRequestException at PLACE.
-              The test has caused this trouble:
-                at 00:00:00: the fault rule sweep-error was applied to /v1/nodes
               These requests have failed, with Nomad 2.0:
                 at 00:00:00: request 1: GET /v1/nodes: 500 Internal Server Error (fault rule sweep-error)
+              A sweep has caused this trouble:
+                at 00:00:00: the fault rule sweep-error was applied to /v1/nodes
             To repeat this run alone: NomadSweep.RunAsync(…, o => o.Only = "GET /v1/nodes#1:error")
             """.ReplaceLineEndings(),
             Regex.Replace(withoutLog, @"(?<=Exception at ).*NomadSweepTests\.cs:line \d+", "PLACE"));

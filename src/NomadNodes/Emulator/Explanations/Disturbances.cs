@@ -24,11 +24,12 @@ internal sealed class Disturbances([ClusterTime] TimeProvider clock, UrlSecrets 
     }
 
     /// <param name="text">What has happened, without a full stop.</param>
-    public void Note(string text)
+    /// <param name="isOfSweep">Whether the planned failure of a sweep has caused it.</param>
+    public void Note(string text, bool isOfSweep = false)
     {
         lock (_lock)
         {
-            Add(text, rule: null);
+            Add(text, rule: null, isOfSweep);
         }
     }
 
@@ -44,7 +45,7 @@ internal sealed class Disturbances([ClusterTime] TimeProvider clock, UrlSecrets 
             }
 
             var requests = RequestText.Of($"{rule.Method} {rule.Path ?? rule.Route}".Trim(), secrets);
-            Add($"the fault rule {rule.Name} was applied{(requests.Length > 0 ? $" to {requests}" : "")}", rule);
+            Add($"the fault rule {rule.Name} was applied{(requests.Length > 0 ? $" to {requests}" : "")}", rule, rule.IsOfSweep);
         }
     }
 
@@ -70,7 +71,7 @@ internal sealed class Disturbances([ClusterTime] TimeProvider clock, UrlSecrets 
         }
     }
 
-    private void Add(string text, FaultRule? rule)
+    private void Add(string text, FaultRule? rule, bool isOfSweep = false)
     {
         if (_entries.Count == MaxKept)
         {
@@ -78,7 +79,7 @@ internal sealed class Disturbances([ClusterTime] TimeProvider clock, UrlSecrets 
         }
 
         var now = clock.GetUtcNow();
-        _entries.Add(new Entry(new Disturbance(text, Count: 1, now, now), rule));
+        _entries.Add(new Entry(new Disturbance(text, Count: 1, now, now) { IsOfSweep = isOfSweep }, rule));
     }
 
     private sealed class Entry(Disturbance value, FaultRule? rule)
@@ -96,4 +97,8 @@ internal sealed class Disturbances([ClusterTime] TimeProvider clock, UrlSecrets 
 /// <param name="Count">The number of requests to which a fault rule was applied; otherwise 1.</param>
 /// <param name="First">The first time, on the cluster's clock.</param>
 /// <param name="Time">The last time, on the cluster's clock.</param>
-internal sealed record Disturbance(string Text, long Count, DateTimeOffset First, DateTimeOffset Time);
+internal sealed record Disturbance(string Text, long Count, DateTimeOffset First, DateTimeOffset Time)
+{
+    /// <summary>Gets whether the planned failure of a sweep has caused it.</summary>
+    internal bool IsOfSweep { get; init; }
+}

@@ -1,3 +1,4 @@
+using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
@@ -40,8 +41,8 @@ internal sealed class Explainer(
                 [.. reasons.Select(wait => wait.Text)],
                 requests.ListsThatMiss(job.Namespace));
         var drains = DrainView.AllOf(state)
-            .OrderByDescending(drain => drain.ID.Equals(about, StringComparison.OrdinalIgnoreCase))
-            .ThenBy(drain => ClutterIds.Contains(drain.ID))
+            .OrderByDescending(IsAsked)
+            .ThenBy(IsOfClutter)
             .ThenByDescending(drain => drain.Stuck);
         var drained = LeftNode.AllOf(state, agents)
             .OrderByDescending(node => (node.ID.Equals(about, StringComparison.OrdinalIgnoreCase), node.Time));
@@ -60,7 +61,12 @@ internal sealed class Explainer(
             [.. drained],
             warnings.Warnings.Read(),
             warnings.Hints.Read());
-        return explanation with { Text = ExplanationText.Of(explanation, mode.Value.Version) };
+        return explanation with { Text = ExplanationText.Of(explanation, mode.Value.Version, IsOfClutter) };
+
+        bool IsAsked(DrainView drain) => drain.ID.Equals(about, StringComparison.OrdinalIgnoreCase);
+
+        // The service can drain a node of clutter, and a test can wait for a drain of clutter. Both are causes.
+        bool IsOfClutter(DrainView drain) => !IsAsked(drain) && ClutterMarks.HasOwnDrain(state.Nodes.Find(UuidKey.Of(drain.ID))!.Record);
     }
 }
 

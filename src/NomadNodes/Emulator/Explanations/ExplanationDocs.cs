@@ -19,7 +19,7 @@ internal static class ExplanationDocs
             ControlDocs.Rejected,
         ],
         Details = """
-            * The `Text` shows five elements of each list.
+            * The `Text` shows five elements of each list. It ends with the drains of clutter and the failure of a sweep.
             * `Errors` has the parts of the server that have failed.
             * `PlannedFailure` is the `Run` of `PUT /_emulator/sweep`, or null.
             * `Disturbances` has the last 200 applied fault rules, changes of the condition, interrupts, restarts and restores as Nomad.

@@ -9,20 +9,26 @@ internal static class ExplanationText
     private const int MaxListed = 5;
     private const int LongestPart = 300;
 
-    public static string Of(Explanation explanation, EmulatedVersion version)
+    /// <summary>Begins with the possible causes. What a sweep or clutter has arranged comes last.</summary>
+    /// <param name="isOfClutter">Gets whether a drain is only a part of clutter.</param>
+    public static string Of(Explanation explanation, EmulatedVersion version, Func<DrainView, bool> isOfClutter)
     {
+        var drains = explanation.Drains.ToLookup(isOfClutter);
         string[] lines =
         [
             .. explanation.Errors,
             .. OfServer(explanation),
-            .. OfDisturbances(explanation.Disturbances),
+            .. OfDisturbances(explanation.Disturbances, isOfSweep: false),
             .. explanation.Requests is { } requests
                 ? OfRequests(requests, explanation.Now, version)
                 : ["Nothing is known of the service's requests, because Journal:Capacity is 0."],
             .. List("These jobs wait:", explanation.Jobs, OfJob),
-            .. List("These drains have not ended:", explanation.Drains, drain => [OfDrain(drain)]),
+            .. List("These drains have not ended:", drains[false].ToList(), drain => [OfDrain(drain)]),
             .. List("These nodes remain after their drain:", explanation.Drained, node => [OfLeft(node)]),
             .. OfMistakes(explanation.Warnings, explanation.Hints),
+            .. List("Clutter has added these drains:", drains[true].ToList(), drain => [OfDrain(drain)]),
+            .. OfDisturbances(explanation.Disturbances, isOfSweep: true),
+            .. OfPlan(explanation.PlannedFailure),
         ];
         return string.Join('\n', lines.Select(PrintableText.Escape));
     }
@@ -35,13 +41,25 @@ internal static class ExplanationText
         IReadOnlyList<Warning> hints,
         EmulatedVersion version)
     {
-        string[] lines = [.. OfDisturbances(disturbances), .. OfFailures(requests, version), .. OfMistakes(warnings, hints)];
+        string[] lines =
+        [
+            .. OfDisturbances(disturbances, isOfSweep: false),
+            .. OfFailures(requests, version),
+            .. OfMistakes(warnings, hints),
+            .. OfDisturbances(disturbances, isOfSweep: true),
+        ];
         return string.Join('\n', lines.Select(PrintableText.Escape));
     }
 
-    private static string[] OfDisturbances(IReadOnlyList<Disturbance> disturbances) => List(
-        "The test has caused this trouble:",
-        disturbances,
+    private static string[] OfPlan(string? run) => run is null ? [] :
+    [
+        $"The failure {run} of a sweep is planned. If no sweep is running, remove the plan: send {{}} to PUT /_emulator/sweep. "
+            + "A reset keeps it.",
+    ];
+
+    private static string[] OfDisturbances(IReadOnlyList<Disturbance> disturbances, bool isOfSweep) => List(
+        isOfSweep ? "A sweep has caused this trouble:" : "The test has caused this trouble:",
+        disturbances.Where(one => one.IsOfSweep == isOfSweep).ToList(),
         one => one.Count == 1
             ? [$"at {TimeOf(one.Time)}: {one.Text}"]
             : [$"{one.Count} times from {TimeOf(one.First)} to {TimeOf(one.Time)}: {one.Text}"]);
@@ -65,7 +83,6 @@ internal static class ExplanationText
     private static IEnumerable<string> OfServer(Explanation explanation)
     {
         const string Leaderless = "Requests that need the leader wait or fail, and the scheduler, drains and clients stand still.";
-        const string Unplan = "A reset keeps the plan; PUT /_emulator/sweep with {} removes it.";
         var condition = explanation.Condition;
         (bool Applies, string Text)[] lines =
         [
@@ -74,7 +91,6 @@ internal static class ExplanationText
             (condition.Lagging, "The server lags. Reads with stale and event streams see no change since the lag began."),
             (condition.Follower, "The server is a follower."),
             (explanation.Simulation == "manual", "The simulation is in manual mode, so nodes and clients do nothing by themselves."),
-            (explanation.PlannedFailure is not null, $"The failure {explanation.PlannedFailure} of a sweep is planned. {Unplan}"),
         ];
         return lines.Where(line => line.Applies).Select(line => line.Text);
     }

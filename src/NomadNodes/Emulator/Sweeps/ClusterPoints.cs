@@ -168,6 +168,7 @@ internal sealed class ClusterPoints(
         var rule = failure.Rule with
         {
             Name = $"sweep-{failure.Name}",
+            IsOfSweep = true,
             Route = run.Point.Shape.Route,
             BeforeDrop = failure.IsCrash ? CrashAsync : null,
         };

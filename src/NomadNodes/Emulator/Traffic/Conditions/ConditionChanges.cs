@@ -41,8 +41,8 @@ internal sealed class ConditionChanges(
         {
             _ends.CancelAll();
             var parts = ConditionParts.Of(request);
-            Set(parts, request.Gradual);
-            ScheduleEnd(parts, request.For);
+            Set(parts, request.Gradual, isOfSweep: false);
+            ScheduleEnd(parts, request.For, isOfSweep: false);
             return View;
         }
     });
@@ -50,12 +50,12 @@ internal sealed class ConditionChanges(
     /// <summary>Starts the condition and the election of a fault rule. Returns whether anything has begun.</summary>
     public async Task<bool> TryStartAsync(FaultRule rule)
     {
-        var hasBegun = rule.Condition is { } condition && await AddAsync(condition);
-        return (rule.Election && (await ElectAsync()).Succeeded(out _, out _)) || hasBegun;
+        var hasBegun = rule.Condition is { } condition && await AddAsync(condition, rule.IsOfSweep);
+        return (rule.Election && (await ElectAsync(rule.IsOfSweep)).Succeeded(out _, out _)) || hasBegun;
     }
 
     /// <summary>Ends the leader. If that is this server, it closes its watches and continues as a follower.</summary>
-    public Task<Outcome<ConditionView>> ElectAsync() => store.WriteAsync<Outcome<ConditionView>>(_ =>
+    public Task<Outcome<ConditionView>> ElectAsync(bool isOfSweep = false) => store.WriteAsync<Outcome<ConditionView>>(_ =>
     {
         lock (_lock)
         {
@@ -67,7 +67,7 @@ internal sealed class ConditionChanges(
 
             // The server that ended in an earlier election has returned, or there would be no quorum.
             Apply(before with { Leader = before.Leader == 1 ? 2 : 1, Term = before.Term + 1, Election = new Election(now, before.Leader) });
-            disturbances.Note("an election began");
+            disturbances.Note("an election began", isOfSweep);
             if (before.IsFollower)
             {
                 watches.FailForwarded(Label!);
@@ -99,7 +99,7 @@ internal sealed class ConditionChanges(
     /// <summary>Ends all waits for a leader, because the server is stopping.</summary>
     public void EndWaits() => held.End();
 
-    private Task<bool> AddAsync(ConditionRequest request) => store.WriteAsync(_ =>
+    private Task<bool> AddAsync(ConditionRequest request, bool isOfSweep) => store.WriteAsync(_ =>
     {
         lock (_lock)
         {
@@ -110,13 +110,13 @@ internal sealed class ConditionChanges(
                 return false;
             }
 
-            Set(before.With(added), request.Gradual);
-            ScheduleEnd(added, request.For);
+            Set(before.With(added), request.Gradual, isOfSweep);
+            ScheduleEnd(added, request.For, isOfSweep);
             return true;
         }
     });
 
-    private void Set(ConditionParts parts, bool isGradual)
+    private void Set(ConditionParts parts, bool isGradual, bool isOfSweep)
     {
         var (before, now) = (current.Value, current.Now);
         var earlierLabel = Label;
@@ -130,7 +130,7 @@ internal sealed class ConditionChanges(
         });
         if (Label != earlierLabel)
         {
-            disturbances.Note(Label is { } label ? $"the condition was set: {label}" : "the condition was cleared");
+            disturbances.Note(Label is { } label ? $"the condition was set: {label}" : "the condition was cleared", isOfSweep);
         }
 
         if (wasServing && parts is { NoQuorum: true, Follower: true })
@@ -139,19 +139,19 @@ internal sealed class ConditionChanges(
         }
     }
 
-    private void ScheduleEnd(ConditionParts parts, string? after)
+    private void ScheduleEnd(ConditionParts parts, string? after, bool isOfSweep)
     {
         if (DurationText.Parse(after) is { } span)
         {
-            _ends.Schedule(span, () => End(parts));
+            _ends.Schedule(span, () => End(parts, isOfSweep));
         }
     }
 
-    private void End(ConditionParts parts)
+    private void End(ConditionParts parts, bool isOfSweep)
     {
         lock (_lock)
         {
-            Set(ConditionParts.Of(current.Value).Without(parts), isGradual: false);
+            Set(ConditionParts.Of(current.Value).Without(parts), isGradual: false, isOfSweep);
         }
     }
 

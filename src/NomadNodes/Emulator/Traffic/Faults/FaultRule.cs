@@ -145,6 +145,9 @@ internal sealed record FaultRule
         Pointer = BodyPointer is null ? null : JsonPointer.Parse(BodyPointer),
         Value = EqualTo,
     };
+
+    /// <summary>Gets whether the rule is the planned failure of a sweep, and not a rule of the test.</summary>
+    public bool IsOfSweep { get; init; }
 }
 
 internal enum StreamBreak
