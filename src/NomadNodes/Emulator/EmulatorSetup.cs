@@ -22,6 +22,7 @@ internal static class EmulatorSetup
         .AddScoped<DelayedRequests>()
         .AddScoped<OpenWatches>()
         .AddScoped<ClientCalls>()
+        .AddScoped<SilentMachines>()
         .AddScoped<ClusterPoints>()
         .AddScoped<ClusterFailure>()
         .AddScoped<RequestRecorder>()

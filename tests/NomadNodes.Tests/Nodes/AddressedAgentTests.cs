@@ -90,6 +90,24 @@ public sealed class AddressedAgentTests : IAsyncLifetime, IDisposable
     }
 
     [SystemFact(Needs.AllLoopbackAddresses)]
+    public async Task DeadNodeOfClutter_DoesNotRespond_UntilItIsReady()
+    {
+        var clutter = await _server.SendOkAsync("PUT", "/_emulator/clutter", """{"Pool": "gpu", "Kinds": ["down", "same-name"]}""");
+
+        Assert.Equal(3, clutter.GetProperty("Nodes").GetArrayLength());
+        foreach (var id in clutter.GetProperty("Nodes").EnumerateArray().Select(node => node.GetProperty("ID").GetString()!))
+        {
+            var host = (await _server.ReadNodeAsync(id)).GetProperty("HTTPAddr").GetString()!.Split(':')[0];
+            var self = $"http://{host}:{_server.Port}/v1/agent/self";
+            await Assert.ThrowsAsync<HttpRequestException>(() => _machine.GetAsync(self));
+
+            await _server.SendOkAsync("PUT", $"/_emulator/node/{id}/status", """{"Status": "ready"}""");
+
+            Assert.Equal(id, NodeIdIn(await _machine.GetFromJsonAsync<JsonElement>(self)));
+        }
+    }
+
+    [SystemFact(Needs.AllLoopbackAddresses)]
     public async Task Agent_ThatTheServerCannotReach_RespondsForItsAllocation()
     {
         await _server.SendOkAsync("PUT", "/_emulator/allocations", $$"""

@@ -15,6 +15,7 @@ internal sealed class TrafficMiddleware(
     RequestRecorder recorder,
     RouteNames routes,
     NodeClientFinder machines,
+    SilentMachines silent,
     FaultRules faults,
     ClusterPoints points,
     ConditionChanges condition,
@@ -48,7 +49,7 @@ internal sealed class TrafficMiddleware(
             return MatchAndRunAsync(context, request, loops.Now, next);
         }
 
-        if (machines.IsOff(request.Machine))
+        if (silent.Contains(request.Machine))
         {
             context.Abort();
             return Task.CompletedTask;
@@ -74,7 +75,7 @@ internal sealed class TrafficMiddleware(
         // What follows can outlast a pause of the clock: the first request builds the table of routes, and a rule can wait for the body.
         var begun = open.Begin();
         request.Route = routes.Of(request.Target);
-        if (machines.IsOff(request.Machine))
+        if (silent.Contains(request.Machine))
         {
             // The call closes the connection. No rule responds in its place, and no planned failure is used up.
             return RunAsync(context, request, arrived, begun, fault: null, next);

@@ -86,8 +86,8 @@ internal sealed class NodeClientFinder(StateStore store, NodeAgentStates agents,
         return NodeAt(address) is { } node ? UuidKey.Of(node.ID) : machines.RemovedFrom(address.ToString());
     }
 
-    /// <summary>Gets whether there is a machine, and it cannot respond, because it is off or boots.</summary>
-    public bool IsOff(UuidKey? machine) => machine is { } id && (!agents.Of(id).IsRunning || agents.HasEnded(id));
+    /// <summary>Gets whether a machine cannot respond, because it is off or boots.</summary>
+    public bool IsOff(UuidKey machine) => !agents.Of(machine).IsRunning || agents.HasEnded(machine);
 
     private IPAddress? AddressOfMachine(IPAddress? local)
     {
