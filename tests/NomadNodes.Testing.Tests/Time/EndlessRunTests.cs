@@ -18,7 +18,8 @@ public sealed class EndlessRunTests
     public async Task Run_TimesOut_OnlyWithoutChanges_AndWithoutAtMost(string change, bool hasAtMost, bool timesOut)
     {
         await using var server = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
-        var real = new FakeTimeProvider();
+        // A pause ends only if some real time passes between two looks.
+        var real = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMilliseconds(5) };
         await using var nomad = new NomadServer(new ServerLink(new LinkTarget(server.Address)) { RealTime = real });
         var time = nomad.Clock.Provider;
         await using var timer = time.CreateTimer(_ => { }, null, Tick, Tick);

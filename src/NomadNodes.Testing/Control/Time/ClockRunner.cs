@@ -44,8 +44,8 @@ internal sealed class ClockRunner
         var pause = goal.Pause ?? UsualPause;
         _rule = new PauseRule(pause, SilenceOf(pause));
         _looks = new ServerLooks(link, start.IsOfEarlierServer);
-        _pause = new ServicePause(link, _looks, goal.Kind, _rule);
         _progress = new RunProgress(start.Now, goal.Span, link.Patience + goal.Pause.GetValueOrDefault(), link.RealTime);
+        _pause = new ServicePause(link, _looks, goal.Kind, _rule, _progress);
     }
 
     /// <exception cref="NomadTimeoutException">The service has not waited in time, or the longest advance is over.</exception>

@@ -8,6 +8,9 @@ namespace NomadNodes.Testing.Control;
 /// <param name="Silence">Its length for a service without timers, watchers and polls, or null if such a service is at work.</param>
 internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
 {
+    /// <summary>The reason for a service that shows no sign of work, and whose pause is not over.</summary>
+    public const string InPause = "The service may be at work between two requests.";
+
     // A service that polls without a delay is hardly ever idle, so a part of its busy time counts.
     private const double ShareOfBusyPolling = 0.25;
 
@@ -57,7 +60,7 @@ internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
             return "The service has no timer, blocking query or event stream, and does not poll.";
         }
 
-        return idle < Pause || (isSilent && idle < Silence) ? "The service may be at work between two requests." : null;
+        return idle < Pause || (isSilent && idle < Silence) ? InPause : null;
     }
 
     private static string? WorkOf(ActivitySample seen) => seen switch

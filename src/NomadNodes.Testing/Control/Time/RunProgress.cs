@@ -33,6 +33,15 @@ internal sealed class RunProgress(DateTimeOffset now, TimeSpan span, TimeSpan pa
 
     public void RenewPatience() => _patienceStart = real.GetTimestamp();
 
+    /// <summary>Leaves real time out of both limits, because the fixture has needed it and the service has not.</summary>
+    public void Excuse(TimeSpan time)
+    {
+        var timestamps = (long)(time.TotalSeconds * real.TimestampFrequency);
+        var now = real.GetTimestamp();
+        _patienceStart = Math.Min(_patienceStart + timestamps, now);
+        _lastChange = Math.Min(_lastChange + timestamps, now);
+    }
+
     public void NoteTimer()
     {
         _timersAtThisTime++;

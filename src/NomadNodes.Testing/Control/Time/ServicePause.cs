@@ -7,7 +7,8 @@ namespace NomadNodes.Testing.Control;
 /// <param name="looks">Asks the server about the requests of the service.</param>
 /// <param name="kind">The kind of method that the test has called.</param>
 /// <param name="rule">The rule with the lengths of the pauses.</param>
-internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind kind, PauseRule rule)
+/// <param name="progress">The limits of the run.</param>
+internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind kind, PauseRule rule, RunProgress progress)
 {
     // Threads are only sampled. A late look counts as two intervals at most, so a process without CPU does not use up its pause.
     private const int LooksInAPause = 10;
@@ -23,6 +24,7 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
     private readonly Stopwatch _sinceWakeUp = Stopwatch.StartNew();
     private ActivitySample? _previous;
     private TimeSpan _idle;
+    private long? _lastLook;
 
     /// <summary>Begins a new pause, because something that is not visible may have woken the service.</summary>
     public void Restart() => _previous = null;
@@ -30,8 +32,7 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
     /// <summary>Returns when the service waits, or after a while with the reason why it does not.</summary>
     public async Task<ServiceStep> WaitAsync(RunMode mode, CancellationToken cancellationToken)
     {
-        var waited = Stopwatch.StartNew();
-        long? lastLook = null;
+        var start = link.RealTime.GetTimestamp();
         while (true)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -49,15 +50,13 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
                 seen = seen with { RequestInProgress = null };
             }
 
-            _idle = PauseRule.IdleAfter(_idle, _previous, seen, PassedSince(lastLook));
-            lastLook = Stopwatch.GetTimestamp();
-            _previous = seen;
-            if (rule.Judge(seen, _idle) is not { } reason)
+            if (Judge(seen) is not { } reason)
             {
+                _lastLook = null;
                 return look with { Waiting = true, Watchers = seen.Watchers + seen.HandleWaits };
             }
 
-            if (waited.Elapsed > LongestWait + rule.Pause + rule.Silence.GetValueOrDefault())
+            if (link.RealTime.GetElapsedTime(start) > LongestWait + rule.Pause + rule.Silence.GetValueOrDefault())
             {
                 return look.NotWaiting(reason);
             }
@@ -66,9 +65,25 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
         }
     }
 
-    // If a look is late, the process has had no CPU time, and neither has the service. So that time is no part of its pause.
-    private TimeSpan PassedSince(long? lastLook) =>
-        lastLook is { } start ? TimeSpan.FromTicks(Math.Min(Stopwatch.GetElapsedTime(start).Ticks, 2 * _interval.Ticks)) : TimeSpan.Zero;
+    /// <summary>Counts a look. Returns why the service does not wait, or null if it does.</summary>
+    private string? Judge(ActivitySample seen)
+    {
+        var now = link.RealTime.GetTimestamp();
+        var elapsed = link.RealTime.GetElapsedTime(_lastLook ?? now, now);
+        // If a look is late, the process has had no CPU time, and neither has the service. So that time is no part of its pause.
+        var passed = elapsed < 2 * _interval ? elapsed : 2 * _interval;
+        var idleBefore = _idle;
+        _idle = PauseRule.IdleAfter(_idle, _previous, seen, passed);
+        (_lastLook, _previous) = (now, seen);
+        var reason = rule.Judge(seen, _idle);
+        // The rest of the time has only made the pause longer, which is no fault of the service.
+        if (_idle > idleBefore && reason is null or PauseRule.InPause)
+        {
+            progress.Excuse(elapsed - passed);
+        }
+
+        return reason;
+    }
 
     private ActivitySample SignsOf(ServiceStep look, RunMode mode)
     {
