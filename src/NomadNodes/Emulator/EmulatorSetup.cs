@@ -30,7 +30,7 @@ internal static class EmulatorSetup
         .AddScoped<RunHistory>()
         .AddScoped<Explainer>()
         .AddScoped<Disturbances>()
-        .AddScoped<FailedChecks>()
+        .AddScoped<RunStory>()
         .AddScoped<CheckResponses>()
         .AddScoped<OpenRequests>()
         .AddScoped<Sleepers>()

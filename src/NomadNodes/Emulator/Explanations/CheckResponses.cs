@@ -5,7 +5,7 @@ using NomadNodes.Settings;
 namespace NomadNodes.Emulator;
 
 /// <summary>Creates the responses to checks, and tells a sweep their results.</summary>
-internal sealed class CheckResponses(FailedChecks failed, ServerSweep sweep, ClusterName cluster)
+internal sealed class CheckResponses(RunStory story, ServerSweep sweep, ClusterName cluster)
 {
     public T Pass<T>(HttpRequest request, T response)
     {
@@ -18,7 +18,7 @@ internal sealed class CheckResponses(FailedChecks failed, ServerSweep sweep, Clu
     public ControlError Fail(HttpRequest request, IReadOnlyList<string> lines)
     {
         sweep.Checks?.Note(IdOf(request), $"{request.Path} ({lines[0].TrimEnd('.', ':')})");
-        return ControlError.Unmet(lines, failed.Story(shown: lines));
+        return ControlError.Unmet(lines, story.Write(shown: lines));
     }
 
     private string IdOf(HttpRequest request) => $"{cluster.Value} {RawTarget.Of(request.HttpContext)}";

@@ -13,7 +13,7 @@ internal sealed class ClusterFailure(
     HeldRequests held,
     DelayedRequests delayed,
     Sleepers sleepers,
-    FailedChecks checks) : IStatefulService
+    RunStory story) : IStatefulService
 {
     // After a long failure, the pause of a client has grown.
     private static readonly TimeSpan LatePause = TimeSpan.FromSeconds(30);
@@ -106,7 +106,7 @@ internal sealed class ClusterFailure(
         };
     }
 
-    public string ReadStory() => checks.Story();
+    public string ReadStory() => story.Write();
 
     public object? SaveFor(ReplacementKind kind) => kind is ReplacementKind.Restart ? _injected : null;
 

@@ -96,9 +96,9 @@ internal sealed class ServerSweep
     /// <param name="depth">The number of points of each shape, or null for two writes and one read.</param>
     /// <param name="asked">Gives the story if no cluster has got the failure.</param>
     /// <param name="mistakes">The warnings and hints of the server.</param>
-    public SweepView View(IReadOnlyList<SweepFailure> failures, int? depth, FailedChecks asked, WarningLists mistakes)
+    public SweepView View(IReadOnlyList<SweepFailure> failures, int? depth, RunStory asked, WarningLists mistakes)
     {
-        var story = FailedClusters.ReadStory() ?? asked.Story();
+        var story = FailedClusters.ReadStory() ?? asked.Write();
         return ViewOfPoints(failures, depth, story) with
         {
             Course = FailedClusters.ReadCourse(),

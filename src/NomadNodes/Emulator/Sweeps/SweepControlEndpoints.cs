@@ -23,13 +23,13 @@ internal static class SweepControlEndpoints
         sweep.MapDelete("/crash", EndCrash).Describe(() => SweepDocs.EndCrash);
     }
 
-    private static ControlResult<SweepView> Show(HttpRequest request, ServerSweep sweep, FailedChecks checks, WarningLists mistakes)
+    private static ControlResult<SweepView> Show(HttpRequest request, ServerSweep sweep, RunStory story, WarningLists mistakes)
     {
         var query = new ControlQuery(request.Query, []);
         query.RejectOthers("failures", "depth");
         var failures = SweepFailure.ParseList(query.Text("failures"), "failures", query.Errors);
         var depth = (int?)query.Number("depth", 1, SweepPoint.MaxDepth);
-        return query.Errors.Count > 0 ? new ControlError(query.Errors) : sweep.View(failures, depth, checks, mistakes);
+        return query.Errors.Count > 0 ? new ControlError(query.Errors) : sweep.View(failures, depth, story, mistakes);
     }
 
     private static ControlResult<PlanRequest> Plan(ControlBody<PlanRequest> body, ServerSweep sweep, RouteNames routes)

@@ -4,12 +4,12 @@ using NomadNodes.Simulation;
 namespace NomadNodes.Emulator;
 
 /// <summary>Tells what has gone wrong in the run before a check or a test failed.</summary>
-internal sealed class FailedChecks(
+internal sealed class RunStory(
     Disturbances disturbances, RequestJournal journal, OpenRequests open, ClusterWarnings warnings, SimulatedClock clock, CurrentMode mode)
 {
     /// <summary>Writes what has gone wrong in the run. The text is empty if nothing has.</summary>
     /// <param name="shown">Lines that the reader gets anyway. Their warnings and hints are not repeated.</param>
-    public string Story(params IReadOnlyList<string> shown)
+    public string Write(params IReadOnlyList<string> shown)
     {
         var requests = new RequestFindings(journal, clock.GetUtcNow(), open.Begun - open.Ended).ToView();
         return ExplanationText.OfRun(
